@@ -16,8 +16,8 @@
 enum {
     TIMEOUT_MS = 6 * 60 * 60 * 1000, /* a national catalogue over a slow link */
     STALL_MS = 2 * 60 * 1000,
-    PAUSE_MS_MAX = 1000, /* maximum pause between pages; else the last page's duration */
-    RESUME_AGE_S_MAX = 12 * 60 * 60, /* how long an interrupted harvest's pages can be reused */
+    LONGEST_PAUSE_MS = 1000,    /* maximum pause between pages; else the last page's duration */
+    RESUMABLE_S = 12 * 60 * 60, /* how long an interrupted harvest's pages can be reused */
 };
 const char fc_crawl_accepted[] =
     "text/turtle, application/ld+json;q=0.9, application/rdf+xml;q=0.8, "
@@ -203,7 +203,8 @@ static enum fc_err crawl_page(struct crawler *crawler, size_t index, bool ignore
         err = reuse_previous(crawler, &page, previous);
     } else {
         if (index > 0)
-            fc_answer_rest(crawler->took_ms < PAUSE_MS_MAX ? crawler->took_ms : PAUSE_MS_MAX);
+            fc_answer_rest(crawler->took_ms < LONGEST_PAUSE_MS ? crawler->took_ms
+                                                               : LONGEST_PAUSE_MS);
         err = download_page(crawler, &page, previous);
     }
 
@@ -342,7 +343,7 @@ static enum fc_err load_resumable(struct crawler *crawler)
         return err;
     if (asprintf(&path, "%s/pages/got.ndjson", crawler->setup->folder) < 0)
         return FC_E_NOMEM;
-    bool old = stat(path, &status) == 0 && time(NULL) - status.st_mtime > RESUME_AGE_S_MAX;
+    bool old = stat(path, &status) == 0 && time(NULL) - status.st_mtime > RESUMABLE_S;
     free(path);
     if (old || crawler->resumed.count == 0 || crawler->setup->anew) {
         err = fc_page_files_keep(crawler->setup->folder, crawler->previous.pages,

@@ -11,7 +11,7 @@
 #include "store/util/append.h"
 #include "store/util/os/file.h"
 
-enum { CREDENTIAL_BYTES_MAX = 16 * 1024, COMMAND_TIMEOUT_MS = 30 * 1000 };
+enum { CREDENTIAL_BYTES_MAX = 16 * 1024, COMMAND_MS = 30 * 1000 };
 
 struct fc_crawl_credential {
     struct fc_token_supply supply;
@@ -19,7 +19,8 @@ struct fc_crawl_credential {
     struct fc_token_service *service;
 };
 
-/* Removes trailing blanks. False: what remains is not one line, and so cannot be a header. */
+/* Removes trailing blanks. Returns false if what remains is not one line, and so cannot be a
+ * header. */
 static bool trim_to_line(struct fc_buf *text)
 {
     while (text->len > 0 && strchr(" \t\r\n", text->data[text->len - 1]))
@@ -97,8 +98,8 @@ static enum fc_err get_token(struct fc_crawl_credential *credential, struct fc_b
         fc_buf_put(token, fc_buf_span(&credential->secret));
         return fc_buf_check(token);
     }
-    enum fc_err err = fc_program_run(credential->supply.command, COMMAND_TIMEOUT_MS,
-                                     CREDENTIAL_BYTES_MAX, token, &cause);
+    enum fc_err err =
+        fc_program_run(credential->supply.command, COMMAND_MS, CREDENTIAL_BYTES_MAX, token, &cause);
     if (err != FC_OK && err != FC_E_NOMEM)
         fc_error_set(fault, err, "the token command %s; try it as the node's user", cause.text);
     return err;

@@ -9,8 +9,8 @@
 
 struct fc_crawl_credential;
 /* Reads the source's token file or client secret. `*credential` is NULL if the source has no
- * credential. FC_E_FORMAT: the file is not a single line; FC_E_MISSING, FC_E_IO, FC_E_BOUND, each
- * with a message in `fault`; FC_E_NOMEM. */
+ * credential. Returns FC_E_FORMAT if the file is not a single line; FC_E_MISSING, FC_E_IO,
+ * FC_E_BOUND, each with a message in `fault`, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_credential_create(const struct fc_source *source,
                                              struct fc_crawl_credential **credential,
                                              struct fc_error *fault);

@@ -13,7 +13,7 @@
 enum {
     TRIES = 3,
     ERROR_TEXT_BYTES = 2048,
-    RETRY_WAIT_MS_MAX = 60 * 1000, /* wait for a busy server before other sources get a turn */
+    LONGEST_WAIT_MS = 60 * 1000, /* wait for a busy server before other sources get a turn */
     MESSAGE_BYTES_MAX = 512 * 1024 * 1024, /* for harvesters that read responses in memory */
 };
 
@@ -159,7 +159,7 @@ enum fc_err fc_answer_get(struct fc_answer *download, struct fc_error *fault)
         download->took_ms = (fc_clock_mono_us() - before_us) / 1000;
         uint64_t retry_ms = download->head.retry_ms;
         bool may_retry = (err == FC_OK || err == FC_E_IO) && is_temporary(err, download->status);
-        if (!may_retry || retry_ms > RETRY_WAIT_MS_MAX || i + 1 == tries)
+        if (!may_retry || retry_ms > LONGEST_WAIT_MS || i + 1 == tries)
             break;
         unsigned backoff_ms = 1000u << (2 * i); /* 1 s, then 4 s */
         fc_answer_rest(retry_ms ? retry_ms : backoff_ms);

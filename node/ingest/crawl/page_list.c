@@ -63,8 +63,10 @@ enum fc_err fc_page_list_from(struct fc_crawl_page *page, const char *url)
 
 enum fc_err fc_page_list_link(struct fc_crawl_page *page, const char *url)
 {
-    enum { COMPARED_MAX = 16 }; /* a page may list thousands, and the crawl drops repeats anyway */
-    for (size_t i = 0; i < page->link_count && i < COMPARED_MAX; i++)
+    enum {
+        LINKS_COMPARED = 16
+    }; /* a page may list thousands, and the crawl drops repeats anyway */
+    for (size_t i = 0; i < page->link_count && i < LINKS_COMPARED; i++)
         if (strcmp(page->links[i], url) == 0)
             return FC_OK;
     if (!fc_list_room_of(page->links, page->link_count))

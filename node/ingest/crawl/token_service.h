@@ -15,9 +15,9 @@ FC_MUST_USE enum fc_err fc_token_service_create(const struct fc_token_supply *su
 /* Accepts NULL. */
 void fc_token_service_destroy(struct fc_token_service *service);
 
-/* Appends a new bearer token. FC_E_IO: the service is temporarily unavailable; FC_E_DENIED: it gave
- * no token. `fault` quotes nothing from the response but a standard error code, because harvest
- * reports are public. FC_E_NOMEM. */
+/* Appends a new bearer token. Returns FC_E_IO if the service is temporarily unavailable;
+ * FC_E_DENIED if it gave no token. `fault` quotes nothing from the response but a standard error
+ * code, because harvest reports are public. May fail with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_token_service_get(struct fc_token_service *service, struct fc_buf *token,
                                              struct fc_error *fault);
 

@@ -9,7 +9,7 @@
 #include "store/rdf/graph/names.h"
 #include "store/util/quick_hash.h"
 
-enum { REREADS_MAX = 3 }; /* after that, unchanged pages would only give the same result again */
+enum { REREADS = 3 }; /* after that, unchanged pages would only give the same result again */
 
 /* Hydra does not say what its total counts. Most portals count datasets, some everything that the
  * catalogue lists, and fedcat its catalogue records. A dataset on two pages counts once. Returns
@@ -164,7 +164,7 @@ static bool awaits_confirmation(const struct fc_harvest_state *state)
 {
     for (size_t i = 0; i < state->absences.count; i++)
         if (!state->absences.list[i].proven)
-            return state->rereads < REREADS_MAX;
+            return state->rereads < REREADS;
     return false;
 }
 

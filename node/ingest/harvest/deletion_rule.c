@@ -18,7 +18,7 @@ enum {
     /* The number needed if the record's address does not respond. Some servers fail at the address
      * of every deleted record. */
     ABSENCES_UNANSWERED = 4,
-    PROBES_PER_ENTRY_MAX = 3,
+    PROBES_PER_ENTRY = 3,
     /* Special values of an absence's `probes` counter. WAS_LIVE means that the source served the
      * record when it was last asked; a single different response may be a maintenance page.
      * REPLACED means that the record now has another key, so it is not requested. */
@@ -207,7 +207,7 @@ static enum fc_err probe_missing(struct pass *pass)
 
     for (size_t i = 0; i < pass->absences.count; i++) {
         struct fc_absence *absence = &pass->absences.list[i];
-        if (!absence->proven && absence->probes < PROBES_PER_ENTRY_MAX)
+        if (!absence->proven && absence->probes < PROBES_PER_ENTRY)
             fc_probes_add(pass->probes, pass->missing.list[i], absence);
     }
 

@@ -7,7 +7,7 @@
  *   - it is absent from two complete harvests that match the announced total, if there is one
  *     (node/ingest/harvest/completeness.h). A withdrawal and an insertion during one harvest can
  *     hide a record without changing the total. The next harvest then lacks the withdrawn one, so
- * if a paged source has just lost other entries, a third absence is required.
+ *     if a paged source has just lost other entries, a third absence is required.
  *
  * Absence does not count while the record's own address serves it, or while it may be a record that
  * was skipped without an identifier.

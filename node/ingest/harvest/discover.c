@@ -21,7 +21,7 @@ enum {
     TIMEOUT_MS = 10 * 60 * 1000,
     STALL_MS = 60 * 1000,
     BYTES_MAX = 16 * 1024 * 1024, /* enough to identify the format */
-    UNANSWERED_MAX = 3,           /* requests in a row without a response that end the search */
+    UNANSWERED_PROBES = 3,        /* requests in a row without a response that end the search */
 };
 
 struct search {
@@ -134,7 +134,7 @@ static enum fc_err probe_url(struct search *search, const char *url)
 
 static bool may_continue(const struct search *search)
 {
-    return !search->denied && search->unanswered < UNANSWERED_MAX;
+    return !search->denied && search->unanswered < UNANSWERED_PROBES;
 }
 
 /* Adds a conventional path that is only a query, such as "?verb=Identify", to a service's own
@@ -300,7 +300,7 @@ static enum fc_err probe_alternatives(struct search *search)
                  search->start_url);
         return FC_OK;
     }
-    if (search->unanswered >= UNANSWERED_MAX)
+    if (search->unanswered >= UNANSWERED_PROBES)
         return FC_E_AGAIN;
     explain_missing(search, &front, page, status);
     return FC_E_MISSING;

@@ -10,7 +10,8 @@
 /* -- kind_upgrade.c ---------------------------------------------------------------------------- */
 
 /* Changes `source->kind` if the server answers as CSW, and stores it unless `dry_run`. If the
- * server fails, nothing changes. The caller holds the source's lock. File errors; FC_E_NOMEM. */
+ * server fails, nothing changes. The caller holds the source's lock. Returns file errors, or
+ * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_source_upgrade_kind(const struct fc_home *home, struct fc_source *source,
                                                struct fc_crawl_credential *credential,
                                                bool dry_run);
@@ -43,7 +44,7 @@ FC_MUST_USE enum fc_err fc_provider_source_discover(const struct fc_home *home,
 /* -- source_keys.c ----------------------------------------------------------------------------- */
 
 /* Reads the keys of a source, and those of the other sources that publish to the same feed.
- * FC_E_IO, FC_E_NOMEM; FC_E_FORMAT: the file is damaged. */
+ * Returns FC_E_IO, FC_E_NOMEM, or FC_E_FORMAT if the file is damaged. */
 FC_MUST_USE enum fc_err fc_harvested_read(const struct fc_home *home,
                                           const struct fc_source *source,
                                           struct fc_harvest_keys *mine,
@@ -66,8 +67,8 @@ struct fc_unowned {
     bool documents;                             /* it brings signed documents, not DCAT */
 };
 
-/* Lists the imported entries, public or in the source's group, that no source owns and that share
- * a host with the source's entries. File errors, and those of calls to the node. */
+/* Lists the imported entries, public or in the source's group, that no source owns and that share a
+ * host with the source's entries. Returns file errors, and those of calls to the node. */
 FC_MUST_USE enum fc_err fc_unowned_list(const struct fc_unowned *search, uint64_t *count);
 
 #endif

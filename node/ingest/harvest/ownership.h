@@ -48,8 +48,8 @@ void fc_ownership_finish(struct fc_ownership *ownership);
  * errors, and those of calls to the node. */
 FC_MUST_USE enum fc_err fc_ownership_decide(const struct fc_ownership_request *request,
                                             struct fc_ownership *out);
-/* Adds to `names` the keys of the source's records whose hashes are in `keys`, which is sorted.
- * FC_E_NOMEM. */
+/* Adds to `names` the keys of the source's records whose hashes are in `keys`, which is sorted. May
+ * fail with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_ownership_name_records(const struct fc_ownership_request *request,
                                                   const struct fc_harvest_keys *keys,
                                                   struct fc_harvest_names *names);
@@ -59,7 +59,8 @@ FC_MUST_USE enum fc_err fc_ownership_save(const struct fc_home *home, const char
                                           const struct fc_ownership *ownership);
 
 /* A digest of the public entries that the source owns or leaves alone. While it stays the same, a
- * harvest of unchanged records has nothing to do. Never 0. Errors as of fc_ownership_decide. */
+ * harvest of unchanged records has nothing to do. Never 0. Errors are as for
+ * fc_ownership_decide. */
 FC_MUST_USE enum fc_err fc_ownership_digest(const struct fc_publisher *publisher,
                                             const char *source, const struct fc_harvest_keys *own,
                                             const struct fc_harvest_keys *other_sources,

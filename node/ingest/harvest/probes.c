@@ -13,7 +13,7 @@ enum {
     CONTROLS = 2,
     PROBE_TIMEOUT_MS = 15 * 1000,
     PAUSE_MS = 1000,
-    RESPONSE_BYTES_MAX = 8 * 1024 * 1024
+    RESPONSE_BYTES = 8 * 1024 * 1024
 };
 
 /* Addresses that differ only in the record's identifier. */
@@ -185,7 +185,7 @@ static void probe_group(struct fc_probes *probes, const struct group *group)
 enum fc_err fc_probes_run(struct fc_probes *probes)
 {
     const struct fc_fetch_setup setup = {.timeout_ms = PROBE_TIMEOUT_MS,
-                                         .bytes_max = RESPONSE_BYTES_MAX,
+                                         .bytes_max = RESPONSE_BYTES,
                                          .accept = fc_crawl_accepted,
                                          .public_only = !probes->download->any_address};
     enum fc_err err = fc_fetch_create(&setup, &probes->fetch);

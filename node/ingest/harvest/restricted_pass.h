@@ -27,21 +27,21 @@ struct fc_restricted_pass { /* all zero is empty */
     uint64_t values; /* skipped or repaired */
 };
 
-/* Reads the state of earlier harvests. The arguments are borrowed. File errors. */
+/* Reads the state of earlier harvests. The arguments are borrowed. Returns file errors. */
 FC_MUST_USE enum fc_err fc_restricted_pass_init(struct fc_restricted_pass *pass,
                                                 const struct fc_home *home,
                                                 const struct fc_source *source, const char *folder);
 void fc_restricted_pass_finish(struct fc_restricted_pass *pass);
 
 /* Call before anything is published. Checks the group, lets the public pass move this source's
- * records into the open, and adds the feed's other restricted offers to the sorted `others`. Errors
- * of the node. */
+ * records into the open, and adds the feed's other restricted offers to the sorted `others`.
+ * Returns the errors of the node. */
 FC_MUST_USE enum fc_err fc_restricted_pass_prepare(struct fc_restricted_pass *pass,
                                                    struct fc_publisher *publisher,
                                                    struct fc_harvest_keys *others);
 /* Call after the public pass, also for a source that no longer has a group. `plan` gives the
- * publisher, the limits, and in `others` the keys to leave alone. Errors of the node and of files.
- */
+ * publisher, the limits, and in `others` the keys to leave alone. Returns the errors of the node
+ * and of files. */
 FC_MUST_USE enum fc_err fc_restricted_pass_run(struct fc_restricted_pass *pass,
                                                const struct fc_harvest *plan);
 

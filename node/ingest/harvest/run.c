@@ -15,7 +15,7 @@
 #include "node/state/home/restored.h"
 #include "store/util/os/memory_budget.h"
 
-enum { PASSES_MAX = 3, DAY_MS = 24 * 60 * 60 * 1000 };
+enum { PASSES = 3, DAY_MS = 24 * 60 * 60 * 1000 };
 /* Leaves room below 200 MB for the pages that are touched between two checks. */
 enum { RESIDENT_BYTES = 150 * 1024 * 1024 };
 
@@ -200,7 +200,7 @@ static enum fc_err harvest_and_confirm(struct fc_harvest_work *work)
     const struct fc_harvest_work initial = *work;
     struct fc_harvest_counts *counts = &work->report.counts;
     enum fc_err err = harvest_once(work);
-    for (unsigned pass = 1; pass < PASSES_MAX && work->order->limited && !work->order->dry_run;
+    for (unsigned pass = 1; pass < PASSES && work->order->limited && !work->order->dry_run;
          pass++) {
         const struct fc_harvest_counts earlier = *counts;
         if (err != FC_OK ||

@@ -34,9 +34,9 @@ struct fc_harvest_result { /* borrowed from the run */
 };
 
 struct fc_source_run;
-/* Locks the source and reads it again. The arguments are borrowed. FC_E_DENIED: the node was
- * restored and must catch up first; FC_E_PROTECTED: the restore has paused the source; FC_E_LOCKED:
- * another process is harvesting it; FC_E_NOMEM. */
+/* Locks the source and reads it again. The arguments are borrowed. Returns FC_E_DENIED if the node
+ * was restored and must catch up first; FC_E_PROTECTED if the restore has paused the source;
+ * FC_E_LOCKED if another process is harvesting it, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_source_run_open(const struct fc_home *home, struct fc_source *source,
                                            const struct fc_harvest_order *options,
                                            struct fc_source_run **run);

@@ -13,7 +13,7 @@
 
 enum { TIMEOUT_MS = 30 * 1000, FRESH_S = 24 * 60 * 60, NAME_BYTES = 16 };
 
-/* Appends a document with only the "@context" of a response. FC_E_FORMAT: it has none. */
+/* Appends a document with only the "@context" of a response. Returns FC_E_FORMAT if it has none. */
 static enum fc_err extract_context(struct fc_span body, struct fc_buf *out)
 {
     struct fc_json_value *document = NULL;

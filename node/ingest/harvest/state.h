@@ -44,7 +44,7 @@ struct fc_harvest_state {                /* all zero is empty */
     bool filtered;      /* the last harvest was that of an FC_SOURCE_FILTERED source */
 };
 
-/* A missing or damaged file reads as empty. File errors. */
+/* A missing or damaged file reads as empty. Returns file errors. */
 FC_MUST_USE enum fc_err fc_harvest_state_read(const char *folder, const char *name,
                                               struct fc_harvest_state *state);
 FC_MUST_USE enum fc_err fc_harvest_state_write(const char *folder, const char *name,

@@ -81,7 +81,7 @@ FC_MUST_USE enum fc_err fc_work_publish_restricted(struct fc_harvest_work *work)
 /* -- work_report.c ----------------------------------------------------------------------------- */
 
 /* Sets the source's counts, result and next harvest, given its counts `before` the harvest that
- * ended with `err`. Stores them and the report, except in a dry run. File errors. */
+ * ended with `err`. Stores them and the report, except in a dry run. Returns file errors. */
 FC_MUST_USE enum fc_err fc_work_report(struct fc_harvest_work *work, struct fc_source_counts before,
                                        enum fc_err err);
 

@@ -110,8 +110,8 @@ enum fc_err fc_work_keep_keys(void *ctx, struct fc_catalogue *catalogue)
     return err;
 }
 
-/* Identifies what the entries depend on besides the pages and the mapping. 0: the pages must always
- * be converted, as when a second crawl is compared with them. */
+/* Identifies what the entries depend on besides the pages and the mapping. Returns 0 if the pages
+ * must always be converted, as when a second crawl is compared with them. */
 static uint64_t digest_seed_of(const struct fc_harvest_work *work)
 {
     const struct fc_source *source = work->source;

@@ -3,7 +3,7 @@
 #include "node/ingest/harvesters/csw_request.h"
 #include "node/ingest/harvesters/csw_response.h"
 
-enum { CONSECUTIVE_FAILURES_MAX = 5 }; /* then the server is failing, not its records */
+enum { FAILURES_IN_A_ROW = 5 }; /* then the server is failing, not its records */
 
 static bool has_failed(const struct fc_csw_response *response)
 {
@@ -82,7 +82,7 @@ static void after_failure(struct fc_csw_transition *transition)
         next->step = FC_CSW_FALLBACK;
     } else {
         next->failures++;
-        if (next->failures > CONSECUTIVE_FAILURES_MAX) {
+        if (next->failures > FAILURES_IN_A_ROW) {
             transition->outcome = FC_CSW_GIVE_UP;
             return;
         }

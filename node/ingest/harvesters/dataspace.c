@@ -23,8 +23,8 @@
 
 enum {
     PAGE_DATASETS = 50,
-    DEPTH_MAX = 3,   /* nesting of remote sub-catalogues */
-    REMOTE_MAX = 50, /* remote sub-catalogues followed per page, to limit fan-out */
+    DEPTH_MAX = 3,      /* nesting of remote sub-catalogues */
+    ELSEWHERE_MAX = 50, /* remote sub-catalogues followed per page, to limit fan-out */
     HASH_DIGITS = 16,
 };
 static const char *const conventional_paths[] = {".well-known/dspace-version", NULL};
@@ -377,7 +377,7 @@ static size_t link_sub_catalogues(const struct fc_source_page *page,
     const struct fc_json_value *list = fc_dsp_member(response, "catalog");
     const struct position next_position = {.version = position->version,
                                            .depth = position->depth + 1};
-    size_t limit = position->depth < DEPTH_MAX ? REMOTE_MAX : 0, found = 0;
+    size_t limit = position->depth < DEPTH_MAX ? ELSEWHERE_MAX : 0, found = 0;
     for (size_t i = 0; i < fc_dsp_item_count(list); i++) {
         char address[FC_FETCH_URL_BYTES];
         const char *endpoint = remote_endpoint(fc_dsp_item(list, i));
@@ -409,7 +409,7 @@ static void report_unfollowed(struct fc_catalogue *catalogue, const struct fc_so
     fc_json_free(response);
     snprintf(text, sizeof text,
              "%zu sub-catalogues are not followed: the limits are %d on a page and %d levels",
-             count, REMOTE_MAX, DEPTH_MAX);
+             count, ELSEWHERE_MAX, DEPTH_MAX);
     if (count > 0)
         (void)fc_rdf_diagnostics_add(&catalogue->odds, FC_RDF_DIAGNOSTIC_PLACE,
                                      fc_span_str("catalog"), fc_span_str(text));

@@ -31,7 +31,7 @@ struct fc_event_visitor {
     /* An event that is invalid, or one of its references; `iri` is that reference's, or NULL. */
     void (*invalid)(void *ctx, const char *id, const char *iri, const char *why);
 };
-/* Visits the events in order. Errors: the visitor's; FC_E_NOMEM. */
+/* Visits the events in order. Errors: the visitor's, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_event_list_walk(const struct fc_event_list *list,
                                            const struct fc_event_visitor *visitor);
 

@@ -69,11 +69,11 @@ void fc_follow_destroy(struct fc_follow *follow)
 
 uint64_t fc_follow_backoff_ms(unsigned failures)
 {
-    enum { FIRST_MS = 1000, LONGEST_MS = 5 * 60 * 1000, DOUBLINGS_MAX = 9 };
+    enum { FIRST_MS = 1000, MOST_MS = 5 * 60 * 1000, DOUBLINGS_MAX = 9 };
     unsigned doublings = failures > 0 ? failures - 1 : 0;
     uint64_t wait_ms = (uint64_t)FIRST_MS
                        << (doublings < DOUBLINGS_MAX ? doublings : DOUBLINGS_MAX);
-    return wait_ms < LONGEST_MS ? wait_ms : LONGEST_MS;
+    return wait_ms < MOST_MS ? wait_ms : MOST_MS;
 }
 
 void fc_follow_url(const char *url, const char *type, const char *last, struct fc_buf *out)

@@ -38,10 +38,10 @@ FC_MUST_USE enum fc_err fc_follow_create(const struct fc_follow_setup *setup,
                                          struct fc_follow **follow);
 void fc_follow_destroy(struct fc_follow *follow); /* NULL is fine */
 
-/* Reads the next page and saves the position; `*events` is 0 if nothing is new. FC_E_STALE: the
- * service no longer knows the last event, so the next page is its first; FC_E_AGAIN: the service or
- * a document is temporarily unavailable; FC_E_DENIED, FC_E_IO, FC_E_BOUND, FC_E_FORMAT; each with a
- * message in `fault`. Errors of the setup's functions. */
+/* Reads the next page and saves the position; `*events` is 0 if nothing is new. Returns FC_E_STALE
+ * if the service no longer knows the last event, so the next page is its first; FC_E_AGAIN if the
+ * service or a document is temporarily unavailable; FC_E_DENIED, FC_E_IO, FC_E_BOUND, FC_E_FORMAT;
+ * each with a message in `fault`. Returns the errors of the setup's functions. */
 FC_MUST_USE enum fc_err fc_follow_step(struct fc_follow *follow, size_t *events,
                                        struct fc_error *fault);
 /* The wait after consecutive failures: it doubles from 1 s to 5 min. */

@@ -22,7 +22,7 @@ struct fc_follow_position {
     char left[FC_FOLLOW_ID_BYTES_MAX + 1];
 };
 /* Loads the position, and rewinds it to the events that were skipped for lack of one of the
- * `options`. FC_E_FORMAT: the file is damaged; file errors. Free `path` in any case. */
+ * `options`. Returns FC_E_FORMAT if the file is damaged; file errors. Free `path` in any case. */
 FC_MUST_USE enum fc_err fc_follow_position_load(struct fc_follow_position *position,
                                                 const struct fc_home *home, unsigned options);
 FC_MUST_USE enum fc_err fc_follow_position_save(const struct fc_follow_position *position);

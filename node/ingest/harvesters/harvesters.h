@@ -7,8 +7,8 @@
 
 /* NULL-terminated. A response belongs to the first harvester that recognises it. */
 extern const struct fc_harvester *const fc_harvesters[];
-/* Looks up a harvester by name; "" means DCAT, for sources stored without a kind. NULL: this
- * version has no such harvester. */
+/* Looks up a harvester by name; "" means DCAT, for sources stored without a kind. Returns NULL if
+ * this version has no such harvester. */
 const struct fc_harvester *fc_harvester(const char *name);
 /* The harvester for a response; NULL if it is not a catalogue. */
 const struct fc_harvester *fc_harvester_of(const struct fc_source_page *page);

@@ -19,11 +19,11 @@ struct fc_listing_size {
 };
 struct fc_listing_size fc_listing_size(const struct fc_rdf *rdf); /* accepts NULL */
 /* Call after a document was added to a graph that had the size `before`: notes which dataset it
- * describes. FC_E_FORMAT: it has no statements; FC_E_BOUND, FC_E_NOMEM. */
+ * describes. Returns FC_E_FORMAT if it has no statements; FC_E_BOUND, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_listing_note(struct fc_rdf *rdf, struct fc_listing_size before,
                                         const char *url);
 /* Call after all pages. A dataset that has another IRI than the listed URL replaces it in the list,
- * and one without an IRI gets that URL. FC_E_BOUND, FC_E_NOMEM. */
+ * and one without an IRI gets that URL. May fail with FC_E_BOUND or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_listing_settle(struct fc_catalogue *catalogue);
 
 #endif

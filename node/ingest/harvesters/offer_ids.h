@@ -7,7 +7,7 @@
 
 #include "store/rdf/graph/rdf.h"
 
-/* Restores the earlier ids of the offers in a graph. File errors. */
+/* Restores the earlier ids of the offers in a graph. Returns file errors. */
 FC_MUST_USE enum fc_err fc_offer_ids_recall(struct fc_rdf *rdf, const char *folder);
 /* Saves the graph's ids. Stored ids that it lacks are kept in case their offers return, unless
  * `forget_others` is set. */

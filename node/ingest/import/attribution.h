@@ -15,8 +15,8 @@
 
 #include "node/ingest/import/import.h"
 
-/* Moves the keys that cannot be attributed to the catalogue from `gone` to `kept`. Errors of calls
- * to the node and of reading the sources' keys; FC_E_NOMEM. */
+/* Moves the keys that cannot be attributed to the catalogue from `gone` to `kept`. Returns the
+ * errors of calls to the node and of reading the sources' keys, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_attribution_divide(const struct fc_publisher *publisher,
                                               const struct fc_rdf *catalogue,
                                               struct fc_harvest_names *gone,

@@ -5,7 +5,7 @@
 
 #include "node/ingest/publish/existing_entries.h"
 
-enum { ITEMS_MAX = 256, BYTES_MAX = 1024 * 1024 }; /* per batch */
+enum { BATCH_ITEMS = 256, BATCH_BYTES = 1024 * 1024 }; /* per batch */
 
 struct item {
     size_t key, document, document_len; /* offsets into the texts */
@@ -15,11 +15,11 @@ struct item {
 };
 struct fc_feed_comparison {
     struct fc_compare_plan plan;
-    struct item items[ITEMS_MAX];
+    struct item items[BATCH_ITEMS];
     size_t count;
     struct fc_buf texts;
-    struct fc_hash lookup_keys[ITEMS_MAX]; /* keys that the feed may have */
-    size_t lookup_items[ITEMS_MAX];        /* the index in `items` for each of them */
+    struct fc_hash lookup_keys[BATCH_ITEMS]; /* keys that the feed may have */
+    size_t lookup_items[BATCH_ITEMS];        /* the index in `items` for each of them */
     size_t lookup_count;
 };
 
@@ -146,7 +146,7 @@ enum fc_err fc_compare_add(struct fc_feed_comparison *compare, const char *key,
         compare->lookup_keys[compare->lookup_count++] = key_hash;
     }
     enum fc_err err = fc_buf_check(&compare->texts);
-    if (err == FC_OK && (compare->count == ITEMS_MAX || compare->texts.len >= BYTES_MAX))
+    if (err == FC_OK && (compare->count == BATCH_ITEMS || compare->texts.len >= BATCH_BYTES))
         return fc_compare_flush(compare);
     return err;
 }

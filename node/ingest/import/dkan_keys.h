@@ -13,7 +13,8 @@ struct fc_key_owners {
     const struct fc_harvest_keys *own_public, *own_restricted, *others;
 };
 /* Renames each record of a closed catalogue that the feed has under such a key, public or
- * restricted. Call it before any key is used. Errors of the node; FC_E_NOMEM, FC_E_BOUND. */
+ * restricted. Call it before any key is used. Returns the errors of the node; FC_E_NOMEM,
+ * FC_E_BOUND. */
 FC_MUST_USE enum fc_err fc_dkan_keys_keep(const struct fc_publisher *publisher,
                                           const struct fc_key_owners *owners,
                                           struct fc_catalogue *catalogue);

@@ -11,8 +11,8 @@
 
 /* The import cache of one feed. */
 struct fc_harvest_memory;
-/* Loads the cache of the last import into a participant's feed; empty if there is none. FC_E_NOMEM.
- */
+/* Loads the cache of the last import into a participant's feed; empty if there is none. May fail
+ * with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_harvest_memory_open(const struct fc_home *home,
                                                const struct fc_hash *participant,
                                                struct fc_harvest_memory **cache);

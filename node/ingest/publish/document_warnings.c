@@ -9,7 +9,7 @@
 #include "store/util/text.h"
 
 enum {
-    DEFERRED_MAX = 10000, /* further warnings count even if their entries are linked */
+    DEFERRED_WARNINGS = 10000, /* further warnings count even if their entries are linked */
     DIGEST_BYTES = 8,
     READ_FEED_BYTES = 4 * 1024 * 1024, /* a larger feed's earlier offers are not read for links */
 };
@@ -82,7 +82,7 @@ static void add_links(struct fc_document_warnings *warnings, struct fc_desc_stri
 static bool defer_warning(struct fc_document_warnings *warnings, const char *place,
                           const char *text, const struct fc_document *document)
 {
-    if (warnings->held_count == DEFERRED_MAX ||
+    if (warnings->held_count == DEFERRED_WARNINGS ||
         !fc_list_room(warnings->held, warnings->held_count, warnings->held_cap))
         return false;
     struct fc_held_warning *deferred = &warnings->held[warnings->held_count++];
@@ -157,8 +157,8 @@ void fc_document_warnings_read_feed(struct fc_document_warnings *warnings,
 {
     const bool has_small_feed =
         publisher->held_bytes > 0 && publisher->held_bytes <= READ_FEED_BYTES;
-    if (has_small_feed && publisher->reporter.wants_notes && warnings->documents <= DEFERRED_MAX &&
-        has_unlinked(warnings))
+    if (has_small_feed && publisher->reporter.wants_notes &&
+        warnings->documents <= DEFERRED_WARNINGS && has_unlinked(warnings))
         add_links_in_feed(warnings, publisher);
 }
 

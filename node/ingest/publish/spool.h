@@ -24,7 +24,8 @@ FC_MUST_USE enum fc_err fc_spool_add(struct fc_spool *spool, const struct fc_spo
 size_t fc_spool_bytes(const struct fc_spool *spool); /* total added since it was cleared */
 /* Switches to reading; nothing may be added until the spool is cleared. */
 void fc_spool_sort(struct fc_spool *spool);
-/* Peeks at the next document, which is valid until the spool is cleared. False: there is none. */
+/* Peeks at the next document, which is valid until the spool is cleared. Returns false if there is
+ * none. */
 bool fc_spool_front(const struct fc_spool *spool, struct fc_spooled *out);
 /* Moves past the document that fc_spool_front shows. */
 void fc_spool_take(struct fc_spool *spool);

@@ -19,7 +19,7 @@ void fc_offer_lookup_finish(struct fc_offer_lookup *lookup);
 
 /* Sets the offer's hash, or leaves it zero if the feed has no such public document. A key that is
  * the subject of exactly one entry is replaced by that entry's key, which lives in the lookup.
- * Errors of the node, FC_E_NOMEM. */
+ * Returns the errors of the node, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_offer_lookup_resolve(struct fc_offer_lookup *lookup,
                                                 const struct fc_holder *holder,
                                                 struct fc_register_offer *offer);

@@ -49,7 +49,7 @@ struct fc_withdrawal {
     void (*fault)(void *ctx, const char *key, const char *text); /* for each that fails */
     uint64_t withdrawn, unchanged, missing, failed;              /* the result; start as zero */
 };
-/* Publishes these rows again, as withdrawn. Errors of the node, FC_E_NOMEM. */
+/* Publishes these rows again, as withdrawn. Returns the errors of the node, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_own_rows_withdraw(struct fc_withdrawal *withdrawal);
 
 #endif

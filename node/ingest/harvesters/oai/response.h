@@ -43,8 +43,8 @@ struct fc_oai_response {          /* absent values are empty strings */
 };
 /* Whether the bytes are an OAI-PMH response. */
 bool fc_oai_is_answer(struct fc_span bytes);
-/* A record that is not well-formed is passed on as unusable. Errors as for fc_xml_events_read, or
- * the error from a callback. */
+/* A record that is not well-formed is passed on as unusable. Errors are as for fc_xml_events_read,
+ * or the error from a callback. */
 FC_MUST_USE enum fc_err fc_oai_response_read(struct fc_span bytes, struct fc_oai_response *response,
                                              struct fc_rdf_diagnostics *diagnostics,
                                              struct fc_error *fault);

@@ -8,7 +8,7 @@
 #include "node/ingest/harvesters/oai/request.h"
 #include "store/util/list.h"
 
-enum { PAGES_MAX = 20, TIMEOUT_MS = 60 * 1000, PAGE_BYTES = 16 * 1024 * 1024 };
+enum { PAGES = 20, TIMEOUT_MS = 60 * 1000, PAGE_BYTES = 16 * 1024 * 1024 };
 
 /* Copies text with its control characters, including C1 (U+0080 to U+009F), replaced by spaces. */
 static char *copy_line(const char *text)
@@ -68,7 +68,7 @@ void fc_oai_sets_fetch(const struct fc_crawl_setup *source, struct fc_oai_sets *
     struct fc_fetch *fetch = NULL;
     if (source->kind != &fc_oai_harvester || fc_fetch_create(&setup, &fetch) != FC_OK)
         return;
-    for (unsigned page = 0; page == 0 || (sets->more && page < PAGES_MAX); page++) {
+    for (unsigned page = 0; page == 0 || (sets->more && page < PAGES); page++) {
         if (!fetch_page(source, fetch, sets, &response))
             break;
         sets->more = response.token[0] != 0;
