@@ -10,7 +10,7 @@ enum {
     VOLUME_PARTS = 100,
     STEP_US = 10, /* minimum gap between activities: a hundred per millisecond */
 };
-#define DELETIONS_MAX         (1024u * 1024)
+#define DELETIONS_KEPT        (1024u * 1024)
 #define DELETION_KEPT_SECONDS ((uint64_t)365 * 24 * 3600)
 
 /* -- rows -------------------------------------------------------------------------------------- */
@@ -260,7 +260,7 @@ enum fc_err fc_activity_expire(struct fc_activity_log *log, uint32_t max)
         err = fc_kv_scan_end(&scan);
 
         bool expired = time_us + DELETION_KEPT_SECONDS * 1000000 < log->now_us;
-        if (err != FC_OK || !found || (!expired && log->mark.deletions <= DELETIONS_MAX))
+        if (err != FC_OK || !found || (!expired && log->mark.deletions <= DELETIONS_KEPT))
             break;
         if (!expired)
             log->mark.forgotten_us = time_us;

@@ -124,13 +124,13 @@ static enum fc_err enqueue_by_feed(struct queue *queue, const struct fc_docs *du
 static enum fc_err enqueue_set(struct queue *queue, const struct fc_docs *docs,
                                const struct fc_docs *except)
 {
-    enum { UNSHARED_MAX = 64 };
+    enum { FEED_TURNS_THRESHOLD = 64 };
     struct fc_docs *due = fc_docs_copy(docs);
     enum fc_err err = FC_OK;
     if (!due)
         return FC_E_NOMEM;
     fc_docs_minus(due, except);
-    if (fc_docs_count(due) > UNSHARED_MAX) {
+    if (fc_docs_count(due) > FEED_TURNS_THRESHOLD) {
         err = enqueue_by_feed(queue, due);
         fc_docs_minus(due, queue->layer->seen); /* the documents that are gone have no feed */
     }

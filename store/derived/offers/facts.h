@@ -1,6 +1,6 @@
 /* Facts: what jobs depend on besides documents. These are each issuer's entry in the rules with its
  * standing, members' certified names and URLs and, for a private view, the state of the public
- * feeds and evidence. A fact is a name (run.h) and a hash of its value. */
+ * feeds and evidence. A fact is a name (names.h) and a hash of its value. */
 #ifndef FC_STORE_DERIVED_OFFERS_FACTS_H
 #define FC_STORE_DERIVED_OFFERS_FACTS_H
 

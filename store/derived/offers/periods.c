@@ -10,7 +10,10 @@ enum { PAGE_BITS = 9, PERIOD_BYTES = 8 };
 static struct fc_index_key list_key(bool of_provider, bool counted)
 {
     struct fc_index_key key = fc_offer_key(FC_OFFER_ROW_PERIODS);
-    key.b[key.len++] = (uint8_t)((of_provider ? 2 : 0) + (counted ? 1 : 0));
+    uint8_t list = of_provider ? 2 : 0;
+    if (counted)
+        list++;
+    key.b[key.len++] = list;
     return key;
 }
 

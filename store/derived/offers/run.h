@@ -5,40 +5,9 @@
 
 #include "store/derived/offers/checks.h"
 #include "store/derived/offers/layer.h"
+#include "store/derived/offers/names.h"
 #include "store/derived/offers/pages.h"
 #include "store/util/hash_map.h"
-
-/* -- names ------------------------------------------------------------------------------------- */
-
-/* Identifies something that a job can depend on. Its scope is a feed, a status list, or a constant.
- * Both parts are hashes, so whatever is found under a name must still be checked. */
-struct fc_offer_name {
-    uint64_t scope;
-    uint32_t id;
-};
-/* These three name an entry of a feed: by the 32-bit hash of its key or subject, by its key, and by
- * its subject. */
-struct fc_offer_name fc_name_in_feed(const struct fc_hash *participant, uint32_t id);
-struct fc_offer_name fc_name_of_key(const struct fc_hash *participant, const char *key);
-struct fc_offer_name fc_name_of_subject(const struct fc_hash *participant, const char *subject);
-/* Names the register rows that are about a participant itself. */
-struct fc_offer_name fc_name_of_holder(const struct fc_hash *participant);
-bool fc_name_is_holder(struct fc_offer_name name);
-/* These three name facts (facts.h). */
-struct fc_offer_name fc_name_of_feed(const struct fc_hash *participant);
-struct fc_offer_name fc_name_of_issuer(const char *id);
-struct fc_offer_name fc_name_of_public_evidence(void);
-/* Names a document number, which changes when the document vanishes. */
-struct fc_offer_name fc_name_of_doc(uint32_t doc);
-/* Names a credential that a trusted label lists. `id_hash` is fc_key_hash of its id. */
-struct fc_offer_name fc_name_of_labelled(const struct fc_hash *id_hash);
-/* These two name a status list, and one bit of it. */
-struct fc_offer_name fc_name_of_list(const char *issuer, const char *list);
-struct fc_offer_name fc_name_of_bit(struct fc_offer_name list, uint32_t index);
-/* The short form in which jobs record names. A collision costs a needless job. */
-uint32_t fc_name_hash(struct fc_offer_name name);
-
-/* -- the batch --------------------------------------------------------------------------------- */
 
 /* What has changed, and so makes jobs due. The sets of names hold fc_name_hash values. */
 struct fc_offer_news {
@@ -83,7 +52,7 @@ struct fc_offer_job {
     struct fc_buf evidence;     /* evidence.h */
     struct fc_buf kept_lists;   /* kept_lists.h */
     bool reassembled;           /* the supplement differs from the stored one */
-    bool reattested, evidence_changed; /* likewise for the attestations and the evidence */
+    bool reattested, evidence_changed; /* the attestations, or the evidence, differ */
 };
 /* Adds a name to the job's watch list, so that the job runs again when what it names changes. */
 void fc_offer_job_watch(struct fc_offer_job *job, struct fc_offer_name name);

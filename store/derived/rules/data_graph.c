@@ -29,7 +29,7 @@ static fc_rdf_id intern(struct converter *converter, struct fc_rdf_term term)
     return err == FC_OK ? id : FC_RDF_NONE;
 }
 
-static fc_rdf_id iri(struct converter *converter, const char *text)
+static fc_rdf_id iri_term(struct converter *converter, const char *text)
 {
     return text ? intern(converter, fc_rdf_iri(text)) : FC_RDF_NONE;
 }
@@ -52,7 +52,7 @@ static void add_triple(struct converter *converter, fc_rdf_id subject, fc_rdf_id
 /* There is no base IRI, so a node with a relative id is a blank node. */
 static fc_rdf_id node_term(struct converter *converter, const struct fc_stmt_node *node)
 {
-    const fc_rdf_id id = iri(converter, node->id);
+    const fc_rdf_id id = iri_term(converter, node->id);
     return id != FC_RDF_NONE ? id : blank_term(converter, node->number);
 }
 
@@ -93,8 +93,7 @@ static fc_rdf_id value_term(struct converter *converter, const struct fc_stmt_va
 
 static fc_rdf_id list_term(struct converter *converter, const struct fc_stmt_value *items)
 {
-
-    const fc_rdf_id nil = iri(converter, FC_RDF_NS "nil");
+    const fc_rdf_id nil = iri_term(converter, FC_RDF_NS "nil");
     if (!items)
         return nil;
 
@@ -104,8 +103,8 @@ static fc_rdf_id list_term(struct converter *converter, const struct fc_stmt_val
         fc_rdf_id next = nil;
         if (items->next)
             next = blank_term(converter, converter->next_blank++);
-        add_triple(converter, cell, iri(converter, FC_RDF_NS "first"), item);
-        add_triple(converter, cell, iri(converter, FC_RDF_NS "rest"), next);
+        add_triple(converter, cell, iri_term(converter, FC_RDF_NS "first"), item);
+        add_triple(converter, cell, iri_term(converter, FC_RDF_NS "rest"), next);
         cell = next;
     }
     return head;
@@ -132,10 +131,10 @@ static void add_node(struct converter *converter, const struct fc_stmt_node *nod
 {
     const fc_rdf_id subject = node_term(converter, node);
     for (uint32_t i = 0; i < node->type_count; i++)
-        add_triple(converter, subject, type, iri(converter, node->types[i].iri));
+        add_triple(converter, subject, type, iri_term(converter, node->types[i].iri));
     for (const struct fc_stmt_property *property = node->properties; property;
          property = property->next) {
-        const fc_rdf_id predicate = iri(converter, property->name.iri);
+        const fc_rdf_id predicate = iri_term(converter, property->name.iri);
         for (const struct fc_stmt_value *value = property->values;
              value && predicate != FC_RDF_NONE; value = value->next)
             add_triple(converter, subject, predicate, value_term(converter, value));
@@ -157,7 +156,7 @@ static void add_subjects(struct converter *converter, const struct fc_statements
             if (is_credential_class(credential->types[j].iri))
                 continue;
             const fc_rdf_id subject = node_term(converter, node);
-            add_triple(converter, subject, type, iri(converter, credential->types[j].iri));
+            add_triple(converter, subject, type, iri_term(converter, credential->types[j].iri));
         }
     }
     /* A reference to a credential does not make its issuer and proof part of the claims. */
@@ -179,7 +178,7 @@ enum fc_err fc_data_graph_add(struct fc_rdf *graph, const struct fc_statements *
         return FC_E_NOMEM;
     memset(converter.seen, 0, count * sizeof *converter.seen);
 
-    const fc_rdf_id type = iri(&converter, FC_RDF_TYPE);
+    const fc_rdf_id type = iri_term(&converter, FC_RDF_TYPE);
     if (statements->credential_count > 0 || statements->presentation)
         add_subjects(&converter, statements, type);
     else

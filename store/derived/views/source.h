@@ -1,32 +1,10 @@
-/* What the owner of a derived replica needs to know about its source: whether a feed has changed,
- * and which of its entries. Feeds that are set aside are read like any other. */
+/* Reads the source of a derived replica: its feeds, and the entries that have changed in them.
+ * Feeds that are set aside are read like any other. */
 #ifndef FC_STORE_DERIVED_VIEWS_SOURCE_H
 #define FC_STORE_DERIVED_VIEWS_SOURCE_H
 
 #include "store/core/replica/replica.h"
 #include "store/util/pack.h"
-
-/* The state of a feed. It changes with its entries, their contents and their visibility. */
-struct fc_feed_stamp {
-    uint64_t epoch;
-    uint64_t generation; /* 0 if the source does not have the feed */
-    fc_version version, deletes_from;
-    uint64_t missing, damaged;
-    uint64_t contested, visible_to; /* `visible_to` is the last version that is not hidden */
-    struct fc_hash head, takedowns;
-};
-/* Appends all takedowns and blocks in force, in a form that only fc_feed_stamp_read reads. */
-FC_MUST_USE enum fc_err fc_feed_stamp_takedowns(struct fc_replica *source, struct fc_buf *out);
-/* Reads a feed's stamp. `takedowns` comes from fc_feed_stamp_takedowns. */
-FC_MUST_USE enum fc_err fc_feed_stamp_read(struct fc_replica *source, struct fc_span takedowns,
-                                           const struct fc_hash *participant,
-                                           struct fc_feed_stamp *out);
-bool fc_feed_stamp_eq(const struct fc_feed_stamp *a, const struct fc_feed_stamp *b);
-/* Whether the feed can be followed incrementally: its entries differ only by the changes after
- * `before->version`. */
-bool fc_feed_stamp_continues(const struct fc_feed_stamp *before, const struct fc_feed_stamp *now);
-void fc_feed_stamp_pack(const struct fc_feed_stamp *stamp, struct fc_buf *out);
-void fc_feed_stamp_unpack(struct fc_unpack *in, struct fc_feed_stamp *out);
 
 /* Returns an in-memory counter that rises when stamps may have changed without a new head in the
  * arrival log. */
@@ -64,5 +42,7 @@ FC_MUST_USE enum fc_err fc_change_scan_next(struct fc_replica *source,
 FC_MUST_USE enum fc_err fc_derived_source_missing(
     struct fc_replica *source, uint32_t generation,
     enum fc_err (*each)(void *ctx, const struct fc_hash *key_hash), void *ctx);
+
+#include "store/derived/views/feed_stamp.h" /* until its users include it */
 
 #endif

@@ -3,12 +3,11 @@
 #include <string.h>
 
 /* An item of a sparse row is a 16-bit slot number and a 32-bit value. */
-enum { ITEM_BYTES = 6, SPARSE_ITEMS_MAX = FC_COLUMN_PAGE / 8 };
+enum { ITEM_BYTES = 6, SPARSE_ITEMS = FC_COLUMN_PAGE / 8 };
 
 static bool is_sparse(struct fc_span row)
 {
-    return row.len > 0 && row.len <= (size_t)SPARSE_ITEMS_MAX * ITEM_BYTES &&
-           row.len % ITEM_BYTES == 0;
+    return row.len > 0 && row.len <= (size_t)SPARSE_ITEMS * ITEM_BYTES && row.len % ITEM_BYTES == 0;
 }
 
 static size_t item_slot(const uint8_t *item)
@@ -48,7 +47,7 @@ enum fc_err fc_column_page_value(struct fc_span row, uint32_t doc, uint32_t *val
 enum fc_err fc_column_page_put(struct fc_index *index, const struct fc_index_key *key,
                                const uint8_t values[FC_COLUMN_PAGE_BYTES])
 {
-    uint8_t sparse[SPARSE_ITEMS_MAX * ITEM_BYTES];
+    uint8_t sparse[SPARSE_ITEMS * ITEM_BYTES];
     size_t len = 0;
     for (size_t slot = 0; slot < FC_COLUMN_PAGE; slot++) {
         if (fc_get_be32(values + (4 * slot)) == 0)

@@ -8,11 +8,11 @@
  * generation. Then come the generation, the key hash, the length of the frame (the stored content),
  * the frame, and the entry's row. */
 enum { GENERATION_AT = 4, KEY_HASH_AT = 8, FRAME_LEN_AT = 40, HEAD_BYTES = 44 };
-enum { ROWS_MAX = 1024, CONTENT_BYTES_MAX = 8 * 1024 };
+enum { FEW_ROWS = 1024, SMALL_CONTENT_BYTES = 8 * 1024 };
 
 bool fc_purge_row_fits(const struct fc_index *index, const struct fc_entry *old)
 {
-    return index->purges < ROWS_MAX && old->size <= CONTENT_BYTES_MAX;
+    return index->purges < FEW_ROWS && old->size <= SMALL_CONTENT_BYTES;
 }
 
 enum fc_err fc_purge_row_put(struct fc_index *index, uint32_t generation, uint32_t doc,
