@@ -1,9 +1,11 @@
-/* Cursors, which merge the rows in the file with those of deferred commits. */
+/* Cursors, which merge the rows in the file with those of deferred commits. A deferred row hides
+ * the file's row with the same key. A cursor keeps a copy of its key, so that it can find its place
+ * again after a write, or after returning a deferred row. */
 #include <stdlib.h>
 
 #include "store/kv/lmdb/internal.h"
 
-static void end_pass(struct lmdb_cursor *cursor)
+static void end_scan(struct lmdb_cursor *cursor)
 {
     if (cursor->steps == PASS_STEPS)
         fc_lmdb_advice_pass(&cursor->txn->lmdb->advice, false);
@@ -14,7 +16,7 @@ void fc_lmdb_cursor_close(struct fc_kv_cursor *base)
 {
     struct lmdb_cursor *cursor = (struct lmdb_cursor *)base;
     LIST_REMOVE(cursor, link);
-    end_pass(cursor);
+    end_scan(cursor);
     mdb_cursor_close(cursor->cursor);
     free(cursor);
 }
@@ -31,26 +33,27 @@ enum fc_err fc_lmdb_cursor_open(struct fc_txn *base, enum fc_table table,
                                 struct fc_kv_cursor **cursor)
 {
     struct lmdb_txn *txn = (struct lmdb_txn *)base;
-    struct lmdb_cursor *made = malloc(sizeof *made);
-    if (!made)
+    struct lmdb_cursor *created = malloc(sizeof *created);
+    if (!created)
         return FC_E_NOMEM;
-    int rc = mdb_cursor_open(txn->txn, txn->lmdb->tables[table], &made->cursor);
+    int rc = mdb_cursor_open(txn->txn, txn->lmdb->tables[table], &created->cursor);
     if (rc) {
-        free(made);
+        free(created);
         return fc_lmdb_translate(rc);
     }
-    made->base.ops = base->ops;
-    made->txn = txn;
-    made->table = table;
-    made->key_len = 0;
-    made->on_row = false;
-    made->steps = 0;
-    LIST_INSERT_HEAD(&txn->cursors, made, link);
-    *cursor = &made->base;
+
+    created->base.ops = base->ops;
+    created->txn = txn;
+    created->table = table;
+    created->key_len = 0;
+    created->on_row = false;
+    created->steps = 0;
+    LIST_INSERT_HEAD(&txn->cursors, created, link);
+    *cursor = &created->base;
     return FC_OK;
 }
 
-static void stand_at(struct lmdb_cursor *cursor, struct fc_span key)
+static void set_position(struct lmdb_cursor *cursor, struct fc_span key)
 {
     cursor->on_row = false;
     cursor->key_len = key.len;
@@ -58,56 +61,61 @@ static void stand_at(struct lmdb_cursor *cursor, struct fc_span key)
         memcpy(cursor->key, key.data, key.len);
 }
 
-/* Where the library's cursor was just moved to. */
-static enum fc_err stand_on(struct lmdb_cursor *cursor, MDB_val key, MDB_val data,
-                            struct fc_span *found, struct fc_span *value)
+/* Makes the row that LMDB's cursor has just moved to the current one, and sets `found` and
+ * `value`. */
+static enum fc_err return_file_row(struct lmdb_cursor *cursor, MDB_val key, MDB_val data,
+                                   struct fc_span *found, struct fc_span *value)
 {
     if (!key.mv_size || key.mv_size > FC_KV_KEY_BYTES_MAX)
         return FC_E_CORRUPT;
     *found = span(key);
     *value = span(data);
-    stand_at(cursor, *found);
+    set_position(cursor, *found);
     cursor->on_row = true;
     cursor->changes = cursor->txn->changes;
     return FC_OK;
 }
 
-static int move_to(struct lmdb_cursor *cursor, struct fc_span key, MDB_val *found, MDB_val *data)
+static int seek_in_file(struct lmdb_cursor *cursor, struct fc_span key, MDB_val *found,
+                        MDB_val *data)
 {
     *found = val(key);
     return mdb_cursor_get(cursor->cursor, found, data, key.len ? MDB_SET_RANGE : MDB_FIRST);
 }
 
-static enum fc_err stand_on_deferred(struct lmdb_cursor *cursor, const struct fc_overlay_row *row,
-                                     struct fc_span *found, struct fc_span *value)
+static enum fc_err return_deferred_row(struct lmdb_cursor *cursor, const struct fc_overlay_row *row,
+                                       struct fc_span *found, struct fc_span *value)
 {
     *found = row->key;
     *value = row->value;
-    stand_at(cursor, row->key);
+    set_position(cursor, row->key);
     return FC_OK;
 }
 
-/* Goes to the lesser of `cursor->ahead` and the row that the library's cursor was just moved to,
- * with result `rc`. Passes over deleted rows. */
+/* Moves to whichever comes first: the next deferred row, or the file's row in `key` and `data`.
+ * `rc` is the result of moving LMDB's cursor to that row. Skips rows that the overlay deletes. */
 static enum fc_err merge_forward(struct lmdb_cursor *cursor, int rc, MDB_val key, MDB_val data,
                                  struct fc_span *found, struct fc_span *value)
 {
     struct fc_overlay_row *row = &cursor->ahead;
     while (row->node && (!rc || rc == MDB_NOTFOUND)) {
+        /* At the end of the file's rows, the deferred row comes first. */
         int order = rc ? 1 : fc_span_cmp(span(key), row->key);
         if (order < 0)
             break;
         if (!row->deleted)
-            return stand_on_deferred(cursor, row, found, value);
+            return return_deferred_row(cursor, row, found, value);
         if (order == 0)
             rc = mdb_cursor_get(cursor->cursor, &key, &data, MDB_NEXT);
         *row = fc_overlay_next(cursor->txn->view, row);
     }
+
     cursor->on_row = false;
-    return rc ? fc_lmdb_translate(rc) : stand_on(cursor, key, data, found, value);
+    return rc ? fc_lmdb_translate(rc) : return_file_row(cursor, key, data, found, value);
 }
 
-static void look_ahead(struct lmdb_cursor *cursor, struct fc_span key, bool after)
+/* Finds the first deferred row from `key` on, or with `after` strictly after it. */
+static void seek_in_overlay(struct lmdb_cursor *cursor, struct fc_span key, bool after)
 {
     struct fc_overlay_view view = cursor->txn->view;
     cursor->ahead.node = NULL;
@@ -123,35 +131,38 @@ enum fc_err fc_lmdb_seek(struct fc_kv_cursor *base, struct fc_span key, struct f
     struct lmdb_cursor *cursor = (struct lmdb_cursor *)base;
     if (is_cut(cursor->txn))
         return FC_E_CLOSED;
-    MDB_val k, v = {0};
-    end_pass(cursor);
-    look_ahead(cursor, key, false);
-    int rc = move_to(cursor, key, &k, &v);
-    enum fc_err err = merge_forward(cursor, rc, k, v, found, value);
+
+    MDB_val file_key, file_value = {0};
+    end_scan(cursor);
+    seek_in_overlay(cursor, key, false);
+    int rc = seek_in_file(cursor, key, &file_key, &file_value);
+    enum fc_err err = merge_forward(cursor, rc, file_key, file_value, found, value);
     if (err)
-        stand_at(cursor, key);
+        set_position(cursor, key);
     return err;
 }
 
 enum fc_err fc_lmdb_next(struct fc_kv_cursor *base, struct fc_span *found, struct fc_span *value)
 {
     struct lmdb_cursor *cursor = (struct lmdb_cursor *)base;
-    struct fc_span at = fc_span(cursor->key, cursor->key_len);
+    struct fc_span position = fc_span(cursor->key, cursor->key_len);
     if (is_cut(cursor->txn))
         return FC_E_CLOSED;
-    MDB_val k = {0}, v = {0};
+
+    MDB_val file_key = {0}, file_value = {0};
     int rc;
     if (cursor->steps < PASS_STEPS && ++cursor->steps == PASS_STEPS)
         fc_lmdb_advice_pass(&cursor->txn->lmdb->advice, true);
+
     if (cursor->on_row && cursor->changes == cursor->txn->changes) {
-        rc = mdb_cursor_get(cursor->cursor, &k, &v, MDB_NEXT);
+        rc = mdb_cursor_get(cursor->cursor, &file_key, &file_value, MDB_NEXT);
     } else {
-        look_ahead(cursor, at, true);
-        rc = move_to(cursor, at, &k, &v);
-        if (!rc && fc_span_eq(span(k), at))
-            rc = mdb_cursor_get(cursor->cursor, &k, &v, MDB_NEXT);
+        seek_in_overlay(cursor, position, true);
+        rc = seek_in_file(cursor, position, &file_key, &file_value);
+        if (!rc && fc_span_eq(span(file_key), position))
+            rc = mdb_cursor_get(cursor->cursor, &file_key, &file_value, MDB_NEXT);
     }
-    return merge_forward(cursor, rc, k, v, found, value);
+    return merge_forward(cursor, rc, file_key, file_value, found, value);
 }
 
 enum fc_err fc_lmdb_seek_before(struct fc_kv_cursor *base, struct fc_span key,
@@ -160,28 +171,33 @@ enum fc_err fc_lmdb_seek_before(struct fc_kv_cursor *base, struct fc_span key,
     struct lmdb_cursor *cursor = (struct lmdb_cursor *)base;
     struct fc_overlay_view view = cursor->txn->view;
     struct fc_overlay_row row = {.node = NULL};
-    MDB_val k = {0}, v = {0};
+    MDB_val file_key = {0}, file_value = {0};
+
+    /* Find the preceding row in the overlay and in the file. An empty key asks for the last row. */
     if (view.overlay)
         row = fc_overlay_before(view, cursor->table, key);
-    int rc = key.len ? move_to(cursor, key, &k, &v) : MDB_NOTFOUND;
+    int rc = key.len ? seek_in_file(cursor, key, &file_key, &file_value) : MDB_NOTFOUND;
     if (!rc)
-        rc = mdb_cursor_get(cursor->cursor, &k, &v, MDB_PREV);
+        rc = mdb_cursor_get(cursor->cursor, &file_key, &file_value, MDB_PREV);
     else if (rc == MDB_NOTFOUND)
-        rc = mdb_cursor_get(cursor->cursor, &k, &v, MDB_LAST);
+        rc = mdb_cursor_get(cursor->cursor, &file_key, &file_value, MDB_LAST);
+
+    /* Take the greater of the two, as merge_forward takes the lesser. */
     while (row.node && (!rc || rc == MDB_NOTFOUND)) {
-        int order = rc ? -1 : fc_span_cmp(span(k), row.key);
+        int order = rc ? -1 : fc_span_cmp(span(file_key), row.key);
         if (order > 0)
             break;
         if (!row.deleted)
-            return stand_on_deferred(cursor, &row, found, value);
+            return return_deferred_row(cursor, &row, found, value);
         if (order == 0)
-            rc = mdb_cursor_get(cursor->cursor, &k, &v, MDB_PREV);
+            rc = mdb_cursor_get(cursor->cursor, &file_key, &file_value, MDB_PREV);
         row = fc_overlay_before(view, cursor->table, row.key);
     }
+
     if (!rc) {
-        look_ahead(cursor, span(k), true);
-        return stand_on(cursor, k, v, found, value);
+        seek_in_overlay(cursor, span(file_key), true);
+        return return_file_row(cursor, file_key, file_value, found, value);
     }
-    stand_at(cursor, fc_span(NULL, 0));
+    set_position(cursor, fc_span(NULL, 0));
     return fc_lmdb_translate(rc);
 }

@@ -12,28 +12,32 @@
 #include "store/kv/journal/overlay.h"
 
 struct fc_lmdb_deferred {
-    pthread_mutex_t mutex;         /* guards the members below */
-    struct fc_overlay_view view;   /* as of the last commit; there may be no overlay */
-    uint64_t in_file;              /* the commit under the overlay, else that of the last flush */
-    uint64_t offset;               /* from the file's numbers to ours, without the overlay */
-    int64_t added[FC_TABLE_COUNT]; /* rows, by the overlay */
+    pthread_mutex_t mutex;       /* guards the members below */
+    struct fc_overlay_view view; /* as of the last commit; there may be no overlay */
+    /* The file's commit under the overlay. Without an overlay, the commit of the last flush. */
+    uint64_t in_file;
+    uint64_t offset;               /* added to a commit number of the file to get ours */
+    int64_t added[FC_TABLE_COUNT]; /* the overlay's net change in each table's row count */
 };
 void fc_lmdb_deferred_init(struct fc_lmdb_deferred *deferred);
 void fc_lmdb_deferred_finish(struct fc_lmdb_deferred *deferred);
 
-/* From any thread: completes a snapshot of the file. The caller releases `view->overlay`, which may
- * be NULL. False: the snapshot is from before a flush; take a new one. */
+/* Finds the overlay view and the commit number that go with a snapshot of the file's commit
+ * `in_file`. Any thread may call it. The caller releases `view->overlay`, which may be NULL.
+ * Returns false if the snapshot is from before a flush; the caller must then take a new one. */
 bool fc_lmdb_deferred_view(struct fc_lmdb_deferred *deferred, uint64_t in_file,
                            struct fc_overlay_view *view, uint64_t *number);
 
-/* Starts an overlay over the file's last commit. The caller releases it. NULL: out of memory. */
+/* Starts an overlay over the file's last commit, and returns a reference that the caller releases.
+ * Returns NULL when out of memory. */
 struct fc_overlay *fc_lmdb_deferred_begin(struct fc_lmdb_deferred *deferred, uint64_t in_file);
-/* Shows what was written to the overlay, which added so many rows to each table. */
+/* Makes the writes to the overlay visible to readers. `added` is their net change in each table's
+ * row count. */
 void fc_lmdb_deferred_commit(struct fc_lmdb_deferred *deferred,
                              const int64_t added[FC_TABLE_COUNT]);
-/* Drops the overlay, whose commits have become so many commits of the file. */
+/* Drops the overlay after its rows were written to the file, where they took `commits` commits. */
 void fc_lmdb_deferred_flushed(struct fc_lmdb_deferred *deferred, uint32_t commits);
-/* For a new file, while there is no overlay. */
+/* Continues the numbering after a switch to a new file. There must be no overlay. */
 void fc_lmdb_deferred_renumber(struct fc_lmdb_deferred *deferred, uint64_t offset);
 
 #endif

@@ -1,5 +1,5 @@
-/* The LMDB environment: its memory map, opening and recovering it, and flushing deferred commits.
- */
+/* Opening and closing the LMDB environment, including the replay of the journal after a crash.
+ * recovery.h decides what is replayed. */
 #include <assert.h>
 #include <errno.h>
 #include <stdlib.h>
@@ -11,10 +11,13 @@
 #include "store/kv/lmdb/pages.h"
 #include "store/kv/lmdb/spare.h"
 #include "store/util/os/path.h"
-static const char format_name[] = "fedcat.format"; /* beside the tables, not in one of them */
-static const uint64_t map_bytes_least = (uint64_t)256 << 10;
-static const uint64_t map_bytes_most = (uint64_t)1 << 45;
-static const uint64_t redo_room_bytes = (uint64_t)2 << 30; /* a journal's changes, a page each */
+
+/* The key under which FORMAT is stored. It is in LMDB's main database, beside the tables' names. */
+static const char format_name[] = "fedcat.format";
+static const uint64_t map_bytes_min = (uint64_t)256 << 10;
+static const uint64_t map_bytes_ceiling = (uint64_t)1 << 45;
+/* Enough map space for a full journal, even if each change takes a page. */
+static const uint64_t replay_map_bytes = (uint64_t)2 << 30;
 static const uint64_t margin_bytes_max = (uint64_t)64 << 20;
 
 enum fc_err fc_lmdb_translate(int rc)
@@ -47,8 +50,6 @@ enum fc_err fc_lmdb_translate(int rc)
     }
 }
 
-/* the map */
-
 uint64_t fc_lmdb_used_bytes(const struct lmdb *lmdb)
 {
     MDB_envinfo info;
@@ -68,32 +69,35 @@ static uint64_t margin_bytes(const struct lmdb *lmdb)
 
 uint64_t fc_lmdb_map_limit(const struct lmdb *lmdb)
 {
-    return lmdb->map_bytes_max ? lmdb->map_bytes_max : map_bytes_most;
+    return lmdb->map_bytes_max ? lmdb->map_bytes_max : map_bytes_ceiling;
 }
 
+/* LMDB does not reveal the address of its map. But any value that it returns lies in a page of the
+ * map, and each page begins with its own number, from which the map's start follows. */
 void fc_lmdb_advise(struct lmdb *lmdb)
 {
     MDB_txn *txn;
     MDB_dbi dbi;
     MDB_stat stat;
     MDB_val value, key = val(fc_span_str(format_name));
-    size_t page_bytes = (size_t)sysconf(_SC_PAGESIZE), number;
+    size_t page_bytes = (size_t)sysconf(_SC_PAGESIZE), page_number;
     if (lmdb->advised || fc_lmdb_used_bytes(lmdb) < lmdb->large_bytes ||
         mdb_txn_begin(lmdb->env, NULL, MDB_RDONLY, &txn))
         return;
+
     if (!mdb_env_stat(lmdb->env, &stat) && stat.ms_psize == page_bytes &&
         !mdb_dbi_open(txn, NULL, 0, &dbi) && !mdb_get(txn, dbi, &key, &value)) {
         uint8_t *page = (uint8_t *)value.mv_data - (uintptr_t)value.mv_data % page_bytes;
-        memcpy(&number, page, sizeof number);
-        if (number < fc_lmdb_used_bytes(lmdb) / page_bytes)
-            fc_lmdb_advice_map(&lmdb->advice, page - number * page_bytes, lmdb->map_bytes);
+        memcpy(&page_number, page, sizeof page_number);
+        if (page_number < fc_lmdb_used_bytes(lmdb) / page_bytes)
+            fc_lmdb_advice_map(&lmdb->advice, page - page_number * page_bytes, lmdb->map_bytes);
     }
     mdb_txn_abort(txn);
     lmdb->advised = true;
 }
 
-/* Waits until nobody reads, for the map to be moved. */
-static void shut(struct lmdb *lmdb)
+/* Waits until nobody reads, and keeps readers out so that the map can be moved or closed. */
+static void lock_out_readers(struct lmdb *lmdb)
 {
     fc_lmdb_gate_shut(&lmdb->gate);
     fc_lmdb_advice_map(&lmdb->advice, NULL, 0);
@@ -101,7 +105,7 @@ static void shut(struct lmdb *lmdb)
     pthread_mutex_lock(&lmdb->readers_mutex);
 }
 
-static void open_again(struct lmdb *lmdb)
+static void admit_readers(struct lmdb *lmdb)
 {
     pthread_mutex_unlock(&lmdb->readers_mutex);
     fc_lmdb_gate_open(&lmdb->gate);
@@ -113,17 +117,20 @@ bool fc_lmdb_has_room(const struct lmdb *lmdb, uint64_t bytes)
            lmdb->map_bytes - fc_lmdb_used_bytes(lmdb) >= bytes + margin_bytes(lmdb);
 }
 
-static enum fc_err set_map(struct lmdb *lmdb, uint64_t bytes)
+static enum fc_err grow_map(struct lmdb *lmdb, uint64_t bytes)
 {
     uint64_t limit = fc_lmdb_map_limit(lmdb);
     bytes = bytes < limit ? bytes : limit;
     if (bytes <= lmdb->map_bytes)
         return FC_OK;
+
     assert(!lmdb->open);
-    int rc = lmdb->journal ? fc_journal_settle(lmdb->journal) : 0; /* it holds transactions */
+    /* The journal's pins are read transactions, which must end before the map moves. */
+    int rc = lmdb->journal ? fc_journal_settle(lmdb->journal) : 0;
     if (rc)
         return fc_lmdb_translate(rc);
-    shut(lmdb);
+
+    lock_out_readers(lmdb);
     rc = mdb_env_set_mapsize(lmdb->env, bytes);
     if (rc) /* the old map may be gone */
         lmdb->must_reopen = true;
@@ -131,20 +138,21 @@ static enum fc_err set_map(struct lmdb *lmdb, uint64_t bytes)
         lmdb->map_bytes = bytes;
     if (!rc)
         fc_lmdb_advise(lmdb);
-    open_again(lmdb);
+    admit_readers(lmdb);
     return fc_lmdb_translate(rc);
 }
 
 enum fc_err fc_lmdb_grow_for(struct lmdb *lmdb, uint64_t bytes)
 {
-    uint64_t used = fc_lmdb_used_bytes(lmdb), want = lmdb->map_bytes;
-    while (want < fc_lmdb_map_limit(lmdb) && want - used < bytes + margin_bytes(lmdb))
-        want *= 2;
-    return set_map(lmdb, want);
+    uint64_t used = fc_lmdb_used_bytes(lmdb), new_bytes = lmdb->map_bytes;
+    while (new_bytes < fc_lmdb_map_limit(lmdb) && new_bytes - used < bytes + margin_bytes(lmdb))
+        new_bytes *= 2;
+    return grow_map(lmdb, new_bytes);
 }
 
-/* The map's end was met: what to say, and what to do about it later. */
-static enum fc_err note_map_full(struct lmdb *lmdb)
+/* Schedules growth of a full map and returns FC_E_MAP_FULL, or FC_E_FULL if the map is at its
+ * limit. */
+static enum fc_err handle_map_full(struct lmdb *lmdb)
 {
     if (lmdb->map_bytes >= fc_lmdb_map_limit(lmdb))
         return FC_E_FULL;
@@ -156,13 +164,11 @@ enum fc_err fc_lmdb_grow_when_idle(struct lmdb *lmdb)
 {
     if (lmdb->open || !lmdb->must_grow)
         return FC_OK;
-    enum fc_err err = set_map(lmdb, lmdb->map_bytes * 2);
+    enum fc_err err = grow_map(lmdb, lmdb->map_bytes * 2);
     if (!err)
         lmdb->must_grow = false;
     return err;
 }
-
-/* opening the environment */
 
 static enum fc_err open_env(struct lmdb *lmdb, const char *path, unsigned flags)
 {
@@ -171,6 +177,7 @@ static enum fc_err open_env(struct lmdb *lmdb, const char *path, unsigned flags)
     enum fc_err err = flags & MDB_NOLOCK ? FC_OK : fc_lmdb_reserve_locks(lmdb->dir, LOCKS_BYTES);
     if (err)
         return err;
+
     int rc = mdb_env_create(&lmdb->env);
     if (!rc)
         rc = mdb_env_set_maxdbs(lmdb->env, FC_TABLE_COUNT);
@@ -217,8 +224,9 @@ static int put_format(MDB_txn *txn)
     return rc ? rc : mdb_put(txn, dbi, &key, &value, 0);
 }
 
-/* Opens the tables of an environment that was just opened, making them if asked. */
-static enum fc_err enter(struct lmdb *lmdb, bool create)
+/* Checks the format of an environment that was just opened, and opens its tables. With `create`,
+ * writes the format and creates the tables. */
+static enum fc_err load_tables(struct lmdb *lmdb, bool create)
 {
     MDB_txn *txn;
     int rc = mdb_txn_begin(lmdb->env, NULL, create ? 0 : MDB_RDONLY, &txn);
@@ -233,8 +241,9 @@ static enum fc_err enter(struct lmdb *lmdb, bool create)
     return err;
 }
 
-/* The data file appears under its name with its tables in it, or not at all. */
-static enum fc_err create_data(struct lmdb *lmdb)
+/* Builds the data file under a temporary name, so that it appears with all its tables or not at
+ * all. */
+static enum fc_err create_data_file(struct lmdb *lmdb)
 {
     char *draft = fc_path_join(lmdb->dir, FC_LMDB_DRAFT);
     enum fc_err err = draft ? FC_OK : FC_E_NOMEM;
@@ -244,7 +253,8 @@ static enum fc_err create_data(struct lmdb *lmdb)
         err = open_env(lmdb, draft, MDB_NOLOCK);
     if (err)
         goto out;
-    err = enter(lmdb, true);
+
+    err = load_tables(lmdb, true);
     mdb_env_close(lmdb->env);
     lmdb->env = NULL;
     if (!err)
@@ -258,12 +268,10 @@ out:
     return err;
 }
 
-/* the journal */
-
 _Static_assert((int)FC_JOURNAL_HEAD_BYTES == (int)FC_LMDB_HEAD_BYTES, "it keeps one");
 
-/* The library uses no page again that a reader might still come to. */
-static int hold(void *ctx, struct fc_journal_state *state, void **held)
+/* The pin is a read transaction: LMDB does not reuse a page that a reader might still need. */
+static int pin_last_commit(void *ctx, struct fc_journal_state *state, void **pin)
 {
     const struct lmdb *lmdb = ctx;
     MDB_txn *txn = NULL;
@@ -272,21 +280,21 @@ static int hold(void *ctx, struct fc_journal_state *state, void **held)
         rc = EIO;
     if (!rc)
         rc = mdb_txn_begin(lmdb->env, NULL, MDB_RDONLY, &txn);
-    *held = txn;
+    *pin = txn;
     return rc;
 }
 
-static void release(void *held)
+static void unpin_commit(void *pin)
 {
-    mdb_txn_abort(held);
+    mdb_txn_abort(pin);
 }
 
 static enum fc_err start_journal(struct lmdb *lmdb)
 {
     struct fc_journal_store store = {.dir = lmdb->dir,
                                      .ctx = lmdb,
-                                     .hold = hold,
-                                     .release = release,
+                                     .hold = pin_last_commit,
+                                     .release = unpin_commit,
                                      .mark = fc_lmdb_pages_mark};
     int rc = mdb_env_get_fd(lmdb->env, &store.fd);
     assert(!rc);
@@ -311,7 +319,7 @@ int fc_lmdb_apply(const struct lmdb *lmdb, MDB_txn *txn, struct fc_span changes)
     return rc == MDB_NOTFOUND ? MDB_CORRUPTED : rc;
 }
 
-static int redo(const struct lmdb *lmdb, struct fc_span changes)
+static int replay_commit(const struct lmdb *lmdb, struct fc_span changes)
 {
     MDB_txn *txn;
     int rc = mdb_txn_begin(lmdb->env, NULL, 0, &txn);
@@ -324,40 +332,42 @@ static int redo(const struct lmdb *lmdb, struct fc_span changes)
     return rc;
 }
 
-/* Opens the environment of a file that has returned to its base. */
+/* Opens the environment of a file that has been rolled back to its base. LMDB refuses a marked
+ * file, so the mark is lifted meanwhile. */
 static enum fc_err open_base(struct lmdb *lmdb, const struct fc_lmdb_recovery *recovery)
 {
     enum fc_err err = fc_lmdb_recovery_unmark(recovery);
     if (!err)
         err = open_env(lmdb, lmdb->data, MDB_NOSYNC);
-    enum fc_err marked = fc_lmdb_recovery_mark(recovery);
-    err = err ? err : marked;
-    return err ? err : enter(lmdb, false);
+    enum fc_err mark_err = fc_lmdb_recovery_mark(recovery);
+    err = err ? err : mark_err;
+    return err ? err : load_tables(lmdb, false);
 }
 
-static enum fc_err grow_for_redo(const struct lmdb *lmdb)
+static enum fc_err grow_for_replay(const struct lmdb *lmdb)
 {
     return fc_lmdb_translate(
-        mdb_env_set_mapsize(lmdb->env, fc_lmdb_used_bytes(lmdb) + redo_room_bytes));
+        mdb_env_set_mapsize(lmdb->env, fc_lmdb_used_bytes(lmdb) + replay_map_bytes));
 }
 
-/* Each commit gets its number again, and the base stays whole: this can be cut off at any time. */
-static enum fc_err redo_all(struct lmdb *lmdb, const struct fc_lmdb_recovery *recovery)
+/* Replays the commits one by one, so that each gets its old number. A read transaction keeps the
+ * base intact, so the replay may be interrupted at any time. */
+static enum fc_err replay_journal(struct lmdb *lmdb, const struct fc_lmdb_recovery *recovery)
 {
     MDB_txn *base = NULL;
     enum fc_err err = open_base(lmdb, recovery);
     if (!err)
-        err = grow_for_redo(lmdb);
+        err = grow_for_replay(lmdb);
     if (!err)
         err = fc_lmdb_translate(mdb_txn_begin(lmdb->env, NULL, MDB_RDONLY, &base));
     for (uint32_t i = 0; i < recovery->redo && !err; i++)
-        err = fc_lmdb_translate(redo(lmdb, fc_buf_span(&recovery->left.changes[i])));
+        err = fc_lmdb_translate(replay_commit(lmdb, fc_buf_span(&recovery->left.changes[i])));
     mdb_txn_abort(base);
     fc_lmdb_close_env(lmdb);
     return err == FC_E_IO && fc_lmdb_is_full(lmdb->dir) ? FC_E_FULL : err;
 }
 
-static enum fc_err redo_in_overlay(struct lmdb *lmdb, MDB_txn *base, struct fc_span changes)
+static enum fc_err replay_into_overlay(struct lmdb *lmdb, MDB_txn *base, struct fc_span changes)
 {
     const struct fc_overlay_view next = {lmdb->deferred.view.overlay,
                                          lmdb->deferred.view.commit + 1};
@@ -366,6 +376,7 @@ static enum fc_err redo_in_overlay(struct lmdb *lmdb, MDB_txn *base, struct fc_s
         struct fc_journal_change change;
         if (!fc_journal_change_take(&changes, &change) || change.table >= FC_TABLE_COUNT)
             return FC_E_CORRUPT;
+
         struct fc_overlay_row row = fc_overlay_get(next, change.table, change.key);
         MDB_val key = val(change.key), value;
         bool existed =
@@ -391,29 +402,31 @@ static enum fc_err open_unreplayed(struct lmdb *lmdb, const struct fc_lmdb_recov
         err = fc_lmdb_translate(mdb_txn_begin(lmdb->env, NULL, MDB_RDONLY, &base));
     if (err)
         return err;
+
     struct fc_overlay *overlay = fc_lmdb_deferred_begin(&lmdb->deferred, mdb_txn_id(base));
     lmdb->unreplayed = true;
     lmdb->flush_error = ENOSPC;
     err = overlay ? FC_OK : FC_E_NOMEM;
     for (uint32_t i = 0; i < recovery->redo && !err; i++)
-        err = redo_in_overlay(lmdb, base, fc_buf_span(&recovery->left.changes[i]));
+        err = replay_into_overlay(lmdb, base, fc_buf_span(&recovery->left.changes[i]));
     fc_overlay_release(overlay);
     mdb_txn_abort(base);
     return err;
 }
 
-/* Of a store that was not closed, or could not flush when it was. */
+/* Recovers a store that was not closed, or that could not flush when it was. */
 static enum fc_err recover(struct lmdb *lmdb, struct fc_lmdb_damage *damage)
 {
     struct fc_lmdb_recovery recovery;
-    /* The journal has whatever an overlay had. A batch is one commit there. */
+    /* Drop any overlay: the journal has all of its rows. A batch counts as one commit there. */
     fc_lmdb_deferred_flushed(&lmdb->deferred, lmdb->unreplayed ? lmdb->deferred.view.commit : 1);
     lmdb->unreplayed = false;
     lmdb->flush_error = 0;
+
     enum fc_err err = fc_lmdb_recovery_begin(&recovery, lmdb->dir, damage);
     bool replays = !err && recovery.redo > 0;
     if (replays)
-        err = redo_all(lmdb, &recovery);
+        err = replay_journal(lmdb, &recovery);
     if (!err)
         err = fc_lmdb_recovery_end(&recovery);
     else if (replays && err == FC_E_FULL && !(damage && damage->found))
@@ -437,7 +450,7 @@ static enum fc_err open_recovered(struct lmdb *lmdb)
     if (!err)
         err = open_env(lmdb, lmdb->data, 0);
     if (!err)
-        err = enter(lmdb, false);
+        err = load_tables(lmdb, false);
     return !err && lmdb->journaled ? start_journal(lmdb) : err;
 }
 
@@ -451,7 +464,8 @@ static enum fc_err open_data(struct lmdb *lmdb, struct fc_lmdb_damage *damage)
         err = open_recovered(lmdb);
     if (err)
         return err;
-    (void)mdb_reader_check(lmdb->env, NULL);
+
+    (void)mdb_reader_check(lmdb->env, NULL); /* clears the slots of dead readers */
     MDB_envinfo info;
     int rc = mdb_env_info(lmdb->env, &info);
     assert(!rc);
@@ -463,7 +477,7 @@ static enum fc_err open_data(struct lmdb *lmdb, struct fc_lmdb_damage *damage)
 
 void fc_lmdb_suspend(struct lmdb *lmdb)
 {
-    shut(lmdb);
+    lock_out_readers(lmdb);
     for (struct lmdb_reader *reader = LIST_FIRST(&lmdb->readers); reader;
          reader = LIST_NEXT(reader, link)) {
         mdb_txn_abort(reader->at.txn);
@@ -478,7 +492,7 @@ enum fc_err fc_lmdb_resume(struct lmdb *lmdb)
     if (err)
         fc_lmdb_close_env(lmdb);
     lmdb->must_reopen = err != FC_OK;
-    open_again(lmdb);
+    admit_readers(lmdb);
     return err;
 }
 
@@ -496,13 +510,11 @@ bool fc_lmdb_is_unusable(const struct lmdb *lmdb)
     return lmdb->must_reopen || (lmdb->journal && fc_journal_failed(lmdb->journal));
 }
 
-/* deferred commits */
-
 enum fc_err fc_lmdb_write_error(struct lmdb *lmdb, int rc)
 {
     if (rc == MDB_MAP_FULL)
-        return note_map_full(lmdb);
-    if (rc == EIO && fc_lmdb_is_full(lmdb->dir)) /* the library's name for a short write */
+        return handle_map_full(lmdb);
+    if (rc == EIO && fc_lmdb_is_full(lmdb->dir)) /* LMDB reports a short write as EIO */
         return FC_E_FULL;
     return fc_lmdb_translate(rc);
 }
@@ -517,7 +529,8 @@ int fc_lmdb_put_row(MDB_txn *txn, MDB_dbi table, const struct fc_overlay_row *ro
 static int write_deferred(const struct lmdb *lmdb, MDB_txn *txn)
 {
     struct fc_overlay_view view = lmdb->deferred.view;
-    int rc = put_format(txn); /* the journal counts on a commit, even if the rows cancel out */
+    /* Write something in any case: the journal expects a commit, even if the rows cancel out. */
+    int rc = put_format(txn);
     for (enum fc_table table = 0; table < FC_TABLE_COUNT; table++) {
         struct fc_overlay_row row = fc_overlay_seek(view, table, fc_span("", 0));
         for (; row.node && !rc; row = fc_overlay_next(view, &row)) {
@@ -533,18 +546,19 @@ static int write_deferred(const struct lmdb *lmdb, MDB_txn *txn)
 static int commit_deferred(const struct lmdb *lmdb)
 {
     MDB_txn *txn = NULL;
-    bool noted = false;
+    bool journalled = false;
     int rc = mdb_txn_begin(lmdb->env, NULL, 0, &txn);
     if (!rc)
         rc = write_deferred(lmdb, txn);
     if (!rc)
-        rc = fc_journal_begin(lmdb->journal, &(struct fc_buf){0}, &noted);
+        rc = fc_journal_begin(lmdb->journal, &(struct fc_buf){0}, &journalled);
     if (rc) {
         mdb_txn_abort(txn);
         return rc;
     }
-    rc = mdb_env_set_flags(lmdb->env, MDB_NOSYNC, noted);
-    assert(!rc && noted);
+
+    rc = mdb_env_set_flags(lmdb->env, MDB_NOSYNC, journalled);
+    assert(!rc && journalled);
     rc = mdb_txn_commit(txn);
     fc_journal_end(lmdb->journal, !rc);
     return rc;
@@ -589,20 +603,23 @@ enum fc_err fc_lmdb_open_dir(struct lmdb *lmdb, bool create, struct fc_lmdb_dama
     }
     if (!err)
         err = fc_lmdb_lock(lmdb->dir, &lmdb->owner);
-    bool interrupted = false; /* a rewrite was, perhaps during its switch */
+
+    /* A leftover spare store means that a rewrite was interrupted, perhaps during its switch. */
+    bool interrupted = false;
     if (!err)
         err = fc_lmdb_flag_get(lmdb->dir, FC_LMDB_SPARE, &interrupted);
-    if (interrupted) /* if it stays, the next rewrite reports why */
+    if (interrupted) /* if this fails, the next rewrite reports why */
         (void)!fc_lmdb_spare_remove(lmdb->dir);
+
     if (!err && access(lmdb->data, F_OK))
-        err = errno == ENOENT && create ? create_data(lmdb) : fc_lmdb_errno(errno);
+        err = errno == ENOENT && create ? create_data_file(lmdb) : fc_lmdb_errno(errno);
     lmdb->dir_unsynced = interrupted;
     return err ? err : open_data(lmdb, damage);
 }
 
 enum fc_err fc_lmdb_complete_copy(const char *file)
 {
-    struct lmdb copy = {.flags = MDB_NOSUBDIR | MDB_NOLOCK, .map_bytes = map_bytes_least};
+    struct lmdb copy = {.flags = MDB_NOSUBDIR | MDB_NOLOCK, .map_bytes = map_bytes_min};
     struct fc_buf changes = {0};
     int fd = -1;
     enum fc_err err = open_env(&copy, file, MDB_NOSYNC);
@@ -611,9 +628,9 @@ enum fc_err fc_lmdb_complete_copy(const char *file)
     if (!err)
         err = fc_lmdb_cut_tail(fd, fc_lmdb_used_bytes(&copy), &changes);
     if (!err && changes.len > 0) {
-        err = enter(&copy, false);
-        err = err ? err : grow_for_redo(&copy);
-        err = err ? err : fc_lmdb_translate(redo(&copy, fc_buf_span(&changes)));
+        err = load_tables(&copy, false);
+        err = err ? err : grow_for_replay(&copy);
+        err = err ? err : fc_lmdb_translate(replay_commit(&copy, fc_buf_span(&changes)));
     }
     fc_lmdb_close_env(&copy);
     fc_buf_finish(&changes);
@@ -625,5 +642,5 @@ uint64_t fc_lmdb_first_map_bytes(const struct fc_kv_lmdb_config *config)
     uint64_t bytes = config->map_bytes ? config->map_bytes : map_bytes_default;
     if (config->map_bytes_max && bytes > config->map_bytes_max)
         bytes = config->map_bytes_max;
-    return bytes < map_bytes_least ? map_bytes_least : bytes;
+    return bytes < map_bytes_min ? map_bytes_min : bytes;
 }

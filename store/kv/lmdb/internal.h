@@ -1,4 +1,5 @@
-/* What the files of the LMDB backend share. Only they see the library's types. */
+/* Types and functions shared by the files of the LMDB backend, the only ones that see LMDB's own
+ * types. A function that returns an int returns 0, an LMDB error code or an errno value. */
 #ifndef FC_STORE_KV_LMDB_INTERNAL_H
 #define FC_STORE_KV_LMDB_INTERNAL_H
 
@@ -13,16 +14,19 @@
 #include "store/kv/lmdb/lmdb.h"
 #include "store/kv/lmdb/madvise.h"
 
+/* FORMAT is the version of the table layout. */
 enum { FORMAT = 1, READERS_MAX = 1024 };
+/* After this many steps of a cursor, or writes in a transaction, the access counts as a scan, for
+ * which read-ahead is turned on (madvise.h). */
+enum { PASS_STEPS = 256, PASS_CHANGES = 1024 };
 enum {
-    PASS_STEPS = 256,
-    PASS_CHANGES = 1024
-}; /* of a cursor, a transaction: it goes through many */
-enum {
-    DEFERRED_CHANGES_BYTES = 64 * 1024, /* of one transaction; a larger one is written directly */
-    TICK_US = 5 * 1000 * 1000,
-    OVERLAY_BYTES = 8 * 1024 * 1024,    /* only aborted writes take it so far */
-    FLUSH_ROOM_BYTES = 32 * 1024 * 1024 /* of the map, which cannot grow before the flush */
+    /* A transaction with more changes than this is not deferred. */
+    DEFERRED_CHANGES_BYTES = 64 * 1024,
+    TICK_US = 5 * 1000 * 1000, /* the interval between flushes */
+    /* The overlay is flushed at this size, which only aborted writes can make it reach. */
+    OVERLAY_BYTES = 8 * 1024 * 1024,
+    /* The free map space that deferring needs, because the map cannot grow before the flush. */
+    FLUSH_ROOM_BYTES = 32 * 1024 * 1024
 };
 
 static const uint64_t map_bytes_default = (uint64_t)1 << 30;
@@ -38,40 +42,51 @@ static const char *const table_names[FC_TABLE_COUNT] = {
 struct lmdb {
     struct fc_kv base;
     char *dir;
-    char *data;
-    int owner; /* the locked file */
+    char *data; /* the path of the data file */
+    int owner;  /* descriptor of the lock file that makes this process the owner */
     MDB_env *env;
-    unsigned flags; /* that it is always opened with */
+    unsigned flags; /* always passed to mdb_env_open */
     MDB_dbi tables[FC_TABLE_COUNT];
-    MDB_dbi names; /* the table of tables */
+    MDB_dbi names; /* LMDB's main database, which lists the tables */
+
     uint64_t map_bytes;
-    uint64_t map_bytes_max;
-    uint64_t large_bytes;
+    uint64_t map_bytes_max; /* 0 for no limit */
+    uint64_t large_bytes;   /* the size from which read-ahead is turned off */
+
     bool journaled;
-    struct fc_journal *journal; /* while the environment is open, if it is journaled */
-    struct fc_buf changes;      /* of the writer, for the journal */
+    struct fc_journal *journal; /* exists while a journalled environment is open */
+    struct fc_buf changes;      /* the write transaction's changes, encoded for the journal */
     struct fc_lmdb_advice advice;
-    bool advised; /* of this map */
-    unsigned open;
-    struct lmdb_txn *writer;
-    bool must_grow;           /* a transaction ran out of map */
-    bool must_reopen;         /* the environment is not usable */
-    struct fc_lmdb_gate gate; /* held shut while any of the above changes that a reader looks at */
-    /* Held while the list changes, or its transactions end, or the map moves under them; never
-     * for as long as somebody reads: a reader comes and goes while a copy leaves. */
+    bool advised; /* fc_lmdb_advise has dealt with the current map */
+
+    unsigned open;           /* how many transactions are open, not counting readers' */
+    struct lmdb_txn *writer; /* the open write transaction, or NULL */
+    bool must_grow;          /* a transaction ran out of map space */
+    bool must_reopen;        /* the environment is not usable */
+
+    /* A readers-writer lock. It is held exclusively ("shut") to change any member above that
+     * readers use. */
+    struct fc_lmdb_gate gate;
+    /* Held while the list changes, while its transactions are ended, and while the map moves. It is
+     * not held during reads, so readers can come and go during a long copy. */
     pthread_mutex_t readers_mutex; /* guards `readers` */
     LIST_HEAD(, lmdb_reader) readers;
-    void (*written)(void *ctx, enum fc_table table,
-                    struct fc_span key); /* while there is a spare */
+
+    /* Called for each write while the store is being rewritten (rewrite.h); otherwise NULL. */
+    void (*written)(void *ctx, enum fc_table table, struct fc_span key);
     void *written_ctx;
+
     struct fc_lmdb_deferred deferred;
-    bool defers;
+    bool defers; /* commits may be deferred */
+    /* How many more commits go directly to the file before deferring starts, and the limit of that
+     * allowance. */
     uint32_t direct_left, direct_commits;
-    uint64_t tick_us;       /* when the next is due */
+    uint64_t tick_us;       /* when the next periodic flush is due */
     atomic_int flush_error; /* of the last flush, while its commits are missing from the file */
-    bool unreplayed; /* the overlay holds the journal of a crash: the disk has no room to replay it
-                      */
-    bool dir_unsynced; /* a power cut could undo the switch: nothing may be committed */
+    /* The overlay holds the journal left by a crash, because the disk has no space to replay it. */
+    bool unreplayed;
+    /* A power cut could undo the switch to a rewritten file, so nothing may be committed. */
+    bool dir_unsynced;
 };
 
 struct lmdb_txn {
@@ -79,21 +94,24 @@ struct lmdb_txn {
     struct lmdb *lmdb;
     MDB_txn *txn;
     bool write;
-    enum fc_err failed;
+    enum fc_err failed; /* the first write error; it fails later writes and the commit */
     LIST_HEAD(, lmdb_cursor) cursors;
-    uint64_t changes; /* how many writes there were, for cursors to notice */
-    uint64_t bytes;   /* of the rows that were written */
-    atomic_bool cut;  /* a reader's: nothing more is to be read */
-    uint64_t number;
-    struct fc_overlay_view view;   /* deferred rows, which hide those of `txn`; mostly none */
+    uint64_t changes;              /* counts writes, so that cursors notice them */
+    uint64_t bytes;                /* of the rows that were written */
+    atomic_bool cut;               /* the reader was cancelled: reads fail with FC_E_CLOSED */
+    uint64_t number;               /* its commit number (deferred.h) */
+    struct fc_overlay_view view;   /* deferred rows, if any, which hide those of `txn` */
     bool defers;                   /* a writer that writes to the overlay: `txn` only reads */
-    int64_t added[FC_TABLE_COUNT]; /* rows, by such a writer */
-    struct fc_overlay *flushed;    /* after it stops deferring: its caller may still point there */
+    int64_t added[FC_TABLE_COUNT]; /* such a writer's net change in each table's row count */
+    /* The overlay of a writer that has stopped deferring, kept because its caller may still point
+     * into it. */
+    struct fc_overlay *flushed;
 };
 
 struct lmdb_reader {
     struct fc_kv_reader base;
-    struct lmdb_txn at; /* its transaction is kept from one begin to the next; NULL: none */
+    /* The reader's transaction. `at.txn` is reused from one read to the next, and may be NULL. */
+    struct lmdb_txn at;
     LIST_ENTRY(lmdb_reader) link;
 };
 
@@ -104,18 +122,19 @@ struct lmdb_cursor {
     MDB_cursor *cursor;
     enum fc_table table;
     struct fc_overlay_row ahead; /* while `on_row`: the first deferred row after the key */
-    bool on_row;                 /* the library's cursor stands on the key... */
-    uint64_t changes;            /* ...as long as the transaction's count is this */
-    uint32_t steps;              /* from row to row, up to PASS_STEPS */
-    size_t key_len;              /* 0: it is before the first row */
-    uint8_t key[FC_KV_KEY_BYTES_MAX];
+    /* LMDB's cursor is on `key`, provided that `changes` still equals the transaction's. */
+    bool on_row;
+    uint64_t changes;
+    uint32_t steps; /* calls of fc_lmdb_next since the last seek, up to PASS_STEPS */
+    size_t key_len; /* 0 before the first row */
+    uint8_t key[FC_KV_KEY_BYTES_MAX]; /* the current position */
 };
 
 static inline MDB_val val(struct fc_span span)
 {
     MDB_val val = {.mv_size = span.len};
     const void *data = span.data ? span.data : (const uint8_t *)"";
-    memcpy(&val.mv_data, &data, sizeof data); /* the library does not write there */
+    memcpy(&val.mv_data, &data, sizeof data); /* drops const: LMDB does not write there */
     return val;
 }
 
@@ -131,28 +150,42 @@ static inline bool is_cut(const struct lmdb_txn *txn)
 
 /* -- env.c ------------------------------------------------------------------------------------- */
 
+/* Converts an LMDB error code or an errno value. */
 enum fc_err fc_lmdb_translate(int rc);
 uint64_t fc_lmdb_used_bytes(const struct lmdb *lmdb);
 uint64_t fc_lmdb_map_limit(const struct lmdb *lmdb);
-/* The library does not say where its map is. A value that it hands out lies in a page of it, and a
- * page begins with its number. No transaction is open. */
+/* Turns off read-ahead once the store is large (madvise.h). No transaction may be open. */
 void fc_lmdb_advise(struct lmdb *lmdb);
+/* Whether the map has `bytes` free, plus a safety margin. */
 bool fc_lmdb_has_room(const struct lmdb *lmdb, uint64_t bytes);
-/* Doubles the map until there is room for `bytes` and the margin. */
+/* Doubles the map until it has `bytes` and the margin free, or reaches its limit. */
 enum fc_err fc_lmdb_grow_for(struct lmdb *lmdb, uint64_t bytes);
+/* Doubles the map if a transaction ran out of space and none is open now. */
 enum fc_err fc_lmdb_grow_when_idle(struct lmdb *lmdb);
+/* Applies changes in the journal's encoding to `txn`. */
 int fc_lmdb_apply(const struct lmdb *lmdb, MDB_txn *txn, struct fc_span changes);
 void fc_lmdb_close_env(struct lmdb *lmdb);
+/* Waits for the readers to leave and closes the environment. They stay locked out until
+ * fc_lmdb_resume. */
 void fc_lmdb_suspend(struct lmdb *lmdb);
+/* Opens the environment again, with recovery, and lets the readers back in even if that fails. */
 enum fc_err fc_lmdb_resume(struct lmdb *lmdb);
 enum fc_err fc_lmdb_reopen(struct lmdb *lmdb);
+/* Whether the environment must be reopened before it can be used. */
 bool fc_lmdb_is_unusable(const struct lmdb *lmdb);
+/* Like fc_lmdb_translate, for a failed write. Detects a full disk, and schedules growth for a full
+ * map. */
 enum fc_err fc_lmdb_write_error(struct lmdb *lmdb, int rc);
+/* Stores a row. An append that turns out not to be at the table's end becomes an ordinary put. */
 int fc_lmdb_put_row(MDB_txn *txn, MDB_dbi table, const struct fc_overlay_row *row);
+/* Writes all deferred commits to the data file as one commit. */
 int fc_lmdb_flush(struct lmdb *lmdb);
-/* If the library has given up or the map is too small, reopening replays the journal instead. */
+/* Flushes. If LMDB has given up the environment or the map is too small, reopens the store, which
+ * replays the journal instead. */
 enum fc_err fc_lmdb_flush_or_replay(struct lmdb *lmdb);
 bool fc_lmdb_can_defer(const struct lmdb *lmdb);
+/* Locks the store's directory, creates the data file if needed and allowed, and opens it with
+ * recovery. `damage` may be NULL. */
 enum fc_err fc_lmdb_open_dir(struct lmdb *lmdb, bool create, struct fc_lmdb_damage *damage);
 /* Applies and removes the changes that follow the pages of a copy, if there are any. Not synced. */
 enum fc_err fc_lmdb_complete_copy(const char *file);
@@ -172,20 +205,23 @@ enum fc_err fc_lmdb_seek_before(struct fc_kv_cursor *base, struct fc_span key,
 
 /* -- txn.c ------------------------------------------------------------------------------------- */
 
+/* Gets the environment ready for a new transaction: reopens, flushes or grows it as needed. */
 enum fc_err fc_lmdb_prepare(struct lmdb *lmdb, bool write);
 enum fc_err fc_lmdb_begin(struct fc_kv *kv, bool write, struct fc_txn **txn);
 void fc_lmdb_abort(struct fc_txn *base);
 enum fc_err fc_lmdb_commit(struct fc_txn *base);
 enum fc_err fc_lmdb_get(struct fc_txn *base, enum fc_table table, struct fc_span key,
                         struct fc_span *value);
-/* Of a writer, the rows as they were committed. */
+/* In a write transaction, this prefetches the rows as they were last committed. */
 void fc_lmdb_prefetch_rows(struct fc_txn *base, enum fc_table table, const struct fc_kv_keys *keys);
 enum fc_err fc_lmdb_put(struct fc_txn *base, enum fc_table table, struct fc_span key,
                         struct fc_span value, bool append);
 enum fc_err fc_lmdb_del(struct fc_txn *base, enum fc_table table, struct fc_span key);
 enum fc_err fc_lmdb_clear(struct fc_txn *base, enum fc_table table);
-/* Before its first write a transaction needs no mark: it can begin again. */
+/* Sets a savepoint, or returns false. That works only before the first write, when rolling back
+ * just means beginning the transaction again. */
 bool fc_lmdb_mark(struct fc_txn *base);
+/* Ends the savepoint, and with `undo` rolls back to it. */
 enum fc_err fc_lmdb_unmark(struct fc_txn *base, bool undo);
 
 #endif

@@ -14,7 +14,7 @@ void fc_lmdb_advice_finish(struct fc_lmdb_advice *advice)
 }
 
 /* If the advice is ignored, only time is lost. */
-static void tell(const struct fc_lmdb_advice *advice)
+static void apply_advice(const struct fc_lmdb_advice *advice)
 {
     if (advice->map)
         (void)madvise(advice->map, advice->bytes, advice->passes > 0 ? MADV_NORMAL : MADV_RANDOM);
@@ -25,7 +25,7 @@ void fc_lmdb_advice_map(struct fc_lmdb_advice *advice, void *map, size_t bytes)
     pthread_mutex_lock(&advice->mutex);
     advice->map = map;
     advice->bytes = bytes;
-    tell(advice);
+    apply_advice(advice);
     pthread_mutex_unlock(&advice->mutex);
 }
 
@@ -41,6 +41,6 @@ void fc_lmdb_advice_pass(struct fc_lmdb_advice *advice, bool begins)
 {
     pthread_mutex_lock(&advice->mutex);
     if (begins ? advice->passes++ == 0 : --advice->passes == 0)
-        tell(advice);
+        apply_advice(advice);
     pthread_mutex_unlock(&advice->mutex);
 }

@@ -11,9 +11,9 @@
 
 struct fc_lmdb_advice {
     pthread_mutex_t mutex; /* guards the members below */
-    void *map;             /* NULL: no advice is given */
+    void *map;             /* NULL if no advice is to be given */
     size_t bytes;
-    unsigned passes; /* in progress */
+    unsigned passes; /* how many scans are in progress */
 };
 void fc_lmdb_advice_init(struct fc_lmdb_advice *advice);
 void fc_lmdb_advice_finish(struct fc_lmdb_advice *advice);

@@ -31,6 +31,7 @@ enum fc_err fc_lmdb_recovery_mark(const struct fc_lmdb_recovery *recovery)
     return set_mark(recovery, FC_JOURNAL_NEEDED);
 }
 
+/* Opens the data file, and reads its mark, its newest commit and the journal. */
 static enum fc_err read_files(struct fc_lmdb_recovery *recovery, struct fc_journal_state *newest)
 {
     char *path = fc_path_join(recovery->dir, FC_LMDB_DATA);
@@ -39,6 +40,7 @@ static enum fc_err read_files(struct fc_lmdb_recovery *recovery, struct fc_journ
     recovery->fd = open(path, O_RDWR | O_CLOEXEC);
     enum fc_err err = recovery->fd < 0 ? fc_lmdb_errno(errno) : FC_OK;
     free(path);
+
     if (!err)
         err = fc_lmdb_pages_marked(recovery->fd, &recovery->mark);
     if (!err)
@@ -47,20 +49,21 @@ static enum fc_err read_files(struct fc_lmdb_recovery *recovery, struct fc_journ
 }
 
 /* Whether the journal's latest record reaches the data file's newest commit. */
-static bool covers(const struct fc_journal_left *left, uint64_t newest)
+static bool journal_covers(const struct fc_journal_left *journal, uint64_t newest)
 {
-    return left->last > 0 && newest >= left->base.number && newest <= left->last;
+    return journal->last > 0 && newest >= journal->base.number && newest <= journal->last;
 }
 
-/* An unmarked file that is ahead of the journal ended with a commit that the store synced itself.
- * One that is behind the base is not the file that this journal belongs to. */
+/* Version 0.2 set no mark, so an unmarked file needs a journal that covers it. If the file is ahead
+ * of the journal, it ended with a commit that the store synced itself. If it is behind the base,
+ * the journal belongs to another file. */
 static bool needs_journal(const struct fc_lmdb_recovery *recovery, uint64_t newest)
 {
     return recovery->mark == FC_JOURNAL_NEEDED ||
-           (recovery->mark == FC_JOURNAL_NONE && covers(&recovery->left, newest));
+           (recovery->mark == FC_JOURNAL_NONE && journal_covers(&recovery->left, newest));
 }
 
-static enum fc_err return_to_base(struct fc_lmdb_recovery *recovery)
+static enum fc_err roll_back_to_base(struct fc_lmdb_recovery *recovery)
 {
     enum fc_err err = fc_lmdb_recovery_mark(recovery);
     recovery->mark = FC_JOURNAL_NEEDED;
@@ -72,30 +75,34 @@ static enum fc_err return_to_base(struct fc_lmdb_recovery *recovery)
 
 /* -- repair ------------------------------------------------------------------------------------ */
 
-/* The base of a journal whose end is there is known to be complete, while the newest commit may
- * consist of any mixture of pages. Without that end, later commits may have reused the base's
- * pages, and the newest commit is the better candidate. Either must pass a check of all pages. */
+/* Chooses what a repair keeps: the journal's base (`*to_base`) or the file's newest commit.
+ *
+ * If the journal reaches the newest commit, its base is known to be complete, while the newest
+ * commit may consist of any mixture of pages. Otherwise later commits may have reused the base's
+ * pages, and the newest commit is the better candidate. If the preferred one fails a check of all
+ * pages, the other is tried. */
 static enum fc_err choose_commit(const struct fc_lmdb_recovery *recovery,
                                  const struct fc_journal_state *newest, bool *to_base)
 {
-    const struct fc_journal_left *left = &recovery->left;
-    *to_base = covers(left, newest->number);
+    const struct fc_journal_left *journal = &recovery->left;
+    *to_base = journal_covers(journal, newest->number);
     enum fc_err err = fc_lmdb_pages_check_head(
-        recovery->fd, *to_base ? left->base.head : newest->head, FC_LMDB_PAGES_ALL);
-    if (err != FC_E_CORRUPT || left->last == 0 || left->base.number > newest->number)
+        recovery->fd, *to_base ? journal->base.head : newest->head, FC_LMDB_PAGES_ALL);
+    if (err != FC_E_CORRUPT || journal->last == 0 || journal->base.number > newest->number)
         return err;
+
     *to_base = !*to_base;
-    return fc_lmdb_pages_check_head(recovery->fd, *to_base ? left->base.head : newest->head,
+    return fc_lmdb_pages_check_head(recovery->fd, *to_base ? journal->base.head : newest->head,
                                     FC_LMDB_PAGES_ALL);
 }
 
-static void report_lost_changes(const struct fc_journal_left *left,
+static void report_lost_changes(const struct fc_journal_left *journal,
                                 const struct fc_lmdb_damage *damage)
 {
     for (uint32_t i = 0; i < FC_JOURNAL_COMMITS_MAX && damage->lost_change; i++) {
-        struct fc_span changes = fc_buf_span(&left->changes[i]);
+        struct fc_span changes = fc_buf_span(&journal->changes[i]);
         struct fc_journal_change change;
-        if (left->base.number + i < damage->kept)
+        if (journal->base.number + i < damage->kept)
             continue;
         while (fc_journal_change_take(&changes, &change) && change.table < FC_TABLE_COUNT)
             damage->lost_change(damage->ctx, (enum fc_table)change.table, change.key);
@@ -105,18 +112,19 @@ static void report_lost_changes(const struct fc_journal_left *left,
 static enum fc_err repair(struct fc_lmdb_recovery *recovery, const struct fc_journal_state *newest,
                           struct fc_lmdb_damage *damage)
 {
-    const struct fc_journal_left *left = &recovery->left;
+    const struct fc_journal_left *journal = &recovery->left;
     bool to_base = false;
     enum fc_err err = choose_commit(recovery, newest, &to_base);
     if (!err)
         err = fc_lmdb_flag_set(recovery->dir, FC_LMDB_REPAIR, true);
     if (err)
         return err;
-    damage->counted = covers(left, newest->number) && !left->batched;
-    damage->kept = to_base ? left->base.number + left->intact : newest->number;
-    damage->lost = (left->last > newest->number ? left->last : newest->number) - damage->kept;
-    report_lost_changes(left, damage);
-    return to_base ? return_to_base(recovery) : FC_OK;
+
+    damage->counted = journal_covers(journal, newest->number) && !journal->batched;
+    damage->kept = to_base ? journal->base.number + journal->intact : newest->number;
+    damage->lost = (journal->last > newest->number ? journal->last : newest->number) - damage->kept;
+    report_lost_changes(journal, damage);
+    return to_base ? roll_back_to_base(recovery) : FC_OK;
 }
 
 enum fc_err fc_lmdb_repair_end(const char *dir)
@@ -129,7 +137,7 @@ enum fc_err fc_lmdb_repair_end(const char *dir)
 enum fc_err fc_lmdb_recovery_begin(struct fc_lmdb_recovery *recovery, const char *dir,
                                    struct fc_lmdb_damage *damage)
 {
-    const struct fc_journal_left *left = &recovery->left;
+    const struct fc_journal_left *journal = &recovery->left;
     struct fc_lmdb_damage unreported = {0};
     struct fc_journal_state newest = {0};
     *recovery = (struct fc_lmdb_recovery){.dir = dir, .fd = -1};
@@ -139,31 +147,35 @@ enum fc_err fc_lmdb_recovery_begin(struct fc_lmdb_recovery *recovery, const char
         err = fc_lmdb_flag_get(dir, FC_LMDB_REPAIR, &damage->resumed);
     if (err)
         return err;
+
     bool needed = needs_journal(recovery, newest.number);
-    /* A rollback would pull the pages from under another reader, and the library would go on from
-     * the commit number in the lock file, which it resets only when it is alone. */
+    /* No other process may have the file open. A rollback would change pages that it is reading,
+     * and LMDB would continue from the commit number in the lock file, which it resets only when it
+     * has the file to itself. */
     damage->shared = needed && fc_lmdb_is_shared(dir, &damage->shared_pid);
     if (damage->shared)
         return FC_E_LOCKED;
-    bool usable = needed && covers(left, newest.number) && left->count > 0;
+
+    bool usable = needed && journal_covers(journal, newest.number) && journal->count > 0;
     if (usable) /* an older program may have written over the base of an unmarked file */
-        err = fc_lmdb_pages_check_head(recovery->fd, left->base.head, FC_LMDB_PAGES_HEAD);
+        err = fc_lmdb_pages_check_head(recovery->fd, journal->base.head, FC_LMDB_PAGES_HEAD);
     if (err && err != FC_E_CORRUPT)
         return err;
+
     bool damaged = needed && (!usable || err);
     damage->found = damaged || damage->resumed;
     if (damage->found && !damage->repair)
         return FC_E_CORRUPT;
     if (damaged)
         return repair(recovery, &newest, damage);
-    damage->kept = needed ? left->last : newest.number;
-    return needed ? return_to_base(recovery) : FC_OK;
+    damage->kept = needed ? journal->last : newest.number;
+    return needed ? roll_back_to_base(recovery) : FC_OK;
 }
 
 enum fc_err fc_lmdb_recovery_end(struct fc_lmdb_recovery *recovery)
 {
     bool marked = recovery->mark != FC_JOURNAL_NONE;
-    /* Even without a replay: a commit may have been the last thing that a process did. */
+    /* Sync even without a replay: the last process may have ended just after an unsynced commit. */
     enum fc_err err = marked || recovery->left.last > 0 ? sync_data(recovery) : FC_OK;
     if (!err && marked)
         err = set_mark(recovery, FC_JOURNAL_IDLE);

@@ -7,9 +7,9 @@
 #include "store/kv/core/kv.h"
 #include "store/kv/journal/journal.h"
 
-/* A journal is damaged when it lacks a record that the data file needs. Such a store does not open
- * (FC_E_CORRUPT) without `repair`. With it, the store returns to its last good commit; if there is
- * none the error is the same, and nothing is changed. */
+/* A journal is damaged when it lacks a record that the data file needs. Without `repair`, opening
+ * such a store fails with FC_E_CORRUPT. With it, the store is rolled back to its last good commit;
+ * if there is none, the error is the same and nothing is changed. */
 struct fc_lmdb_damage {
     bool repair;
     /* NULL, or called for each change of the lost commits that can still be read. */
@@ -19,29 +19,30 @@ struct fc_lmdb_damage {
     /* Results. */
     bool shared;    /* recovery has to wait (FC_E_LOCKED): another process has the data file open */
     int shared_pid; /* that process, or 0 */
-    bool found;
-    bool resumed;  /* an earlier repair was interrupted; what that one dropped is not counted */
-    bool counted;  /* else the journal's end is gone, and more commits may have been lost */
-    uint64_t kept; /* number of the last good commit */
-    uint64_t lost; /* commits after it */
+    bool found;     /* the journal is damaged, or a repair is unfinished */
+    bool resumed;   /* an earlier repair was interrupted; what that one dropped is not counted */
+    bool counted;   /* `lost` is exact; otherwise more commits may have been lost */
+    uint64_t kept;  /* number of the last good commit */
+    uint64_t lost;  /* commits after it */
 };
-/* Ends a repair. Until then the store opens with `repair` only, so that whatever else a rollback
- * requires of the caller cannot be skipped by a crash. FC_E_IO, FC_E_NOMEM. */
+/* Ends a repair. Until then the store opens only with `repair`, so that a crash cannot make the
+ * caller skip whatever else a rollback requires. Fails with FC_E_IO or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_lmdb_repair_end(const char *dir);
 
 struct fc_lmdb_recovery {
     const char *dir;
     int fd; /* of the data file */
     enum fc_journal_mark mark;
-    struct fc_journal_left left;
-    uint32_t redo; /* how many of its records the caller has to replay */
+    struct fc_journal_left left; /* the parsed journal */
+    uint32_t redo;               /* how many of its records the caller has to replay */
 };
-/* Returns the data file to the commit from which the replay starts. `damage` may be NULL. Finish
- * `recovery` in either case. FC_E_CORRUPT, FC_E_VERSION, FC_E_LOCKED, FC_E_FULL, FC_E_IO,
- * FC_E_NOMEM. */
+/* Rolls the data file back to the commit from which the replay starts. `damage` may be NULL. Finish
+ * `recovery` even on failure. Fails with FC_E_CORRUPT, FC_E_VERSION, FC_E_LOCKED, FC_E_FULL,
+ * FC_E_IO or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_lmdb_recovery_begin(struct fc_lmdb_recovery *recovery, const char *dir,
                                                struct fc_lmdb_damage *damage);
-/* Before and after the library opens the file for the replay: it refuses a marked one. */
+/* LMDB refuses a marked file. So remove the mark before it opens the file for the replay, and set
+ * it again afterwards. */
 FC_MUST_USE enum fc_err fc_lmdb_recovery_unmark(const struct fc_lmdb_recovery *recovery);
 FC_MUST_USE enum fc_err fc_lmdb_recovery_mark(const struct fc_lmdb_recovery *recovery);
 /* Syncs the data file, then removes the journal and the mark. */
