@@ -111,7 +111,9 @@ static enum fc_err merge_forward(struct lmdb_cursor *cursor, int rc, MDB_val key
     }
 
     cursor->on_row = false;
-    return rc ? fc_lmdb_translate(rc) : return_file_row(cursor, key, data, found, value);
+    if (rc)
+        return fc_lmdb_translate(rc);
+    return return_file_row(cursor, key, data, found, value);
 }
 
 /* Finds the first deferred row from `key` on, or with `after` strictly after it. */
@@ -151,8 +153,11 @@ enum fc_err fc_lmdb_next(struct fc_kv_cursor *base, struct fc_span *found, struc
 
     MDB_val file_key = {0}, file_value = {0};
     int rc;
-    if (cursor->steps < PASS_STEPS && ++cursor->steps == PASS_STEPS)
-        fc_lmdb_advice_pass(&cursor->txn->lmdb->advice, true);
+    if (cursor->steps < PASS_STEPS) {
+        cursor->steps++;
+        if (cursor->steps == PASS_STEPS)
+            fc_lmdb_advice_pass(&cursor->txn->lmdb->advice, true);
+    }
 
     if (cursor->on_row && cursor->changes == cursor->txn->changes) {
         rc = mdb_cursor_get(cursor->cursor, &file_key, &file_value, MDB_NEXT);
@@ -176,7 +181,9 @@ enum fc_err fc_lmdb_seek_before(struct fc_kv_cursor *base, struct fc_span key,
     /* Find the preceding row in the overlay and in the file. An empty key asks for the last row. */
     if (view.overlay)
         row = fc_overlay_before(view, cursor->table, key);
-    int rc = key.len ? seek_in_file(cursor, key, &file_key, &file_value) : MDB_NOTFOUND;
+    int rc = MDB_NOTFOUND;
+    if (key.len)
+        rc = seek_in_file(cursor, key, &file_key, &file_value);
     if (!rc)
         rc = mdb_cursor_get(cursor->cursor, &file_key, &file_value, MDB_PREV);
     else if (rc == MDB_NOTFOUND)

@@ -40,7 +40,12 @@ void *fc_lmdb_advice_mapped(struct fc_lmdb_advice *advice)
 void fc_lmdb_advice_pass(struct fc_lmdb_advice *advice, bool begins)
 {
     pthread_mutex_lock(&advice->mutex);
-    if (begins ? advice->passes++ == 0 : --advice->passes == 0)
+    const bool was_scanning = advice->passes > 0;
+    if (begins)
+        advice->passes++;
+    else
+        advice->passes--;
+    if ((advice->passes > 0) != was_scanning)
         apply_advice(advice);
     pthread_mutex_unlock(&advice->mutex);
 }

@@ -37,7 +37,10 @@ static bool find_node(const uint8_t *page, uint32_t page_bytes, const struct pag
         unsigned middle = (low + high) / 2;
         if (node_at(page, page_bytes, header, middle, node) != FC_OK)
             return false;
-        *(fc_span_cmp(node->key, key) <= 0 ? &low : &high) = middle;
+        if (fc_span_cmp(node->key, key) <= 0)
+            low = middle;
+        else
+            high = middle;
     }
     return node_at(page, page_bytes, header, low, node) == FC_OK;
 }
@@ -63,8 +66,8 @@ static struct descent descend_one_level(const struct fc_lmdb_map *map, struct de
         return end;
 
     memcpy(&overflow_page, node.data.data, sizeof overflow_page);
-    return descent_at(map, overflow_page,
-                      (HEADER_BYTES + (uint64_t)node.data_len - 1) / map->page_bytes + 1);
+    const uint64_t last_byte = HEADER_BYTES + (uint64_t)node.data_len - 1;
+    return descent_at(map, overflow_page, last_byte / map->page_bytes + 1);
 }
 
 /* This thread's major page faults. mincore(2) would answer without blocking, but systemd's system
@@ -82,9 +85,9 @@ static bool sample_has_page_fault(const struct fc_lmdb_map *map, const struct ta
     uint8_t key_buf[FC_KV_KEY_BYTES_MAX];
     long before = major_faults();
     for (size_t i = 0; i < SAMPLE_ROWS; i++) {
-        struct fc_span key =
-            keys->key(keys->ctx, (2 * i + 1) * keys->count / SAMPLE_ROWS / 2, key_buf);
-        struct descent descent = descent_at(map, table->root, key.len > 0);
+        const size_t index = (2 * i + 1) * keys->count / SAMPLE_ROWS / 2; /* middle of part i */
+        struct fc_span key = keys->key(keys->ctx, index, key_buf);
+        struct descent descent = descent_at(map, table->root, key.len > 0 ? 1 : 0);
         for (unsigned depth = 0; depth <= table->depth && descent.pages > 0; depth++)
             descent = descend_one_level(map, descent, key);
         if (major_faults() != before)
