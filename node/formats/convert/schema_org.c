@@ -296,7 +296,7 @@ static bool add_value(struct conversion *conv, const struct row *row, struct sta
 {
     const struct fc_rdf_triple triple = statement->triple;
     const struct fc_span language = fc_rdf_term(conv->rdf, triple.o).language;
-    bool done = true;
+    bool converted = true;
     conv->map.language = language.len > 0 ? (const char *)language.data : NULL;
     if (row->shape) {
         add_node(conv, triple.s, row, triple.o);
@@ -304,10 +304,10 @@ static bool add_value(struct conversion *conv, const struct row *row, struct sta
         return add_geometry(conv, triple.s, triple.o); /* the exact shape stays too */
     } else {
         const char *text = simple_text(conv, triple.o, row->form);
-        done = text && add_text(conv, triple.s, row, text);
+        converted = text && add_text(conv, triple.s, row, text);
     }
-    statement->converted = statement->converted || done;
-    return done;
+    statement->converted = statement->converted || converted;
+    return converted;
 }
 
 /* DCAT-AP requires an access URL. */
@@ -440,13 +440,13 @@ static bool is_entry(const struct conversion *conv, fc_rdf_id node, struct run r
 
 /* The list of a DataCatalog becomes that of a dcat:Catalog. A blank node in any other list is
  * taken out of it, because only a node that belongs to no other gets a key. */
-static void convert_listing(struct conversion *conv, struct statement *at)
+static void convert_listing(struct conversion *conv, struct statement *statement)
 {
-    const struct fc_rdf_triple triple = at->triple;
+    const struct fc_rdf_triple triple = statement->triple;
     const char *name = schema_name(conv->rdf, triple.p);
-    bool entry = conv->marks[triple.o] & schema_dataset.bit;
+    bool is_dataset_entry = conv->marks[triple.o] & schema_dataset.bit;
     bool blank = fc_rdf_kind(conv->rdf, triple.o) == FC_RDF_BLANK;
-    if (name && strcmp(name, "dataset") == 0 && (entry || !blank)) {
+    if (name && strcmp(name, "dataset") == 0 && (is_dataset_entry || !blank)) {
         fc_json_map_add(&conv->map, triple.s, FC_RDF_TYPE, FC_JSON_AS_IRI, FC_DCAT "Catalog");
         if (fc_rdf_kind(conv->rdf, triple.o) == FC_RDF_LITERAL) {
             fc_json_map_add(&conv->map, triple.s, FC_DCAT "dataset", FC_JSON_AS_IRI,
@@ -454,9 +454,9 @@ static void convert_listing(struct conversion *conv, struct statement *at)
         } else {
             fc_json_map_link(&conv->map, triple.s, FC_DCAT "dataset", triple.o);
         }
-        at->converted = true;
-    } else if (name && entry && blank) {
-        at->converted = true;
+        statement->converted = true;
+    } else if (name && is_dataset_entry && blank) {
+        statement->converted = true;
     }
 }
 
@@ -543,7 +543,7 @@ enum fc_err fc_schema_org_to_dcat(struct fc_catalogue *catalogue)
            terms = fc_rdf_term_count(conv.rdf);
     conv.originals = fc_spill_alloc(originals_bytes);
     conv.marks = fc_spill_alloc(terms);
-    catalogue->odds.file = NULL; /* the statements no longer know theirs */
+    catalogue->odds.file = NULL; /* the statements' files are no longer known */
     if (conv.originals && conv.marks)
         convert_all(&conv);
     else

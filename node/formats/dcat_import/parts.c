@@ -25,26 +25,26 @@ enum {
     MAIN_ITEMS_MAX = 512, /* other items kept in the entry, whose text is indexed */
     MAIN_ITEM_BYTES_MAX = 256 * 1024,
     WORDS_BYTES_MAX = 256 * 1024,
-    /* 128 KiB for the part list */
+    /* Leaves space for the word lists, and 128 KiB for the list of parts. */
     MAIN_BYTES_MAX = FC_CONTENT_BYTES_MAX - WORDS_BYTES_MAX - 128 * 1024,
     PART_BYTES = FC_CONTENT_BYTES_MAX / 4 * 3, /* by the size estimate */
     HASH_BYTES = 16,
 };
 
-struct word {
+struct fc_part_word {
     struct fc_span language, text; /* original spelling */
 };
-/* Word lists for the parts of a dataset. They are added to the dataset's entry so that searches
- * find it by the text of its parts. */
-struct words {
-    struct word *list; /* words of the current graph */
+/* The words collected for one dataset. Set `left`; the rest starts as zero. */
+struct fc_part_words {
+    struct fc_part_word *list; /* words of the current graph */
     size_t count, cap;
     struct fc_hash_map known; /* set of 8-byte digests of words */
     size_t left;              /* bytes of words that may still be collected */
 };
 
 /* Records a word, and sets `*is_new` if it was not known before. */
-static enum fc_err remember_word(struct words *words, const struct word *word, bool *is_new)
+static enum fc_err remember_word(struct fc_part_words *words, const struct fc_part_word *word,
+                                 bool *is_new)
 {
     struct fc_hash hash = fc_hash2("fedcat.dcat.word", word->language, word->text);
     struct fc_span key = fc_span(hash.b, 8);
@@ -59,7 +59,7 @@ static bool is_text(const struct fc_rdf *rdf, fc_rdf_id property)
     return fc_span_is_one_of(fc_rdf_term(rdf, property).text, properties);
 }
 
-static enum fc_err list_words(struct words *words, const struct fc_rdf *rdf)
+static enum fc_err list_words(struct fc_part_words *words, const struct fc_rdf *rdf)
 {
     size_t count;
     const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);
@@ -76,7 +76,7 @@ static enum fc_err list_words(struct words *words, const struct fc_rdf *rdf)
                 continue;
             if (!fc_list_room(words->list, words->count, words->cap))
                 return FC_E_NOMEM;
-            words->list[words->count++] = (struct word){
+            words->list[words->count++] = (struct fc_part_word){
                 literal.language, fc_span(literal.text.data + word.at, word.end - word.at)};
         }
     }
@@ -85,7 +85,7 @@ static enum fc_err list_words(struct words *words, const struct fc_rdf *rdf)
 
 static int compare_words(const void *a, const void *b)
 {
-    const struct word *left = a, *right = b;
+    const struct fc_part_word *left = a, *right = b;
     int order = fc_span_cmp(left->language, right->language);
     return order ? order : fc_span_cmp(left->text, right->text);
 }
@@ -105,15 +105,15 @@ static enum fc_err add_description(struct fc_rdf *to, const char *node, struct f
 /* Collects the words of titles, descriptions and keywords in a graph, once per language. New words
  * become descriptions of `node` in `to`, in a deterministic order. With `to` NULL they are only
  * marked as known. May return FC_E_NOMEM. */
-static enum fc_err collect_words(struct words *words, const struct fc_rdf *rdf, struct fc_rdf *to,
-                                 const char *node)
+static enum fc_err collect_words(struct fc_part_words *words, const struct fc_rdf *rdf,
+                                 struct fc_rdf *to, const char *node)
 {
     struct fc_buf text = {0}; /* in one language */
     enum fc_err err = list_words(words, rdf);
     if (err == FC_OK && words->count > 1)
         qsort(words->list, words->count, sizeof *words->list, compare_words);
     for (size_t i = 0; i < words->count && err == FC_OK; i++) {
-        const struct word *word = &words->list[i];
+        const struct fc_part_word *word = &words->list[i];
         bool is_new,
             ends_language = i + 1 == words->count || !fc_span_eq(word->language, word[1].language);
         err = remember_word(words, word, &is_new);
@@ -145,7 +145,7 @@ struct partitioner {
     struct item *items; /* ordered by `sort_hash` */
     size_t count;
     struct fc_rdf *main_graph; /* the main document; NULL until begin_main */
-    struct words words;
+    struct fc_part_words words;
 };
 
 /* The sizes above are for documents of FC_CONTENT_BYTES_MAX, and shrink with a lower limit. */
@@ -365,7 +365,7 @@ static enum fc_err describe_part(struct partitioner *state, struct fc_rdf *part,
                : err;
 }
 
-/* The entry must not pass for open if a file in one of its parts is not. */
+/* The entry must not appear openly licensed if a file in one of its parts is not. */
 static enum fc_err add_closed_license(struct partitioner *state, const struct fc_rdf *part,
                                       const char *key)
 {

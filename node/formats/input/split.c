@@ -303,8 +303,8 @@ enum fc_err fc_split_text(const struct fc_split *split, struct fc_span text)
                       ? fc_elements_skip_blanks(text, fc_elements_value_end(text, pos))
                       : text.len;
     enum fc_err err = FC_OK;
-    if (next == text.len ||
-        !opens_container(text, next)) { /* a single value: keep the whole text */
+    /* A single value keeps the whole text. */
+    if (next == text.len || !opens_container(text, next)) {
         if (pos < text.len && text.data[pos] == '[')
             return split_array(&splitter, text);
         return emit_document(&splitter, text.data, text);
