@@ -49,7 +49,9 @@ static enum fc_err remember_word(struct fc_part_words *words, const struct fc_pa
     struct fc_hash hash = fc_hash2("fedcat.dcat.word", word->language, word->text);
     struct fc_span key = fc_span(hash.b, 8);
     *is_new = !fc_hash_map_get(&words->known, key);
-    return *is_new ? fc_hash_map_add(&words->known, key, NULL, 0) : FC_OK;
+    if (!*is_new)
+        return FC_OK;
+    return fc_hash_map_add(&words->known, key, NULL, 0);
 }
 
 static bool is_text(const struct fc_rdf *rdf, fc_rdf_id property)
@@ -114,8 +116,9 @@ static enum fc_err collect_words(struct fc_part_words *words, const struct fc_rd
         qsort(words->list, words->count, sizeof *words->list, compare_words);
     for (size_t i = 0; i < words->count && err == FC_OK; i++) {
         const struct fc_part_word *word = &words->list[i];
-        bool is_new,
-            ends_language = i + 1 == words->count || !fc_span_eq(word->language, word[1].language);
+        const bool ends_language =
+            i + 1 == words->count || !fc_span_eq(word->language, word[1].language);
+        bool is_new;
         err = remember_word(words, word, &is_new);
         if (err == FC_OK && is_new && to && word->text.len < words->left) {
             if (text.len > 0)
@@ -130,6 +133,13 @@ static enum fc_err collect_words(struct fc_part_words *words, const struct fc_rd
     }
     fc_buf_finish(&text);
     return err;
+}
+
+/* Frees the memory, but not the struct itself. */
+static void finish_words(struct fc_part_words *words)
+{
+    free(words->list);
+    fc_hash_map_finish(&words->known);
 }
 
 struct item { /* a statement of the entry, with the nodes it reaches */
@@ -242,9 +252,13 @@ static enum fc_err rehash_collisions(struct partitioner *state)
     enum fc_err err = FC_OK;
     for (size_t i = 0, end; i < state->count && err == FC_OK; i = end) {
         uint64_t sort_hash = items[i].sort_hash;
-        for (end = i + 1; end < state->count && items[end].sort_hash == sort_hash;)
+        end = i + 1;
+        while (end < state->count && items[end].sort_hash == sort_hash)
             end++;
-        for (size_t k = i; k < end && end - i > 1 && err == FC_OK; k++) {
+        if (end == i + 1) /* no collision */
+            continue;
+
+        for (size_t k = i; k < end && err == FC_OK; k++) {
             char *text = NULL;
             size_t len = 0;
             err = fc_rdf_create_part(cut->from, &cut->to);
@@ -293,7 +307,9 @@ static enum fc_err copy_fixed_statements(struct partitioner *state)
     enum fc_err err = FC_OK;
     for (size_t i = 0, run; i < count && err == FC_OK; i += run) {
         run = run_length(&triples[i], count - i);
-        for (size_t k = 0; k < run && !is_movable(cut->from, &triples[i], run) && err == FC_OK; k++)
+        if (is_movable(cut->from, &triples[i], run))
+            continue;
+        for (size_t k = 0; k < run && err == FC_OK; k++)
             err = fc_dcat_cut_statement(cut, &triples[i + k]);
     }
     return err;
@@ -460,26 +476,31 @@ static enum fc_err emit_range(struct partitioner *state, size_t from, size_t to,
     return err == FC_OK ? emit_range(state, middle, to, depth + 1) : err;
 }
 
+static int leading_zeros(uint64_t hash)
+{
+    return __builtin_clzll(hash | 1); /* the builtin is undefined for 0 */
+}
+
 /* Returns how many items stay in the main document: those whose hashes start with more zero bits
  * than that of the first item that does not fit. Such a boundary rarely moves when items change. */
 static size_t count_main_items(const struct partitioner *state)
 {
     size_t count = 0;
     uint64_t bytes = 0, sort_hash = 0;
-    for (; count < state->count && count <= MAIN_ITEMS_MAX &&
-           bytes <= scaled(state->split, MAIN_ITEM_BYTES_MAX);
-         count++) {
+    const size_t bytes_max = scaled(state->split, MAIN_ITEM_BYTES_MAX);
+    while (count < state->count && count <= MAIN_ITEMS_MAX && bytes <= bytes_max) {
         bytes += state->items[count].bytes;
         sort_hash = state->items[count].sort_hash;
+        count++;
     }
-    if (count <= MAIN_ITEMS_MAX && bytes <= scaled(state->split, MAIN_ITEM_BYTES_MAX))
+    if (count <= MAIN_ITEMS_MAX && bytes <= bytes_max)
         return count;
 
     while (count > 0 &&
-           __builtin_clzll(state->items[count - 1].sort_hash | 1) <= __builtin_clzll(sort_hash | 1))
+           leading_zeros(state->items[count - 1].sort_hash) <= leading_zeros(sort_hash))
         count--;
     /* Connectors see only the entry, and leave out a dataset that has no file. */
-    if (count == 0 && state->items[0].bytes <= scaled(state->split, MAIN_ITEM_BYTES_MAX))
+    if (count == 0 && state->items[0].bytes <= bytes_max)
         return 1;
     return count;
 }
@@ -526,8 +547,7 @@ enum fc_err fc_dcat_parts_give(struct fc_dcat_cut *cut, fc_rdf_id entry,
         err = FC_OK;
     }
     fc_rdf_destroy(state.main_graph);
-    free(state.words.list);
-    fc_hash_map_finish(&state.words.known);
+    finish_words(&state.words);
     free(state.items);
     cut->to = NULL;
     return err;

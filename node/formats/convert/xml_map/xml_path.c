@@ -25,15 +25,21 @@ static const char *match_name(const char *name, const char *names)
 {
     static const bool ends_name[256] = {[0] = true,   ['|'] = true, ['/'] = true, [','] = true,
                                         ['['] = true, [']'] = true, ['='] = true};
-    for (bool found = false;; names++) {
+    bool found = false;
+    for (;;) {
         const char *rest = name;
-        for (; *rest && *rest == *names; rest++)
+        while (*rest && *rest == *names) { /* skip the common prefix */
+            rest++;
             names++;
-        found = found || (!*rest && ends_name[(uint8_t)*names]);
-        while (!ends_name[(uint8_t)*names])
+        }
+        if (!*rest && ends_name[(uint8_t)*names])
+            found = true;
+
+        while (!ends_name[(uint8_t)*names]) /* skip the rest of this alternative */
             names++;
         if (*names != '|')
             return found ? names : NULL;
+        names++;
     }
 }
 
