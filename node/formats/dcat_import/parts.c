@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "node/formats/dcat_export/entry.h"
+#include "node/formats/dcat_import/part_words.h"
 #include "store/core/record/part.h"
 #include "store/model/codes/codes.h"
 #include "store/model/document/text.h"
@@ -15,10 +16,8 @@
 #include "store/rdf/graph/parse_error.h"
 #include "store/rdf/graph/rdf.h"
 #include "store/util/crypto.h"
-#include "store/util/hash_map.h"
 #include "store/util/limits.h"
 #include "store/util/list.h"
-#include "store/util/text/words.h"
 
 enum {
     FEW_VALUES_MAX = 64,  /* up to this many values of a property stay in the entry */
@@ -30,117 +29,6 @@ enum {
     PART_BYTES = FC_CONTENT_BYTES_MAX / 4 * 3, /* by the size estimate */
     HASH_BYTES = 16,
 };
-
-struct fc_part_word {
-    struct fc_span language, text; /* original spelling */
-};
-/* The words collected for one dataset. Set `left`; the rest starts as zero. */
-struct fc_part_words {
-    struct fc_part_word *list; /* words of the current graph */
-    size_t count, cap;
-    struct fc_hash_map known; /* set of 8-byte digests of words */
-    size_t left;              /* bytes of words that may still be collected */
-};
-
-/* Records a word, and sets `*is_new` if it was not known before. */
-static enum fc_err remember_word(struct fc_part_words *words, const struct fc_part_word *word,
-                                 bool *is_new)
-{
-    struct fc_hash hash = fc_hash2("fedcat.dcat.word", word->language, word->text);
-    struct fc_span key = fc_span(hash.b, 8);
-    *is_new = !fc_hash_map_get(&words->known, key);
-    if (!*is_new)
-        return FC_OK;
-    return fc_hash_map_add(&words->known, key, NULL, 0);
-}
-
-static bool is_text(const struct fc_rdf *rdf, fc_rdf_id property)
-{
-    static const char *const properties[] = {FC_DCT "title", FC_DCT "description",
-                                             FC_DCAT "keyword", NULL};
-    return fc_span_is_one_of(fc_rdf_term(rdf, property).text, properties);
-}
-
-static enum fc_err list_words(struct fc_part_words *words, const struct fc_rdf *rdf)
-{
-    size_t count;
-    const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);
-    words->count = 0;
-    for (size_t i = 0; i < count; i++) {
-        struct fc_rdf_term literal = fc_rdf_term(rdf, triples[i].o);
-        struct fc_word_reader reader = fc_word_reader(literal.text);
-        struct fc_word word;
-        if (literal.kind != FC_RDF_LITERAL || !is_text(rdf, triples[i].p) ||
-            fc_part_is(fc_rdf_term(rdf, triples[i].s).text)) /* generated text */
-            continue;
-        while (fc_word_next(&reader, &word)) {
-            if (word.end - word.at > FC_WORD_BYTES_MAX) /* a number or hash */
-                continue;
-            if (!fc_list_room(words->list, words->count, words->cap))
-                return FC_E_NOMEM;
-            words->list[words->count++] = (struct fc_part_word){
-                literal.language, fc_span(literal.text.data + word.at, word.end - word.at)};
-        }
-    }
-    return FC_OK;
-}
-
-static int compare_words(const void *a, const void *b)
-{
-    const struct fc_part_word *left = a, *right = b;
-    int order = fc_span_cmp(left->language, right->language);
-    return order ? order : fc_span_cmp(left->text, right->text);
-}
-
-static enum fc_err add_description(struct fc_rdf *to, const char *node, struct fc_span language,
-                                   const struct fc_buf *text)
-{
-    char *tag = (char *)fc_span_dup(language);
-    enum fc_err err = tag ? fc_buf_check(text) : FC_E_NOMEM;
-    if (err == FC_OK && text->len > 0)
-        err = fc_dcat_say_text(to, node, FC_DCT "description", fc_buf_span(text), NULL,
-                               language.len > 0 ? tag : NULL);
-    free(tag);
-    return err;
-}
-
-/* Collects the words of titles, descriptions and keywords in a graph, once per language. New words
- * become descriptions of `node` in `to`, in a deterministic order. With `to` NULL they are only
- * marked as known. May return FC_E_NOMEM. */
-static enum fc_err collect_words(struct fc_part_words *words, const struct fc_rdf *rdf,
-                                 struct fc_rdf *to, const char *node)
-{
-    struct fc_buf text = {0}; /* in one language */
-    enum fc_err err = list_words(words, rdf);
-    if (err == FC_OK && words->count > 1)
-        qsort(words->list, words->count, sizeof *words->list, compare_words);
-    for (size_t i = 0; i < words->count && err == FC_OK; i++) {
-        const struct fc_part_word *word = &words->list[i];
-        const bool ends_language =
-            i + 1 == words->count || !fc_span_eq(word->language, word[1].language);
-        bool is_new;
-        err = remember_word(words, word, &is_new);
-        if (err == FC_OK && is_new && to && word->text.len < words->left) {
-            if (text.len > 0)
-                fc_buf_append(&text, " ", 1);
-            fc_buf_append(&text, word->text.data, word->text.len);
-            words->left -= word->text.len + 1;
-        }
-        if (err == FC_OK && ends_language && to) {
-            err = add_description(to, node, word->language, &text);
-            fc_buf_clear(&text);
-        }
-    }
-    fc_buf_finish(&text);
-    return err;
-}
-
-/* Frees the memory, but not the struct itself. */
-static void finish_words(struct fc_part_words *words)
-{
-    free(words->list);
-    fc_hash_map_finish(&words->known);
-}
 
 struct item { /* a statement of the entry, with the nodes it reaches */
     struct fc_rdf_triple triple;
@@ -334,7 +222,7 @@ static enum fc_err begin_main(struct partitioner *state, const struct item *item
     free(text);
     if (err == FC_OK && len > scaled(state->split, MAIN_BYTES_MAX))
         err = FC_E_BOUND;
-    return err == FC_OK ? collect_words(&state->words, state->main_graph, NULL, NULL) : err;
+    return err == FC_OK ? fc_part_words_collect(&state->words, state->main_graph, NULL, NULL) : err;
 }
 
 static bool is_not_word_list(void *ctx, const struct fc_rdf_triple *triple)
@@ -414,7 +302,7 @@ static enum fc_err list_part_in_main(struct partitioner *state, const struct fc_
                                NULL, NULL);
     if (err == FC_OK)
         err = add_closed_license(state, part, key);
-    return err == FC_OK ? collect_words(&state->words, part, state->main_graph, key) : err;
+    return err == FC_OK ? fc_part_words_collect(&state->words, part, state->main_graph, key) : err;
 }
 
 /* Emits one part and lists it in the main document. Returns FC_E_BOUND if the part is too large. */
@@ -547,7 +435,7 @@ enum fc_err fc_dcat_parts_give(struct fc_dcat_cut *cut, fc_rdf_id entry,
         err = FC_OK;
     }
     fc_rdf_destroy(state.main_graph);
-    finish_words(&state.words);
+    fc_part_words_finish(&state.words);
     free(state.items);
     cut->to = NULL;
     return err;
