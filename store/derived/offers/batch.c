@@ -1,4 +1,6 @@
-/* Computes a batch: chooses the jobs and runs them. batch_store.c writes the results. */
+/* Computes a batch: chooses the jobs and runs them. A job recomputes one document's supplement (the
+ * statements of the entries that it links), evidence and attestations. It also records a watch list
+ * of the names (names.h) that it depends on. batch_store.c writes the results. */
 #include "store/derived/offers/batch.h"
 
 #include <stdlib.h>
@@ -84,7 +86,7 @@ static void enqueue_docs(struct queue *queue, const struct fc_docs *docs, size_t
     }
 }
 
-/* Moves the documents that are in the same feed as `doc` from `left` to a new set. */
+/* Moves the documents that are in the same feed as `doc` from `remaining` to a new set. */
 static enum fc_err split_off_feed(struct fc_offer_layer *layer, uint32_t doc,
                                   struct fc_docs *remaining, struct fc_docs **docs)
 {
@@ -329,6 +331,7 @@ static enum fc_err compute_batch(struct fc_offer_batch *batch, struct fc_offer_r
         err = fc_offer_news_spread(run, batch->jobs, batch->count, &batch->after);
     fc_buf_finish(&turns);
 
+    /* The batch takes over the survey's sets and facts. */
     batch->before = survey->stored;
     batch->facts = survey->facts;
     batch->facts_changed = survey->facts_changed;

@@ -1,3 +1,6 @@
+/* A survey works in three steps. It compares the visible documents and the facts (facts.h) with the
+ * stored ones, turns each difference into names (names.h), and marks as due the documents that have
+ * one of those names on their watch list. */
 #include "store/derived/offers/survey.h"
 
 #include "store/derived/offers/evidence.h"
@@ -159,6 +162,8 @@ static enum fc_err record_changed_facts(struct fc_offer_run *run,
     const enum fc_err err =
         fc_offer_row_get(run->layers[0].txn, fc_offer_key(FC_OFFER_ROW_FACTS), &before);
     fc_offer_facts_compare(before, fc_buf_span(&survey->facts), run->news.names);
+    /* A private view cannot tell which public evidence has changed, so all its documents are
+     * due. */
     if (run->layer_count > 1 &&
         fc_docs_has(run->news.names, fc_name_hash(fc_name_of_public_evidence())))
         fc_docs_or(run->news.docs, run->layers[0].seen);
@@ -209,7 +214,7 @@ enum fc_err fc_offer_survey_apply(struct fc_offer_run *run, const struct fc_offe
 /* Most names have not changed, and a bit filter rules them out faster than the set does. */
 enum { FILTER_BITS = 1 << 16 };
 struct matcher {
-    struct fc_offer_news *news;
+    struct fc_offer_news *triggers;
     uint64_t filter[FILTER_BITS / 64];
 };
 
@@ -217,15 +222,17 @@ struct matcher {
  * skipped. */
 static void match_watch_list(struct matcher *matcher, uint32_t doc, struct fc_span watched)
 {
-    struct fc_offer_news *news = matcher->news;
+    struct fc_offer_news *triggers = matcher->triggers;
     for (size_t at = sizeof(uint32_t); at + sizeof(uint32_t) <= watched.len;
          at += sizeof(uint32_t)) {
         uint32_t name;
         memcpy(&name, watched.data + at, sizeof name);
         const bool may_have_changed = (matcher->filter[name % FILTER_BITS / 64] >> (name % 64)) & 1;
-        if (!may_have_changed || !fc_docs_has(news->names, name))
+        if (!may_have_changed || !fc_docs_has(triggers->names, name))
             continue;
-        fc_docs_add(fc_docs_has(news->urgent_names, name) ? news->urgent_docs : news->docs, doc);
+        fc_docs_add(fc_docs_has(triggers->urgent_names, name) ? triggers->urgent_docs
+                                                              : triggers->docs,
+                    doc);
     }
 }
 
@@ -246,25 +253,25 @@ static enum fc_err match_stored(struct matcher *matcher, struct fc_txn *txn)
 enum fc_err fc_offer_news_spread(struct fc_offer_run *run, const struct fc_offer_job *jobs,
                                  size_t count, struct fc_offer_sets *sets)
 {
-    struct fc_offer_news *news = &run->news;
-    struct matcher matcher = {.news = news};
+    struct fc_offer_news *triggers = &run->news;
+    struct matcher matcher = {.triggers = triggers};
     enum fc_err err = FC_OK;
-    fc_docs_or(news->names, news->urgent_names);
-    for (struct fc_doc_walk walk = {.docs = news->names}; fc_doc_walk_next(&walk);)
+    fc_docs_or(triggers->names, triggers->urgent_names);
+    for (struct fc_doc_walk walk = {.docs = triggers->names}; fc_doc_walk_next(&walk);)
         matcher.filter[walk.doc % FILTER_BITS / 64] |= (uint64_t)1 << (walk.doc % 64);
-    if (fc_docs_count(news->names) > 0)
+    if (fc_docs_count(triggers->names) > 0)
         err = match_stored(&matcher, run->layers[0].txn);
     for (size_t i = 0; i < count; i++)
         match_watch_list(&matcher, jobs[i].doc, fc_buf_span(&jobs[i].watched));
 
-    fc_docs_or(sets->of[FC_OFFERS_DUE], news->docs);
-    fc_docs_or(sets->of[FC_OFFERS_DUE], news->urgent_docs);
-    fc_docs_or(sets->of[FC_OFFERS_URGENT], news->urgent_docs);
+    fc_docs_or(sets->of[FC_OFFERS_DUE], triggers->docs);
+    fc_docs_or(sets->of[FC_OFFERS_DUE], triggers->urgent_docs);
+    fc_docs_or(sets->of[FC_OFFERS_URGENT], triggers->urgent_docs);
 
     /* Intersecting with NULL empties a set. */
-    fc_docs_and(news->names, NULL);
-    fc_docs_and(news->urgent_names, NULL);
-    fc_docs_and(news->docs, NULL);
-    fc_docs_and(news->urgent_docs, NULL);
+    fc_docs_and(triggers->names, NULL);
+    fc_docs_and(triggers->urgent_names, NULL);
+    fc_docs_and(triggers->docs, NULL);
+    fc_docs_and(triggers->urgent_docs, NULL);
     return err;
 }

@@ -155,6 +155,7 @@ static enum fc_err add_statements(struct validation *run, const struct fc_statem
     return err == FC_E_BOUND ? FC_OK : err;
 }
 
+/* Adds one part's statements to the graph, unless they are there already. */
 static enum fc_err add_part(void *ctx, struct fc_span key)
 {
     struct validation *run = ctx;
@@ -192,6 +193,7 @@ static bool is_not_part_link(void *ctx, const struct fc_rdf_triple *triple)
     return !names_part(ctx, triple->s) && !names_part(ctx, triple->o);
 }
 
+/* Builds the data graph from the entry and from each part that it refers to. */
 static enum fc_err build_graph(struct validation *run)
 {
     struct fc_statements statements;

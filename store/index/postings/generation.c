@@ -1,6 +1,6 @@
 /* The life cycle of a generation (one copy of a feed) in the index. It is staged and indexed during
  * a full sync, becomes visible when the feed switches to it, and is hidden and purged once it is
- * dropped. The functions are documented in index.h. */
+ * dropped. Updates are skipped while the index is absent or stale (fc_index_idle). */
 #include <stdlib.h>
 #include <string.h>
 
@@ -19,6 +19,8 @@ enum fc_err fc_index_generation_new(struct fc_index *index, uint32_t generation,
     return fc_index_idle(index) ? FC_OK : fc_index_generation_put(index, generation, &row);
 }
 
+/* Derives a generation's visibility from the ledger. `seen_max` is its highest visible version, so
+ * 0 hides everything. */
 void fc_index_judge(const struct fc_ledger *ledger, bool aside, struct fc_index_generation *row)
 {
     struct fc_participant member;
@@ -75,6 +77,7 @@ static enum fc_err replace_set_members(struct fc_index *index, enum fc_docs_set 
         err = set_docs ? fc_index_docs_get(index->txn, &key, chunk, set_docs) : FC_E_NOMEM;
         if (err == FC_OK) {
             fc_docs_minus(set_docs, all);
+            /* List the members from this chunk onwards, and drop those of later chunks. */
             size_t count = fc_docs_up(members, chunk << FC_DOCS_CHUNK_BITS, list, FC_DOCS_CHUNK);
             while (count > 0 && list[count - 1] >> FC_DOCS_CHUNK_BITS != chunk)
                 count--;
@@ -120,6 +123,7 @@ static enum fc_err save_and_update_visibility(struct fc_index *index, uint32_t g
 
 /* -- full syncs -------------------------------------------------------------------------------- */
 
+/* Starts analysing a staged entry on another thread. `plain` is its uncompressed content. */
 enum fc_err fc_index_look_ahead(struct fc_index *index, uint32_t generation,
                                 const struct fc_entry *entry, struct fc_span plain)
 {
@@ -130,6 +134,7 @@ enum fc_err fc_index_look_ahead(struct fc_index *index, uint32_t generation,
     return index->early ? fc_preanalysis_put(index->early, generation, entry, plain) : FC_E_NOMEM;
 }
 
+/* Discards what fc_index_look_ahead has prepared for a generation. */
 void fc_index_forget_ahead(struct fc_index *index, uint32_t generation)
 {
     if (!index || !index->early)
@@ -366,6 +371,7 @@ enum fc_err fc_index_generation_tidy(struct fc_index *index, uint32_t generation
     if (err != FC_E_MISSING)
         return err;
 
+    /* No indexed entry is left, so delete the generation's other rows. */
     struct fc_index_key violations = fc_verdict_key_violation(generation, NULL);
     err = fc_verdict_rows_delete(index, fc_index_span(&violations), left);
     if (err == FC_OK)

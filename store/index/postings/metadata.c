@@ -120,6 +120,8 @@ enum fc_err fc_index_open(struct fc_index *index, struct fc_txn *txn, uint64_t a
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
+/* Loads the index that is stored beside `asked`, the active one. Returns FC_E_MISSING if there is
+ * none. If `second` is NULL, it only checks for one. */
 enum fc_err fc_index_open_second(struct fc_index *second, const struct fc_index *asked,
                                  struct fc_txn *txn)
 {
