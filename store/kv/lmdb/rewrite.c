@@ -11,44 +11,53 @@
 #include "store/util/os/file.h"
 
 enum {
-    ROW_COST_BYTES = 64,              /* so that a step of small rows takes no longer than others */
-    CHANGED_BYTES = 64 * 1024 * 1024, /* of noted keys, beyond which a rewrite is given up */
-    RESERVE_BYTES =
-        128 * 1024 * 1024,          /* of disk space, that are left for the store's own commits */
-    BATCH_BYTES = 32 * 1024 * 1024, /* of changed rows in one transaction */
+    /* Added to each row's size, so that a step of small rows takes no longer than others. */
+    ROW_COST_BYTES = 64,
+    /* A rewrite is given up when its list of changed keys exceeds this. */
+    CHANGED_BYTES = 64 * 1024 * 1024,
+    /* Disk space that is left for the store's own commits. */
+    RESERVE_BYTES = 128 * 1024 * 1024,
+    /* Changed rows are copied in transactions of about this size. */
+    BATCH_BYTES = 32 * 1024 * 1024,
 };
 
 /* Rows up to this one have been copied. */
 struct position {
-    unsigned table; /* FC_TABLE_COUNT: all */
-    size_t key_len; /* 0: none of this table */
+    unsigned table; /* FC_TABLE_COUNT once all are copied */
+    size_t key_len; /* 0 if no row of this table is copied yet */
     uint8_t key[FC_KV_KEY_BYTES_MAX];
 };
 
 struct fc_rewrite {
     struct fc_kv *kv;
-    struct fc_kv *spare; /* NULL after the switch */
-    int old_file;
-    struct position at;
-    /* Copied rows that were written since: table, length of the key, key. Values are read when they
-     * are copied, so a write that was rolled back does no harm. */
+    struct fc_kv *spare; /* the new store; NULL after the switch */
+    int old_file;        /* kept open, so that it can be freed in steps */
+    struct position position;
+    /* The rows that were written after they were copied. Each is encoded as: table (1 byte), key
+     * length (1), key. Values are read when they are copied again, so a write that was rolled back
+     * does no harm. */
     struct fc_buf changed;
-    bool overtaken;
+    bool must_restart;
 };
 
-static void note_write(void *ctx, enum fc_table table, struct fc_span key)
+/* Called for each write to the store. Rows that are yet to be copied need no tracking. An empty key
+ * means that the table was cleared. */
+static void track_write(void *ctx, enum fc_table table, struct fc_span key)
 {
     struct fc_rewrite *rewrite = ctx;
-    const struct position *at = &rewrite->at;
-    if (table > at->table ||
-        (table == at->table && fc_span_cmp(key, fc_span(at->key, at->key_len)) > 0))
+    const struct position *position = &rewrite->position;
+    if (table > position->table ||
+        (table == position->table &&
+         fc_span_cmp(key, fc_span(position->key, position->key_len)) > 0))
         return;
+
     if (key.len == 0 || rewrite->changed.len > CHANGED_BYTES)
-        rewrite->overtaken = true;
-    if (rewrite->overtaken)
+        rewrite->must_restart = true;
+    if (rewrite->must_restart)
         return;
-    const uint8_t front[] = {(uint8_t)table, (uint8_t)key.len};
-    fc_buf_append(&rewrite->changed, front, sizeof front);
+
+    const uint8_t header[] = {(uint8_t)table, (uint8_t)key.len};
+    fc_buf_append(&rewrite->changed, header, sizeof header);
     fc_buf_append(&rewrite->changed, key.data, key.len);
 }
 
@@ -59,7 +68,7 @@ enum fc_err fc_rewrite_create(struct fc_kv *kv, struct fc_rewrite **out)
     if (!rewrite)
         return FC_E_NOMEM;
     *rewrite = (struct fc_rewrite){.kv = kv, .old_file = -1};
-    enum fc_err err = fc_kv_lmdb_spare_open(kv, note_write, rewrite, &rewrite->spare);
+    enum fc_err err = fc_kv_lmdb_spare_open(kv, track_write, rewrite, &rewrite->spare);
     if (!err)
         err = fc_lmdb_spare_open_replaced(fc_kv_lmdb_directory(kv), &rewrite->old_file);
     if (err)
@@ -85,18 +94,19 @@ void fc_rewrite_destroy(struct fc_rewrite *rewrite)
 struct batch {
     struct fc_txn *from, *to;
     struct fc_span changed; /* still to be copied */
-    struct position at;
-    size_t bytes; /* that may still be copied after `at` */
+    struct position position;
+    size_t bytes; /* the remaining budget for rows after `position` */
 };
 
 static enum fc_err copy_changed(struct batch *batch)
 {
     enum fc_err err = FC_OK;
     for (size_t bytes = 0; !err && batch->changed.len > 0 && bytes < BATCH_BYTES;) {
-        const uint8_t *front = batch->changed.data;
-        enum fc_table table = (enum fc_table)front[0];
-        struct fc_span key = fc_span(front + 2, front[1]), value = {0};
+        const uint8_t *header = batch->changed.data;
+        enum fc_table table = (enum fc_table)header[0];
+        struct fc_span key = fc_span(header + 2, header[1]), value = {0};
         batch->changed = fc_span(key.data + key.len, batch->changed.len - 2 - key.len);
+
         err = fc_kv_get(batch->from, table, key, &value);
         if (!err)
             err = fc_kv_put(batch->to, table, key, value);
@@ -110,23 +120,25 @@ static enum fc_err copy_changed(struct batch *batch)
 
 static enum fc_err copy_row(struct batch *batch, struct fc_span key, struct fc_span value)
 {
-    struct position *at = &batch->at;
+    struct position *position = &batch->position;
     size_t bytes = key.len + value.len + ROW_COST_BYTES;
-    if (fc_span_cmp(key, fc_span(at->key, at->key_len)) <= 0)
+    if (fc_span_cmp(key, fc_span(position->key, position->key_len)) <= 0) /* keys must ascend */
         return FC_E_CORRUPT;
-    memcpy(at->key, key.data, key.len);
-    at->key_len = key.len;
+    memcpy(position->key, key.data, key.len);
+    position->key_len = key.len;
     batch->bytes -= bytes < batch->bytes ? bytes : batch->bytes;
-    return fc_kv_append(batch->to, (enum fc_table)at->table, key, value);
+    return fc_kv_append(batch->to, (enum fc_table)position->table, key, value);
 }
 
+/* Copies rows until the budget is spent, and moves on to the next table at the end of this one. */
 static enum fc_err copy_table(struct batch *batch)
 {
     struct fc_kv_cursor *cursor;
-    struct fc_span key, value, last = fc_span(batch->at.key, batch->at.key_len);
-    enum fc_err err = fc_kv_cursor_open(batch->from, (enum fc_table)batch->at.table, &cursor);
+    struct fc_span key, value, last = fc_span(batch->position.key, batch->position.key_len);
+    enum fc_err err = fc_kv_cursor_open(batch->from, (enum fc_table)batch->position.table, &cursor);
     if (err)
         return err;
+
     err = fc_kv_seek(cursor, last, &key, &value);
     if (!err && fc_span_eq(key, last))
         err = fc_kv_next(cursor, &key, &value);
@@ -136,9 +148,10 @@ static enum fc_err copy_table(struct batch *batch)
             err = fc_kv_next(cursor, &key, &value);
     }
     fc_kv_cursor_close(cursor);
+
     if (err != FC_E_MISSING)
         return err;
-    batch->at = (struct position){.table = batch->at.table + 1};
+    batch->position = (struct position){.table = batch->position.table + 1};
     return FC_OK;
 }
 
@@ -151,7 +164,7 @@ static enum fc_err run_batch(const struct fc_rewrite *rewrite, struct batch *bat
     if (!err) {
         err = copy_changed(batch);
         while (!err && batch->changed.len == 0 && batch->bytes > 0 &&
-               batch->at.table < FC_TABLE_COUNT)
+               batch->position.table < FC_TABLE_COUNT)
             err = copy_table(batch);
         if (err)
             fc_kv_abort(batch->to);
@@ -162,7 +175,8 @@ static enum fc_err run_batch(const struct fc_rewrite *rewrite, struct batch *bat
     return err;
 }
 
-/* The copy gives way before the store itself runs out of room. */
+/* Fails with FC_E_FULL before the copy leaves the store itself without disk space. A small store
+ * needs less. */
 static enum fc_err check_disk(const struct fc_rewrite *rewrite, uint64_t bytes)
 {
     struct fc_kv_stat stat;
@@ -176,26 +190,29 @@ enum fc_err fc_rewrite_copy(struct fc_rewrite *rewrite, size_t bytes, bool *more
 {
     assert(rewrite->spare && bytes > 0);
     struct fc_span changed = fc_buf_span(&rewrite->changed);
-    enum fc_err err = rewrite->overtaken ? FC_E_AGAIN : fc_buf_check(&rewrite->changed);
+    enum fc_err err = rewrite->must_restart ? FC_E_AGAIN : fc_buf_check(&rewrite->changed);
     if (!err)
         err = check_disk(rewrite, bytes);
+
     for (bool again = true; !err && again;) {
-        struct batch batch = {.changed = changed, .at = rewrite->at, .bytes = bytes};
+        struct batch batch = {.changed = changed, .position = rewrite->position, .bytes = bytes};
         err = run_batch(rewrite, &batch);
         if (!err) {
             changed = batch.changed;
-            rewrite->at = batch.at;
+            rewrite->position = batch.position;
             again = changed.len > 0;
         }
-        err = err == FC_E_MAP_FULL ? FC_OK : err; /* the map has grown */
+        err = err == FC_E_MAP_FULL ? FC_OK : err; /* the map has grown: retry */
     }
+
     if (!err)
         fc_buf_clear(&rewrite->changed);
-    *more = rewrite->at.table < FC_TABLE_COUNT;
+    *more = rewrite->position.table < FC_TABLE_COUNT;
     return err;
 }
 
-/* Damage that hides rows from a cursor must not become a sound store without them. */
+/* If damage hides rows from a cursor, the copy lacks them but looks sound. The row counts reveal
+ * that. */
 static enum fc_err compare_counts(const struct fc_rewrite *rewrite)
 {
     struct fc_kv_stat old, copy;
@@ -207,7 +224,8 @@ static enum fc_err compare_counts(const struct fc_rewrite *rewrite)
 
 enum fc_err fc_rewrite_switch(struct fc_rewrite *rewrite)
 {
-    assert(rewrite->at.table == FC_TABLE_COUNT && rewrite->changed.len == 0 && !rewrite->overtaken);
+    assert(rewrite->position.table == FC_TABLE_COUNT && rewrite->changed.len == 0 &&
+           !rewrite->must_restart);
     enum fc_err err = compare_counts(rewrite);
     if (err)
         return err;
@@ -222,6 +240,6 @@ bool fc_rewrite_release(struct fc_rewrite *rewrite, size_t bytes)
     /* A file that still has a name is somebody's copy, made with a hard link. */
     if (fstat(rewrite->old_file, &file) != 0 || file.st_nlink > 0)
         return false;
-    off_t left = file.st_size > (off_t)bytes ? file.st_size - (off_t)bytes : 0;
-    return ftruncate(rewrite->old_file, left) == 0 && left > 0;
+    off_t new_size = file.st_size > (off_t)bytes ? file.st_size - (off_t)bytes : 0;
+    return ftruncate(rewrite->old_file, new_size) == 0 && new_size > 0;
 }

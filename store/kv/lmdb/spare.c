@@ -29,6 +29,7 @@ enum fc_err fc_lmdb_spare_remove(const char *dir)
     int parent = open_directory(dir);
     if (parent < 0)
         return fc_lmdb_errno(errno);
+
     int spare = openat(parent, FC_LMDB_SPARE, O_RDONLY | O_DIRECTORY | O_CLOEXEC | O_NOFOLLOW);
     int rc = spare >= 0 || errno == ENOENT ? 0 : errno;
     if (spare >= 0) {
@@ -52,19 +53,22 @@ enum fc_err fc_lmdb_spare_open_replaced(const char *dir, int *fd)
     return rc == ELOOP ? FC_E_ARG : fc_lmdb_errno(rc);
 }
 
-/* So that a command run by root leaves a store that its owner can still open. */
-static int inherit(int dir, const char *name, int flags, const struct stat *old)
+/* Gives a file the owner and mode of `old` and syncs it, so that a command run by root leaves a
+ * store that its owner can still open. Returns 0 or an errno value. */
+static int copy_owner_and_mode(int dir, const char *name, int flags, const struct stat *old)
 {
-    struct stat now;
+    struct stat current;
     int fd = openat(dir, name, O_WRONLY | O_CLOEXEC | O_NOFOLLOW | flags, 0600);
     if (fd < 0)
         return errno;
-    int rc = fstat(fd, &now) == 0 ? 0 : errno;
+
+    int rc = fstat(fd, &current) == 0 ? 0 : errno;
+    /* A failed chown matters only if root would be left owning another user's file. */
     if (rc == 0 && fchown(fd, old->st_uid, old->st_gid) != 0 && geteuid() == 0 &&
-        now.st_uid != old->st_uid)
+        current.st_uid != old->st_uid)
         rc = errno;
     if (rc == 0)
-        (void)!fchmod(fd, old->st_mode & 0777); /* else it stays private */
+        (void)!fchmod(fd, old->st_mode & 0777); /* on failure it stays private */
     if (rc == 0 && fsync(fd) != 0)
         rc = errno;
     close(fd);
@@ -88,14 +92,16 @@ enum fc_err fc_lmdb_spare_move(const char *dir)
     int parent = open_directory(dir);
     if (parent < 0)
         return fc_lmdb_errno(errno);
+
     int rc = fstatat(parent, FC_LMDB_DATA, &old, 0) == 0 ? 0 : errno;
     if (rc == 0)
-        rc = inherit(parent, SPARE_DATA, 0, &old);
-    /* While another process has the lock file open, it keeps the old file's commit number. */
+        rc = copy_owner_and_mode(parent, SPARE_DATA, 0, &old);
+    /* Replace the lock file too: while another process has it open, it keeps the old file's commit
+     * number. */
     if (rc == 0)
         rc = remove_at(parent, FC_LMDB_LOCKS, 0);
     if (rc == 0)
-        rc = inherit(parent, FC_LMDB_LOCKS, O_CREAT, &old);
+        rc = copy_owner_and_mode(parent, FC_LMDB_LOCKS, O_CREAT, &old);
     if (rc == 0)
         rc = rename_spare(dir);
     close(parent);

@@ -1,4 +1,9 @@
-/* Transactions, and reading and writing single rows. */
+/* Transactions, and reading and writing single rows.
+ *
+ * A write transaction is either direct, on an LMDB write transaction, or deferring: it then reads
+ * from an LMDB read transaction and writes to the overlay (deferred.h). If there is a journal, both
+ * kinds also encode their changes for it. A deferring transaction that grows too large becomes a
+ * direct one, by repeating those changes. */
 #include <assert.h>
 #include <errno.h>
 #include <stdlib.h>
@@ -19,6 +24,7 @@ enum fc_err fc_lmdb_prepare(struct lmdb *lmdb, bool write)
         err = fc_lmdb_flush_or_replay(lmdb);
     if (err || !write)
         return err;
+
     if (lmdb->must_grow && lmdb->open)
         return FC_E_MAP_FULL;
     err = fc_lmdb_grow_when_idle(lmdb);
@@ -29,7 +35,8 @@ enum fc_err fc_lmdb_prepare(struct lmdb *lmdb, bool write)
     return err;
 }
 
-/* The library gives an environment up when a meta page could not be written. */
+/* LMDB gives up an environment (MDB_PANIC) when a meta page could not be written. It is then
+ * reopened, unless a transaction is open. */
 static enum fc_err begin_txn(struct lmdb *lmdb, bool write, MDB_txn **txn)
 {
     unsigned flags = write ? 0 : MDB_RDONLY;
@@ -46,34 +53,41 @@ enum fc_err fc_lmdb_begin(struct fc_kv *kv, bool write, struct fc_txn **txn)
     enum fc_err err = fc_lmdb_prepare(lmdb, write);
     if (err)
         return err;
-    struct lmdb_txn *made = calloc(1, sizeof *made);
-    if (!made)
+
+    struct lmdb_txn *created = calloc(1, sizeof *created);
+    if (!created)
         return FC_E_NOMEM;
-    made->defers = write && fc_lmdb_can_defer(lmdb);
-    err = begin_txn(lmdb, write && !made->defers, &made->txn);
+    created->defers = write && fc_lmdb_can_defer(lmdb);
+    err = begin_txn(lmdb, write && !created->defers, &created->txn);
     if (err) {
-        free(made);
+        free(created);
         return err;
     }
-    uint64_t last = mdb_txn_id(made->txn) - (write && !made->defers);
-    bool current = fc_lmdb_deferred_view(&lmdb->deferred, last, &made->view, &made->number);
+
+    /* An LMDB write transaction has the id of the commit that it will make. */
+    uint64_t last_commit = mdb_txn_id(created->txn) - (write && !created->defers);
+    bool current =
+        fc_lmdb_deferred_view(&lmdb->deferred, last_commit, &created->view, &created->number);
     assert(current); /* only this thread flushes */
-    made->number += write;
-    made->view.commit += made->defers;
-    made->base.ops = lmdb->base.ops;
-    made->lmdb = lmdb;
-    made->write = write;
+    /* A writer takes the next commit number, and a deferring one sees its own writes. */
+    created->number += write;
+    created->view.commit += created->defers;
+
+    created->base.ops = lmdb->base.ops;
+    created->lmdb = lmdb;
+    created->write = write;
     lmdb->open++;
     if (write) {
-        lmdb->writer = made;
+        lmdb->writer = created;
         fc_buf_clear(&lmdb->changes);
     }
-    *txn = &made->base;
+    *txn = &created->base;
     return FC_OK;
 }
 
-/* After the library's transaction has ended. */
-static void forget(struct lmdb_txn *txn)
+/* Frees a transaction whose LMDB transaction has ended, and discards its uncommitted overlay
+ * rows. */
+static void free_txn(struct lmdb_txn *txn)
 {
     struct lmdb *lmdb = txn->lmdb;
     if (txn->changes >= PASS_CHANGES)
@@ -87,7 +101,7 @@ static void forget(struct lmdb_txn *txn)
         lmdb->writer = NULL;
     free(txn);
     if (fc_lmdb_grow_when_idle(lmdb))
-        lmdb->must_grow = true; /* the next begin tries again, and reports */
+        lmdb->must_grow = true; /* the next begin tries again, and reports the error */
 }
 
 void fc_lmdb_abort(struct fc_txn *base)
@@ -95,10 +109,11 @@ void fc_lmdb_abort(struct fc_txn *base)
     struct lmdb_txn *txn = (struct lmdb_txn *)base;
     fc_lmdb_close_cursors(txn);
     mdb_txn_abort(txn->txn);
-    forget(txn);
+    free_txn(txn);
 }
 
-static enum fc_err fail(struct lmdb_txn *txn, int rc)
+/* Records a write error in the transaction, and returns its first one. */
+static enum fc_err fail_txn(struct lmdb_txn *txn, int rc)
 {
     enum fc_err err = fc_lmdb_write_error(txn->lmdb, rc);
     if (!txn->failed)
@@ -116,33 +131,35 @@ static enum fc_err stop_deferring(struct lmdb_txn *txn)
     if (!rc)
         rc = mdb_txn_begin(lmdb->env, NULL, 0, &direct);
     if (rc)
-        return fail(txn, rc);
+        return fail_txn(txn, rc);
+
     rc = fc_lmdb_apply(lmdb, direct, fc_buf_span(&lmdb->changes));
     for (struct lmdb_cursor *cursor = LIST_FIRST(&txn->cursors); cursor;
          cursor = LIST_NEXT(cursor, link)) {
         mdb_cursor_close(cursor->cursor);
-        cursor->cursor = NULL; /* which the library refuses to work on */
+        cursor->cursor = NULL; /* if it is not reopened, LMDB rejects NULL safely */
         cursor->on_row = false;
         if (!rc)
             rc = mdb_cursor_open(direct, lmdb->tables[cursor->table], &cursor->cursor);
     }
+
     mdb_txn_abort(txn->txn);
     txn->flushed = txn->view.overlay;
     txn->txn = direct;
     txn->view.overlay = NULL;
     txn->defers = false;
-    return rc ? fail(txn, rc) : FC_OK;
+    return rc ? fail_txn(txn, rc) : FC_OK;
 }
 
 /* Commits to the journal and the overlay, or stops deferring if the journal has no room. */
-static enum fc_err try_deferring(struct lmdb_txn *txn)
+static enum fc_err try_deferred_commit(struct lmdb_txn *txn)
 {
     struct lmdb *lmdb = txn->lmdb;
-    bool noted;
-    int rc = fc_journal_defer(lmdb->journal, &lmdb->changes, &noted);
+    bool journalled;
+    int rc = fc_journal_defer(lmdb->journal, &lmdb->changes, &journalled);
     if (rc)
-        return fail(txn, rc);
-    if (!noted)
+        return fail_txn(txn, rc);
+    if (!journalled)
         return stop_deferring(txn);
     fc_lmdb_deferred_commit(&lmdb->deferred, txn->added);
     return FC_OK;
@@ -151,15 +168,16 @@ static enum fc_err try_deferring(struct lmdb_txn *txn)
 static int commit_journaled(const struct lmdb_txn *txn)
 {
     struct lmdb *lmdb = txn->lmdb;
-    bool noted;
-    int rc = fc_journal_begin(lmdb->journal, &lmdb->changes, &noted);
+    bool journalled;
+    int rc = fc_journal_begin(lmdb->journal, &lmdb->changes, &journalled);
     if (rc) {
         mdb_txn_abort(txn->txn);
         return rc;
     }
-    rc = mdb_env_set_flags(lmdb->env, MDB_NOSYNC, noted);
+
+    rc = mdb_env_set_flags(lmdb->env, MDB_NOSYNC, journalled);
     assert(!rc);
-    lmdb->direct_left -= noted && lmdb->direct_left > 0;
+    lmdb->direct_left -= journalled && lmdb->direct_left > 0;
     rc = mdb_txn_commit(txn->txn);
     fc_journal_end(lmdb->journal, !rc);
     return rc;
@@ -171,17 +189,19 @@ enum fc_err fc_lmdb_commit(struct fc_txn *base)
     const struct fc_buf *changes = &txn->lmdb->changes;
     enum fc_err err = txn->failed;
     if (!err && txn->defers && changes->len > 0)
-        err = try_deferring(txn);
+        err = try_deferred_commit(txn);
+    /* After a deferred commit, only the LMDB read transaction is left to end. */
     if (err || txn->defers) {
         fc_lmdb_abort(base);
         return err;
     }
+
     fc_lmdb_close_cursors(txn);
-    bool noticed = txn->write && (changes->len > 0 || changes->failed);
-    int rc = noticed ? commit_journaled(txn) : mdb_txn_commit(txn->txn);
+    bool uses_journal = txn->write && (changes->len > 0 || changes->failed);
+    int rc = uses_journal ? commit_journaled(txn) : mdb_txn_commit(txn->txn);
     if (rc)
-        err = fail(txn, rc);
-    forget(txn);
+        err = fail_txn(txn, rc);
+    free_txn(txn);
     return err;
 }
 
@@ -198,11 +218,12 @@ enum fc_err fc_lmdb_get(struct fc_txn *base, enum fc_table table, struct fc_span
             return row.deleted ? FC_E_MISSING : FC_OK;
         }
     }
-    MDB_val k = val(key), v;
-    int rc = mdb_get(txn->txn, txn->lmdb->tables[table], &k, &v);
+
+    MDB_val file_key = val(key), file_value;
+    int rc = mdb_get(txn->txn, txn->lmdb->tables[table], &file_key, &file_value);
     if (rc)
         return fc_lmdb_translate(rc);
-    *value = span(v);
+    *value = span(file_value);
     return FC_OK;
 }
 
@@ -224,7 +245,8 @@ static void count_change(struct lmdb_txn *txn)
         fc_lmdb_advice_pass(&txn->lmdb->advice, true);
 }
 
-static void note_change(const struct lmdb_txn *txn, const struct fc_journal_change *change)
+/* Passes a change to the journal's buffer, and to a running rewrite. */
+static void record_change(const struct lmdb_txn *txn, const struct fc_journal_change *change)
 {
     if (txn->lmdb->journal)
         fc_journal_change_add(&txn->lmdb->changes, change);
@@ -241,7 +263,7 @@ static enum fc_err write_direct(struct lmdb_txn *txn, enum fc_table table,
         row->deleted ? mdb_del(txn->txn, dbi, &key, NULL) : fc_lmdb_put_row(txn->txn, dbi, row);
     if (rc == MDB_NOTFOUND && row->deleted)
         return FC_E_MISSING;
-    return rc ? fail(txn, rc) : FC_OK;
+    return rc ? fail_txn(txn, rc) : FC_OK;
 }
 
 static enum fc_err write_overlay(struct lmdb_txn *txn, enum fc_table table,
@@ -254,6 +276,7 @@ static enum fc_err write_overlay(struct lmdb_txn *txn, enum fc_table table,
     txn->added[table] += row->deleted ? -1 : err == FC_E_MISSING;
     if (err && err != FC_E_MISSING)
         return txn->failed = err;
+
     if (!txn->view.overlay)
         txn->view.overlay = fc_lmdb_deferred_begin(&txn->lmdb->deferred, mdb_txn_id(txn->txn));
     return txn->failed =
@@ -268,14 +291,16 @@ static enum fc_err write_row(struct lmdb_txn *txn, enum fc_table table, struct f
         txn->failed = stop_deferring(txn);
     if (txn->failed)
         return txn->failed;
+
     count_change(txn);
     txn->bytes += row.key.len + row.value.len;
     enum fc_err err =
         txn->defers ? write_overlay(txn, table, &row) : write_direct(txn, table, &row);
     if (err)
         return err;
-    note_change(txn, &(struct fc_journal_change){(uint8_t)table, row.deleted, row.key, row.value});
-    return txn->defers && changes->failed ? fail(txn, ENOMEM) : FC_OK;
+    record_change(txn,
+                  &(struct fc_journal_change){(uint8_t)table, row.deleted, row.key, row.value});
+    return txn->defers && changes->failed ? fail_txn(txn, ENOMEM) : FC_OK;
 }
 
 enum fc_err fc_lmdb_put(struct fc_txn *base, enum fc_table table, struct fc_span key,
@@ -299,15 +324,20 @@ enum fc_err fc_lmdb_clear(struct fc_txn *base, enum fc_table table)
         txn->failed = stop_deferring(txn);
     if (txn->failed)
         return txn->failed;
-    do /* it reads the whole table, so it counts as a pass */
+
+    /* Dropping reads the whole table, so count enough changes to turn on read-ahead. */
+    do
         count_change(txn);
     while (txn->changes < PASS_CHANGES);
-    if (txn->lmdb->journal) /* as for changes that do not fit: the commit syncs the data file */
+    /* The journal cannot express this. Treat it as too many changes, so that the commit syncs the
+     * data file. */
+    if (txn->lmdb->journal)
         txn->lmdb->changes.failed = true;
     if (txn->lmdb->written)
         txn->lmdb->written(txn->lmdb->written_ctx, table, fc_span("", 0));
+
     int rc = mdb_drop(txn->txn, txn->lmdb->tables[table], 0);
-    return rc ? fail(txn, rc) : FC_OK;
+    return rc ? fail_txn(txn, rc) : FC_OK;
 }
 
 bool fc_lmdb_mark(struct fc_txn *base)
@@ -322,6 +352,7 @@ enum fc_err fc_lmdb_unmark(struct fc_txn *base, bool undo)
     if (!undo || txn->failed || txn->changes == 0)
         return txn->failed;
     assert(LIST_EMPTY(&txn->cursors));
+
     if (txn->changes >= PASS_CHANGES)
         fc_lmdb_advice_pass(&txn->lmdb->advice, false);
     txn->changes = 0;
@@ -332,8 +363,9 @@ enum fc_err fc_lmdb_unmark(struct fc_txn *base, bool undo)
         memset(txn->added, 0, sizeof txn->added);
         return FC_OK;
     }
+
     mdb_txn_abort(txn->txn);
-    txn->txn = NULL; /* which the library refuses to work on */
+    txn->txn = NULL; /* if the begin fails, LMDB rejects NULL safely */
     int rc = mdb_txn_begin(txn->lmdb->env, NULL, 0, &txn->txn);
-    return rc ? fail(txn, rc) : FC_OK;
+    return rc ? fail_txn(txn, rc) : FC_OK;
 }
