@@ -182,8 +182,11 @@ static enum fc_err check_disk(const struct fc_rewrite *rewrite, uint64_t bytes)
     struct fc_kv_stat stat;
     enum fc_err err = fc_kv_stat(rewrite->kv, &stat);
     uint64_t half = stat.used_bytes / 2;
-    uint64_t wanted = (half < RESERVE_BYTES ? half : RESERVE_BYTES) + (half < bytes ? half : bytes);
-    return !err && fc_file_free_bytes(fc_kv_lmdb_directory(rewrite->kv)) < wanted ? FC_E_FULL : err;
+    const uint64_t reserve = half < RESERVE_BYTES ? half : RESERVE_BYTES;
+    const uint64_t step = half < bytes ? half : bytes;
+    if (!err && fc_file_free_bytes(fc_kv_lmdb_directory(rewrite->kv)) < reserve + step)
+        return FC_E_FULL;
+    return err;
 }
 
 enum fc_err fc_rewrite_copy(struct fc_rewrite *rewrite, size_t bytes, bool *more)
