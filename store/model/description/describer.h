@@ -42,6 +42,7 @@ struct fc_desc_node {
     uint64_t fingerprints[FC_DESC_FINGERPRINT_LEVELS];
     enum fc_term_class class;
     uint32_t visit; /* equals the describer's once the current traversal has reached it */
+    bool located;   /* hosting.c has visited it and found where it is */
     bool subject;   /* it is among the document's subjects */
     bool hidden;    /* its texts are not searched */
     bool listed;    /* it has been added to the distributions */

@@ -146,9 +146,10 @@ static bool follow_link(struct fc_describer *describer, struct sites *sites,
             sites->incomplete = true;
         return false;
     }
-    if (node->visit == describer->visit) /* counted already */
-        return node != describer->main;
-    const bool located = visit_node(describer, sites, node, hops - 1);
+    if (node == describer->main)
+        return false;
+    const bool visited = node->visit == describer->visit; /* then its sites have been added */
+    const bool located = visited ? node->located : visit_node(describer, sites, node, hops - 1);
     if (!located && (is_host || is_physical(node)))
         sites->incomplete = true;
     return located;
@@ -161,17 +162,18 @@ static bool visit_node(struct fc_describer *describer, struct sites *sites,
                        struct fc_desc_node *node, unsigned hops)
 {
     node->visit = describer->visit;
-    bool located = add_sites_of(describer, sites, node);
-    if (located && node != describer->main)
+    node->located = add_sites_of(describer, sites, node);
+    if (node->located && node != describer->main)
         return true;
     for (const enum fc_property *property =
              FC_PROPS(FC_PROP_HOSTED_ON, FC_PROP_PART, FC_PROP_SERVICE);
          *property; property++) {
         struct fc_desc_objects links = fc_desc_all(describer, node, *property);
         for (uint32_t i = 0; i < links.count; i++)
-            located |= follow_link(describer, sites, &links.items[i], hops);
+            if (follow_link(describer, sites, &links.items[i], hops))
+                node->located = true;
     }
-    return located;
+    return node->located;
 }
 
 /* Before 2024, a Gaia-X offering did not refer to the resources that its issuer states beside it.

@@ -277,6 +277,18 @@ static void excessive_sharing_ends_with_a_warning(void **state)
     assert_true(document->arena.held < (size_t)32 * 1024 * 1024);
 }
 
+static void a_host_without_a_location_counts_in_any_order(void **state)
+{
+#define OFFER "{'@id':'urn:x','@type':'ServiceOffering','name':'x','aggregationOf':["
+#define HOST  "{'@id':'urn:a','name':'a'},"
+#define GUEST "{'@id':'urn:b','name':'b','hostedOn':{'@id':'urn:a'}},"
+#define SITE  "{'@id':'urn:c','location':'DE'}]}"
+    assert_true(describe(state, OFFER GUEST HOST SITE)->hosting_incomplete);
+    assert_true(describe(state, OFFER HOST GUEST SITE)->hosting_incomplete);
+    assert_false(
+        describe(state, OFFER "{'@id':'urn:a','location':'FR'}," GUEST SITE)->hosting_incomplete);
+}
+
 static int create(void **state)
 {
     *state = calloc(1, sizeof(struct fc_document));
@@ -421,6 +433,7 @@ int main(void)
         cmocka_unit_test(only_a_single_party_is_the_provider),
         cmocka_unit_test(a_free_offering_has_no_price),
         cmocka_unit_test(untidy_datasets_are_shown_plainly),
+        cmocka_unit_test(a_host_without_a_location_counts_in_any_order),
         cmocka_unit_test(large_documents_are_read_whole),
         cmocka_unit_test(excessive_sharing_ends_with_a_warning),
     };
