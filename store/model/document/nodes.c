@@ -372,25 +372,55 @@ static struct fc_stmt_draft *node_at(struct fc_stmt_builder *builder, const uint
     return draft;
 }
 
-static const struct fc_ld_item *first_value_by_suffix(const struct fc_ld_item *item,
-                                                      const char *local)
+/* Whether a property is called `local`, in any namespace or none. */
+static bool has_local_name(const struct fc_ld_property *property, const char *local)
 {
+    const struct fc_span iri = property->iri;
     const size_t len = strlen(local);
+    if (iri.len < len || memcmp(iri.data + iri.len - len, local, len) != 0)
+        return false;
+    return iri.len == len || strchr("#/:", iri.data[iri.len - len - 1]);
+}
+
+static bool has_credential_subject(const struct fc_ld_item *item)
+{
     for (const struct fc_ld_property *property = item->properties.first; property;
          property = property->next)
-        if (property->iri.len >= len &&
-            memcmp(property->iri.data + property->iri.len - len, local, len) == 0)
-            return property->items.first;
-    return NULL;
+        if (has_local_name(property, "credentialSubject"))
+            return property->items.first != NULL;
+    return false;
+}
+
+static struct fc_span id_or_text(const struct fc_ld_item *item)
+{
+    if (item->kind == FC_LD_VALUE && item->value->kind == FC_JSON_TEXT)
+        return item->value->text;
+    return item->kind == FC_LD_NODE ? item->id : fc_span_str("");
+}
+
+/* Returns the id of a credential's issuer. It is empty if there is none, or if the credential names
+ * several, because only one of them can have signed it. */
+static struct fc_span issuer_id(const struct fc_ld_item *credential)
+{
+    struct fc_span id = fc_span_str("");
+    for (const struct fc_ld_property *property = credential->properties.first; property;
+         property = property->next) {
+        if (!has_local_name(property, "issuer"))
+            continue;
+        for (const struct fc_ld_item *issuer = property->items.first; issuer;
+             issuer = issuer->next) {
+            if (id.len > 0 && !fc_span_eq(id, id_or_text(issuer)))
+                return fc_span_str("");
+            id = id_or_text(issuer);
+        }
+    }
+    return id;
 }
 
 /* Returns the bit of a credential's issuer, adding the issuer to the list if it is new. */
 static uint32_t issuer_bit(struct fc_stmt_builder *builder, const struct fc_ld_item *credential)
 {
-    const struct fc_ld_item *issuer = first_value_by_suffix(credential, "issuer");
-    struct fc_span id = issuer && issuer->kind == FC_LD_NODE ? issuer->id : fc_span_str("");
-    if (issuer && issuer->kind == FC_LD_VALUE && issuer->value->kind == FC_JSON_TEXT)
-        id = issuer->value->text;
+    const struct fc_span id = issuer_id(credential);
     uint32_t number = 0;
     while (number < builder->issuers.count && number < FC_STMT_ISSUERS - 1 &&
            !fc_span_eq(id, fc_span_str(builder->issuers.items[number])))
@@ -416,7 +446,7 @@ static struct fc_stmt_draft *add_node(struct fc_stmt_builder *builder,
     if (!draft)
         return NULL;
     /* A credential nested in another is attributed to the outer one's issuer. */
-    if (outer_bit == 0 && first_value_by_suffix(item, "credentialSubject")) {
+    if (outer_bit == 0 && has_credential_subject(item)) {
         builder->issuer_bit = issuer_bit(builder, item);
         draft->issuer_bit = draft->issuer_bit ? draft->issuer_bit : builder->issuer_bit;
     }

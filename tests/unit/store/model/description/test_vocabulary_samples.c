@@ -289,6 +289,24 @@ static void a_host_without_a_location_counts_in_any_order(void **state)
         describe(state, OFFER "{'@id':'urn:a','location':'FR'}," GUEST SITE)->hosting_incomplete);
 }
 
+static void a_credential_cannot_pass_for_another_issuers(void **state)
+{
+#define CERTIFIED_BY(members)                                                                      \
+    "{'id':'urn:p','verifiableCredential':[{'issuer':'did:web:a','credentialSubject':"             \
+    "{'@id':'urn:x','@type':'ServiceOffering','name':'x'}},{" members                              \
+    ",'credentialSubject':{'@id':'urn:x','certification':'ISO 27001'}}]}"
+    static const char *const foreign[] = {
+        CERTIFIED_BY("'issuer':'did:web:b'"),
+        CERTIFIED_BY("'coissuer':'did:web:a','issuer':'did:web:b'"),
+        CERTIFIED_BY("'http://a.example/issuer':'did:web:a','issuer':'did:web:b'"),
+        CERTIFIED_BY("'issuer':['did:web:a','did:web:b']"),
+    };
+    assert_int_equal(describe(state, CERTIFIED_BY("'issuer':'did:web:a'"))->certifications.count,
+                     1);
+    for (size_t i = 0; i < sizeof foreign / sizeof *foreign; i++)
+        assert_int_equal(describe(state, foreign[i])->certifications.count, 0);
+}
+
 static int create(void **state)
 {
     *state = calloc(1, sizeof(struct fc_document));
@@ -434,6 +452,7 @@ int main(void)
         cmocka_unit_test(a_free_offering_has_no_price),
         cmocka_unit_test(untidy_datasets_are_shown_plainly),
         cmocka_unit_test(a_host_without_a_location_counts_in_any_order),
+        cmocka_unit_test(a_credential_cannot_pass_for_another_issuers),
         cmocka_unit_test(large_documents_are_read_whole),
         cmocka_unit_test(excessive_sharing_ends_with_a_warning),
     };
