@@ -90,7 +90,7 @@ static void check_if_ahead(struct fc_clock_watch *watch, const struct latest_two
     if (watch->since_us == 0)
         *watch = (struct fc_clock_watch){.since_us = now_us, .newest_ms = before->top[0].time_ms};
     bool has_two = before->top[1].time_ms != 0;
-    bool certain = before->top[has_two].time_ms > watch->newest_ms;
+    bool certain = before->top[has_two ? 1 : 0].time_ms > watch->newest_ms;
     uint64_t until_us = watch->since_us + FC_CLOCK_DOUBT_US;
     if (certain || now_us < until_us)
         *out = (struct fc_core_clock){.view = FC_CLOCK_AHEAD,

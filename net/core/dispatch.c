@@ -184,10 +184,12 @@ static bool is_denied_to_unproven(const struct fc_session *session, enum fc_wire
         FC_WIRE_HELLO, FC_WIRE_GOODBYE, FC_WIRE_CHARTERS, FC_WIRE_PING,    FC_WIRE_PONG,
         FC_WIRE_PAGE,  FC_WIRE_SKETCH,  FC_WIRE_RECORDS,  FC_WIRE_RECORD,  FC_WIRE_DELTA,
         FC_WIRE_BLOCK, FC_WIRE_NODES,   FC_WIRE_CONTENTS, FC_WIRE_ANNOUNCE};
-    for (size_t i = 0; session->unproven && i < sizeof harmless / sizeof *harmless; i++)
+    if (!session->unproven)
+        return false;
+    for (size_t i = 0; i < sizeof harmless / sizeof *harmless; i++)
         if (harmless[i] == kind)
             return false;
-    return session->unproven;
+    return true;
 }
 
 /* An honest peer waits for the answer to its sync request, so that one is kept. */

@@ -64,10 +64,11 @@ static void choose_nodes(struct fc_core *core, struct fc_survey *survey)
         uint64_t rank = dialable ? 0 : UINT64_C(1) << 63;
         rank |= fc_splitmix_scramble(survey->secret ^ fc_get_be64(node.key.b)) >> 1;
         /* Insertion sort; a full list drops its last node. */
-        uint32_t at = survey->count;
-        if (at == FC_SURVEY_NODES_MAX && rank >= ranks[--at])
+        if (survey->count < FC_SURVEY_NODES_MAX)
+            survey->count++;
+        else if (rank >= ranks[FC_SURVEY_NODES_MAX - 1])
             continue;
-        survey->count = at + 1;
+        uint32_t at = survey->count - 1;
         for (; at > 0 && ranks[at - 1] > rank; at--) {
             ranks[at] = ranks[at - 1];
             survey->nodes[at] = survey->nodes[at - 1];
@@ -98,14 +99,14 @@ static void poll_node(struct fc_core *core, struct fc_survey_node *node, bool as
 {
     const struct fc_survey *survey = core->survey;
     struct fc_session *session = fc_session_of(core, &node->key);
+    const bool may_answer = session || core->now_us < survey->begun_us + CONNECT_US;
     if (session && session->sync.compared_us >= survey->begun_us && fc_cursor_is_synced(session) &&
         !fc_replica_lacks_pinned_charter(core->config.replica))
         node->state = session->sync.is_current ? FC_SURVEY_CURRENT : FC_SURVEY_BEHIND;
     else if (session && has_newer_heads(session))
         node->state = FC_SURVEY_AHEAD;
     else if (node->state <= FC_SURVEY_ASKED)
-        node->state = session || core->now_us < survey->begun_us + CONNECT_US ? FC_SURVEY_ASKED
-                                                                              : FC_SURVEY_SILENT;
+        node->state = may_answer ? FC_SURVEY_ASKED : FC_SURVEY_SILENT;
 
     if (session && node->state != FC_SURVEY_CURRENT &&
         (ask_again || session->sync.compared_us < survey->begun_us)) {
@@ -176,15 +177,19 @@ enum fc_survey_result fc_survey_result(const struct fc_survey_node *nodes, uint3
 {
     uint32_t by_state[FC_SURVEY_CURRENT + 1] = {0}, voters = 0;
     for (uint32_t i = 0; i < count; i++) {
-        by_state[nodes[i].state] += !nodes[i].own || nodes[i].state != FC_SURVEY_SILENT;
-        voters += !nodes[i].own || nodes[i].state > FC_SURVEY_ASKED;
+        /* This participant's own nodes are not waited for once silent, and vote only if they have
+         * answered. */
+        if (!nodes[i].own || nodes[i].state != FC_SURVEY_SILENT)
+            by_state[nodes[i].state]++;
+        if (!nodes[i].own || nodes[i].state > FC_SURVEY_ASKED)
+            voters++;
     }
 
     if (by_state[FC_SURVEY_CURRENT] == 0)
         return FC_SURVEY_NOTHING;
     if (by_state[FC_SURVEY_SILENT] + by_state[FC_SURVEY_ASKED] + by_state[FC_SURVEY_AHEAD] == 0)
         return FC_SURVEY_COMPLETE;
-    return by_state[FC_SURVEY_AHEAD] == 0 && 2 * by_state[FC_SURVEY_CURRENT] > voters
-               ? FC_SURVEY_MAJORITY
-               : FC_SURVEY_TOO_FEW;
+    if (by_state[FC_SURVEY_AHEAD] == 0 && 2 * by_state[FC_SURVEY_CURRENT] > voters)
+        return FC_SURVEY_MAJORITY;
+    return FC_SURVEY_TOO_FEW;
 }

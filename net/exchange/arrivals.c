@@ -114,7 +114,9 @@ static void report_arrival(struct fc_core *core, const struct fc_pending_source 
     struct fc_spread_item item = fc_spread_item_of(arrival);
     /* Feeds that were fetched together arrive at once; this node is the source of none of them. */
     bool own = !is_from_peer && (!from || arrival->type != FC_RECORD_HEAD);
-    enum fc_spread_way way = own ? FC_SPREAD_OWN : pushed ? FC_SPREAD_PUSHED : FC_SPREAD_FETCHED;
+    enum fc_spread_way way = pushed ? FC_SPREAD_PUSHED : FC_SPREAD_FETCHED;
+    if (own)
+        way = FC_SPREAD_OWN;
     core->telling = arrival->index;
     if (relayed)
         core->spread_ops->on_accepted(core->spread, arrival, way, key, pushed ? from->tag : 0,

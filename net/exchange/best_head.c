@@ -46,10 +46,12 @@ void fc_best_head_review(struct fc_core *core, const struct fc_arrival *arrival)
     const struct fc_held *held = fc_ledger_find(ledger, &arrival->hash);
     if (!held)
         return;
-    bool changed = arrival->type == FC_RECORD_REVOCATION
-                       ? may_lose_to_older(core, &held->revocation.participant)
-                       : may_lose_to_older(core, &held->certificate.participant) ||
-                             may_readmit(ledger, &held->certificate);
+    bool changed;
+    if (arrival->type == FC_RECORD_REVOCATION)
+        changed = may_lose_to_older(core, &held->revocation.participant);
+    else
+        changed = may_lose_to_older(core, &held->certificate.participant) ||
+                  may_readmit(ledger, &held->certificate);
     if (!changed)
         return;
 
@@ -82,8 +84,9 @@ bool fc_best_head_may_be_better(struct fc_core *core, const struct fc_participan
     struct fc_feed feed;
 
     /* A removed feed takes no heads, and one under its first certificate was never rolled back. */
-    if (revocation ? revocation->revocation.mode == FC_REVOKE_REMOVE
-                   : certificate->g == 1 && certificate->incarnation == 1)
+    if (revocation && revocation->revocation.mode == FC_REVOKE_REMOVE)
+        return false;
+    if (!revocation && certificate->g == 1 && certificate->incarnation == 1)
         return false;
 
     enum fc_err err = fc_replica_feed(core->config.replica, &participant->id, &feed);

@@ -21,8 +21,9 @@ static uint32_t count_loading(const struct fc_core *core, const struct fc_sessio
 {
     uint32_t count = 0;
     for (uint32_t i = 0; i < core->load_count; i++)
-        count += core->loads[i].used && core->loads[i].stage != FC_STAGE_THROUGH &&
-                 (!session || core->loads[i].session == session);
+        if (core->loads[i].used && core->loads[i].stage != FC_STAGE_THROUGH &&
+            (!session || core->loads[i].session == session))
+            count++;
     return count;
 }
 

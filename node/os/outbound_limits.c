@@ -74,8 +74,11 @@ bool fc_confinement_refuses_host(const struct fc_confinement *confinement, struc
     struct addrinfo *found = NULL;
     char text[64];
     /* Strip the brackets of an IPv6 address. */
-    if (host.len > 1 && host.data[0] == '[')
-        host = fc_span(host.data + 1, host.len - 1 - (host.data[host.len - 1] == ']'));
+    if (host.len > 1 && host.data[0] == '[') {
+        host = fc_span(host.data + 1, host.len - 1);
+        if (host.data[host.len - 1] == ']')
+            host.len--;
+    }
     if (host.len == 0 || host.len >= sizeof text)
         return false;
     (void)snprintf(text, sizeof text, "%.*s", (int)host.len, (const char *)host.data);

@@ -33,7 +33,9 @@ void fc_outbound_proxy_set(const char *proxy, const char *no_proxy)
 static bool copy_bare_host(const char *host, char out[HOST_BYTES])
 {
     bool bracketed = host[0] == '[';
-    size_t len = bracketed ? strcspn(++host, "%]") : strlen(host);
+    if (bracketed)
+        host++;
+    size_t len = bracketed ? strcspn(host, "%]") : strlen(host);
     while (len > 0 && host[len - 1] == '.')
         len--;
     if (len == 0 || len >= HOST_BYTES)
@@ -88,9 +90,9 @@ static bool item_matches(char *item, const char *host, const char *port)
     if (!copy_bare_host(item + strspn(item, "*."), name))
         return false;
     int family = strchr(host, ':') ? AF_INET6 : AF_INET;
-    return inet_pton(family, host, address) == 1
-               ? is_in_network(family, address, name, slash ? slash + 1 : NULL)
-               : is_in_domain(host, name);
+    if (inet_pton(family, host, address) != 1)
+        return is_in_domain(host, name);
+    return is_in_network(family, address, name, slash ? slash + 1 : NULL);
 }
 
 bool fc_outbound_proxy_excepts(const char *list, const char *host, const char *port)

@@ -49,9 +49,10 @@ static bool is_due(struct fc_replica *replica, const struct fc_participant *owne
     if (owner->contested || heartbeat_ms == 0)
         return false;
     enum fc_err err = fc_replica_feed_kept(replica, &owner->id, &feed);
-    return err == FC_E_MISSING ||
-           (err == FC_OK && (is_outdated(fc_replica_ledger(replica), owner->certificate, &feed) ||
-                             now_ms >= feed.time_ms + heartbeat_ms));
+    if (err != FC_OK)
+        return err == FC_E_MISSING;
+    return is_outdated(fc_replica_ledger(replica), owner->certificate, &feed) ||
+           now_ms >= feed.time_ms + heartbeat_ms;
 }
 
 /* Signs the heartbeats that are due for each participant with this feed key. Skips a key that needs

@@ -20,9 +20,11 @@ static bool is_new_store(const struct fc_service *service, bool has_run)
     struct fc_node self;
     if (!has_feeds(service))
         return true;
-    return !has_run && (fc_ledger_node(fc_replica_ledger(service->replica), &service->node_key,
-                                       &self) != FC_OK ||
-                        !self.descriptor);
+    if (has_run)
+        return false;
+    return fc_ledger_node(fc_replica_ledger(service->replica), &service->node_key, &self) !=
+               FC_OK ||
+           !self.descriptor;
 }
 
 void fc_privacy_watch_init(struct fc_privacy_watch *watch, const struct fc_service *service,

@@ -45,8 +45,10 @@ static void check_sync(struct fc_restore_watch *watch, uint64_t now_us)
     bool is_current =
         now_us >= watch->serve_at_us ||
         (result >= FC_SURVEY_MAJORITY && status.loading == 0 && status.in_sync_with == status.open);
-    if (is_current ? fc_restored_clear(service->home) != FC_OK : fc_restored_pending(service->home))
+    if (is_current && fc_restored_clear(service->home) != FC_OK)
         return;
+    if (!is_current && fc_restored_pending(service->home))
+        return; /* the operator has not accepted it either */
     watch->pending = false;
     fc_core_withhold(service->core, 0);
     fc_log_say(watch->log, FC_LOG_INFO, "%s: serving entries again",

@@ -49,12 +49,16 @@ static enum fc_err check_piece(const struct run *run, const struct fc_hash *hash
     bool is_carried = fc_piece_carried(run->service->replica, hash, &carried) == FC_OK;
     enum fc_err err = FC_OK;
     carrier->unsettled = carrier->unsettled || !is_stored || !is_carried;
-    if (!is_stored && is_carried)
+    if (!is_stored && is_carried) {
         err = store_piece(run, fc_buf_span(&carried));
-    else if (is_stored && !is_carried && run->may_publish)
-        err = !carrier->carrying && carrier->waited++ < fc_republish_delay_seconds(run->service)
-                  ? FC_E_AGAIN
-                  : publish(run, hash, fc_buf_span(&stored));
+    } else if (is_stored && !is_carried && run->may_publish) {
+        if (!carrier->carrying && carrier->waited < fc_republish_delay_seconds(run->service))
+            err = FC_E_AGAIN;
+        if (!carrier->carrying)
+            carrier->waited++;
+        if (err == FC_OK)
+            err = publish(run, hash, fc_buf_span(&stored));
+    }
     if (err != FC_E_AGAIN)
         carrier->waited = 0;
     fc_buf_finish(&stored);

@@ -93,8 +93,10 @@ static bool is_omitted_after(const struct roll *roll, const struct slot *from,
         has_successor = true;
         bool omitted = !next->carry || !is_carried(next->carry, record) ||
                        is_omitted_after(roll, next, record, by_all);
-        if (omitted != by_all)
-            return omitted;
+        if (by_all && !omitted)
+            return false;
+        if (!by_all && omitted)
+            return true;
     }
     return has_successor && by_all;
 }

@@ -83,21 +83,25 @@ enum fc_err fc_ledger_carry_over(const struct fc_ledger *ledger, size_t most, st
     if (!list)
         return FC_E_NOMEM;
 
-    size_t count = list_carried(roll, list), required = 0, written = 0;
+    size_t count = list_carried(roll, list), required = 0;
     if (count > most) {
         /* Required records sort first. Drop the oldest of those that follow them. */
         qsort(list, count, sizeof *list, compare_by_age);
         while (required < count && list[required].droppable_since == 0)
             required++;
-        size_t droppable = count - required,
-               dropped = count - most < droppable ? count - most : droppable;
+        const size_t droppable = count - required, excess = count - most;
+        const size_t dropped = excess < droppable ? excess : droppable;
         memmove(list + required, list + required + dropped, (droppable - dropped) * sizeof *list);
         count -= dropped;
     }
 
+    if (count > most) {
+        free(list);
+        return FC_E_BOUND;
+    }
     qsort(list, count, sizeof *list, compare_by_hash);
-    while (written < count && count <= most)
-        fc_buf_append(hashes, list[written++].hash.b, sizeof list->hash.b);
+    for (size_t i = 0; i < count; i++)
+        fc_buf_append(hashes, list[i].hash.b, sizeof list->hash.b);
     free(list);
-    return count > most ? FC_E_BOUND : fc_buf_check(hashes);
+    return fc_buf_check(hashes);
 }

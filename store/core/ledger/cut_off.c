@@ -57,8 +57,9 @@ static bool is_complete(const struct party *party, const struct fact *cut_off)
     uint64_t count = 0;
     for (size_t i = 0; i < party->descriptors.count; i++) {
         const struct fact *other = party->descriptors.list[i]->fact;
-        count += fc_key_eq(&other->signer, &cut_off->signer) ||
-                 other->held.descriptor.time_ms == cut_off->held.descriptor.time_ms;
+        if (fc_key_eq(&other->signer, &cut_off->signer) ||
+            other->held.descriptor.time_ms == cut_off->held.descriptor.time_ms)
+            count++;
     }
     return count >= cut_off->held.descriptor.seq;
 }

@@ -29,7 +29,8 @@ static struct key_history history_of(const struct party *party, const struct fc_
     if (!history.first)
         return history;
     /* The first feed key was chosen for incarnation 1. */
-    history.chosen_in = fc_key_eq(key, &history.first->feed_key);
+    if (fc_key_eq(key, &history.first->feed_key))
+        history.chosen_in = 1;
     for (size_t i = 0; i < party->certificates.count; i++) {
         const struct slot *slot = party->certificates.list[i];
         const struct fc_certificate *recovery = &slot->fact->held.certificate;

@@ -162,7 +162,8 @@ enum fc_err fc_roll_enter(struct roll *roll, struct slot *slot)
         return err;
 
     fc_hash_table_add(&roll->table, table_hash(slot), (uint32_t)slot->at);
-    roll->idle_count += may_be_idle(slot);
+    if (may_be_idle(slot))
+        roll->idle_count++;
     fc_roll_sum(roll, &slot->fact->id, false);
     return FC_OK;
 }
@@ -173,13 +174,17 @@ void fc_ledger_count(struct roll *roll, struct slot *slot, bool counts)
     if (slot->counts == counts)
         return;
     slot->counts = counts;
-    roll->idle_count += counts ? (size_t)-1 : 1;
+    if (counts)
+        roll->idle_count--;
+    else
+        roll->idle_count++;
 }
 
 /* Removes and destroys a record. The last one in the list takes its position. */
 void fc_roll_forget(struct roll *roll, struct slot *slot)
 {
-    roll->idle_count -= may_be_idle(slot) && !slot->counts;
+    if (may_be_idle(slot) && !slot->counts)
+        roll->idle_count--;
     assert(roll->records.list[slot->at] == slot);
     fc_hash_table_remove(&roll->table, table_hash(slot), (uint32_t)slot->at);
     fc_roll_sum(roll, &slot->fact->id, true);

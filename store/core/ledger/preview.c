@@ -84,10 +84,12 @@ static enum fc_decision_effect takedown_effect(const struct fc_ledger *ledger,
 
     struct fc_ruling ruling = fc_ledger_ruling(ledger, &party->id, &proposed->key);
     if (fc_rule_read(proposed->reason, &rule)) {
-        if (rule.kind != FC_RULE_UNKNOWN && ruling.held && ruling.rule.serial > rule.serial)
-            return rule.kind == ruling.rule.kind && rule.kind != FC_RULE_SECTION
-                       ? FC_DECISION_REPEATS
-                       : FC_DECISION_SETTLED;
+        const bool outranked =
+            rule.kind != FC_RULE_UNKNOWN && ruling.held && ruling.rule.serial > rule.serial;
+        if (outranked && rule.kind == ruling.rule.kind && rule.kind != FC_RULE_SECTION)
+            return FC_DECISION_REPEATS;
+        if (outranked)
+            return FC_DECISION_SETTLED;
     } else if (proposed->reason.len > 0 && proposed->reason.data[proposed->reason.len - 1] == ']' &&
                enforces_lifted_block(ledger, party, proposed, ruling.held != NULL)) {
         return FC_DECISION_SETTLED;

@@ -30,7 +30,8 @@ bool fc_ledger_updates_since(const struct fc_ledger *ledger, struct fc_ledger_id
 {
     const struct recent_updates *recent = &ledger->roll->recent;
     const struct fc_ledger_id wanted = *seen;
-    struct fc_ledger_id reached = *seen = fc_ledger_id(ledger);
+    struct fc_ledger_id reached = fc_ledger_id(ledger);
+    *seen = reached;
     out->count = 0;
 
     /* Walk back through the ring of updates until the ledger had the wanted id. */

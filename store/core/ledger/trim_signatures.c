@@ -54,17 +54,20 @@ static enum fc_err trim_record(const struct roll *roll, const struct fc_record *
     struct signers signers;
     struct fc_signature kept[FC_SIGNATURES_MAX];
     uint32_t count = 0;
-    if (record->signature_count <= 1 ||
-        (record->type != FC_RECORD_CHARTER && !fc_record_is_governed(record->type)) ||
-        fc_record_read_body(record, &body) != FC_OK ||
+    const bool needs_quorum =
+        record->type == FC_RECORD_CHARTER || fc_record_is_governed(record->type);
+    if (record->signature_count <= 1 || !needs_quorum)
+        return FC_OK;
+    if (fc_record_read_body(record, &body) != FC_OK ||
         !find_signers(roll, record->type, &body, &signers) ||
         record->signature_count <= signers.needed)
         return FC_OK;
 
     for (uint32_t i = 0; i < record->signature_count; i++) {
         fc_record_signature(record, i, &kept[count]);
-        count += may_sign(&signers, &kept[count].signer) &&
-                 fc_ledger_verify(roll, record, &kept[count].signer);
+        if (may_sign(&signers, &kept[count].signer) &&
+            fc_ledger_verify(roll, record, &kept[count].signer))
+            count++;
     }
     return count == record->signature_count
                ? FC_OK

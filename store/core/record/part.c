@@ -52,7 +52,7 @@ char *fc_part_key(struct fc_span main_key, uint64_t bits, unsigned count)
     memcpy(to, marker, MARKER_LEN);
     to += MARKER_LEN;
     for (unsigned i = 0; i < count; i++)
-        *to++ = bits >> (63 - i) & 1 ? '1' : '0';
+        *to++ = ((bits >> (63 - i)) & 1) ? '1' : '0';
     *to = '\0';
     return key;
 }

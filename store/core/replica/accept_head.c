@@ -131,9 +131,9 @@ static enum fc_err relate_frozen(struct fc_replica *replica, const struct fc_rec
     bool beyond_last_valid = head->version > freeze->last_valid;
     if (!fc_frozen_prefers(freeze, theirs, ours))
         return beyond_last_valid ? FC_E_FROZEN : contested_or(replica, record, head, FC_E_STALE);
-    return beyond_last_valid || head->version < row->feed.version
-               ? contested_or(replica, record, head, FC_E_GAP)
-               : fc_replica_relate(replica, record, head);
+    if (beyond_last_valid || head->version < row->feed.version)
+        return contested_or(replica, record, head, FC_E_GAP);
+    return fc_replica_relate(replica, record, head);
 }
 
 enum fc_err fc_replica_judge(struct fc_replica *replica, const struct fc_record *record,
@@ -176,7 +176,9 @@ enum fc_err fc_replica_judge(struct fc_replica *replica, const struct fc_record 
         verdict = FC_E_REVOKED;
 
     bool future = head->time_ms > now_ms && head->time_ms - now_ms > FC_SKEW_MS;
-    return future && (verdict == FC_OK || verdict == FC_E_GAP) ? FC_E_FUTURE : verdict;
+    if (future && (verdict == FC_OK || verdict == FC_E_GAP))
+        return FC_E_FUTURE;
+    return verdict;
 }
 
 enum fc_err fc_replica_contest(struct fc_replica *replica, const struct fc_record *record)

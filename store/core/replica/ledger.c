@@ -69,7 +69,7 @@ static enum fc_err restore_pins(struct fc_ledger *ledger, struct fc_txn *txn)
     struct fc_kv_scan scan = fc_kv_scan(txn, FC_TABLE_LOCAL, fc_span_str("P"));
     while (fc_kv_scan_next(&scan)) {
         struct fc_hash charter;
-        if (scan.key.len != 33)
+        if (scan.key.len != 1 + sizeof charter.b)
             continue;
         memcpy(charter.b, scan.key.data + 1, sizeof charter.b);
         /* A pin of a missing charter takes effect when the charter arrives. */
@@ -84,8 +84,7 @@ enum fc_err fc_replica_ledger_load(struct fc_replica *replica, struct fc_txn *tx
 {
     struct fc_buf hashes = {0};
     struct fc_ledger *ledger = NULL;
-    size_t pending_before;
-    bool pinned = false;
+
     enum fc_err err = fc_ledger_create(&replica->federation, verifier, &ledger);
     if (err == FC_OK)
         err = list_arrived(txn, FC_RECORD_HEAD, &hashes);
@@ -95,14 +94,15 @@ enum fc_err fc_replica_ledger_load(struct fc_replica *replica, struct fc_txn *tx
     if (err == FC_OK)
         err = load_records(ledger, txn, &hashes);
     /* Repeat while that makes progress, and at least once after the pins. */
-    do {
-        pending_before = pinned ? hashes.len : SIZE_MAX;
-        pinned = true;
-        if (err == FC_OK)
-            err = load_records(ledger, txn, &hashes);
+    size_t pending_before = SIZE_MAX;
+    while (err == FC_OK) {
+        err = load_records(ledger, txn, &hashes);
         if (err == FC_OK)
             err = restore_pins(ledger, txn);
-    } while (err == FC_OK && hashes.len > 0 && hashes.len < pending_before);
+        if (hashes.len == 0 || hashes.len >= pending_before)
+            break;
+        pending_before = hashes.len;
+    }
 
     fc_buf_finish(&hashes);
     if (err != FC_OK) {

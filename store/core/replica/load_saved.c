@@ -179,8 +179,10 @@ static struct fc_load *largest_restored(const struct fc_replica *replica)
 enum fc_err fc_load_take_restored(struct fc_replica *replica, struct fc_restored_load *out)
 {
     struct fc_load *load = largest_restored(replica);
-    for (; load && load->lost; load = largest_restored(replica))
+    while (load && load->lost) {
         fc_load_abort(load);
+        load = largest_restored(replica);
+    }
     if (!load)
         return FC_E_MISSING;
 
@@ -200,6 +202,6 @@ enum fc_err fc_load_take_restored(struct fc_replica *replica, struct fc_restored
 
 void fc_load_drop_restored(struct fc_replica *replica)
 {
-    for (struct fc_load *load; (load = largest_restored(replica));)
+    for (struct fc_load *load = largest_restored(replica); load; load = largest_restored(replica))
         fc_load_abort(load);
 }

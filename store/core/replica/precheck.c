@@ -114,7 +114,8 @@ struct fc_precheck *fc_precheck_begin_block(struct fc_replica *replica, struct f
         struct job job = {.content.bytes = frame, .size = item.size};
         job.content.compressed = !fc_content_is_raw(frame, &job.content.bytes);
         memcpy(job.content.salt, item.salt, sizeof item.salt);
-        usable = !item.has_content || add_job(&list, job);
+        if (item.has_content)
+            usable = add_job(&list, job);
     }
     return start_jobs(replica, &list, usable);
 }

@@ -73,7 +73,9 @@ enum fc_err fc_piece_carried(struct fc_replica *replica, const struct fc_hash *h
         fc_buf_append(out, piece.data, piece.len);
     fc_buf_finish(&holders);
     fc_buf_finish(&piece);
-    return err != FC_OK ? err : found ? fc_buf_check(out) : FC_E_MISSING;
+    if (err != FC_OK)
+        return err;
+    return found ? fc_buf_check(out) : FC_E_MISSING;
 }
 
 enum fc_err fc_piece_find(struct fc_replica *replica, const struct fc_hash *hash,

@@ -67,9 +67,10 @@ static enum fc_err visit_rule(void *ctx, const struct fc_held *held, uint64_t se
     const bool in_force = fc_ledger_in_force(scan->ledger, &on.record);
     const bool ignored = !in_force && on.version < scan->memory->public_version;
 
-    scan->found_remembered |= fc_hash_is_zero(&remembered->record)
-                                  ? serial >= remembered->serial
-                                  : fc_hash_eq(&remembered->record, &on.record);
+    if (fc_hash_is_zero(&remembered->record))
+        scan->found_remembered |= serial >= remembered->serial;
+    else
+        scan->found_remembered |= fc_hash_eq(&remembered->record, &on.record);
     if (!ignored && is_later(&on, &scan->result.last))
         scan->result.last = on;
 
