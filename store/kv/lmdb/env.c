@@ -12,163 +12,9 @@
 #include "store/kv/lmdb/spare.h"
 #include "store/util/os/path.h"
 
-/* The key under which FORMAT is stored. It is in LMDB's main database, beside the tables' names. */
-static const char format_name[] = "fedcat.format";
 static const uint64_t map_bytes_min = (uint64_t)256 << 10;
-static const uint64_t map_bytes_ceiling = (uint64_t)1 << 45;
 /* Enough map space for a full journal, even if each change takes a page. */
 static const uint64_t replay_map_bytes = (uint64_t)2 << 30;
-static const uint64_t margin_bytes_max = (uint64_t)64 << 20;
-
-enum fc_err fc_lmdb_translate(int rc)
-{
-    switch (rc) {
-    case MDB_SUCCESS:
-        return FC_OK;
-    case MDB_NOTFOUND:
-        return FC_E_MISSING;
-    case MDB_MAP_FULL:
-        return FC_E_MAP_FULL;
-    case MDB_PAGE_NOTFOUND:
-    case MDB_CORRUPTED:
-    case MDB_INVALID:
-    case MDB_CURSOR_FULL:
-    case MDB_PAGE_FULL:
-    case MDB_INCOMPATIBLE:
-        return FC_E_CORRUPT;
-    case MDB_VERSION_MISMATCH:
-        return FC_E_VERSION;
-    case MDB_TXN_FULL:
-    case MDB_READERS_FULL:
-    case MDB_DBS_FULL:
-        return FC_E_NOMEM;
-    case MDB_BAD_TXN:
-    case MDB_PANIC:
-        return FC_E_IO;
-    default:
-        return fc_lmdb_errno(rc);
-    }
-}
-
-uint64_t fc_lmdb_used_bytes(const struct lmdb *lmdb)
-{
-    MDB_envinfo info;
-    MDB_stat stat;
-    int rc = mdb_env_info(lmdb->env, &info);
-    if (!rc)
-        rc = mdb_env_stat(lmdb->env, &stat);
-    assert(!rc);
-    return (info.me_last_pgno + 1) * (uint64_t)stat.ms_psize;
-}
-
-static uint64_t margin_bytes(const struct lmdb *lmdb)
-{
-    uint64_t quarter = lmdb->map_bytes / 4;
-    return quarter < margin_bytes_max ? quarter : margin_bytes_max;
-}
-
-uint64_t fc_lmdb_map_limit(const struct lmdb *lmdb)
-{
-    return lmdb->map_bytes_max ? lmdb->map_bytes_max : map_bytes_ceiling;
-}
-
-/* LMDB does not reveal the address of its map. But any value that it returns lies in a page of the
- * map, and each page begins with its own number, from which the map's start follows. */
-void fc_lmdb_advise(struct lmdb *lmdb)
-{
-    MDB_txn *txn;
-    MDB_dbi dbi;
-    MDB_stat stat;
-    MDB_val value, key = val(fc_span_str(format_name));
-    size_t page_bytes = (size_t)sysconf(_SC_PAGESIZE), page_number;
-    if (lmdb->advised || fc_lmdb_used_bytes(lmdb) < lmdb->large_bytes ||
-        mdb_txn_begin(lmdb->env, NULL, MDB_RDONLY, &txn))
-        return;
-
-    if (!mdb_env_stat(lmdb->env, &stat) && stat.ms_psize == page_bytes &&
-        !mdb_dbi_open(txn, NULL, 0, &dbi) && !mdb_get(txn, dbi, &key, &value)) {
-        uint8_t *page = (uint8_t *)value.mv_data - (uintptr_t)value.mv_data % page_bytes;
-        memcpy(&page_number, page, sizeof page_number);
-        if (page_number < fc_lmdb_used_bytes(lmdb) / page_bytes)
-            fc_lmdb_advice_map(&lmdb->advice, page - page_number * page_bytes, lmdb->map_bytes);
-    }
-    mdb_txn_abort(txn);
-    lmdb->advised = true;
-}
-
-/* Waits until nobody reads, and keeps readers out so that the map can be moved or closed. */
-static void lock_out_readers(struct lmdb *lmdb)
-{
-    fc_lmdb_gate_shut(&lmdb->gate);
-    fc_lmdb_advice_map(&lmdb->advice, NULL, 0);
-    lmdb->advised = false;
-    pthread_mutex_lock(&lmdb->readers_mutex);
-}
-
-static void admit_readers(struct lmdb *lmdb)
-{
-    pthread_mutex_unlock(&lmdb->readers_mutex);
-    fc_lmdb_gate_open(&lmdb->gate);
-}
-
-bool fc_lmdb_has_room(const struct lmdb *lmdb, uint64_t bytes)
-{
-    return !lmdb->must_grow &&
-           lmdb->map_bytes - fc_lmdb_used_bytes(lmdb) >= bytes + margin_bytes(lmdb);
-}
-
-static enum fc_err grow_map(struct lmdb *lmdb, uint64_t bytes)
-{
-    uint64_t limit = fc_lmdb_map_limit(lmdb);
-    bytes = bytes < limit ? bytes : limit;
-    if (bytes <= lmdb->map_bytes)
-        return FC_OK;
-
-    assert(!lmdb->open);
-    /* The journal's pins are read transactions, which must end before the map moves. */
-    int rc = lmdb->journal ? fc_journal_settle(lmdb->journal) : 0;
-    if (rc)
-        return fc_lmdb_translate(rc);
-
-    lock_out_readers(lmdb);
-    rc = mdb_env_set_mapsize(lmdb->env, bytes);
-    if (rc) /* the old map may be gone */
-        lmdb->must_reopen = true;
-    else
-        lmdb->map_bytes = bytes;
-    if (!rc)
-        fc_lmdb_advise(lmdb);
-    admit_readers(lmdb);
-    return fc_lmdb_translate(rc);
-}
-
-enum fc_err fc_lmdb_grow_for(struct lmdb *lmdb, uint64_t bytes)
-{
-    uint64_t used = fc_lmdb_used_bytes(lmdb), new_bytes = lmdb->map_bytes;
-    while (new_bytes < fc_lmdb_map_limit(lmdb) && new_bytes - used < bytes + margin_bytes(lmdb))
-        new_bytes *= 2;
-    return grow_map(lmdb, new_bytes);
-}
-
-/* Schedules growth of a full map and returns FC_E_MAP_FULL, or FC_E_FULL if the map is at its
- * limit. */
-static enum fc_err handle_map_full(struct lmdb *lmdb)
-{
-    if (lmdb->map_bytes >= fc_lmdb_map_limit(lmdb))
-        return FC_E_FULL;
-    lmdb->must_grow = true;
-    return FC_E_MAP_FULL;
-}
-
-enum fc_err fc_lmdb_grow_when_idle(struct lmdb *lmdb)
-{
-    if (lmdb->open || !lmdb->must_grow)
-        return FC_OK;
-    enum fc_err err = grow_map(lmdb, lmdb->map_bytes * 2);
-    if (!err)
-        lmdb->must_grow = false;
-    return err;
-}
 
 static enum fc_err open_env(struct lmdb *lmdb, const char *path, unsigned flags)
 {
@@ -214,7 +60,7 @@ static enum fc_err check_format(MDB_txn *txn)
     return value.mv_size == 4 && fc_get_be32(value.mv_data) == FORMAT ? FC_OK : FC_E_VERSION;
 }
 
-static int put_format(MDB_txn *txn)
+int fc_lmdb_put_format(MDB_txn *txn)
 {
     MDB_dbi dbi;
     uint8_t bytes[4];
@@ -232,7 +78,7 @@ static enum fc_err load_tables(struct lmdb *lmdb, bool create)
     int rc = mdb_txn_begin(lmdb->env, NULL, create ? 0 : MDB_RDONLY, &txn);
     if (rc)
         return fc_lmdb_translate(rc);
-    enum fc_err err = create ? fc_lmdb_translate(put_format(txn)) : check_format(txn);
+    enum fc_err err = create ? fc_lmdb_translate(fc_lmdb_put_format(txn)) : check_format(txn);
     if (!err)
         err = open_tables(lmdb, txn, create ? MDB_CREATE : 0);
     if (!err)
@@ -477,7 +323,7 @@ static enum fc_err open_data(struct lmdb *lmdb, struct fc_lmdb_damage *damage)
 
 void fc_lmdb_suspend(struct lmdb *lmdb)
 {
-    lock_out_readers(lmdb);
+    fc_lmdb_lock_out_readers(lmdb);
     for (struct lmdb_reader *reader = LIST_FIRST(&lmdb->readers); reader;
          reader = LIST_NEXT(reader, link)) {
         mdb_txn_abort(reader->at.txn);
@@ -492,7 +338,7 @@ enum fc_err fc_lmdb_resume(struct lmdb *lmdb)
     if (err)
         fc_lmdb_close_env(lmdb);
     lmdb->must_reopen = err != FC_OK;
-    admit_readers(lmdb);
+    fc_lmdb_admit_readers(lmdb);
     return err;
 }
 
@@ -508,88 +354,6 @@ enum fc_err fc_lmdb_reopen(struct lmdb *lmdb)
 bool fc_lmdb_is_unusable(const struct lmdb *lmdb)
 {
     return lmdb->must_reopen || (lmdb->journal && fc_journal_failed(lmdb->journal));
-}
-
-enum fc_err fc_lmdb_write_error(struct lmdb *lmdb, int rc)
-{
-    if (rc == MDB_MAP_FULL)
-        return handle_map_full(lmdb);
-    if (rc == EIO && fc_lmdb_is_full(lmdb->dir)) /* LMDB reports a short write as EIO */
-        return FC_E_FULL;
-    return fc_lmdb_translate(rc);
-}
-
-int fc_lmdb_put_row(MDB_txn *txn, MDB_dbi table, const struct fc_overlay_row *row)
-{
-    MDB_val key = val(row->key), value = val(row->value);
-    int rc = row->appended ? mdb_put(txn, table, &key, &value, MDB_APPEND) : MDB_KEYEXIST;
-    return rc == MDB_KEYEXIST ? mdb_put(txn, table, &key, &value, 0) : rc;
-}
-
-static int write_deferred(const struct lmdb *lmdb, MDB_txn *txn)
-{
-    struct fc_overlay_view view = lmdb->deferred.view;
-    /* Write something in any case: the journal expects a commit, even if the rows cancel out. */
-    int rc = put_format(txn);
-    for (enum fc_table table = 0; table < FC_TABLE_COUNT; table++) {
-        struct fc_overlay_row row = fc_overlay_seek(view, table, fc_span("", 0));
-        for (; row.node && !rc; row = fc_overlay_next(view, &row)) {
-            MDB_val key = val(row.key);
-            rc = row.deleted ? mdb_del(txn, lmdb->tables[table], &key, NULL)
-                             : fc_lmdb_put_row(txn, lmdb->tables[table], &row);
-            rc = rc == MDB_NOTFOUND ? 0 : rc;
-        }
-    }
-    return rc;
-}
-
-static int commit_deferred(const struct lmdb *lmdb)
-{
-    MDB_txn *txn = NULL;
-    bool journalled = false;
-    int rc = mdb_txn_begin(lmdb->env, NULL, 0, &txn);
-    if (!rc)
-        rc = write_deferred(lmdb, txn);
-    if (!rc)
-        rc = fc_journal_begin(lmdb->journal, &(struct fc_buf){0}, &journalled);
-    if (rc) {
-        mdb_txn_abort(txn);
-        return rc;
-    }
-
-    rc = mdb_env_set_flags(lmdb->env, MDB_NOSYNC, journalled);
-    assert(!rc && journalled);
-    rc = mdb_txn_commit(txn);
-    fc_journal_end(lmdb->journal, !rc);
-    return rc;
-}
-
-int fc_lmdb_flush(struct lmdb *lmdb)
-{
-    int rc = lmdb->deferred.view.commit > 0 ? commit_deferred(lmdb) : 0;
-    if (!rc && lmdb->deferred.view.overlay)
-        fc_lmdb_deferred_flushed(&lmdb->deferred, 1);
-    lmdb->flush_error = rc;
-    return rc;
-}
-
-enum fc_err fc_lmdb_flush_or_replay(struct lmdb *lmdb)
-{
-    int rc = lmdb->unreplayed ? ENOSPC : fc_lmdb_flush(lmdb);
-    bool replays =
-        rc == MDB_PANIC || rc == MDB_MAP_FULL || (lmdb->unreplayed && !fc_lmdb_is_full(lmdb->dir));
-    if (!replays || lmdb->open)
-        return fc_lmdb_write_error(lmdb, rc);
-    enum fc_err err = fc_lmdb_reopen(lmdb);
-    return !err && lmdb->unreplayed ? FC_E_FULL : err;
-}
-
-bool fc_lmdb_can_defer(const struct lmdb *lmdb)
-{
-    const struct fc_overlay *overlay = lmdb->deferred.view.overlay;
-    return lmdb->defers && lmdb->direct_left == 0 && !lmdb->written && !lmdb->unreplayed &&
-           (!overlay || fc_overlay_bytes(overlay) < OVERLAY_BYTES) &&
-           fc_lmdb_has_room(lmdb, FLUSH_ROOM_BYTES);
 }
 
 enum fc_err fc_lmdb_open_dir(struct lmdb *lmdb, bool create, struct fc_lmdb_damage *damage)

@@ -31,6 +31,9 @@ enum {
 
 static const uint64_t map_bytes_default = (uint64_t)1 << 30;
 
+/* The key under which FORMAT is stored. It is in LMDB's main database, beside the tables' names. */
+static const char format_name[] = "fedcat.format";
+
 static const char *const table_names[FC_TABLE_COUNT] = {
     [FC_TABLE_META] = "meta",       [FC_TABLE_RECORD] = "record", [FC_TABLE_ARRIVAL] = "arrival",
     [FC_TABLE_SUBJECT] = "subject", [FC_TABLE_FEED] = "feed",     [FC_TABLE_HEAD] = "head",
@@ -148,10 +151,13 @@ static inline bool is_cut(const struct lmdb_txn *txn)
     return atomic_load_explicit(&txn->cut, memory_order_relaxed);
 }
 
-/* -- env.c ------------------------------------------------------------------------------------- */
+/* -- errors.c ---------------------------------------------------------------------------------- */
 
 /* Converts an LMDB error code or an errno value. */
 enum fc_err fc_lmdb_translate(int rc);
+
+/* -- map.c ------------------------------------------------------------------------------------- */
+
 uint64_t fc_lmdb_used_bytes(const struct lmdb *lmdb);
 uint64_t fc_lmdb_map_limit(const struct lmdb *lmdb);
 /* Turns off read-ahead once the store is large (madvise.h). No transaction may be open. */
@@ -162,6 +168,20 @@ bool fc_lmdb_has_room(const struct lmdb *lmdb, uint64_t bytes);
 enum fc_err fc_lmdb_grow_for(struct lmdb *lmdb, uint64_t bytes);
 /* Doubles the map if a transaction ran out of space and none is open now. */
 enum fc_err fc_lmdb_grow_when_idle(struct lmdb *lmdb);
+
+/* Like fc_lmdb_translate, for a failed write. Detects a full disk, and schedules growth for a full
+ * map. */
+enum fc_err fc_lmdb_write_error(struct lmdb *lmdb, int rc);
+
+/* Waits until nobody reads, and keeps readers out so that the map can be moved or closed. */
+void fc_lmdb_lock_out_readers(struct lmdb *lmdb);
+
+void fc_lmdb_admit_readers(struct lmdb *lmdb);
+
+/* -- env.c ------------------------------------------------------------------------------------- */
+
+int fc_lmdb_put_format(MDB_txn *txn);
+
 /* Applies changes in the journal's encoding to `txn`. */
 int fc_lmdb_apply(const struct lmdb *lmdb, MDB_txn *txn, struct fc_span changes);
 void fc_lmdb_close_env(struct lmdb *lmdb);
@@ -173,9 +193,16 @@ enum fc_err fc_lmdb_resume(struct lmdb *lmdb);
 enum fc_err fc_lmdb_reopen(struct lmdb *lmdb);
 /* Whether the environment must be reopened before it can be used. */
 bool fc_lmdb_is_unusable(const struct lmdb *lmdb);
-/* Like fc_lmdb_translate, for a failed write. Detects a full disk, and schedules growth for a full
- * map. */
-enum fc_err fc_lmdb_write_error(struct lmdb *lmdb, int rc);
+
+/* Locks the store's directory, creates the data file if needed and allowed, and opens it with
+ * recovery. `damage` may be NULL. */
+enum fc_err fc_lmdb_open_dir(struct lmdb *lmdb, bool create, struct fc_lmdb_damage *damage);
+/* Applies and removes the changes that follow the pages of a copy, if there are any. Not synced. */
+enum fc_err fc_lmdb_complete_copy(const char *file);
+uint64_t fc_lmdb_first_map_bytes(const struct fc_kv_lmdb_config *config);
+
+/* -- flush.c ----------------------------------------------------------------------------------- */
+
 /* Stores a row. An append that turns out not to be at the table's end becomes an ordinary put. */
 int fc_lmdb_put_row(MDB_txn *txn, MDB_dbi table, const struct fc_overlay_row *row);
 /* Writes all deferred commits to the data file as one commit. */
@@ -184,12 +211,6 @@ int fc_lmdb_flush(struct lmdb *lmdb);
  * replays the journal instead. */
 enum fc_err fc_lmdb_flush_or_replay(struct lmdb *lmdb);
 bool fc_lmdb_can_defer(const struct lmdb *lmdb);
-/* Locks the store's directory, creates the data file if needed and allowed, and opens it with
- * recovery. `damage` may be NULL. */
-enum fc_err fc_lmdb_open_dir(struct lmdb *lmdb, bool create, struct fc_lmdb_damage *damage);
-/* Applies and removes the changes that follow the pages of a copy, if there are any. Not synced. */
-enum fc_err fc_lmdb_complete_copy(const char *file);
-uint64_t fc_lmdb_first_map_bytes(const struct fc_kv_lmdb_config *config);
 
 /* -- cursor.c ---------------------------------------------------------------------------------- */
 

@@ -1,0 +1,79 @@
+/* Flushing: writes the deferred commits in the overlay (deferred.h) to the data file. */
+#include <assert.h>
+#include <errno.h>
+
+#include "store/kv/lmdb/files.h"
+#include "store/kv/lmdb/internal.h"
+
+int fc_lmdb_put_row(MDB_txn *txn, MDB_dbi table, const struct fc_overlay_row *row)
+{
+    MDB_val key = val(row->key), value = val(row->value);
+    int rc = row->appended ? mdb_put(txn, table, &key, &value, MDB_APPEND) : MDB_KEYEXIST;
+    return rc == MDB_KEYEXIST ? mdb_put(txn, table, &key, &value, 0) : rc;
+}
+
+static int write_deferred(const struct lmdb *lmdb, MDB_txn *txn)
+{
+    struct fc_overlay_view view = lmdb->deferred.view;
+    /* Write something in any case: the journal expects a commit, even if the rows cancel out. */
+    int rc = fc_lmdb_put_format(txn);
+    for (enum fc_table table = 0; table < FC_TABLE_COUNT; table++) {
+        struct fc_overlay_row row = fc_overlay_seek(view, table, fc_span("", 0));
+        for (; row.node && !rc; row = fc_overlay_next(view, &row)) {
+            MDB_val key = val(row.key);
+            rc = row.deleted ? mdb_del(txn, lmdb->tables[table], &key, NULL)
+                             : fc_lmdb_put_row(txn, lmdb->tables[table], &row);
+            rc = rc == MDB_NOTFOUND ? 0 : rc;
+        }
+    }
+    return rc;
+}
+
+static int commit_deferred(const struct lmdb *lmdb)
+{
+    MDB_txn *txn = NULL;
+    bool journalled = false;
+    int rc = mdb_txn_begin(lmdb->env, NULL, 0, &txn);
+    if (!rc)
+        rc = write_deferred(lmdb, txn);
+    if (!rc)
+        rc = fc_journal_begin(lmdb->journal, &(struct fc_buf){0}, &journalled);
+    if (rc) {
+        mdb_txn_abort(txn);
+        return rc;
+    }
+
+    rc = mdb_env_set_flags(lmdb->env, MDB_NOSYNC, journalled);
+    assert(!rc && journalled);
+    rc = mdb_txn_commit(txn);
+    fc_journal_end(lmdb->journal, !rc);
+    return rc;
+}
+
+int fc_lmdb_flush(struct lmdb *lmdb)
+{
+    int rc = lmdb->deferred.view.commit > 0 ? commit_deferred(lmdb) : 0;
+    if (!rc && lmdb->deferred.view.overlay)
+        fc_lmdb_deferred_flushed(&lmdb->deferred, 1);
+    lmdb->flush_error = rc;
+    return rc;
+}
+
+enum fc_err fc_lmdb_flush_or_replay(struct lmdb *lmdb)
+{
+    int rc = lmdb->unreplayed ? ENOSPC : fc_lmdb_flush(lmdb);
+    bool replays =
+        rc == MDB_PANIC || rc == MDB_MAP_FULL || (lmdb->unreplayed && !fc_lmdb_is_full(lmdb->dir));
+    if (!replays || lmdb->open)
+        return fc_lmdb_write_error(lmdb, rc);
+    enum fc_err err = fc_lmdb_reopen(lmdb);
+    return !err && lmdb->unreplayed ? FC_E_FULL : err;
+}
+
+bool fc_lmdb_can_defer(const struct lmdb *lmdb)
+{
+    const struct fc_overlay *overlay = lmdb->deferred.view.overlay;
+    return lmdb->defers && lmdb->direct_left == 0 && !lmdb->written && !lmdb->unreplayed &&
+           (!overlay || fc_overlay_bytes(overlay) < OVERLAY_BYTES) &&
+           fc_lmdb_has_room(lmdb, FLUSH_ROOM_BYTES);
+}
