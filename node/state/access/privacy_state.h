@@ -20,7 +20,7 @@ struct fc_privacy_state {
 };
 
 /* Returns false, with `out` all zero, if there is no file. If the file exists but cannot be read,
- * `out->waiting` is set. */
+ * `out->awaiting_sync` is set. */
 bool fc_privacy_state_load(const struct fc_home *home, struct fc_privacy_state *out);
 /* The file is durable when this returns. Fails with FC_E_IO, FC_E_FULL or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_privacy_state_save(const struct fc_home *home,

@@ -37,7 +37,7 @@ bool fc_cosigned_over(const struct fc_ledger *ledger, const struct fc_record *re
     union fc_record_any *body = calloc(1, sizeof *body);
     struct fc_participant member;
     enum fc_decision_effect effect = fc_ledger_effect(ledger, record);
-    /* A certificate is superseded by one with the same or a higher serial number, `g`. */
+    /* A certificate is superseded by one with the same or a higher generation, `g`. */
     bool settled =
         fc_ledger_find(ledger, &record->hash) || effect == FC_DECISION_REPEATS ||
         effect == FC_DECISION_SETTLED ||

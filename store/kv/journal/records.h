@@ -1,8 +1,8 @@
 /* Journal file format: one record per commit, in whole blocks, at any free offset. Numbers are
  * big-endian, and sizes below are in bytes.
  *
- * block = commit number (8), index in the record (4), record length (4), payload
- * record = hash of the rest (32), commit number (8), base field (8), base's head, changes
+ *     block = commit number (8), index in the record (4), record length (4), payload
+ *     record = hash of the rest (32), commit number (8), base field (8), base's head, changes
  *
  * A record is the concatenation of its blocks' payloads. Every block has a header, so that
  * published data cannot be mistaken for the start of a record. For an ordinary commit, the base
@@ -12,7 +12,7 @@
  * with the batch's commit number, and they lie in order. Parts count from 1, and the last one has
  * FC_JOURNAL_PART_CLOSES added to its number. A part's base field is
  *
- * commit number + 256 * part number + (commit number - base's number).
+ *     commit number + 256 * part number + (commit number - base's number).
  *
  * With this encoding, version 0.2 still takes a part for a record, and goes on to refuse the marked
  * store. It would delete a journal in which it found no record. */
@@ -55,8 +55,8 @@ FC_MUST_USE enum fc_err fc_journal_records_read(struct fc_span file,
                                                 struct fc_journal_left *contents);
 void fc_journal_left_finish(struct fc_journal_left *contents);
 
-/* The limit for one transaction. A larger one writes mostly contiguous pages and gains nothing from
- * the journal. */
+/* The limit for the encoded changes (changes.h) of one transaction. A larger one writes mostly
+ * contiguous pages and gains nothing from the journal. */
 enum { FC_JOURNAL_CHANGES_BYTES_MAX = 256 * 1024 };
 
 #include "store/kv/journal/changes.h" /* until its users include it */

@@ -4,7 +4,6 @@
 #ifndef FC_STORE_KV_JOURNAL_SYNCER_H
 #define FC_STORE_KV_JOURNAL_SYNCER_H
 
-#include <errno.h>
 #include <pthread.h>
 #include <stdatomic.h>
 #include <stdbool.h>
