@@ -15,7 +15,7 @@
 #include "store/derived/views/derived.h"
 #include "store/derived/views/source.h"
 
-enum { DAMAGED_LOGGED_MAX = 10 }; /* per view; status counts them all */
+enum { DAMAGED_TO_LOG = 10 }; /* per view; status counts them all */
 
 enum fc_err fc_opened_totals_get(struct fc_replica *view, struct fc_opened_totals *out)
 {
@@ -142,7 +142,7 @@ static enum fc_err set_link_state(struct fc_opener *opener, struct item *item, e
         return FC_OK;
     }
     item->link.state = FC_OPENED_DAMAGED;
-    if (opener->log && opener->totals.damaged < DAMAGED_LOGGED_MAX)
+    if (opener->log && opener->totals.damaged < DAMAGED_TO_LOG)
         fc_log_say(opener->log, FC_LOG_WARNING, "cannot open %.*s of feed %.8s: %s",
                    (int)item->outer.key.len, (const char *)item->outer.key.data,
                    fc_hex_of(&opener->participant),

@@ -16,7 +16,7 @@
 #include "store/search/views/arrival.h"
 
 enum {
-    RESERVE_BYTES = 16 * 1024 * 1024,
+    RESERVE_BYTES = 16 * 1024 * 1024, /* free space to have in the view's store before a slice */
     PURGE_ROWS_PER_SLICE = 2000,
     INDEX_ENTRIES_PER_SLICE = 512,
     /* A slice that changes nothing commits its progress only after this many rows. Fewer are
@@ -118,6 +118,7 @@ static enum fc_err continue_cycle(struct fc_private_views *views, struct fc_priv
     if (err == FC_OK)
         err = visit_feeds(&views->watch, view, slice, next);
     if (err == FC_OK && opener->changed)
+        /* Record when the new entries arrived, relative to the public ones. */
         err = fc_query_view_mark(view->replica, opener->source);
 
     if (opener->changed)
@@ -271,6 +272,8 @@ enum fc_err fc_view_update(struct fc_private_views *views, struct fc_private_vie
 
     if (err != FC_OK) {
         fc_view_note_failure(views, view, err);
+        /* A view becomes ready once it has caught up, and stays so while it follows later changes.
+         */
     } else if (view->followed > 0 && (view->ready || !is_behind(views, view))) {
         if (views->log && view->failure != FC_OK)
             fc_board_withdraw(views->log->board, FC_CONDITION_TASK_FAILING, view->key.name);
