@@ -43,12 +43,15 @@ void fc_lmdb_advise(struct lmdb *lmdb)
     MDB_stat stat;
     MDB_val value, key = val(fc_span_str(format_name));
     size_t page_bytes = (size_t)sysconf(_SC_PAGESIZE), page_number;
-    if (lmdb->advised || fc_lmdb_used_bytes(lmdb) < lmdb->large_bytes ||
-        mdb_txn_begin(lmdb->env, NULL, MDB_RDONLY, &txn))
+    if (lmdb->advised || fc_lmdb_used_bytes(lmdb) < lmdb->large_bytes)
+        return;
+    if (mdb_txn_begin(lmdb->env, NULL, MDB_RDONLY, &txn) != 0)
         return;
 
-    if (!mdb_env_stat(lmdb->env, &stat) && stat.ms_psize == page_bytes &&
-        !mdb_dbi_open(txn, NULL, 0, &dbi) && !mdb_get(txn, dbi, &key, &value)) {
+    const bool has_system_pages =
+        mdb_env_stat(lmdb->env, &stat) == 0 && stat.ms_psize == page_bytes;
+    if (has_system_pages && mdb_dbi_open(txn, NULL, 0, &dbi) == 0 &&
+        mdb_get(txn, dbi, &key, &value) == 0) {
         uint8_t *page = (uint8_t *)value.mv_data - (uintptr_t)value.mv_data % page_bytes;
         memcpy(&page_number, page, sizeof page_number);
         if (page_number < fc_lmdb_used_bytes(lmdb) / page_bytes)
