@@ -140,7 +140,6 @@ static void merge_into_item(struct scan *scan, struct fc_work_item *item,
 
 /* The collect_ functions add a record to the work if it is pending. They return false if it has
  * been dealt with, so that its file can be deleted. */
-
 static bool collect_governed(struct scan *scan, const struct fc_record *record, uint64_t written_ms)
 {
     if (fc_cosigned_over(scan->ledger, record))

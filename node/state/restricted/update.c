@@ -117,8 +117,8 @@ static enum fc_err continue_cycle(struct fc_private_views *views, struct fc_priv
     }
     if (err == FC_OK)
         err = visit_feeds(&views->watch, view, slice, next);
+    /* Record when the new entries arrived, relative to the public ones. */
     if (err == FC_OK && opener->changed)
-        /* Record when the new entries arrived, relative to the public ones. */
         err = fc_query_view_mark(view->replica, opener->source);
 
     if (opener->changed)
@@ -272,9 +272,9 @@ enum fc_err fc_view_update(struct fc_private_views *views, struct fc_private_vie
 
     if (err != FC_OK) {
         fc_view_note_failure(views, view, err);
+    } else if (view->followed > 0 && (view->ready || !is_behind(views, view))) {
         /* A view becomes ready once it has caught up, and stays so while it follows later changes.
          */
-    } else if (view->followed > 0 && (view->ready || !is_behind(views, view))) {
         if (views->log && view->failure != FC_OK)
             fc_board_withdraw(views->log->board, FC_CONDITION_TASK_FAILING, view->key.name);
         view->ready = true;

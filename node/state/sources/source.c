@@ -15,8 +15,8 @@
 enum {
     FILE_BYTES_MAX = 64 * 1024,
     RETRY_MS = 5 * 60 * 1000, /* after the first failure; doubles with each further one */
-    RETRY_DOUBLINGS_MAX = 20,
-    RETRY_MS_MAX = 24 * 60 * 60 * 1000,
+    BACKOFF_DOUBLINGS = 20,
+    LONGEST_RETRY_MS = 24 * 60 * 60 * 1000,
 };
 
 static const char *const outcome_names[] = {
@@ -494,16 +494,17 @@ uint64_t fc_source_next_ms(const struct fc_source *source, uint64_t now_ms, uint
     uint64_t wait_ms = source->every_ms;
     if (source->failures > 0) {
         uint64_t doublings = source->failures - 1;
-        if (doublings > RETRY_DOUBLINGS_MAX)
-            doublings = RETRY_DOUBLINGS_MAX;
-        uint64_t longest_ms = source->every_ms > RETRY_MS_MAX ? source->every_ms : RETRY_MS_MAX;
+        if (doublings > BACKOFF_DOUBLINGS)
+            doublings = BACKOFF_DOUBLINGS;
+        uint64_t longest_ms =
+            source->every_ms > LONGEST_RETRY_MS ? source->every_ms : LONGEST_RETRY_MS;
         wait_ms = (uint64_t)RETRY_MS << doublings;
         if (doublings == 0 && wait_ms > source->every_ms)
             wait_ms = source->every_ms;
         if (wait_ms > longest_ms)
             wait_ms = longest_ms;
     }
-    if (retry_ms > RETRY_MS_MAX)
-        retry_ms = RETRY_MS_MAX;
+    if (retry_ms > LONGEST_RETRY_MS)
+        retry_ms = LONGEST_RETRY_MS;
     return now_ms + (retry_ms > wait_ms ? retry_ms : wait_ms);
 }

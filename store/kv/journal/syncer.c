@@ -9,7 +9,7 @@
 
 #include "store/util/thread.h"
 
-enum { IDLE_PAUSE_NS = 3 * 1000 * 1000, UNSYNCED_COMMITS_MAX = 16 };
+enum { IDLE_PAUSE_NS = 3 * 1000 * 1000, BACKLOG_COMMITS = 16 };
 
 void fc_syncer_init(struct fc_syncer *syncer, int fd)
 {
@@ -72,7 +72,7 @@ static void *run_syncer(void *arg)
     struct fc_syncer *syncer = arg;
     while (await_work(syncer)) {
         uint64_t written_before = syncer->written;
-        bool is_backlogged = written_before >= syncer->synced + UNSYNCED_COMMITS_MAX;
+        bool is_backlogged = written_before >= syncer->synced + BACKLOG_COMMITS;
         if (!is_backlogged)
             nanosleep(&pause, NULL);
         if (!syncer->stopping && (is_backlogged || syncer->written == written_before))
