@@ -198,10 +198,10 @@ static enum fc_exit check_earlier_draft(struct fc_cli *cli, const struct fc_rota
         return FC_EXIT_REFUSED;
     }
 
-    if (!key_name || (abandon_len >= 4 && strncmp(hex, guard->abandon, abandon_len) == 0) ||
-        carries_more(draft, old) ||
-        (!guard->allow_lapse && count_omissions(guard, old, false, &omitted) == FC_OK &&
-         omitted > 0))
+    const bool is_abandoned = abandon_len >= 4 && strncmp(hex, guard->abandon, abandon_len) == 0;
+    if (!key_name || is_abandoned || carries_more(draft, old))
+        return FC_EXIT_OK;
+    if (!guard->allow_lapse && count_omissions(guard, old, false, &omitted) == FC_OK && omitted > 0)
         return FC_EXIT_OK;
     fc_cli_warn(cli,
                 "%s has already signed another draft of charter %" PRIu64 " (%.*s), and two "
@@ -230,7 +230,8 @@ static enum fc_exit check_remembered(struct fc_cli *cli, const struct fc_rotatio
             continue;
         bool is_latest_signed =
             none_signed_yet && (use_key_file || (key && fc_record_signed_by(old.record, key)));
-        none_signed_yet = none_signed_yet && !is_latest_signed;
+        if (is_latest_signed)
+            none_signed_yet = false;
         if (!fc_hash_eq(&old.record->hash, &draft->record->hash))
             status =
                 check_earlier_draft(cli, guard, draft, &old, is_latest_signed ? name : NULL, path);
@@ -349,9 +350,12 @@ enum fc_exit fc_rotation_sign(struct fc_cli *cli, const struct fc_rotation_guard
     if (status == FC_EXIT_OK)
         status = check_with_node(cli, guard, &draft);
     /* Each key is checked twice: against its own drafts file, then against the home's. */
-    for (uint32_t i = 0; i < 2 * signing->count && status == FC_EXIT_OK && !guard->allow_rival; i++)
-        status = check_remembered(cli, guard, &draft, signing->names[i / 2],
-                                  &signing->keys[i / 2].public_key, i % 2 == 0);
+    for (uint32_t i = 0; i < signing->count && status == FC_EXIT_OK && !guard->allow_rival; i++) {
+        const struct fc_key *key = &signing->keys[i].public_key;
+        status = check_remembered(cli, guard, &draft, signing->names[i], key, true);
+        if (status == FC_EXIT_OK)
+            status = check_remembered(cli, guard, &draft, signing->names[i], key, false);
+    }
     if (status == FC_EXIT_OK)
         status = check_signed_decisions(cli, guard, signing, &draft);
     if (status == FC_EXIT_OK)

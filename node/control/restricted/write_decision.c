@@ -60,8 +60,9 @@ static enum fc_err check_request(struct fc_group_rewrite *rewrite)
 {
     const struct fc_publish_request *request = rewrite->request;
     const struct fc_audience *audience = &request->audience;
-    if (request->asker <
-        (audience->action == FC_GROUP_PUBLISH ? FC_ASKER_PUBLISHER : FC_ASKER_OWNER)) {
+    const enum fc_asker needed =
+        audience->action == FC_GROUP_PUBLISH ? FC_ASKER_PUBLISHER : FC_ASKER_OWNER;
+    if (request->asker < needed) {
         return fc_group_owner_fail(&rewrite->owner, FC_E_DENIED,
                                    "you may not publish for this participant");
     }
@@ -106,7 +107,8 @@ static enum fc_err lock_if_index_is_lost(struct fc_group_rewrite *rewrite)
     struct fc_encrypted_batch *out = rewrite->out;
     out->check = fc_group_check_unrestricted(owner->context.replica, &owner->participant);
     out->is_checked = fc_group_checks_has(owner->context.checks, &out->check);
-    if (out->is_checked || !(audience->group || (rewrite->puts && !audience->is_public)))
+    const bool needs_index = audience->group || (rewrite->puts && !audience->is_public);
+    if (out->is_checked || !needs_index)
         return FC_OK;
 
     enum fc_err err = fc_replica_entries_all(owner->context.replica, &owner->participant, NULL,
@@ -119,9 +121,9 @@ static enum fc_err lock_if_index_is_lost(struct fc_group_rewrite *rewrite)
 static uint32_t ops_max_of(struct fc_replica *replica, const struct fc_hash *participant)
 {
     struct fc_participant owner;
-    uint32_t quota = fc_ledger_participant(fc_replica_ledger(replica), participant, &owner) == FC_OK
-                         ? owner.certificate->certificate.quota_ops
-                         : 0;
+    if (fc_ledger_participant(fc_replica_ledger(replica), participant, &owner) != FC_OK)
+        return FC_OPS_MAX;
+    const uint32_t quota = owner.certificate->certificate.quota_ops;
     return quota > 0 && quota < FC_OPS_MAX ? quota : FC_OPS_MAX;
 }
 

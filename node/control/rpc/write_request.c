@@ -10,18 +10,27 @@ static unsigned options_of(const struct fc_write *write)
     const struct fc_audience *audience = &write->audience;
     const bool lacks_audience = write->content_count > 0 && !fc_audience_is_set(audience) &&
                                 audience->otherwise == FC_AUDIENCE_NOT_STATED;
-    return (write->puts_set_status ? SETS_STATUS : 0U) |
-           (audience->otherwise == FC_AUDIENCE_UNCHANGED ? UNCHANGED : 0U) |
-           (lacks_audience ? NOT_STATED : 0U) | (write->asker ^ FC_ASKER_OWNER) << ASKER_SHIFT;
+    /* The XOR encodes the default, FC_ASKER_OWNER, as 0. */
+    unsigned options = (write->asker ^ FC_ASKER_OWNER) << ASKER_SHIFT;
+    if (write->puts_set_status)
+        options |= SETS_STATUS;
+    if (audience->otherwise == FC_AUDIENCE_UNCHANGED)
+        options |= UNCHANGED;
+    if (lacks_audience)
+        options |= NOT_STATED;
+    return options;
 }
 
 void fc_write_get_options(struct fc_unpack *in, struct fc_write *write)
 {
     const unsigned options = in ? (unsigned)fc_unpack_uint(in, OPTIONS_MAX) : 0;
     write->puts_set_status = options & SETS_STATUS;
-    write->audience.otherwise = options & NOT_STATED  ? FC_AUDIENCE_NOT_STATED
-                                : options & UNCHANGED ? FC_AUDIENCE_UNCHANGED
-                                                      : FC_AUDIENCE_PUBLIC_IF_NEW;
+    if (options & NOT_STATED)
+        write->audience.otherwise = FC_AUDIENCE_NOT_STATED;
+    else if (options & UNCHANGED)
+        write->audience.otherwise = FC_AUDIENCE_UNCHANGED;
+    else
+        write->audience.otherwise = FC_AUDIENCE_PUBLIC_IF_NEW;
     write->asker = (enum fc_asker)((options >> ASKER_SHIFT) ^ FC_ASKER_OWNER);
 }
 
@@ -33,7 +42,10 @@ enum fc_verb fc_write_pack(const struct fc_write *write, struct fc_buf *argument
     const bool has_audience = fc_audience_is_set(&write->audience);
     const bool has_options = has_audience || options != 0 || write->condition;
 
-    fc_pack_array(arguments, has_audience ? 6 : has_options ? 5 : 3);
+    if (has_audience)
+        fc_pack_array(arguments, 6);
+    else
+        fc_pack_array(arguments, has_options ? 5 : 3);
     fc_message_put_hash(arguments, &write->participant);
     fc_pack_array(arguments, write->op_count);
     for (uint32_t i = 0; i < write->op_count; i++)

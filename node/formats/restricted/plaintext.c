@@ -34,9 +34,11 @@ enum fc_err fc_plaintext_pad(struct fc_buf *plain, size_t bytes)
 enum fc_err fc_plaintext_parse_jwe(struct fc_span document, const struct fc_restricted_place *place,
                                    enum fc_restricted_kind kind, struct fc_jwe *jwe)
 {
-    enum fc_err err = kind == FC_RESTRICTED_GROUP ? fc_jwe_parse(document, FC_JWE_ECDH_ES_A256KW,
-                                                                 FC_RESTRICTED_MEMBERS_MAX, jwe)
-                                                  : fc_jwe_parse(document, FC_JWE_A256KW, 1, jwe);
+    enum fc_err err;
+    if (kind == FC_RESTRICTED_GROUP)
+        err = fc_jwe_parse(document, FC_JWE_ECDH_ES_A256KW, FC_RESTRICTED_MEMBERS_MAX, jwe);
+    else
+        err = fc_jwe_parse(document, FC_JWE_A256KW, 1, jwe);
     if (err == FC_OK &&
         (fc_restricted_kind(place->key) != kind || !fc_span_eq(jwe->id, place->key)))
         return FC_E_SIGNATURE;

@@ -151,8 +151,11 @@ static bool is_language_value(json value)
 {
     if (!fc_json_view_is_object(value))
         return fc_json_view_text(value) != NULL;
-    size_t known = 1 + (fc_json_view_get(value, "@language") != NULL) +
-                   (fc_json_view_get(value, "@direction") != NULL);
+    size_t known = 1;
+    if (fc_json_view_get(value, "@language"))
+        known++;
+    if (fc_json_view_get(value, "@direction"))
+        known++;
     return fc_json_view_text(fc_json_view_get(value, "@value")) && value->count == known;
 }
 
@@ -328,7 +331,8 @@ static bool has_own_members(json object)
                                          "iat",      "nbf", "exp", "jti",  "aud",   "nonce"};
     size_t found = 0;
     for (size_t i = 0; i < COUNT(common); i++)
-        found += fc_json_view_get(object, common[i]) != NULL;
+        if (fc_json_view_get(object, common[i]))
+            found++;
     return object->count > found;
 }
 
@@ -343,8 +347,8 @@ static void check_statement(struct checker *checker, struct statement *statement
     bool v1 = has_context(object, CONTEXT_V1);
     statement->v2 = !v1 && has_context(object, CONTEXT_V2);
     /* Skip an object that is not meant to be a credential or a presentation. */
-    if (!seems_credential && !has_presentation_type &&
-        !((v1 || statement->v2) && (seems_presentation || !has_own_members(object))))
+    bool is_untyped = (v1 || statement->v2) && (seems_presentation || !has_own_members(object));
+    if (!seems_credential && !has_presentation_type && !is_untyped)
         return;
 
     check_contexts(checker, object);

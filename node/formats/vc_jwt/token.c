@@ -125,8 +125,11 @@ static bool check_type(const struct fc_vc_token *token, const char *name,
     const char *type = fc_json_view_text(value);
     char shown[61]; /* sanitised: this is untrusted input */
     bool is_content_type = strcmp(name, "cty") == 0;
-    if (!value ||
-        (type && (is_content_type ? strcasecmp(type, "JWT") != 0 : is_credential_type(type))))
+    if (!value)
+        return true;
+    if (type && is_content_type && strcasecmp(type, "JWT") != 0)
+        return true;
+    if (type && !is_content_type && is_credential_type(type))
         return true;
     snprintf(shown, sizeof shown, "%s: ", name);
     fc_verdict_copy(shown + strlen(shown), sizeof shown - strlen(shown), type ? type : "?");
@@ -177,9 +180,11 @@ void fc_token_asked(const struct fc_json_view *payload, const struct fc_credenti
 {
     const struct fc_json_view *aud = fc_json_view_get(payload, "aud");
     const struct fc_json_view *nonce = fc_json_view_get(payload, "nonce");
-    const char *wrong = asked->domain && !has_text(aud, asked->domain)           ? "aud"
-                        : asked->challenge && !has_text(nonce, asked->challenge) ? "nonce"
-                                                                                 : NULL;
+    const char *wrong = NULL;
+    if (asked->domain && !has_text(aud, asked->domain))
+        wrong = "aud";
+    else if (asked->challenge && !has_text(nonce, asked->challenge))
+        wrong = "nonce";
     if (wrong && credential->state == FC_CREDENTIAL_VERIFIED)
         fc_verdict(credential, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_TOKEN_ASKED, wrong, NULL);
 }

@@ -149,10 +149,10 @@ static struct fc_standing look_up_status(const struct fc_status_list *list,
         standing.gap = FC_STANDING_UNVOUCHED;
     else if (!fc_status_list_bit(list, entry->suspension, entry->index, &set))
         standing.gap = FC_STANDING_PLACE;
+    else if (!set)
+        standing.state = FC_STANDING_CLEAR;
     else
-        standing.state = !set                ? FC_STANDING_CLEAR
-                         : entry->suspension ? FC_STANDING_SUSPENDED
-                                             : FC_STANDING_REVOKED;
+        standing.state = entry->suspension ? FC_STANDING_SUSPENDED : FC_STANDING_REVOKED;
     fc_verdict_copy(standing.list, sizeof standing.list, entry->list);
     return standing;
 }

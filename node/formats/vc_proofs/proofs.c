@@ -105,8 +105,9 @@ static bool purpose_ok(const struct fc_proofs *verifier, const struct fc_json_vi
     const struct fc_json_view *purpose = fc_json_view_get(proof, "proofPurpose");
     bool is_authentication = purpose && fc_json_view_is(purpose, "authentication");
     *use = is_authentication ? FC_DID_AUTHENTICATION : FC_DID_ASSERTION;
-    return is_authentication ? verifier->presentation
-                             : purpose && fc_json_view_is(purpose, "assertionMethod");
+    if (is_authentication)
+        return verifier->presentation;
+    return purpose && fc_json_view_is(purpose, "assertionMethod");
 }
 
 /* Checks the proof's times, purpose, domain and challenge. If one is wrong, sets the verdict and
@@ -116,12 +117,13 @@ static bool options_ok(struct fc_proofs *verifier, const struct fc_json_view *pr
 {
     if (!times_ok(verifier, proof, verdict))
         return false;
-    const char *wrong =
-        !purpose_ok(verifier, proof, use) ? "proofPurpose"
-        : !matches_request(fc_json_view_get(proof, "domain"), verifier->asked.domain) ? "domain"
-        : !matches_request(fc_json_view_get(proof, "challenge"), verifier->asked.challenge)
-            ? "challenge"
-            : NULL;
+    const char *wrong = NULL;
+    if (!purpose_ok(verifier, proof, use))
+        wrong = "proofPurpose";
+    else if (!matches_request(fc_json_view_get(proof, "domain"), verifier->asked.domain))
+        wrong = "domain";
+    else if (!matches_request(fc_json_view_get(proof, "challenge"), verifier->asked.challenge))
+        wrong = "challenge";
     if (wrong)
         refuse_member(verdict, wrong);
     return !wrong;
@@ -136,9 +138,9 @@ static enum fc_err check_signature(struct fc_proofs *verifier, const struct fc_j
     uint8_t signature[2 * 48]; /* the largest is that of P-384 */
     size_t len = 0;
     const struct fc_json_view *value = fc_json_view_get(proof, "proofValue");
-    enum fc_jose_alg alg = suite->kind == FC_SUITE_EDDSA                ? FC_JOSE_EDDSA
-                           : fc_jose_key_alg(key->key) == FC_JOSE_ES384 ? FC_JOSE_ES384
-                                                                        : FC_JOSE_ES256;
+    enum fc_jose_alg alg = FC_JOSE_EDDSA;
+    if (suite->kind != FC_SUITE_EDDSA)
+        alg = fc_jose_key_alg(key->key) == FC_JOSE_ES384 ? FC_JOSE_ES384 : FC_JOSE_ES256;
     struct fc_buf bytes = {0};
     fc_verdict_copy(verdict->algorithm, sizeof verdict->algorithm, fc_jose_alg_name(alg));
     if (!value || value->kind != FC_JSON_TEXT ||

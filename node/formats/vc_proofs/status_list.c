@@ -155,8 +155,9 @@ static bool is_better(const struct fc_status_list *list, const struct fc_status_
         return !list->gap || (other->gap && list->gap > other->gap);
     if (list->vouched != other->vouched)
         return list->vouched;
-    return list->since_ms != other->since_ms ? list->since_ms > other->since_ms
-                                             : list->revocation && !other->revocation;
+    if (list->since_ms != other->since_ms)
+        return list->since_ms > other->since_ms;
+    return list->revocation && !other->revocation;
 }
 
 /* Two versions of a list of which neither is known to be newer. Anyone can republish an old one, so

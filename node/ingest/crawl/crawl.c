@@ -261,24 +261,24 @@ static enum fc_err handle_page_result(struct crawler *crawler, size_t index, enu
 {
     struct fc_crawl *crawl = crawler->crawl;
     const struct fc_harvester *harvester = crawler->setup->kind;
-    enum fc_source_lack impact = index == 0           ? FC_SOURCE_LACKS_ALL
-                                 : harvester->without ? harvester->without(crawl->pages[index].url)
-                                                      : FC_SOURCE_LACKS_PART;
+    enum fc_source_lack impact = FC_SOURCE_LACKS_PART;
+    if (index == 0)
+        impact = FC_SOURCE_LACKS_ALL;
+    else if (harvester->without)
+        impact = harvester->without(crawl->pages[index].url);
+    const bool is_permanent = err == FC_E_MISSING || err == FC_E_DENIED || err == FC_E_FORMAT;
     if (index > 0 && harvester->pages_expire && err == FC_E_MISSING && crawler->status == 410)
         return handle_expired(crawler, index);
     /* A server that asks for a pause gets it: the harvest resumes later. */
     if (impact == FC_SOURCE_LACKS_LISTED &&
-        (err == FC_E_AGAIN
-             ? crawl->retry_ms == 0
-             : err == FC_E_MISSING || err == FC_E_DENIED || err == FC_E_FORMAT || err == FC_E_ARG))
+        (is_permanent || err == FC_E_ARG || (err == FC_E_AGAIN && crawl->retry_ms == 0)))
         return handle_failed_document(crawler, index);
     if (impact == FC_SOURCE_LACKS_ITSELF && (err == FC_E_AGAIN || err == FC_E_FORMAT))
         return fall_back_to_stored(crawler, &crawl->pages[index]);
     /* A guessed page that fails temporarily may exist, but does not hold up the rest. */
     if (impact == FC_SOURCE_LACKS_NONE && err == FC_E_AGAIN)
         impact = FC_SOURCE_LACKS_PART;
-    else if (impact == FC_SOURCE_LACKS_ALL ||
-             (err != FC_E_MISSING && err != FC_E_DENIED && err != FC_E_FORMAT))
+    else if (impact == FC_SOURCE_LACKS_ALL || !is_permanent)
         return err;
     crawl->pages[index].lost = true;
     if (!crawl->missing[0] && impact == FC_SOURCE_LACKS_PART)

@@ -146,15 +146,19 @@ static void update_proofs(struct pass *pass)
     struct fc_absences *absences = &pass->absences;
     bool may_have_shifted = false;
     for (size_t i = 0; i < absences->count && rule->download->visit.count > 1; i++)
-        may_have_shifted = may_have_shifted || absences->list[i].harvests == 0;
+        if (absences->list[i].harvests == 0)
+            may_have_shifted = true;
+    const unsigned needed = may_have_shifted ? ABSENCES_NEEDED + 1 : ABSENCES_NEEDED;
 
     for (size_t i = 0; i < absences->count; i++) {
         struct fc_absence *absence = &absences->list[i];
         if (fc_harvest_keys_have(&pass->keys.replaced, &absence->key))
             absence->probes = REPLACED;
-        if (is_complete(rule->coverage) && !pass->may_be_skipped && !absence->proven &&
-            ++absence->harvests >= ABSENCES_NEEDED + may_have_shifted)
-            absence->proven = FC_PROOF_ABSENT;
+        if (is_complete(rule->coverage) && !pass->may_be_skipped && !absence->proven) {
+            absence->harvests++;
+            if (absence->harvests >= needed)
+                absence->proven = FC_PROOF_ABSENT;
+        }
         if (!rule->coverage->partial && fc_harvest_keys_have(&pass->keys.deleted, &absence->key))
             absence->proven = FC_PROOF_STATED;
     }

@@ -60,10 +60,11 @@ static bool address_of(const struct fc_probes *probes, const char *key,
                        char out[FC_FETCH_URL_BYTES])
 {
     const struct fc_download *download = probes->download;
-    bool has_address = download->kind->address
-                           ? download->kind->address(download->url, key, out)
-                           : !strchr(key, '#') &&
-                                 snprintf(out, FC_FETCH_URL_BYTES, "%s", key) < FC_FETCH_URL_BYTES;
+    bool has_address = false;
+    if (download->kind->address)
+        has_address = download->kind->address(download->url, key, out);
+    else if (!strchr(key, '#'))
+        has_address = snprintf(out, FC_FETCH_URL_BYTES, "%s", key) < FC_FETCH_URL_BYTES;
     return has_address && fc_fetch_is_same_server(download->url, out);
 }
 

@@ -72,8 +72,9 @@ static enum fc_err count_restricted(void *ctx, const struct fc_own_offer *offer)
     const bool is_new = offer->entry.entry.version > comparison->source->restored.version;
     if (!is_new || (group && fc_span_eq(offer->group, fc_span_str(group))))
         return FC_OK;
-    comparison->newly_restricted += fc_source_publishes_all(comparison->source) ||
-                                    fc_harvest_keys_have(&comparison->backed_up, &offer->stored);
+    if (fc_source_publishes_all(comparison->source) ||
+        fc_harvest_keys_have(&comparison->backed_up, &offer->stored))
+        comparison->newly_restricted++;
     return FC_OK;
 }
 

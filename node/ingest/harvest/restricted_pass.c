@@ -204,7 +204,9 @@ enum fc_err fc_restricted_pass_run(struct fc_restricted_pass *pass, const struct
     publisher->audience = (struct fc_audience){.group = NULL};
     fc_harvest_keys_sort(&pass->closed);
     const enum fc_err delete_err = delete_remaining(pass, plan, &pass->closed, fc_held_entries);
-    return err != FC_OK ? err : save_err != FC_OK ? save_err : delete_err;
+    if (err != FC_OK)
+        return err;
+    return save_err != FC_OK ? save_err : delete_err;
 }
 
 void fc_restricted_pass_conceal(const struct fc_restricted_pass *pass,

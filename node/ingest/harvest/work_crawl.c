@@ -76,9 +76,10 @@ static enum fc_err find_private_entries(struct fc_harvest_work *work, enum fc_er
 
     work->nothing_public =
         refused || (work->held_back.public_entries == 0 && work->held_back.entries > 0);
-    work->complete =
-        refused ? is_closed
-                : !fc_work_is_partial(work) && !fc_catalogue_has_gaps(&download->catalogue);
+    if (refused)
+        work->complete = is_closed;
+    else
+        work->complete = !fc_work_is_partial(work) && !fc_catalogue_has_gaps(&download->catalogue);
     return FC_OK;
 }
 

@@ -125,17 +125,20 @@ static enum fc_err withdraw_private(struct fc_harvest_work *work)
         struct fc_hash key_hash = fc_key_hash(key);
         if (fc_harvest_keys_have(&work->mine, &key_hash) &&
             (certain || fc_harvest_state_absence(&work->state, &key_hash))) {
-            err = fc_part_is(key) ? FC_OK : fc_harvest_names_add(&names, key);
+            if (!fc_part_is(key))
+                err = fc_harvest_names_add(&names, key);
             err = err == FC_OK ? fc_harvest_keys_add(&keys, &key_hash) : err;
         }
     }
 
-    if (fc_source_group(work->source)) /* they move there */
-        err = err == FC_OK ? fc_harvest_keys_merge(&work->restricted.closed, &keys) : err;
-    else if (work->order->dry_run)
+    if (fc_source_group(work->source)) { /* they move there */
+        if (err == FC_OK)
+            err = fc_harvest_keys_merge(&work->restricted.closed, &keys);
+    } else if (work->order->dry_run) {
         work->withdrawn = names.count;
-    else if (err == FC_OK && names.count > 0)
+    } else if (err == FC_OK && names.count > 0) {
         err = fc_harvest_delete(&work->publisher, &names, &work->withdrawn);
+    }
 
     /* The source no longer owns them as public entries. */
     size_t kept = 0;

@@ -98,8 +98,11 @@ static void find_entry_groups(struct attribution *attribution, const struct fc_r
     const struct fc_span host = fc_harvest_host_of(address);
     struct fc_span folder = fc_span_str((const char *)host.data);
     const char *fragment = strchr((const char *)host.data, '#');
-    while (folder.len > host.len && folder.data[--folder.len] == '/')
-        continue; /* a final slash belongs to the name */
+    /* Cut off the last segment of the path. A final slash belongs to that segment. */
+    while (folder.len > host.len && folder.data[folder.len - 1] == '/')
+        folder.len--;
+    if (folder.len > host.len)
+        folder.len--;
     while (folder.len > host.len && folder.data[folder.len] != '/')
         folder.len--;
     if (fragment) /* the document in which it is defined */
@@ -206,9 +209,10 @@ static bool is_in_place(const struct attribution *attribution, const struct memb
                (missing_in_version == 1 || 4 * missing_in_version <= attribution->entries);
     if (attribution->publishers == 1 && publisher && group_at(attribution, publisher)->present == 0)
         return false;
-    return overlaps_catalogue(attribution, member, FOLDER) ||
-           (2 * host->largest_folder <= host->present &&
-            overlaps_catalogue(attribution, member, HOST));
+    if (overlaps_catalogue(attribution, member, FOLDER))
+        return true;
+    const bool is_spread_over_folders = 2 * host->largest_folder <= host->present;
+    return is_spread_over_folders && overlaps_catalogue(attribution, member, HOST);
 }
 
 /* A spreadsheet can edit entries of several catalogues in one version. So a version is no evidence

@@ -271,8 +271,10 @@ bool fc_url_is_secure(const char *url)
     /* Plain http must have no user name, a numeric port if any, and a loopback host. */
     (void)snprintf(host, sizeof host, "%.*s", (int)parts.host.len, (const char *)parts.host.data);
     const char *port = (const char *)parts.port.data;
-    return strncmp(url, "http://", 7) == 0 && !parts.user.data && parts.host.len < sizeof host &&
-           strspn(port, "0123456789") == parts.port.len &&
-           (strcasecmp(host, "localhost") == 0 || strcmp(host, "[::1]") == 0 ||
-            (inet_pton(AF_INET, host, &address) == 1 && ntohl(address.s_addr) >> 24 == 127));
+    if (strncmp(url, "http://", 7) != 0 || parts.user.data || parts.host.len >= sizeof host ||
+        strspn(port, "0123456789") != parts.port.len)
+        return false;
+    if (strcasecmp(host, "localhost") == 0 || strcmp(host, "[::1]") == 0)
+        return true;
+    return inet_pton(AF_INET, host, &address) == 1 && (ntohl(address.s_addr) >> 24) == 127;
 }

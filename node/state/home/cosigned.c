@@ -38,13 +38,12 @@ bool fc_cosigned_over(const struct fc_ledger *ledger, const struct fc_record *re
     struct fc_participant member;
     enum fc_decision_effect effect = fc_ledger_effect(ledger, record);
     /* A certificate is superseded by one with the same or a higher generation, `g`. */
-    bool settled =
-        fc_ledger_find(ledger, &record->hash) || effect == FC_DECISION_REPEATS ||
-        effect == FC_DECISION_SETTLED ||
-        (record->type == FC_RECORD_CERTIFICATE && body &&
-         fc_record_read_body(record, body) == FC_OK &&
-         fc_ledger_participant(ledger, &body->certificate.participant, &member) == FC_OK &&
-         member.certificate->certificate.g >= body->certificate.g);
+    bool settled = fc_ledger_find(ledger, &record->hash) || effect == FC_DECISION_REPEATS ||
+                   effect == FC_DECISION_SETTLED;
+    if (!settled && record->type == FC_RECORD_CERTIFICATE && body &&
+        fc_record_read_body(record, body) == FC_OK &&
+        fc_ledger_participant(ledger, &body->certificate.participant, &member) == FC_OK)
+        settled = member.certificate->certificate.g >= body->certificate.g;
     free(body);
     return settled;
 }
@@ -83,7 +82,8 @@ static enum fc_err write_valid_signatures(const struct fc_ledger *ledger,
     if (!valid)
         return FC_E_NOMEM;
     for (uint32_t i = 0; i < charter->governor_count; i++)
-        count += find_signature(record, &charter->governors[i].key, &valid[count]);
+        if (find_signature(record, &charter->governors[i].key, &valid[count]))
+            count++;
     enum fc_err err =
         count > 0 ? fc_record_write(record->type, record->body, valid, count, out) : FC_E_SIGNATURE;
     free(valid);

@@ -15,10 +15,13 @@ bool fc_foreign_heads_block(const struct fc_home *home, struct fc_replica *repli
         return false;
 
     const struct fc_held *signer = fc_ledger_find(ledger, &feed.certificate);
-    return signer && signer->record.type == FC_RECORD_CERTIFICATE &&
-           !fc_key_eq(&signer->certificate.feed_key, &owner.certificate->certificate.feed_key) &&
-           fc_ledger_imposes(ledger, &signer->certificate) != FC_IMPOSED_NOTHING &&
-           (!home || fc_mark_find(home, FC_MARK_ADOPTED, feed.certificate.b) != FC_OK);
+    if (!signer || signer->record.type != FC_RECORD_CERTIFICATE)
+        return false;
+    if (fc_key_eq(&signer->certificate.feed_key, &owner.certificate->certificate.feed_key))
+        return false; /* the current key signed the head */
+    if (fc_ledger_imposes(ledger, &signer->certificate) == FC_IMPOSED_NOTHING)
+        return false;
+    return !home || fc_mark_find(home, FC_MARK_ADOPTED, feed.certificate.b) != FC_OK;
 }
 
 enum fc_err fc_foreign_heads_adopt(const struct fc_home *home, const struct fc_ledger *ledger,

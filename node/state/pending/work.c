@@ -70,7 +70,8 @@ bool fc_work_is_complete(const struct fc_ledger *ledger, const struct fc_work_it
     if (fc_ledger_effect(ledger, &item->record) != FC_DECISION_NORMAL)
         return false;
     for (uint32_t i = 0; i < held->charter.governor_count; i++)
-        valid += fc_record_signed_by(&item->record, &held->charter.governors[i].key);
+        if (fc_record_signed_by(&item->record, &held->charter.governors[i].key))
+            valid++;
     return valid >= held->charter.admit;
 }
 

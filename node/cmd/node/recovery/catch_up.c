@@ -136,7 +136,10 @@ enum fc_exit fc_catch_up_wait(struct fc_cli *cli, struct fc_catch_up *run,
     uint64_t progress_us = fc_clock_mono_us(), transfer_us = progress_us, bytes_in = 0;
     bool explained = cli->quiet || cli->json;
     enum fc_err err = fetch_survey(client, owners, run->child == 0, run);
-    while (err == FC_OK && (err = fc_client_status(client, &node_status)) == FC_OK) {
+    while (err == FC_OK) {
+        err = fc_client_status(client, &node_status);
+        if (err != FC_OK)
+            break;
         uint64_t now_us = fc_clock_mono_us();
         if (node_status.core.loading == 0 || node_status.bytes_in != bytes_in)
             transfer_us = now_us;
@@ -145,9 +148,9 @@ enum fc_exit fc_catch_up_wait(struct fc_cli *cli, struct fc_catch_up *run,
             progress_us = now_us;
         bytes_in = node_status.bytes_in;
 
-        if (node_status.core.loading > 0
-                ? (now_us - transfer_us) / 1000 >= wait_ms
-                : run->result == FC_SURVEY_COMPLETE || (now_us - progress_us) / 1000 >= wait_ms)
+        const bool loading = node_status.core.loading > 0;
+        const uint64_t waited_ms = (now_us - (loading ? transfer_us : progress_us)) / 1000;
+        if (waited_ms >= wait_ms || (!loading && run->result == FC_SURVEY_COMPLETE))
             break;
         if (!explained && now_us - progress_us >= EXPLAIN_AFTER_US) {
             fc_catch_up_name_unheard(cli, run, "still waiting, until --wait is over, for");

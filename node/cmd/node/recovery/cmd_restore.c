@@ -119,9 +119,10 @@ static enum fc_exit install_backup(struct fc_cli *cli, const struct input *input
         /* Record the restore before a first store appears, or an interrupted command could not be
          * repeated. */
         const bool is_first_store = !fc_home_has(&cli->home, "store/data.mdb");
-        err = is_first_store ? fc_home_create(&cli->home)
-              : input->force ? fc_restoring_end(&cli->home)
-                             : FC_OK;
+        if (is_first_store)
+            err = fc_home_create(&cli->home);
+        else if (input->force)
+            err = fc_restoring_end(&cli->home);
         if (err == FC_OK && is_first_store)
             err = fc_restoring_begin(&cli->home, &id, guided);
         if (err == FC_OK)

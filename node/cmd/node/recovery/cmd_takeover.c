@@ -44,10 +44,11 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     status = fc_owners_open(cli, input.recovery, input.recovery_count, &owners);
     if (status == FC_EXIT_OK && input.caught_up)
         status = fc_backup_sources_pause_unheard(cli);
-    enum fc_err err =
-        status == FC_EXIT_OK && input.caught_up ? fc_restored_accept(&cli->home) : FC_OK;
-    if (err != FC_OK)
-        status = fc_cli_fail(cli, err, "%s/restored", cli->home.path);
+    if (status == FC_EXIT_OK && input.caught_up) {
+        enum fc_err err = fc_restored_accept(&cli->home);
+        if (err != FC_OK)
+            status = fc_cli_fail(cli, err, "%s/restored", cli->home.path);
+    }
     if (status == FC_EXIT_OK)
         status = fc_takeover_run(cli, &takeover);
 

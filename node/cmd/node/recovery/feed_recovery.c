@@ -91,7 +91,8 @@ enum fc_exit fc_recovery_draft(struct fc_cli *cli, const struct fc_ledger *ledge
     }
 
     /* Step past the reserved value, which a thief could hit by choosing the feed's last version. */
-    out->floor += out->floor == FC_PROVISIONAL_FLOOR;
+    if (out->floor == FC_PROVISIONAL_FLOOR)
+        out->floor++;
     if (out->r + skip < RECOVERIES_PER_CERTIFICATE && out->incarnation + skip < UINT16_MAX) {
         out->r += skip;
         out->incarnation = (uint16_t)(out->incarnation + skip);

@@ -142,15 +142,17 @@ enum fc_exit fc_owners_identify(struct fc_cli *cli, const struct fc_ledger *ledg
 {
     size_t usable = 0, kept = 0;
     for (size_t i = 0; i < owners->count; i++)
-        usable += !identify_owner(ledger, &owners->list[i]);
+        if (identify_owner(ledger, &owners->list[i]) == NULL) /* no problem */
+            usable++;
 
     for (size_t i = 0; i < owners->count; i++) {
         struct fc_owner *owner = &owners->list[i];
         bool dropped = fc_hash_is_zero(&owner->id) && (is_final || usable == 0);
-        if (dropped)
+        if (dropped) {
             fc_cli_warn(cli, "%s%s: %s", owner->path, usable ? " was left out" : "",
                         identify_owner(ledger, owner));
-        owners->left_out += dropped;
+            owners->left_out++;
+        }
         for (size_t j = 0; j < kept && !dropped; j++)
             dropped = fc_key_eq(&owners->list[j].recovery.public_key, &owner->recovery.public_key);
         if (dropped)
@@ -231,8 +233,9 @@ static void try_name(const struct naming *naming, struct fc_owner *owner, const 
     enum fc_err err = read_key(naming->home, name, &key);
     const struct fc_hash *id =
         err == FC_OK ? find_key_holder(naming->ledger, &key.public_key) : NULL;
-    if (err == FC_E_MISSING ||
-        (id ? fc_hash_eq(id, &owner->id) : err == FC_OK && may_replace_unused))
+    const bool is_owners = id && fc_hash_eq(id, &owner->id);
+    const bool is_unused = !id && err == FC_OK;
+    if (err == FC_E_MISSING || is_owners || (is_unused && may_replace_unused))
         (void)snprintf(owner->name, sizeof owner->name, "%s", name);
 }
 

@@ -79,10 +79,12 @@ static enum fc_exit find_dead_node(struct plan *plan)
 {
     const struct fc_announcement *announcement = plan->announcement;
     bool replaces_none = announcement->replaces && strcmp(announcement->replaces, "none") == 0;
-    bool has_named_node =
-        announcement->replaces
-            ? !replaces_none && fc_cli_key(announcement->replaces, &plan->dead) == FC_OK
-            : fc_json_get_hex32(announcement->inventory, "node_key", plan->dead.b) == FC_OK;
+    bool has_named_node = false;
+    if (!announcement->replaces)
+        has_named_node =
+            fc_json_get_hex32(announcement->inventory, "node_key", plan->dead.b) == FC_OK;
+    else if (!replaces_none)
+        has_named_node = fc_cli_key(announcement->replaces, &plan->dead) == FC_OK;
     plan->node_owner = has_named_node ? owner_of(plan, &plan->dead) : NULL;
     plan->retires_dead_node = plan->node_owner != NULL;
     if (plan->retires_dead_node)
@@ -186,9 +188,11 @@ static enum fc_exit add_records(struct plan *plan)
     struct fc_node self;
     struct fc_buf records = {0};
     bool known = fc_ledger_node(plan->ledger, &plan->announcement->node_key, &self) == FC_OK;
-    enum fc_exit status = known ? FC_EXIT_OK : find_dead_node(plan);
+    enum fc_exit status = FC_EXIT_OK;
     if (known)
         plan->node_owner = owner_of(plan, &self.key);
+    else
+        status = find_dead_node(plan);
     if (status != FC_EXIT_OK || !plan->node_owner ||
         fc_ledger_participant(plan->ledger, &plan->node_owner->id, &found) != FC_OK)
         return status;
@@ -196,9 +200,9 @@ static enum fc_exit add_records(struct plan *plan)
     const struct fc_certificate *in_force = &found.certificate->certificate;
     if (known && in_force->floor != FC_PROVISIONAL_FLOOR)
         return FC_EXIT_OK;
-    if (!known &&
-        fc_ledger_participant_node_count(plan->ledger, &found.id) - plan->retires_dead_node >=
-            in_force->quota_nodes) {
+    const size_t retired = plan->retires_dead_node ? 1 : 0;
+    if (!known && fc_ledger_participant_node_count(plan->ledger, &found.id) - retired >=
+                      in_force->quota_nodes) {
         fc_cli_warn(plan->cli,
                     "the certificate allows %u nodes: name one to retire with --replaces, or ask "
                     "the governors for more (fedcat review --quota-nodes)",

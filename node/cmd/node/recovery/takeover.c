@@ -339,14 +339,14 @@ static enum fc_exit take_over_feeds(struct session *session)
     for (size_t i = 0; i < takeover->owners->count; i++) {
         const struct fc_owner *owner = &takeover->owners->list[i];
         const struct fc_publisher_options key = {.as = owner->name};
-        const enum fc_err err =
-            takeover->stolen
-                ? fc_foreign_heads_adopt(&session->cli->home, session->ledger, &owner->id)
-                : FC_OK;
+        enum fc_err err = FC_OK;
+        if (takeover->stolen)
+            err = fc_foreign_heads_adopt(&session->cli->home, session->ledger, &owner->id);
         enum fc_exit feed_status = err == FC_OK
                                        ? take_over_feed(session, owner)
                                        : fc_cli_fail(session->cli, err, "cannot write to marks/");
-        taken += feed_status == FC_EXIT_OK;
+        if (feed_status == FC_EXIT_OK)
+            taken++;
         if (feed_status == FC_EXIT_OK &&
             (takeover->stolen || is_reading_key_outdated(session, owner)))
             feed_status = fc_groups_withdraw_key(session->cli, session->client, &owner->id, &key);
