@@ -92,7 +92,7 @@ static enum fc_err mark_matching(struct fc_attester *attester, struct fc_evidenc
                                  size_t count)
 {
     struct fc_signed_credentials own = {0};
-    const enum fc_err err =
+    enum fc_err err =
         attester->document && count > 1
             ? fc_signed_credentials_read(attester->stored->content, attester->arena, &own)
             : FC_OK;
@@ -124,7 +124,10 @@ static enum fc_err examine_evidence_under(struct fc_attester *attester, struct f
     for (size_t i = 0; i < count && i < FC_EVIDENCE_EXAMINED_MAX && err == FC_OK; i++) {
         if (attester->arena->held - held > CARRIER_BYTES_MAX)
             break;
-        if (!is_failed_label(&rows[i]) || failed++ < FC_FAILED_LABELS_MAX)
+        const bool has_failed = is_failed_label(&rows[i]);
+        if (has_failed)
+            failed++;
+        if (!has_failed || failed <= FC_FAILED_LABELS_MAX)
             err = examine_evidence(attester, &rows[i]);
     }
     fc_buf_finish(&found);

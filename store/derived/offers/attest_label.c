@@ -72,9 +72,9 @@ static enum fc_err check_is_trusted_evidence(struct label_check *check,
     struct fc_list_credential list;
     struct fc_label label;
     struct fc_trust trust = {.problem = FC_PROBLEM_SIGNATURE};
-    enum fc_err err = fc_list_credential_read(credential, &list)
-                          ? FC_OK
-                          : fc_label_read(credential, attester->arena, &label);
+    enum fc_err err = FC_OK;
+    if (!fc_list_credential_read(credential, &list))
+        err = fc_label_read(credential, attester->arena, &label);
     if (err == FC_OK && credential->issuer) {
         fc_offer_job_watch(attester->job, fc_name_of_issuer(credential->issuer));
         err = fc_trust_check(attester->run, credential, &trust);
@@ -147,8 +147,9 @@ static enum fc_err find_tagus_level(struct label_check *check)
     for (uint32_t i = 0; i < check->label.item_count && err == FC_OK; i++) {
         const struct fc_label_item *item = &check->label.items[i];
         struct fc_signed_credentials credentials = check->own;
-        if (!item->is_level_1 || !item->id || lookups++ >= FC_ATTESTATIONS_MAX)
+        if (!item->is_level_1 || !item->id || lookups >= FC_ATTESTATIONS_MAX)
             continue;
+        lookups++;
         if (!fc_signed_credentials_find(credentials, &item->digest))
             err = fc_linked_credentials(attester->run, attester->job,
                                         &attester->stored->participant, item->id, &credentials);

@@ -106,10 +106,12 @@ static bool adds_nothing(const struct fc_envelope *envelope, const struct fc_jso
         const bool holds_credentials =
             fc_span_eq(member->name, fc_span_str("verifiableCredential"));
         for (const struct fc_json_view *value = fc_json_view_first(member); value;
-             value = fc_json_view_after(member, value))
-            if (!(holds_credentials ? adds_nothing(envelope, value)
-                                    : is_wrapper_metadata(member, value)))
+             value = fc_json_view_after(member, value)) {
+            if (holds_credentials && !adds_nothing(envelope, value))
                 return false;
+            if (!holds_credentials && !is_wrapper_metadata(member, value))
+                return false;
+        }
     }
     return true;
 }
@@ -139,7 +141,8 @@ enum fc_err fc_signed_credentials_read(struct fc_span document, struct fc_arena 
     for (const struct fc_envelope_part *part = envelope.credentials.first;
          part && err != FC_E_NOMEM; part = part->next) {
         err = read_credential(part, arena, &text, &items[out->count]);
-        out->count += err == FC_OK;
+        if (err == FC_OK)
+            out->count++;
     }
     fc_buf_finish(&text);
     out->items = items;

@@ -139,9 +139,9 @@ static enum fc_err check_credential(struct carrier *carrier,
         fc_offer_job_watch(carrier->job, fc_name_of_issuer(credential->issuer));
     if (!is_list)
         add_label(carrier, credential, &label, &trust);
-    return is_list && trust.problem == FC_PROBLEM_NONE
-               ? add_list(carrier, credential, &list, &trust)
-               : FC_OK;
+    else if (trust.problem == FC_PROBLEM_NONE)
+        return add_list(carrier, credential, &list, &trust);
+    return FC_OK;
 }
 
 static enum fc_err check_credentials(struct carrier *carrier)
@@ -298,10 +298,10 @@ enum fc_err fc_evidence_job_run(struct fc_offer_run *run, struct fc_offer_job *j
 {
     struct carrier carrier = {.run = run, .job = job, .stored = stored, .arena = arena};
     enum fc_err err = FC_OK;
-    if (stored)
-        err = fc_span_eq(stored->entry.media_type, fc_span_str(FC_REGISTER_MEDIA_TYPE))
-                  ? check_register_row(&carrier)
-                  : check_credentials(&carrier);
+    if (stored && fc_span_eq(stored->entry.media_type, fc_span_str(FC_REGISTER_MEDIA_TYPE)))
+        err = check_register_row(&carrier);
+    else if (stored)
+        err = check_credentials(&carrier);
     if (err == FC_OK && (carrier.wanted.failed || carrier.revoked.failed))
         err = FC_E_NOMEM;
     if (err == FC_OK)

@@ -78,8 +78,10 @@ enum fc_err fc_key_fingerprint(const struct fc_json_view *jwk, char out[FC_KEY_F
         fc_base64url_encode(fc_span(hash.b, sizeof hash.b), &text);
         err = fc_buf_check(&text);
     }
-    if (err == FC_OK)
-        *(char *)mempcpy(out, text.data, FC_KEY_FINGERPRINT_BYTES - 1) = '\0';
+    if (err == FC_OK) {
+        memcpy(out, text.data, FC_KEY_FINGERPRINT_BYTES - 1);
+        out[FC_KEY_FINGERPRINT_BYTES - 1] = '\0';
+    }
     fc_buf_finish(&text);
     return err;
 }
@@ -247,7 +249,8 @@ static enum fc_err read_issuer(const struct fc_json_view *json, const struct fc_
                             "issuer %u needs 1 to %d \"keys\", each the fingerprint of a public "
                             "key in the section",
                             number, FC_ISSUER_KEYS_MAX);
-    issuers->count += err == FC_OK;
+    if (err == FC_OK)
+        issuers->count++;
     return err;
 }
 

@@ -116,7 +116,8 @@ static enum fc_err read_items(const struct fc_signed_credential *credential, str
     for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++)
         for (const struct fc_json_view *json = fc_json_view_first(lists[i]); json;
              json = fc_json_view_after(lists[i], json))
-            out->item_count += read_item(json, &items[out->item_count]);
+            if (read_item(json, &items[out->item_count]))
+                out->item_count++;
     out->items = items;
     return FC_OK;
 }
@@ -145,9 +146,10 @@ static struct fc_label_status read_status(const struct fc_json_view *json, const
                        fc_member_has_type(json, "StatusList2021Entry");
     const bool suspension = purpose && strcmp(purpose, "suspension") == 0;
     uint64_t index = 0, bits = 1;
-    if (!typed || !purpose || (!suspension && strcmp(purpose, "revocation") != 0) ||
-        !read_number(fc_json_view_get(json, "statusListIndex"), &index) ||
-        (size && (!read_number(size, &bits) || bits != 1)))
+    const bool revocation = purpose && strcmp(purpose, "revocation") == 0;
+    const bool is_one_bit = !size || (read_number(size, &bits) && bits == 1);
+    if (!typed || !(suspension || revocation) || !is_one_bit ||
+        !read_number(fc_json_view_get(json, "statusListIndex"), &index))
         return (struct fc_label_status){0};
     return (struct fc_label_status){member_text_or_id(json, "statusListCredential"),
                                     (uint32_t)index, suspension};

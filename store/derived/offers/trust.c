@@ -15,10 +15,9 @@ enum fc_err fc_trust_check(const struct fc_offer_run *run,
     if (!issuer || issuer->is_participant)
         return FC_OK;
     uint64_t from_ms = 0, until_ms = 0;
-    const enum fc_err err =
-        fc_credential_is_plain(credential)
-            ? run->checks->verify(credential->bytes, issuer, &from_ms, &until_ms)
-            : FC_E_SIGNATURE;
+    enum fc_err err = fc_credential_is_plain(credential)
+                          ? run->checks->verify(credential->bytes, issuer, &from_ms, &until_ms)
+                          : FC_E_SIGNATURE;
     if (err == FC_OK)
         *out = (struct fc_trust){FC_PROBLEM_NONE, from_ms, until_ms};
     else

@@ -75,7 +75,8 @@ static int write_synced(int fd, struct fc_span bytes, size_t offset)
         ssize_t wrote = pwrite(fd, bytes.data + done, bytes.len - done, (off_t)(offset + done));
         if (wrote < 0 && errno != EINTR)
             return errno;
-        done += wrote > 0 ? (size_t)wrote : 0;
+        if (wrote > 0)
+            done += (size_t)wrote;
     }
     return fdatasync(fd) == 0 ? 0 : errno;
 }
@@ -110,16 +111,21 @@ static int create_file(struct fc_journal *journal)
     if (set_mark(journal, FC_JOURNAL_IDLE, true) != 0)
         return journal->sticky_error;
 
-    int dir = open(journal->store.dir, O_RDONLY | O_CLOEXEC), fd = -1;
-    int rc = dir < 0 ? errno : open_journal_file(journal->store.dir, O_RDWR | O_CREAT, &fd);
+    journal->fd = -1;
+    journal->file_bytes = 0;
+    int dir = open(journal->store.dir, O_RDONLY | O_CLOEXEC);
+    if (dir < 0)
+        return errno;
+
+    int fd = -1;
+    int rc = open_journal_file(journal->store.dir, O_RDWR | O_CREAT, &fd);
     if (rc == 0 && fsync(dir) != 0) {
         rc = errno;
         close(fd);
     }
-    if (dir >= 0)
-        close(dir);
-    journal->fd = rc == 0 ? fd : -1;
-    journal->file_bytes = 0;
+    close(dir);
+    if (rc == 0)
+        journal->fd = fd;
     return rc;
 }
 
@@ -155,9 +161,12 @@ static int read_file(int fd, struct fc_buf *file)
 
     for (size_t done = 0; done < len;) {
         ssize_t got = pread(fd, file->data + done, len - done, (off_t)done);
-        if (got == 0 || (got < 0 && errno != EINTR))
-            return got == 0 ? EIO : errno;
-        done += got > 0 ? (size_t)got : 0;
+        if (got == 0)
+            return EIO;
+        if (got < 0 && errno != EINTR)
+            return errno;
+        if (got > 0)
+            done += (size_t)got;
     }
     return 0;
 }
@@ -270,9 +279,11 @@ static bool encode_record(struct fc_journal *journal, const struct fc_buf *chang
         return false;
 
     /* If the list is empty, the store's last commit becomes the base. */
-    if (journal->count == 0 && pin_last_commit(journal, &journal->commits[0]) != 0)
-        return false;
-    journal->count += journal->count == 0;
+    if (journal->count == 0) {
+        if (pin_last_commit(journal, &journal->commits[0]) != 0)
+            return false;
+        journal->count = 1;
+    }
     journal->next_base = best_base(journal);
     if (journal->count - journal->next_base > FC_JOURNAL_COMMITS_MAX)
         return false;
@@ -322,9 +333,11 @@ static void invalidate_doubtful_record(struct fc_journal *journal)
 {
     if (!journal->in_doubt)
         return;
-    int rc = journal->count > 1 || journal->batch.parts > 0
-                 ? write_zeros(journal->fd, journal->next.offset, FC_JOURNAL_BLOCK_BYTES)
-                 : set_mark(journal, FC_JOURNAL_IDLE, true);
+    int rc;
+    if (journal->count > 1 || journal->batch.parts > 0)
+        rc = write_zeros(journal->fd, journal->next.offset, FC_JOURNAL_BLOCK_BYTES);
+    else
+        rc = set_mark(journal, FC_JOURNAL_IDLE, true);
     journal->in_doubt = rc != 0;
 }
 
@@ -363,7 +376,9 @@ static int sticky_error(const struct fc_journal *journal)
  * makes it durable before the commit is. */
 static int prepare_bypass(struct fc_journal *journal)
 {
-    int rc = journal->sticky_error ? journal->sticky_error : fc_syncer_catch_up(&journal->syncer);
+    if (journal->sticky_error)
+        return journal->sticky_error;
+    int rc = fc_syncer_catch_up(&journal->syncer);
     if (rc == 0 && journal->mark == FC_JOURNAL_NEEDED)
         rc = set_mark(journal, FC_JOURNAL_IDLE, false);
     return rc;

@@ -141,8 +141,10 @@ struct progress {
 /* Counts a record. `part` is 0 for an ordinary commit; a batch's parts must come in sequence. */
 static void count_part(struct progress *progress, uint32_t part)
 {
-    progress->parts += part > 0;
-    progress->has_gap = progress->has_gap || part % FC_JOURNAL_PART_CLOSES != progress->parts;
+    if (part > 0)
+        progress->parts++;
+    if (part % FC_JOURNAL_PART_CLOSES != progress->parts)
+        progress->has_gap = true;
     progress->ended = part == 0 || part >= FC_JOURNAL_PART_CLOSES;
 }
 

@@ -227,7 +227,10 @@ static enum fc_err replay_into_overlay(struct lmdb *lmdb, MDB_txn *base, struct 
         MDB_val key = val(change.key), value;
         bool existed =
             row.node ? !row.deleted : !mdb_get(base, lmdb->tables[change.table], &key, &value);
-        added[change.table] += !change.deletes - existed;
+        if (change.deletes && existed)
+            added[change.table]--;
+        else if (!change.deletes && !existed)
+            added[change.table]++;
         row = (struct fc_overlay_row){change.key, change.value, .deleted = change.deletes};
         if (fc_overlay_write(next.overlay, change.table, &row))
             return FC_E_NOMEM;

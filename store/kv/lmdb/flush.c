@@ -8,8 +8,12 @@
 int fc_lmdb_put_row(MDB_txn *txn, MDB_dbi table, const struct fc_overlay_row *row)
 {
     MDB_val key = val(row->key), value = val(row->value);
-    int rc = row->appended ? mdb_put(txn, table, &key, &value, MDB_APPEND) : MDB_KEYEXIST;
-    return rc == MDB_KEYEXIST ? mdb_put(txn, table, &key, &value, 0) : rc;
+    if (row->appended) {
+        int rc = mdb_put(txn, table, &key, &value, MDB_APPEND);
+        if (rc != MDB_KEYEXIST) /* which means that the key does not sort last */
+            return rc;
+    }
+    return mdb_put(txn, table, &key, &value, 0);
 }
 
 static int write_deferred(const struct lmdb *lmdb, MDB_txn *txn)

@@ -65,13 +65,17 @@ enum fc_err fc_lmdb_begin(struct fc_kv *kv, bool write, struct fc_txn **txn)
     }
 
     /* An LMDB write transaction has the id of the commit that it will make. */
-    uint64_t last_commit = mdb_txn_id(created->txn) - (write && !created->defers);
+    uint64_t last_commit = mdb_txn_id(created->txn);
+    if (write && !created->defers)
+        last_commit--;
     bool current =
         fc_lmdb_deferred_view(&lmdb->deferred, last_commit, &created->view, &created->number);
     assert(current); /* only this thread flushes */
     /* A writer takes the next commit number, and a deferring one sees its own writes. */
-    created->number += write;
-    created->view.commit += created->defers;
+    if (write)
+        created->number++;
+    if (created->defers)
+        created->view.commit++;
 
     created->base.ops = lmdb->base.ops;
     created->lmdb = lmdb;
@@ -177,7 +181,8 @@ static int commit_journaled(const struct lmdb_txn *txn)
 
     rc = mdb_env_set_flags(lmdb->env, MDB_NOSYNC, journalled);
     assert(!rc);
-    lmdb->direct_left -= journalled && lmdb->direct_left > 0;
+    if (journalled && lmdb->direct_left > 0)
+        lmdb->direct_left--;
     rc = mdb_txn_commit(txn->txn);
     fc_journal_end(lmdb->journal, !rc);
     return rc;
@@ -273,14 +278,17 @@ static enum fc_err write_overlay(struct lmdb_txn *txn, enum fc_table table,
     enum fc_err err = fc_lmdb_get(&txn->base, table, row->key, &old);
     if (err == FC_E_MISSING && row->deleted)
         return err;
-    txn->added[table] += row->deleted ? -1 : err == FC_E_MISSING;
+    if (row->deleted)
+        txn->added[table]--;
+    else if (err == FC_E_MISSING)
+        txn->added[table]++;
     if (err && err != FC_E_MISSING)
         return txn->failed = err;
 
     if (!txn->view.overlay)
         txn->view.overlay = fc_lmdb_deferred_begin(&txn->lmdb->deferred, mdb_txn_id(txn->txn));
-    return txn->failed =
-               txn->view.overlay ? fc_overlay_write(txn->view.overlay, table, row) : FC_E_NOMEM;
+    txn->failed = txn->view.overlay ? fc_overlay_write(txn->view.overlay, table, row) : FC_E_NOMEM;
+    return txn->failed;
 }
 
 static enum fc_err write_row(struct lmdb_txn *txn, enum fc_table table, struct fc_overlay_row row)
