@@ -70,10 +70,12 @@ bool fc_test_written(struct fc_span key, struct fc_span document, const char **f
         *fault = "something is left of what was not read";
     if (read) {
         other = read_json_ld(document);
-        *fault = !other                      ? "it is no JSON-LD"
-                 : !are_same(written, other) ? "it says something else, or in another order"
-                 : !is_dcat(document)        ? "it is not taken for DCAT"
-                                             : NULL;
+        if (!other)
+            *fault = "it is no JSON-LD";
+        else if (!are_same(written, other))
+            *fault = "it says something else, or in another order";
+        else if (!is_dcat(document))
+            *fault = "it is not taken for DCAT";
     }
     fc_rdf_destroy(written);
     fc_rdf_destroy(other);

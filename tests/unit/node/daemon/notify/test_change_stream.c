@@ -30,9 +30,11 @@ static void receive(void *ctx, const char *topic, struct fc_span body)
     assert_ok(fc_json_parse(body, &json, NULL));
     fc_hex(it->test->acme.id.b, 32, acme);
     const char *slash = strchr(topic, '/');
+    const char *scope = "all";
+    if (slash)
+        scope = strncmp(topic, acme, 64) == 0 ? "acme" : "other";
     const size_t len = strlen(it->lines);
-    snprintf(it->lines + len, sizeof it->lines - len, "%s %s %d/%d;",
-             slash ? strncmp(topic, acme, 64) == 0 ? "acme" : "other" : "all",
+    snprintf(it->lines + len, sizeof it->lines - len, "%s %s %d/%d;", scope,
              slash ? slash + 1 : topic,
              slash ? (int)fc_json_as_int(fc_json_get(json, "participant_sequence")) : 0,
              (int)fc_json_as_int(fc_json_get(json, "sequence")));

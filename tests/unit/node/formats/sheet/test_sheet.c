@@ -309,15 +309,17 @@ static void put_properties(struct fc_buf *out)
         put(out, "},{\"@id\":\"");
         put(out, "urn:a");
         put(out, "\",\"");
-        put(out, id >= FC_COLS ? fc_sheet_distribution.iri
-                 : nests       ? field->via->iri
-                               : field->property.iri);
+        if (id >= FC_COLS)
+            put(out, fc_sheet_distribution.iri);
+        else
+            put(out, nests ? field->via->iri : field->property.iri);
         put(out, "\":[");
         for (unsigned count = 1 + draw(3); count-- > 0;) {
             put(out, nests ? "{\"" : "");
-            put(out, !nests         ? ""
-                     : id < FC_COLS ? field->property.iri
-                                    : fc_sheet_fields[FC_COL_LICENCE + draw(7)].property.iri);
+            if (id >= FC_COLS)
+                put(out, fc_sheet_fields[FC_COL_LICENCE + draw(7)].property.iri);
+            else if (nests)
+                put(out, field->property.iri);
             put(out, nests ? "\":{\"@value\":\"" : "{\"@value\":\"");
             for (unsigned len = draw(4); len-- > 0;)
                 put(out, pieces[draw(sizeof pieces / sizeof pieces[0])]);

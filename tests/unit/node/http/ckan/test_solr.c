@@ -25,7 +25,8 @@ static void print(const struct fc_solr_node *node, struct fc_buf *out)
         put(out, "(");
         for (const struct fc_solr_node *at = node->first; at; at = at->next) {
             print(at, out);
-            put(out, !at->next ? "" : node->kind == FC_SOLR_OR ? "|" : "&");
+            if (at->next)
+                put(out, node->kind == FC_SOLR_OR ? "|" : "&");
         }
         put(out, ")");
     } else if (node->kind == FC_SOLR_RANGE) {

@@ -223,10 +223,11 @@ static struct signed_in sessions[ROLES];
 
 static const char *method_of(const struct fc_http_route *route)
 {
-    return route->method == FC_HTTP_GET    ? "GET"
-           : route->method == FC_HTTP_POST ? "POST"
-           : route->method == FC_HTTP_PUT  ? "PUT"
-                                           : "DELETE";
+    if (route->method == FC_HTTP_GET)
+        return "GET";
+    if (route->method == FC_HTTP_POST)
+        return "POST";
+    return route->method == FC_HTTP_PUT ? "PUT" : "DELETE";
 }
 
 static const struct expectation *expectation_of(const struct fc_http_route *route)

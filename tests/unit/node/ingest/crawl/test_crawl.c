@@ -35,13 +35,15 @@ static void answer(struct server *server, int fd, const char *request)
     char tag[20], text[400];
     snprintf(tag, sizeof tag, "\"%d.%d\"", page, server->versions[page - 1]);
     bool fails = page == 3 && server->down, sent = !strstr(request, tag) && !fails;
+    const char *status = "304 Not Modified";
+    if (fails)
+        status = "404 Not Found";
+    else if (sent)
+        status = "200 OK";
     int len =
         snprintf(text, sizeof text,
                  "HTTP/1.1 %s\r\nConnection: close\r\nETag: %s\r\n%sContent-Length: %d\r\n\r\n%s",
-                 fails  ? "404 Not Found"
-                 : sent ? "200 OK"
-                        : "304 Not Modified",
-                 tag, page == 2 ? "Cache-Control: max-age=9, immutable\r\n" : "",
+                 status, tag, page == 2 ? "Cache-Control: max-age=9, immutable\r\n" : "",
                  sent ? (int)strlen(tag) : 0, sent ? tag : "");
     strcat(server->asked, (const char[]){request[5], sent ? '+' : '-', 0});
     ssize_t out = send(fd, text, (size_t)len, MSG_NOSIGNAL);

@@ -85,7 +85,10 @@ static void what_is_as_it_was_is_known(void **state)
     for (int round = 0; round < 2; round++) {
         struct fc_harvest_memory *memory = open_memory(folder, &feed);
         for (unsigned i = 0; i < KEYS; i++)
-            see(memory, i, i % 10 == 0 ? 900 : i % 3 == 0 ? 5 : 6 + i); /* some were changed */
+            if (i % 10 == 0)
+                see(memory, i, 900); /* some were changed */
+            else
+                see(memory, i, i % 3 == 0 ? 5 : 6 + i);
         fc_harvest_memory_seen(memory);
         for (unsigned i = 0; i < KEYS; i++) {
             assert_int_equal(knows(memory, i, i + 1), i % 3 != 2 && i % 10 != 0);

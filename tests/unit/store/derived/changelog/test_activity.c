@@ -339,14 +339,16 @@ static void catch_up(struct fc_test_case *test, enum fc_load_mode mode)
     unsigned stayed = 0, other = 0;
     for (size_t i = 0; i < after->count; i++) {
         const struct told *told = &after->lines[i];
-        if (told->time_us < start_us + 1000000) {
+        if (told->time_us < start_us + 1000000)
             stayed += told->text[0] == '+';
-        } else {
-            other |= strcmp(told->text, "-urn:3") == 0     ? 1
-                     : strcmp(told->text, "+urn:new") == 0 ? 2
-                     : strcmp(told->text, "~urn:4") == 0   ? 4
-                                                           : 8;
-        }
+        else if (strcmp(told->text, "-urn:3") == 0)
+            other |= 1;
+        else if (strcmp(told->text, "+urn:new") == 0)
+            other |= 2;
+        else if (strcmp(told->text, "~urn:4") == 0)
+            other |= 4;
+        else
+            other |= 8;
     }
     assert_int_equal(stayed, 18);
     assert_int_equal(other, 7);

@@ -18,9 +18,11 @@ static size_t draw(uint64_t *rng, uint32_t list[MOST])
     static const uint32_t sizes[] = {1, 4, 300, MOST}, steps[] = {1, 2, 14};
     size_t wanted = test_rng_below(rng, sizes[test_rng_below(rng, 4)] + 1), count = 0;
     uint32_t step = steps[test_rng_below(rng, 3)], where = (uint32_t)test_rng_below(rng, 3);
-    uint32_t low = where == 0   ? 0
-                   : where == 1 ? FC_DOCS_CHUNK - (uint32_t)wanted
-                                : (uint32_t)test_rng_below(rng, FC_DOCS_CHUNK);
+    uint32_t low = 0;
+    if (where == 1)
+        low = FC_DOCS_CHUNK - (uint32_t)wanted;
+    else if (where == 2)
+        low = (uint32_t)test_rng_below(rng, FC_DOCS_CHUNK);
     for (; count < wanted && low < FC_DOCS_CHUNK; low += 1 + (uint32_t)test_rng_below(rng, step))
         list[count++] = BASE + low;
     if (count > 1 && test_rng_below(rng, 8) == 0) {

@@ -179,9 +179,11 @@ static bool has_type(const struct fc_json_value *test, const char *type)
 
 static enum fc_ld_direction_as direction_of(const char *name)
 {
-    return strcmp(name, "i18n-datatype") == 0      ? FC_LD_I18N_DATATYPE
-           : strcmp(name, "compound-literal") == 0 ? FC_LD_COMPOUND_LITERAL
-                                                   : FC_LD_DROPPED;
+    if (strcmp(name, "i18n-datatype") == 0)
+        return FC_LD_I18N_DATATYPE;
+    if (strcmp(name, "compound-literal") == 0)
+        return FC_LD_COMPOUND_LITERAL;
+    return FC_LD_DROPPED;
 }
 
 /* What is wrong with a test; NULL: nothing. */
@@ -192,10 +194,11 @@ static const char *judge(const struct fc_json_value *test, enum fc_err err,
     struct fc_buf wanted = {0};
     (void)snprintf(said, SAID_BYTES, "%u:%u %s: %s", fault->line, fault->column,
                    fc_ld_code_text(fault->code), fault->text);
-    if (has_type(test, "jld:NegativeEvaluationTest"))
-        return err == FC_OK                                              ? "is no fault"
-               : code && strcmp(fc_ld_code_text(fault->code), code) != 0 ? code
-                                                                         : NULL;
+    if (has_type(test, "jld:NegativeEvaluationTest")) {
+        if (err == FC_OK)
+            return "is no fault";
+        return code && strcmp(fc_ld_code_text(fault->code), code) != 0 ? code : NULL;
+    }
     if (err != FC_OK)
         return "is a fault";
     if (has_type(test, "jld:PositiveSyntaxTest"))

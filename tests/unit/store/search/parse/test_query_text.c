@@ -24,7 +24,10 @@ static void write_query(const struct fc_query *query, struct fc_buf *out)
     for (uint16_t i = 0; i < query->clause_count; i++) {
         const struct fc_query_clause *clause = &query->clauses[i];
         fc_buf_text(out, i ? " " : "");
-        fc_buf_text(out, clause->instead ? "or " : clause->negated ? "-" : "");
+        if (clause->instead)
+            fc_buf_text(out, "or ");
+        else if (clause->negated)
+            fc_buf_text(out, "-");
         for (uint16_t k = 0; k < clause->count; k++) {
             const struct fc_query_term *term = &query->terms[clause->first + k];
             fc_buf_text(out, k ? "|" : "");

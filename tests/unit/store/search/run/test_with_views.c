@@ -102,7 +102,9 @@ static const char *word_for(struct world *world, unsigned language, enum home ho
 {
     if (test_rng_below(&world->rng, 30) == 0)
         return home == PUBLIC ? PICK(shown) : PICK(hidden);
-    return language == 0 ? PICK(english) : language == 1 ? PICK(german) : PICK(french);
+    if (language == 0)
+        return PICK(english);
+    return language == 1 ? PICK(german) : PICK(french);
 }
 
 static void write_offer(struct world *world, uint32_t number, bool keep)

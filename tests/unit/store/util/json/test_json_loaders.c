@@ -17,7 +17,13 @@
 
 static char letter(enum fc_err err)
 {
-    return (char)(err == FC_OK ? '+' : err == FC_E_JSON ? 'j' : err == FC_E_BOUND ? 'b' : '?');
+    if (err == FC_OK)
+        return '+';
+    if (err == FC_E_JSON)
+        return 'j';
+    if (err == FC_E_BOUND)
+        return 'b';
+    return '?';
 }
 
 /* `wanted` has a letter each for view_read, strict and lenient view_load, parse and load. */
