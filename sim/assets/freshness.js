@@ -68,7 +68,10 @@
 
   /** @returns {object | null} */
   function age() {
-    /** @type {Map<number, [number, number, number | null]>} */
+    /**
+     * For each time: that time, the greatest age anywhere, and the greatest age in a feed's own country.
+     * @type {Map<number, [number, number, number | null]>}
+     */
     const oldest = new Map();
     for (const row of samples) {
       const [, any, domestic] = oldest.get(row.time_us) ?? [0, 0, null];

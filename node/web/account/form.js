@@ -29,7 +29,11 @@ export function field({ label, hint, control }) {
   return Object.assign(element, { setError });
 }
 
-/** A token that is shown only once. @param {string} text @param {string} token */
+/**
+ * A token that is shown only once.
+ * @param {string} text
+ * @param {string} token
+ */
 export function tokenNotice(text, token) {
   const label = h("span", {}, t("copy"));
   const copy = () => navigator.clipboard.writeText(token).then(() => {
@@ -40,7 +44,10 @@ export function tokenNotice(text, token) {
     navigator.clipboard && h("button", { class: "button", type: "button", on: { click: copy } }, icon("copy"), label)));
 }
 
-/** A key in groups of four digits, which two people can compare on the phone. @param {string} key */
+/**
+ * A key in groups of four digits, which two people can compare on the phone.
+ * @param {string} key
+ */
 export const spokenKey = (key) => h("span", { class: "spoken-key" }, key.replace(/.{4}(?=.)/g, "$& "));
 
 /** @type {Record<string, string>} */

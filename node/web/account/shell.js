@@ -82,7 +82,10 @@ async function signOut(event) {
   }
 }
 
-/** @param {string} section @param {AbortSignal} signal */
+/**
+ * @param {string} section
+ * @param {AbortSignal} signal
+ */
 function navigation(section, signal) {
   const bar = h("div", { class: "account-bar" });
   let drawn = "";
@@ -103,7 +106,11 @@ function navigation(section, signal) {
   return bar;
 }
 
-/** @param {HTMLElement} place @param {Session} session @param {AbortSignal} signal */
+/**
+ * @param {HTMLElement} place
+ * @param {Session} session
+ * @param {AbortSignal} signal
+ */
 async function showOverview(place, session, signal) {
   const { participants, governor } = session;
   const ids = new Set([...participants, ...session.administers].filter((it) => it.name).map((it) => it.participant));
@@ -123,7 +130,10 @@ async function showOverview(place, session, signal) {
   return { title: t("nav.account") };
 }
 
-/** @param {Context} context @param {Session} session */
+/**
+ * @param {Context} context
+ * @param {Session} session
+ */
 function showSignIn({ place, go }, session) {
   const here = unrooted(location.pathname) + location.search + location.hash, code = new URLSearchParams(location.search).get("error");
   const error = code && problemText({ status: 400, code });

@@ -7,6 +7,7 @@ import { fault } from "./states.js";
 /** @import { Participant, Status } from "../types.js" */
 
 /**
+ * The section with a form that fetches and checks the proof for a key.
  * @param {Participant} participant
  * @param {AbortSignal} signal
  * @returns {HTMLElement}

@@ -14,7 +14,10 @@ const EU = "AT BE BG CY CZ DE DK EE ES FI FR GR HR HU IE IT LT LU LV MT NL PL PT
 /** @type {Promise<World> | undefined} */
 let world;
 
-/** @type {(area: number[]) => Box} */
+/**
+ * Converts an area in degrees to map units, in which y points south.
+ * @type {(area: number[]) => Box}
+ */
 const boxOf = ([west, south, east, north]) => [west, -north, east < west ? east + 360 : east, -south].map((it) => it * UNITS);
 
 /**
@@ -33,12 +36,14 @@ function together(boxes) {
 }
 
 /**
- * An equirectangular view around the boxes: a point is drawn at (x * across + left, y * down + top).
+ * An equirectangular view around the boxes: a point is drawn at (x * scaleX + left, y * scaleY + top).
  * @param {Box[]} boxes
  */
 function viewOf(boxes) {
   const [west, north, east, south] = boxes.reduce((a, b) => [Math.min(a[0], b[0]), Math.min(a[1], b[1]), Math.max(a[2], b[2]), Math.max(a[3], b[3])]);
+  /* Degrees of longitude get shorter towards the poles. */
   const middle = (north + south) / 2, squeeze = Math.max(Math.cos(middle / UNITS * Math.PI / 180), 0.4);
+  /* Leave a margin around the boxes, but show no more than one turn of the globe. */
   const height = Math.min(Math.max(SPAN, 1.5 * (south - north), 1.3 * (east - west) * squeeze * HEIGHT / WIDTH), TURN * squeeze * HEIGHT / WIDTH);
   const down = HEIGHT / Math.max(height, south - north), across = down * squeeze;
   const free = Math.max(TURN / 4 - HEIGHT / down / 2, 0); /* how far the view can move before it passes a pole */
@@ -59,6 +64,7 @@ function draw(land, areas, countries) {
     if (Math.max(width, height) < DOT) return s("circle", { class: "area", cx: x + width / 2, cy: y + height / 2, r: DOT / 2 });
     return areas.length > 0 && s("rect", { class: "area", x, y, width: Math.max(width, 1), height: Math.max(height, 1) });
   });
+  /* The world repeats sideways: draw each copy that is in view. Outlines reach a little beyond half a turn. */
   const copies = [-TURN, 0, TURN, 2 * TURN].filter((shift) => (shift - 0.55 * TURN) * across + left < WIDTH && (shift + 0.55 * TURN) * across + left > 0);
   return [...copies.map((shift) => s("g", { class: "land", transform: `matrix(${across} 0 0 ${down} ${left + shift * across} ${top})` }, outlines.map((it) => it.cloneNode()))), s("g", {}, marks)];
 }

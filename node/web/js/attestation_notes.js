@@ -4,7 +4,7 @@ import { t } from "./i18n.js";
 import { notice } from "./states.js";
 /** @import { Content, SearchPage } from "../types.js" */
 
-/** A few offers are pending for a moment after any change. node/http/html/search.c has the same limit. */
+/** A few offers are pending for a moment after any change. node/http/html/search_notes.c has the same limit. */
 const PENDING_IGNORED = 5;
 
 /**

@@ -9,7 +9,10 @@ const LONG = 40;
 /** @type {(text: string) => string} */
 const short = (text) => text.length > LONG ? `${text.slice(0, LONG - 1)}…` : text;
 
-/** @type {(names: string[], n: number) => string[]} */
+/**
+ * Up to `n` of the names. If there are more, the last one says how many were left out.
+ * @type {(names: string[], n: number) => string[]}
+ */
 const firstOf = (names, n) => {
   const named = names.filter((it) => !isLink(it)).map(short); /* a URL alone tells the reader nothing */
   return named.length > n ? [...named.slice(0, n - 1), t("card.labels", { label: named[n - 1], n: named.length - n })] : named;

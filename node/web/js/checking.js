@@ -32,11 +32,15 @@ function verifyOnce() {
 }
 
 /**
- * Whether the unsigned summary that the page displays matches the signed bytes.
+ * The operations as a string, for comparison.
  * @type {(ops?: { op: string, key: string, status?: string }[]) => string | undefined}
  */
 const brief = (ops) => JSON.stringify(ops?.map(({ op, key, status }) => [op, key, status]));
-/** @type {(change: Change, told: Told) => boolean} */
+/**
+ * Whether the unsigned summary that the page displays matches the signed bytes. It gives the time in whole
+ * seconds.
+ * @type {(change: Change, told: Told) => boolean}
+ */
 const isShown = ({ participant, feed }, told) => participant === told.participant && !!feed && feed.version === told.version && told.timeMs !== undefined &&
   Date.parse(feed.signed ?? "") === told.timeMs - told.timeMs % 1000 && brief(feed.ops ?? undefined) === brief(told.ops);
 
@@ -53,6 +57,7 @@ export class Checking {
   }
 
   /**
+   * Passes a change to the follower, with a proof if the follower asks for one. A proof of any key will do.
    * @param {Change} change
    * @returns {Promise<Told>}
    */

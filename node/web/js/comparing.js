@@ -21,7 +21,10 @@ const unstored = new Set();
 /** @type {(ids: string[]) => string} */
 export const compareLink = (ids) => `/compare?${ids.map((it) => `e=${it}`).join("&")}`;
 
-/** @param {boolean} [full] */
+/**
+ * Draws the bar that counts the selected offers. `full` adds the warning that no more can be selected.
+ * @param {boolean} [full]
+ */
 function bar(full = false) {
   /** @type {HTMLElement} */
   const place = document.getElementById("comparing") ?? h("aside", { id: "comparing", "aria-label": t("compare.bar") });

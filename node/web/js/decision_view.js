@@ -12,7 +12,8 @@ function statusBadge({ status }) {
 }
 
 /**
- * A node notes the time a moment after it has announced the record.
+ * When the node received the record. It stores that time just after announcing the record, so a live one may have
+ * none yet.
  * @param {Decision} decision
  * @param {boolean} isLive whether it has just been announced
  */
@@ -21,14 +22,20 @@ function receivedTime({ received, received_exact: noted }, isLive) {
   return h("span", { class: "small muted end" }, rich(isExact ? "decision.received" : "decision.received_before", { time: h("time", { datetime: when }, time(when)) }));
 }
 
-/** The participant, charter or section. @param {Decision} decision */
+/**
+ * The participant, charter or section.
+ * @param {Decision} decision
+ */
 function subject({ name, participant, listed, charter_version: version }) {
   if (version) return t("charter.version", { name, version });
   const shown = name ?? participant?.slice(0, 16);
   return listed ? h("a", { href: `/participants/${participant}` }, shown) : shown;
 }
 
-/** An entry that the node does not have is shown by the hash of its key. @param {Decision} decision */
+/**
+ * An entry that the node does not have is shown by the hash of its key.
+ * @param {Decision} decision
+ */
 function entry({ participant, key, key_hash: keyHash }) {
   if (!key) return h("span", { class: "hash muted" }, keyHash);
   const label = restrictedLabel(key), isPart = /[#/]fedcat-part-[01]+$/.test(key);

@@ -5,7 +5,8 @@ import { t } from "./i18n.js";
 const forms = [["application/atom+xml", "/v1/search.atom"], ["application/feed+json", "/v1/search.json-feed"]];
 
 /**
- * `address`: of the page, "/search?q=storage&sort=name".
+ * Updates the autodiscovery links and returns the visible one. `address` is the page's, such as
+ * "/search?q=storage&sort=name".
  * @param {string} address
  * @returns {HTMLElement}
  */

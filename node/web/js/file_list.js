@@ -20,7 +20,8 @@ const fileName = (url) => decoded(url.replace(/[?#].*/, "").split("/").filter(Bo
 const button = (url, look, ...words) => h("a", { class: look, href: url, rel: "noreferrer noopener", target: "_blank", "data-elsewhere": true }, words);
 
 /**
- * A dataset's main button: its first current file, which the node lists data first; a service rather than a document; else its web page.
+ * A dataset's main button. It opens the first current file (the node lists data files first), or a service if that
+ * file is only a document. Without any file, it opens the dataset's web page.
  * @param {Description} description
  * @returns {Content}
  */
@@ -94,6 +95,7 @@ export function fileList(entry, description, signal) {
     }
     loading = false;
   });
+  /* One or two more files are not worth a click. */
   show(waiting.length <= FIRST + 2 ? waiting.length : FIRST);
   return h("section", { class: "card stack", "aria-labelledby": "files" }, h("h2", { id: "files", tabindex: "-1" }, t("files.title"), " ", count), list, note, more);
 }

@@ -13,7 +13,10 @@ export const localName = (iri) => iri.split(/[/#:]/).filter(Boolean).at(-1) ?? i
 /** @type {(text: string) => boolean} */
 export const isIri = (text) => /^[a-z][a-z0-9+.-]*:[^\s<>"{}|\\^`]+$/i.test(text);
 
-/* By message: the properties that it names. Others have "property.NAME", or none. */
+/**
+ * Maps a message key to the local names of the properties that it labels. Other properties use "property.NAME", if
+ * it exists.
+ */
 const shared = {
   "field.description": "description", "field.name": "name fn", "field.keywords": "keyword keywords", "field.themes": "theme",
   "field.publisher": "publisher", "field.provider": "provider", "field.contact": "contactPoint", "files.title": "distribution",

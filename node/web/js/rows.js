@@ -64,7 +64,10 @@ export function cardCertificate(item) {
   return h("li", { "data-standing": item.standing }, item.evidence ? h("details", {}, h("summary", {}, summary), sourceOf(item)) : summary);
 }
 
-/** @type {(row: Row) => HTMLElement} */
+/**
+ * A row with one item per line. A long row is folded behind its first words.
+ * @type {(row: Row) => HTMLElement}
+ */
 function linesOf({ name, items }) {
   const all = h("div", {}, items.map((item) => item.standing ? certificateOf(item) : h("div", {}, itemOf(item))));
   const text = [...all.children].map((line) => line.textContent).join(" · ");

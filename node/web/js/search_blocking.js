@@ -19,6 +19,7 @@ function filtersOf({ text, chosen }) {
       : `${t(`facet.name.${facet}`)}: ${values.map((it) => valueName(facet, it, undefined)).join(", ")}`,
     without: { chosen: new Map([...chosen].filter(([other]) => other !== facet)) },
   }));
+  /* Matches field:value, -field:value and field:"some words", but not sort:... or a URL. */
   const typed = [...text.matchAll(/(?<=^|\s)-?(?!sort:|https?:)\w[\w-]*:(?:"[^"]*"|\S+)/g)].map(({ 0: name, index }) => ({
     name, without: { text: (text.slice(0, index) + text.slice(index + name.length)).trim() },
   }));

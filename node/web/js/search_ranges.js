@@ -78,6 +78,7 @@ export function priceForm(apply) {
   const element = form(submit, h("label", {}, t("filter.price_max"), amount), currency, unit, h("p", { class: "small muted" }, t("filter.price_note")), button("price-apply"));
   return (chosen) => {
     if (element.contains(document.activeElement)) return element;
+    /* The parameter reads like "12.5 EUR/month". */
     const [, shown = "", code = currency.value, per = unit.value] = /^([\d.,]+) ?([A-Z]{3})\/(\S+)$/.exec(chosen.get("price_max")?.[0] ?? "") ?? [];
     [amount.value, currency.value, unit.value] = [shown, code, per];
     return element;

@@ -3,7 +3,10 @@ import { h, icon } from "./dom.js";
 import { known, primary, readerLanguages, rich, t } from "./i18n.js";
 /** @import { Content, SearchPage } from "../types.js" */
 
-/** @type {(text: string, at?: number, length?: number) => string} */
+/**
+ * A part of `text`. The node counts `at` and `length` in bytes of UTF-8.
+ * @type {(text: string, at?: number, length?: number) => string}
+ */
 const quoted = (text, at = 0, length = 0) => {
   const bytes = new TextEncoder().encode(text), words = new TextDecoder();
   return words.decode(bytes.subarray(at, at + length));
@@ -31,7 +34,10 @@ export function note(page, text) {
  */
 export function also(page, drop, unfolded = false) {
   const wanted = [...readerLanguages().map(primary), "en"];
-  /** @type {(also: SearchPage["also"][number]) => number} */
+  /**
+   * The reader's languages sort first, and all others after them.
+   * @type {(also: SearchPage["also"][number]) => number}
+   */
   const rank = ({ language }) => [...wanted, language].indexOf(language);
   const meant = (page.also ?? []).filter((it) => !it.language), same = (page.also ?? []).filter((it) => it.language).sort((a, b) => rank(a) - rank(b));
   /** @type {(also: SearchPage["also"][number]) => HTMLElement} */

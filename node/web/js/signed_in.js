@@ -18,7 +18,8 @@ export function showUser(session) {
 
 /**
  * The links with which a governor proposes a decision. They are hidden from everyone else.
- * @param {string[]} actions @param {string} subject the participant's id, and perhaps "/" and the hash of an entry's key
+ * @param {string[]} actions
+ * @param {string} subject the participant's id, and perhaps "/" and the hash of an entry's key
  */
 export const governorCard = (actions, subject) => h("section", { class: "card stack governing", "aria-labelledby": "governing", hidden: !mayPropose },
   h("h2", { id: "governing" }, t("govern.title")), h("div", { class: "row" }, actions.map((it) => h("a", { class: "button", href: `/account/review/${it}/${subject}` }, t(`govern.${it}`)))));

@@ -34,7 +34,7 @@ export function asTable(hits) {
 }
 
 /**
- * `ask({ cursor, limit })` gives a page of the result.
+ * The download buttons. `ask({ cursor, limit })` fetches one page of the results.
  * @param {(how: { cursor?: string | null, limit: number }) => Promise<SearchPage>} ask
  * @returns {HTMLElement}
  */

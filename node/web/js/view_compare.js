@@ -15,6 +15,7 @@ import { calledBy, empty, kindBadge, restrictedBadge, stateBadges, statesText } 
 /** @typedef {{ content: Content, text: string }} Cell */
 /** @typedef {{ label: string, cells: (Cell | undefined)[] }} Line */
 
+/** The distinct offer ids in the URL, each of the form "PARTICIPANT.KEY_HASH". */
 const asked = () => new URLSearchParams(location.search).getAll("e").filter((it, i, all) => /^[0-9a-f]{64}\.[0-9a-f]{64}$/.test(it) && all.indexOf(it) === i).slice(0, MOST);
 
 /**

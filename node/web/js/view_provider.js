@@ -13,8 +13,9 @@ import { empty, notice, revokedNotice, stateBadges } from "./states.js";
 /** @typedef {Pick<SearchPage, "hits" | "total"> & Partial<SearchPage>} Offers */
 
 /**
- * Where it speaks for itself: { participant, key } of its own entry, or of its certificate alone. A search of
- * its offers says so; of one that has none, the address that led here, or the certificates.
+ * Locates the provider's self-description: the participant and key hash of its own entry, or only the participant
+ * if there is just a certificate. Tries the hits for its offers, then the URL's "own" parameter, then the members'
+ * certificates.
  * @param {string} id
  * @param {Hit[]} hits
  * @returns {Promise<{ participant?: string, key?: string }>}

@@ -4,7 +4,11 @@ import { t } from "./i18n.js";
 /** @import { Violation } from "../types.js" */
 
 /** @typedef {{ problem?: string, fix: string, sign?: string }} Remedy */
-/** @type {Record<string, Remedy>} */
+/**
+ * For each SHACL constraint: the suffixes of the messages "violation.*" and "remedy.*", and the sign shown before
+ * its limit.
+ * @type {Record<string, Remedy>}
+ */
 const REMEDIES = {
   min_count: { problem: "too_few", fix: "count", sign: "≥" },
   max_count: { problem: "too_many", fix: "count", sign: "≤" },

@@ -41,7 +41,10 @@ function scaled(ring) {
 
 /** @type {(ring: Ring) => number[]} */
 const boxOf = (ring) => [Math.min, Math.max].flatMap((pick) => [0, 1].map((axis) => pick(...ring.map((it) => it[axis]))));
-/** @type {(ring: Ring) => number} */
+/**
+ * A ring's area, by the shoelace formula.
+ * @type {(ring: Ring) => number}
+ */
 const sizeOf = (ring) => Math.abs(ring.reduce((sum, [x, y], i) => sum + x * ring[(i + 1) % ring.length][1] - y * ring[(i + 1) % ring.length][0], 0)) / 2;
 /** @type {(ring: Ring) => string} */
 const pathOf = (ring) => `M${ring[0].join(" ")}l${ring.slice(1).map(([x, y], i) => `${x - ring[i][0]} ${y - ring[i][1]}`).join(" ")}z`.replaceAll(" -", "-");

@@ -1,6 +1,6 @@
-/* Writes what a reader's language calls countries and languages, and how it says days and sums: for the page as the
- * server sends it, and for browsers that have no such names (Chromium knows neither Irish nor Maltese).
- *   node node/web/names/make.mjs     a Node.js with all of ICU, as it comes */
+/* Writes LANGUAGE.json: the names of countries and languages, and the formats of dates and money. They serve the
+ * server-rendered pages, and browsers that have no such names (Chromium knows neither Irish nor Maltese). Run
+ * `node node/web/names/make.mjs` with a Node.js that has full ICU data, as the standard build does. */
 import { writeFileSync } from "node:fs";
 
 const official = "bg cs da de el en es et fi fr ga hr hu it lt lv mt nl pl pt ro sk sl sv".split(" ");
@@ -20,7 +20,7 @@ function names(language, type, list) {
 }
 
 /**
- * "{day}. {month} {year}", and the months as they stand in that.
+ * The date pattern, such as "{day}. {month} {year}", and the months' names in the form that it needs.
  * @param {string} language
  * @returns {{ date: string, months: (string | undefined)[] }}
  */
@@ -59,7 +59,8 @@ function andOf(language) {
 }
 
 /**
- * "{amount} {currency}", what the euro's sign is (Hungarian has none), and how an amount is written: `from` how many digits on they are parted.
+ * The money pattern, such as "{amount} {currency}", the euro's sign (Hungarian has none), and the separators.
+ * `from` is the least number of digits that are grouped.
  * @param {string} language
  * @returns {{ form: string, euro: string, decimal: string, group: string, from: number }}
  */

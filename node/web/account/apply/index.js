@@ -57,6 +57,7 @@ function contactFields() {
   const element = h("fieldset", {}, h("legend", {}, t("contact.title")), h("p", { class: "hint" }, t("apply.contact_use")), checks[0].box,
     mayName && field({ label: t("apply.is_me"), control: isMe }), checks[1].box,
     field({ label: t("contact.register"), hint: t("apply.register_hint"), control: register }), field({ label: t("contact.message"), hint: t("apply.message_hint"), control: message }));
+  /* In the message, control characters other than line breaks become spaces. */
   const values = () => ({ user_name: mayName && isMe.checked ? oneLine(person) : undefined,
     contact: { person: oneLine(person), email: oneLine(email), register: oneLine(register), message: message.value.replace(/[^\P{Cc}\n]/gu, " ").trim() } });
   return { element, checks, values };
@@ -69,6 +70,7 @@ async function applicationForm(done) {
     (await countries()).map(([code, text]) => h("option", { value: code }, text)));
   const url = h("input", { name: "url", required: true, maxlength: TEXT_LENGTH, inputmode: "url", autocomplete: "url", autocapitalize: "none", spellcheck: "false" });
   const consent = h("input", { name: "consent", type: "checkbox", required: true });
+  /* `code` is the error code with which the node rejects that field. */
   const own = [
     { code: "NAME", control: name, label: "apply.name", valid: () => name.value.trim(), error: "account.required" },
     { code: "COUNTRY", control: place, label: "apply.country", valid: () => place.value, error: "account.required" },
@@ -77,7 +79,10 @@ async function applicationForm(done) {
   ].map((it) => ({ ...it, box: field({ label: t(it.label), control: it.control }) }));
   const contact = contactFields(), checks = [...own.slice(0, 3), ...contact.checks, own[3]];
   const failure = h("p", { class: "error", role: "alert" });
-  /** @param {typeof checks} wrong */
+  /**
+   * Shows the errors of the failed checks, clears the others, and returns whether any failed.
+   * @param {typeof checks} wrong
+   */
   const mark = (wrong) => {
     for (const it of checks) it.box.setError(wrong.includes(it) ? t(it.error) : "");
     wrong[0]?.control.focus();
@@ -108,7 +113,10 @@ const stateText = (it) => t(`apply.${it.state}`);
 /** @param {Application} it */
 const signatureText = (it) => t("apply.signatures", { have: it.signatures, need: it.needed });
 
-/** @param {Application} it @param {() => void} applyAgain */
+/**
+ * @param {Application} it
+ * @param {() => void} applyAgain
+ */
 function applicationCard(it, applyAgain) {
   const waiting = it.state === "waiting", admitted = it.state === "admitted";
   const fact = (/** @type {string} */ label, /** @type {string | Node} */ value) => [h("dt", {}, t(label)), h("dd", {}, value)];
@@ -129,7 +137,9 @@ function applicationCard(it, applyAgain) {
 
 /**
  * Shows the application, and keeps it up to date while it waits.
- * @param {Application} first @param {AbortSignal} signal @param {() => void} applyAgain
+ * @param {Application} first
+ * @param {AbortSignal} signal
+ * @param {() => void} applyAgain
  */
 function follow(first, signal, applyAgain) {
   const card = h("section", { class: "card stack" }, applicationCard(first, applyAgain)), started = Date.now();

@@ -17,7 +17,12 @@ const NAME_LENGTH = 85; /* UTF-16 units that always fit into the 255 bytes of a 
 
 const failureText = (/** @type {any} */ problem) => problem.code === "COLLEAGUES" ? t("colleagues.too_many") : problemText(problem);
 
-/** Runs `work` on submit, once at a time, and shows its failure. @param {() => Promise<void>} work @param {unknown[]} children @param {unknown[]} buttons */
+/**
+ * Runs `work` on submit, once at a time, and shows its failure.
+ * @param {() => Promise<void>} work
+ * @param {unknown[]} children
+ * @param {unknown[]} buttons
+ */
 function form(work, children, buttons) {
   const failure = h("p", { class: "error", role: "alert" });
   let sending = false;
@@ -33,7 +38,11 @@ function form(work, children, buttons) {
   return h("form", { class: "form", novalidate: true, on: { submit } }, children, h("div", { class: "actions" }, buttons, failure));
 }
 
-/** @param {Colleague} it @param {Record<Role, boolean>} mine @param {Change} change */
+/**
+ * @param {Colleague} it
+ * @param {Record<Role, boolean>} mine
+ * @param {Change} change
+ */
 function colleagueItem(it, mine, change) {
   const isMe = it.user === currentSession()?.user, id = `colleague-${it.user}`, isWithinMine = roles.every((role) => mine[role] || !it[role]);
   /** @param {"replace" | "remove"} verb */
@@ -56,7 +65,10 @@ function colleagueItem(it, mine, change) {
   return item;
 }
 
-/** @param {Record<Role, boolean>} mine @param {Change} change */
+/**
+ * @param {Record<Role, boolean>} mine
+ * @param {Change} change
+ */
 function addForm(mine, change) {
   const name = h("input", { name: "name", required: true, maxlength: NAME_LENGTH, autocomplete: "off" }), nameField = field({ label: t("colleagues.name"), control: name });
   const boxes = roles.filter((role) => mine[role]).map((role) => h("input", { type: "checkbox", name: role, checked: role === "publisher" }));
@@ -71,7 +83,10 @@ function addForm(mine, change) {
   return form(work, [h("h3", {}, t("colleagues.add")), nameField, roleFields], [h("button", { class: "button main" }, t("colleagues.add"))]);
 }
 
-/** @param {{participant: string, name: string | null}} participant @param {AbortSignal} signal */
+/**
+ * @param {{participant: string, name: string | null}} participant
+ * @param {AbortSignal} signal
+ */
 async function section({ participant, name }, signal) {
   const path = `/v1/account/participants/${participant}/colleagues`, outcome = h("div", { class: "colleagues-outcome", tabindex: "-1" }), content = h("div", { class: "stack" });
   async function load() {

@@ -41,7 +41,8 @@ async function examine(page, body) {
 }
 
 /**
- * Asks before it replaces an entry with the same key; a later problem has `replacing`. Undefined: the provider declined.
+ * Publishes the file, asking first if it would replace an entry with the same key. Returns undefined if the user
+ * declines. An error from the replacement has `replacing` set.
  * @type {(page: Page, body: ArrayBuffer, query: string[][]) => Promise<{ key_hash: string, changed: boolean } | undefined>}
  */
 async function write(page, body, query) {

@@ -1,11 +1,14 @@
-/* A draft: the part of an entry that a form shows, as groups of slots with values. Each value
- * remembers where the document has it, so that patch.js changes nothing else. */
+/* A draft is the part of an entry that a form shows. A group stands for one RDF node; it has a slot for each field
+ * of its form, and a slot holds that field's values. Drafts are built from the entry's outline: the server's list
+ * of the document's nodes, with their byte positions. Each value remembers its position, so that patch.js changes
+ * nothing else. */
 import { parse, stringOf } from "./json_tree.js";
 import { placeName } from "./places.js";
 import { RESOURCE, SERVICE, servicePrefixes } from "./service.js";
 import { isWrapped, localName, prefixes } from "./values.js";
 /** @import { Draft, Entry, Field, Form, Group, Json, LoadForm, OutlineNode, OutlineValue, Subject, Value } from "./types.js" */
 
+/** A random (version 4) UUID as a URN. */
 export function newId() {
   const hex = [...crypto.getRandomValues(new Uint8Array(16))].map((it) => it.toString(16).padStart(2, "0")).join("");
   return `urn:uuid:${hex.replace(/(.{8})(.{4}).(.{3}).(.{3})/, "$1-$2-4$3-8$4-")}`;
@@ -73,7 +76,11 @@ function endOf(reader, node, [property, ...rest], fixed = {}) {
 const unwrapped = (reader, field, node) => field.path ? endOf(reader, node, field.path, field.fixed)
   : field.choices?.find((it) => it.path && endOf(reader, node, it.path) === it.value)?.value;
 
-/** @type {(reader: Reader, field: Field, stored: OutlineValue) => Promise<Value>} */
+/**
+ * Chooses the input with which a stored value is edited. "kept" means that it cannot be edited and stays as it is;
+ * "word" is a word such as "none" that stands in place of all values. `target` is undefined for a literal.
+ * @type {(reader: Reader, field: Field, stored: OutlineValue) => Promise<Value>}
+ */
 async function readValue(reader, field, stored) {
   const language = stored.language ?? "", target = reader.subjects[stored.node ?? -1];
   /** @type {(input: Value["input"], text: string, group?: Group) => Value} */
@@ -88,6 +95,7 @@ async function readValue(reader, field, stored) {
     if (stored.text === undefined || (stringOf(json) ?? json.raw) !== stored.text) return value("kept", stored.text ?? "");
     return value(isPlace ? "place" : field.input === "node" ? "text" : field.input, stored.text);
   }
+  /* The value is a node: show it as a place, as a link, or as a nested group. */
   const named = target.id && !target.id.startsWith("_:") ? target.id : undefined;
   const isLink = named && (target.values.length === 0 || (field.input === "choice" && !isWrapped(field)) || reader.shown.has(target));
   if (isPlace && isLink) return value("place", placeName(field, named));
@@ -114,7 +122,10 @@ async function readGroup(reader, subject, form) {
   return { id: subject.id?.startsWith("_:") ? "" : subject.id ?? "", class: subject.types[0], builtIn: form.built_in, slots, subject };
 }
 
-/** @type {(entry: Entry, loadForm: LoadForm) => Promise<Draft>} */
+/**
+ * Builds an entry's draft, using the largest form that fits one of its classes.
+ * @type {(entry: Entry, loadForm: LoadForm) => Promise<Draft>}
+ */
 export async function readDraft(entry, loadForm) {
   const subjects = subjectsOf(entry.outline);
   const byId = (/** @type {unknown} */ id) => subjects.find((it) => id && it.id === id && it.values.length > 0);

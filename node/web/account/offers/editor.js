@@ -20,7 +20,10 @@ import { isFilled, localName } from "./values.js";
 
 const PAUSE_MS = 400, JSON_LD = "application/ld+json";
 
-/** @type {(page: Page, kind: string) => LoadForm} */
+/**
+ * Returns a function that fetches the form for a class or shape, and caches it.
+ * @type {(page: Page, kind: string) => LoadForm}
+ */
 function formLoader({ signal }, kind) {
   const forms = new Map();
   return async ({ class: type = "", shape }) => {
@@ -52,6 +55,7 @@ class Editor {
   /** @type {Finding[]} */
   findings = [];
   timer = 0;
+  /** Counts the checks, so that the response to an outdated one can be ignored. */
   turn = 0;
   saved = false;
   summary = h("div", { class: "summary" });

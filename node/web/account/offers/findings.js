@@ -33,7 +33,11 @@ const slotsOf = (group) => group.slots.flatMap((slot) =>
  */
 const hasAmount = ({ slots }) => slots.some(({ field, values }) => field.datatype?.endsWith("#decimal") && values.some((it) => isFilled(it) && /[1-9]/.test(it.text)));
 
-/** @type {(draft: Draft, group: Group, slot: Slot) => Finding | undefined} */
+/**
+ * Finds an invalid value or a missing required one. A finding with `blocks` cannot be overridden by "publish
+ * anyway".
+ * @type {(draft: Draft, group: Group, slot: Slot) => Finding | undefined}
+ */
 function check(draft, group, slot) {
   const filled = slot.values.filter(isFilled);
   for (const value of filled) {
@@ -46,7 +50,8 @@ function check(draft, group, slot) {
 }
 
 /**
- * A blank node has no name in a violation, so it is recognised by its class and its values.
+ * Whether a violation is about this slot. A blank node has no name in a violation, so it is recognised by its
+ * class and its values.
  * @type {(draft: Draft, violation: Violation, group: Group, slot: Slot) => boolean}
  */
 function concerns(draft, { code, focus, focus_class: type, path, value }, group, slot) {
@@ -57,7 +62,10 @@ function concerns(draft, { code, focus, focus_class: type, path, value }, group,
   return code === "min_count" ? filled.length === 0 : filled.length > 0 && (!value || has(value) || filled.some((it) => it.group));
 }
 
-/** @type {(draft: Draft, violations: Violation[]) => Finding[]} */
+/**
+ * The page's own findings and the violations, in the order of the form. Those without a slot come last.
+ * @type {(draft: Draft, violations: Violation[]) => Finding[]}
+ */
 export function findingsOf(draft, violations) {
   const slots = slotsOf(draft.root);
   const own = slots.flatMap(({ group, slot }) => check(draft, group, slot) ?? []), flagged = new Set(own.map((it) => it.slot));

@@ -94,7 +94,11 @@ export class FormView {
     return row;
   }
 
-  /** @type {(slot: Slot, path: string[]) => Promise<HTMLElement>} */
+  /**
+   * The fieldset of one field: its values, its messages and its "Add" buttons. `path` has the labels of the
+   * enclosing groups.
+   * @type {(slot: Slot, path: string[]) => Promise<HTMLElement>}
+   */
   async slot(slot, path) {
     const { field } = slot, label = nameOf(field), id = `slot-${++this.serial}`, required = field.level === "required";
     const rows = h("div", { class: "values" }), messages = h("div", { class: "messages", id: `${id}-messages` });

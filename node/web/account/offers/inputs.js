@@ -7,6 +7,7 @@ import { areaName, unitName } from "./service.js";
 import { isEmail, localName, typeOf } from "./values.js";
 /** @import { Choice, Field, Value } from "./types.js" */
 
+/** The value of the option "Other", which no real choice can have. */
 const OTHER = "\0other";
 let lists = 0;
 /** @type {(options: string[][], chosen: string) => HTMLElement[]} */
@@ -47,7 +48,10 @@ function selection(value, label, options) {
   return select;
 }
 
-/** @type {(field: Field, value: Value, label: string) => HTMLElement[]} */
+/**
+ * A list with the common choices first, and a field for a URL that appears when "Other" is chosen.
+ * @type {(field: Field, value: Value, label: string) => HTMLElement[]}
+ */
 function choice(field, value, label) {
   const choices = field.choices ?? [], first = common[field.list ?? ""] ?? [];
   const pair = (/** @type {Choice} */ it) => [it.value, choiceLabel(field, it)];

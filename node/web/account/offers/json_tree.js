@@ -1,6 +1,7 @@
 /* JSON as a tree that keeps the order of members and the spelling of numbers and strings. */
 /** @import { Json } from "./types.js" */
 
+/** After white space: a string, a bare word (a number, true, false or null), or one punctuation mark. */
 const tokens = /\s*("[^"\\]*(?:\\.[^"\\]*)*"|[^\s"{}[\],:]+|\S)/gy;
 const encoder = new TextEncoder();
 

@@ -18,7 +18,8 @@ const PAGE_SIZE = 20, PAUSE_MS = 300, NOTICES_MAX = 10;
 const nameOf = (hit) => hit.name?.text || calledBy(hit.kind, undefined, hit.key);
 
 /**
- * Deletes an offer or sets its status, unless it changed since it was listed. False: cancelled.
+ * Sets an offer's status, or deletes the offer if no status is given. Throws if it changed since it was listed.
+ * Returns false if the user cancels.
  * @type {(page: Page, hit: Hit, status?: string) => Promise<boolean>}
  */
 async function change(page, hit, status) {

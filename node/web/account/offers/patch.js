@@ -48,7 +48,11 @@ class Patch {
     return { "@id": group.id || group.fallbackId, "@type": group.class && this.short(group.class), ...Object.fromEntries(members) };
   }
 
-  /** @type {(field: Field, value: Value, path: string[]) => object} */
+  /**
+   * A value inside nested nodes, one for each property of the path. The outermost also gets the field's fixed
+   * properties.
+   * @type {(field: Field, value: Value, path: string[]) => object}
+   */
   wrappedJson(field, value, [first, ...rest]) {
     const bare = this.valueJson({ ...field, class: undefined, path: undefined, choices: field.choices?.map((it) => ({ ...it, path: undefined })) }, value);
     const fixed = Object.entries(field.fixed ?? {}).map(([property, text]) => [this.short(property), this.prefixes ? text : { "@value": text }]);
@@ -71,7 +75,7 @@ class Patch {
   }
 
   /**
-   * Changes the text where it stands, if that changes nothing else about the value.
+   * Overwrites a scalar in place, if only its text changes. Returns false if the value must be replaced instead.
    * @type {(field: Field, value: Value, stored: OutlineValue) => boolean}
    */
   rewrite(field, value, stored) {
@@ -88,8 +92,12 @@ class Patch {
     return Boolean(same);
   }
 
-  /** @type {(group: Group) => void} */
+  /**
+   * Writes a group's changed and new values, and collects the values to remove in `dropped`.
+   * @type {(group: Group) => void}
+   */
   apply(group) {
+    /* A node may occur in several places. New values go to the object that says most about it. */
     const places = [...group.subject?.places ?? []].sort((a, b) => b.values.length - a.values.length);
     const object = places.map((it) => this.at.get(it.at)).find((it) => it?.kind === "object");
     for (const { field, values } of group.slots) {
@@ -111,11 +119,13 @@ class Patch {
    */
   reachable() {
     const { subjects, root } = this.draft, all = new Set(subjects);
+    /* Extends `found` with all that it links to. Iterating over a Set also visits the items added on the way. */
     const from = (/** @type {Set<Subject | undefined>} */ found, /** @type {Set<OutlineValue>} */ skipped) => {
       for (const subject of found) for (const it of subject?.values ?? []) if (it.node !== undefined && !skipped.has(it)) found.add(subjects[it.node]);
       return found;
     };
     const before = from(new Set([root.subject]), new Set());
+    /* Subjects that the root never led to are kept, with all that they link to. */
     return from(new Set([root.subject, ...[...all].filter((it) => !before.has(it))]), this.dropped);
   }
 
@@ -150,13 +160,16 @@ class Patch {
     this.changed = true;
   }
 
-  /* An import deletes the entries that begin as a sheet's do, once their row is gone. A copy has
-   * no row, so its context moves to the end. */
+  /**
+   * Gives the nodes of a copy their new ids. A spreadsheet import recognises its entries by how their text begins,
+   * and deletes those whose row is gone. A copy has no row, so its first member, the context, moves to the end.
+   */
   rename() {
     if (this.draft.renamed.size > 0 && this.root.kind === "object") this.root.children.push(...this.root.children.splice(0, 1));
     for (const { id = "", at } of this.draft.entry.outline) {
       const fresh = this.draft.renamed.get(id), json = this.at.get(at);
       if (!fresh || !json) continue;
+      /* Whether a string is the id, possibly shortened with a prefix. "\0" keeps an empty string from matching. */
       const spells = (/** @type {Json} */ it) => id.endsWith(stringOf(it)?.replace(/^[\w-]+:/, "") || "\0");
       const own = json.kind === "scalar" ? json : member(json, "@id") ?? member(json, "id") ?? json.children.find(spells);
       if (own) own.raw = JSON.stringify(fresh);

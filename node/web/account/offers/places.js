@@ -17,7 +17,8 @@ function namesOf(codes) {
 }
 
 /**
- * The IRI for a country's code, or for its name in one of the EU's languages. "Bra" is a town.
+ * The IRI for a country's code, or for its name in one of the EU's languages. Three-letter codes must be in
+ * capitals, since "Bra" is a town.
  * @type {(field: Field, text: string) => string | undefined}
  */
 export function countryIri({ countries = {} }, text) {

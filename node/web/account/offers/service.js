@@ -8,7 +8,7 @@ export const SERVICE = `${GX}ServiceOffering`, RESOURCE = `${prefixes.dcat}Resou
 /* A spreadsheet spells schema.org like this. */
 export const servicePrefixes = { ...prefixes, schema: "http://schema.org/", gx: GX, odrl: "http://www.w3.org/ns/odrl/2/" };
 
-/* By message: the properties that a section has. */
+/** Maps the message key of each section's title to the local names of its properties. */
 const sections = {
   "field.price": "offers", "field.labels": "hasCertification", "offers.section.location": "hostedOn spatial areaServed",
   "offers.section.law": "publisher provider subContractors possiblePersonalDataTransfers legalDocuments", "field.exit": "dataPortability",
@@ -32,6 +32,7 @@ const labels = {
 };
 /** @type {Record<string, string | undefined>} */
 const hints = { "Certification.name": "offers.hint.scheme", hostedOn: "offers.hint.hosting" };
+/** The groups that are shown without a click on "Add". */
 const OPEN = ["contactPoint", "offers", "dataPortability"];
 
 /**

@@ -24,7 +24,10 @@ const cardTitle = (rows) => rows === t("files.file") ? rows : h("span", { class:
 /** @type {(count: number) => unknown} */
 const rest = (count) => count > 0 && h("p", { class: "muted" }, t("change.rest", { n: count }));
 
-/** @type {(problem: CellProblem) => unknown} */
+/**
+ * A cell's problem in the reader's language, or the node's own English message if that serves better.
+ * @type {(problem: CellProblem) => unknown}
+ */
 export function wording({ code, warning, value, published, message, property = "" }) {
   const words = SHEET_PROBLEMS[code], english = h("span", { lang: "en" }, message);
   const suitsPage = !/ --[a-z]/.test(message); /* or it names an option of the command */

@@ -26,7 +26,8 @@ export function typeOf({ datatype = "" }) {
 const dates = [[/^\d{4}-\d\d-\d\d$/, "date"], [/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\S*$/, "dateTime"], [/^\d{4}-\d\d$/, "gYearMonth"], [/^\d{4}$/, "gYear"]];
 
 /**
- * What a value states: `iri` or a literal. `error` names the message if it is not valid.
+ * Converts what was typed to an RDF term: an IRI if `iri` is set, else a literal. `error` names the message if it
+ * is not valid.
  * @param {Field} field
  * @param {Value} value
  * @returns {{ text: string, iri?: boolean, datatype?: string, language?: string, label?: string, error?: string }}

@@ -9,7 +9,10 @@ import { keysOf, obstacles, signingForm } from "./signing.js";
 
 /** @typedef {import("./signing.js").Pending} Pending */
 
-/** The actions of pending items, by their name in addresses. @type {Record<string, string>} */
+/**
+ * The actions of pending items, by their name in addresses.
+ * @type {Record<string, string>}
+ */
 const actions = { takedown: "block", lift: "lift", freeze: "freeze", unfreeze: "unfreeze", remove: "remove" };
 
 /** @param {any[]} heads newest first */

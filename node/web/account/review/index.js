@@ -56,7 +56,14 @@ function trials(signal) {
   };
 }
 
-/** @param {Pending} pending @param {Item} item @param {Trial} trial @param {Done} done */
+/**
+ * The card of a pending decision. `open` says whether the user has a key that can still sign it and has not
+ * declined it.
+ * @param {Pending} pending
+ * @param {Item} item
+ * @param {Trial} trial
+ * @param {Done} done
+ */
 function itemCard(pending, item, trial, done) {
   const { record, missing } = item, id = `item-${record.hash}`, title = titleOf(item);
   /* A readmission can have all its signatures and still wait for a governor to confirm it. */
@@ -64,7 +71,11 @@ function itemCard(pending, item, trial, done) {
     .filter((key) => missing === 0 || !record.signed_by.some((/** @type {Item} */ it) => it.key === key.key));
   const undeclined = keys.filter((key) => !item.declines.some((/** @type {Item} */ it) => it.key === key.key));
   const details = () => [describe(item, pending.charter), item.preview?.ruleset?.state === "ready" && trial(record.commitment)];
-  /** Repeats the decision in a dialog. @param {"sign" | "decline"} verb @param {Key[]} choice */
+  /**
+   * Repeats the decision in a dialog.
+   * @param {"sign" | "decline"} verb
+   * @param {Key[]} choice
+   */
   function ask(verb, choice) {
     const dialog = h("dialog", { class: "review-dialog", "aria-labelledby": "review-decision", on: { close: () => dialog.remove() } }, signingForm({
       path: `${record.hash}/${verb}`, keys: choice, verb: t(`review.${verb}`), reasonHint: verb === "decline" ? t("review.reason_hint") : undefined,
@@ -78,7 +89,11 @@ function itemCard(pending, item, trial, done) {
     dialog.querySelector("input")?.setAttribute("autofocus", "");
     card.appendChild(dialog).showModal();
   }
-  /** @param {"sign" | "decline"} verb @param {Key[]} choice @param {string} look */
+  /**
+   * @param {"sign" | "decline"} verb
+   * @param {Key[]} choice
+   * @param {string} look
+   */
   const button = (verb, choice, look) => choice.length > 0
     && h("button", { class: look, type: "button", "aria-describedby": id, "aria-haspopup": "dialog", on: { click: () => ask(verb, choice) } }, t(`review.${verb}`));
   const card = h("article", { class: "card stack", "data-action": item.action }, h("h2", { id }, title), details(), progress(item),
@@ -86,14 +101,21 @@ function itemCard(pending, item, trial, done) {
   return { card, open: undeclined.length > 0 };
 }
 
-/** @param {string} title @param {Pending | undefined} after @param {boolean} [declined] */
+/**
+ * @param {string} title
+ * @param {Pending | undefined} after
+ * @param {boolean} [declined]
+ */
 function outcomeNotice(title, after, declined) {
   if (!after) return notice("warn", h("p", {}, t("review.CHANGED")));
   const complete = after.review.items.some((it) => it.signed && it.complete);
   return notice("good", h("p", {}, `${title}: ${t(declined ? "review.declined" : complete ? "review.complete" : "review.signed")}`));
 }
 
-/** What was just proposed, for the list that follows. @type {HTMLElement | undefined} */
+/**
+ * What was just proposed, for the list that follows.
+ * @type {HTMLElement | undefined}
+ */
 let proposed;
 
 /**

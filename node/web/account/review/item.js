@@ -12,13 +12,20 @@ import { said } from "./signing.js";
 /** @type {Record<string, string>} */
 const labelOfTrait = { name: "review.name", URL: "review.url", DID: "review.url", "feed key": "review.feed_key", "recovery key": "review.recovery_key", "node key": "review.node" };
 
-/** @param {string} label a message key @param {unknown} value nothing is shown without one */
+/**
+ * @param {string} label a message key
+ * @param {unknown} value nothing is shown without one
+ */
 export const fact = (label, value) => value ? [h("dt", {}, t(label)), h("dd", {}, value)] : [];
 const warning = (/** @type {string} */ key, tone = "warn") => notice(tone, h("p", {}, t(key)));
 const changeBadge = (/** @type {string} */ change) => h("span", { class: `badge ${change === "added" ? "good" : change === "removed" ? "bad" : "warn"}` }, t(`review.${change}`));
 const participantLink = (/** @type {string} */ id, /** @type {string} */ name) => h("a", { href: `/participants/${id}` }, name);
 
-/** The readmission of a frozen participant ends its freeze. @param {Item} item @returns {string} */
+/**
+ * The readmission of a frozen participant ends its freeze.
+ * @param {Item} item
+ * @returns {string}
+ */
 export const actionOf = ({ action, member }) => action === "readmit" && member?.frozen ? "unfreeze" : action;
 
 /** @param {Item} item */
@@ -29,13 +36,23 @@ export function titleOf(item) {
   return known(key) ? t(key, { name: member?.name ?? record.name ?? record.participant?.slice(0, 16) }) : action;
 }
 
-/** A rule set or a list of issuers, which the command has read and compared. @param {Item} [preview] */
+/**
+ * A rule set or a list of issuers, which the command has read and compared.
+ * @param {Item} [preview]
+ */
 const proposalOf = (preview) => preview?.ruleset ?? preview?.issuers;
 
-/** Whether the governor can see all that the item would put in force. @param {Item} item */
+/**
+ * Whether the governor can see all that the item would put in force.
+ * @param {Item} item
+ */
 export const isReadable = ({ action, preview }) => action !== "section" || preview?.private !== undefined || (proposalOf(preview) ? proposalOf(preview).state === "ready" : preview?.bytes !== undefined);
 
-/** A renewal may change the member's details. @param {string} next @param {string} [before] */
+/**
+ * A renewal may change the member's details.
+ * @param {string} next
+ * @param {string} [before]
+ */
 const changed = (next, before) => before && before !== next ? [h("del", {}, before), " → ", h("ins", {}, next)] : next;
 
 /** @param {Item} item */
@@ -46,7 +63,10 @@ function certificateFacts({ action, record, member }) {
     fact("review.applied", action === "admit" && time(record.not_before)), fact("review.until", date(record.not_after))];
 }
 
-/** What an applicant and its node say besides the application. Nobody has signed it. @param {Item} [contact] */
+/**
+ * What an applicant and its node say besides the application. Nobody has signed it.
+ * @param {Item} [contact]
+ */
 function contactSection(contact) {
   if (!contact) return h("p", { class: "hint" }, t("review.no_contact"));
   const text = (/** @type {string | null} */ value) => value && h("bdi", { class: "as-typed" }, value);
@@ -56,11 +76,17 @@ function contactSection(contact) {
     h("p", { class: "hint" }, t("review.contact_hint")));
 }
 
-/** What the decision does once it is complete. @param {string} action */
+/**
+ * What the decision does once it is complete.
+ * @param {string} action
+ */
 export const consequence = (action) => known(`review.effect.${action}`) && notice(action === "lift" ? "info" : "warn", h("p", {}, t(`review.effect.${action}`)),
   action === "freeze" && h("p", {}, t("review.rollback")));
 
-/** @param {Item} item @param {Item} charter the one in force */
+/**
+ * @param {Item} item
+ * @param {Item} charter the one in force
+ */
 function charterFacts({ record }, charter) {
   /** @type {(one: Item, others: Item[]) => boolean} */
   const isAmong = (one, others) => others.some((it) => it.key === one.key);
@@ -81,7 +107,11 @@ function ruleFile(file) {
       " · ", rich("review.applies", { kinds: h("span", {}, changed(kindNames(file.kinds), replaced ? kindNames(file.kinds_before) : undefined)) })]));
 }
 
-/** Schemes or fingerprints, with a badge on those that differ. @param {string[]} next @param {string[]} [before] */
+/**
+ * Schemes or fingerprints, with a badge on those that differ.
+ * @param {string[]} next
+ * @param {string[]} [before]
+ */
 function grants(next, before = next) {
   /** @type {(text: string, change: string | false) => HTMLElement} */
   const line = (text, change) => h("div", {}, h("code", {}, escaped(text)), change && [" ", changeBadge(change)]);
@@ -94,14 +124,21 @@ function issuerChange({ change, name, id, participant, schemes, keys, before }) 
     h("div", { class: "hash" }, participant ? participantLink(participant, participant) : escaped(id)), grants(schemes, before?.schemes), grants(keys, before?.keys));
 }
 
-/** An entry's key, and its title once that has arrived. @param {Item} record @param {string} key */
+/**
+ * An entry's key, and its title once that has arrived.
+ * @param {Item} record
+ * @param {string} key
+ */
 export function entryName({ participant, key_hash: hash }, key) {
   const title = h("bdi", {});
   get(`${entryPath(participant, hash)}/meta`).then((meta) => { title.textContent = plain(textFor(meta.description?.titles).text ?? ""); }, () => {});
   return h("a", { href: entryLink(participant, hash) }, h("div", {}, title), h("div", { class: "hash" }, key));
 }
 
-/** The facts of revocations, takedowns and rules. @param {Item} item */
+/**
+ * The facts of revocations, takedowns and rules.
+ * @param {Item} item
+ */
 function decisionFacts({ action, record, member, preview }) {
   const ruleset = preview?.ruleset;
   return [fact("review.name", member && participantLink(record.participant, member.name)),
@@ -145,7 +182,10 @@ export function describe(item, charter) {
     consequence(actionOf(item)), item.action === "admit" && contactSection(item.contact), ["admit", "readmit"].includes(item.action) && h("p", { class: "hint" }, t("review.verify"))];
 }
 
-/** Who has signed, and every field of the record. @param {Item} item */
+/**
+ * Who has signed, and every field of the record.
+ * @param {Item} item
+ */
 export function progress({ record, signatures, needed, missing }) {
   const names = record.signed_by.filter((/** @type {Item} */ it) => it.valid && it.governor).map((/** @type {Item} */ it) => it.governor);
   return [h("p", { class: "row" }, h("span", { class: "badge kind" }, t("review.signatures", { have: signatures, need: needed })),

@@ -14,7 +14,10 @@ import { send } from "../session.js";
 export const PATH = "/v1/account/review";
 const REASON_LENGTH = 150; /* UTF-16 units that always fit into a record's 512 bytes, with a rule's tag */
 
-/** A message of the node's own, which is in English. @param {string} text */
+/**
+ * A message of the node's own, which is in English.
+ * @param {string} text
+ */
 export const said = (text) => rich("fault.said", { said: h("span", { lang: "en" }, text) });
 
 /** @param {any} problem */
@@ -23,10 +26,17 @@ export function failureText(problem) {
   return known(`review.${problem.code}`) && problem.code !== "UNSEALED" ? t(`review.${problem.code}`) : problemText(problem);
 }
 
-/** The keys of these governors that can be used in this browser. @param {Pending} pending @param {Item[]} governors */
+/**
+ * The keys of these governors that can be used in this browser.
+ * @param {Pending} pending
+ * @param {Item[]} governors
+ */
 export const keysOf = ({ keys, confidential }, governors) => confidential && isSecureContext ? keys.filter((key) => key.sealed && governors.some((it) => it.key === key.key)) : [];
 
-/** What keeps this reader from signing, and the node's warnings. @param {Pending} pending */
+/**
+ * What keeps this reader from signing, and the node's warnings.
+ * @param {Pending} pending
+ */
 export function obstacles({ confidential, keys, notes }) {
   return [!(confidential && isSecureContext) && notice("bad", h("p", {}, t("review.INSECURE"))), keys.length === 0 && notice("warn", h("p", {}, t("review.KEY"))),
     keys.filter((it) => !it.sealed).map((it) => notice("warn", h("p", {}, t("review.UNSEALED", { name: it.governor })), h("code", {}, `fedcat key seal keys/governor-${it.name}.key`))),

@@ -1,8 +1,8 @@
-/* Follows all feeds of a federation and checks each change by itself: changes as a node tells them with
- * `GET /v1/changes?signed=1` go in, verdicts come out. A head signs its operations and names the head
- * before it, so the last head of a feed is enough to know that the next change is genuine and that none
- * is missing between. It asks nobody: a feed's first head and a new certificate need a proof, which is
- * handed in. docs/use/api.md shows how it is used. */
+/* Follows all feeds of a federation and verifies each change. The input is the changes from `GET
+ * /v1/changes?signed=1`, and the output is a verdict on each. A head signs its operations and names the previous
+ * head, so a feed's last head is enough to verify that the next change is genuine and that none is missing. The
+ * follower makes no requests: a feed's first head and a new certificate need a proof, which the caller supplies.
+ * docs/use/api.md shows how it is used. */
 import { equal, Fault, idOf, isZero, refuse, toHex } from "./bytes.js";
 import { check } from "./check.js";
 import { verify as verifyPlain } from "./crypto.js";
@@ -84,8 +84,8 @@ export class Follower {
   #verify;
 
   /**
-   * `federation`: its id, as text or bytes. `state`: what `save` returned. Throws Fault if it cannot be
-   * gone on from. `verify` may remember its answers.
+   * `federation` is the federation's id, as text or bytes. `state` is what `save` returned; a Fault is thrown if
+   * it is damaged or from another federation. `verify` may cache its results.
    * @param {FederationId} federation
    * @param {{ state?: Uint8Array, verify?: Verify }} [options]
    */
@@ -106,7 +106,7 @@ export class Follower {
   }
 
   /**
-   * Where to resume in the node's log, for `after`; undefined: from the start.
+   * Where to resume in the node's log, for the parameter `after`. Undefined means from the start.
    * @returns {string | undefined}
    */
   get cursor() {
@@ -123,7 +123,7 @@ export class Follower {
   }
 
   /**
-   * Each feed as it is held. `missing`: changes were missed since the last proof.
+   * The stored state of each feed. `missing` is set if changes were missed since the last proof.
    * @returns {Feed[]}
    */
   feeds() {
@@ -142,8 +142,8 @@ export class Follower {
   }
 
   /**
-   * Starts a feed at the head in a proof, or starts it anew after changes were missing. Read its entries
-   * afterwards: what changes meanwhile is told once more, and nothing is missed.
+   * Starts a feed at the head in a proof, or restarts it after changes were missed. Read its entries afterwards:
+   * changes made in between are then reported again, and nothing is missed.
    * @param {Uint8Array} proof
    * @returns {Told}
    */
@@ -161,8 +161,8 @@ export class Follower {
   }
 
   /**
-   * One change, as a page lists it or an event's data has it. `unproven`: hand it in again with any proof
-   * of that participant's feed (GET /v1/participants/{id}/proof?key=...).
+   * Verifies one change, from a page of changes or from an event's data. If the verdict is `unproven`, pass the
+   * change again with any proof of that participant's feed (GET /v1/participants/{id}/proof?key=...).
    * @param {Change} change
    * @param {Uint8Array} [proof]
    * @returns {Told}
@@ -174,6 +174,7 @@ export class Follower {
   }
 
   /**
+   * Returns the result of `run`, or `verdict` if it throws a Fault.
    * @template Result
    * @param {() => Result} run
    * @param {Verdict} verdict
@@ -211,6 +212,7 @@ export class Follower {
   }
 
   /**
+   * Checks a head's signature and operations, and that its certificate is the stored one or the one in `proof`.
    * @param {Uint8Array} bytes
    * @param {Uint8Array | undefined} opsBytes
    * @param {Uint8Array} [proof]
@@ -238,7 +240,8 @@ export class Follower {
   }
 
   /**
-   * A head by the right key, and no older than the one that is held.
+   * Advances a feed to a head that has the right signer and is no older than the stored one. `certificate` is
+   * given only if it is new.
    * @param {HeldFeed | undefined} held
    * @param {Records["certificate"] | undefined} certificate
    * @param {Records["head"]} record
@@ -269,6 +272,8 @@ export class Follower {
    */
   #refusal(held, certificate, record) {
     const head = record.fields, about = this.#about(record), admitted = certificate?.fields;
+    /* A contested feed resumes with a new incarnation; a revoked one with a later certificate from the governors
+     * (a higher `g`). */
     const renewed = admitted && held && (held.standing === standings.contested ? admitted.incarnation > incarnationOf(held.version) : admitted.g > held.g);
     if (held && held.standing !== standings.good && !renewed) return tell("refused", about, `the feed is ${standingOf(held)}`);
     const incarnation = admitted?.incarnation ?? (held && incarnationOf(held.version));
@@ -300,6 +305,8 @@ export class Follower {
   }
 
   /**
+   * Stores a feed's new head, and its certificate if one is given. `since` is the first version after the last
+   * gap, or 0.
    * @param {Records["head"]} record
    * @param {Records["certificate"] | undefined} certificate
    * @param {bigint} since
@@ -331,6 +338,7 @@ export class Follower {
   }
 
   /**
+   * Counts the record's valid signatures by governors of `charter`.
    * @param {Records["charter" | "revocation"]} record
    * @param {Records["charter"]["fields"]} charter
    * @returns {number}
@@ -340,6 +348,7 @@ export class Follower {
   }
 
   /**
+   * Adopts a charter that follows the stored one and has a quorum of both the old and the new governors.
    * @param {Uint8Array} bytes
    * @returns {Told}
    */
@@ -365,6 +374,7 @@ export class Follower {
     if (!this.#charter || !equal(charter, this.#charter.record.hash)) return tell("other", about, "it was signed under a different charter from the stored one");
     if (this.#votes(record, this.#charter.record.fields) < this.#charter.record.fields.admit) return tell("refused", about, "too few governors signed it");
     if (g < held.g || held.standing === standings.removed) return tell("repeated", about);
+    /* Mode 1 is a freeze. */
     this.#feeds.set(id, Object.assign(held, { g, standing: mode === 1 ? standings.frozen : standings.removed }));
     return tell("revoked", about);
   }

@@ -16,14 +16,14 @@ const LEAD_BYTES = 56;
 const SUM_BYTES = 32;
 
 /**
- * Why a feed's next head does not count, until another certificate is proven.
+ * The states of a feed. In any but `good`, its heads are refused until another certificate is proven.
  * @type {Record<Standing, number>}
  */
 export const standings = { good: 0, contested: 1, frozen: 2, removed: 3 };
 
 /**
- * `version` and `since` are BigInt, as in heads. `since`: the first version after the last gap, 0: there
- * is none.
+ * A feed without a head. `version` and `since` are BigInt, as in heads. `since` is the first version after the
+ * last gap, or 0 if there is no gap. `g` rises with each certificate that governors sign for the participant.
  * @type {(participant: Uint8Array) => HeldFeed}
  */
 export const newFeed = (participant) => ({ participant, certificate: zero(), key: zero(), head: zero(), version: 0n,

@@ -10,7 +10,10 @@ const OPS_BYTES_MAX = 1024 * 1024;
 const KEY_BYTES_MAX = 1024;
 const MEDIA_TYPE_BYTES_MAX = 128;
 const CONTENT_BYTES_MAX = 1024 * 1024;
-/** @type {({ op: Operation["op"], width: number } | undefined)[]} */
+/**
+ * The operations by their code on the wire. `width` is the length of the array that encodes one.
+ * @type {({ op: Operation["op"], width: number } | undefined)[]}
+ */
 const kinds = [undefined, { op: "put", width: 6 }, { op: "status", width: 3 }, { op: "delete", width: 2 }];
 /** @type {Operation["status"][]} */
 export const statuses = [undefined, "active", "deprecated", "ended", "revoked"];
@@ -51,7 +54,7 @@ function readOp(reader) {
 }
 
 /**
- * Each also has `key_hash`, by which the API finds the entry.
+ * Decodes a delta's operations, and gives each the `key_hash` by which the API finds its entry.
  * @param {Uint8Array} bytes
  * @returns {Operation[]}
  */
