@@ -55,7 +55,7 @@ function swapReturnAddress(address) {
   try {
     const before = sessionStorage.getItem("fedcat.return");
     sessionStorage.setItem("fedcat.return", address ?? "");
-    return /^\/account(?:\/|\?next=)/.test(before ?? "") ? before ?? undefined : undefined;
+    return before && /^\/account(?:\/|\?next=)/.test(before) ? before : undefined;
   } catch {
     return undefined; /* storage is forbidden: the overview will do */
   }

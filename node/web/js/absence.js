@@ -16,7 +16,8 @@ export function absence({ participant, name }, signal) {
   /** @type {HTMLInputElement} */
   const input = h("input", { class: "field hash", id: "absent-key", type: "text", spellcheck: "false", autocomplete: "off", required: true });
   const place = h("div"), keep = h("div");
-  const form = h("form", { class: "stack trust", on: { submit: async (/** @type {SubmitEvent} */ event) => {
+  /** @param {SubmitEvent} event */
+  const submit = async (event) => {
     event.preventDefault();
     const key = input.value.trim();
     if (!key) return;
@@ -29,6 +30,7 @@ export function absence({ participant, name }, signal) {
     } catch (problem) {
       if (/** @type {Error} */ (problem).name !== "AbortError") replace(place, fault(problem));
     }
-  } } }, h("label", { for: "absent-key" }, h("strong", {}, t("absence.key"))), h("div", { class: "command" }, input, h("button", { class: "button", type: "submit" }, icon("shield"), t("absence.prove"))));
+  };
+  const form = h("form", { class: "stack trust", on: { submit } }, h("label", { for: "absent-key" }, h("strong", {}, t("absence.key"))), h("div", { class: "command" }, input, h("button", { class: "button", type: "submit" }, icon("shield"), t("absence.prove"))));
   return h("section", { class: "card stack", "aria-labelledby": "absence" }, h("h2", { id: "absence" }, t("absence.title")), h("p", { class: "small muted" }, t("absence.about", { name })), form, place, keep);
 }

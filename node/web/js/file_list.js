@@ -27,7 +27,8 @@ const button = (url, look, ...words) => h("a", { class: look, href: url, rel: "n
  */
 export function mainAction({ files, files_next: next, homepages, language }) {
   const linkable = files.filter((it) => isLink(it.url ?? "") && !it.lifecycle), page = homepages?.find(isLink);
-  const file = (DOCUMENT.test(linkable[0]?.formats?.[0].code ?? "") && linkable.find((it) => it.service)) || linkable[0];
+  const firstIsDocument = DOCUMENT.test(linkable[0]?.formats?.[0].code ?? "");
+  const file = (firstIsDocument && linkable.find((it) => it.service)) || linkable[0];
   if (!file?.url) return page && h("div", { class: "row actions" }, button(page, "button main", icon("away"), t("field.homepage")));
   const title = textFor(file.titles, language), about = [rowNamed(file.rows, "formats")?.items[0].text, file.bytes && bytes(file.bytes)].filter(Boolean).join(", ");
   const several = files.length > 1 || Boolean(next);
@@ -46,7 +47,8 @@ function item(file, own) {
   const title = textFor(file.titles, own), text = textFor(file.descriptions, own);
   const name = title.text ?? (file.url ? fileName(file.url) : t("files.file"));
   const facts = [file.service && t("kind.data_service"), file.bytes && bytes(file.bytes)].filter(Boolean);
-  const [tags, others] = [true, false].map((isTags) => file.rows?.filter(({ layout }) => (layout === "tags") === isTags));
+  const tags = file.rows?.filter(({ layout }) => layout === "tags");
+  const others = file.rows?.filter(({ layout }) => layout !== "tags");
   const elsewhere = !file.url && (file.download_urls ?? file.access_urls)?.[0]; /* in a scheme that is not linked, such as s3: */
   return h("li", {},
     h("div", {}, h("h3", { lang: title.language }, h("bdi", {}, name)),

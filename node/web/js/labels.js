@@ -46,7 +46,8 @@ export function labelOf({ property, name }) {
   const local = localName(property), key = messages.get(local) ?? `property.${local}`;
   if (property === "http://www.w3.org/ns/adms#identifier") return `${t(key)} (ADMS)`;
   const usual = !property.includes(":") || namespaces.some((it) => property === it + local);
-  return usual && known(key) ? t(key) : name ? capitalised(name) : spelledOut(property);
+  if (usual && known(key)) return t(key);
+  return name ? capitalised(name) : spelledOut(property);
 }
 
 /** @type {Record<string, string | undefined>} */

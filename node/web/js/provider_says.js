@@ -17,6 +17,7 @@ export async function providerContact({ about, rows }, { provider_participant: p
   if (!participant || !offers.includes(about?.kind ?? "") || rowNamed(rows, "contact")) return undefined;
   /** @type {Partial<Entry & Participant> | undefined} */
   const said = await (key ? get(`${entryPath(participant, key)}/meta`, { signal, query: [WITH_ROWS] }) : get(`/v1/participants/${participant}`, { signal })).catch(() => undefined);
+
   const items = [...rowNamed(said?.rows, "contact")?.items ?? []];
   const page = key ? rowNamed(said?.rows, "homepage")?.items[0].text : said?.url;
   if (page && !items.some(({ href }) => isLink(href ?? ""))) items.push({ text: page, href: isLink(page) ? page : undefined });

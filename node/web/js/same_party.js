@@ -27,4 +27,7 @@ export const clearName = (provider) => !provider || /^(?:[a-z]\S*:\S*|[a-z\d.-]*
  * Who offers a hit: the provider that it names, else the participant, by the name in its certificate.
  * @type {(hit: { provider?: string | null, participant_name?: string | null }) => string | undefined}
  */
-export const offeredBy = ({ provider, participant_name: member }) => provider ? clearName(provider) ?? member ?? undefined : undefined;
+export function offeredBy({ provider, participant_name: member }) {
+  if (!provider) return undefined;
+  return clearName(provider) ?? member ?? undefined;
+}

@@ -32,7 +32,9 @@ export function rangeChip(name, value) {
   }
   const [field, end] = name.split("_");
   if (!(field in dates)) return [t(name === "bbox" ? "field.bbox" : "facet.name.place"), value];
-  const text = end === "from" ? `≥ ${value}` : end === "to" ? `≤ ${value}` : value;
+  let text = value;
+  if (end === "from") text = `≥ ${value}`;
+  else if (end === "to") text = `≤ ${value}`;
   return [t("filter.date"), `${t(dates[field])} ${text}`];
 }
 
@@ -80,7 +82,7 @@ export function priceForm(apply) {
     if (element.contains(document.activeElement)) return element;
     /* The parameter reads like "12.5 EUR/month". */
     const [, shown = "", code = currency.value, per = unit.value] = /^([\d.,]+) ?([A-Z]{3})\/(\S+)$/.exec(chosen.get("price_max")?.[0] ?? "") ?? [];
-    [amount.value, currency.value, unit.value] = [shown, code, per];
+    amount.value = shown; currency.value = code; unit.value = per;
     return element;
   };
 }
@@ -102,11 +104,14 @@ export function dateForm(apply) {
     to.value = shown.get(`${which.value}_to`)?.[0] ?? "";
   };
   which.addEventListener("change", () => isSet(which.value) && fill());
-  const element = form(() => {
-    const [first, last] = [from.value.trim(), to.value.trim()];
-    [from.value, to.value] = last && first.slice(0, last.length) > last ? [last, first] : [first, last];
+  const submit = () => {
+    const first = from.value.trim(), last = to.value.trim();
+    const isReversed = last && first.slice(0, last.length) > last;
+    from.value = isReversed ? last : first;
+    to.value = isReversed ? first : last;
     apply({ [`${which.value}_from`]: from.value, [`${which.value}_to`]: to.value });
-  }, which, h("label", {}, t("filter.from"), from), h("label", {}, t("filter.to"), to),
+  };
+  const element = form(submit, which, h("label", {}, t("filter.from"), from), h("label", {}, t("filter.to"), to),
   h("p", { id: "date-hint", class: "small muted" }, t("filter.date_hint")), button("date-apply"));
   return (chosen) => {
     shown = chosen;

@@ -42,7 +42,9 @@ export const subjectOf = (violation) => violationText(labelled(violation)).subje
 export function adviceOf(violation) {
   const { problem, fix, detail } = violationText(violation), { code, limit, value } = violation;
   if (!isError(violation) && code === "min_count" && limit === "1") return t("verdict.recommended");
-  return [isError(violation) ? problem : `${t("verdict.warning")}${value ? ` (${value})` : ""}:`, fix, detail].filter(Boolean).join(" ");
+  const valueNote = value ? ` (${value})` : "";
+  const opening = isError(violation) ? problem : `${t("verdict.warning")}${valueNote}:`;
+  return [opening, fix, detail].filter(Boolean).join(" ");
 }
 
 /**
@@ -75,7 +77,8 @@ export function verdictSection(verdict) {
   if (!verdict || (verdict.results.length === 0 && !verdict.detail)) return undefined;
   const { results, detail, violations = 0, warnings = 0 } = verdict, errors = results.filter(isError);
   const advice = results.filter((it) => !isError(it)).map((it) => recommended(it));
-  const fold = recommendations([...new Map(advice.map((it) => [it.textContent, it])).values()]);
+  const distinctAdvice = [...new Map(advice.map((it) => [it.textContent, it])).values()];
+  const fold = recommendations(distinctAdvice);
   const unlisted = warnings - advice.length;
   if (unlisted > 0) fold?.append(h("p", { class: "small" }, t("change.rest", { n: unlisted })));
   return section(detail && h("p", { lang: "en" }, detail), errors.length > 0 && h("ul", { class: "lines violations" }, errors.map((it) => h("li", {}, described(it)))),

@@ -31,7 +31,12 @@ async function read(id, signal) {
   const hit = meta && (await get("/v1/search", { signal, query: [["q", `key:"${meta.key}"`], ["participant", participant], ["limit", "1"]] }).catch(() => undefined))?.hits[0];
   const about = meta?.about ?? {}, description = meta?.description ?? { files: [] }, contact = await providerContact(meta ?? {}, hit, signal);
   const rows = [...meta?.rows ?? [], ...contact ? [contact] : []].filter((row) => row.compared);
-  return { id, participant, key, meta, description, rows, member: hit?.participant_name, about: { ...about, provider_name: about.provider_name ?? (hit?.provider_from === "provider" ? hit.provider ?? undefined : undefined), country: about.country ?? providerCountry(hit), country_from: about.country && hit?.country_from !== "provider" ? undefined : hit?.country_from } };
+
+  /* The search hit supplies what the document does not say about its provider. */
+  const nameFromProvider = hit?.provider_from === "provider" ? hit.provider ?? undefined : undefined;
+  const hasOwnCountry = about.country && hit?.country_from !== "provider";
+  const completed = { ...about, provider_name: about.provider_name ?? nameFromProvider, country: about.country ?? providerCountry(hit), country_from: hasOwnCountry ? undefined : hit?.country_from };
+  return { id, participant, key, meta, description, rows, member: hit?.participant_name, about: completed };
 }
 
 /** @type {(offer: Offer) => { name: string, language?: string }} */
@@ -63,7 +68,9 @@ function rowNames(offers) {
   const names = [];
   for (const { rows } of offers) {
     rows.forEach(({ name }, i) => {
-      if (!names.includes(name)) names.splice(i > 0 ? names.indexOf(rows[i - 1].name) + 1 : 0, 0, name);
+      if (names.includes(name)) return;
+      const afterPrevious = i > 0 ? names.indexOf(rows[i - 1].name) + 1 : 0;
+      names.splice(afterPrevious, 0, name);
     });
   }
   return names;

@@ -26,7 +26,14 @@ async function findOwn(id, hits) {
   const own = /^([0-9a-f]{64})\.([0-9a-f]{64})$/.exec(new URLSearchParams(location.search).get("own") ?? "");
   if (own) return { participant: own[1], key: own[2] };
   const members = /** @type {Promise<Map<string, Participant>>} */ (/** @type {unknown} */ (participantNames()));
-  const member = [...(await members.catch(() => new Map())).values()].find((it) => isProvider(it, { id }) || (hits.some((one) => one.participant === it.participant) && isProvider(it, { name: hits[0].provider ?? id })));
+  /** @param {Participant} candidate */
+  const matches = (candidate) => {
+    if (isProvider(candidate, { id })) return true;
+    const publishesHit = hits.some((it) => it.participant === candidate.participant);
+    return publishesHit && isProvider(candidate, { name: hits[0].provider ?? id });
+  };
+  const membersById = await members.catch(() => new Map());
+  const member = [...membersById.values()].find(matches);
   return { participant: member?.participant };
 }
 

@@ -33,7 +33,10 @@ const codeOf = (number, name) => codes.find((it) => number ? it === new Intl.Loc
  */
 function scaled(ring) {
   let last = ring[0][0];
-  const points = ring.map(([x, y]) => [Math.round((last = x + 360 * Math.round((last - x) / 360)) * UNITS), Math.round(-y * UNITS)]);
+  const points = ring.map(([x, y]) => {
+    last = x + 360 * Math.round((last - x) / 360);
+    return [Math.round(last * UNITS), Math.round(-y * UNITS)];
+  });
   const start = points[0][0], end = points[points.length - 1][0];
   if (start === end) return points.slice(0, -1);
   return [...points, [end, 90 * UNITS], [start, 90 * UNITS]].map(([x, y]) => [x - (start + end) / 2, y]); /* around the South Pole, from 180° to 180° */
@@ -54,10 +57,15 @@ const isCrimea = (ring) => boxOf(ring).every((it, i) => Math.abs(it / UNITS - [3
 /** @type {Record<string, Ring[]>} */
 const rings = {};
 for (const { id, properties, geometry } of features) {
+  if (!geometry) continue;
   /** @type {Ring[]} */
-  const parts = !geometry ? [] : geometry.type === "Polygon" ? geometry.coordinates : geometry.coordinates.flat();
+  const parts = geometry.type === "Polygon" ? geometry.coordinates : geometry.coordinates.flat();
   /* Natural Earth draws de facto control. The EU and the UN count Crimea as part of Ukraine. */
-  for (const ring of parts.map(scaled)) (rings[isCrimea(ring) ? "UA" : codeOf(id, properties.name)] ??= []).push(ring);
+  for (const ring of parts.map(scaled)) {
+    const code = isCrimea(ring) ? "UA" : codeOf(id, properties.name);
+    rings[code] ??= [];
+    rings[code].push(ring);
+  }
 }
 const lines = Object.entries(rings).sort().map(([code, all]) => {
   const kept = all.sort((a, b) => sizeOf(b) - sizeOf(a)).filter((ring, i) => i === 0 || sizeOf(ring) > 8);

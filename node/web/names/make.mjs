@@ -6,7 +6,8 @@ import { writeFileSync } from "node:fs";
 const official = "bg cs da de el en es et fi fr ga hr hu it lt lv mt nl pl pt ro sk sl sv".split(" ");
 const spoken = [...official, ..."ar be bs ca cy eu fa fy gl he hi is ja ko ku lb mk mo nb nn no oc pl rm ru se sq sr tr uk ur vi zh".split(" ")];
 const letters = [..."ABCDEFGHIJKLMNOPQRSTUVWXYZ"], codes = letters.flatMap((a) => letters.map((b) => a + b));
-const retired = "AN BU CS DD DY FX HV NH NT QU RH SU TP UK VD YD YU ZR EZ QO UN XA XB ZZ EA IC AC CP CQ DG TA".split(" "); /* or no countries */
+/* Region codes that are retired or are not countries. */
+const retired = "AN BU CS DD DY FX HV NH NT QU RH SU TP UK VD YD YU ZR EZ QO UN XA XB ZZ EA IC AC CP CQ DG TA".split(" ");
 
 /**
  * @param {string} language

@@ -77,7 +77,8 @@ async function applicationForm(done) {
     { code: "URL", control: url, label: "apply.url", valid: () => address(url.value.trim()), error: "apply.bad_url" },
     { code: "", control: consent, label: "apply.consent", valid: () => consent.checked, error: "account.required" },
   ].map((it) => ({ ...it, box: field({ label: t(it.label), control: it.control }) }));
-  const contact = contactFields(), checks = [...own.slice(0, 3), ...contact.checks, own[3]];
+  const organisationChecks = own.slice(0, 3), consentCheck = own[3];
+  const contact = contactFields(), checks = [...organisationChecks, ...contact.checks, consentCheck];
   const failure = h("p", { class: "error", role: "alert" });
   /**
    * Shows the errors of the failed checks, clears the others, and returns whether any failed.
@@ -105,7 +106,7 @@ async function applicationForm(done) {
     sending = false;
   }
   return h("form", { class: "form card", novalidate: true, on: { submit } }, h("h2", {}, t("part.apply")), notice("info", h("p", {}, t("part.hosted.text"))),
-    own.slice(0, 3).map((it) => it.box), contact.element, own[3].box, h("div", { class: "actions" }, h("button", { class: "button main" }, t("apply.send")), failure));
+    organisationChecks.map((it) => it.box), contact.element, consentCheck.box, h("div", { class: "actions" }, h("button", { class: "button main" }, t("apply.send")), failure));
 }
 
 /** @param {Application} it */
@@ -146,15 +147,18 @@ function follow(first, signal, applyAgain) {
   /** @param {Application} shown */
   function later(shown) {
     if (shown.state !== "waiting" || signal.aborted) return;
+    /* The longer the page is open, the less often it polls. */
+    const delayMs = Math.min(POLL_FIRST_MS + (Date.now() - started) / 20, POLL_LAST_MS);
     setTimeout(async () => {
-      const next = (!document.hidden && await send("GET", PATH, { signal }).catch(() => undefined))?.application ?? shown;
+      const response = document.hidden ? undefined : await send("GET", PATH, { signal }).catch(() => undefined);
+      const next = response?.application ?? shown;
       if (JSON.stringify(next) !== JSON.stringify(shown)) {
         if (next.state === "admitted") await refresh().catch(() => undefined);
         replace(card, applicationCard(next, applyAgain));
         say(next.state === "waiting" ? signatureText(next) : stateText(next));
       }
       later(next);
-    }, Math.min(POLL_FIRST_MS + (Date.now() - started) / 20, POLL_LAST_MS));
+    }, delayMs);
   }
   later(first);
   return card;
@@ -182,7 +186,8 @@ export async function open({ place, signal, session }) {
     replace(content, await applicationForm(showApplication), !currentSession()?.signed_in && h("p", {}, h("a", { href: "/account" }, t("account.sign_in"))));
   }
   const response = session && await send("GET", PATH, { signal });
-  await (response?.application ? showApplication(response) : showForm());
+  if (response?.application) await showApplication(response);
+  else await showForm();
   replace(place, h("div", { class: "stack apply" }, heading, h("p", { class: "lead" }, t("part.lead")), token, content));
   return { title };
 }

@@ -48,7 +48,8 @@ function colleagueItem(it, mine, change) {
   /** @param {"replace" | "remove"} verb */
   function confirm(verb) {
     const work = async () => {
-      await (verb === "replace" ? change("POST", `/${it.user}/token`) : change("DELETE", `/${it.user}`));
+      if (verb === "replace") await change("POST", `/${it.user}/token`);
+      else await change("DELETE", `/${it.user}`);
       dialog.close();
     };
     const dialog = h("dialog", { "aria-labelledby": "colleague-change", on: { close: () => dialog.remove() } }, form(work,
@@ -77,7 +78,8 @@ function addForm(mine, change) {
     const text = name.value.replace(/\s+/g, " ").trim(), hasRole = boxes.some((it) => it.checked);
     nameField.setError(text ? "" : t("account.required"));
     roleFields[0].setError(hasRole ? "" : t("colleagues.no_role"));
-    if (!text || !hasRole) return (text ? boxes[0] : name).focus();
+    if (!text) return name.focus();
+    if (!hasRole) return boxes[0].focus();
     await change("POST", "", { name: text, ...Object.fromEntries(boxes.map((it) => [it.name, it.checked])) });
   }
   return form(work, [h("h3", {}, t("colleagues.add")), nameField, roleFields], [h("button", { class: "button main" }, t("colleagues.add"))]);
@@ -92,9 +94,10 @@ async function section({ participant, name }, signal) {
   async function load() {
     /** @type {{colleagues: Colleague[], may_grant: Record<Role, boolean>}} */
     const { colleagues, may_grant: mine } = await send("GET", path, { signal });
+    /* A deputy is another user with all the roles that this one may grant. */
+    const hasDeputy = colleagues.some((it) => it.user !== currentSession()?.user && roles.every((role) => it[role] || !mine[role]));
     replace(content, h("ul", { class: "lines" }, colleagues.sort((a, b) => a.name.localeCompare(b.name)).map((it) => colleagueItem(it, mine, change))),
-      !colleagues.some((it) => it.user !== currentSession()?.user && roles.every((role) => it[role] || !mine[role]))
-      && notice("info", h("p", {}, t("colleagues.only_admin"))), addForm(mine, change));
+      !hasDeputy && notice("info", h("p", {}, t("colleagues.only_admin"))), addForm(mine, change));
   }
   /** @type {Change} */
   async function change(method, below, json) {

@@ -31,22 +31,32 @@ function subjectsOf(outline) {
   });
 }
 
+/** @type {(stored: OutlineValue) => Field["input"]} */
+function inputFor({ node, datatype }) {
+  if (node !== undefined) return "iri";
+  return datatype ? "literal" : "text";
+}
+
 /**
  * For a node that no shape describes: a field for each property that it has.
  * @type {(subject: Subject) => Form}
  */
 function ownForm({ values }) {
   const firsts = [...new Map(values.map((it) => [it.property, it])).values()];
-  return { built_in: true, fields: firsts.map(({ property, node, datatype, language }) =>
-    ({ property, level: "recommended", input: node !== undefined ? "iri" : datatype ? "literal" : "text", datatype, tagged: Boolean(language) })) };
+  return { built_in: true, fields: firsts.map((it) =>
+    ({ property: it.property, level: "recommended", input: inputFor(it), datatype: it.datatype, tagged: Boolean(it.language) })) };
 }
 
 /**
  * Whether a field takes a place by name, which it does unless the rules list the places or require more of them.
  * @type {(from: { loadForm: LoadForm }, field: Field) => Promise<boolean>}
  */
-export const takesName = async ({ loadForm }, field) => Boolean(field.countries) && field.input !== "choice" &&
-  (field.input !== "node" || (await loadForm(field)).fields.every((it) => it.level !== "required" || localName(it.property) === "prefLabel"));
+export async function takesName({ loadForm }, field) {
+  if (!field.countries || field.input === "choice") return false;
+  if (field.input !== "node") return true;
+  const { fields } = await loadForm(field);
+  return fields.every((it) => it.level !== "required" || localName(it.property) === "prefLabel");
+}
 
 /** @typedef {{ subjects: Subject[], at: Map<number | undefined, Json>, shown: Set<Subject>, loadForm: LoadForm }} Reader */
 
@@ -64,9 +74,14 @@ const isSame = (a, b) => a.replace("https://schema.org/", "http://schema.org/") 
 function endOf(reader, node, [property, ...rest], fixed = {}) {
   if (!node) return undefined;
   if (!property) return node.values.length === 0 ? node.id : undefined;
-  const [only, ...more] = node.values.filter((it) => !Object.entries(fixed).some(([name, text]) => isSame(name, it.property) && text === it.text));
-  if (!only || more.length > 0 || node.values.length !== Object.keys(fixed).length + 1 || !isSame(only.property, property)) return undefined;
-  return only.node === undefined && rest.length === 0 ? only.text : endOf(reader, reader.subjects[only.node ?? -1], rest);
+
+  /** @param {OutlineValue} value */
+  const isFixed = (value) => Object.entries(fixed).some(([name, text]) => isSame(name, value.property) && text === value.text);
+  const [only, ...more] = node.values.filter((it) => !isFixed(it));
+  const hasAllFixed = node.values.length === Object.keys(fixed).length + 1;
+  if (!only || more.length > 0 || !hasAllFixed || !isSame(only.property, property)) return undefined;
+  if (only.node === undefined && rest.length === 0) return only.text;
+  return endOf(reader, reader.subjects[only.node ?? -1], rest);
 }
 
 /**
@@ -93,7 +108,8 @@ async function readValue(reader, field, stored) {
   const isPlace = await takesName(reader, field);
   if (!target) {
     if (stored.text === undefined || (stringOf(json) ?? json.raw) !== stored.text) return value("kept", stored.text ?? "");
-    return value(isPlace ? "place" : field.input === "node" ? "text" : field.input, stored.text);
+    if (isPlace) return value("place", stored.text);
+    return value(field.input === "node" ? "text" : field.input, stored.text);
   }
   /* The value is a node: show it as a place, as a link, or as a nested group. */
   const named = target.id && !target.id.startsWith("_:") ? target.id : undefined;
@@ -149,7 +165,8 @@ export function emptyEntry(type, key = newId(), builtIn = false) {
     return { key, text, outline: [{ at: 0, id: key, types: [SERVICE, RESOURCE], values: [] }] };
   }
   const isDcat = type.startsWith(prefixes.dcat);
-  const context = Object.entries(prefixes).filter(([name]) => name === "xsd" || (name === "schema") !== isDcat);
+  /* DCAT classes get every prefix but schema.org's; other classes get only that and xsd. */
+  const context = Object.entries(prefixes).filter(([name]) => isDcat ? name !== "schema" : name === "schema" || name === "xsd");
   const [prefix, namespace] = context.find(([, iri]) => type.startsWith(iri)) ?? [];
   const text = JSON.stringify({ "@context": Object.fromEntries(context), "@id": key, "@type": namespace ? `${prefix}:${type.slice(namespace.length)}` : type });
   return { key, text, outline: [{ at: 0, id: key, types: [type], values: [] }] };

@@ -137,11 +137,15 @@ class Editor {
     const { entry } = this.draft, id = this.page.participant.participant, { keyHash } = this;
     const warning = lossNotice(await this.latestLosses);
     if (warning && !await confirmed(t("own_label.publish_ask"), t("offers.anyway"), warning)) return;
-    const query = keyHash && entry.group && !this.audience.group() ? [["public", "true"]] : this.audience.query();
+    const becomesPublic = keyHash && entry.group && !this.audience.group();
+    const query = becomesPublic ? [["public", "true"]] : this.audience.query();
     try {
-      const written = keyHash
-        ? await send("PUT", entryPath(id, keyHash), { body, query, type: entry.media_type, headers: { "If-Match": `"${entry.etag}"` } })
-        : await send("POST", `/v1/participants/${id}/entries`, { body, query, type: JSON_LD, headers: entry.restores ? { "If-Match": `"${entry.restores}"` } : { "If-None-Match": "*" } });
+      let written;
+      if (keyHash) {
+        written = await send("PUT", entryPath(id, keyHash), { body, query, type: entry.media_type, headers: { "If-Match": `"${entry.etag}"` } });
+      } else {
+        written = await send("POST", `/v1/participants/${id}/entries`, { body, query, type: JSON_LD, headers: entry.restores ? { "If-Match": `"${entry.restores}"` } : { "If-None-Match": "*" } });
+      }
       this.leave(t("offers.published"), " ", h("a", { href: entryLink(id, written.key_hash) }, t("files.open")));
     } catch (problem) {
       if (!keyHash || /** @type {any} */ (problem).status !== 412) throw problem;
@@ -177,7 +181,9 @@ export async function openEntry(page, keyHash, copy) {
   /** @type {Entry} */
   const entry = await send("GET", accountPath(page, `entries/${encodeURIComponent(keyHash)}`), { signal: page.signal });
   const title = `${t(copy ? "copy" : "offers.edit")}: ${entry.name ?? entry.key}`;
-  const locked = entry.outline?.length === 0 || (copy && entry.has_parts) ? "unreadable" : copy && entry.locked === "source" ? undefined : entry.locked;
+  let locked = entry.locked;
+  if (entry.outline?.length === 0 || (copy && entry.has_parts)) locked = "unreadable";
+  else if (copy && locked === "source") locked = undefined; /* a harvested entry may be copied */
   const decision = entry.locked === "unreadable" && await decided(page, keyHash);
   if (decision || page.halted) return frame(page, undefined, title, decision ? decisionNotice(page, decision) : undefined);
   if (locked) {
@@ -200,7 +206,11 @@ async function namePublisher(draft, name) {
 
 /** @typedef {{ kind: string, class: string, built_in: boolean }} Kind */
 /** @type {(form: Kind) => string} */
-const nameOf = (form) => !form.built_in ? classLabel(form.class) : `${t(`kind.${form.kind.replace(" ", "_")}`)}${form.kind === "data service" ? " (API)" : ""}`;
+function nameOf(form) {
+  if (!form.built_in) return classLabel(form.class);
+  const kindName = t(`kind.${form.kind.replace(" ", "_")}`);
+  return form.kind === "data service" ? `${kindName} (API)` : kindName;
+}
 
 /**
  * `query` may name the "class", and the hash of a key to "restore" after a takedown.
@@ -219,7 +229,13 @@ export async function openNew(page, kind, query) {
   forms.sort((a, b) => Number(b.built_in) - Number(a.built_in));
   const form = forms.find((it) => slug(it) === kind && (!type || it.class === type));
   if (!form) {
-    const search = (/** @type {Kind} */ it) => String(new URLSearchParams({ ...!it.built_in && { class: it.class }, ...restore && { restore } })).replace(/^./, "?$&");
+    const search = (/** @type {Kind} */ it) => {
+      const parameters = new URLSearchParams();
+      if (!it.built_in) parameters.set("class", it.class);
+      if (restore) parameters.set("restore", restore);
+      const text = String(parameters);
+      return text ? `?${text}` : "";
+    };
     const link = (/** @type {Kind} */ it) => h("li", {}, h("a", { class: "card", href: `${HOME}/new/${slug(it)}${search(it)}` }, nameOf(it)));
     const credential = h("li", {}, h("a", { class: "card", href: `${HOME}/credential` }, t("offers.credential")));
     return frame(page, restore ? undefined : "/new", heading, h("h2", {}, t("offers.choose")), h("ul", { class: "kinds" }, forms.map(link), credential));

@@ -41,7 +41,12 @@ const hasAmount = ({ slots }) => slots.some(({ field, values }) => field.datatyp
 function check(draft, group, slot) {
   const filled = slot.values.filter(isFilled);
   for (const value of filled) {
-    const error = value.group ? !value.before && value.group.id && !isIri(value.group.id) && "url" : !isUnchanged(value) && stated(slot.field, value).error;
+    let error;
+    if (value.group) {
+      if (!value.before && value.group.id && !isIri(value.group.id)) error = "url";
+    } else if (!isUnchanged(value)) {
+      error = stated(slot.field, value).error;
+    }
     if (error) return { slot, text: t(`offers.error.${error}`), blocks: true };
   }
   if (slot.field.level !== "required" || filled.length > 0) return undefined;
@@ -57,9 +62,16 @@ function check(draft, group, slot) {
 function concerns(draft, { code, focus, focus_class: type, path, value }, group, slot) {
   const filled = slot.values.flatMap((it) => itemsOf(slot.field, it)).filter(isFilled), id = draft.renamed.get(group.id) ?? (group.id || group.fallbackId);
   const has = (/** @type {string} */ text) => filled.some((it) => !it.group && stated(slot.field, it).text === text);
-  if (focus && !focus.startsWith("_:")) return focus === id ? path === slot.field.property : has(focus) && Boolean(slot.field.class);
-  if (id || path !== slot.field.property || (type && group.class && localName(type) !== localName(group.class))) return false;
-  return code === "min_count" ? filled.length === 0 : filled.length > 0 && (!value || has(value) || filled.some((it) => it.group));
+  const isSameProperty = path === slot.field.property;
+  if (focus && !focus.startsWith("_:")) {
+    if (focus === id) return isSameProperty;
+    return has(focus) && Boolean(slot.field.class); /* the slot links to the node in question */
+  }
+
+  const isOtherClass = type && group.class && localName(type) !== localName(group.class);
+  if (id || !isSameProperty || isOtherClass) return false;
+  if (code === "min_count") return filled.length === 0;
+  return filled.length > 0 && (!value || has(value) || filled.some((it) => it.group));
 }
 
 /**

@@ -45,8 +45,12 @@ export class FormView {
    */
   async group(group, path) {
     const names = (/** @type {Slot} */ { field }) => path.length === 0 && /^(name|title|description)$/.test(localName(field.property));
-    const rank = (/** @type {Slot} */ it) => it.field.level === "required" || names(it) ? 0 : it.field.level === "recommended" || isLicence(it) || it.values.some(isFilled) ? 1 : 2;
-    const [required, usual, optional] = await Promise.all([0, 1, 2].map((level) =>
+    const rank = (/** @type {Slot} */ it) => {
+      if (it.field.level === "required" || names(it)) return "required";
+      if (it.field.level === "recommended" || isLicence(it) || it.values.some(isFilled)) return "recommended";
+      return "optional";
+    };
+    const [required, usual, optional] = await Promise.all(["required", "recommended", "optional"].map((level) =>
       Promise.all(group.slots.filter((it) => !it.field.section && rank(it) === level).map((it) => this.slot(it, path)))));
     const sections = await Promise.all(SECTIONS.map((key) => this.section(key, group.slots.filter((it) => it.field.section === key), path)));
     const id = !group.subject && !group.builtIn && h("label", { class: "slot" }, h("span", { class: "name" }, t("absence.key")),

@@ -16,9 +16,11 @@ export const optionsOf = (options, chosen) => options.map(([value, text]) => h("
 /** @type {(field: Field, choice: Choice) => string} */
 function choiceLabel({ list }, { value, code, label, literal }) {
   if (list === "language" && code && tongue(code) !== code) return capitalised(tongue(code));
-  if (list === "country" || list === "unit") return (list === "unit" ? unitName : areaName)(value);
+  if (list === "country") return areaName(value);
+  if (list === "unit") return unitName(value);
   const key = `${list}.${code}`;
-  return code && known(key) ? capitalised(t(key)) : label ?? (literal ? value : localName(value));
+  if (code && known(key)) return capitalised(t(key));
+  return label ?? (literal ? value : localName(value));
 }
 
 /** @type {(field: Field, value: Value) => string} */
@@ -96,7 +98,7 @@ export function controlsFor(field, value, label) {
   const type = value.input === "literal" ? typeOf(field) : "url";
   if (type === "boolean") return [selection(value, label, optionsOf([["true", t("offers.yes")], ["false", t("offers.no")]], value.text))];
   const picker = type === "date" && /^(\d{4}-\d\d-\d\d)?$/.test(value.text);
-  const inputmode = { url: "url", integer: "numeric", decimal: "decimal", date: undefined }[type ?? "date"];
+  const inputmode = type && { url: "url", integer: "numeric", decimal: "decimal", date: undefined }[type];
   const placeholder = type === "url" ? "https://" : { duration: "P1D", dateTime: "2030-12-31T12:00:00Z" }[localName(field.datatype ?? "")];
   return [typed(value, "input", { type: picker ? "date" : "text", inputmode, placeholder, "aria-label": label })];
 }

@@ -5,6 +5,12 @@
 const tokens = /\s*("[^"\\]*(?:\\.[^"\\]*)*"|[^\s"{}[\],:]+|\S)/gy;
 const encoder = new TextEncoder();
 
+/** @type {(token: string) => Json["kind"]} */
+function kindOf(token) {
+  if (token === "{") return "object";
+  return token === "[" ? "array" : "scalar";
+}
+
 /**
  * Parses valid JSON. Positions count bytes of UTF-8 from the first token, as the server's do.
  * @param {string} text
@@ -22,7 +28,7 @@ export function parse(text) {
     else if (open.kind === "object" && name === undefined) name = token;
     else {
       /** @type {Json} */
-      const value = { at: start, kind: token === "{" ? "object" : token === "[" ? "array" : "scalar", raw: token, children: [], name, parent: open };
+      const value = { at: start, kind: kindOf(token), raw: token, children: [], name, parent: open };
       open.children.push(value);
       at.set(start, value);
       name = undefined;
@@ -62,7 +68,8 @@ export function append(object, name, value) {
   let parent = there ?? object;
   if (there && there.kind !== "array") {
     parent = { at: -1, kind: "array", raw: "[", children: [there], name: there.name, parent: object };
-    object.children[object.children.indexOf(there)] = there.parent = parent;
+    there.parent = parent;
+    object.children[object.children.indexOf(there)] = parent;
   }
   parent.children.push(Object.assign(added, { name: JSON.stringify(name), parent }));
 }

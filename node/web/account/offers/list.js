@@ -29,8 +29,12 @@ async function change(page, hit, status) {
   const headers = { "If-Match": `"${entry.etag}"` };
   const warning = entry.source ? ` ${t("offers.locked.source", { name: entry.source })}` : "";
   const losses = status ? undefined : lossNotice(entry.deleting_ends_labels);
-  if (status !== "active" && !await confirmed(t(status ? "offers.deprecate_ask" : "offers.delete_ask", { name: nameOf(hit) }) + warning, t(status ? "offers.deprecate" : "offers.delete"), losses)) return false;
-  await (status ? send("PUT", `${path}/status`, { json: { status }, headers }) : send("DELETE", path, { headers }));
+  if (status !== "active") {
+    const question = t(status ? "offers.deprecate_ask" : "offers.delete_ask", { name: nameOf(hit) }) + warning;
+    if (!await confirmed(question, t(status ? "offers.deprecate" : "offers.delete"), losses)) return false;
+  }
+  if (status) await send("PUT", `${path}/status`, { json: { status }, headers });
+  else await send("DELETE", path, { headers });
   return true;
 }
 
@@ -76,6 +80,21 @@ async function decisionNotices(page, hits) {
   return entries.map((it) => it && decisionNotice(page, it));
 }
 
+/** @type {(page: Page, listed: number, total: number, isFiltered: boolean) => string} */
+function countText(page, listed, total, isFiltered) {
+  if (listed > 0) return t("search.found", { n: Math.max(total, listed) });
+  if (isFiltered) return t("search.none");
+  return page.standing?.revoked ? "" : t("offers.none");
+}
+
+/** The controls that filter the list. */
+function filterControls() {
+  const words = h("input", { type: "search", name: "q" });
+  const states = h("select", { name: "state" }, optionsOf([["", t("offers.all")], ...["active", "deprecated", "ended", "revoked"].map((it) => [it, t(`state.${it}`)])], ""));
+  const verdicts = h("select", { name: "conforms" }, optionsOf([["", t("offers.all")], ...["yes", "no"].map((it) => [it, verdictBadge(it)?.textContent ?? it])], ""));
+  return { words, states, verdicts };
+}
+
 /** @type {(page: Page) => Promise<{ title: string }>} */
 export async function openList(page) {
   const { signal } = page, id = page.participant.participant;
@@ -83,10 +102,11 @@ export async function openList(page) {
   const getViolations = () => get(`/v1/participants/${id}/violations`, { signal }).catch(() => undefined), problems = h("div");
   let [violations, download] = await Promise.all([getViolations(), downloadLink(page)]);
   const renewals = h("div"), showRenewals = async () => replace(renewals, await renewalNotice(page));
-  const decisions = h("div", { class: "stack" }), words = h("input", { type: "search", name: "q" });
-  const states = h("select", { name: "state" }, optionsOf([["", t("offers.all")], ...["active", "deprecated", "ended", "revoked"].map((it) => [it, t(`state.${it}`)])], ""));
-  const verdicts = h("select", { name: "conforms" }, optionsOf([["", t("offers.all")], ...["yes", "no"].map((it) => [it, verdictBadge(it)?.textContent ?? it])], ""));
-  let /** @type {Hit[]} */ hits = [], turn = 0, timer = 0;
+  const decisions = h("div", { class: "stack" });
+  const { words, states, verdicts } = filterControls();
+  /** @type {Hit[]} */
+  let hits = [];
+  let turn = 0, timer = 0;
 
   /** @type {(cursor?: string) => Promise<void>} */
   const load = async (cursor) => {
@@ -99,7 +119,7 @@ export async function openList(page) {
       if (own !== turn) return;
       const shown = cursor ? hits.length : -1;
       hits = [...cursor ? hits : [], ...found.hits];
-      count.textContent = hits.length > 0 ? t("search.found", { n: Math.max(found.total, hits.length) }) : filters.length > 0 ? t("search.none") : page.standing?.revoked ? "" : t("offers.none");
+      count.textContent = countText(page, hits.length, found.total, filters.length > 0);
       replace(results, hits.length > 0 && tableOf(page, hits, act),
         found.next && h("p", {}, h("button", { class: "button", type: "button", on: { click: () => load(found.next) } }, t("participant.more"))), download);
       const named = (/** @type {string} */ keyHash) => hits.find((it) => it.key_hash === keyHash)?.name?.text;

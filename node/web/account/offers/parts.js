@@ -23,7 +23,9 @@ export function errorText(problem) {
   if (isHalt(problem)) return `${t(HALTS[problem.code])}. ${t("flag.halted")}`;
   const key = `offers.error.${problem.status === 413 ? "TOO_MANY" : problem.code}`;
   if (known(key)) return t(key);
-  return problem.status === 400 || problem.status === 414 ? t("fault.400.text") : problemText(problem); /* which would blame a search */
+  /* For these, problemText() would blame a search. */
+  if (problem.status === 400 || problem.status === 414) return t("fault.400.text");
+  return problemText(problem);
 }
 
 /**

@@ -104,7 +104,8 @@ class Patch {
       for (const value of values.flatMap((it) => itemsOf(field, it))) {
         const stored = value.before?.stored, filled = isFilled(value);
         if (stored && filled && value.group) this.apply(value.group);
-        if (stored ? filled && isUnchanged(value) : !filled) continue;
+        const needsNoEdit = stored ? filled && isUnchanged(value) : !filled;
+        if (needsNoEdit) continue;
         this.changed = true;
         if (stored && filled && this.rewrite(field, value, stored)) continue;
         if (stored) this.dropped.add(stored);

@@ -23,7 +23,9 @@ function namesOf(codes) {
  */
 export function countryIri({ countries = {} }, text) {
   codeOfName ??= namesOf(Object.keys(countries));
-  const code = /^[a-z]{2}$/i.test(text) ? text.toUpperCase() : /\d/.test(text) ? "" : codeOfName.get(folded(text)) ?? "";
+  let code = "";
+  if (/^[a-z]{2}$/i.test(text)) code = text.toUpperCase();
+  else if (!/\d/.test(text)) code = codeOfName.get(folded(text)) ?? "";
   const alpha3 = countries[code] ?? Object.values(countries).find((it) => it === text);
   return alpha3 && COUNTRIES + alpha3;
 }

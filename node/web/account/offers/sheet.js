@@ -20,29 +20,56 @@ const countsOf = (plan) => [["source.new", plan.added], ["source.changed", plan.
 const downloads = (title, path) => h("div", { class: "row" }, h("span", { class: "name" }, title), ["xlsx", "csv"].map((format) =>
   h("a", { class: "button", href: `${path}?format=${format}&language=${current()}`, download: true, "aria-label": `${title}: ${format.toUpperCase()}` }, icon("down"), format.toUpperCase())));
 
+/** @type {(outcome: HTMLElement, plan: any) => void} */
+function reportPlan(outcome, plan) {
+  if (plan.refused) {
+    const cause = plan.problems.find((/** @type {CellProblem} */ it) => !it.warning) ?? plan.problems[0];
+    report(outcome, "bad", h("p", {}, wording(cause)));
+  } else {
+    const hasProblems = plan.failed + plan.skipped + plan.violating > 0;
+    report(outcome, hasProblems ? "warn" : "info", h("p", {}, countsOf(plan)));
+  }
+}
+
+/**
+ * Reports that publishing stopped part-way, and rethrows any other problem. Without a response from
+ * the node, it is not known how many offers were published.
+ * @type {(outcome: HTMLElement, details: HTMLElement, problem: any) => void}
+ */
+function reportInterruption(outcome, details, problem) {
+  const n = problem.body?.published;
+  const nodeFailed = problem.status === 0 || problem.status >= 500;
+  if (n === undefined && !nodeFailed) throw problem;
+  const showsCount = isHalt(problem) ? n > 0 : n !== undefined;
+  replace(details);
+  report(outcome, "bad", showsCount && h("p", {}, h("strong", {}, t("change.put", { n }))), h("p", {}, errorText(problem)), !isHalt(problem) && h("p", {}, t("offers.stopped")));
+}
+
+/** The choice of date and number formats, which is hidden until a cell turns out to be ambiguous. */
+function formatControls() {
+  const dates = h("select", { name: "dates" }, optionsOf([["", "–"], ["day-first", "31/12/2030"], ["month-first", "12/31/2030"]], ""));
+  const decimal = h("select", { name: "decimal" }, optionsOf([["", "–"], ["point", "1,234.5"], ["comma", "1.234,5"]], ""));
+  const formats = h("div", { class: "filters", hidden: true }, h("label", {}, t("offers.dates"), dates), h("label", {}, t("offers.numbers"), decimal));
+  return { dates, decimal, formats };
+}
+
 /** @type {(page: Page) => Promise<{ title: string }>} */
 export async function openSheet(page) {
   const audience = await chooseAudience(page);
   const outcome = h("div"), details = h("div", { class: "stack" }), file = h("input", { type: "file", accept: ".csv,.xlsx,.ods,.tsv,.txt" });
   const language = h("select", { name: "language" }, optionsOf(Object.entries(languages), current()));
-  const dates = h("select", { name: "dates" }, optionsOf([["", "–"], ["day-first", "31/12/2030"], ["month-first", "12/31/2030"]], ""));
-  const decimal = h("select", { name: "decimal" }, optionsOf([["", "–"], ["point", "1,234.5"], ["comma", "1.234,5"]], ""));
-  const formats = h("div", { class: "filters", hidden: true }, h("label", {}, t("offers.dates"), dates), h("label", {}, t("offers.numbers"), decimal));
+  const { dates, decimal, formats } = formatControls();
   const force = h("input", { name: "force", type: "checkbox" });
   /* Offered only after a preview has refused such rows, since it would also open restricted offers. */
   const confirmPublic = h("input", { name: "public", type: "checkbox" });
   const markedRows = h("label", { class: "tick", hidden: true }, confirmPublic, t("offers.publish_marked"));
-  let /** @type {ArrayBuffer | undefined} */ body, turn = 0;
+  /** @type {ArrayBuffer | undefined} */
+  let body;
+  let turn = 0;
 
   /** @type {(path: string, query: string[][]) => Promise<any>} */
   const upload = (path, query) => send("POST", accountPath(page, path), { body, type: "application/octet-stream", query, signal: page.signal });
-  /* Without a response from the node, it is not known how many were published. */
-  const stopped = (/** @type {any} */ problem) => {
-    const n = problem.body?.published;
-    if (n === undefined && problem.status !== 0 && !(problem.status >= 500)) throw problem;
-    replace(details);
-    report(outcome, "bad", (isHalt(problem) ? n > 0 : n !== undefined) && h("p", {}, h("strong", {}, t("change.put", { n }))), h("p", {}, errorText(problem)), !isHalt(problem) && h("p", {}, t("offers.stopped")));
-  };
+
   const preview = async () => {
     if (audience.group()) confirmPublic.checked = false;
     const own = ++turn, query = [...[language, dates, decimal].map((it) => [it.name, it.value]), ["force", String(force.checked)], ...audience.query()];
@@ -58,12 +85,12 @@ export async function openSheet(page) {
         tellNext(t("change.put", { n: published }));
         page.go(HOME);
       } catch (problem) {
-        stopped(problem);
+        reportInterruption(outcome, details, problem);
       }
     });
     if (plan.problems.some((/** @type {CellProblem} */ it) => it.code.startsWith("ambiguous"))) formats.hidden = false;
     if (plan.problems.some((/** @type {CellProblem} */ it) => it.code === "audience")) markedRows.hidden = false;
-    report(outcome, plan.refused ? "bad" : plan.failed + plan.skipped + plan.violating > 0 ? "warn" : "info", h("p", {}, plan.refused ? wording(plan.problems.find((/** @type {CellProblem} */ it) => !it.warning) ?? plan.problems[0]) : countsOf(plan)));
+    reportPlan(outcome, plan);
     replace(details, previewOf(plan, audience.group()),
       plan.offers.length > 0 && h("p", {}, h("button", { class: "button main", type: "button", on: { click } }, t(plan.violating > 0 ? "offers.anyway" : "offers.publish"))));
   };

@@ -35,8 +35,8 @@ export function wording({ code, warning, value, published, message, property = "
   if (code === "from_source") return t(`offers.${words.error}`, { name: value });
   const examples = code === "unknown_value" && { type: `${t("kind.dataset")}, API, ${t("kind.service")}`, priceCurrency: "EUR, CHF, PLN, …" }[localName(property)];
   const text = examples ? t("remedy.in", { rule: examples }) : t(`offers.${(warning && words.warning) || words.error}`);
-  return [value && [h("q", {}, value), ": "], text, code === "reformatted" && published ? [` ${t("offers.cell.kept")}: `, h("q", {}, published)]
-    : published && [` ${t("offers.now")}: `, h("q", {}, published)], words.several && suitsPage && h("span", { class: "small muted detail" }, english)];
+  const publishedKey = code === "reformatted" ? "offers.cell.kept" : "offers.now";
+  return [value && [h("q", {}, value), ": "], text, published && [` ${t(publishedKey)}: `, h("q", {}, published)], words.several && suitsPage && h("span", { class: "small muted detail" }, english)];
 }
 
 /**
@@ -45,8 +45,13 @@ export function wording({ code, warning, value, published, message, property = "
  */
 function headingsOf(columns, key, { focus, focus_class: type, path }) {
   const holds = (/** @type {Column} */ it) => it.property === path || Boolean(path && it.aliases?.includes(` ${localName(path)} `));
-  const found = focus !== key ? columns.filter((it) => it.class && localName(it.class) === localName(type ?? "") && holds(it))
-    : columns.filter((it) => (it.via === path && !/license$/.test(it.property)) || (holds(it) && (!it.via || /(license|format)$/.test(it.property))));
+  const fitsNestedNode = (/** @type {Column} */ it) => it.class && localName(it.class) === localName(type ?? "") && holds(it);
+  /* `via` is the property that leads from the offer to the node that a column describes. */
+  const fitsOffer = (/** @type {Column} */ it) => {
+    if (it.via === path && !/license$/.test(it.property)) return true;
+    return holds(it) && (!it.via || /(license|format)$/.test(it.property));
+  };
+  const found = columns.filter(focus === key ? fitsOffer : fitsNestedNode);
   return found.slice(0, 2).map((it) => it.heading).join(", ");
 }
 
@@ -68,8 +73,11 @@ function violationsOf({ offers, columns }) {
       lines.set(id, line);
     }
   }
-  return [...lines.values()].map(({ places, ...line }) =>
-    ({ ...line, rows: (line.warning && places.size > ROWS_NAMED ? [...[...places].slice(0, ROWS_NAMED), "…"] : [...places]).join("; ") }));
+  return [...lines.values()].map(({ places, ...line }) => {
+    let rows = [...places];
+    if (line.warning && rows.length > ROWS_NAMED) rows = [...rows.slice(0, ROWS_NAMED), "…"];
+    return { ...line, rows: rows.join("; ") };
+  });
 }
 
 /** @type {(plan: any, problem: CellProblem) => Line} */
@@ -139,7 +147,8 @@ function excerpts(before, after) {
 /** @type {(offer: any, group: string) => unknown} */
 function differencesOf({ differences, moves_from: from, fields }, group) {
   const everyone = t("offers.audience.everyone");
-  const all = [...from ? [{ heading: t("offers.audience"), before: from === "public" ? everyone : t("state.restricted"), after: group ? groupName(group) : everyone }] : [], ...differences];
+  const all = [...differences];
+  if (from) all.unshift({ heading: t("offers.audience"), before: from === "public" ? everyone : t("state.restricted"), after: group ? groupName(group) : everyone });
   if (all.length === 0) return `${t("source.changed")}: ${fields}`;
   return h("dl", { class: "differences" }, all.map(({ heading, before, after }) => {
     const [old, now] = excerpts(before, after);
@@ -148,16 +157,20 @@ function differencesOf({ differences, moves_from: from, fields }, group) {
   }));
 }
 
+/** The names that verdictBadge() has for a plan's verdicts, where they differ. */
+const BADGE_STATES = new Map([["conforms", "yes"], ["violates", "no"]]);
+
 /** @type {(plan: any, group: string) => unknown} */
 function changesOf({ offers }, group) {
-  const rank = (/** @type {any} */ it) => 2 * Number(it.verdict === "violates") + Number(it.change === "changed");
+  /* Offers that violate the rules come first, and changed offers before new ones. */
+  const rank = (/** @type {any} */ it) => (it.verdict === "violates" ? 2 : 0) + (it.change === "changed" ? 1 : 0);
   const shown = [...offers].sort((a, b) => rank(b) - rank(a)).slice(0, ROWS_SHOWN);
   /** @type {({ title: string, show: (offer: any) => unknown } | false)[]} */
   const columns = [
     { title: t("field.name"), show: (it) => h("bdi", {}, it.title || it.key) },
     { title: t("offers.row"), show: rowOf },
     { title: t("nav.changes"), show: (it) => it.change === "added" ? t("source.new") : differencesOf(it, group) },
-    shown.some((it) => it.verdict) && { title: t("facet.name.conforms"), show: (it) => verdictBadge(it.verdict === "conforms" ? "yes" : it.verdict === "violates" ? "no" : it.verdict) },
+    shown.some((it) => it.verdict) && { title: t("facet.name.conforms"), show: (it) => verdictBadge(BADGE_STATES.get(it.verdict) ?? it.verdict) },
   ];
   return shown.length > 0 && [h("h2", {}, t("offers.preview")), table(t("offers.preview"), columns.filter(Boolean), shown), rest(offers.length - shown.length)];
 }

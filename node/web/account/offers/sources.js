@@ -16,8 +16,10 @@ const tones = { good: "good", unchanged: "good", partly: "warn", failed: "bad" }
 /** @type {(source: Source) => boolean} */
 const isPending = (source) => !source.paused && Boolean(source.reading_since || !source.next || Date.parse(source.next) <= Date.now());
 /** @type {(source: Source) => HTMLElement} */
-const badge = (source) => isPending(source) ? h("span", { class: "badge" }, t("source.reading"))
-  : h("span", { class: `badge ${tones[source.result] ?? ""}` }, t(source.paused ? "changes.paused" : `source.${source.result}`));
+function badge(source) {
+  if (isPending(source)) return h("span", { class: "badge" }, t("source.reading"));
+  return h("span", { class: `badge ${tones[source.result] ?? ""}` }, t(source.paused ? "changes.paused" : `source.${source.result}`));
+}
 
 /**
  * Returns a function that draws the answer from `path`, and again while a harvest is pending.
@@ -57,7 +59,8 @@ async function openAll(page) {
     event.preventDefault();
     error.textContent = "";
     try {
-      page.go(`${HOME}/sources/${(await send("POST", path, { json: { url: url.value }, query: audience.query() })).source.name}`);
+      const { source } = await send("POST", path, { json: { url: url.value }, query: audience.query() });
+      page.go(`${HOME}/sources/${source.name}`);
     } catch (problem) {
       error.textContent = errorText(problem);
       url.setAttribute("aria-invalid", "true");

@@ -19,7 +19,8 @@ export function typeOf({ datatype = "" }) {
   const name = datatype.replace(XSD, "");
   if (/^(decimal|float|double)$/.test(name)) return "decimal";
   if (/^(\w*[iI]nteger|int|long|short)$/.test(name)) return "integer";
-  return name === "anyURI" ? "url" : name === "date" || name === "boolean" ? name : undefined;
+  if (name === "anyURI") return "url";
+  return name === "date" || name === "boolean" ? name : undefined;
 }
 
 /** @type {[RegExp, string][]} */
@@ -55,7 +56,8 @@ export function stated(field, value) {
   }
   if (type !== "integer" && type !== "decimal") return { text, datatype, error };
   text = text.replace(/\s/g, "").replace(",", ".");
-  return { text, datatype, error: (type === "integer" ? /^[+-]?\d+$/ : /^[+-]?\d+(\.\d+)?$/).test(text) ? undefined : "number" };
+  const pattern = type === "integer" ? /^[+-]?\d+$/ : /^[+-]?\d+(\.\d+)?$/;
+  return { text, datatype, error: pattern.test(text) ? undefined : "number" };
 }
 
 /**
@@ -64,7 +66,8 @@ export function stated(field, value) {
  * @type {(field: Field, value: Value) => Value[]}
  */
 export function itemsOf(field, value) {
-  const isList = value.input === "place" ? !stated(field, value).iri : /^(text keywords?|literal formats)$/.test(`${value.input} ${localName(field.property)}`);
+  const name = localName(field.property);
+  const isList = (value.input === "place" && !stated(field, value).iri) || (value.input === "text" && /^keywords?$/.test(name)) || (value.input === "literal" && name === "formats");
   if (value.before || !isList) return [value];
   return value.text.split(value.text.includes(";") ? ";" : ",").map((text) => ({ ...value, text })).filter(isFilled);
 }

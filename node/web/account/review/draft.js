@@ -39,14 +39,18 @@ export async function draftPage([verb, id = "", keyHash], pending, signal, done)
     meta ? fact("review.entry", entryName(meta, meta.key)) : fact("participant.entries", number(member.entries)),
     action === "unfreeze" && fact("review.feed_key", spokenKey(member.feed_key)));
   const isProposed = pending.review.items.some((it) => actionOf(it) === action && !it.complete && it.record.participant === id && (!meta || it.preview?.key === meta.key));
-  /* A second record with another reason would split the signatures between the two. */
-  const form = isProposed ? notice("info", h("p", {}, t("review.proposed")), h("p", {}, h("a", { href: "/account/review" }, t("account.review"))))
-    : keys.length > 0 && signingForm({
+  let form;
+  if (isProposed) {
+    /* A second record with another reason would split the signatures between the two. */
+    form = notice("info", h("p", {}, t("review.proposed")), h("p", {}, h("a", { href: "/account/review" }, t("account.review"))));
+  } else if (keys.length > 0) {
+    form = signingForm({
       path: `participants/${id}/${ofEntry ? `entries/${keyHash}/` : ""}${verb}`, keys, verb: t("review.propose"),
       reasonHint: action === "unfreeze" ? undefined : t("review.reason_public"), /* a certificate has no reason */
       above: [h("p", {}, t("review.quorum", { need: pending.charter.admit })), meta?.restricted_kind && notice("warn", h("p", {}, t("review.restricted"))), version && version.element],
       query: () => version ? { last_valid: version.control.value } : /** @type {Record<string, string>} */ ({}),
       cancel: h("a", { class: "button", href: back }, t("account.cancel")), done: (after) => done(title, after),
     });
+  }
   return { title, content: [h("h1", {}, title), obstacles(pending), h("div", { class: "card stack" }, action === "unfreeze" && member.revoked && revokedNotice(member), facts, consequence(action), form)] };
 }

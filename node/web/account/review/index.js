@@ -109,7 +109,10 @@ function itemCard(pending, item, trial, done) {
 function outcomeNotice(title, after, declined) {
   if (!after) return notice("warn", h("p", {}, t("review.CHANGED")));
   const complete = after.review.items.some((it) => it.signed && it.complete);
-  return notice("good", h("p", {}, `${title}: ${t(declined ? "review.declined" : complete ? "review.complete" : "review.signed")}`));
+  let key = "review.signed";
+  if (declined) key = "review.declined";
+  else if (complete) key = "review.complete";
+  return notice("good", h("p", {}, `${title}: ${t(key)}`));
 }
 
 /**

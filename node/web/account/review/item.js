@@ -18,7 +18,9 @@ const labelOfTrait = { name: "review.name", URL: "review.url", DID: "review.url"
  */
 export const fact = (label, value) => value ? [h("dt", {}, t(label)), h("dd", {}, value)] : [];
 const warning = (/** @type {string} */ key, tone = "warn") => notice(tone, h("p", {}, t(key)));
-const changeBadge = (/** @type {string} */ change) => h("span", { class: `badge ${change === "added" ? "good" : change === "removed" ? "bad" : "warn"}` }, t(`review.${change}`));
+/** @type {Record<string, string | undefined>} */
+const toneOfChange = { added: "good", removed: "bad" };
+const changeBadge = (/** @type {string} */ change) => h("span", { class: `badge ${toneOfChange[change] ?? "warn"}` }, t(`review.${change}`));
 const participantLink = (/** @type {string} */ id, /** @type {string} */ name) => h("a", { href: `/participants/${id}` }, name);
 
 /**
@@ -46,7 +48,11 @@ const proposalOf = (preview) => preview?.ruleset ?? preview?.issuers;
  * Whether the governor can see all that the item would put in force.
  * @param {Item} item
  */
-export const isReadable = ({ action, preview }) => action !== "section" || preview?.private !== undefined || (proposalOf(preview) ? proposalOf(preview).state === "ready" : preview?.bytes !== undefined);
+export function isReadable({ action, preview }) {
+  if (action !== "section" || preview?.private !== undefined) return true;
+  const proposal = proposalOf(preview);
+  return proposal ? proposal.state === "ready" : preview?.bytes !== undefined;
+}
 
 /**
  * A renewal may change the member's details.
@@ -100,7 +106,11 @@ function charterFacts({ record }, charter) {
 
 /** @param {Item} file */
 function ruleFile(file) {
-  const kindNames = (/** @type {string[]} */ kinds) => kinds.length ? list(kinds.map((it) => known(`kind.${it.replaceAll(" ", "_")}`) ? t(`kind.${it.replaceAll(" ", "_")}`) : it)) : t("review.all_kinds");
+  const kindName = (/** @type {string} */ kind) => {
+    const key = `kind.${kind.replaceAll(" ", "_")}`;
+    return known(key) ? t(key) : kind;
+  };
+  const kindNames = (/** @type {string[]} */ kinds) => kinds.length ? list(kinds.map(kindName)) : t("review.all_kinds");
   const replaced = file.change === "replaced", shapes = file.role === "shapes";
   return h("li", {}, h("code", {}, file.name), " ", changeBadge(file.change), file.change !== "removed" && h("div", { class: "hint" }, bytes(file.bytes),
     shapes && [" · ", rich("review.shapes", { count: h("span", {}, changed(String(file.shapes), replaced ? String(file.shapes_before) : undefined)) }),
@@ -176,7 +186,10 @@ const code = (text) => h("pre", { class: "code" }, escaped(text));
  */
 export function describe(item, charter) {
   const { record, preview } = item;
-  const facts = record.type === "certificate" ? certificateFacts(item) : record.type === "charter" ? charterFacts(item, charter) : decisionFacts(item);
+  let facts;
+  if (record.type === "certificate") facts = certificateFacts(item);
+  else if (record.type === "charter") facts = charterFacts(item, charter);
+  else facts = decisionFacts(item);
   const text = !preview?.ruleset && preview?.text && code(preview.text + (preview.cut ? " …" : ""));
   return [warnings(item), h("dl", { class: "facts" }, facts), text && preview.key ? h("details", {}, h("summary", {}, t("document.title")), text) : text,
     consequence(actionOf(item)), item.action === "admit" && contactSection(item.contact), ["admit", "readmit"].includes(item.action) && h("p", { class: "hint" }, t("review.verify"))];

@@ -69,7 +69,8 @@ export function signingForm({ path, keys, verb, above, cancel, reasonHint, query
     if (button.getAttribute("aria-disabled")) return;
     reasonField.setError(lacksReason ? t("account.required") : "");
     passphraseField.setError(passphrase.value ? "" : t("account.required"));
-    if (lacksReason || !passphrase.value) return (lacksReason ? reason : passphrase).focus();
+    if (lacksReason) return reason.focus();
+    if (!passphrase.value) return passphrase.focus();
     const body = reasonHint ? `${passphrase.value}\n${why}` : passphrase.value;
     passphrase.value = "";
     button.setAttribute("aria-disabled", "true");
