@@ -80,8 +80,10 @@ static const struct fc_shacl_constraint *unwrap_node_constraint(
     if (constraint->component != FC_SHACL_NODE || constraint->shape_count != 1)
         return constraint;
     const struct fc_shacl_shape *shape = constraint->shapes[0];
-    if (!is_single_constraint(shape) ||
-        is_one_of(shape->constraints[0].component, BIT(CLOSED) | BIT(HAS_VALUE) | PAIRS))
+    if (!is_single_constraint(shape))
+        return constraint;
+    const enum fc_shacl_component inner = shape->constraints[0].component;
+    if (!wordings[inner].value_problem || is_one_of(inner, PAIRS))
         return constraint;
     return &shape->constraints[0];
 }

@@ -2,6 +2,7 @@
 #include <stdio.h>
 
 #include "store/rdf/shacl/form_fields.h"
+#include "store/rdf/shacl/report/violation.h"
 #include "tests/unit/store/rdf/shacl/shacl_case.h"
 
 static void expect(const char *shapes, const char *data, const char *results)
@@ -278,6 +279,35 @@ static void fields_merge_the_shapes_of_a_class(void **state)
     case_finish(&c);
 }
 
+/* Checks the wording for the value :b, which fails an sh:node with these constraints. */
+static void expect_problem(const char *constraints, const struct fc_shacl_options *options,
+                           const char *words)
+{
+    char shapes[256];
+    struct fc_arena arena = {0};
+    struct fc_violation violation;
+    snprintf(shapes, sizeof shapes, ":S sh:targetNode :a; sh:property [sh:path :p; sh:node [%s]].",
+             constraints);
+    struct shacl_case c = case_compile(graph_of(shapes), NULL);
+    case_validate(&c, graph_of(":a :p :b."), options);
+    assert_int_equal(c.report.result_count, 1);
+    assert_int_equal(fc_violation_describe(c.report.results, c.data, NULL, &arena, &violation),
+                     FC_OK);
+    if (!strstr(violation.problem, words))
+        fail_msg("%s: %s", constraints, violation.problem);
+    fc_arena_finish(&arena);
+    case_finish(&c);
+}
+
+static void qualified_counts_inside_node_are_described(void **state)
+{
+    (void)state;
+    expect_problem("sh:qualifiedValueShape [sh:class :D]; sh:qualifiedMinCount 1", NULL,
+                   "is not valid here");
+    expect_problem("sh:qualifiedValueShape [sh:in (:b)]; sh:qualifiedMaxCount 0", NULL,
+                   "is not valid here");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -291,6 +321,7 @@ int main(void)
         cmocka_unit_test(an_ignored_shape_causes_no_violation_through_negation),
         cmocka_unit_test(sparql_is_reported_as_unchecked),
         cmocka_unit_test(fields_merge_the_shapes_of_a_class),
+        cmocka_unit_test(qualified_counts_inside_node_are_described),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
