@@ -188,7 +188,13 @@ static void put_value_problem(struct fc_violation_phrase *phrase,
         component == FC_SHACL_DATATYPE || is_choice_of(constraint, BIT(DATATYPE));
     const bool needs_class = component == FC_SHACL_CLASS || is_choice_of(constraint, BIT(CLASS));
 
-    if (component == FC_SHACL_XONE && result->found > 1) {
+    /* The result of an sh:node has the number of matches only in its detail, if that was kept. */
+    const struct fc_shacl_result *inner =
+        constraint == result->constraint ? result : result->details;
+
+    if (component == FC_SHACL_XONE && !inner) {
+        fc_phrase_add(phrase, "does not fit exactly one of the alternatives");
+    } else if (component == FC_SHACL_XONE && inner->found > 1) {
         fc_phrase_add(phrase, "fits more than one of the alternatives");
     } else if (needs_datatype && value->datatype.len > 0 &&
                wants_datatype(constraint, value->datatype)) {

@@ -308,6 +308,16 @@ static void qualified_counts_inside_node_are_described(void **state)
                    "is not valid here");
 }
 
+static void xone_inside_node_says_how_many_fit(void **state)
+{
+    (void)state;
+    const struct fc_shacl_options brief = {.no_details = true};
+    const char *both = "sh:xone ([sh:nodeKind sh:IRI] [sh:minLength 1])";
+    expect_problem(both, NULL, "fits more than one");
+    expect_problem(both, &brief, "does not fit exactly one");
+    expect_problem("sh:xone ([sh:in (1)] [sh:in (2)])", NULL, "fits none");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -322,6 +332,7 @@ int main(void)
         cmocka_unit_test(sparql_is_reported_as_unchecked),
         cmocka_unit_test(fields_merge_the_shapes_of_a_class),
         cmocka_unit_test(qualified_counts_inside_node_are_described),
+        cmocka_unit_test(xone_inside_node_says_how_many_fit),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
