@@ -88,8 +88,7 @@ static size_t copy_source_line(struct fc_span text, size_t line, char *out, size
 /* Cuts off the line after a URL's scheme, because a webhook's or a proxy's URL is a secret. */
 static void redact_url(char *line)
 {
-    char *scheme = strstr(line, "http");
-    char *rest = scheme ? strstr(scheme, "://") : NULL;
+    char *rest = strstr(line, "://");
     if (rest && strlen(rest) >= strlen("://..."))
         memcpy(rest, "://...", sizeof "://...");
 }

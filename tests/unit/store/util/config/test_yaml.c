@@ -201,6 +201,20 @@ static void shown_text_is_fit_for_a_line(void **state)
     assert_string_equal(out, "12345..."); /* no half letter */
 }
 
+static void syntax_errors_hide_urls_of_any_scheme(void **state)
+{
+    (void)state;
+    static const char *const texts[] = {"a: 'socks5://u:secret@h", "a: 'HTTP://u:secret@h",
+                                        "a: 'ftp://u:secret@h http://host"};
+    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
+        struct fc_yaml_node root;
+        struct fc_yaml_fault fault;
+        assert_int_equal(parse(texts[i], &root, &fault), FC_E_FORMAT);
+        assert_null(strstr(fault.text, "secret"));
+        assert_non_null(strstr(fault.text, "://..."));
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -212,6 +226,7 @@ int main(void)
         cmocka_unit_test(no_more_values_than_the_bound),
         cmocka_unit_test(depth_alone_takes_no_time),
         cmocka_unit_test(shown_text_is_fit_for_a_line),
+        cmocka_unit_test(syntax_errors_hide_urls_of_any_scheme),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
