@@ -46,7 +46,7 @@ enum fc_err fc_xml_text_from_latin(struct fc_span text, struct fc_spill_text *ou
     for (size_t i = 0; i < text.len && declaration.len > 0 && err == FC_OK; i++) {
         const uint8_t *at = text.data + i;
         uint32_t code = *at;
-        if (code == '<' && text.len - i > 5 && memcmp(at, "<?xml", 5) == 0)
+        if (code == '<' && text.len - i > 5 && memcmp(at, "<?xml", 5) == 0 && fc_ascii_space(at[5]))
             declaration =
                 find_latin_declaration(fc_span(at, text.len - i)); /* a concatenated file starts */
         if (at >= declaration.data && at < declaration.data + declaration.len)

@@ -491,6 +491,19 @@ static void units_of_two_bytes(void **state)
     fc_rdf_destroy(rdf);
 }
 
+static void latin1_may_have_a_stylesheet(void **state)
+{
+    (void)state;
+    static const char xml[] =
+        "<?xml version='1.0' encoding='ISO-8859-1'?>"
+        "<?xml-stylesheet href='a.xsl'?>" X "<d:title>B\xe4ume</d:title>" X_END;
+    struct fc_rdf_diagnostics odds = {0};
+    struct fc_rdf *rdf = read_as(FC_RDF_XML, fc_span_str(xml), NULL, &odds);
+    check_says(xml, rdf, T "d:title 'Bäume' .");
+    fc_rdf_diagnostics_finish(&odds);
+    fc_rdf_destroy(rdf);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -503,6 +516,7 @@ int main(void)
         cmocka_unit_test(an_envelope),
         cmocka_unit_test(letters_of_western_europe),
         cmocka_unit_test(units_of_two_bytes),
+        cmocka_unit_test(latin1_may_have_a_stylesheet),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
