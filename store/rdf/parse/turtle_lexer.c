@@ -93,6 +93,8 @@ bool fc_turtle_take_word(struct fc_turtle_text *lexer, const char *word, bool an
     bool follows_at_sign = lexer->at > lexer->begin && lexer->at[-1] == '@';
     if ((next == ':' && !follows_at_sign) || fc_rdf_in_name(next))
         return false;
+    if (next == '.' && code_at(lexer, skip_name(lexer, lexer->at), &next_len) == ':')
+        return false; /* a prefix such as "a.b:" */
     lexer->word = lexer->at;
     lexer->at += len;
     return true;

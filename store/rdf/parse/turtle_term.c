@@ -304,14 +304,34 @@ static enum fc_err read_number(struct fc_turtle *parser, fc_rdf_id *id)
     return err == FC_OK ? intern_bare_literal(parser, number, type, id) : err;
 }
 
+/* In "true.ex:s", the full stop ends a statement unless the prefix "true.ex" is declared. */
+static bool take_boolean(struct fc_turtle *parser, const char *word)
+{
+    struct fc_turtle_text *lexer = &parser->text;
+    if (fc_turtle_take_word(lexer, word, false))
+        return true;
+    struct fc_span rest = fc_span(lexer->at, (size_t)(lexer->end - lexer->at));
+    const size_t len = strlen(word);
+    if (rest.len <= len || rest.data[len] != '.' || memcmp(rest.data, word, len) != 0)
+        return false;
+
+    bool declared;
+    (void)find_prefix(parser, fc_span_take(&rest, ':'), &declared);
+    if (declared)
+        return false;
+    lexer->word = lexer->at;
+    lexer->at += len;
+    return true;
+}
+
 enum fc_err fc_turtle_plain(struct fc_turtle *parser, fc_rdf_id *id)
 {
     uint8_t next = fc_turtle_next(&parser->text);
     if (next && strchr("0123456789+-.", next))
         return read_number(parser, id);
-    if (fc_turtle_take_word(&parser->text, "true", false))
+    if (take_boolean(parser, "true"))
         return intern_bare_literal(parser, fc_span_str("true"), FC_XSD "boolean", id);
-    if (fc_turtle_take_word(&parser->text, "false", false))
+    if (take_boolean(parser, "false"))
         return intern_bare_literal(parser, fc_span_str("false"), FC_XSD "boolean", id);
     return fc_turtle_iri(parser, false, id);
 }

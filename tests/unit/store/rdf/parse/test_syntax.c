@@ -159,6 +159,15 @@ static void a_file_says_what_it_is(void **state)
     assert_int_equal(fc_rdf_syntax("xml"), 0);
 }
 
+static void a_prefix_may_begin_with_a_keyword(void **state)
+{
+    (void)state;
+    says_value(FC_RDF_TURTLE, "@prefix a.b: <" P ">. <//x.example/1> a.b: 1.", "1");
+    says_value(FC_RDF_TURTLE, "@prefix base.b: <//x.example/>. base.b:1 <" P "> 1.", "1");
+    says_value(FC_RDF_TURTLE, "@prefix true.b: <u:>. <//x.example/1> <" P "> true.b:c.", "u:c");
+    says_value(FC_RDF_TURTLE, "@prefix b: <//x.example/>. b:1 <" P "> true.b:2 a b:C.", "true");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -166,6 +175,7 @@ int main(void)
         cmocka_unit_test(contexts_reset_and_rebase),
         cmocka_unit_test(mistakes_are_told_with_their_place),
         cmocka_unit_test(a_file_says_what_it_is),
+        cmocka_unit_test(a_prefix_may_begin_with_a_keyword),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
