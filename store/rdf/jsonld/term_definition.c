@@ -435,8 +435,20 @@ static bool may_define(const struct fc_ld *ld, const struct fc_ld_word *symbol,
     return !*code && !fc_ld_like_keyword(symbol->name);
 }
 
-/* Compares two values, either of which may be NULL. The order of members matters. */
-static bool same_json(const struct fc_json_view *a, const struct fc_json_view *b)
+/* Spends steps, because looking up every member of an object takes quadratic time. */
+static const struct fc_json_view *find_member(struct fc_ld *ld, const struct fc_json_view *object,
+                                              struct fc_span name)
+{
+    for (const struct fc_json_view *at = object->first; at && ld->steps > 0; at = at->next) {
+        if (fc_span_eq(at->name, name))
+            return at;
+        fc_ld_spend_unchecked(ld, 1);
+    }
+    return NULL;
+}
+
+/* Compares two values, either of which may be NULL. Members may be in any order. */
+static bool same_json(struct fc_ld *ld, const struct fc_json_view *a, const struct fc_json_view *b)
 {
     if (a == b || !a || !b || a->kind != b->kind)
         return a == b;
@@ -445,7 +457,11 @@ static bool same_json(const struct fc_json_view *a, const struct fc_json_view *b
     if (a->kind != FC_JSON_ARRAY && a->kind != FC_JSON_OBJECT)
         return a->kind == FC_JSON_NULL || fc_span_eq(a->text, b->text);
     const struct fc_json_view *x = a->first, *y = b->first;
-    while (x && y && fc_span_eq(x->name, y->name) && same_json(x, y)) {
+    while (x && y) {
+        const struct fc_json_view *match =
+            fc_span_eq(x->name, y->name) ? y : find_member(ld, b, x->name);
+        if (!same_json(ld, x, match))
+            return false;
         x = x->next;
         y = y->next;
     }
@@ -458,14 +474,14 @@ static bool same_iri(const struct fc_ld_iri *a, const struct fc_ld_iri *b)
 }
 
 /* Whether two definitions are equal apart from @protected. */
-static bool same_term(const struct fc_ld_term *a, const struct fc_ld_term *b)
+static bool same_term(struct fc_ld *ld, const struct fc_ld_term *a, const struct fc_ld_term *b)
 {
     return same_iri(&a->iri, &b->iri) && same_iri(&a->type, &b->type) &&
            fc_span_eq(a->language, b->language) && fc_span_eq(a->index, b->index) &&
            fc_span_eq(a->nest, b->nest) && a->direction == b->direction &&
            a->has_language == b->has_language && a->has_direction == b->has_direction &&
            a->prefix == b->prefix && a->reverse == b->reverse && a->container == b->container &&
-           same_json(a->context, b->context);
+           same_json(ld, a->context, b->context);
 }
 
 /* Replaces the definition `previous` with `term`, and updates the context's summary of its terms.
@@ -523,7 +539,7 @@ enum fc_err fc_ld_define(struct fc_ld *ld, const struct fc_ld_local *local,
 
     const struct fc_ld_term *term = def.dropped ? NULL : def.term;
     if (!local->override && previous && previous->protect) {
-        if (!term || !same_term(term, previous))
+        if (!term || !same_term(ld, term, previous))
             err = fc_ld_warn(ld, FC_LD_PROTECTED_REDEFINITION, symbol->name, symbol->entry->at,
                              "an earlier context protects this term: that definition is kept");
         term = previous;

@@ -319,6 +319,22 @@ static void costly_texts_are_read_or_refused(void **state)
     }
 }
 
+#define SCOPED(terms) "{\"@protected\":true,\"t\":{\"@id\":\"u:t\",\"@context\":{" terms "}}}"
+#define REDEFINED(terms)                                                                           \
+    "{\"@context\":[" SCOPED("\"a\":\"u:a\",\"b\":\"u:b\"") "," SCOPED(terms) "],\"t\":1}"
+
+static void protected_terms_ignore_member_order(void **state)
+{
+    (void)state;
+    struct seen seen = {0};
+    struct fc_ld *ld = reader(&seen, false);
+    const char *same = REDEFINED("\"b\":\"u:b\",\"a\":\"u:a\"");
+    const char *other = REDEFINED("\"b\":\"u:a\",\"a\":\"u:b\"");
+    assert_int_equal(read_text(ld, &seen, fc_span_str(same)), FC_OK);
+    assert_int_equal(read_text(ld, &seen, fc_span_str(other)), FC_E_FORMAT);
+    fc_ld_destroy(ld);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -326,6 +342,7 @@ int main(void)
         cmocka_unit_test(contexts_are_asked_for_once),
         cmocka_unit_test(faults_have_code_and_place),
         cmocka_unit_test(costly_texts_are_read_or_refused),
+        cmocka_unit_test(protected_terms_ignore_member_order),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
