@@ -54,7 +54,23 @@ static void put_escaped(struct writer *writer, struct fc_span text)
     fc_buf_escape(writer->text, text, escape);
 }
 
-/* The suffix of an IRI that can be a local name; empty if there is none. */
+/* The longest suffix of an IRI that is an XML name in any script; empty if there is none. */
+static struct fc_span unicode_local_of(struct fc_span iri)
+{
+    size_t start = iri.len;
+    unsigned len;
+    for (size_t at = 0; at < iri.len; at += len) {
+        const uint32_t code = fc_rdf_code(fc_span(iri.data + at, iri.len - at), &len);
+        if (code != '.' && !fc_rdf_in_name(code))
+            start = iri.len;
+        else if (start == iri.len && (code == '_' || fc_rdf_begins_name(code)))
+            start = at;
+    }
+    return fc_span(iri.data + start, iri.len - start);
+}
+
+/* The suffix of an IRI that can be a local name; empty if there is none. ASCII is preferred,
+ * because XML parsers differ in which other characters they allow. */
 static struct fc_span local_of(struct fc_span iri)
 {
     size_t at = iri.len;
@@ -63,7 +79,7 @@ static struct fc_span local_of(struct fc_span iri)
         at--;
     while (at < iri.len && !fc_ascii_letter(iri.data[at]) && iri.data[at] != '_')
         at++;
-    return fc_span(iri.data + at, iri.len - at);
+    return at < iri.len ? fc_span(iri.data + at, iri.len - at) : unicode_local_of(iri);
 }
 
 /* rdf: names that have a syntactic meaning as element names. */

@@ -504,6 +504,22 @@ static void latin1_may_have_a_stylesheet(void **state)
     fc_rdf_destroy(rdf);
 }
 
+static void xml_properties_may_end_in_any_letter(void **state)
+{
+    (void)state;
+    static const char turtle[] = T "<http://e/café> 'x'; <http://e/1名前> 'y' .";
+    struct fc_buf xml = {0};
+    struct fc_rdf *rdf = read_as(FC_RDF_TURTLE, fc_span_str(turtle), NULL, NULL);
+    assert_int_equal(fc_rdf_xml_open(&xml), FC_OK);
+    assert_int_equal(fc_rdf_xml_nodes(rdf, 0, &xml), FC_OK);
+    fc_buf_append(&xml, FC_RDF_XML_CLOSE, strlen(FC_RDF_XML_CLOSE));
+    struct fc_rdf *again = read_as(FC_RDF_XML, fc_buf_span(&xml), NULL, NULL);
+    check_says(turtle, again, turtle);
+    fc_rdf_destroy(again);
+    fc_rdf_destroy(rdf);
+    fc_buf_finish(&xml);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -517,6 +533,7 @@ int main(void)
         cmocka_unit_test(letters_of_western_europe),
         cmocka_unit_test(units_of_two_bytes),
         cmocka_unit_test(latin1_may_have_a_stylesheet),
+        cmocka_unit_test(xml_properties_may_end_in_any_letter),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
