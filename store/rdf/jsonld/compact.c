@@ -574,21 +574,23 @@ enum fc_err fc_ld_compact(struct fc_ld *ld, const struct fc_ld_items *items, str
                           struct fc_buf *out)
 {
     struct fc_ld_context *active;
-    struct fc_ld_out *top, *context_member;
-    const struct fc_json_view *parsed;
+    struct fc_ld_out *top;
+    const struct fc_json_view *parsed = NULL; /* stays NULL if `context` is empty */
     enum fc_err err = fc_ld_context_given(ld, context, &active, &parsed);
     if (err == FC_OK)
         err = compact_top(ld, active, items, &top);
     if (err != FC_OK)
         return err;
 
-    context_member = fc_ld_out_new(ld, FC_LD_OUT_VIEW);
-    if (!context_member)
-        return fc_ld_no_memory(ld);
-    context_member->view = parsed;
-    context_member->name = fc_span_str("@context");
-    context_member->next = top->first; /* it is written first */
-    top->first = context_member;
+    if (parsed) {
+        struct fc_ld_out *context_member = fc_ld_out_new(ld, FC_LD_OUT_VIEW);
+        if (!context_member)
+            return fc_ld_no_memory(ld);
+        context_member->view = parsed;
+        context_member->name = fc_span_str("@context");
+        context_member->next = top->first; /* it is written first */
+        top->first = context_member;
+    }
     fc_ld_out_write(top, out);
     return fc_buf_check(out);
 }

@@ -122,11 +122,28 @@ static void an_iri_that_no_text_would_say(void **state)
     fc_ld_destroy(ld);
 }
 
+static void an_absent_context_is_not_written(void **state)
+{
+    (void)state;
+    const struct fc_ld_options options = {0};
+    const struct fc_span text = fc_span_str("{\"u:a\":1}");
+    struct fc_buf out = {0};
+    const struct fc_ld_items *items;
+    struct fc_ld *ld;
+    assert_int_equal(fc_ld_create(&options, &ld), FC_OK);
+    assert_int_equal(fc_ld_expand(ld, text, NULL, &items), FC_OK);
+    assert_int_equal(fc_ld_compact(ld, items, fc_span(NULL, 0), &out), FC_OK);
+    assert_true(fc_span_eq(fc_buf_span(&out), text));
+    fc_buf_finish(&out);
+    fc_ld_destroy(ld);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(compacted),
         cmocka_unit_test(an_iri_that_no_text_would_say),
+        cmocka_unit_test(an_absent_context_is_not_written),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
