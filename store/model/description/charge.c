@@ -32,6 +32,7 @@ struct unit {
     const struct fc_code *term; /* what `counted` is; may be NULL */
     const char *period;
     uint32_t periods;
+    bool is_fractional; /* as in "1.5 months": `counted` then includes the period */
 };
 
 static bool is_separator(uint8_t c)
@@ -58,6 +59,13 @@ static uint32_t parse_period_count(struct fc_span text)
     return valid ? (uint32_t)number : 0;
 }
 
+static bool is_fractional_count(struct fc_span text)
+{
+    double number;
+    return fc_decimal_read(text, &number) && number > 0 && number <= PERIODS_MAX &&
+           number > (uint32_t)number;
+}
+
 /* Reads an ISO 8601 duration of one part, such as "P3M" or "PT1H", in either case. */
 static bool read_duration(struct fc_span text, struct unit *out)
 {
@@ -68,11 +76,13 @@ static bool read_duration(struct fc_span text, struct unit *out)
     const bool is_time = fc_ascii_begins(text, "PT");
     const size_t prefix_len = is_time ? 2 : 1;
     const char *letter = strchr(letters, text.data[text.len - 1] | 0x20); /* in lower case */
-    const uint32_t count =
-        parse_period_count(fc_span(text.data + prefix_len, text.len - prefix_len - 1));
+    const struct fc_span number = fc_span(text.data + prefix_len, text.len - prefix_len - 1);
+    const uint32_t count = parse_period_count(number);
     if (!letter || count == 0 || is_time != (*letter == 'h'))
         return false;
     *out = (struct unit){.period = periods[letter - letters], .periods = count};
+    if (is_fractional_count(number))
+        *out = (struct unit){.counted = text, .period = out->period, .is_fractional = true};
     return true;
 }
 
@@ -116,9 +126,12 @@ static struct unit read_unit(struct fc_span text)
     struct fc_span rest = text;
     const struct fc_code *last = find_price_term(take_last_word(&rest));
     if (is_in_family(last, "period")) {
+        const struct fc_span whole = without_prepositions(text);
         text = rest;
-        unit = (struct unit){.period = last->code,
-                             .periods = parse_period_count(take_last_word(&rest))};
+        const struct fc_span number = take_last_word(&rest);
+        if (is_fractional_count(number))
+            return (struct unit){.counted = whole, .period = last->code, .is_fractional = true};
+        unit = (struct unit){.period = last->code, .periods = parse_period_count(number)};
         if (unit.periods > 0)
             text = rest;
         else
@@ -185,7 +198,8 @@ static const char *written_unit_of(struct fc_describer *describer, const struct 
     if (period &&
         parse_period_count(fc_span_str(period)) > 0) /* the length of a contract, in `unit` */
         period = NULL;
-    if (period && periods && parse_period_count(fc_span_str(periods)) > 1)
+    if (period && periods &&
+        (parse_period_count(fc_span_str(periods)) > 1 || is_fractional_count(fc_span_str(periods))))
         period = fc_desc_printf(describer, "%s %.*s", periods, UNIT_BYTES, period);
 
     /* The quantity supplies whichever of unit and period is missing. If `unit` is really a period
@@ -299,7 +313,7 @@ static enum fc_charge_type implied_type(const struct unit *unit)
 {
     if (is_in_family(unit->term, "type"))
         return type_of(unit->term);
-    if (unit->counted.len > 0 && !is_in_family(unit->term, "item"))
+    if (unit->counted.len > 0 && !unit->is_fractional && !is_in_family(unit->term, "item"))
         return FC_CHARGE_USAGE;
     return unit->period ? FC_CHARGE_RECURRING : FC_CHARGE_UNSTATED;
 }
@@ -318,7 +332,7 @@ void fc_desc_charge_complete(struct fc_describer *describer, struct fc_desc_char
 
     if (charge->type == FC_CHARGE_UNSTATED)
         charge->type = implied_type(&unit);
-    charge->period = unit.period;
+    charge->period = unit.is_fractional ? NULL : unit.period;
     charge->periods = unit.periods;
     charge->per = comparable_unit(&unit);
     if (is_in_family(unit.term, "measure") || (unit.term && strcmp(unit.term->code, "user") == 0))

@@ -1,0 +1,46 @@
+/* Billing periods, file sizes and language tags, as the description reads them. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdio.h>
+
+#include <cmocka.h>
+
+#include "store/model/description/document.h"
+
+/* `members` is JSON that is written with apostrophes for quotation marks. */
+static void describe(const char *members, struct fc_document *document)
+{
+    char json[512];
+    struct fc_error fault;
+    (void)snprintf(json, sizeof json, "{'@id':'urn:x',%s}", members);
+    for (char *at = json; *at; at++)
+        if (*at == '\'')
+            *at = '"';
+    assert_int_equal(fc_document_describe(fc_span_str(json), document, &fault), FC_OK);
+}
+
+static void fractional_periods_are_kept_as_written(void **state)
+{
+    (void)state;
+    struct fc_document document;
+    describe("'@type':'ServiceOffering','price':'3','currency':'EUR','unitText':'1.5 months'",
+             &document);
+    assert_int_equal(document.about.plans.count, 1);
+    const struct fc_desc_charge *charge = document.about.plans.items[0].charges;
+    assert_int_equal(charge->per, FC_PER_OTHER);
+    assert_int_equal(charge->type, FC_CHARGE_RECURRING);
+    assert_null(charge->period);
+    assert_string_equal(charge->unit, "1.5 months");
+    fc_document_finish(&document);
+    assert_int_equal(fc_price_unit_find(fc_span_str("P1.5M")), FC_PER_OTHER);
+    assert_int_equal(fc_price_unit_find(fc_span_str("1.0 months")), FC_PER_MONTH);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(fractional_periods_are_kept_as_written),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
