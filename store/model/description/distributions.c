@@ -6,11 +6,43 @@
 #include "store/model/document/text.h"
 #include "store/util/ascii.h"
 
+/* Whether the first word of `text` is `prefix`, alone or followed by a name for bytes. */
+static bool is_byte_unit(const char *text, const char *prefix)
+{
+    static const char *const names[] = {"",  "b",     "bs",     "byte", "bytes",
+                                        "o", "octet", "octets", "t",    NULL};
+    if (!fc_ascii_begins(fc_span_str(text), prefix))
+        return false;
+    text += strlen(prefix);
+    size_t len = 0;
+    while (fc_ascii_letter(text[len]) || (uint8_t)text[len] >= 0x80)
+        len++;
+    return fc_ascii_is_one_of(fc_span(text, len), names);
+}
+
+/* Reads a unit such as "MB", "KiB", "kilobytes", the French "Mo" or the Finnish "Mt". Returns 0 for
+ * any other word. */
+static double bytes_per_unit(const char *text)
+{
+    static const struct {
+        const char *symbol, *name;
+        double bytes;
+    } prefixes[] = {
+        {"k", "kilo", 1e3},     {"m", "mega", 1e6},     {"g", "giga", 1e9},
+        {"t", "tera", 1e12},    {"p", "peta", 1e15},    {"m", "méga", 1e6},
+        {"t", "téra", 1e12},    {"ki", "kibi", 0x1p10}, {"mi", "mebi", 0x1p20},
+        {"gi", "gibi", 0x1p30}, {"ti", "tebi", 0x1p40}, {"pi", "pebi", 0x1p50},
+    };
+    for (size_t i = 0; i < sizeof prefixes / sizeof prefixes[0]; i++)
+        if (is_byte_unit(text, prefixes[i].symbol) || is_byte_unit(text, prefixes[i].name))
+            return prefixes[i].bytes;
+    return fc_ascii_letter(*text) && is_byte_unit(text, "") ? 1 : 0;
+}
+
 /* Parses "1048576", "1.5 MB", "12,5 KiB" or "1.0E6" as bytes. Returns 0 if the text is not a
  * size. */
 static uint64_t parse_size(const char *text)
 {
-    static const char prefixes[] = "kmgtp";
     double size = 0;
     if (!text)
         return 0;
@@ -31,15 +63,8 @@ static uint64_t parse_size(const char *text)
     }
 
     text += strspn(text, " ");
-    const int unit = *text | 0x20; /* in lower case */
-    const char *prefix = fc_ascii_letter(*text) ? strchr(prefixes, unit) : NULL;
-    if (prefix) {
-        const int factor = text[1] == 'i' ? 1024 : 1000;
-        for (ptrdiff_t power = prefix - prefixes + 1; power > 0; power--)
-            size *= factor;
-    } else if (*text != '\0' && unit != 'b') {
-        return 0;
-    }
+    if (*text != '\0')
+        size *= bytes_per_unit(text);
     /* Round to the nearest byte. Twice the size must fit into 64 bits. */
     return size < 9e18 ? (uint64_t)((2 * size) + 1) / 2 : 0;
 }

@@ -37,10 +37,36 @@ static void fractional_periods_are_kept_as_written(void **state)
     assert_int_equal(fc_price_unit_find(fc_span_str("1.0 months")), FC_PER_MONTH);
 }
 
+static void sizes_need_a_unit_of_bytes(void **state)
+{
+    (void)state;
+    static const struct {
+        const char *text;
+        uint64_t bytes;
+    } rows[] = {
+        {"12 pages", 0}, {"3 tables", 0},       {"2 books", 0},       {"5 min", 0},
+        {"7", 7},        {"7 Bytes", 7},        {"2k", 2000},         {"2 Ko", 2000},
+        {"2 KiB", 2048}, {"2 kilobytes", 2000}, {"2 kB (zip)", 2000}, {"1 mebibyte", 1048576},
+    };
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        char members[256];
+        struct fc_document document;
+        (void)snprintf(members, sizeof members,
+                       "'@type':'dcat:Dataset','dcat:distribution':"
+                       "{'dcat:downloadURL':'https://a.example/s','dcat:byteSize':'%s'}",
+                       rows[i].text);
+        describe(members, &document);
+        assert_int_equal(document.about.distribution_count, 1);
+        assert_int_equal(document.about.distributions[0].bytes, rows[i].bytes);
+        fc_document_finish(&document);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(fractional_periods_are_kept_as_written),
+        cmocka_unit_test(sizes_need_a_unit_of_bytes),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
