@@ -71,7 +71,7 @@ const char *fc_desc_language_tag(struct fc_describer *describer, const char *tag
 
     /* A region in upper case ("BR"), or a script with an initial capital ("Latn"). */
     size_t subtag_len = *rest ? strcspn(rest + 1, "-_") : 0;
-    if (subtag_len >= 2 && subtag_len <= 4) {
+    if (subtag_len >= 2 && subtag_len <= 4 && strspn(rest + 1, FC_ASCII_ALNUM) == subtag_len) {
         out[len++] = '-';
         for (size_t i = 0; i < subtag_len; i++) {
             char c = rest[1 + i];

@@ -62,11 +62,22 @@ static void sizes_need_a_unit_of_bytes(void **state)
     }
 }
 
+static void malformed_language_subtags_are_dropped(void **state)
+{
+    (void)state;
+    struct fc_document document;
+    describe("'@type':'dcat:Dataset','dct:title':{'value':'Flüsse','language':'de-ä'}", &document);
+    assert_int_equal(document.about.titles.count, 1);
+    assert_string_equal(document.about.titles.items[0].language, "de");
+    fc_document_finish(&document);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(fractional_periods_are_kept_as_written),
         cmocka_unit_test(sizes_need_a_unit_of_bytes),
+        cmocka_unit_test(malformed_language_subtags_are_dropped),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
