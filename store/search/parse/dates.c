@@ -48,9 +48,11 @@ static bool to_epoch_day(int32_t year, int32_t month, int32_t day_of_month, int3
 static bool months_to_days(int32_t year, int32_t first_month, int32_t last_month, int32_t *first,
                            int32_t *last)
 {
-    const int32_t next_year = last_month == 12 ? year + 1 : year;
-    const int32_t next_month = last_month == 12 ? 1 : last_month + 1;
-    if (!to_epoch_day(year, first_month, 1, first) || !to_epoch_day(next_year, next_month, 1, last))
+    if (!to_epoch_day(year, first_month, 1, first))
+        return false;
+    if (last_month == 12)
+        return to_epoch_day(year, 12, 31, last);
+    if (!to_epoch_day(year, last_month + 1, 1, last))
         return false;
     --*last;
     return true;

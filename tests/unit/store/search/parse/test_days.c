@@ -58,11 +58,22 @@ static void what_is_no_day_is_not(void **state)
     }
 }
 
+static void the_year_9999_is_read(void **state)
+{
+    (void)state;
+    int32_t first, last;
+    assert_true(fc_days_read(fc_span_str("9999"), &first, &last));
+    assert_int_equal(last, day("9999-12-31"));
+    assert_true(fc_days_read(fc_span_str("9999-12"), &first, &last));
+    assert_int_equal(last, day("9999-12-31"));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(what_people_write_is_read),
         cmocka_unit_test(what_is_no_day_is_not),
+        cmocka_unit_test(the_year_9999_is_read),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
