@@ -32,6 +32,8 @@ static bool split_range(struct fc_span text, struct ends *out)
     const struct fc_span value =
         trim_spaces(fc_span(text.data + operator_len, text.len - operator_len));
     const bool or_equal = operator_len == 2 && text.data[1] == '=';
+    if (operator_len == 2 && !or_equal && text.data[0] != text.data[1])
+        return false; /* such as "=>" or "<>" */
 
     *out = (struct ends){.low = value, .high = value};
     if (text.data[0] == '>') {

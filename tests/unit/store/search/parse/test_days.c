@@ -8,6 +8,7 @@
 
 #include "store/index/postings/priv.h"
 #include "store/search/parse/dates.h"
+#include "store/search/parse/ranges.h"
 
 static int32_t day(const char *text)
 {
@@ -68,12 +69,27 @@ static void the_year_9999_is_read(void **state)
     assert_int_equal(last, day("9999-12-31"));
 }
 
+static void unknown_comparisons_are_rejected(void **state)
+{
+    (void)state;
+    int32_t low, high;
+    assert_false(fc_range_days(fc_span_str("=>2020"), &low, &high));
+    assert_false(fc_range_days(fc_span_str("=<2020"), &low, &high));
+    assert_false(fc_range_days(fc_span_str("<>2020"), &low, &high));
+    assert_false(fc_range_days(fc_span_str("><2020"), &low, &high));
+    assert_true(fc_range_days(fc_span_str(">=2020"), &low, &high));
+    assert_true(fc_range_days(fc_span_str("<=2020"), &low, &high));
+    assert_true(fc_range_days(fc_span_str("==2020"), &low, &high));
+    assert_true(fc_range_days(fc_span_str("=2020"), &low, &high));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(what_people_write_is_read),
         cmocka_unit_test(what_is_no_day_is_not),
         cmocka_unit_test(the_year_9999_is_read),
+        cmocka_unit_test(unknown_comparisons_are_rejected),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
