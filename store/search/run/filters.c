@@ -139,9 +139,12 @@ static bool area_intersects(struct fc_span area, const void *ctx)
 static enum fc_err keep_with_area(struct fc_search_run *run, const struct fc_column_box *box,
                                   struct fc_docs *docs)
 {
-    struct fc_docs *unconfirmed = fc_docs_create(), *covering = fc_docs_create();
+    struct fc_docs *unconfirmed = fc_docs_create();
+    if (!unconfirmed)
+        return FC_E_NOMEM;
+    struct fc_docs *covering = fc_docs_create();
     enum fc_err err = FC_E_NOMEM;
-    if (unconfirmed && covering)
+    if (covering)
         err = fc_run_filter_term(run, FC_FILTER_AREA, (struct fc_span){0}, unconfirmed);
     fc_docs_and(unconfirmed, docs);
     if (err == FC_OK && fc_docs_count(unconfirmed) > 0)
