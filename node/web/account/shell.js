@@ -8,7 +8,7 @@ import { conditionsSection } from "./conditions.js";
 import { problemText } from "./form.js";
 import { currentSession, refresh, request, sessionEvents } from "./request.js";
 import "./session.js";
-import { signInForm, tabs } from "./sign_in.js";
+import { signInForm, signInChannel } from "./sign_in.js";
 
 /**
  * @typedef {import("./request.js").Session} Session
@@ -172,7 +172,7 @@ export async function open(context) {
   if (!session.signed_in && !openToAll) return showSignIn(context, session);
   if (session.signed_in) {
     kept.set("signed-out", null);
-    tabs.postMessage("signed in");
+    signInChannel.postMessage("signed in");
     const before = swapReturnAddress();
     if (before && !name) go(before, { instead: true });
   }

@@ -6,7 +6,7 @@ import { field, problemText } from "./form.js";
 import { currentSession, refresh, signInWithToken } from "./request.js";
 
 /** Tells other tabs of a sign-in. */
-export const tabs = new BroadcastChannel("fedcat-session");
+export const signInChannel = new BroadcastChannel("fedcat-session");
 
 /** @param {() => void} done */
 function tokenForm(done) {
@@ -47,28 +47,28 @@ export function signInForm(done, { newTab = false } = {}) {
 }
 
 /** @type {Promise<void> | undefined} */
-let asking;
+let dialogClosed;
 
 /** Shows one dialog for all waiting requests. Resolves when it closes, with or without a sign-in. */
 export function askToSignIn() {
-  asking ??= new Promise((resolve) => {
+  dialogClosed ??= new Promise((resolve) => {
     const dialog = /** @type {HTMLDialogElement} */ (h("dialog", { class: "account", "aria-labelledby": "expired-title" }));
     const close = () => dialog.close(), listening = new AbortController();
     const check = () => refresh().then((session) => { if (session.signed_in) close(); }, () => {});
     dialog.append(h("div", { class: "stack" }, h("h2", { id: "expired-title" }, t("account.expired.title")), h("p", {}, t("account.expired.text")),
       signInForm(close, { newTab: true }),
       h("div", { class: "actions" }, h("button", { class: "button", type: "button", on: { click: close } }, t("account.cancel")))));
-    tabs.addEventListener("message", check, { signal: listening.signal });
+    signInChannel.addEventListener("message", check, { signal: listening.signal });
     addEventListener("focus", check, { signal: listening.signal });
     addEventListener("popstate", close, { signal: listening.signal });
     dialog.addEventListener("close", () => {
       listening.abort();
       dialog.remove();
-      asking = undefined;
+      dialogClosed = undefined;
       resolve();
     });
     document.body.append(dialog);
     dialog.showModal();
   });
-  return asking;
+  return dialogClosed;
 }

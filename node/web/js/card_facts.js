@@ -5,16 +5,16 @@ import { known, t } from "./i18n.js";
 import { cardCertificate } from "./rows.js";
 /** @import { Content, Hit } from "../types.js" */
 
-const LONG = 40;
+const NAME_LENGTH_MAX = 40;
 /** @type {(text: string) => string} */
-const short = (text) => text.length > LONG ? `${text.slice(0, LONG - 1)}…` : text;
+const truncate = (text) => text.length > NAME_LENGTH_MAX ? `${text.slice(0, NAME_LENGTH_MAX - 1)}…` : text;
 
 /**
  * Up to `n` of the names. If there are more, the last one says how many were left out.
  * @type {(names: string[], n: number) => string[]}
  */
-const firstOf = (names, n) => {
-  const named = names.filter((it) => !isLink(it)).map(short); /* a URL alone tells the reader nothing */
+const firstNames = (names, n) => {
+  const named = names.filter((it) => !isLink(it)).map(truncate); /* a URL alone tells the reader nothing */
   return named.length > n ? [...named.slice(0, n - 1), t("card.labels", { label: named[n - 1], n: named.length - n })] : named;
 };
 
@@ -25,9 +25,9 @@ const firstOf = (names, n) => {
  */
 export function cardFacts({ rows = [], facts = {}, formats = [], licenses = [] }) {
   const access = facts.access_rights;
-  const words = [...rows.flatMap((row) => row.card ?? []), ...firstOf(licenses.map(licenseWord), 2),
+  const words = [...rows.flatMap((row) => row.card ?? []), ...firstNames(licenses.map(licenseWord), 2),
     access && access !== "PUBLIC" && known(`access.${access}`) && t(`access.${access}`)].filter(Boolean);
-  const items = [...firstOf(formats, 5).map((it) => h("li", { class: "format" }, it)), ...words.map((it) => h("li", {}, it))];
+  const items = [...firstNames(formats, 5).map((it) => h("li", { class: "format" }, it)), ...words.map((it) => h("li", {}, it))];
   const certificates = rows.flatMap((row) => row.card_items ?? []).map(cardCertificate);
   return [certificates.length > 0 && h("ul", { class: "certificates" }, certificates), items.length > 0 && h("ul", { class: "deciding" }, items)];
 }

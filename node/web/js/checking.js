@@ -10,7 +10,7 @@ import { Follower } from "./proof/follow.js";
 
 /** @typedef {"checked" | "missing" | "invalid"} Mark */
 
-const REMEMBERED = 1000;
+const CACHE_SIZE_MAX = 1000;
 /** @type {Partial<Record<Verdict, Mark>>} */
 const marks = { checked: "checked", missing: "missing", altered: "invalid", foreign: "invalid", contested: "invalid", refused: "invalid" };
 const tones = { checked: "good", missing: "warn", invalid: "bad" };
@@ -19,14 +19,14 @@ const tones = { checked: "good", missing: "warn", invalid: "bad" };
  * Caches results, because every proof repeats the governors' signatures.
  * @returns {Verify}
  */
-function verifyOnce() {
+function cachingVerifier() {
   /** @type {Map<string, boolean>} */
-  const answers = new Map();
+  const cache = new Map();
   return (...signed) => {
     const name = signed.map(toHex).join();
-    if (answers.size > REMEMBERED) answers.clear();
-    const answer = answers.get(name) ?? verify(...signed);
-    answers.set(name, answer);
+    if (cache.size > CACHE_SIZE_MAX) cache.clear();
+    const answer = cache.get(name) ?? verify(...signed);
+    cache.set(name, answer);
     return answer;
   };
 }
@@ -35,14 +35,14 @@ function verifyOnce() {
  * The operations as a string, for comparison.
  * @type {(ops?: { op: string, key: string, status?: string }[]) => string | undefined}
  */
-const brief = (ops) => JSON.stringify(ops?.map(({ op, key, status }) => [op, key, status]));
+const summariseOps = (ops) => JSON.stringify(ops?.map(({ op, key, status }) => [op, key, status]));
 /**
  * Whether the unsigned summary that the page displays matches the signed bytes. It gives the time in whole
  * seconds.
- * @type {(change: Change, told: Told) => boolean}
+ * @type {(change: Change, result: Told) => boolean}
  */
-const isShown = ({ participant, feed }, told) => participant === told.participant && !!feed && feed.version === told.version && told.timeMs !== undefined &&
-  Date.parse(feed.signed ?? "") === told.timeMs - told.timeMs % 1000 && brief(feed.ops ?? undefined) === brief(told.ops);
+const matchesSigned = ({ participant, feed }, result) => participant === result.participant && !!feed && feed.version === result.version && result.timeMs !== undefined &&
+  Date.parse(feed.signed ?? "") === result.timeMs - result.timeMs % 1000 && summariseOps(feed.ops ?? undefined) === summariseOps(result.ops);
 
 export class Checking {
   /**
@@ -50,7 +50,7 @@ export class Checking {
    * @param {AbortSignal} signal
    */
   constructor(federation, signal) {
-    this.follower = new Follower(federation, { verify: verifyOnce() });
+    this.follower = new Follower(federation, { verify: cachingVerifier() });
     this.signal = signal;
     /** @type {Promise<unknown>} */
     this.last = Promise.resolve();
@@ -61,23 +61,23 @@ export class Checking {
    * @param {Change} change
    * @returns {Promise<Told>}
    */
-  async #take(change) {
-    const told = this.follower.take(change);
-    if (told.verdict !== "unproven") return told;
-    const proof = await getBytes(`/v1/participants/${told.participant}/proof`, { signal: this.signal, query: [["key", "x"]] }).catch(() => undefined);
-    return proof ? this.follower.take(change, proof.bytes) : told;
+  async #follow(change) {
+    const result = this.follower.take(change);
+    if (result.verdict !== "unproven") return result;
+    const proof = await getBytes(`/v1/participants/${result.participant}/proof`, { signal: this.signal, query: [["key", "x"]] }).catch(() => undefined);
+    return proof ? this.follower.take(change, proof.bytes) : result;
   }
 
   /**
    * @param {Change} change
    * @returns {Promise<Mark | undefined>}
    */
-  async #mark(change) {
-    const told = await this.#take(change);
+  async #markOf(change) {
+    const result = await this.#follow(change);
     if (change.type !== "head") return undefined; /* only needed for the follower to track the governors */
     /* Earlier changes are not expected for the first change seen of a feed. */
-    const mark = told.verdict === "missing" && !told.after ? "checked" : marks[told.verdict];
-    return mark && mark !== "invalid" && !isShown(change, told) ? "invalid" : mark;
+    const mark = result.verdict === "missing" && !result.after ? "checked" : marks[result.verdict];
+    return mark && mark !== "invalid" && !matchesSigned(change, result) ? "invalid" : mark;
   }
 
   /**
@@ -86,7 +86,7 @@ export class Checking {
    * @returns {Promise<HTMLElement | undefined>}
    */
   badge(change) {
-    const mark = this.last.then(() => this.#mark(change));
+    const mark = this.last.then(() => this.#markOf(change));
     this.last = mark.catch(() => {});
     return mark.then((word) => word && h("span", { class: `badge ${tones[word]}` }, icon(word === "checked" ? "check" : "warn"), t(`changes.${word}`)));
   }

@@ -6,9 +6,9 @@ import { number } from "./i18n.js";
  * Escapes values that a spreadsheet would run as formulas (OWASP, CSV injection), including full-width forms.
  * @type {(text: string) => string}
  */
-const safe = (text) => /^[\s]*[=+\-@\t\r\uff1d\uff0b\uff0d\uff20]/.test(text) ? `'${text}` : text;
+const escapeFormula = (text) => /^[\s]*[=+\-@\t\r\uff1d\uff0b\uff0d\uff20]/.test(text) ? `'${text}` : text;
 /** @type {(value: unknown) => string} */
-const cell = (value) => `"${safe(String(value ?? "")).replaceAll('"', '""')}"`;
+const quoteCell = (value) => `"${escapeFormula(String(value ?? "")).replaceAll('"', '""')}"`;
 
 /**
  * In locales with a decimal comma, spreadsheets separate columns with semicolons.
@@ -17,7 +17,7 @@ const cell = (value) => `"${safe(String(value ?? "")).replaceAll('"', '""')}"`;
  */
 export function csvOf(lines) {
   const separator = number(1.5).includes(",") ? ";" : ",";
-  return `\ufeff${lines.map((cells) => `${cells.map(cell).join(separator)}\r\n`).join("")}`;
+  return `\ufeff${lines.map((cells) => `${cells.map(quoteCell).join(separator)}\r\n`).join("")}`;
 }
 
 /** @type {(text: string, name: string) => void} */

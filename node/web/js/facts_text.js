@@ -9,15 +9,15 @@ import { date, primary, readerLanguages, t } from "./i18n.js";
  * The text in the first of the reader's languages that has one, else in English, else in the document's own,
  * else an untagged one, else the first. The server's fc_desc_text_for does the same.
  * @param {Text[]} [texts]
- * @param {string} [own] the document's language
+ * @param {string} [documentLanguage] the document's language
  * @returns {{ text?: string, language?: string }}
  */
-export function textFor(texts = [], own = undefined) {
+export function textFor(texts = [], documentLanguage = undefined) {
   /** @type {(tag: string) => Text | undefined} */
-  const written = (tag) => texts.find((it) => (it.language ?? own)?.toLowerCase() === tag.toLowerCase()) ?? texts.find((it) => primary(it.language ?? own ?? "") === primary(tag));
-  const best = [...readerLanguages(), "en"].map(written).find(Boolean) ?? texts.find((it) => own && primary(it.language ?? "") === primary(own))
+  const findInLanguage = (tag) => texts.find((it) => (it.language ?? documentLanguage)?.toLowerCase() === tag.toLowerCase()) ?? texts.find((it) => primary(it.language ?? documentLanguage ?? "") === primary(tag));
+  const best = [...readerLanguages(), "en"].map(findInLanguage).find(Boolean) ?? texts.find((it) => documentLanguage && primary(it.language ?? "") === primary(documentLanguage))
     ?? texts.find((it) => !it.language) ?? texts[0];
-  return best ? { text: best.text, language: best.language ?? own } : {};
+  return best ? { text: best.text, language: best.language ?? documentLanguage } : {};
 }
 
 /**
@@ -28,8 +28,8 @@ export function textFor(texts = [], own = undefined) {
  * @returns {{ text?: string, language?: string }}
  */
 export function inLanguage(texts, plain, language) {
-  const all = Object.entries(texts ?? {}).map(([tag, text]) => ({ text, language: tag })), own = all.find((it) => it.text === plain);
-  return textFor(plain === undefined || own ? all : [{ text: plain }, ...all], own?.language ?? language);
+  const all = Object.entries(texts ?? {}).map(([tag, text]) => ({ text, language: tag })), main = all.find((it) => it.text === plain);
+  return textFor(plain === undefined || main ? all : [{ text: plain }, ...all], main?.language ?? language);
 }
 
 /**
@@ -46,7 +46,7 @@ export const day = (text) => {
  * @param {string} segment
  * @returns {string}
  */
-export function decoded(segment) {
+export function decodeSegment(segment) {
   try {
     return decodeURIComponent(segment);
   } catch {

@@ -1,23 +1,23 @@
 /* The files and services of a dataset, a few at a time. */
 import { get, WITH_ROWS } from "./api.js";
 import { h, icon, replace } from "./dom.js";
-import { decoded, isLink, textFor } from "./facts_text.js";
+import { decodeSegment, isLink, textFor } from "./facts_text.js";
 import { bytes, number, t } from "./i18n.js";
 import { inlineRows, rowNamed } from "./rows.js";
 import { fault } from "./states.js";
 /** @import { Content, DataFile, Description, Entry, FilePage, Problem } from "../types.js" */
 
-const FIRST = 10, MORE = 100;
-const DOCUMENT = /^(?:PDF|DOCX?|ODT|RTF|PPTX?|ODP|EPUB|JPEG|PNG|GIF|SVG|MP3|MPEG4|WMV|AVI|MOV|WEBM)$/;
+const FILES_AT_FIRST = 10, FILES_PER_CLICK = 100;
+const DOCUMENT_FORMAT = /^(?:PDF|DOCX?|ODT|RTF|PPTX?|ODP|EPUB|JPEG|PNG|GIF|SVG|MP3|MPEG4|WMV|AVI|MOV|WEBM)$/;
 
 /**
  * The last segment of the URL's path, else its host.
  * @type {(url: string) => string}
  */
-const fileName = (url) => decoded(url.replace(/[?#].*/, "").split("/").filter(Boolean).at(-1) ?? url);
+const fileName = (url) => decodeSegment(url.replace(/[?#].*/, "").split("/").filter(Boolean).at(-1) ?? url);
 
-/** @type {(url: string, look: string, ...words: Content[]) => HTMLElement} */
-const button = (url, look, ...words) => h("a", { class: look, href: url, rel: "noreferrer noopener", target: "_blank", "data-elsewhere": true }, words);
+/** @type {(url: string, className: string, ...words: Content[]) => HTMLElement} */
+const button = (url, className, ...words) => h("a", { class: className, href: url, rel: "noreferrer noopener", target: "_blank", "data-elsewhere": true }, words);
 
 /**
  * A dataset's main button. It opens the first current file (the node lists data files first), or a service if that
@@ -27,7 +27,7 @@ const button = (url, look, ...words) => h("a", { class: look, href: url, rel: "n
  */
 export function mainAction({ files, files_next: next, homepages, language }) {
   const linkable = files.filter((it) => isLink(it.url ?? "") && !it.lifecycle), page = homepages?.find(isLink);
-  const firstIsDocument = DOCUMENT.test(linkable[0]?.formats?.[0].code ?? "");
+  const firstIsDocument = DOCUMENT_FORMAT.test(linkable[0]?.formats?.[0].code ?? "");
   const file = (firstIsDocument && linkable.find((it) => it.service)) || linkable[0];
   if (!file?.url) return page && h("div", { class: "row actions" }, button(page, "button main", icon("away"), t("field.homepage")));
   const title = textFor(file.titles, language), about = [rowNamed(file.rows, "formats")?.items[0].text, file.bytes && bytes(file.bytes)].filter(Boolean).join(", ");
@@ -40,20 +40,20 @@ export function mainAction({ files, files_next: next, homepages, language }) {
 
 /**
  * @param {DataFile} file
- * @param {string} [own] the document's language
+ * @param {string} [documentLanguage] the document's language
  * @returns {HTMLElement}
  */
-function item(file, own) {
-  const title = textFor(file.titles, own), text = textFor(file.descriptions, own);
+function fileItem(file, documentLanguage) {
+  const title = textFor(file.titles, documentLanguage), text = textFor(file.descriptions, documentLanguage);
   const name = title.text ?? (file.url ? fileName(file.url) : t("files.file"));
   const facts = [file.service && t("kind.data_service"), file.bytes && bytes(file.bytes)].filter(Boolean);
   const tags = file.rows?.filter(({ layout }) => layout === "tags");
   const others = file.rows?.filter(({ layout }) => layout !== "tags");
-  const elsewhere = !file.url && (file.download_urls ?? file.access_urls)?.[0]; /* in a scheme that is not linked, such as s3: */
+  const unlinkedUrl = !file.url && (file.download_urls ?? file.access_urls)?.[0]; /* in a scheme that is not linked, such as s3: */
   return h("li", {},
     h("div", {}, h("h3", { lang: title.language }, h("bdi", {}, name)),
       text.text && text.text !== name && h("p", { class: "small muted snippet", lang: text.language }, text.text),
-      elsewhere && h("p", { class: "hash" }, elsewhere),
+      unlinkedUrl && h("p", { class: "hash" }, unlinkedUrl),
       h("p", { class: "file-facts" }, inlineRows(tags), facts.map((it) => h("span", {}, it)), inlineRows(others))),
     file.url && isLink(file.url) && button(file.url, "button",
       icon(file.download ? "down" : "away"), t(file.download ? "document.download" : "files.open"), h("span", { class: "unseen" }, `: ${name}`)));
@@ -66,20 +66,20 @@ function item(file, own) {
  * @returns {Content}
  */
 export function fileList(entry, description, signal) {
-  const waiting = [...description.files], list = h("ul", { class: "files" }), note = h("div", { role: "status" }), count = h("span", { class: "muted" });
+  const unshown = [...description.files], list = h("ul", { class: "files" }), note = h("div", { role: "status" }), count = h("span", { class: "muted" });
   let next = description.files_next;
-  if (waiting.length === 0 && !next) return undefined;
+  if (unshown.length === 0 && !next) return undefined;
   const more = h("button", { class: "button", type: "button" }, t("participant.more"));
   /** @type {(n: number) => void} */
   const show = (n) => {
-    list.append(...waiting.splice(0, n).map((it) => item(it, description.language)));
-    more.hidden = waiting.length === 0 && !next;
-    count.textContent = `${number(list.children.length + waiting.length)}${next ? "+" : ""}`;
+    list.append(...unshown.splice(0, n).map((it) => fileItem(it, description.language)));
+    more.hidden = unshown.length === 0 && !next;
+    count.textContent = `${number(list.children.length + unshown.length)}${next ? "+" : ""}`;
   };
   const load = async () => {
     /** @type {FilePage} */
     const page = await get("/v1/files", { signal, query: [["key", entry.key], ["participant", entry.participant], ["after", next], ["limit", "1000"], WITH_ROWS] });
-    waiting.push(...page.files);
+    unshown.push(...page.files);
     next = page.files_next;
     if (page.missing_parts) replace(note, h("p", {}, t("files.incomplete")));
   };
@@ -89,8 +89,8 @@ export function fileList(entry, description, signal) {
     loading = true;
     const before = list.children.length;
     try {
-      if (waiting.length < MORE && next) await load();
-      show(MORE);
+      if (unshown.length < FILES_PER_CLICK && next) await load();
+      show(FILES_PER_CLICK);
       list.children[before]?.querySelector("a")?.focus({ preventScroll: true });
     } catch (problem) {
       if (!signal.aborted) replace(note, fault(/** @type {Problem} */ (problem)));
@@ -98,6 +98,6 @@ export function fileList(entry, description, signal) {
     loading = false;
   });
   /* One or two more files are not worth a click. */
-  show(waiting.length <= FIRST + 2 ? waiting.length : FIRST);
+  show(unshown.length <= FILES_AT_FIRST + 2 ? unshown.length : FILES_AT_FIRST);
   return h("section", { class: "card stack", "aria-labelledby": "files" }, h("h2", { id: "files", tabindex: "-1" }, t("files.title"), " ", count), list, note, more);
 }

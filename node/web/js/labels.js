@@ -17,7 +17,7 @@ export const isIri = (text) => /^[a-z][a-z0-9+.-]*:[^\s<>"{}|\\^`]+$/i.test(text
  * Maps a message key to the local names of the properties that it labels. Other properties use "property.NAME", if
  * it exists.
  */
-const shared = {
+const propertiesByMessage = {
   "field.description": "description", "field.name": "name fn", "field.keywords": "keyword keywords", "field.themes": "theme",
   "field.publisher": "publisher", "field.provider": "provider", "field.contact": "contactPoint", "files.title": "distribution",
   "field.homepage": "landingPage homepage hasURL url", "field.access_rights": "accessRights", "field.frequency": "accrualPeriodicity",
@@ -29,7 +29,7 @@ const shared = {
   "field.kind": "type", "field.alternative": "alternative", "field.bbox": "bbox", "kind.data_service": "accessService",
   "kind.dataset": "servesDataset", "facet.name.state": "status", "property.email": "hasEmail mbox",
 };
-const messages = new Map(Object.entries(shared).flatMap(([key, names]) => names.split(" ").map((name) => [name, key])));
+const messageByProperty = new Map(Object.entries(propertiesByMessage).flatMap(([key, names]) => names.split(" ").map((name) => [name, key])));
 const namespaces = [...Object.values(prefixes), "http://schema.org/", "http://www.w3.org/ns/adms#", "http://spdx.org/rdf/terms#", "http://www.w3.org/ns/odrl/2/",
   "http://www.w3.org/ns/prov#"];
 
@@ -43,10 +43,10 @@ const spelledOut = (iri) => capitalised(localName(iri).replace(/([a-z])([A-Z])(?
 
 /** @type {(field: { property: string, name?: string | null }) => string} */
 export function labelOf({ property, name }) {
-  const local = localName(property), key = messages.get(local) ?? `property.${local}`;
+  const local = localName(property), key = messageByProperty.get(local) ?? `property.${local}`;
   if (property === "http://www.w3.org/ns/adms#identifier") return `${t(key)} (ADMS)`;
-  const usual = !property.includes(":") || namespaces.some((it) => property === it + local);
-  if (usual && known(key)) return t(key);
+  const isWellKnown = !property.includes(":") || namespaces.some((it) => property === it + local);
+  if (isWellKnown && known(key)) return t(key);
   return name ? capitalised(name) : spelledOut(property);
 }
 

@@ -21,7 +21,7 @@ export const areaWords = (rows) => rowText(rowNamed(rows, "coverage")) || (rowNa
  * The values that a buyer's connector needs, in the order it asks for them.
  * @type {(negotiation: Negotiation) => Fact[]}
  */
-const connecting = ({ connector, participant_id: participant, asset_id: asset, offer_ids: offers }) => [["connector", [copied(connector), h("div", { class: "small muted" }, t("offer.negotiate"))]],
+const connectorFacts = ({ connector, participant_id: participant, asset_id: asset, offer_ids: offers }) => [["connector", [copied(connector), h("div", { class: "small muted" }, t("offer.negotiate"))]],
   ["participant_id", participant && copied(participant)], ["dataset_id", copied(asset)], ["offer_id", offers.map((it) => h("div", {}, copied(it)))]];
 
 /**
@@ -33,11 +33,11 @@ const connecting = ({ connector, participant_id: participant, asset_id: asset, o
 export function ways({ rows, description, negotiation }, providerContact) {
   const email = rowNamed(rows, "contact")?.items.find(({ href }) => href?.startsWith("mailto:"));
   /** @type {Fact[]} */
-  const connected = negotiation ? connecting(negotiation) : [["connector", description?.connector && copied(description.connector)]];
-  const own = factsIn(providerContact ? [providerContact, ...rows ?? []] : rows, "access");
-  const isFurther = (/** @type {Fact} */ [name]) => ["documentation", "homepage"].includes(name);
+  const connector = negotiation ? connectorFacts(negotiation) : [["connector", description?.connector && copied(description.connector)]];
+  const accessFacts = factsIn(providerContact ? [providerContact, ...rows ?? []] : rows, "access");
+  const isFurtherReading = (/** @type {Fact} */ [name]) => ["documentation", "homepage"].includes(name);
   return {
-    facts: [...own.filter((fact) => !isFurther(fact)), ...connected.filter(([, value]) => value), ...own.filter(isFurther)],
+    facts: [...accessFacts.filter((fact) => !isFurtherReading(fact)), ...connector.filter(([, value]) => value), ...accessFacts.filter(isFurtherReading)],
     action: email && description?.kind !== "dataset" && h("a", { class: "button main", href: email.href }, t("offer.write")),
   };
 }

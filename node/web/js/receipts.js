@@ -11,7 +11,7 @@ import { fault, notice } from "./states.js";
 const addressesIn = (text) => text.split(/[\s,;]+/).filter(Boolean).map((it) => it.includes("://") ? it : `https://${it}`);
 
 /** @param {any} problem */
-function failure(problem) {
+function failureNotice(problem) {
   if (problem.code === "NO_WITNESSES") return notice("warn", h("p", {}, t("receipts.no_witnesses")));
   if (!["NO_RECEIPTS", "QUERY"].includes(problem.code)) return fault(problem);
   return notice("bad", h("strong", {}, t("receipts.none")), h("p", {}, rich("fault.said", { said: h("span", { lang: "en" }, problem.detail) })));
@@ -21,7 +21,7 @@ function failure(problem) {
  * A warning if some of the nodes gave no receipt.
  * @param {Headers} headers
  */
-function shortfall(headers) {
+function missingReceiptsNotice(headers) {
   const [, received, asked] = /received=(\d+), asked=(\d+)/.exec(headers.get("Fedcat-Receipts") ?? "") ?? [];
   return received !== asked && notice("warn", h("p", {}, t("receipts.partly", { received, asked })));
 }
@@ -29,9 +29,9 @@ function shortfall(headers) {
 /**
  * @param {string} proofPath
  * @param {AbortSignal} signal
- * @param {(proof: Uint8Array) => Promise<void>} use saves and checks the proof
+ * @param {(proof: Uint8Array) => Promise<void>} onProof saves and checks the proof
  */
-export function receiptsForm(proofPath, signal, use) {
+export function receiptsForm(proofPath, signal, onProof) {
   const outcome = h("div", { role: "status" });
   const input = /** @type {HTMLInputElement} */ (h("input", { class: "field", id: "witnesses", spellcheck: "false", autocomplete: "off", placeholder: "https://node.example" }));
   const button = /** @type {HTMLButtonElement} */ (h("button", { class: "button", type: "submit" }, icon("down"), t("receipts.download")));
@@ -43,10 +43,10 @@ export function receiptsForm(proofPath, signal, use) {
     try {
       const query = [["receipts", "true"], ...addressesIn(input.value).map((it) => ["ask", it])];
       const { bytes, headers } = await getBytes(proofPath, { signal, query });
-      replace(outcome, shortfall(headers));
-      await use(bytes);
+      replace(outcome, missingReceiptsNotice(headers));
+      await onProof(bytes);
     } catch (problem) {
-      if (!signal.aborted) replace(outcome, failure(problem));
+      if (!signal.aborted) replace(outcome, failureNotice(problem));
     }
     button.disabled = false;
   };

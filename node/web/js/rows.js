@@ -5,18 +5,18 @@ import { t } from "./i18n.js";
 /** @import { Content, Fact, Row, RowItem } from "../types.js" */
 
 /** Rows with more characters are folded. */
-const LONG = 240;
+const FOLD_LENGTH = 240;
 /** These rows decide a purchase, so they are never folded. */
-const UNFOLDED = ["price", "labels", "provider_attested", "not_counted", "locations", "jurisdiction", "exit", "conditions", "contact"];
+const NEVER_FOLDED = ["price", "labels", "provider_attested", "not_counted", "locations", "jurisdiction", "exit", "conditions", "contact"];
 
 /**
- * A value with a copy button; with `followed`, it is also a link.
+ * A value with a copy button; with `asLink`, it is also a link.
  * @param {string} text
- * @param {boolean} [followed]
+ * @param {boolean} [asLink]
  * @returns {HTMLElement}
  */
-export function copied(text, followed = false) {
-  const shown = h("span", { class: "hash" }, followed ? link(text) : text), words = h("span", { class: "unseen" }, `${t("copy")}: ${text}`);
+export function copied(text, asLink = false) {
+  const shown = h("span", { class: "hash" }, asLink ? link(text) : text), words = h("span", { class: "unseen" }, `${t("copy")}: ${text}`);
   const button = h("button", { class: "button quiet small", type: "button", title: t("copy"), on: { click: async () => {
     try {
       await navigator.clipboard.writeText(text);
@@ -71,8 +71,8 @@ export function cardCertificate(item) {
 function linesOf({ name, items }) {
   const all = h("div", {}, items.map((item) => item.standing ? certificateOf(item) : h("div", {}, itemOf(item))));
   const text = [...all.children].map((line) => line.textContent).join(" · ");
-  if (text.length <= LONG || UNFOLDED.includes(name)) return all;
-  const start = [...text].slice(0, LONG / 2).join("").replace(/[.,;]*\s+\S*$/, "");
+  if (text.length <= FOLD_LENGTH || NEVER_FOLDED.includes(name)) return all;
+  const start = [...text].slice(0, FOLD_LENGTH / 2).join("").replace(/[.,;]*\s+\S*$/, "");
   return h("details", { class: "long" }, h("summary", {}, h("span", {}, `${start}…`), " ", t("participant.more")), all);
 }
 
@@ -97,9 +97,9 @@ export const rowNamed = (rows, name) => rows?.find((row) => row.name === name);
 function itemText({ text, href, warning, note, standing_text: standing, evidence }) {
   const source = evidence && new URL(rooted(evidence.href), location.origin).href;
   const remarks = [warning, note, href !== text && isLink(href ?? "") && href, source].filter(Boolean).join("; ");
-  const whole = text && remarks ? `${text} (${remarks})` : text ?? remarks;
+  const fullText = text && remarks ? `${text} (${remarks})` : text ?? remarks;
   /* A line break in a claim must not start a line that reads as attested. */
-  return standing ? `${standing}: ${whole.replace(/\s+/g, " ")}` : whole;
+  return standing ? `${standing}: ${fullText.replace(/\s+/g, " ")}` : fullText;
 }
 
 /**

@@ -6,7 +6,7 @@ import { valueName } from "./search_facets.js";
 import { rangeChip, rangeNames } from "./search_ranges.js";
 /** @typedef {{ text: string, chosen: Map<string, string[]> }} Asked */
 
-const TRIED = 8; /* each costs a search */
+const FILTERS_TRIED_MAX = 8; /* each costs a search */
 
 /**
  * Each filter, ticked or typed, with the change that removes it.
@@ -23,20 +23,20 @@ function filtersOf({ text, chosen }) {
   const typed = [...text.matchAll(/(?<=^|\s)-?(?!sort:|https?:)\w[\w-]*:(?:"[^"]*"|\S+)/g)].map(({ 0: name, index }) => ({
     name, without: { text: (text.slice(0, index) + text.slice(index + name.length)).trim() },
   }));
-  return [...ticked, ...typed].slice(0, TRIED);
+  return [...ticked, ...typed].slice(0, FILTERS_TRIED_MAX);
 }
 
 /**
  * An element that is filled once the searches have answered.
- * @param {Asked} asked
+ * @param {Asked} query
  * @param {AbortSignal} signal
  * @param {(part: Partial<Asked>) => void} change
  * @returns {HTMLElement}
  */
-export function blockingFilters(asked, signal, change) {
+export function blockingFilters(query, signal, change) {
   const place = h("div", { class: "blocking" });
-  Promise.all(filtersOf(asked).map(async ({ name, without }) => {
-    const page = await ask({ ...asked, ...without }, { limit: 1, signal }).catch(() => undefined);
+  Promise.all(filtersOf(query).map(async ({ name, without }) => {
+    const page = await ask({ ...query, ...without }, { limit: 1, signal }).catch(() => undefined);
     return page?.total > 0 && h("li", {}, h("button", { type: "button", class: "chip", on: { click: () => change(without) } },
       h("bdi", {}, name), ` (${t("search.found", { n: page.total })})`, icon("cross")));
   })).then((items) => {

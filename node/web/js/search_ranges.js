@@ -7,8 +7,8 @@ import { t } from "./i18n.js";
 /** @typedef {(values: Record<string, string>) => void} Apply  an empty value removes its parameter */
 
 /** @type {Record<string, string>} */
-const dates = { modified: "field.modified", issued: "field.published", time: "field.period" };
-const DATE = String.raw`\s*\d{4}(-(0[1-9]|1[0-2])(-(0[1-9]|[12]\d|3[01]))?)?\s*`;
+const dateLabels = { modified: "field.modified", issued: "field.published", time: "field.period" };
+const DATE_PATTERN = String.raw`\s*\d{4}(-(0[1-9]|1[0-2])(-(0[1-9]|[12]\d|3[01]))?)?\s*`;
 
 /**
  * The units that prices can be compared in, with their messages.
@@ -17,7 +17,7 @@ const DATE = String.raw`\s*\d{4}(-(0[1-9]|1[0-2])(-(0[1-9]|[12]\d|3[01]))?)?\s*`
 const priceUnits = { month: "price.per.month", hour: "price.per.hour", year: "price.per.year", "GB-month": "price.per.gigabyte_month" };
 
 /** The URL parameters of filters that are not facets. */
-export const rangeNames = ["place_name", "bbox", "price_max", ...Object.keys(dates).flatMap((name) => [name, `${name}_from`, `${name}_to`])];
+export const rangeNames = ["place_name", "bbox", "price_max", ...Object.keys(dateLabels).flatMap((name) => [name, `${name}_from`, `${name}_to`])];
 
 /**
  * The title and the text of such a parameter's chip.
@@ -31,15 +31,15 @@ export function rangeChip(name, value) {
     return [t("facet.name.price"), `≤ ${key ? t(key, { price }) : value}`];
   }
   const [field, end] = name.split("_");
-  if (!(field in dates)) return [t(name === "bbox" ? "field.bbox" : "facet.name.place"), value];
+  if (!(field in dateLabels)) return [t(name === "bbox" ? "field.bbox" : "facet.name.place"), value];
   let text = value;
   if (end === "from") text = `≥ ${value}`;
   else if (end === "to") text = `≤ ${value}`;
-  return [t("filter.date"), `${t(dates[field])} ${text}`];
+  return [t("filter.date"), `${t(dateLabels[field])} ${text}`];
 }
 
-/** @type {(id: string, more: Record<string, string>) => HTMLInputElement} */
-const field = (id, more) => /** @type {HTMLInputElement} */ (h("input", { class: "field", type: "text", autocomplete: "off", "data-id": id, ...more }));
+/** @type {(id: string, attributes: Record<string, string>) => HTMLInputElement} */
+const field = (id, attributes) => /** @type {HTMLInputElement} */ (h("input", { class: "field", type: "text", autocomplete: "off", "data-id": id, ...attributes }));
 
 /** @type {(id: string) => HTMLElement} */
 const button = (id) => h("button", { class: "button small", "data-id": id }, t("filter.apply"));
@@ -94,29 +94,29 @@ export function priceForm(apply) {
 export function dateForm(apply) {
   /** @type {Chosen} */
   let shown = new Map();
-  const [from, to] = ["from", "to"].map((end) => field(`date-${end}`, { pattern: DATE, title: t("filter.date_hint"), "aria-describedby": "date-hint" }));
-  const which = /** @type {HTMLSelectElement} */ (h("select", { class: "field", "aria-label": t("filter.date"), "data-id": "date-which" },
-    Object.entries(dates).map(([value, key]) => h("option", { value }, t(key)))));
+  const [from, to] = ["from", "to"].map((end) => field(`date-${end}`, { pattern: DATE_PATTERN, title: t("filter.date_hint"), "aria-describedby": "date-hint" }));
+  const dateKind = /** @type {HTMLSelectElement} */ (h("select", { class: "field", "aria-label": t("filter.date"), "data-id": "date-which" },
+    Object.entries(dateLabels).map(([value, key]) => h("option", { value }, t(key)))));
   /** @type {(name: string) => boolean} */
   const isSet = (name) => shown.has(`${name}_from`) || shown.has(`${name}_to`);
   const fill = () => {
-    from.value = shown.get(`${which.value}_from`)?.[0] ?? "";
-    to.value = shown.get(`${which.value}_to`)?.[0] ?? "";
+    from.value = shown.get(`${dateKind.value}_from`)?.[0] ?? "";
+    to.value = shown.get(`${dateKind.value}_to`)?.[0] ?? "";
   };
-  which.addEventListener("change", () => isSet(which.value) && fill());
+  dateKind.addEventListener("change", () => isSet(dateKind.value) && fill());
   const submit = () => {
     const first = from.value.trim(), last = to.value.trim();
     const isReversed = last && first.slice(0, last.length) > last;
     from.value = isReversed ? last : first;
     to.value = isReversed ? first : last;
-    apply({ [`${which.value}_from`]: from.value, [`${which.value}_to`]: to.value });
+    apply({ [`${dateKind.value}_from`]: from.value, [`${dateKind.value}_to`]: to.value });
   };
-  const element = form(submit, which, h("label", {}, t("filter.from"), from), h("label", {}, t("filter.to"), to),
+  const element = form(submit, dateKind, h("label", {}, t("filter.from"), from), h("label", {}, t("filter.to"), to),
   h("p", { id: "date-hint", class: "small muted" }, t("filter.date_hint")), button("date-apply"));
   return (chosen) => {
     shown = chosen;
     if (element.contains(document.activeElement)) return element;
-    if (!isSet(which.value)) which.value = Object.keys(dates).find(isSet) ?? which.value;
+    if (!isSet(dateKind.value)) dateKind.value = Object.keys(dateLabels).find(isSet) ?? dateKind.value;
     fill();
     return element;
   };

@@ -7,9 +7,9 @@ import { known, primary, readerLanguages, rich, t } from "./i18n.js";
  * A part of `text`. The node counts `at` and `length` in bytes of UTF-8.
  * @type {(text: string, at?: number, length?: number) => string}
  */
-const quoted = (text, at = 0, length = 0) => {
-  const bytes = new TextEncoder().encode(text), words = new TextDecoder();
-  return words.decode(bytes.subarray(at, at + length));
+const sliceBytes = (text, at = 0, length = 0) => {
+  const bytes = new TextEncoder().encode(text), decoder = new TextDecoder();
+  return decoder.decode(bytes.subarray(at, at + length));
 };
 
 /**
@@ -22,7 +22,7 @@ export function note(page, text) {
   const key = `note.${page.note_code}`;
   if (!page.note) return undefined;
   if (!known(key)) return h("span", { lang: "en" }, page.note);
-  return t(key, { typed: quoted(text, page.note_at, page.note_length), meant: page.note_meant ?? "" });
+  return t(key, { typed: sliceBytes(text, page.note_at, page.note_length), meant: page.note_meant ?? "" });
 }
 
 /**
@@ -39,13 +39,13 @@ export function also(page, drop, unfolded = false) {
    * @type {(also: SearchPage["also"][number]) => number}
    */
   const rank = ({ language }) => [...wanted, language].indexOf(language);
-  const meant = (page.also ?? []).filter((it) => !it.language), same = (page.also ?? []).filter((it) => it.language).sort((a, b) => rank(a) - rank(b));
+  const corrections = (page.also ?? []).filter((it) => !it.language), translations = (page.also ?? []).filter((it) => it.language).sort((a, b) => rank(a) - rank(b));
   /** @type {(also: SearchPage["also"][number]) => HTMLElement} */
-  const one = ({ word, language }) => h("li", {}, h("button", { type: "button", class: "chip", "aria-label": t("search.also.drop", { word }), on: { click: () => drop(word) } },
+  const chip = ({ word, language }) => h("li", {}, h("button", { type: "button", class: "chip", "aria-label": t("search.also.drop", { word }), on: { click: () => drop(word) } },
     h("bdi", { lang: language }, word), icon("cross")));
   return [
-    ...meant.map((it) => h("p", { class: "small" }, rich("search.instead", { typed: it.typed, word: h("strong", {}, it.word) }))),
-    same.length > 0 && h("details", { class: "small also", open: unfolded }, h("summary", {}, t("search.also", { words: same.slice(0, 5).map((it) => it.word).join(", ") }), same.length > 5 ? "…" : ""),
-      h("ul", { class: "chips" }, same.map(one))),
+    ...corrections.map((it) => h("p", { class: "small" }, rich("search.instead", { typed: it.typed, word: h("strong", {}, it.word) }))),
+    translations.length > 0 && h("details", { class: "small also", open: unfolded }, h("summary", {}, t("search.also", { words: translations.slice(0, 5).map((it) => it.word).join(", ") }), translations.length > 5 ? "…" : ""),
+      h("ul", { class: "chips" }, translations.map(chip))),
   ].filter(Boolean);
 }

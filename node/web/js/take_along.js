@@ -8,7 +8,7 @@ import { offeredBy } from "./same_party.js";
 import { calledBy, statesText, told } from "./states.js";
 /** @import { Hit, Problem, SearchPage } from "../types.js" */
 
-const MOST = 10000;
+const HITS_MAX = 10000;
 
 /** @typedef {[title: string, show: (hit: Hit) => string | null | undefined]} Column */
 
@@ -40,7 +40,7 @@ export function asTable(hits) {
  */
 export function takeAlong(ask) {
   const progress = h("span", { class: "small muted", role: "status" });
-  const read = async () => {
+  const fetchAllHits = async () => {
     /** @type {Hit[]} */
     const hits = [];
     /** @type {string | null | undefined} */
@@ -50,8 +50,8 @@ export function takeAlong(ask) {
       hits.push(...page.hits.filter((it) => !it.partial || page.total === 0));
       cursor = page.next;
       replace(progress, t("export.busy", { done: hits.length, all: page.total }));
-    } while (cursor && hits.length < MOST);
-    replace(progress, cursor && t("export.cut", { n: MOST }));
+    } while (cursor && hits.length < HITS_MAX);
+    replace(progress, cursor && t("export.cut", { n: HITS_MAX }));
     return hits;
   };
   /** @type {(name: string, write: (hits: Hit[]) => void) => HTMLElement} */
@@ -59,7 +59,7 @@ export function takeAlong(ask) {
     const it = /** @type {HTMLButtonElement} */ (event.currentTarget);
     it.disabled = true;
     try {
-      write(await read());
+      write(await fetchAllHits());
     } catch (problem) {
       const { title } = told(/** @type {Problem} */ (problem));
       replace(progress, title);

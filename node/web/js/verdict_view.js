@@ -13,7 +13,7 @@ const TONES = { yes: "good", no: "bad", unchecked: "warn" };
 const badge = (state, ...more) => h("span", { class: `badge verdict ${TONES[state] ?? ""}` }, t(`verdict.${state}`), more);
 
 /** @type {(key: string, count: number) => Content} */
-const counted = (key, count) => count > 0 && h("p", { class: "small" }, t(key, { count }));
+const countNote = (key, count) => count > 0 && h("p", { class: "small" }, t(key, { count }));
 
 /** @type {(...body: Content[]) => HTMLElement} */
 const section = (...body) => h("section", { class: "card stack", "aria-labelledby": "verdict" }, h("h2", { id: "verdict" }, t("facet.name.conforms")), body);
@@ -28,7 +28,7 @@ export const verdictBadge = (state) => state && state !== "no_rule" ? badge(stat
  * Says so if a search by verdict is incomplete, or has no rules to go by.
  * @type {(page: SearchPage) => Content}
  */
-export const verdictNote = ({ pending_verdicts: pending }) => pending === null ? h("p", { class: "small" }, t("verdict.no_rules")) : counted("verdict.incomplete", pending ?? 0);
+export const verdictNote = ({ pending_verdicts: pending }) => pending === null ? h("p", { class: "small" }, t("verdict.no_rules")) : countNote("verdict.incomplete", pending ?? 0);
 
 /** @type {(violation: Violation) => boolean} */
 export const isError = ({ severity }) => severity === "violation";
@@ -55,11 +55,11 @@ export const recommendations = (items, open = false) => items.length === 0 ? und
   : h("details", { class: "recommendations", open }, h("summary", {}, t("verdict.recommendations", { count: items.length })), h("ul", {}, items));
 
 /** @type {(violation: Violation, count?: number) => HTMLElement} */
-const recommended = (violation, count) => h("li", {}, h("strong", {}, h("bdi", {}, subjectOf(violation))), `: ${adviceOf(violation)}`,
+const recommendationItem = (violation, count) => h("li", {}, h("strong", {}, h("bdi", {}, subjectOf(violation))), `: ${adviceOf(violation)}`,
   count !== undefined && [" ", h("span", { class: "muted" }, t("verdict.affected", { count }))]);
 
 /** @type {(violation: Violation) => Content} */
-function described(violation) {
+function describeViolation(violation) {
   const { subject, problem, fix, detail } = violationText(labelled(violation));
   return [
     h("p", {}, h("strong", {}, h("bdi", {}, subject))),
@@ -76,13 +76,13 @@ function described(violation) {
 export function verdictSection(verdict) {
   if (!verdict || (verdict.results.length === 0 && !verdict.detail)) return undefined;
   const { results, detail, violations = 0, warnings = 0 } = verdict, errors = results.filter(isError);
-  const advice = results.filter((it) => !isError(it)).map((it) => recommended(it));
+  const advice = results.filter((it) => !isError(it)).map((it) => recommendationItem(it));
   const distinctAdvice = [...new Map(advice.map((it) => [it.textContent, it])).values()];
   const fold = recommendations(distinctAdvice);
   const unlisted = warnings - advice.length;
   if (unlisted > 0) fold?.append(h("p", { class: "small" }, t("change.rest", { n: unlisted })));
-  return section(detail && h("p", { lang: "en" }, detail), errors.length > 0 && h("ul", { class: "lines violations" }, errors.map((it) => h("li", {}, described(it)))),
-    counted("verdict.more", violations - errors.length), fold);
+  return section(detail && h("p", { lang: "en" }, detail), errors.length > 0 && h("ul", { class: "lines violations" }, errors.map((it) => h("li", {}, describeViolation(it)))),
+    countNote("verdict.more", violations - errors.length), fold);
 }
 
 /**
@@ -94,14 +94,14 @@ export function verdictSection(verdict) {
 export function reportView(report, nameOf) {
   if (!report?.rules) return undefined;
   const { participant, entries, others } = report, violations = report.violations.filter((it) => isError(it.violation));
-  const fold = recommendations(report.violations.filter((it) => !isError(it.violation)).map((it) => recommended(it.violation, it.count)));
+  const fold = recommendations(report.violations.filter((it) => !isError(it.violation)).map((it) => recommendationItem(it.violation, it.count)));
   const counts = Object.entries(entries).filter(([state, count]) => state === "yes" || (count > 0 && state !== "pending"));
   return section(
     h("p", { class: "row" }, counts.map(([state, count]) => badge(state, `: ${number(count)}`))),
-    counted("verdict.incomplete", entries.pending),
+    countNote("verdict.incomplete", entries.pending),
     violations.length > 0 && h("ol", { class: "lines violations" }, violations.map(({ count, violation, examples }) => h("li", {},
-      described(violation), counted("verdict.affected", count),
+      describeViolation(violation), countNote("verdict.affected", count),
       h("p", { class: "small muted" }, t("verdict.examples"), ": ",
         examples.map((it, i) => [i > 0 && ", ", h("a", { href: entryLink(participant, it.key_hash) }, h("bdi", {}, nameOf?.(it.key_hash) ?? it.key))]))))),
-    fold ?? counted("verdict.more", others)); /* errors come first, so after a recommendation only others are left */
+    fold ?? countNote("verdict.more", others)); /* errors come first, so after a recommendation only others are left */
 }

@@ -1,6 +1,6 @@
 /* Comparison view: up to four offers side by side, selected by the URL. */
 import { entryLink, entryPath, get, WITH_ROWS } from "./api.js";
-import { compareLink, forget, MOST } from "./comparing.js";
+import { compareLink, deselect, COMPARED_MAX } from "./comparing.js";
 import { csvOf, saveCsv } from "./csv.js";
 import { h, icon, replace, rooted } from "./dom.js";
 import { textFor } from "./facts_text.js";
@@ -16,14 +16,14 @@ import { calledBy, empty, kindBadge, restrictedBadge, stateBadges, statesText } 
 /** @typedef {{ label: string, cells: (Cell | undefined)[] }} Line */
 
 /** The distinct offer ids in the URL, each of the form "PARTICIPANT.KEY_HASH". */
-const asked = () => new URLSearchParams(location.search).getAll("e").filter((it, i, all) => /^[0-9a-f]{64}\.[0-9a-f]{64}$/.test(it) && all.indexOf(it) === i).slice(0, MOST);
+const idsInUrl = () => new URLSearchParams(location.search).getAll("e").filter((it, i, all) => /^[0-9a-f]{64}\.[0-9a-f]{64}$/.test(it) && all.indexOf(it) === i).slice(0, COMPARED_MAX);
 
 /**
  * @param {string} id
  * @param {AbortSignal} signal
  * @returns {Promise<Offer>}
  */
-async function read(id, signal) {
+async function loadOffer(id, signal) {
   const [participant, key] = id.split("."), path = entryPath(participant, key);
   /** @type {Entry | undefined} */
   const meta = await get(`${path}/meta`, { signal, query: [WITH_ROWS] }).catch((problem) => { if (problem.name === "AbortError") throw problem; });
@@ -46,16 +46,16 @@ function titleOf({ meta, about, description, member }) {
 }
 
 /**
- * @param {Offer} it
+ * @param {Offer} offer
  * @param {string[]} ids
  * @param {ViewContext["go"]} go
  * @returns {HTMLElement}
  */
-function heading(it, ids, go) {
-  const { name, language } = titleOf(it);
-  return h("th", { scope: "col" }, h("div", { class: "row" }, kindBadge(it.about.kind), restrictedBadge(it.meta), stateBadges(it.meta?.warnings)),
-    it.meta ? h("a", { href: entryLink(it.participant, it.key), lang: language }, h("bdi", {}, name)) : name,
-    h("button", { class: "button quiet small", type: "button", "aria-label": t("compare.drop", { name }), on: { click: () => { forget(it.id); go(compareLink(ids.filter((id) => id !== it.id))); } } }, icon("cross")));
+function heading(offer, ids, go) {
+  const { name, language } = titleOf(offer);
+  return h("th", { scope: "col" }, h("div", { class: "row" }, kindBadge(offer.about.kind), restrictedBadge(offer.meta), stateBadges(offer.meta?.warnings)),
+    offer.meta ? h("a", { href: entryLink(offer.participant, offer.key), lang: language }, h("bdi", {}, name)) : name,
+    h("button", { class: "button quiet small", type: "button", "aria-label": t("compare.drop", { name }), on: { click: () => { deselect(offer.id); go(compareLink(ids.filter((id) => id !== offer.id))); } } }, icon("cross")));
 }
 
 /**
@@ -121,7 +121,7 @@ const tableRow = ({ label, cells }) => h("tr", {}, h("th", { scope: "row" }, lab
  */
 export async function open({ place, signal, go }) {
   const show = async () => {
-    const ids = asked(), offers = await Promise.all(ids.map((id) => read(id, signal))), lines = linesOf(offers);
+    const ids = idsInUrl(), offers = await Promise.all(ids.map((id) => loadOffer(id, signal))), lines = linesOf(offers);
     const body = offers.length === 0 ? empty("search", t("compare.none"), h("p", {}, t("compare.none_text")), h("a", { class: "button", href: "/" }, t("nav.search")))
       : h("div", { class: "scroll", tabindex: "0", role: "region", "aria-label": t("compare.title") }, h("table", { class: "compare" }, h("caption", { class: "unseen" }, t("compare.title")),
         h("thead", {}, h("tr", {}, h("td"), offers.map((it) => heading(it, ids, go)))),

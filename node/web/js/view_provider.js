@@ -20,7 +20,7 @@ import { empty, notice, revokedNotice, stateBadges } from "./states.js";
  * @param {Hit[]} hits
  * @returns {Promise<{ participant?: string, key?: string }>}
  */
-async function findOwn(id, hits) {
+async function findSelfDescription(id, hits) {
   const hit = hits.find((it) => it.provider_key_hash) ?? hits.find((it) => it.provider_participant);
   if (hit) return { participant: hit.provider_participant, key: hit.provider_key_hash };
   const own = /^([0-9a-f]{64})\.([0-9a-f]{64})$/.exec(new URLSearchParams(location.search).get("own") ?? "");
@@ -43,8 +43,8 @@ async function findOwn(id, hits) {
  * @param {AbortSignal} signal
  * @returns {Promise<{ entry?: Entry, participant?: Participant }>}
  */
-async function ownWord(id, hits, signal) {
-  const { participant, key } = await findOwn(id, hits);
+async function loadSelfDescription(id, hits, signal) {
+  const { participant, key } = await findSelfDescription(id, hits);
   if (!participant) return {};
   /** @type {[Entry | undefined, Participant | undefined]} */
   const [entry, member] = await Promise.all([
@@ -58,7 +58,7 @@ async function ownWord(id, hits, signal) {
  * @param {{ entry: Entry }} own
  * @returns {HTMLElement}
  */
-function said({ entry }) {
+function selfDescriptionCard({ entry }) {
   const about = entry.about ?? {}, until = rowNamed(entry.rows, "valid_until");
   /** @type {Fact[]} */
   const rows = [
@@ -77,7 +77,7 @@ function said({ entry }) {
  * @param {boolean} [own]
  * @returns {HTMLElement}
  */
-function certified(participant, own) {
+function certificateCard(participant, own) {
   /** @type {Fact[]} */
   const rows = [["participant", h("a", { href: `/participants/${participant.participant}` }, participant.name)], ["country", country(participant.country)],
     ["url", participant.url], ["valid", t("provider.period", { from: date(participant.not_before), to: date(participant.not_after) })]];
@@ -92,7 +92,7 @@ function certified(participant, own) {
  * @param {string | null} [after]
  * @returns {Promise<Offers>}
  */
-async function offered(id, signal, after) {
+async function fetchOffers(id, signal, after) {
   const query = [["provider", id], ...offers.map((it) => ["kind", it]), ["sort", "name"], ["limit", "20"], WITH_ROWS, ...(after ? [["cursor", after]] : [])];
   return get("/v1/search", { query, signal });
 }
@@ -102,18 +102,18 @@ async function offered(id, signal, after) {
  * @returns {Promise<View>}
  */
 export async function open({ place, signal }) {
-  const id = new URLSearchParams(location.search).get("id") ?? "", page = id ? await offered(id, signal) : { hits: [], total: 0 };
-  const { entry, participant } = await ownWord(id, page.hits, signal), about = entry?.about ?? {};
+  const id = new URLSearchParams(location.search).get("id") ?? "", page = id ? await fetchOffers(id, signal) : { hits: [], total: 0 };
+  const { entry, participant } = await loadSelfDescription(id, page.hits, signal), about = entry?.about ?? {};
   const isMember = participant && (!entry || isProvider(participant, { id, name: about.name }));
   const found = page.hits.map((it) => clearName(it.provider)).find(Boolean), shown = inLanguage(about.names, about.name);
   const title = shown.text ?? (isMember ? participant.name : undefined) ?? found ?? clearName(id);
   const list = h("ul", { class: "results" }), foot = h("div", { class: "more" });
   /** @type {(next: Offers) => void} */
-  const add = (next) => {
+  const appendOffers = (next) => {
     list.append(...next.hits.map((it) => card(it, new Map())));
-    replace(foot, next.next && h("button", { class: "button", type: "button", on: { click: async () => add(await offered(id, signal, next.next)) } }, t("search.more", { n: page.total - list.children.length })));
+    replace(foot, next.next && h("button", { class: "button", type: "button", on: { click: async () => appendOffers(await fetchOffers(id, signal, next.next)) } }, t("search.more", { n: page.total - list.children.length })));
   };
-  add(page);
+  appendOffers(page);
   replace(place, h("div", { class: "stack loose" },
     h("header", { class: "stack" }, h("h1", { lang: shown.language }, h("bdi", {}, title || t("provider.title"))), id && !clearName(id) && h("p", { class: "hash muted" }, id)),
     !entry && !isMember && notice("warn", h("p", {}, t("provider.unknown", { name: title ?? id }))),
@@ -121,6 +121,6 @@ export async function open({ place, signal }) {
     h("div", { class: "split" },
       h("section", { class: "stack", "aria-labelledby": "offers" }, h("h2", { id: "offers" }, t("provider.offers", { n: page.total })), list, foot,
         page.total === 0 && empty("search", t("provider.no_offers"))),
-      h("div", { class: "beside stack loose" }, participant && certified(participant, isMember), entry && said({ entry })))));
+      h("div", { class: "beside stack loose" }, participant && certificateCard(participant, isMember), entry && selfDescriptionCard({ entry })))));
   return { title: title || t("provider.title"), update: () => open({ place, signal }) };
 }

@@ -31,11 +31,11 @@ const codeOf = (number, name) => codes.find((it) => number ? it === new Intl.Loc
  * Longitudes go on beyond 180°, so that a ring across the antimeridian stays in one piece.
  * @type {(ring: Ring) => Ring}
  */
-function scaled(ring) {
-  let last = ring[0][0];
+function toMapUnits(ring) {
+  let longitude = ring[0][0];
   const points = ring.map(([x, y]) => {
-    last = x + 360 * Math.round((last - x) / 360);
-    return [Math.round(last * UNITS), Math.round(-y * UNITS)];
+    longitude = x + 360 * Math.round((longitude - x) / 360);
+    return [Math.round(longitude * UNITS), Math.round(-y * UNITS)];
   });
   const start = points[0][0], end = points[points.length - 1][0];
   if (start === end) return points.slice(0, -1);
@@ -48,7 +48,7 @@ const boxOf = (ring) => [Math.min, Math.max].flatMap((pick) => [0, 1].map((axis)
  * A ring's area, by the shoelace formula.
  * @type {(ring: Ring) => number}
  */
-const sizeOf = (ring) => Math.abs(ring.reduce((sum, [x, y], i) => sum + x * ring[(i + 1) % ring.length][1] - y * ring[(i + 1) % ring.length][0], 0)) / 2;
+const areaOf = (ring) => Math.abs(ring.reduce((sum, [x, y], i) => sum + x * ring[(i + 1) % ring.length][1] - y * ring[(i + 1) % ring.length][0], 0)) / 2;
 /** @type {(ring: Ring) => string} */
 const pathOf = (ring) => `M${ring[0].join(" ")}l${ring.slice(1).map(([x, y], i) => `${x - ring[i][0]} ${y - ring[i][1]}`).join(" ")}z`.replaceAll(" -", "-");
 /** @type {(ring: Ring) => boolean} */
@@ -61,14 +61,14 @@ for (const { id, properties, geometry } of features) {
   /** @type {Ring[]} */
   const parts = geometry.type === "Polygon" ? geometry.coordinates : geometry.coordinates.flat();
   /* Natural Earth draws de facto control. The EU and the UN count Crimea as part of Ukraine. */
-  for (const ring of parts.map(scaled)) {
+  for (const ring of parts.map(toMapUnits)) {
     const code = isCrimea(ring) ? "UA" : codeOf(id, properties.name);
     rings[code] ??= [];
     rings[code].push(ring);
   }
 }
 const lines = Object.entries(rings).sort().map(([code, all]) => {
-  const kept = all.sort((a, b) => sizeOf(b) - sizeOf(a)).filter((ring, i) => i === 0 || sizeOf(ring) > 8);
+  const kept = all.sort((a, b) => areaOf(b) - areaOf(a)).filter((ring, i) => i === 0 || areaOf(ring) > 8);
   return `${JSON.stringify(code)}: ${JSON.stringify([boxOf(kept[0]), kept.map(pathOf).join("")])}`;
 });
 writeFileSync(new URL("world.json", import.meta.url), `{\n${lines.join(",\n")}\n}\n`);

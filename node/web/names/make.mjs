@@ -7,7 +7,7 @@ const official = "bg cs da de el en es et fi fr ga hr hu it lt lv mt nl pl pt ro
 const spoken = [...official, ..."ar be bs ca cy eu fa fy gl he hi is ja ko ku lb mk mo nb nn no oc pl rm ru se sq sr tr uk ur vi zh".split(" ")];
 const letters = [..."ABCDEFGHIJKLMNOPQRSTUVWXYZ"], codes = letters.flatMap((a) => letters.map((b) => a + b));
 /* Region codes that are retired or are not countries. */
-const retired = "AN BU CS DD DY FX HV NH NT QU RH SU TP UK VD YD YU ZR EZ QO UN XA XB ZZ EA IC AC CP CQ DG TA".split(" ");
+const excludedRegions = "AN BU CS DD DY FX HV NH NT QU RH SU TP UK VD YD YU ZR EZ QO UN XA XB ZZ EA IC AC CP CQ DG TA".split(" ");
 
 /**
  * @param {string} language
@@ -25,7 +25,7 @@ function names(language, type, list) {
  * @param {string} language
  * @returns {{ date: string, months: (string | undefined)[] }}
  */
-function dayOf(language) {
+function dateFormatOf(language) {
   const format = new Intl.DateTimeFormat(language, { dateStyle: "long", timeZone: "UTC" });
   /** @type {(month: number) => Intl.DateTimeFormatPart[]} */
   const parts = (month) => format.formatToParts(Date.UTC(2026, month, 5));
@@ -40,14 +40,14 @@ function dayOf(language) {
  * @param {string} language
  * @returns {{ regions: string, date: string }[]}
  */
-function regionalOf(language) {
+function regionalDateFormats(language) {
   /** @type {Map<string, string[]>} */
   const groups = new Map();
-  for (const region of codes.filter((it) => !retired.includes(it))) {
-    const format = JSON.stringify(dayOf(`${language}-${region}`));
+  for (const region of codes.filter((it) => !excludedRegions.includes(it))) {
+    const format = JSON.stringify(dateFormatOf(`${language}-${region}`));
     groups.set(format, [...groups.get(format) ?? [], region]);
   }
-  groups.delete(JSON.stringify(dayOf(language)));
+  groups.delete(JSON.stringify(dateFormatOf(language)));
   return [...groups].map(([format, regions]) => ({ regions: regions.join(" "), ...JSON.parse(format) }));
 }
 
@@ -55,7 +55,7 @@ function regionalOf(language) {
  * @param {string} language
  * @returns {string}
  */
-function andOf(language) {
+function conjunctionOf(language) {
   return new Intl.ListFormat(language, { type: "conjunction" }).formatToParts(["a", "b"])[1].value;
 }
 
@@ -65,7 +65,7 @@ function andOf(language) {
  * @param {string} language
  * @returns {{ form: string, euro: string, decimal: string, group: string, from: number }}
  */
-function moneyOf(language) {
+function moneyFormatOf(language) {
   const format = new Intl.NumberFormat(language, { style: "currency", currency: "EUR" }), parts = format.formatToParts(12345.5);
   /** @type {(type: Intl.NumberFormatPartTypes) => string} */
   const part = (type) => parts.find((it) => it.type === type)?.value ?? "";
@@ -88,7 +88,7 @@ function durationsOf(language) {
 
 for (const language of official) {
   if (!Intl.DisplayNames.supportedLocalesOf([language]).length) throw new Error(`no names in ${language}: Node.js was built without them`);
-  const parts = { ...dayOf(language), regional: regionalOf(language), and: andOf(language), money: moneyOf(language), durations: durationsOf(language), countries: names(language, "region", codes.filter((it) => !retired.includes(it))), languages: names(language, "language", spoken) };
+  const parts = { ...dateFormatOf(language), regional: regionalDateFormats(language), and: conjunctionOf(language), money: moneyFormatOf(language), durations: durationsOf(language), countries: names(language, "region", codes.filter((it) => !excludedRegions.includes(it))), languages: names(language, "language", spoken) };
   const lines = Object.entries(parts).map(([key, value]) => `  ${JSON.stringify(key)}: ${JSON.stringify(value)}`);
   writeFileSync(new URL(`${language}.json`, import.meta.url), `{\n${lines.join(",\n")}\n}\n`);
 }

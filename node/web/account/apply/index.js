@@ -23,7 +23,7 @@ import { currentSession, refresh, send, signInWithToken } from "../session.js";
 const PATH = "/v1/account/application";
 const TEXT_LENGTH = 170; /* UTF-16 units that always fit into the 512 bytes of a record's text */
 const LINE_LENGTH = 85, MESSAGE_LENGTH = 500; /* the same for a contact's 255 and 1,500 bytes */
-const POLL_FIRST_MS = 1000, POLL_LAST_MS = 30_000;
+const POLL_FIRST_MS = 1000, POLL_MAX_MS = 30_000;
 const tones = { waiting: "warn", admitted: "good", declined: "bad", expired: "bad" };
 
 /** @returns {Promise<[string, string][]>} codes and names, in the reader's alphabetical order */
@@ -37,7 +37,7 @@ async function countries() {
  * @param {string} text
  * @returns {string} empty if it is neither a web address nor a DID
  */
-function address(text) {
+function normaliseUrl(text) {
   if (/^did:\w+:\S+$/.test(text)) return text;
   const url = /^https?:\/\//i.test(text) ? text.replace(/^\w+/, (scheme) => scheme.toLowerCase()) : `https://${text}`;
   return /^https?:\/\/[^\s/@.:]+\.[^\s/@]+(\/\S*)?$/.test(url) ? url : "";
@@ -66,42 +66,42 @@ function contactFields() {
 /** @param {(response: {application: Application, token?: string}) => Promise<void>} done */
 async function applicationForm(done) {
   const name = h("input", { name: "name", required: true, maxlength: TEXT_LENGTH, autocomplete: "organization" });
-  const place = h("select", { name: "country", required: true, autocomplete: "country" }, h("option", { value: "" }),
+  const countrySelect = h("select", { name: "country", required: true, autocomplete: "country" }, h("option", { value: "" }),
     (await countries()).map(([code, text]) => h("option", { value: code }, text)));
   const url = h("input", { name: "url", required: true, maxlength: TEXT_LENGTH, inputmode: "url", autocomplete: "url", autocapitalize: "none", spellcheck: "false" });
   const consent = h("input", { name: "consent", type: "checkbox", required: true });
   /* `code` is the error code with which the node rejects that field. */
-  const own = [
+  const mainChecks = [
     { code: "NAME", control: name, label: "apply.name", valid: () => name.value.trim(), error: "account.required" },
-    { code: "COUNTRY", control: place, label: "apply.country", valid: () => place.value, error: "account.required" },
-    { code: "URL", control: url, label: "apply.url", valid: () => address(url.value.trim()), error: "apply.bad_url" },
+    { code: "COUNTRY", control: countrySelect, label: "apply.country", valid: () => countrySelect.value, error: "account.required" },
+    { code: "URL", control: url, label: "apply.url", valid: () => normaliseUrl(url.value.trim()), error: "apply.bad_url" },
     { code: "", control: consent, label: "apply.consent", valid: () => consent.checked, error: "account.required" },
   ].map((it) => ({ ...it, box: field({ label: t(it.label), control: it.control }) }));
-  const organisationChecks = own.slice(0, 3), consentCheck = own[3];
+  const organisationChecks = mainChecks.slice(0, 3), consentCheck = mainChecks[3];
   const contact = contactFields(), checks = [...organisationChecks, ...contact.checks, consentCheck];
   const failure = h("p", { class: "error", role: "alert" });
   /**
    * Shows the errors of the failed checks, clears the others, and returns whether any failed.
-   * @param {typeof checks} wrong
+   * @param {typeof checks} failed
    */
-  const mark = (wrong) => {
-    for (const it of checks) it.box.setError(wrong.includes(it) ? t(it.error) : "");
-    wrong[0]?.control.focus();
-    return wrong.length > 0;
+  const showErrors = (failed) => {
+    for (const it of checks) it.box.setError(failed.includes(it) ? t(it.error) : "");
+    failed[0]?.control.focus();
+    return failed.length > 0;
   };
   let sending = false;
   /** @param {Event} event */
   async function submit(event) {
     event.preventDefault();
-    if (sending || mark(checks.filter((it) => !it.valid()))) return;
+    if (sending || showErrors(checks.filter((it) => !it.valid()))) return;
     sending = true;
     replace(failure);
     try {
-      const json = { name: oneLine(name), country: place.value, url: address(url.value.trim()), ...contact.values() };
+      const json = { name: oneLine(name), country: countrySelect.value, url: normaliseUrl(url.value.trim()), ...contact.values() };
       await done(await send("POST", currentSession()?.signed_in ? PATH : "/v1/hosting/applications", { json }));
     } catch (/** @type {any} */ problem) {
       if (problem.code === "WAITING") await done(await send("GET", PATH));
-      else if (!mark(checks.filter((it) => it.code && it.code === problem.code))) replace(failure, ["APPLICATIONS", "SHARE"].includes(problem.code) ? t("apply.busy") : problemText(problem));
+      else if (!showErrors(checks.filter((it) => it.code && it.code === problem.code))) replace(failure, ["APPLICATIONS", "SHARE"].includes(problem.code) ? t("apply.busy") : problemText(problem));
     }
     sending = false;
   }
@@ -115,20 +115,20 @@ const stateText = (it) => t(`apply.${it.state}`);
 const signatureText = (it) => t("apply.signatures", { have: it.signatures, need: it.needed });
 
 /**
- * @param {Application} it
+ * @param {Application} application
  * @param {() => void} applyAgain
  */
-function applicationCard(it, applyAgain) {
-  const waiting = it.state === "waiting", admitted = it.state === "admitted";
+function applicationCard(application, applyAgain) {
+  const waiting = application.state === "waiting", admitted = application.state === "admitted";
   const fact = (/** @type {string} */ label, /** @type {string | Node} */ value) => [h("dt", {}, t(label)), h("dd", {}, value)];
   return [
-    h("div", { class: "row" }, h("h2", {}, t("apply.yours")), h("span", { class: `badge ${tones[it.state]}`, "data-state": it.state }, stateText(it)),
-      h("span", { class: "hint" }, date(it.applied))),
-    waiting && h("p", { class: "row" }, h("progress", { value: it.signatures, max: it.needed, "aria-hidden": "true" }), signatureText(it)),
-    it.declines.map(({ governor, reason }) => notice(waiting ? "warn" : "bad", h("p", {}, rich("apply.declined_by", { name: governor, reason: typed(reason) })))),
-    h("dl", { class: "facts" }, fact("apply.name", admitted ? h("a", { href: `/participants/${it.participant}` }, it.name) : it.name),
-      fact("apply.country", country(it.country)), fact("apply.url", it.url),
-      waiting && [fact("apply.feed_key", spokenKey(it.feed_key)), fact("apply.recovery_key", spokenKey(it.recovery_key))]),
+    h("div", { class: "row" }, h("h2", {}, t("apply.yours")), h("span", { class: `badge ${tones[application.state]}`, "data-state": application.state }, stateText(application)),
+      h("span", { class: "hint" }, date(application.applied))),
+    waiting && h("p", { class: "row" }, h("progress", { value: application.signatures, max: application.needed, "aria-hidden": "true" }), signatureText(application)),
+    application.declines.map(({ governor, reason }) => notice(waiting ? "warn" : "bad", h("p", {}, rich("apply.declined_by", { name: governor, reason: typed(reason) })))),
+    h("dl", { class: "facts" }, fact("apply.name", admitted ? h("a", { href: `/participants/${application.participant}` }, application.name) : application.name),
+      fact("apply.country", country(application.country)), fact("apply.url", application.url),
+      waiting && [fact("apply.feed_key", spokenKey(application.feed_key)), fact("apply.recovery_key", spokenKey(application.recovery_key))]),
     h("p", { class: "hint" }, t(waiting || admitted ? "part.hosted.text" : "apply.removed")),
     !waiting && h("div", { class: "actions" },
       admitted && currentSession()?.pages.offers && h("a", { class: "button main", href: "/account/offers" }, t("part.publish.browser")),
@@ -142,13 +142,13 @@ function applicationCard(it, applyAgain) {
  * @param {AbortSignal} signal
  * @param {() => void} applyAgain
  */
-function follow(first, signal, applyAgain) {
+function liveApplicationCard(first, signal, applyAgain) {
   const card = h("section", { class: "card stack" }, applicationCard(first, applyAgain)), started = Date.now();
   /** @param {Application} shown */
-  function later(shown) {
+  function schedulePoll(shown) {
     if (shown.state !== "waiting" || signal.aborted) return;
     /* The longer the page is open, the less often it polls. */
-    const delayMs = Math.min(POLL_FIRST_MS + (Date.now() - started) / 20, POLL_LAST_MS);
+    const delayMs = Math.min(POLL_FIRST_MS + (Date.now() - started) / 20, POLL_MAX_MS);
     setTimeout(async () => {
       const response = document.hidden ? undefined : await send("GET", PATH, { signal }).catch(() => undefined);
       const next = response?.application ?? shown;
@@ -157,10 +157,10 @@ function follow(first, signal, applyAgain) {
         replace(card, applicationCard(next, applyAgain));
         say(next.state === "waiting" ? signatureText(next) : stateText(next));
       }
-      later(next);
+      schedulePoll(next);
     }, delayMs);
   }
-  later(first);
+  schedulePoll(first);
   return card;
 }
 
@@ -178,7 +178,7 @@ export async function open({ place, signal, session }) {
       await signInWithToken(response.token).catch(() => undefined);
     }
     if (response.application.state === "admitted") await refresh();
-    replace(content, follow(response.application, signal, () => showForm().then(() => content.querySelector("input")?.focus())));
+    replace(content, liveApplicationCard(response.application, signal, () => showForm().then(() => content.querySelector("input")?.focus())));
     heading.focus();
     if (response.token) say(t("apply.token"));
   }

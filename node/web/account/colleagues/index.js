@@ -18,12 +18,12 @@ const NAME_LENGTH = 85; /* UTF-16 units that always fit into the 255 bytes of a 
 const failureText = (/** @type {any} */ problem) => problem.code === "COLLEAGUES" ? t("colleagues.too_many") : problemText(problem);
 
 /**
- * Runs `work` on submit, once at a time, and shows its failure.
- * @param {() => Promise<void>} work
+ * Runs `action` on submit, once at a time, and shows its failure.
+ * @param {() => Promise<void>} action
  * @param {unknown[]} children
  * @param {unknown[]} buttons
  */
-function form(work, children, buttons) {
+function form(action, children, buttons) {
   const failure = h("p", { class: "error", role: "alert" });
   let sending = false;
   /** @param {Event} event */
@@ -32,49 +32,49 @@ function form(work, children, buttons) {
     if (sending) return;
     sending = true;
     replace(failure);
-    await work().catch((problem) => replace(failure, failureText(problem)));
+    await action().catch((problem) => replace(failure, failureText(problem)));
     sending = false;
   }
   return h("form", { class: "form", novalidate: true, on: { submit } }, children, h("div", { class: "actions" }, buttons, failure));
 }
 
 /**
- * @param {Colleague} it
- * @param {Record<Role, boolean>} mine
+ * @param {Colleague} colleague
+ * @param {Record<Role, boolean>} grantable
  * @param {Change} change
  */
-function colleagueItem(it, mine, change) {
-  const isMe = it.user === currentSession()?.user, id = `colleague-${it.user}`, isWithinMine = roles.every((role) => mine[role] || !it[role]);
+function colleagueItem(colleague, grantable, change) {
+  const isMe = colleague.user === currentSession()?.user, id = `colleague-${colleague.user}`, mayManage = roles.every((role) => grantable[role] || !colleague[role]);
   /** @param {"replace" | "remove"} verb */
   function confirm(verb) {
-    const work = async () => {
-      if (verb === "replace") await change("POST", `/${it.user}/token`);
-      else await change("DELETE", `/${it.user}`);
+    const action = async () => {
+      if (verb === "replace") await change("POST", `/${colleague.user}/token`);
+      else await change("DELETE", `/${colleague.user}`);
       dialog.close();
     };
-    const dialog = h("dialog", { "aria-labelledby": "colleague-change", on: { close: () => dialog.remove() } }, form(work,
-      [h("h2", { id: "colleague-change" }, `${t(`colleagues.${verb}`)}: `, h("bdi", {}, it.name)), h("p", {}, t(`colleagues.${verb}_text`)), it.shared && notice("warn", h("p", {}, t("colleagues.shared")))],
+    const dialog = h("dialog", { "aria-labelledby": "colleague-change", on: { close: () => dialog.remove() } }, form(action,
+      [h("h2", { id: "colleague-change" }, `${t(`colleagues.${verb}`)}: `, h("bdi", {}, colleague.name)), h("p", {}, t(`colleagues.${verb}_text`)), colleague.shared && notice("warn", h("p", {}, t("colleagues.shared")))],
       [h("button", { class: "button main" }, t(`colleagues.${verb}`)), h("button", { class: "button", type: "button", autofocus: true, on: { click: () => dialog.close() } }, t("account.cancel"))]));
     item.appendChild(dialog).showModal();
   }
   const button = (/** @type {"replace" | "remove"} */ verb) => h("button",
     { class: "button", type: "button", "aria-describedby": id, "aria-haspopup": "dialog", on: { click: () => confirm(verb) } }, t(`colleagues.${verb}`));
-  const item = h("li", { class: "colleague" }, h("div", {}, h("strong", { id }, h("bdi", {}, it.name)), isMe && [" ", h("span", { class: "badge kind" }, t("colleagues.you"))],
-    h("div", { class: "hint" }, list(roles.filter((role) => it[role]).map((role) => t(`colleagues.${role}`))), " · ", t("colleagues.used", { date: it.used ? date(it.used) : t("never") })),
-    !isWithinMine && h("div", { class: "hint" }, t("colleagues.beyond"))),
-  h("div", { class: "actions" }, isWithinMine && button("replace"), !isMe && (isWithinMine || !it.admin) && button("remove")));
+  const item = h("li", { class: "colleague" }, h("div", {}, h("strong", { id }, h("bdi", {}, colleague.name)), isMe && [" ", h("span", { class: "badge kind" }, t("colleagues.you"))],
+    h("div", { class: "hint" }, list(roles.filter((role) => colleague[role]).map((role) => t(`colleagues.${role}`))), " · ", t("colleagues.used", { date: colleague.used ? date(colleague.used) : t("never") })),
+    !mayManage && h("div", { class: "hint" }, t("colleagues.beyond"))),
+  h("div", { class: "actions" }, mayManage && button("replace"), !isMe && (mayManage || !colleague.admin) && button("remove")));
   return item;
 }
 
 /**
- * @param {Record<Role, boolean>} mine
+ * @param {Record<Role, boolean>} grantable
  * @param {Change} change
  */
-function addForm(mine, change) {
+function addForm(grantable, change) {
   const name = h("input", { name: "name", required: true, maxlength: NAME_LENGTH, autocomplete: "off" }), nameField = field({ label: t("colleagues.name"), control: name });
-  const boxes = roles.filter((role) => mine[role]).map((role) => h("input", { type: "checkbox", name: role, checked: role === "publisher" }));
+  const boxes = roles.filter((role) => grantable[role]).map((role) => h("input", { type: "checkbox", name: role, checked: role === "publisher" }));
   const roleFields = boxes.map((control) => field({ label: t(`colleagues.${control.name}`), hint: t(`colleagues.${control.name}_hint`), control }));
-  async function work() {
+  async function action() {
     const text = name.value.replace(/\s+/g, " ").trim(), hasRole = boxes.some((it) => it.checked);
     nameField.setError(text ? "" : t("account.required"));
     roleFields[0].setError(hasRole ? "" : t("colleagues.no_role"));
@@ -82,7 +82,7 @@ function addForm(mine, change) {
     if (!hasRole) return boxes[0].focus();
     await change("POST", "", { name: text, ...Object.fromEntries(boxes.map((it) => [it.name, it.checked])) });
   }
-  return form(work, [h("h3", {}, t("colleagues.add")), nameField, roleFields], [h("button", { class: "button main" }, t("colleagues.add"))]);
+  return form(action, [h("h3", {}, t("colleagues.add")), nameField, roleFields], [h("button", { class: "button main" }, t("colleagues.add"))]);
 }
 
 /**
@@ -93,15 +93,15 @@ async function section({ participant, name }, signal) {
   const path = `/v1/account/participants/${participant}/colleagues`, outcome = h("div", { class: "colleagues-outcome", tabindex: "-1" }), content = h("div", { class: "stack" });
   async function load() {
     /** @type {{colleagues: Colleague[], may_grant: Record<Role, boolean>}} */
-    const { colleagues, may_grant: mine } = await send("GET", path, { signal });
+    const { colleagues, may_grant: grantable } = await send("GET", path, { signal });
     /* A deputy is another user with all the roles that this one may grant. */
-    const hasDeputy = colleagues.some((it) => it.user !== currentSession()?.user && roles.every((role) => it[role] || !mine[role]));
-    replace(content, h("ul", { class: "lines" }, colleagues.sort((a, b) => a.name.localeCompare(b.name)).map((it) => colleagueItem(it, mine, change))),
-      !hasDeputy && notice("info", h("p", {}, t("colleagues.only_admin"))), addForm(mine, change));
+    const hasDeputy = colleagues.some((it) => it.user !== currentSession()?.user && roles.every((role) => it[role] || !grantable[role]));
+    replace(content, h("ul", { class: "lines" }, colleagues.sort((a, b) => a.name.localeCompare(b.name)).map((it) => colleagueItem(it, grantable, change))),
+      !hasDeputy && notice("info", h("p", {}, t("colleagues.only_admin"))), addForm(grantable, change));
   }
   /** @type {Change} */
-  async function change(method, below, json) {
-    const isOwn = below.startsWith(`/${currentSession()?.user}/`), response = await send(method, path + below, { json });
+  async function change(method, subpath, json) {
+    const isOwn = subpath.startsWith(`/${currentSession()?.user}/`), response = await send(method, path + subpath, { json });
     const text = response ? t("colleagues.token", { name: response.colleague.name }) : t("colleagues.removed");
     replace(outcome, response ? tokenNotice(text, response.token) : notice("good", h("p", {}, text))); /* first: it must not be lost if the rest fails */
     say(text);
@@ -122,8 +122,8 @@ async function section({ participant, name }, signal) {
  * @returns {Promise<{title: string}>}
  */
 export async function open({ place, signal, session }) {
-  const title = t("account.colleagues"), elsewhere = session.oidc ? "colleagues.provider" : session.administers.length === 0 && "colleagues.not_admin";
-  const content = elsewhere ? notice("info", h("p", {}, t(elsewhere))) : await Promise.all(session.administers.map((it) => section(it, signal)));
+  const title = t("account.colleagues"), unavailableKey = session.oidc ? "colleagues.provider" : session.administers.length === 0 && "colleagues.not_admin";
+  const content = unavailableKey ? notice("info", h("p", {}, t(unavailableKey))) : await Promise.all(session.administers.map((it) => section(it, signal)));
   replace(place, h("div", { class: "stack colleagues" }, h("h1", {}, title), h("p", { class: "lead" }, t("colleagues.lead")), content));
   return { title };
 }

@@ -25,7 +25,7 @@ export async function chooseAudience(page, group = "") {
   const note = h("p", { class: "small muted", id: "audience-note" }, t("offers.audience.note"));
   const warning = h("div", { class: "stack", role: "alert" });
   const showNotes = () => {
-    const at = groups.indexOf(select.value), count = keyless[at] ?? 0, waiting = unconfirmed[at] ?? 0;
+    const index = groups.indexOf(select.value), count = keyless[index] ?? 0, waiting = unconfirmed[index] ?? 0;
     note.hidden = !select.value;
     warning.hidden = count + waiting === 0;
     replace(warning, count > 0 && notice("warn", h("p", {}, t("offers.audience.keyless", { count: number(count) }))), waiting > 0 && unconfirmedNotice(waiting));

@@ -8,11 +8,11 @@ import { previewOf } from "../../js/view_entry.js";
 import { send } from "../session.js";
 import { chooseAudience } from "./audience.js";
 import { lossNotice } from "./labels.js";
-import { accountPath, confirmed, frame, guarded, HOME, report, tellNext } from "./parts.js";
+import { accountPath, askToConfirm, drawPage, guardAction, HOME, showOutcome, setFlashMessage } from "./parts.js";
 /** @import { Page, Violation } from "./types.js" */
 
 const BYTES_MAX = 1024 * 1024; /* of any document */
-const BYTES = "application/octet-stream"; /* the node detects the media type */
+const OCTET_STREAM = "application/octet-stream"; /* the node detects the media type */
 
 /**
  * Whether JSON has the class of a credential or a presentation.
@@ -31,8 +31,8 @@ function hasCredentialType(body) {
  * What the node makes of a file. `refusal` is the message if it cannot be published here.
  * @type {(page: Page, body: ArrayBuffer) => Promise<{ refusal?: string, detail?: string, described?: any, violations: Violation[], checked?: boolean }>}
  */
-async function examine(page, body) {
-  const options = { body, type: BYTES, signal: page.signal };
+async function examineFile(page, body) {
+  const options = { body, type: OCTET_STREAM, signal: page.signal };
   const [described, verdict] = await Promise.all([send("POST", accountPath(page, "preview"), options),
     send("POST", "/v1/validate", options).catch((problem) => ({ verdict: "unchecked", detail: problem.body?.detail }))]);
   if (!described.description) return { refusal: "offers.credential.unreadable", detail: verdict.detail, violations: [] };
@@ -45,34 +45,34 @@ async function examine(page, body) {
  * declines. An error from the replacement has `replacing` set.
  * @type {(page: Page, body: ArrayBuffer, query: string[][]) => Promise<{ key_hash: string, changed: boolean } | undefined>}
  */
-async function write(page, body, query) {
+async function publishFile(page, body, query) {
   /** @type {(headers?: Record<string, string>) => Promise<any>} */
-  const post = (headers) => send("POST", `/v1/participants/${page.participant.participant}/entries`, { body, query, type: BYTES, headers });
+  const post = (headers) => send("POST", `/v1/participants/${page.participant.participant}/entries`, { body, query, type: OCTET_STREAM, headers });
   try {
     return await post({ "If-None-Match": "*" });
   } catch (problem) {
     if (/** @type {any} */ (problem).status !== 412) throw problem;
   }
-  if (!await confirmed(t("offers.credential.replace"), t("offers.publish"))) return undefined;
+  if (!await askToConfirm(t("offers.credential.replace"), t("offers.publish"))) return undefined;
   return post().catch((problem) => { throw Object.assign(problem, { replacing: true }); });
 }
 
 /** @type {(page: Page) => Promise<{ title: string }>} */
 export async function openCredential(page) {
   const title = t("offers.credential");
-  if (page.halted) return frame(page, undefined, title);
+  if (page.halted) return drawPage(page, undefined, title);
   const audience = await chooseAudience(page), outcome = h("div"), details = h("div", { class: "stack" });
   const file = h("input", { type: "file" });
-  let turn = 0;
+  let latestRequest = 0;
 
   /** @type {(key: string, detail?: string) => void} */
-  const refuse = (key, detail) => report(outcome, "bad", h("p", {}, t(key)), detail && h("p", { class: "small", lang: "en" }, detail));
+  const refuse = (key, detail) => showOutcome(outcome, "bad", h("p", {}, t(key)), detail && h("p", { class: "small", lang: "en" }, detail));
   /** @type {(body: ArrayBuffer) => Promise<void>} */
   const publish = async (body) => {
     try {
-      const written = await write(page, body, audience.query());
+      const written = await publishFile(page, body, audience.query());
       if (!written) return;
-      tellNext(t(written.changed ? "offers.published" : "offers.unchanged"), " ", h("a", { href: entryLink(page.participant.participant, written.key_hash) }, t("files.open")));
+      setFlashMessage(t(written.changed ? "offers.published" : "offers.unchanged"), " ", h("a", { href: entryLink(page.participant.participant, written.key_hash) }, t("files.open")));
       page.go(HOME);
     } catch (/** @type {any} */ problem) {
       if (problem.code === "DENIED" && problem.replacing && !audience.group()) refuse("offers.credential.restricted");
@@ -81,24 +81,24 @@ export async function openCredential(page) {
     }
   };
   const preview = async () => {
-    const own = ++turn, chosen = file.files?.[0];
+    const thisRequest = ++latestRequest, chosen = file.files?.[0];
     replace(details);
     replace(outcome, chosen && busy());
     if (!chosen) return;
     if (chosen.size > BYTES_MAX) throw Object.assign(new Error(), { status: 413 });
-    const body = await chosen.arrayBuffer(), { refusal, detail, described, violations, checked } = await examine(page, body);
-    if (own !== turn) return;
+    const body = await chosen.arrayBuffer(), { refusal, detail, described, violations, checked } = await examineFile(page, body);
+    if (thisRequest !== latestRequest) return;
     if (refusal) return refuse(refusal, detail);
     const how = described.about.signed_as;
-    report(outcome, how === "none" || violations.length > 0 || !checked ? "warn" : "info",
+    showOutcome(outcome, how === "none" || violations.length > 0 || !checked ? "warn" : "info",
       h("p", {}, how === "none" ? t("signature.none") : t("signature.carried", { how })), !checked && h("p", {}, t("offers.unchecked")));
     replace(details, lossNotice(described.ends_labels), violations.length > 0 && notice("warn", h("strong", {}, t("offers.problems", { count: violations.length })),
       h("ul", {}, violations.map((it) => h("li", {}, [subjectOf(it), adviceOf(it)].filter(Boolean).join(": "))))),
     h("section", { class: "preview stack", "aria-labelledby": "preview" }, h("h2", { id: "preview", class: "muted" }, t("offers.preview")),
       previewOf(described, page.standing ?? page.participant, page.signal)),
-    h("p", {}, h("button", { class: "button main", type: "button", on: { click: guarded(outcome, () => publish(body)) } }, t(violations.length > 0 ? "offers.anyway" : "offers.publish"))));
+    h("p", {}, h("button", { class: "button main", type: "button", on: { click: guardAction(outcome, () => publish(body)) } }, t(violations.length > 0 ? "offers.anyway" : "offers.publish"))));
   };
-  file.addEventListener("change", () => guarded(outcome, preview)());
-  return frame(page, undefined, title, h("p", { class: "lead" }, t("offers.credential.lead")),
+  file.addEventListener("change", () => guardAction(outcome, preview)());
+  return drawPage(page, undefined, title, h("p", { class: "lead" }, t("offers.credential.lead")),
     h("div", { class: "card stack" }, h("div", { class: "filters" }, h("label", {}, t("check.choose"), file)), audience.element), outcome, details);
 }

@@ -19,11 +19,11 @@ export function newId() {
  * @type {(outline: OutlineNode[]) => Subject[]}
  */
 function subjectsOf(outline) {
-  const named = new Map();
+  const subjectsById = new Map();
   return outline.map((node) => {
     /** @type {Subject} */
-    const subject = named.get(node.id) ?? { id: node.id, types: [], values: [], places: [] };
-    if (node.id) named.set(node.id, subject);
+    const subject = subjectsById.get(node.id) ?? { id: node.id, types: [], values: [], places: [] };
+    if (node.id) subjectsById.set(node.id, subject);
     for (const type of node.types) subject.types.push(type);
     for (const value of node.values) subject.values.push(value);
     subject.places.push(node);
@@ -41,9 +41,9 @@ function inputFor({ node, datatype }) {
  * For a node that no shape describes: a field for each property that it has.
  * @type {(subject: Subject) => Form}
  */
-function ownForm({ values }) {
-  const firsts = [...new Map(values.map((it) => [it.property, it])).values()];
-  return { built_in: true, fields: firsts.map((it) =>
+function inferForm({ values }) {
+  const onePerProperty = [...new Map(values.map((it) => [it.property, it])).values()];
+  return { built_in: true, fields: onePerProperty.map((it) =>
     ({ property: it.property, level: "recommended", input: inputFor(it), datatype: it.datatype, tagged: Boolean(it.language) })) };
 }
 
@@ -51,7 +51,7 @@ function ownForm({ values }) {
  * Whether a field takes a place by name, which it does unless the rules list the places or require more of them.
  * @type {(from: { loadForm: LoadForm }, field: Field) => Promise<boolean>}
  */
-export async function takesName({ loadForm }, field) {
+export async function takesPlaceName({ loadForm }, field) {
   if (!field.countries || field.input === "choice") return false;
   if (field.input !== "node") return true;
   const { fields } = await loadForm(field);
@@ -65,31 +65,31 @@ const NIL = "http://www.w3.org/1999/02/22-rdf-syntax-ns#nil";
  * schema.org's terms are the same with "http" and with "https".
  * @type {(a: string, b: string) => boolean}
  */
-const isSame = (a, b) => a.replace("https://schema.org/", "http://schema.org/") === b.replace("https://schema.org/", "http://schema.org/");
+const isSameProperty = (a, b) => a.replace("https://schema.org/", "http://schema.org/") === b.replace("https://schema.org/", "http://schema.org/");
 
 /**
  * The text or IRI at the end of a path, if the nodes on the way state nothing else.
  * @type {(reader: Reader, node: Subject | undefined, path: string[], fixed?: Record<string, string>) => string | undefined}
  */
-function endOf(reader, node, [property, ...rest], fixed = {}) {
+function valueAtPath(reader, node, [property, ...rest], fixed = {}) {
   if (!node) return undefined;
   if (!property) return node.values.length === 0 ? node.id : undefined;
 
   /** @param {OutlineValue} value */
-  const isFixed = (value) => Object.entries(fixed).some(([name, text]) => isSame(name, value.property) && text === value.text);
+  const isFixed = (value) => Object.entries(fixed).some(([name, text]) => isSameProperty(name, value.property) && text === value.text);
   const [only, ...more] = node.values.filter((it) => !isFixed(it));
   const hasAllFixed = node.values.length === Object.keys(fixed).length + 1;
-  if (!only || more.length > 0 || !hasAllFixed || !isSame(only.property, property)) return undefined;
+  if (!only || more.length > 0 || !hasAllFixed || !isSameProperty(only.property, property)) return undefined;
   if (only.node === undefined && rest.length === 0) return only.text;
-  return endOf(reader, reader.subjects[only.node ?? -1], rest);
+  return valueAtPath(reader, reader.subjects[only.node ?? -1], rest);
 }
 
 /**
  * The one value that a node wraps, if the field shows it without that node.
  * @type {(reader: Reader, field: Field, node: Subject) => string | undefined}
  */
-const unwrapped = (reader, field, node) => field.path ? endOf(reader, node, field.path, field.fixed)
-  : field.choices?.find((it) => it.path && endOf(reader, node, it.path) === it.value)?.value;
+const unwrapped = (reader, field, node) => field.path ? valueAtPath(reader, node, field.path, field.fixed)
+  : field.choices?.find((it) => it.path && valueAtPath(reader, node, it.path) === it.value)?.value;
 
 /**
  * Chooses the input with which a stored value is edited. "kept" means that it cannot be edited and stays as it is;
@@ -99,32 +99,32 @@ const unwrapped = (reader, field, node) => field.path ? endOf(reader, node, fiel
 async function readValue(reader, field, stored) {
   const language = stored.language ?? "", target = reader.subjects[stored.node ?? -1];
   /** @type {(input: Value["input"], text: string, group?: Group) => Value} */
-  const value = (input, text, group) => ({ input, text, language, group, before: { text, language, stored } });
+  const makeValue = (input, text, group) => ({ input, text, language, group, before: { text, language, stored } });
   const json = reader.at.get(target ? stored.at : stored.text_at);
-  if (!json || !reader.at.has(stored.at)) return value("kept", stored.text ?? "");
-  if (field.instead && (target ? target.id === NIL : stored.text === field.instead)) return value("word", field.instead);
+  if (!json || !reader.at.has(stored.at)) return makeValue("kept", stored.text ?? "");
+  if (field.instead && (target ? target.id === NIL : stored.text === field.instead)) return makeValue("word", field.instead);
   const inner = target && unwrapped(reader, field, target);
-  if (inner !== undefined) return value(field.input, inner);
-  const isPlace = await takesName(reader, field);
+  if (inner !== undefined) return makeValue(field.input, inner);
+  const isPlace = await takesPlaceName(reader, field);
   if (!target) {
-    if (stored.text === undefined || (stringOf(json) ?? json.raw) !== stored.text) return value("kept", stored.text ?? "");
-    if (isPlace) return value("place", stored.text);
-    return value(field.input === "node" ? "text" : field.input, stored.text);
+    if (stored.text === undefined || (stringOf(json) ?? json.raw) !== stored.text) return makeValue("kept", stored.text ?? "");
+    if (isPlace) return makeValue("place", stored.text);
+    return makeValue(field.input === "node" ? "text" : field.input, stored.text);
   }
   /* The value is a node: show it as a place, as a link, or as a nested group. */
-  const named = target.id && !target.id.startsWith("_:") ? target.id : undefined;
-  const isLink = named && (target.values.length === 0 || (field.input === "choice" && !isWrapped(field)) || reader.shown.has(target));
-  if (isPlace && isLink) return value("place", placeName(field, named));
+  const iri = target.id && !target.id.startsWith("_:") ? target.id : undefined;
+  const isLink = iri && (target.values.length === 0 || (field.input === "choice" && !isWrapped(field)) || reader.shown.has(target));
+  if (isPlace && isLink) return makeValue("place", placeName(field, iri));
   const [label, ...more] = target.values;
-  if (isPlace && !named && more.length === 0 && label?.text && localName(label.property) === "prefLabel") return value("place", label.text);
-  if (isLink) return value(field.input === "choice" ? "choice" : "iri", named);
-  if (reader.shown.has(target) || json.kind !== "object" && target.values.length === 0) return value("kept", "");
-  const form = field.input === "node" ? await reader.loadForm(field) : ownForm(target);
-  return value("node", "", await readGroup(reader, target, form));
+  if (isPlace && !iri && more.length === 0 && label?.text && localName(label.property) === "prefLabel") return makeValue("place", label.text);
+  if (isLink) return makeValue(field.input === "choice" ? "choice" : "iri", iri);
+  if (reader.shown.has(target) || json.kind !== "object" && target.values.length === 0) return makeValue("kept", "");
+  const form = field.input === "node" ? await reader.loadForm(field) : inferForm(target);
+  return makeValue("node", "", await readGroup(reader, target, form));
 }
 
 /** @type {(form: Form, stored: OutlineValue) => Field | undefined} */
-const fieldOf = ({ fields }, { property }) => fields.find((it) => it.property === property) ?? fields.find((it) => isSame(it.property, property));
+const fieldOf = ({ fields }, { property }) => fields.find((it) => it.property === property) ?? fields.find((it) => isSameProperty(it.property, property));
 
 /** @type {(reader: Reader, subject: Subject, form: Form) => Promise<Group>} */
 async function readGroup(reader, subject, form) {
@@ -151,7 +151,7 @@ export async function readDraft(entry, loadForm) {
   const fits = (/** @type {Form} */ it) => !it.built_in || it.class !== SERVICE || subject.types.includes(RESOURCE);
   const [best] = forms.filter(fits).sort((a, b) => b.fields.length - a.fields.length);
   const reader = { subjects, at: parse(entry.text).at, shown: new Set(), loadForm };
-  const root = await readGroup(reader, subject, best?.fields.length ? best : ownForm(subject));
+  const root = await readGroup(reader, subject, best?.fields.length ? best : inferForm(subject));
   return { entry, root, subjects, renamed: new Map(), loadForm };
 }
 
@@ -179,11 +179,11 @@ export function emptyEntry(type, key = newId(), builtIn = false) {
 export function makeCopy({ entry, root, subjects, renamed }) {
   const id = newId(), old = root.id || entry.key;
   if (!root.id) renamed.set(old, id);
-  for (const { id: own, types, values } of subjects) {
-    const isPart = values.length > 0 && (own?.startsWith(`${old}#`) || own?.startsWith(`${old}/`) || types.includes(`${prefixes.dcat}Distribution`));
-    if (!own || own.startsWith("_:") || renamed.has(own)) continue;
-    if (own === old) renamed.set(own, id);
-    else if (own === entry.key || isPart) renamed.set(own, `${id}#${renamed.size + 1}`);
+  for (const { id: subjectId, types, values } of subjects) {
+    const isPart = values.length > 0 && (subjectId?.startsWith(`${old}#`) || subjectId?.startsWith(`${old}/`) || types.includes(`${prefixes.dcat}Distribution`));
+    if (!subjectId || subjectId.startsWith("_:") || renamed.has(subjectId)) continue;
+    if (subjectId === old) renamed.set(subjectId, id);
+    else if (subjectId === entry.key || isPart) renamed.set(subjectId, `${id}#${renamed.size + 1}`);
   }
   for (const slot of root.slots) if (localName(slot.field.property) === "identifier") for (const value of slot.values) value.removed = true;
 }

@@ -1,15 +1,15 @@
 /* Errors and recommendations: the page's own checks of a draft, and the violations of the rules. */
 import { t } from "../../js/i18n.js";
 import { adviceOf, isError, reportView, subjectOf } from "../../js/verdict_view.js";
-import { isDescribed, isFilled, isIri, isUnchanged, itemsOf, localName, stated } from "./values.js";
+import { isDescribed, isFilled, isIri, isUnchanged, itemsOf, localName, toTerm } from "./values.js";
 /** @import { Draft, Finding, Group, Slot, Violation } from "./types.js" */
 /** @import { ViolationReport } from "../../types.js" */
 
 /* Values that a provider chooses or names, and does not describe. */
-const CHOSEN = /^(Concept|ConceptScheme|Document|Frequency|LegalResource|LicenseDocument|LinguisticSystem|Location|MediaType|MediaTypeOrExtent|RightsStatement|Standard)$/;
+const CHOSEN_CLASSES = /^(Concept|ConceptScheme|Document|Frequency|LegalResource|LicenseDocument|LinguisticSystem|Location|MediaType|MediaTypeOrExtent|RightsStatement|Standard)$/;
 
 /** @type {(violation: Violation) => boolean} */
-const hasField = ({ focus_class: type, path }) => isIri(path ?? "") && !CHOSEN.test(localName(type ?? ""));
+const hasField = ({ focus_class: type, path }) => isIri(path ?? "") && !CHOSEN_CLASSES.test(localName(type ?? ""));
 
 /**
  * The report on a participant's offers, without recommendations that no field can follow; nothing if none is left.
@@ -38,14 +38,14 @@ const hasAmount = ({ slots }) => slots.some(({ field, values }) => field.datatyp
  * anyway".
  * @type {(draft: Draft, group: Group, slot: Slot) => Finding | undefined}
  */
-function check(draft, group, slot) {
+function checkSlot(draft, group, slot) {
   const filled = slot.values.filter(isFilled);
   for (const value of filled) {
     let error;
     if (value.group) {
       if (!value.before && value.group.id && !isIri(value.group.id)) error = "url";
     } else if (!isUnchanged(value)) {
-      error = stated(slot.field, value).error;
+      error = toTerm(slot.field, value).error;
     }
     if (error) return { slot, text: t(`offers.error.${error}`), blocks: true };
   }
@@ -59,19 +59,19 @@ function check(draft, group, slot) {
  * class and its values.
  * @type {(draft: Draft, violation: Violation, group: Group, slot: Slot) => boolean}
  */
-function concerns(draft, { code, focus, focus_class: type, path, value }, group, slot) {
+function concernsSlot(draft, { code, focus, focus_class: type, path, value }, group, slot) {
   const filled = slot.values.flatMap((it) => itemsOf(slot.field, it)).filter(isFilled), id = draft.renamed.get(group.id) ?? (group.id || group.fallbackId);
-  const has = (/** @type {string} */ text) => filled.some((it) => !it.group && stated(slot.field, it).text === text);
+  const hasValue = (/** @type {string} */ text) => filled.some((it) => !it.group && toTerm(slot.field, it).text === text);
   const isSameProperty = path === slot.field.property;
   if (focus && !focus.startsWith("_:")) {
     if (focus === id) return isSameProperty;
-    return has(focus) && Boolean(slot.field.class); /* the slot links to the node in question */
+    return hasValue(focus) && Boolean(slot.field.class); /* the slot links to the node in question */
   }
 
   const isOtherClass = type && group.class && localName(type) !== localName(group.class);
   if (id || !isSameProperty || isOtherClass) return false;
   if (code === "min_count") return filled.length === 0;
-  return filled.length > 0 && (!value || has(value) || filled.some((it) => it.group));
+  return filled.length > 0 && (!value || hasValue(value) || filled.some((it) => it.group));
 }
 
 /**
@@ -80,14 +80,14 @@ function concerns(draft, { code, focus, focus_class: type, path, value }, group,
  */
 export function findingsOf(draft, violations) {
   const slots = slotsOf(draft.root);
-  const own = slots.flatMap(({ group, slot }) => check(draft, group, slot) ?? []), flagged = new Set(own.map((it) => it.slot));
-  const findings = [...own];
+  const pageFindings = slots.flatMap(({ group, slot }) => checkSlot(draft, group, slot) ?? []), flagged = new Set(pageFindings.map((it) => it.slot));
+  const findings = [...pageFindings];
   for (const violation of violations) {
     const subject = subjectOf(violation), advice = adviceOf(violation), warning = !isError(violation);
-    const places = slots.filter(({ group, slot }) => concerns(draft, violation, group, slot)).map((it) => it.slot);
-    for (const slot of places.length > 0 ? places : [undefined]) {
-      const isOwn = slot?.field.property === violation.path, text = isOwn || !subject ? advice : `${subject}: ${advice}`;
-      if ((warning && !isOwn) || flagged.has(slot) || findings.some((it) => it.slot === slot && it.text === text)) continue;
+    const concernedSlots = slots.filter(({ group, slot }) => concernsSlot(draft, violation, group, slot)).map((it) => it.slot);
+    for (const slot of concernedSlots.length > 0 ? concernedSlots : [undefined]) {
+      const isSlotProperty = slot?.field.property === violation.path, text = isSlotProperty || !subject ? advice : `${subject}: ${advice}`;
+      if ((warning && !isSlotProperty) || flagged.has(slot) || findings.some((it) => it.slot === slot && it.text === text)) continue;
       findings.push({ slot, text, warning });
     }
   }

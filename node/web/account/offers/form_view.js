@@ -3,7 +3,7 @@ import { h, icon, replace, say } from "../../js/dom.js";
 import { current, list, t } from "../../js/i18n.js";
 import { capitalised, labelOf } from "../../js/labels.js";
 import { notice } from "../../js/states.js";
-import { newValue, takesName } from "./draft.js";
+import { newValue, takesPlaceName } from "./draft.js";
 import { controlsFor, valueLabel } from "./inputs.js";
 import { errorText } from "./parts.js";
 import { SECTIONS } from "./service.js";
@@ -43,57 +43,57 @@ export class FormView {
    * Required and recommended fields, then sections and the optional fields, folded unless they have a value.
    * @type {(group: Group, path: string[]) => Promise<HTMLElement>}
    */
-  async group(group, path) {
-    const names = (/** @type {Slot} */ { field }) => path.length === 0 && /^(name|title|description)$/.test(localName(field.property));
+  async renderGroup(group, path) {
+    const isHeadline = (/** @type {Slot} */ { field }) => path.length === 0 && /^(name|title|description)$/.test(localName(field.property));
     const rank = (/** @type {Slot} */ it) => {
-      if (it.field.level === "required" || names(it)) return "required";
+      if (it.field.level === "required" || isHeadline(it)) return "required";
       if (it.field.level === "recommended" || isLicence(it) || it.values.some(isFilled)) return "recommended";
       return "optional";
     };
-    const [required, usual, optional] = await Promise.all(["required", "recommended", "optional"].map((level) =>
-      Promise.all(group.slots.filter((it) => !it.field.section && rank(it) === level).map((it) => this.slot(it, path)))));
-    const sections = await Promise.all(SECTIONS.map((key) => this.section(key, group.slots.filter((it) => it.field.section === key), path)));
-    const id = !group.subject && !group.builtIn && h("label", { class: "slot" }, h("span", { class: "name" }, t("absence.key")),
+    const [required, recommended, optional] = await Promise.all(["required", "recommended", "optional"].map((level) =>
+      Promise.all(group.slots.filter((it) => !it.field.section && rank(it) === level).map((it) => this.renderSlot(it, path)))));
+    const sections = await Promise.all(SECTIONS.map((key) => this.renderSection(key, group.slots.filter((it) => it.field.section === key), path)));
+    const idField = !group.subject && !group.builtIn && h("label", { class: "slot" }, h("span", { class: "name" }, t("absence.key")),
       h("input", { class: "control", type: "text", inputmode: "url", on: { input: (/** @type {any} */ event) => { group.id = event.target.value.trim(); } } }));
-    return h("div", { class: "group" }, id, required, usual, sections,
+    return h("div", { class: "group" }, idField, required, recommended, sections,
       optional.length > 0 && h("details", {}, h("summary", {}, t("offers.more")), h("div", { class: "group" }, optional)));
   }
 
   /** @type {(key: string, slots: Slot[], path: string[]) => Promise<HTMLElement | false>} */
-  async section(key, slots, path) {
+  async renderSection(key, slots, path) {
     const open = slots.some((slot) => slot.values.some((it) => it.before));
     return slots.length > 0 && h("details", { class: "section", open }, h("summary", {}, t(key)),
-      h("div", { class: "group" }, await Promise.all(slots.map((it) => this.slot(it, path)))));
+      h("div", { class: "group" }, await Promise.all(slots.map((it) => this.renderSlot(it, path)))));
   }
 
   /**
    * The box for a word such as "none". Ticking it sets the other values aside, and clearing it brings them back.
-   * @type {(slot: Slot, word: string, toggled: () => void) => HTMLElement}
+   * @type {(slot: Slot, word: string, onToggle: () => void) => HTMLElement}
    */
-  word(slot, word, toggled) {
+  renderWordCheckbox(slot, word, onToggle) {
     const stored = slot.values.find((it) => it.input === "word"), value = stored ?? { input: "word", text: word, language: "", removed: true };
     /** @type {Value[]} */
-    let aside = [];
+    let suspended = [];
     if (!stored) slot.values.push(value);
     const box = h("input", { type: "checkbox", checked: !value.removed, on: { input: () => {
-      if (box.checked) aside = slot.values.filter((it) => it !== value && !it.removed);
-      for (const it of aside) it.removed = box.checked;
+      if (box.checked) suspended = slot.values.filter((it) => it !== value && !it.removed);
+      for (const it of suspended) it.removed = box.checked;
       value.removed = !box.checked;
-      toggled();
+      onToggle();
     } } });
     return h("label", { class: "tick" }, box, capitalised(t(word === "none" ? "jurisdiction.none" : "price.on-request")));
   }
 
-  /** @type {(slot: Slot, value: Value, path: string[], removed: () => void) => Promise<HTMLElement>} */
-  async value(slot, value, path, removed) {
+  /** @type {(slot: Slot, value: Value, path: string[], onRemove: () => void) => Promise<HTMLElement>} */
+  async renderValue(slot, value, path, onRemove) {
     const label = nameOf(slot.field), remove = t("offers.remove", { name: label });
     const click = () => {
       value.removed = true;
       row.remove();
-      removed();
+      onRemove();
     };
     const button = value.input !== "kept" && h("button", { class: "button quiet remove", type: "button", "aria-label": remove, title: remove, on: { click } }, icon("cross"));
-    const row = value.group ? h("div", { class: "value nested" }, await this.group(value.group, [...path, label]), button)
+    const row = value.group ? h("div", { class: "value nested" }, await this.renderGroup(value.group, [...path, label]), button)
       : h("div", { class: "value" }, controlsFor(slot.field, value, label), button);
     return row;
   }
@@ -103,50 +103,50 @@ export class FormView {
    * enclosing groups.
    * @type {(slot: Slot, path: string[]) => Promise<HTMLElement>}
    */
-  async slot(slot, path) {
+  async renderSlot(slot, path) {
     const { field } = slot, label = nameOf(field), id = `slot-${++this.serial}`, required = field.level === "required";
     const rows = h("div", { class: "values" }), messages = h("div", { class: "messages", id: `${id}-messages` });
-    const named = await takesName(this.draft, field), simple = named || field.input !== "node";
+    const takesPlace = await takesPlaceName(this.draft, field), simple = takesPlace || field.input !== "node";
     const hasFiles = path.length === 0 && this.draft.root.slots.some((it) => localName(it.field.property) === "distribution");
-    const hint = field.description || (named ? t("offers.hint.place") : hasFiles && isLicence(slot) && t("offers.hint.license"));
+    const hint = field.description || (takesPlace ? t("offers.hint.place") : hasFiles && isLicence(slot) && t("offers.hint.license"));
     const refresh = () => {
-      const worded = slot.values.some((it) => it.input === "word" && !it.removed);
-      rows.hidden = worded && !slot.values.some((it) => it.input !== "word" && isFilled(it));
-      for (const it of [add, describe]) if (it) it.hidden = worded || rows.children.length >= (field.max ?? Infinity);
+      const isWordTicked = slot.values.some((it) => it.input === "word" && !it.removed);
+      rows.hidden = isWordTicked && !slot.values.some((it) => it.input !== "word" && isFilled(it));
+      for (const it of [addButton, addAreaButton]) if (it) it.hidden = isWordTicked || rows.children.length >= (field.max ?? Infinity);
       rows.classList.toggle("single", simple && rows.children.length === 1 && slot.values.every((it) => !it.group));
       for (const it of rows.querySelectorAll(":scope > .value > .control:not(span)")) {
         it.setAttribute("aria-describedby", `${id}-hint ${id}-messages`);
         if (required) it.setAttribute("aria-required", "true");
       }
     };
-    const removed = () => {
+    const onRemove = () => {
       refresh();
       state.touched = true;
-      (add.hidden ? element : add).focus();
+      (addButton.hidden ? element : addButton).focus();
       this.changed();
     };
-    const append = async (byName = named) => {
-      const value = await newValue(this.draft, byName ? { ...field, input: "place" } : field, current()), row = await this.value(slot, value, path, removed);
+    const append = async (byName = takesPlace) => {
+      const value = await newValue(this.draft, byName ? { ...field, input: "place" } : field, current()), row = await this.renderValue(slot, value, path, onRemove);
       slot.values.push(value);
       rows.append(row);
       refresh();
       return row;
     };
-    const failed = (/** @type {unknown} */ problem) => replace(messages, h("p", { class: "wrong", role: "alert" }, errorText(problem)));
+    const showFailure = (/** @type {unknown} */ problem) => replace(messages, h("p", { class: "wrong", role: "alert" }, errorText(problem)));
     /** @type {(name: string, byName: boolean) => HTMLElement} */
-    const adder = (name, byName) => h("button", { class: "button quiet add", type: "button", on: { click: () => append(byName).then(focusIn, failed) } },
+    const makeAddButton = (name, byName) => h("button", { class: "button quiet add", type: "button", on: { click: () => append(byName).then(focusIn, showFailure) } },
       h("span", { "aria-hidden": "true" }, "+"), t("offers.add", { name }));
-    const add = adder(label, named), describe = named && field.input === "node" && adder(t("field.bbox"), false);
-    const touch = (/** @type {any} */ event) => {
+    const addButton = makeAddButton(label, takesPlace), addAreaButton = takesPlace && field.input === "node" && makeAddButton(t("field.bbox"), false);
+    const markTouched = (/** @type {any} */ event) => {
       if (event.target.closest("fieldset") === element) state.touched = true;
     };
-    const element = h("fieldset", { class: "slot", id, tabindex: "-1", "data-property": field.property, on: { input: touch } },
+    const element = h("fieldset", { class: "slot", id, tabindex: "-1", "data-property": field.property, on: { input: markTouched } },
       h("legend", { class: field.section && label === t(field.section) ? "unseen" : "name" }, label, required && h("span", { class: "small muted" }, ` (${t("offers.required")})`)),
-      h("p", { class: "small muted", id: `${id}-hint`, hidden: !hint }, hint), rows, field.instead && this.word(slot, field.instead, refresh),
-      hasFiles && isLicence(slot) && this.ownLicences, messages, add, describe);
+      h("p", { class: "small muted", id: `${id}-hint`, hidden: !hint }, hint), rows, field.instead && this.renderWordCheckbox(slot, field.instead, refresh),
+      hasFiles && isLicence(slot) && this.ownLicences, messages, addButton, addAreaButton);
     const state = { element, messages, path: [...path, label], touched: false };
     this.slots.set(slot, state);
-    for (const value of slot.values) if (!value.removed && value.input !== "word") rows.append(await this.value(slot, value, path, removed));
+    for (const value of slot.values) if (!value.removed && value.input !== "word") rows.append(await this.renderValue(slot, value, path, onRemove));
     if (rows.children.length === 0 && (simple || field.open || (required && path.length < OPEN_DEPTH))) await append();
     refresh();
     return element;
@@ -154,27 +154,27 @@ export class FormView {
 
   /* The offer's licence does not replace those of its files, so the form names those that differ. */
   showLicences() {
-    const { slots } = this.draft.root, main = slots.find(isLicence)?.values.filter(isFilled) ?? [];
+    const { slots } = this.draft.root, offerLicences = slots.find(isLicence)?.values.filter(isFilled) ?? [];
     const files = slots.filter((it) => localName(it.field.property) === "distribution").flatMap((it) => it.values.filter(isFilled));
-    const differing = (/** @type {Slot} */ slot) => slot.values.filter((it) => isFilled(it) && !main.some((one) => idOf(one) === idOf(it)));
-    const own = files.flatMap((it) => it.group?.slots.filter(isLicence) ?? []).filter((it) => differing(it).length > 0);
-    const names = new Set(own.flatMap((slot) => differing(slot).map((it) => valueLabel(slot.field, it))));
+    const differing = (/** @type {Slot} */ slot) => slot.values.filter((it) => isFilled(it) && !offerLicences.some((one) => idOf(one) === idOf(it)));
+    const differingSlots = files.flatMap((it) => it.group?.slots.filter(isLicence) ?? []).filter((it) => differing(it).length > 0);
+    const names = new Set(differingSlots.flatMap((slot) => differing(slot).map((it) => valueLabel(slot.field, it))));
     const click = async () => {
-      for (const slot of own) {
+      for (const slot of differingSlots) {
         const old = this.slots.get(slot);
         for (const value of slot.values) value.removed = true;
-        slot.values.push(...main.map(({ input, text, language }) => ({ input, text, language })));
-        old?.element.replaceWith(await this.slot(slot, old.path.slice(0, -1)));
+        slot.values.push(...offerLicences.map(({ input, text, language }) => ({ input, text, language })));
+        old?.element.replaceWith(await this.renderSlot(slot, old.path.slice(0, -1)));
       }
       focusIn(/** @type {HTMLElement} */ (this.ownLicences.parentElement));
       this.showLicences();
       this.changed();
     };
-    const button = main.length > 0 && main.every((it) => !it.group && it.input !== "kept") && h("p", {}, h("button", { class: "button", type: "button", on: { click } }, t("offers.license_all")));
-    const state = JSON.stringify([[...names], own.length, main.map(idOf)]);
+    const button = offerLicences.length > 0 && offerLicences.every((it) => !it.group && it.input !== "kept") && h("p", {}, h("button", { class: "button", type: "button", on: { click } }, t("offers.license_all")));
+    const state = JSON.stringify([[...names], differingSlots.length, offerLicences.map(idOf)]);
     if (state === this.ownLicences.dataset.state) return; /* or the button would lose the focus */
     this.ownLicences.dataset.state = state;
-    replace(this.ownLicences, names.size > 0 && notice(main.length > 0 ? "warn" : "info", h("p", {}, t("offers.license_own", { names: list([...names]) })), button));
+    replace(this.ownLicences, names.size > 0 && notice(offerLicences.length > 0 ? "warn" : "info", h("p", {}, t("offers.license_own", { names: list([...names]) })), button));
   }
 
   /**
@@ -182,12 +182,12 @@ export class FormView {
    * the field that has the focus.
    * @type {(findings: Finding[], all: boolean) => void}
    */
-  show(findings, all) {
+  showErrors(findings, all) {
     for (const [slot, { element, messages, touched }] of this.slots) {
-      const own = all || touched ? findings.filter((it) => it.slot === slot) : [], before = messages.textContent;
-      replace(messages, own.map((it) => h("p", { class: "wrong" }, icon("warn"), h("span", {}, it.text))));
-      for (const it of element.querySelectorAll(":scope > .values > .value > .control:not(span)")) it.setAttribute("aria-invalid", String(own.length > 0));
-      if (own.length > 0 && messages.textContent !== before && document.activeElement?.closest("fieldset") === element) say(messages.textContent);
+      const errors = all || touched ? findings.filter((it) => it.slot === slot) : [], before = messages.textContent;
+      replace(messages, errors.map((it) => h("p", { class: "wrong" }, icon("warn"), h("span", {}, it.text))));
+      for (const it of element.querySelectorAll(":scope > .values > .value > .control:not(span)")) it.setAttribute("aria-invalid", String(errors.length > 0));
+      if (errors.length > 0 && messages.textContent !== before && document.activeElement?.closest("fieldset") === element) say(messages.textContent);
     }
   }
 
@@ -195,7 +195,7 @@ export class FormView {
    * A finding as an item of the summary, with a link to its field.
    * @type {(finding: Finding) => HTMLElement}
    */
-  item({ slot, text, warning }) {
+  renderFinding({ slot, text, warning }) {
     const state = slot && this.slots.get(slot);
     if (!state) return h("li", {}, text);
     const { element, path } = state;

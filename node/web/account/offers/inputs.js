@@ -9,7 +9,7 @@ import { isEmail, localName, typeOf } from "./values.js";
 
 /** The value of the option "Other", which no real choice can have. */
 const OTHER = "\0other";
-let lists = 0;
+let datalistCount = 0;
 /** @type {(options: string[][], chosen: string) => HTMLElement[]} */
 export const optionsOf = (options, chosen) => options.map(([value, text]) => h("option", { value, selected: value === chosen }, text));
 
@@ -38,14 +38,14 @@ const common = {
 };
 
 /** @type {(value: Value, tag: string, attributes: object, text?: string) => HTMLInputElement} */
-function typed(value, tag, attributes, text = value.text) {
+function boundInput(value, tag, attributes, text = value.text) {
   const input = h(tag, { class: "control", autocomplete: "off", ...attributes, on: { input: () => { value.text = input.value; } } });
   input.value = text;
   return input;
 }
 
 /** @type {(value: Value, label: string, options: (HTMLElement | HTMLElement[])[]) => HTMLSelectElement} */
-function selection(value, label, options) {
+function boundSelect(value, label, options) {
   const select = h("select", { class: "control", "aria-label": label, on: { input: () => { value.text = select.value === OTHER ? "" : select.value; } } }, h("option", { value: "" }, "–"), options);
   return select;
 }
@@ -54,15 +54,15 @@ function selection(value, label, options) {
  * A list with the common choices first, and a field for a URL that appears when "Other" is chosen.
  * @type {(field: Field, value: Value, label: string) => HTMLElement[]}
  */
-function choice(field, value, label) {
-  const choices = field.choices ?? [], first = common[field.list ?? ""] ?? [];
+function choiceControls(field, value, label) {
+  const choices = field.choices ?? [], commonCodes = common[field.list ?? ""] ?? [];
   const pair = (/** @type {Choice} */ it) => [it.value, choiceLabel(field, it)];
-  const usual = first.flatMap((code) => choices.filter((it) => it.code === code)), rest = choices.filter((it) => !usual.includes(it)).map(pair);
+  const usual = commonCodes.flatMap((code) => choices.filter((it) => it.code === code)), rest = choices.filter((it) => !usual.includes(it)).map(pair);
   if (rest.length > 12 && field.list !== "frequency") rest.sort((a, b) => a[1].localeCompare(b[1], current()));
-  const own = value.text && !choices.some((it) => it.value === value.text) ? [[value.text, value.text]] : [];
-  const select = selection(value, label, [optionsOf([...own, ...usual.map(pair)], value.text), usual.length > 0 ? h("hr") : [],
+  const unlistedOption = value.text && !choices.some((it) => it.value === value.text) ? [[value.text, value.text]] : [];
+  const select = boundSelect(value, label, [optionsOf([...unlistedOption, ...usual.map(pair)], value.text), usual.length > 0 ? h("hr") : [],
     optionsOf([...rest, ...field.closed ? [] : [[OTHER, t("offers.other")]]], value.text)]);
-  const address = typed(value, "input", { type: "text", inputmode: "url", hidden: true, placeholder: "https://", "aria-label": `${label}: ${t("offers.other")}` }, "");
+  const address = boundInput(value, "input", { type: "text", inputmode: "url", hidden: true, placeholder: "https://", "aria-label": `${label}: ${t("offers.other")}` }, "");
   select.addEventListener("input", () => {
     address.hidden = select.value !== OTHER;
     address.value = "";
@@ -71,34 +71,34 @@ function choice(field, value, label) {
 }
 
 /** @type {(field: Field, value: Value, label: string) => HTMLElement[]} */
-function text(field, value, label) {
+function textControls(field, value, label) {
   const long = /description|notes/i.test(localName(field.property)) || /[\r\n]/.test(value.text);
-  const input = typed(value, long ? "textarea" : "input", { "aria-label": label, lang: value.language || undefined, ...long ? { rows: 5 } : { type: "text" } });
-  const own = value.language && !(value.language in languages) ? [[value.language, value.language]] : [];
+  const input = boundInput(value, long ? "textarea" : "input", { "aria-label": label, lang: value.language || undefined, ...long ? { rows: 5 } : { type: "text" } });
+  const unlistedOption = value.language && !(value.language in languages) ? [[value.language, value.language]] : [];
   const choose = () => { input.lang = value.language = language.value; };
   const language = h("select", { class: "language", "aria-label": `${label}: ${t("language")}`, on: { input: choose } },
-    optionsOf([["", "–"], ...own, ...Object.entries(languages)], value.language));
+    optionsOf([["", "–"], ...unlistedOption, ...Object.entries(languages)], value.language));
   return field.tagged || value.language || field.name !== undefined ? [input, language] : [input];
 }
 
 /** @type {(field: Field, value: Value, label: string) => HTMLElement[]} */
 export function controlsFor(field, value, label) {
   if (value.input === "kept") return [h("span", { class: "control muted" }, value.text || t("offers.kept"))];
-  if (value.input === "choice") return choice(field, value, label);
+  if (value.input === "choice") return choiceControls(field, value, label);
   if (value.input === "place") {
-    const list = `countries-${++lists}`;
-    return [typed(value, "input", { type: "text", list, "aria-label": label }), h("datalist", { id: list }, countryNames(field).map((it) => h("option", { value: it })))];
+    const list = `countries-${++datalistCount}`;
+    return [boundInput(value, "input", { type: "text", list, "aria-label": label }), h("datalist", { id: list }, countryNames(field).map((it) => h("option", { value: it })))];
   }
   if (value.input === "literal" && field.choices) {
-    const list = `suggestions-${++lists}`;
-    return [typed(value, "input", { type: "text", list, "aria-label": label }), h("datalist", { id: list }, field.choices.map((it) => h("option", { value: it.value })))];
+    const list = `suggestions-${++datalistCount}`;
+    return [boundInput(value, "input", { type: "text", list, "aria-label": label }), h("datalist", { id: list }, field.choices.map((it) => h("option", { value: it.value })))];
   }
-  if (value.input === "text") return text(field, value, label);
-  if (value.input !== "literal" && isEmail(field)) return [typed(value, "input", { type: "text", inputmode: "email", "aria-label": label }, value.text.replace(/^mailto:/, ""))];
+  if (value.input === "text") return textControls(field, value, label);
+  if (value.input !== "literal" && isEmail(field)) return [boundInput(value, "input", { type: "text", inputmode: "email", "aria-label": label }, value.text.replace(/^mailto:/, ""))];
   const type = value.input === "literal" ? typeOf(field) : "url";
-  if (type === "boolean") return [selection(value, label, optionsOf([["true", t("offers.yes")], ["false", t("offers.no")]], value.text))];
+  if (type === "boolean") return [boundSelect(value, label, optionsOf([["true", t("offers.yes")], ["false", t("offers.no")]], value.text))];
   const picker = type === "date" && /^(\d{4}-\d\d-\d\d)?$/.test(value.text);
   const inputmode = type && { url: "url", integer: "numeric", decimal: "decimal", date: undefined }[type];
   const placeholder = type === "url" ? "https://" : { duration: "P1D", dateTime: "2030-12-31T12:00:00Z" }[localName(field.datatype ?? "")];
-  return [typed(value, "input", { type: picker ? "date" : "text", inputmode, placeholder, "aria-label": label })];
+  return [boundInput(value, "input", { type: picker ? "date" : "text", inputmode, placeholder, "aria-label": label })];
 }

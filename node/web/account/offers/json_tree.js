@@ -2,7 +2,7 @@
 /** @import { Json } from "./types.js" */
 
 /** After white space: a string, a bare word (a number, true, false or null), or one punctuation mark. */
-const tokens = /\s*("[^"\\]*(?:\\.[^"\\]*)*"|[^\s"{}[\],:]+|\S)/gy;
+const TOKEN = /\s*("[^"\\]*(?:\\.[^"\\]*)*"|[^\s"{}[\],:]+|\S)/gy;
 const encoder = new TextEncoder();
 
 /** @type {(token: string) => Json["kind"]} */
@@ -19,20 +19,20 @@ function kindOf(token) {
 export function parse(text) {
   /** @type {Json} */
   const top = { at: -1, kind: "array", raw: "", children: [] }, at = new Map();
-  let open = top, end = 0, name;
-  for (const [whole, token] of text.trimStart().matchAll(tokens)) {
-    const start = end + whole.length - token.length;
+  let container = top, end = 0, name;
+  for (const [match, token] of text.trimStart().matchAll(TOKEN)) {
+    const start = end + match.length - token.length;
     end = start + (token[0] === '"' ? encoder.encode(token).length : token.length);
-    if (token === "}" || token === "]") open = open.parent ?? top;
+    if (token === "}" || token === "]") container = container.parent ?? top;
     else if (token === "," || token === ":") continue;
-    else if (open.kind === "object" && name === undefined) name = token;
+    else if (container.kind === "object" && name === undefined) name = token;
     else {
       /** @type {Json} */
-      const value = { at: start, kind: kindOf(token), raw: token, children: [], name, parent: open };
-      open.children.push(value);
+      const value = { at: start, kind: kindOf(token), raw: token, children: [], name, parent: container };
+      container.children.push(value);
       at.set(start, value);
       name = undefined;
-      if (value.kind !== "scalar") open = value;
+      if (value.kind !== "scalar") container = value;
     }
   }
   return { root: top.children[0], at };
@@ -64,12 +64,12 @@ export function assign(json, { kind, raw, children }) {
  * @type {(object: Json, name: string, value: unknown) => void}
  */
 export function append(object, name, value) {
-  const added = parse(JSON.stringify(value)).root, there = member(object, name);
-  let parent = there ?? object;
-  if (there && there.kind !== "array") {
-    parent = { at: -1, kind: "array", raw: "[", children: [there], name: there.name, parent: object };
-    there.parent = parent;
-    object.children[object.children.indexOf(there)] = parent;
+  const added = parse(JSON.stringify(value)).root, existing = member(object, name);
+  let parent = existing ?? object;
+  if (existing && existing.kind !== "array") {
+    parent = { at: -1, kind: "array", raw: "[", children: [existing], name: existing.name, parent: object };
+    existing.parent = parent;
+    object.children[object.children.indexOf(existing)] = parent;
   }
   parent.children.push(Object.assign(added, { name: JSON.stringify(name), parent }));
 }

@@ -9,11 +9,11 @@ import { send } from "../session.js";
 import { reportOf } from "./findings.js";
 import { optionsOf } from "./inputs.js";
 import { lossNotice, renewalNotice } from "./labels.js";
-import { accountPath, confirmed, decided, decisionNotice, frame, guarded, HOME, report } from "./parts.js";
+import { accountPath, askToConfirm, loadTakedown, decisionNotice, drawPage, guardAction, HOME, showOutcome } from "./parts.js";
 /** @import { Page } from "./types.js" */
 /** @typedef {{ key: string, key_hash: string, version: string, status: string, content: string, kind: string, name?: { text: string, language?: string }, conforms?: string, restricted?: boolean }} Hit */
 
-const PAGE_SIZE = 20, PAUSE_MS = 300, NOTICES_MAX = 10;
+const PAGE_SIZE = 20, DEBOUNCE_MS = 300, NOTICES_MAX = 10;
 /** @type {(hit: Hit) => string} */
 const nameOf = (hit) => hit.name?.text || calledBy(hit.kind, undefined, hit.key);
 
@@ -22,7 +22,7 @@ const nameOf = (hit) => hit.name?.text || calledBy(hit.kind, undefined, hit.key)
  * Returns false if the user cancels.
  * @type {(page: Page, hit: Hit, status?: string) => Promise<boolean>}
  */
-async function change(page, hit, status) {
+async function changeOffer(page, hit, status) {
   const path = entryPath(page.participant.participant, hit.key_hash);
   const entry = await send("GET", accountPath(page, `entries/${hit.key_hash}`));
   if (entry.version !== hit.version) throw new Problem(412, "CONDITION", "");
@@ -31,7 +31,7 @@ async function change(page, hit, status) {
   const losses = status ? undefined : lossNotice(entry.deleting_ends_labels);
   if (status !== "active") {
     const question = t(status ? "offers.deprecate_ask" : "offers.delete_ask", { name: nameOf(hit) }) + warning;
-    if (!await confirmed(question, t(status ? "offers.deprecate" : "offers.delete"), losses)) return false;
+    if (!await askToConfirm(question, t(status ? "offers.deprecate" : "offers.delete"), losses)) return false;
   }
   if (status) await send("PUT", `${path}/status`, { json: { status }, headers });
   else await send("DELETE", path, { headers });
@@ -41,8 +41,8 @@ async function change(page, hit, status) {
 /** @type {(page: Page, hits: Hit[], act: (hit: Hit, status?: string) => void) => HTMLElement} */
 function tableOf(page, hits, act) {
   const id = page.participant.participant;
-  /** @type {(hit: Hit, key: string, how: object) => HTMLElement} */
-  const action = (hit, key, how) => h("href" in how ? "a" : "button", { class: "button quiet", "aria-label": `${t(key)}: ${nameOf(hit)}`, ...how }, t(key));
+  /** @type {(hit: Hit, key: string, attributes: object) => HTMLElement} */
+  const action = (hit, key, attributes) => h("href" in attributes ? "a" : "button", { class: "button quiet", "aria-label": `${t(key)}: ${nameOf(hit)}`, ...attributes }, t(key));
   const click = (/** @type {Hit} */ hit, /** @type {string | undefined} */ status) => ({ type: "button", on: { click: () => act(hit, status) } });
   const decision = (/** @type {Hit} */ hit) => decisionOn(hit, page.standing);
   /** @type {({ title: string, show: (hit: Hit) => unknown } | false)[]} */
@@ -76,7 +76,7 @@ function downloadLink(page) {
 async function decisionNotices(page, hits) {
   const { blocks = {} } = page.standing ?? {}, keys = Object.keys(blocks);
   const keyHashes = new Set([...keys.filter((it) => blocks[it] === "lifted"), ...hits.filter((it) => decisionOn(it, page.standing)).map((it) => it.key_hash), ...keys]);
-  const entries = await Promise.all([...keyHashes].slice(0, NOTICES_MAX).map((it) => decided(page, it)));
+  const entries = await Promise.all([...keyHashes].slice(0, NOTICES_MAX).map((it) => loadTakedown(page, it)));
   return entries.map((it) => it && decisionNotice(page, it));
 }
 
@@ -106,47 +106,47 @@ export async function openList(page) {
   const { words, states, verdicts } = filterControls();
   /** @type {Hit[]} */
   let hits = [];
-  let turn = 0, timer = 0;
+  let latestRequest = 0, timer = 0;
 
   /** @type {(cursor?: string) => Promise<void>} */
   const load = async (cursor) => {
-    const own = ++turn, filters = [words, states, verdicts].map((it) => [it.name, it.value.trim()]).filter(([, value]) => value);
+    const thisRequest = ++latestRequest, filters = [words, states, verdicts].map((it) => [it.name, it.value.trim()]).filter(([, value]) => value);
     const query = [...filters, ["participant", id], ["limit", String(PAGE_SIZE)], ["sort", words.value.trim() ? "best" : "newest"], ...cursor ? [["cursor", cursor]] : []];
     try {
       const found = await get("/v1/search", { query, signal });
       /* Not with each search, so that the field does not move while someone types. */
       if (filters.length === 0 && !cursor) replace(decisions, await decisionNotices(page, found.hits));
-      if (own !== turn) return;
-      const shown = cursor ? hits.length : -1;
+      if (thisRequest !== latestRequest) return;
+      const firstNewRow = cursor ? hits.length : -1;
       hits = [...cursor ? hits : [], ...found.hits];
       count.textContent = countText(page, hits.length, found.total, filters.length > 0);
       replace(results, hits.length > 0 && tableOf(page, hits, act),
         found.next && h("p", {}, h("button", { class: "button", type: "button", on: { click: () => load(found.next) } }, t("participant.more"))), download);
-      const named = (/** @type {string} */ keyHash) => hits.find((it) => it.key_hash === keyHash)?.name?.text;
-      replace(problems, violations?.violations?.length > 0 && reportOf(violations, named));
-      results.querySelectorAll("tbody th a")[shown]?.focus();
+      const nameByKeyHash = (/** @type {string} */ keyHash) => hits.find((it) => it.key_hash === keyHash)?.name?.text;
+      replace(problems, violations?.violations?.length > 0 && reportOf(violations, nameByKeyHash));
+      results.querySelectorAll("tbody th a")[firstNewRow]?.focus();
     } catch (problem) {
-      if (!signal.aborted && own === turn) replace(results, fault(problem, () => load()));
+      if (!signal.aborted && thisRequest === latestRequest) replace(results, fault(problem, () => load()));
     }
   };
-  const act = guarded(outcome, async (hit, status) => {
-    const done = await change(page, hit, status).catch(async (problem) => {
+  const act = guardAction(outcome, async (hit, status) => {
+    const done = await changeOffer(page, hit, status).catch(async (problem) => {
       await load();
       throw problem;
     });
     if (!done) return;
     [violations, download] = await Promise.all([getViolations(), downloadLink(page)]);
     await Promise.all([load(), showRenewals()]);
-    report(outcome, "good", h("p", {}, `${nameOf(hit)}: ${t(status ? `state.${status}` : "source.deleted")}`));
+    showOutcome(outcome, "good", h("p", {}, `${nameOf(hit)}: ${t(status ? `state.${status}` : "source.deleted")}`));
   });
-  const later = (/** @type {Event} */ event) => {
+  const scheduleLoad = (/** @type {Event} */ event) => {
     event.preventDefault();
     clearTimeout(timer);
-    timer = window.setTimeout(load, PAUSE_MS);
+    timer = window.setTimeout(load, DEBOUNCE_MS);
   };
   await Promise.all([load(), showRenewals()]);
-  return frame(page, "", t("account.offers"), outcome, decisions, renewals,
-    h("form", { class: "filters", role: "search", on: { input: later, submit: later } },
+  return drawPage(page, "", t("account.offers"), outcome, decisions, renewals,
+    h("form", { class: "filters", role: "search", on: { input: scheduleLoad, submit: scheduleLoad } },
       h("label", {}, t("nav.search"), words), h("label", {}, t("facet.name.state"), states), violations?.rules && h("label", {}, t("facet.name.conforms"), verdicts)),
     h("div", { class: "stack" }, count, results), problems);
 }

@@ -32,7 +32,7 @@ export function errorText(problem) {
  * An entry that has no document because of a takedown, with the `decision`; otherwise undefined.
  * @type {(page: Page, keyHash: string) => Promise<Decided | undefined>}
  */
-export async function decided(page, keyHash) {
+export async function loadTakedown(page, keyHash) {
   const meta = await get(`${entryPath(page.participant.participant, keyHash)}/meta`, { signal: page.signal }).catch(() => undefined);
   const decision = meta && decisionOn(meta, page.standing);
   return decision ? { ...meta, decision } : undefined;
@@ -54,7 +54,7 @@ export function decisionNotice(page, { key, key_hash: keyHash, decision, withhel
  * Shows the outcome of an action and moves the focus there, which also announces it.
  * @type {(place: HTMLElement, tone: string, ...body: unknown[]) => void}
  */
-export function report(place, tone, ...body) {
+export function showOutcome(place, tone, ...body) {
   replace(place, notice(tone, ...body));
   place.tabIndex = -1;
   place.focus();
@@ -64,7 +64,7 @@ export function report(place, tone, ...body) {
  * Wraps an action: it does not run twice at once, and its failure is reported in `place`.
  * @type {(place: HTMLElement, action: (...args: any[]) => Promise<unknown>) => (...args: any[]) => Promise<void>}
  */
-export function guarded(place, action) {
+export function guardAction(place, action) {
   let running = false;
   return async (...args) => {
     if (args[0] instanceof Event) args[0].preventDefault();
@@ -73,14 +73,14 @@ export function guarded(place, action) {
     try {
       await action(...args);
     } catch (problem) {
-      if (/** @type {Error} */ (problem).name !== "AbortError") report(place, "bad", h("p", {}, errorText(problem)));
+      if (/** @type {Error} */ (problem).name !== "AbortError") showOutcome(place, "bad", h("p", {}, errorText(problem)));
     }
     running = false;
   };
 }
 
 /** @type {(question: string, action: string, warning?: HTMLElement) => Promise<boolean>} */
-export function confirmed(question, action, warning) {
+export function askToConfirm(question, action, warning) {
   const dialog = h("dialog", { class: "offers-dialog", role: "alertdialog", "aria-labelledby": "question", "aria-describedby": warning && "consequence" },
     h("form", { method: "dialog", class: "stack" }, h("p", { id: "question" }, question), warning && h("div", { id: "consequence" }, warning), h("div", { class: "row" },
       h("button", { class: "button main", type: "button", on: { click: () => dialog.close("yes") } }, action),
@@ -94,18 +94,18 @@ export function confirmed(question, action, warning) {
 }
 
 /** @type {unknown[] | undefined} */
-let message;
+let flashMessage;
 /**
  * Leaves a message for the next page.
  * @type {(...body: unknown[]) => void}
  */
-export const tellNext = (...body) => { message = body; };
+export const setFlashMessage = (...body) => { flashMessage = body; };
 
 /**
  * Draws a page with its heading, the links between the sections, and the choice of participant.
  * @type {(page: Page, section: string | undefined, title: string, ...body: unknown[]) => { title: string }}
  */
-export function frame(page, section, title, ...body) {
+export function drawPage(page, section, title, ...body) {
   const sections = [["", "account.offers"], ["/new", "offers.new"], ["/sheet", "offers.sheet"], ["/sources", "sources.title"]];
   const change = (/** @type {any} */ event) => {
     kept.set("participant", event.target.value);
@@ -113,12 +113,12 @@ export function frame(page, section, title, ...body) {
   };
   const chooser = section !== undefined && page.participants.length > 1 && h("select", { "aria-label": t("provenance.participant"), on: { change } },
     page.participants.map((it) => h("option", { value: it.participant, selected: it === page.participant }, it.name)));
-  const told = message && notice("good", h("p", {}, message));
-  message = undefined;
+  const flash = flashMessage && notice("good", h("p", {}, flashMessage));
+  flashMessage = undefined;
   replace(page.place, h("div", { class: "offers stack loose" },
     h("header", { class: "stack" }, h("h1", {}, h("bdi", {}, title)), chooser || h("p", { class: "lead" }, page.participant.name),
       h("nav", { class: "tabs", "aria-label": t("account.offers") }, sections.map(([path, key]) => h("a", { href: HOME + path, "aria-current": path === section && "page" }, t(key))))),
-    page.standing && standingNotice(page.standing), told, body));
-  if (told) say(told.textContent);
+    page.standing && standingNotice(page.standing), flash, body));
+  if (flash) say(flash.textContent);
   return { title };
 }

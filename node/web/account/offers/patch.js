@@ -2,7 +2,7 @@
  * keywords, and with full IRIs unless the context is known to be harmless, so they mean the same
  * under any context. Everything else keeps its spelling. */
 import { append, assign, member, parse, remove, stringify, stringOf } from "./json_tree.js";
-import { isDescribed, isFilled, isUnchanged, isWrapped, itemsOf, prefixes, stated } from "./values.js";
+import { isDescribed, isFilled, isUnchanged, isWrapped, itemsOf, prefixes, toTerm } from "./values.js";
 /** @import { Draft, Field, Group, Json, OutlineValue, Subject, Value } from "./types.js" */
 
 const PREFERRED_LABEL = "http://www.w3.org/2004/02/skos/core#prefLabel";
@@ -34,7 +34,7 @@ class Patch {
   }
 
   /** @type {(iri: string) => string} */
-  short(iri) {
+  compactIri(iri) {
     const found = this.prefixes?.find(([, namespace]) => iri.startsWith(namespace) && /^[\w-]+$/.test(iri.slice(namespace.length)));
     return found ? `${found[0]}:${iri.slice(found[1].length)}` : iri;
   }
@@ -43,9 +43,9 @@ class Patch {
   groupJson(group) {
     const members = group.slots.map(({ field, values }) => {
       const all = values.flatMap((it) => itemsOf(field, it)).filter(isFilled).map((it) => this.valueJson(field, it));
-      return [this.short(field.property), all.length > 1 ? all : all[0]];
+      return [this.compactIri(field.property), all.length > 1 ? all : all[0]];
     });
-    return { "@id": group.id || group.fallbackId, "@type": group.class && this.short(group.class), ...Object.fromEntries(members) };
+    return { "@id": group.id || group.fallbackId, "@type": group.class && this.compactIri(group.class), ...Object.fromEntries(members) };
   }
 
   /**
@@ -55,8 +55,8 @@ class Patch {
    */
   wrappedJson(field, value, [first, ...rest]) {
     const bare = this.valueJson({ ...field, class: undefined, path: undefined, choices: field.choices?.map((it) => ({ ...it, path: undefined })) }, value);
-    const fixed = Object.entries(field.fixed ?? {}).map(([property, text]) => [this.short(property), this.prefixes ? text : { "@value": text }]);
-    return { "@type": field.class && this.short(field.class), [this.short(first)]: rest.reduceRight((inner, it) => ({ [this.short(it)]: inner }), bare), ...Object.fromEntries(fixed) };
+    const fixed = Object.entries(field.fixed ?? {}).map(([property, text]) => [this.compactIri(property), this.prefixes ? text : { "@value": text }]);
+    return { "@type": field.class && this.compactIri(field.class), [this.compactIri(first)]: rest.reduceRight((inner, it) => ({ [this.compactIri(it)]: inner }), bare), ...Object.fromEntries(fixed) };
   }
 
   /** @type {(field: Field, value: Value) => unknown} */
@@ -64,22 +64,22 @@ class Patch {
     const path = field.path ?? field.choices?.find((it) => it.value === value.text)?.path;
     if (path && value.input === field.input) return this.wrappedJson(field, value, path);
     if (value.group) return isDescribed(value.group) ? this.groupJson(value.group) : { "@id": value.group.id };
-    const { text, iri, datatype, language, label } = stated(field, value);
+    const { text, iri, datatype, language, label } = toTerm(field, value);
     if (!field.property.includes(":") && !language) return text; /* plain JSON */
     if (value.input === "place") {
-      return { "@id": iri ? text : undefined, "@type": this.short(field.class ?? `${prefixes.dct}Location`), [this.short(PREFERRED_LABEL)]: iri ? undefined : { "@value": text } };
+      return { "@id": iri ? text : undefined, "@type": this.compactIri(field.class ?? `${prefixes.dct}Location`), [this.compactIri(PREFERRED_LABEL)]: iri ? undefined : { "@value": text } };
     }
-    if (!iri) return this.prefixes && !datatype && !language ? text : { "@value": text, "@language": language, "@type": datatype && this.short(datatype) };
+    if (!iri) return this.prefixes && !datatype && !language ? text : { "@value": text, "@language": language, "@type": datatype && this.compactIri(datatype) };
     const type = field.input === "node" ? undefined : field.class;
-    return { "@id": text, "@type": type && this.short(type), ...(label && field.label_property ? { [this.short(field.label_property)]: { "@value": label } } : {}) };
+    return { "@id": text, "@type": type && this.compactIri(type), ...(label && field.label_property ? { [this.compactIri(field.label_property)]: { "@value": label } } : {}) };
   }
 
   /**
    * Overwrites a scalar in place, if only its text changes. Returns false if the value must be replaced instead.
    * @type {(field: Field, value: Value, stored: OutlineValue) => boolean}
    */
-  rewrite(field, value, stored) {
-    const { text, iri, datatype, language } = stated(field, value), target = this.draft.subjects[stored.node ?? -1];
+  rewriteInPlace(field, value, stored) {
+    const { text, iri, datatype, language } = toTerm(field, value), target = this.draft.subjects[stored.node ?? -1];
     const json = this.at.get(target ? stored.at : stored.text_at);
     if (json?.kind !== "scalar" || isWrapped(field)) return false;
     if (stringOf(json) === undefined) { /* a number or a boolean */
@@ -87,9 +87,9 @@ class Patch {
       json.raw = text;
       return true;
     }
-    const same = target ? iri && target.places.length === 1 && !field.class : !iri && language === stored.language && datatype === stored.datatype;
-    if (same) json.raw = JSON.stringify(text);
-    return Boolean(same);
+    const onlyTextChanges = target ? iri && target.places.length === 1 && !field.class : !iri && language === stored.language && datatype === stored.datatype;
+    if (onlyTextChanges) json.raw = JSON.stringify(text);
+    return Boolean(onlyTextChanges);
   }
 
   /**
@@ -107,9 +107,9 @@ class Patch {
         const needsNoEdit = stored ? filled && isUnchanged(value) : !filled;
         if (needsNoEdit) continue;
         this.changed = true;
-        if (stored && filled && this.rewrite(field, value, stored)) continue;
+        if (stored && filled && this.rewriteInPlace(field, value, stored)) continue;
         if (stored) this.dropped.add(stored);
-        if (filled && object) append(object, this.short(field.property), this.valueJson(field, value));
+        if (filled && object) append(object, this.compactIri(field.property), this.valueJson(field, value));
       }
     }
   }
@@ -121,13 +121,13 @@ class Patch {
   reachable() {
     const { subjects, root } = this.draft, all = new Set(subjects);
     /* Extends `found` with all that it links to. Iterating over a Set also visits the items added on the way. */
-    const from = (/** @type {Set<Subject | undefined>} */ found, /** @type {Set<OutlineValue>} */ skipped) => {
+    const followLinks = (/** @type {Set<Subject | undefined>} */ found, /** @type {Set<OutlineValue>} */ skipped) => {
       for (const subject of found) for (const it of subject?.values ?? []) if (it.node !== undefined && !skipped.has(it)) found.add(subjects[it.node]);
       return found;
     };
-    const before = from(new Set([root.subject]), new Set());
+    const before = followLinks(new Set([root.subject]), new Set());
     /* Subjects that the root never led to are kept, with all that they link to. */
-    return from(new Set([root.subject, ...[...all].filter((it) => !before.has(it))]), this.dropped);
+    return followLinks(new Set([root.subject, ...[...all].filter((it) => !before.has(it))]), this.dropped);
   }
 
   /** @type {(json?: Json) => boolean} */
@@ -150,12 +150,12 @@ class Patch {
   }
 
   /* A document without an id has its key from a value that may be edited, so it gets the key as its id. */
-  identify() {
+  ensureId() {
     const { entry: { key }, root, subjects, renamed } = this.draft, id = renamed.get(key) ?? key;
     if (root.id || subjects.some((it) => it.id === key) || (!this.changed && id === key)) return;
     for (const { at, id: blank } of root.subject?.places ?? []) {
-      const json = this.at.get(at), own = json?.kind === "object" ? member(json, "@id") ?? (blank && member(json, "id")) : json;
-      if (own) own.raw = JSON.stringify(id);
+      const json = this.at.get(at), idJson = json?.kind === "object" ? member(json, "@id") ?? (blank && member(json, "id")) : json;
+      if (idJson) idJson.raw = JSON.stringify(id);
       else if (json) append(json, "@id", id);
     }
     this.changed = true;
@@ -165,15 +165,15 @@ class Patch {
    * Gives the nodes of a copy their new ids. A spreadsheet import recognises its entries by how their text begins,
    * and deletes those whose row is gone. A copy has no row, so its first member, the context, moves to the end.
    */
-  rename() {
+  applyNewIds() {
     if (this.draft.renamed.size > 0 && this.root.kind === "object") this.root.children.push(...this.root.children.splice(0, 1));
     for (const { id = "", at } of this.draft.entry.outline) {
-      const fresh = this.draft.renamed.get(id), json = this.at.get(at);
-      if (!fresh || !json) continue;
+      const newId = this.draft.renamed.get(id), json = this.at.get(at);
+      if (!newId || !json) continue;
       /* Whether a string is the id, possibly shortened with a prefix. "\0" keeps an empty string from matching. */
-      const spells = (/** @type {Json} */ it) => id.endsWith(stringOf(it)?.replace(/^[\w-]+:/, "") || "\0");
-      const own = json.kind === "scalar" ? json : member(json, "@id") ?? member(json, "id") ?? json.children.find(spells);
-      if (own) own.raw = JSON.stringify(fresh);
+      const spellsId = (/** @type {Json} */ it) => id.endsWith(stringOf(it)?.replace(/^[\w-]+:/, "") || "\0");
+      const idJson = json.kind === "scalar" ? json : member(json, "@id") ?? member(json, "id") ?? json.children.find(spellsId);
+      if (idJson) idJson.raw = JSON.stringify(newId);
       this.changed = true;
     }
   }
@@ -185,9 +185,9 @@ class Patch {
  */
 export function documentOf(draft) {
   const patch = new Patch(draft);
-  patch.rename();
+  patch.applyNewIds();
   patch.apply(draft.root);
   if (patch.dropped.size > 0) patch.removeDropped();
-  patch.identify();
+  patch.ensureId();
   return patch.changed ? stringify(patch.root) : draft.entry.text;
 }

@@ -4,16 +4,16 @@ import { country, current, languages } from "../../js/i18n.js";
 
 const COUNTRIES = "http://publications.europa.eu/resource/authority/country/";
 /** @type {(text: string) => string} */
-const folded = (text) => text.normalize("NFD").replace(/[^\p{L}]/gu, "").toLowerCase();
+const foldName = (text) => text.normalize("NFD").replace(/[^\p{L}]/gu, "").toLowerCase();
 
 /** @type {Map<string, string> | undefined} */
 let codeOfName;
 /** @type {(codes: string[]) => Map<string, string>} */
-function namesOf(codes) {
+function indexByName(codes) {
   const all = Object.keys(languages).map((tag) => new Intl.DisplayNames(tag, { type: "region" }));
   /** @type {((code: string) => string | undefined)[]} */
   const namers = [...all.map((it) => it.of.bind(it)), country]; /* the reader's language wins */
-  return new Map(namers.flatMap((nameOf) => codes.map((code) => /** @type {[string, string]} */ ([folded(nameOf(code) ?? code), code]))));
+  return new Map(namers.flatMap((nameOf) => codes.map((code) => /** @type {[string, string]} */ ([foldName(nameOf(code) ?? code), code]))));
 }
 
 /**
@@ -22,10 +22,10 @@ function namesOf(codes) {
  * @type {(field: Field, text: string) => string | undefined}
  */
 export function countryIri({ countries = {} }, text) {
-  codeOfName ??= namesOf(Object.keys(countries));
+  codeOfName ??= indexByName(Object.keys(countries));
   let code = "";
   if (/^[a-z]{2}$/i.test(text)) code = text.toUpperCase();
-  else if (!/\d/.test(text)) code = codeOfName.get(folded(text)) ?? "";
+  else if (!/\d/.test(text)) code = codeOfName.get(foldName(text)) ?? "";
   const alpha3 = countries[code] ?? Object.values(countries).find((it) => it === text);
   return alpha3 && COUNTRIES + alpha3;
 }

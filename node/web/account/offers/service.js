@@ -33,20 +33,20 @@ const labels = {
 /** @type {Record<string, string | undefined>} */
 const hints = { "Certification.name": "offers.hint.scheme", hostedOn: "offers.hint.hosting" };
 /** The groups that are shown without a click on "Add". */
-const OPEN = ["contactPoint", "offers", "dataPortability"];
+const OPEN_GROUPS = ["contactPoint", "offers", "dataPortability"];
 
 /**
  * Gives the fields of a service's form their labels, hints and sections. Those that the rules name keep their names.
  * @type {(form: Form) => Form}
  */
-export function arranged(form) {
+export function arrangeForm(form) {
   if (!form.built_in) return form;
   const owner = localName(form.class ?? ""), isRoot = /^Service(Offering)?$/.test(owner);
   /** @type {(field: Field) => Field} */
   const arrange = (field) => {
     const name = localName(field.property), label = labels[`${owner}.${name}`] ?? labels[name], hint = hints[`${owner}.${name}`] ?? hints[name];
     const section = isRoot ? Object.entries(sections).find(([, names]) => names.split(" ").includes(name))?.[0] : undefined;
-    return { ...field, label: label && !field.name ? capitalised(t(label)) : undefined, description: field.description ?? (hint && t(hint)), section, open: isRoot && OPEN.includes(name) };
+    return { ...field, label: label && !field.name ? capitalised(t(label)) : undefined, description: field.description ?? (hint && t(hint)), section, open: isRoot && OPEN_GROUPS.includes(name) };
   };
   return { ...form, fields: form.fields.map(arrange) };
 }

@@ -5,8 +5,8 @@ import { busy } from "../../js/states.js";
 import { send } from "../session.js";
 import { chooseAudience } from "./audience.js";
 import { optionsOf } from "./inputs.js";
-import { accountPath, errorText, frame, guarded, HOME, isHalt, report, tellNext } from "./parts.js";
-import { previewOf, wording } from "./sheet_preview.js";
+import { accountPath, errorText, drawPage, guardAction, HOME, isHalt, showOutcome, setFlashMessage } from "./parts.js";
+import { previewOf, cellProblemText } from "./sheet_preview.js";
 /** @import { Page } from "./types.js" */
 /** @import { CellProblem } from "./sheet_preview.js" */
 
@@ -24,10 +24,10 @@ const downloads = (title, path) => h("div", { class: "row" }, h("span", { class:
 function reportPlan(outcome, plan) {
   if (plan.refused) {
     const cause = plan.problems.find((/** @type {CellProblem} */ it) => !it.warning) ?? plan.problems[0];
-    report(outcome, "bad", h("p", {}, wording(cause)));
+    showOutcome(outcome, "bad", h("p", {}, cellProblemText(cause)));
   } else {
     const hasProblems = plan.failed + plan.skipped + plan.violating > 0;
-    report(outcome, hasProblems ? "warn" : "info", h("p", {}, countsOf(plan)));
+    showOutcome(outcome, hasProblems ? "warn" : "info", h("p", {}, countsOf(plan)));
   }
 }
 
@@ -42,7 +42,7 @@ function reportInterruption(outcome, details, problem) {
   if (n === undefined && !nodeFailed) throw problem;
   const showsCount = isHalt(problem) ? n > 0 : n !== undefined;
   replace(details);
-  report(outcome, "bad", showsCount && h("p", {}, h("strong", {}, t("change.put", { n }))), h("p", {}, errorText(problem)), !isHalt(problem) && h("p", {}, t("offers.stopped")));
+  showOutcome(outcome, "bad", showsCount && h("p", {}, h("strong", {}, t("change.put", { n }))), h("p", {}, errorText(problem)), !isHalt(problem) && h("p", {}, t("offers.stopped")));
 }
 
 /** The choice of date and number formats, which is hidden until a cell turns out to be ambiguous. */
@@ -65,24 +65,24 @@ export async function openSheet(page) {
   const markedRows = h("label", { class: "tick", hidden: true }, confirmPublic, t("offers.publish_marked"));
   /** @type {ArrayBuffer | undefined} */
   let body;
-  let turn = 0;
+  let latestRequest = 0;
 
   /** @type {(path: string, query: string[][]) => Promise<any>} */
   const upload = (path, query) => send("POST", accountPath(page, path), { body, type: "application/octet-stream", query, signal: page.signal });
 
   const preview = async () => {
     if (audience.group()) confirmPublic.checked = false;
-    const own = ++turn, query = [...[language, dates, decimal].map((it) => [it.name, it.value]), ["force", String(force.checked)], ...audience.query()];
+    const thisRequest = ++latestRequest, query = [...[language, dates, decimal].map((it) => [it.name, it.value]), ["force", String(force.checked)], ...audience.query()];
     if (confirmPublic.checked) query.push(["public", "true"]);
     markedRows.hidden = !confirmPublic.checked;
     replace(outcome, busy());
     replace(details);
     const plan = await upload("sheet/preview", query);
-    if (own !== turn) return;
-    const click = guarded(outcome, async () => {
+    if (thisRequest !== latestRequest) return;
+    const click = guardAction(outcome, async () => {
       try {
         const { published } = await upload("sheet", [...query, ["plan", plan.plan]]);
-        tellNext(t("change.put", { n: published }));
+        setFlashMessage(t("change.put", { n: published }));
         page.go(HOME);
       } catch (problem) {
         reportInterruption(outcome, details, problem);
@@ -95,7 +95,7 @@ export async function openSheet(page) {
       plan.offers.length > 0 && h("p", {}, h("button", { class: "button main", type: "button", on: { click } }, t(plan.violating > 0 ? "offers.anyway" : "offers.publish"))));
   };
   /* The file is read once, so that what is published is what was previewed. */
-  const change = (/** @type {Event} */ event) => guarded(outcome, async () => {
+  const change = (/** @type {Event} */ event) => guardAction(outcome, async () => {
     const chosen = file.files?.[0];
     if (event.target === file) {
       replace(details);
@@ -108,7 +108,7 @@ export async function openSheet(page) {
     if (body) await preview();
   })();
   file.addEventListener("click", () => { file.value = ""; }); /* the corrected file has the same name */
-  return frame(page, "/sheet", t("offers.sheet"), !page.halted && h("p", { class: "lead" }, t("offers.sheet_lead")),
+  return drawPage(page, "/sheet", t("offers.sheet"), !page.halted && h("p", { class: "lead" }, t("offers.sheet_lead")),
     h("div", { class: "card stack" }, downloads(t("offers.template"), "/v1/account/template"), downloads(t("account.offers"), accountPath(page, "sheet"))),
     !page.halted && h("div", { class: "card stack", on: { change } }, h("div", { class: "filters" }, h("label", {}, t("check.choose"), file), h("label", {}, t("offers.text_language"), language)), formats,
       h("label", { class: "tick" }, force, t("offers.force")), audience.element, markedRows),

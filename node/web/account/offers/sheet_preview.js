@@ -12,7 +12,7 @@ import { localName } from "./values.js";
 /** @typedef {{ heading: string, property: string, aliases: string | null, via: string | null, class: string | null }} Column */
 /** @typedef {{ rows: string, column: string, text: unknown, warning: boolean }} Line */
 
-const ROWS_SHOWN = 200, ROWS_NAMED = 10, SHORT_TEXT = 200, CONTEXT = 40;
+const ROWS_SHOWN = 200, ROWS_NAMED = 10, SHORT_TEXT = 200, CONTEXT_LENGTH = 40;
 
 /** @type {(place: { worksheet: string, row: number }) => string} */
 const rowOf = ({ worksheet, row }) => [worksheet, row || ""].filter(Boolean).join(", ") || t("files.file");
@@ -22,21 +22,21 @@ const rowOf = ({ worksheet, row }) => [worksheet, row || ""].filter(Boolean).joi
  */
 const cardTitle = (rows) => rows === t("files.file") ? rows : h("span", { class: "rows", "data-label": t("offers.row") }, rows);
 /** @type {(count: number) => unknown} */
-const rest = (count) => count > 0 && h("p", { class: "muted" }, t("change.rest", { n: count }));
+const omittedNote = (count) => count > 0 && h("p", { class: "muted" }, t("change.rest", { n: count }));
 
 /**
  * A cell's problem in the reader's language, or the node's own English message if that serves better.
  * @type {(problem: CellProblem) => unknown}
  */
-export function wording({ code, warning, value, published, message, property = "" }) {
-  const words = SHEET_PROBLEMS[code], english = h("span", { lang: "en" }, message);
+export function cellProblemText({ code, warning, value, published, message, property = "" }) {
+  const keys = SHEET_PROBLEMS[code], english = h("span", { lang: "en" }, message);
   const suitsPage = !/ --[a-z]/.test(message); /* or it names an option of the command */
-  if (!words || (current() === "en" && suitsPage)) return english;
-  if (code === "from_source") return t(`offers.${words.error}`, { name: value });
+  if (!keys || (current() === "en" && suitsPage)) return english;
+  if (code === "from_source") return t(`offers.${keys.error}`, { name: value });
   const examples = code === "unknown_value" && { type: `${t("kind.dataset")}, API, ${t("kind.service")}`, priceCurrency: "EUR, CHF, PLN, …" }[localName(property)];
-  const text = examples ? t("remedy.in", { rule: examples }) : t(`offers.${(warning && words.warning) || words.error}`);
+  const text = examples ? t("remedy.in", { rule: examples }) : t(`offers.${(warning && keys.warning) || keys.error}`);
   const publishedKey = code === "reformatted" ? "offers.cell.kept" : "offers.now";
-  return [value && [h("q", {}, value), ": "], text, published && [` ${t(publishedKey)}: `, h("q", {}, published)], words.several && suitsPage && h("span", { class: "small muted detail" }, english)];
+  return [value && [h("q", {}, value), ": "], text, published && [` ${t(publishedKey)}: `, h("q", {}, published)], keys.several && suitsPage && h("span", { class: "small muted detail" }, english)];
 }
 
 /**
@@ -44,12 +44,12 @@ export function wording({ code, warning, value, published, message, property = "
  * @type {(columns: Column[], key: string, violation: Violation) => string}
  */
 function headingsOf(columns, key, { focus, focus_class: type, path }) {
-  const holds = (/** @type {Column} */ it) => it.property === path || Boolean(path && it.aliases?.includes(` ${localName(path)} `));
-  const fitsNestedNode = (/** @type {Column} */ it) => it.class && localName(it.class) === localName(type ?? "") && holds(it);
+  const hasProperty = (/** @type {Column} */ it) => it.property === path || Boolean(path && it.aliases?.includes(` ${localName(path)} `));
+  const fitsNestedNode = (/** @type {Column} */ it) => it.class && localName(it.class) === localName(type ?? "") && hasProperty(it);
   /* `via` is the property that leads from the offer to the node that a column describes. */
   const fitsOffer = (/** @type {Column} */ it) => {
     if (it.via === path && !/license$/.test(it.property)) return true;
-    return holds(it) && (!it.via || /(license|format)$/.test(it.property));
+    return hasProperty(it) && (!it.via || /(license|format)$/.test(it.property));
   };
   const found = columns.filter(focus === key ? fitsOffer : fitsNestedNode);
   return found.slice(0, 2).map((it) => it.heading).join(", ");
@@ -84,7 +84,7 @@ function violationsOf({ offers, columns }) {
 function lineOf({ columns }, problem) {
   const { column, heading, property, more_rows: more, warning } = problem;
   const missing = property && (columns.find((/** @type {Column} */ it) => it.property === property)?.heading ?? labelOf({ property }));
-  return { rows: rowOf(problem) + (more > 0 ? ` (+${number(more)})` : ""), column: column ? column + (heading && ` (${heading})`) : missing ?? "", text: wording(problem), warning };
+  return { rows: rowOf(problem) + (more > 0 ? ` (+${number(more)})` : ""), column: column ? column + (heading && ` (${heading})`) : missing ?? "", text: cellProblemText(problem), warning };
 }
 
 /** @type {(problem: CellProblem) => boolean} */
@@ -110,7 +110,7 @@ function problemsOf(plan) {
     { title: t("field.description"), show: (it) => h("span", { class: it.warning ? "advice" : "wrong" }, icon(it.warning ? "info" : "warn"), h("span", {}, it.text)) },
   ];
   const title = t("offers.problems", { count: lines.length + unlisted });
-  return [lines.length > 0 && h("section", { class: "stack problems" }, h("h2", {}, title), table(title, columns, lines)), rest(unlisted),
+  return [lines.length > 0 && h("section", { class: "stack problems" }, h("h2", {}, title), table(title, columns, lines)), omittedNote(unlisted),
     recommendations(violations.filter((it) => it.warning).map((it) => h("li", {}, h("strong", {}, it.column), ` (${t("offers.row")} ${it.rows}): `, it.text)))];
 }
 
@@ -140,7 +140,7 @@ function excerpts(before, after) {
   let start = 0, end = 0;
   while (start < shorter && a[start] === b[start]) start++;
   while (end < shorter - start && a.at(-1 - end) === b.at(-1 - end)) end++;
-  [start, end] = [start, end].map((it) => Math.max(0, it - CONTEXT));
+  [start, end] = [start, end].map((it) => Math.max(0, it - CONTEXT_LENGTH));
   return texts.map((it) => `${start > 0 ? "…" : ""}${it.slice(start, it.length - end).join("")}${end > 0 ? "…" : ""}`);
 }
 
@@ -172,7 +172,7 @@ function changesOf({ offers }, group) {
     { title: t("nav.changes"), show: (it) => it.change === "added" ? t("source.new") : differencesOf(it, group) },
     shown.some((it) => it.verdict) && { title: t("facet.name.conforms"), show: (it) => verdictBadge(BADGE_STATES.get(it.verdict) ?? it.verdict) },
   ];
-  return shown.length > 0 && [h("h2", {}, t("offers.preview")), table(t("offers.preview"), columns.filter(Boolean), shown), rest(offers.length - shown.length)];
+  return shown.length > 0 && [h("h2", {}, t("offers.preview")), table(t("offers.preview"), columns.filter(Boolean), shown), omittedNote(offers.length - shown.length)];
 }
 
 /**

@@ -6,7 +6,7 @@ import { table } from "../../js/table.js";
 import { reportView } from "../../js/verdict_view.js";
 import { send } from "../session.js";
 import { chooseAudience, groupName } from "./audience.js";
-import { accountPath, confirmed, errorText, frame, guarded, HOME, tellNext } from "./parts.js";
+import { accountPath, askToConfirm, errorText, drawPage, guardAction, HOME, setFlashMessage } from "./parts.js";
 /** @import { Page } from "./types.js" */
 /** @typedef {Record<string, any>} Source as in GET /v1/sources */
 
@@ -25,26 +25,26 @@ function badge(source) {
  * Returns a function that draws the answer from `path`, and again while a harvest is pending.
  * @type {(page: Page, path: string, draw: (answer: any) => unknown) => () => Promise<void>}
  */
-function watcher({ signal }, path, draw) {
+function makePoller({ signal }, path, draw) {
   let timer = 0, shown = "";
   signal.addEventListener("abort", () => clearTimeout(timer));
   /* A request that fails while the node reloads or restarts does not end the watching. */
-  const later = () => {
+  const schedulePoll = () => {
     clearTimeout(timer);
-    timer = window.setTimeout(() => look().catch((problem) => { if (problem.status === 0 || problem.status >= 500) later(); }), POLL_MS);
+    timer = window.setTimeout(() => poll().catch((problem) => { if (problem.status === 0 || problem.status >= 500) schedulePoll(); }), POLL_MS);
   };
-  const look = async () => {
+  const poll = async () => {
     const answer = await send("GET", path, { signal }), text = JSON.stringify(answer);
     if (text !== shown) await draw(answer);
     shown = text;
     clearTimeout(timer);
-    if ((answer.sources ?? [answer.source]).some(isPending)) later();
+    if ((answer.sources ?? [answer.source]).some(isPending)) schedulePoll();
   };
-  return look;
+  return poll;
 }
 
 /** @type {(page: Page) => Promise<{ title: string }>} */
-async function openAll(page) {
+async function openSourceList(page) {
   const path = accountPath(page, "sources"), list = h("div"), error = h("p", { class: "wrong", id: "source-error", role: "alert" });
   const audience = await chooseAudience(page);
   const url = h("input", { type: "text", inputmode: "url", placeholder: "https://", "aria-describedby": "source-error" });
@@ -67,15 +67,15 @@ async function openAll(page) {
       url.focus();
     }
   };
-  await watcher(page, path, ({ sources }) => replace(list, sources.length > 0 && table(t("sources.title"), columns, sources)))();
-  return frame(page, "/sources", t("sources.title"), h("p", { class: "lead" }, t("offers.sources_lead")), list,
+  await makePoller(page, path, ({ sources }) => replace(list, sources.length > 0 && table(t("sources.title"), columns, sources)))();
+  return drawPage(page, "/sources", t("sources.title"), h("p", { class: "lead" }, t("offers.sources_lead")), list,
     !page.halted && h("form", { class: "card stack", on: { submit } }, h("div", { class: "filters" }, h("label", {}, t("offers.source_url"), url)), error, audience.element,
       h("div", { class: "row" }, h("button", { class: "button main", type: "submit" }, t("offers.source_add")))));
 }
 
-/** @type {(title: string, items: any, place: string) => unknown} */
-const listed = (title, items, place) => items?.length > 0 && h("section", { class: "card stack" }, h("h2", {}, t(title)),
-  h("ul", { lang: "en" }, items.map((/** @type {any} */ it) => h("li", {}, h("span", { class: "hash" }, it[place]), it.line ? `:${it.line}` : "", ": ", it.error))));
+/** @type {(title: string, items: any, locationField: string) => unknown} */
+const errorSection = (title, items, locationField) => items?.length > 0 && h("section", { class: "card stack" }, h("h2", {}, t(title)),
+  h("ul", { lang: "en" }, items.map((/** @type {any} */ it) => h("li", {}, h("span", { class: "hash" }, it[locationField]), it.line ? `:${it.line}` : "", ": ", it.error))));
 
 /** @type {(source: Source, harvest: any) => unknown[]} */
 function harvestOf(source, harvest) {
@@ -85,34 +85,34 @@ function harvestOf(source, harvest) {
     ["source.deleted", number(source.deleted)], ["source.kept", source.missing > 0 && number(source.missing)]].filter(([, value]) => value);
   return [source.problem && notice(tones[source.result] ?? "warn", h("p", { lang: "en" }, source.problem)),
     h("dl", { class: "facts card" }, facts.map(([key, value]) => [h("dt", {}, t(key)), h("dd", {}, value)])),
-    listed("source.left_out", harvest?.failed, "entry"), listed("source.values", harvest?.values, "file")];
+    errorSection("source.left_out", harvest?.failed, "entry"), errorSection("source.values", harvest?.values, "file")];
 }
 
 /** @type {(page: Page, name: string) => Promise<{ title: string }>} */
-async function openOne(page, name) {
+async function openSource(page, name) {
   const path = accountPath(page, `sources/${encodeURIComponent(name)}`);
   const outcome = h("div"), state = h("p", { role: "status" }), body = h("div", { class: "stack" });
-  const run = guarded(outcome, async () => {
+  const run = guardAction(outcome, async () => {
     replace(outcome);
     await send("POST", `${path}/run`);
-    await look();
+    await poll();
   });
-  const remove = h("button", { class: "button", type: "button", on: { click: guarded(outcome, async () => {
-    if (!await confirmed(t("offers.source_ask", { name }), t("offers.delete"))) return;
+  const remove = h("button", { class: "button", type: "button", on: { click: guardAction(outcome, async () => {
+    if (!await askToConfirm(t("offers.source_ask", { name }), t("offers.delete"))) return;
     await send("DELETE", path);
-    tellNext(`${name}: ${t("source.deleted")}`);
+    setFlashMessage(`${name}: ${t("source.deleted")}`);
     page.go(`${HOME}/sources`);
   }) } }, t("offers.delete"));
-  const look = watcher(page, path, async ({ source, report: harvests }) => {
+  const poll = makePoller(page, path, async ({ source, report: harvests }) => {
     const violations = await send("GET", `${path}/violations`, { signal: page.signal }).catch(() => undefined);
     remove.hidden = !source.provider_added;
     replace(state, badge(source));
     replace(body, harvestOf(source, harvests?.harvests?.[0]), reportView(violations));
   });
-  await look();
-  return frame(page, undefined, name, outcome,
+  await poll();
+  return drawPage(page, undefined, name, outcome,
     h("div", { class: "row" }, state, !page.halted && h("button", { class: "button", type: "button", on: { click: run } }, t("offers.source_run")), remove), body);
 }
 
 /** @type {(page: Page, name?: string) => Promise<{ title: string }>} */
-export const openSources = (page, name) => name ? openOne(page, name) : openAll(page);
+export const openSources = (page, name) => name ? openSource(page, name) : openSourceList(page);

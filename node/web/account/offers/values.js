@@ -24,7 +24,7 @@ export function typeOf({ datatype = "" }) {
 }
 
 /** @type {[RegExp, string][]} */
-const dates = [[/^\d{4}-\d\d-\d\d$/, "date"], [/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\S*$/, "dateTime"], [/^\d{4}-\d\d$/, "gYearMonth"], [/^\d{4}$/, "gYear"]];
+const DATE_TYPES = [[/^\d{4}-\d\d-\d\d$/, "date"], [/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\S*$/, "dateTime"], [/^\d{4}-\d\d$/, "gYearMonth"], [/^\d{4}$/, "gYear"]];
 
 /**
  * Converts what was typed to an RDF term: an IRI if `iri` is set, else a literal. `error` names the message if it
@@ -33,7 +33,7 @@ const dates = [[/^\d{4}-\d\d-\d\d$/, "date"], [/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\
  * @param {Value} value
  * @returns {{ text: string, iri?: boolean, datatype?: string, language?: string, label?: string, error?: string }}
  */
-export function stated(field, value) {
+export function toTerm(field, value) {
   let text = value.text.trim();
   if (value.input === "word") return { text };
   const choice = value.input === "choice" ? field.choices?.find((it) => it.value === value.text) : undefined;
@@ -51,7 +51,7 @@ export function stated(field, value) {
     return { text, iri: value.input !== "literal", datatype, error: isIri(text) ? undefined : "url" };
   }
   if (type === "date") {
-    const name = dates.find(([form]) => form.test(text))?.[1];
+    const name = DATE_TYPES.find(([form]) => form.test(text))?.[1];
     return { text, datatype: XSD + name, error: name ? undefined : "date" };
   }
   if (type !== "integer" && type !== "decimal") return { text, datatype, error };
@@ -67,7 +67,7 @@ export function stated(field, value) {
  */
 export function itemsOf(field, value) {
   const name = localName(field.property);
-  const isList = (value.input === "place" && !stated(field, value).iri) || (value.input === "text" && /^keywords?$/.test(name)) || (value.input === "literal" && name === "formats");
+  const isList = (value.input === "place" && !toTerm(field, value).iri) || (value.input === "text" && /^keywords?$/.test(name)) || (value.input === "literal" && name === "formats");
   if (value.before || !isList) return [value];
   return value.text.split(value.text.includes(";") ? ";" : ",").map((text) => ({ ...value, text })).filter(isFilled);
 }

@@ -5,7 +5,7 @@ import { number, t, time } from "../../js/i18n.js";
 import { notice, revokedNotice } from "../../js/states.js";
 import { field, spokenKey } from "../form.js";
 import { actionOf, consequence, entryName, fact, titleOf } from "./item.js";
-import { keysOf, obstacles, signingForm } from "./signing.js";
+import { usableKeysOf, obstacleNotices, signingForm } from "./signing.js";
 
 /** @typedef {import("./signing.js").Pending} Pending */
 
@@ -34,7 +34,7 @@ export async function draftPage([verb, id = "", keyHash], pending, signal, done)
   const [member, meta, history] = await Promise.all([get(`/v1/participants/${id}`, { signal }), ofEntry && get(`${entryPath(id, keyHash)}/meta`, { signal }),
     action === "freeze" && get(`/v1/participants/${id}/history`, { signal })]);
   const title = titleOf({ action, member }), back = ofEntry ? entryLink(id, keyHash) : `/participants/${id}`;
-  const version = history && history.heads.length > 0 && versionField(history.heads), keys = keysOf(pending, pending.charter.governors);
+  const version = history && history.heads.length > 0 && versionField(history.heads), keys = usableKeysOf(pending, pending.charter.governors);
   const facts = h("dl", { class: "facts" }, fact("review.name", member.name),
     meta ? fact("review.entry", entryName(meta, meta.key)) : fact("participant.entries", number(member.entries)),
     action === "unfreeze" && fact("review.feed_key", spokenKey(member.feed_key)));
@@ -52,5 +52,5 @@ export async function draftPage([verb, id = "", keyHash], pending, signal, done)
       cancel: h("a", { class: "button", href: back }, t("account.cancel")), done: (after) => done(title, after),
     });
   }
-  return { title, content: [h("h1", {}, title), obstacles(pending), h("div", { class: "card stack" }, action === "unfreeze" && member.revoked && revokedNotice(member), facts, consequence(action), form)] };
+  return { title, content: [h("h1", {}, title), obstacleNotices(pending), h("div", { class: "card stack" }, action === "unfreeze" && member.revoked && revokedNotice(member), facts, consequence(action), form)] };
 }

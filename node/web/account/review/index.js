@@ -5,7 +5,7 @@ import { empty, notice } from "../../js/states.js";
 import { send } from "../session.js";
 import { draftPage } from "./draft.js";
 import { describe, isReadable, progress, titleOf } from "./item.js";
-import { failureText, keysOf, obstacles, PATH, signingForm } from "./signing.js";
+import { failureText, usableKeysOf, obstacleNotices, PATH, signingForm } from "./signing.js";
 
 /**
  * @typedef {import("./item.js").Item} Item
@@ -22,11 +22,11 @@ const TRIAL_RETRY_MS = 2000, TRIAL_TRIES = 60, CAUSES_SHOWN = 10;
  * @param {AbortSignal} signal
  * @returns {Trial}
  */
-function trials(signal) {
+function makeTrialRunner(signal) {
   /** @type {Map<string, Promise<any>>} */
-  const asked = new Map();
+  const resultsByRuleset = new Map();
   /** @param {string} ruleset */
-  async function ask(ruleset) {
+  async function fetchTrial(ruleset) {
     for (let tries = 1; ; tries++) {
       try {
         return await send("GET", `${PATH}/rules/${ruleset}`, { signal });
@@ -39,7 +39,7 @@ function trials(signal) {
   /** @param {Item} it */
   const counts = (it) => ({ failing: number(it.violates), entries: number(it.entries) });
   /** @param {Item} result */
-  const words = (result) => notice(result.violates ? "warn" : "good", h("p", {}, h("strong", {}, t("review.trial", counts(result)))),
+  const resultNotice = (result) => notice(result.violates ? "warn" : "good", h("p", {}, h("strong", {}, t("review.trial", counts(result)))),
     result.unchecked > 0 && h("p", {}, t("review.trial_unchecked", { entries: number(result.unchecked) })),
     result.violates > 0 && h("details", {}, h("summary", {}, t("nav.participants")), h("ul", {}, result.participants.filter((/** @type {Item} */ it) => it.violates > 0)
       .map((/** @type {Item} */ it) => h("li", {}, h("bdi", {}, it.name), `: ${counts(it).failing} / ${counts(it).entries}`)))),
@@ -47,9 +47,9 @@ function trials(signal) {
       .map((/** @type {Item} */ it) => h("li", {}, `${number(it.entries)} × `, h("span", { lang: "en" }, it.text), h("div", { class: "hash" }, it.example))))));
   return (ruleset) => {
     const place = h("div", { class: "review-trial", role: "status" }, h("p", { class: "hint" }, t("review.trial_running")));
-    if (!asked.has(ruleset)) asked.set(ruleset, ask(ruleset));
-    asked.get(ruleset)?.then((result) => replace(place, words(result)), (problem) => {
-      asked.delete(ruleset);
+    if (!resultsByRuleset.has(ruleset)) resultsByRuleset.set(ruleset, fetchTrial(ruleset));
+    resultsByRuleset.get(ruleset)?.then((result) => replace(place, resultNotice(result)), (problem) => {
+      resultsByRuleset.delete(ruleset);
       replace(place, notice("warn", h("p", {}, t("review.trial_failed")), h("p", {}, failureText(problem))));
     });
     return place;
@@ -67,18 +67,18 @@ function trials(signal) {
 function itemCard(pending, item, trial, done) {
   const { record, missing } = item, id = `item-${record.hash}`, title = titleOf(item);
   /* A readmission can have all its signatures and still wait for a governor to confirm it. */
-  const keys = keysOf(pending, [...pending.charter.governors, ...record.governors ?? []])
+  const keys = usableKeysOf(pending, [...pending.charter.governors, ...record.governors ?? []])
     .filter((key) => missing === 0 || !record.signed_by.some((/** @type {Item} */ it) => it.key === key.key));
   const undeclined = keys.filter((key) => !item.declines.some((/** @type {Item} */ it) => it.key === key.key));
   const details = () => [describe(item, pending.charter), item.preview?.ruleset?.state === "ready" && trial(record.commitment)];
   /**
    * Repeats the decision in a dialog.
    * @param {"sign" | "decline"} verb
-   * @param {Key[]} choice
+   * @param {Key[]} usableKeys
    */
-  function ask(verb, choice) {
+  function openDialog(verb, usableKeys) {
     const dialog = h("dialog", { class: "review-dialog", "aria-labelledby": "review-decision", on: { close: () => dialog.remove() } }, signingForm({
-      path: `${record.hash}/${verb}`, keys: choice, verb: t(`review.${verb}`), reasonHint: verb === "decline" ? t("review.reason_hint") : undefined,
+      path: `${record.hash}/${verb}`, keys: usableKeys, verb: t(`review.${verb}`), reasonHint: verb === "decline" ? t("review.reason_hint") : undefined,
       above: [h("h2", { id: "review-decision" }, title), verb === "sign" && details()],
       cancel: h("button", { class: "button", type: "button", on: { click: () => dialog.close() } }, t("account.cancel")),
       done: (after) => {
@@ -91,11 +91,11 @@ function itemCard(pending, item, trial, done) {
   }
   /**
    * @param {"sign" | "decline"} verb
-   * @param {Key[]} choice
-   * @param {string} look
+   * @param {Key[]} usableKeys
+   * @param {string} className
    */
-  const button = (verb, choice, look) => choice.length > 0
-    && h("button", { class: look, type: "button", "aria-describedby": id, "aria-haspopup": "dialog", on: { click: () => ask(verb, choice) } }, t(`review.${verb}`));
+  const button = (verb, usableKeys, className) => usableKeys.length > 0
+    && h("button", { class: className, type: "button", "aria-describedby": id, "aria-haspopup": "dialog", on: { click: () => openDialog(verb, usableKeys) } }, t(`review.${verb}`));
   const card = h("article", { class: "card stack", "data-action": item.action }, h("h2", { id }, title), details(), progress(item),
     h("div", { class: "actions" }, isReadable(item) && button("sign", keys, undeclined.length ? "button main" : "button"), button("decline", undeclined, "button")));
   return { card, open: undeclined.length > 0 };
@@ -135,7 +135,7 @@ export async function open({ place, signal, parts, go }) {
     return { title: draft.title };
   }
   const title = t("account.review"), outcome = h("div", { class: "review-outcome", tabindex: "-1", role: "status" }, proposed), content = h("div", { class: "stack" });
-  const trial = trials(signal);
+  const trial = makeTrialRunner(signal);
   let loading = 0;
   proposed = undefined;
   async function load() {
@@ -144,7 +144,7 @@ export async function open({ place, signal, parts, go }) {
     /** @type {Pending} */
     const pending = await send("GET", PATH, { signal }).finally(() => { if (--loading === 0) content.removeAttribute("aria-busy"); });
     const cards = pending.review.items.filter((it) => !it.complete).map((it) => itemCard(pending, it, trial, done));
-    replace(content, obstacles(pending), cards.sort((a, b) => Number(b.open) - Number(a.open)).map((it) => it.card), cards.length === 0 && empty("check", t("review.empty")));
+    replace(content, obstacleNotices(pending), cards.sort((a, b) => Number(b.open) - Number(a.open)).map((it) => it.card), cards.length === 0 && empty("check", t("review.empty")));
   }
   const reload = () => load().catch((problem) => { if (!signal.aborted) outcome.append(notice("bad", h("p", {}, failureText(problem)))); });
   /** @type {Done} */

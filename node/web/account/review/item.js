@@ -5,7 +5,7 @@ import { textFor } from "../../js/facts_text.js";
 import { bytes, country, date, known, list, rich, t, time } from "../../js/i18n.js";
 import { notice, typed } from "../../js/states.js";
 import { spokenKey } from "../form.js";
-import { said } from "./signing.js";
+import { nodeMessage } from "./signing.js";
 
 /** @typedef {Record<string, any>} Item an item of the command's output; its `record` is what is signed */
 
@@ -59,12 +59,12 @@ export function isReadable({ action, preview }) {
  * @param {string} next
  * @param {string} [before]
  */
-const changed = (next, before) => before && before !== next ? [h("del", {}, before), " → ", h("ins", {}, next)] : next;
+const showChange = (next, before) => before && before !== next ? [h("del", {}, before), " → ", h("ins", {}, next)] : next;
 
 /** @param {Item} item */
 function certificateFacts({ action, record, member }) {
-  return [fact("review.name", changed(record.name, member?.name)), fact("review.country", changed(country(record.country), member && country(member.country))),
-    fact("review.url", changed(record.url, member?.url)), fact("review.feed_key", spokenKey(record.feed_key)), fact("review.recovery_key", spokenKey(record.recovery_key)),
+  return [fact("review.name", showChange(record.name, member?.name)), fact("review.country", showChange(country(record.country), member && country(member.country))),
+    fact("review.url", showChange(record.url, member?.url)), fact("review.feed_key", spokenKey(record.feed_key)), fact("review.recovery_key", spokenKey(record.recovery_key)),
     fact("review.node", record.node_key && [spokenKey(record.node_key), record.endpoints.map((/** @type {string} */ it) => h("div", {}, it))]),
     fact("review.applied", action === "admit" && time(record.not_before)), fact("review.until", date(record.not_after))];
 }
@@ -99,7 +99,7 @@ function charterFacts({ record }, charter) {
   /** @type {(governor: Item, change?: string | false) => HTMLElement} */
   const line = (governor, change) => h("li", {}, `${governor.name}, ${country(governor.country)} `, change && [changeBadge(change), h("div", {}, spokenKey(governor.key))]);
   const rules = (/** @type {Item} */ it) => t("charter.rules_text", { admit: it.admit, quorum: it.quorum, n: it.governors.length });
-  return [fact("charter.title", t("charter.version", record)), fact("charter.rules", changed(rules(record), rules(charter))),
+  return [fact("charter.title", t("charter.version", record)), fact("charter.rules", showChange(rules(record), rules(charter))),
     fact("charter.governors", h("ul", {}, record.governors.map((/** @type {Item} */ it) => line(it, !isAmong(it, charter.governors) && "added")),
       charter.governors.filter((/** @type {Item} */ it) => !isAmong(it, record.governors)).map((/** @type {Item} */ it) => line(it, "removed"))))];
 }
@@ -113,8 +113,8 @@ function ruleFile(file) {
   const kindNames = (/** @type {string[]} */ kinds) => kinds.length ? list(kinds.map(kindName)) : t("review.all_kinds");
   const replaced = file.change === "replaced", shapes = file.role === "shapes";
   return h("li", {}, h("code", {}, file.name), " ", changeBadge(file.change), file.change !== "removed" && h("div", { class: "hint" }, bytes(file.bytes),
-    shapes && [" · ", rich("review.shapes", { count: h("span", {}, changed(String(file.shapes), replaced ? String(file.shapes_before) : undefined)) }),
-      " · ", rich("review.applies", { kinds: h("span", {}, changed(kindNames(file.kinds), replaced ? kindNames(file.kinds_before) : undefined)) })]));
+    shapes && [" · ", rich("review.shapes", { count: h("span", {}, showChange(String(file.shapes), replaced ? String(file.shapes_before) : undefined)) }),
+      " · ", rich("review.applies", { kinds: h("span", {}, showChange(kindNames(file.kinds), replaced ? kindNames(file.kinds_before) : undefined)) })]));
 }
 
 /**
@@ -122,7 +122,7 @@ function ruleFile(file) {
  * @param {string[]} next
  * @param {string[]} [before]
  */
-function grants(next, before = next) {
+function grantList(next, before = next) {
   /** @type {(text: string, change: string | false) => HTMLElement} */
   const line = (text, change) => h("div", {}, h("code", {}, escaped(text)), change && [" ", changeBadge(change)]);
   return [next.map((it) => line(it, !before.includes(it) && "added")), before.filter((it) => !next.includes(it)).map((it) => line(it, "removed"))];
@@ -130,8 +130,8 @@ function grants(next, before = next) {
 
 /** @param {Item} issuer one that is added, replaced or removed */
 function issuerChange({ change, name, id, participant, schemes, keys, before }) {
-  return h("li", {}, h("bdi", {}, changed(escaped(name), before && escaped(before.name))), " ", changeBadge(change),
-    h("div", { class: "hash" }, participant ? participantLink(participant, participant) : escaped(id)), grants(schemes, before?.schemes), grants(keys, before?.keys));
+  return h("li", {}, h("bdi", {}, showChange(escaped(name), before && escaped(before.name))), " ", changeBadge(change),
+    h("div", { class: "hash" }, participant ? participantLink(participant, participant) : escaped(id)), grantList(schemes, before?.schemes), grantList(keys, before?.keys));
 }
 
 /**
@@ -162,15 +162,15 @@ function decisionFacts({ action, record, member, preview }) {
 /** @param {Item} item */
 function warnings(item) {
   const { action, member, preview } = item, proposal = proposalOf(preview);
-  const quoted = (/** @type {string} */ text) => notice("warn", h("p", {}, said(text)));
-  const absent = proposal ? proposal.state === "arriving" : preview && preview.bytes === undefined && preview.private === undefined && action !== "lift" && action !== "rule";
+  const quoted = (/** @type {string} */ text) => notice("warn", h("p", {}, nodeMessage(text)));
+  const isUnavailable = proposal ? proposal.state === "arriving" : preview && preview.bytes === undefined && preview.private === undefined && action !== "lift" && action !== "rule";
   return [
     item.conflicts.map((/** @type {Item} */ it) => notice("warn", h("p", {}, rich("review.duplicate", {
       name: it.role === "applicant" ? typed(it.name) : participantLink(it.participant, it.name), what: list(it.same.map((/** @type {string} */ trait) => t(labelOfTrait[trait]))) })))),
     item.readmission && notice("bad", h("p", {}, member?.frozen ? t("flag.frozen", member) : t("review.readmission")), member?.revoked_because && h("p", {}, rich("withheld.governors", { reason: typed(member.revoked_because) }))),
     item.imposed_keys && notice("bad", h("p", {}, rich("review.imposed_keys", { mark: h("strong", {}, t("state.imposed_keys")) }))),
     item.what === "lapsed" && warning("review.lapsed"), item.unverified && warning("review.unverified", "bad"),
-    preview?.private && warning("review.private_nodes"), preview?.other_version && warning("review.other_version"), absent && warning("review.unavailable"),
+    preview?.private && warning("review.private_nodes"), preview?.other_version && warning("review.other_version"), isUnavailable && warning("review.unavailable"),
     proposal?.state === "unusable" && quoted(proposal.problem), proposal?.warnings?.map(quoted),
     item.declines.map((/** @type {Item} */ it) => notice("warn", h("p", {}, rich("review.declined_by", { name: it.governor, reason: typed(it.reason) })))),
   ];

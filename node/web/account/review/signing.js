@@ -18,11 +18,11 @@ const REASON_LENGTH = 150; /* UTF-16 units that always fit into a record's 512 b
  * A message of the node's own, which is in English.
  * @param {string} text
  */
-export const said = (text) => rich("fault.said", { said: h("span", { lang: "en" }, text) });
+export const nodeMessage = (text) => rich("fault.said", { said: h("span", { lang: "en" }, text) });
 
 /** @param {any} problem */
 export function failureText(problem) {
-  if (["REFUSED", "REVIEW"].includes(problem.code)) return said(problem.detail);
+  if (["REFUSED", "REVIEW"].includes(problem.code)) return nodeMessage(problem.detail);
   return known(`review.${problem.code}`) && problem.code !== "UNSEALED" ? t(`review.${problem.code}`) : problemText(problem);
 }
 
@@ -31,16 +31,16 @@ export function failureText(problem) {
  * @param {Pending} pending
  * @param {Item[]} governors
  */
-export const keysOf = ({ keys, confidential }, governors) => confidential && isSecureContext ? keys.filter((key) => key.sealed && governors.some((it) => it.key === key.key)) : [];
+export const usableKeysOf = ({ keys, confidential }, governors) => confidential && isSecureContext ? keys.filter((key) => key.sealed && governors.some((it) => it.key === key.key)) : [];
 
 /**
  * What keeps this reader from signing, and the node's warnings.
  * @param {Pending} pending
  */
-export function obstacles({ confidential, keys, notes }) {
+export function obstacleNotices({ confidential, keys, notes }) {
   return [!(confidential && isSecureContext) && notice("bad", h("p", {}, t("review.INSECURE"))), keys.length === 0 && notice("warn", h("p", {}, t("review.KEY"))),
     keys.filter((it) => !it.sealed).map((it) => notice("warn", h("p", {}, t("review.UNSEALED", { name: it.governor })), h("code", {}, `fedcat key seal keys/governor-${it.name}.key`))),
-    notes.map((it) => notice("warn", h("p", {}, said(it))))];
+    notes.map((it) => notice("warn", h("p", {}, nodeMessage(it))))];
 }
 
 /**
@@ -65,13 +65,13 @@ export function signingForm({ path, keys, verb, above, cancel, reasonHint, query
   /** @param {Event} event */
   async function submit(event) {
     event.preventDefault();
-    const why = reason.value.replace(/\s+/g, " ").trim(), lacksReason = reasonHint && !why;
+    const reasonText = reason.value.replace(/\s+/g, " ").trim(), lacksReason = reasonHint && !reasonText;
     if (button.getAttribute("aria-disabled")) return;
     reasonField.setError(lacksReason ? t("account.required") : "");
     passphraseField.setError(passphrase.value ? "" : t("account.required"));
     if (lacksReason) return reason.focus();
     if (!passphrase.value) return passphrase.focus();
-    const body = reasonHint ? `${passphrase.value}\n${why}` : passphrase.value;
+    const body = reasonHint ? `${passphrase.value}\n${reasonText}` : passphrase.value;
     passphrase.value = "";
     button.setAttribute("aria-disabled", "true");
     replace(failure, h("span", { class: "hint" }, t("busy")));

@@ -6,7 +6,7 @@
 import { equal, Fault, idOf, isZero, refuse, toHex } from "./bytes.js";
 import { check } from "./check.js";
 import { verify as verifyPlain } from "./crypto.js";
-import { digestOf, newFeed, read, standings, write } from "./held.js";
+import { digestOf, newFeed, decodeState, standings, encodeState } from "./held.js";
 import { opsHash, readOps } from "./ops.js";
 import { incarnationOf, openRecord, seqOf, versionText } from "./record.js";
 /** @import { Change, FederationId, Feed, Follower as Declared, Told, Verdict, Verify } from "../../../packaging/npm/index.js" */
@@ -39,7 +39,7 @@ export const unknowable = {
 };
 
 /** @type {(verdict: Verdict, about?: Partial<Told>, why?: string) => Told} */
-const tell = (verdict, about, why = reasons[verdict]) => ({ verdict, why, ...about });
+const makeResult = (verdict, about, why = reasons[verdict]) => ({ verdict, why, ...about });
 
 /** @type {(feed: HeldFeed) => Standing} */
 const standingOf = (feed) => /** @type {Standing} */ (Object.keys(standings)[feed.standing]);
@@ -51,7 +51,7 @@ const open = (bytes, kind, federation) => /** @type {Records[typeof kind]} */ (o
  * @param {unknown} text
  * @returns {Uint8Array}
  */
-function bytesOf(text) {
+function decodeBase64(text) {
   if (typeof text !== "string") throw new Fault("FORMAT", "the signed bytes are not there: ask for changes with signed=1");
   try {
     return Uint8Array.from(atob(text), (letter) => letter.charCodeAt(0));
@@ -93,16 +93,16 @@ export class Follower {
     this.#federation = idOf(federation);
     this.#verify = verify;
     if (!state) return;
-    const held = read(state);
-    if (!equal(held.federation, this.#federation)) refuse("FEDERATION", "this state is of another federation");
-    this.#feeds = held.feeds;
-    this.#cursor = held.cursor;
-    if (held.charter.length > 0) this.#charter = { bytes: held.charter, record: open(held.charter, "charter") };
+    const stored = decodeState(state);
+    if (!equal(stored.federation, this.#federation)) refuse("FEDERATION", "this state is of another federation");
+    this.#feeds = stored.feeds;
+    this.#cursor = stored.cursor;
+    if (stored.charter.length > 0) this.#charter = { bytes: stored.charter, record: open(stored.charter, "charter") };
   }
 
   /** @returns {Uint8Array} */
   save() {
-    return write({ federation: this.#federation, cursor: this.#cursor, charter: this.#charter?.bytes ?? new Uint8Array(), feeds: this.#feeds });
+    return encodeState({ federation: this.#federation, cursor: this.#cursor, charter: this.#charter?.bytes ?? new Uint8Array(), feeds: this.#feeds });
   }
 
   /**
@@ -148,15 +148,15 @@ export class Follower {
    * @returns {Told}
    */
   begin(proof) {
-    return this.#guard(() => {
-      const shown = this.#prove(proof), head = shown.head.fields, about = this.#about(shown.head);
-      const held = this.#feeds.get(about.participant);
-      if (held && head.version < held.version) return tell("repeated", about, "this proof is older than the stored state");
-      if (held?.version === head.version && !equal(held.head, shown.head.hash)) return this.#contest(held, about);
-      const refused = this.#refusal(held, shown.certificate, shown.head);
+    return this.#catchFault(() => {
+      const proven = this.#checkProof(proof), head = proven.head.fields, about = this.#describeHead(proven.head);
+      const stored = this.#feeds.get(about.participant);
+      if (stored && head.version < stored.version) return makeResult("repeated", about, "this proof is older than the stored state");
+      if (stored?.version === head.version && !equal(stored.head, proven.head.hash)) return this.#markContested(stored, about);
+      const refused = this.#refusal(stored, proven.certificate, proven.head);
       if (refused) return refused;
-      this.#hold(shown.head, shown.certificate, 0n);
-      return tell("checked", about);
+      this.#storeHead(proven.head, proven.certificate, 0n);
+      return makeResult("checked", about);
     }, "unproven");
   }
 
@@ -168,9 +168,9 @@ export class Follower {
    * @returns {Told}
    */
   take(change, proof) {
-    const told = this.#guard(() => this.#judge(change, proof), "altered");
-    if (told.verdict !== "unproven" || proof) this.#cursor = readCursor(change.cursor) ?? this.#cursor;
-    return told;
+    const result = this.#catchFault(() => this.#checkChange(change, proof), "altered");
+    if (result.verdict !== "unproven" || proof) this.#cursor = readCursor(change.cursor) ?? this.#cursor;
+    return result;
   }
 
   /**
@@ -180,11 +180,11 @@ export class Follower {
    * @param {Verdict} verdict
    * @returns {Result | Told}
    */
-  #guard(run, verdict) {
+  #catchFault(run, verdict) {
     try {
       return run();
     } catch (fault) {
-      if (fault instanceof Fault) return tell(verdict, {}, fault.message);
+      if (fault instanceof Fault) return makeResult(verdict, {}, fault.message);
       throw fault;
     }
   }
@@ -194,11 +194,11 @@ export class Follower {
    * @param {Uint8Array} [proof]
    * @returns {Told}
    */
-  #judge({ type, as_signed: signed }, proof) {
-    if (type === "head") return this.#head(bytesOf(signed?.record), signed?.ops ? bytesOf(signed.ops) : undefined, proof);
-    if (type === "charter") return this.#nextCharter(bytesOf(signed?.record));
-    if (type === "revocation") return this.#revocation(bytesOf(signed?.record));
-    return tell("other");
+  #checkChange({ type, as_signed: signed }, proof) {
+    if (type === "head") return this.#checkHead(decodeBase64(signed?.record), signed?.ops ? decodeBase64(signed.ops) : undefined, proof);
+    if (type === "charter") return this.#checkCharter(decodeBase64(signed?.record));
+    if (type === "revocation") return this.#checkRevocation(decodeBase64(signed?.record));
+    return makeResult("other");
   }
 
   /* -- heads ------------------------------------------------------------------------------------- */
@@ -207,7 +207,7 @@ export class Follower {
    * @param {Records["head"]} record
    * @returns {AboutHead}
    */
-  #about({ fields: { participant, version, timeMs } }) {
+  #describeHead({ fields: { participant, version, timeMs } }) {
     return { participant: toHex(participant), version: versionText(version), timeMs };
   }
 
@@ -218,68 +218,68 @@ export class Follower {
    * @param {Uint8Array} [proof]
    * @returns {Told}
    */
-  #head(bytes, opsBytes, proof) {
-    const record = open(bytes, "head"), head = record.fields, about = this.#about(record);
-    const held = this.#feeds.get(about.participant), [only] = record.signatures;
-    if (held && equal(record.hash, held.head)) return tell("repeated", about);
-    if (record.signatures.length !== 1 || !this.#verify(only.signer, record.hash, only.signature)) return tell("altered", about);
-    if (!equal(head.federation, this.#federation)) return tell("foreign", about);
-    if (opsBytes && !equal(opsHash(opsBytes), head.ops)) return tell("altered", about);
-    const known = held && equal(head.certificate, held.certificate);
-    if (known && !equal(only.signer, held.key)) return tell("foreign", about);
-    if (known && held.standing === standings.frozen) return this.#settle(record, about);
-    if (held && head.version < held.version) return tell(held.since > head.version ? "reordered" : "repeated", about);
-    if (known) return this.#follow(held, undefined, record, opsBytes, about);
-    if (!proof) return tell("unproven", about);
-    const proven = this.#guard(() => this.#prove(proof), "unproven");
-    if ("why" in proven) return tell("unproven", about, proven.why);
+  #checkHead(bytes, opsBytes, proof) {
+    const record = open(bytes, "head"), head = record.fields, about = this.#describeHead(record);
+    const stored = this.#feeds.get(about.participant), [only] = record.signatures;
+    if (stored && equal(record.hash, stored.head)) return makeResult("repeated", about);
+    if (record.signatures.length !== 1 || !this.#verify(only.signer, record.hash, only.signature)) return makeResult("altered", about);
+    if (!equal(head.federation, this.#federation)) return makeResult("foreign", about);
+    if (opsBytes && !equal(opsHash(opsBytes), head.ops)) return makeResult("altered", about);
+    const isKnownCertificate = stored && equal(head.certificate, stored.certificate);
+    if (isKnownCertificate && !equal(only.signer, stored.key)) return makeResult("foreign", about);
+    if (isKnownCertificate && stored.standing === standings.frozen) return this.#settleFrozenFeed(record, about);
+    if (stored && head.version < stored.version) return makeResult(stored.since > head.version ? "reordered" : "repeated", about);
+    if (isKnownCertificate) return this.#advanceFeed(stored, undefined, record, opsBytes, about);
+    if (!proof) return makeResult("unproven", about);
+    const proven = this.#catchFault(() => this.#checkProof(proof), "unproven");
+    if ("why" in proven) return makeResult("unproven", about, proven.why);
     const { certificate } = proven;
-    if (!equal(certificate.hash, head.certificate)) return tell("unproven", about, "the proof is for a different certificate");
-    if (!equal(only.signer, certificate.fields.feedKey) || !equal(head.participant, certificate.fields.participant)) return tell("foreign", about);
-    return this.#follow(held, certificate, record, opsBytes, about);
+    if (!equal(certificate.hash, head.certificate)) return makeResult("unproven", about, "the proof is for a different certificate");
+    if (!equal(only.signer, certificate.fields.feedKey) || !equal(head.participant, certificate.fields.participant)) return makeResult("foreign", about);
+    return this.#advanceFeed(stored, certificate, record, opsBytes, about);
   }
 
   /**
    * Advances a feed to a head that has the right signer and is no older than the stored one. `certificate` is
    * given only if it is new.
-   * @param {HeldFeed | undefined} held
+   * @param {HeldFeed | undefined} stored
    * @param {Records["certificate"] | undefined} certificate
    * @param {Records["head"]} record
    * @param {Uint8Array | undefined} opsBytes
    * @param {AboutHead} about
    * @returns {Told}
    */
-  #follow(held, certificate, record, opsBytes, about) {
-    const head = record.fields, refused = this.#refusal(held, certificate, record);
+  #advanceFeed(stored, certificate, record, opsBytes, about) {
+    const head = record.fields, refused = this.#refusal(stored, certificate, record);
     if (refused) return refused;
-    const same = held && incarnationOf(held.version) === incarnationOf(head.version), next = same && head.version === held.version + 1n;
-    if (held?.version === head.version || (next && !equal(head.previous, held.head))) return this.#contest(held, about);
-    if (same && head.timeMs < held.timeMs) return tell("refused", about, "it is dated earlier than the previous change");
+    const isSameIncarnation = stored && incarnationOf(stored.version) === incarnationOf(head.version), isNext = isSameIncarnation && head.version === stored.version + 1n;
+    if (stored?.version === head.version || (isNext && !equal(head.previous, stored.head))) return this.#markContested(stored, about);
+    if (isSameIncarnation && head.timeMs < stored.timeMs) return makeResult("refused", about, "it is dated earlier than the previous change");
     /* Only a participant's very first head starts from an empty feed; a new incarnation's first head also has no predecessor. */
-    const first = !held && certificate && incarnationOf(head.version) === 1 && seqOf(head.version) === certificate.fields.floor + 1;
-    const whole = Boolean((next || first) && opsBytes), ops = opsBytes && readOps(opsBytes);
-    const after = held && versionText(held.version);
-    this.#hold(record, certificate, whole ? held?.since ?? 0n : head.version);
-    return tell(whole ? "checked" : "missing", { ...about, after, ops }, !whole && !held ? "genuine, and the first that was seen of this feed: read its entries" : undefined);
+    const isFirst = !stored && certificate && incarnationOf(head.version) === 1 && seqOf(head.version) === certificate.fields.floor + 1;
+    const isComplete = Boolean((isNext || isFirst) && opsBytes), ops = opsBytes && readOps(opsBytes);
+    const after = stored && versionText(stored.version);
+    this.#storeHead(record, certificate, isComplete ? stored?.since ?? 0n : head.version);
+    return makeResult(isComplete ? "checked" : "missing", { ...about, after, ops }, !isComplete && !stored ? "genuine, and the first that was seen of this feed: read its entries" : undefined);
   }
 
   /**
    * Why the certificate does not allow this head, or undefined if it does.
-   * @param {HeldFeed | undefined} held
+   * @param {HeldFeed | undefined} stored
    * @param {Records["certificate"] | undefined} certificate
    * @param {Records["head"]} record
    * @returns {Told | undefined}
    */
-  #refusal(held, certificate, record) {
-    const head = record.fields, about = this.#about(record), admitted = certificate?.fields;
+  #refusal(stored, certificate, record) {
+    const head = record.fields, about = this.#describeHead(record), admitted = certificate?.fields;
     /* A contested feed resumes with a new incarnation; a revoked one with a later certificate from the governors
      * (a higher `g`). */
-    const renewed = admitted && held && (held.standing === standings.contested ? admitted.incarnation > incarnationOf(held.version) : admitted.g > held.g);
-    if (held && held.standing !== standings.good && !renewed) return tell("refused", about, `the feed is ${standingOf(held)}`);
-    const incarnation = admitted?.incarnation ?? (held && incarnationOf(held.version));
+    const renewed = admitted && stored && (stored.standing === standings.contested ? admitted.incarnation > incarnationOf(stored.version) : admitted.g > stored.g);
+    if (stored && stored.standing !== standings.good && !renewed) return makeResult("refused", about, `the feed is ${standingOf(stored)}`);
+    const incarnation = admitted?.incarnation ?? (stored && incarnationOf(stored.version));
     if (incarnationOf(head.version) !== incarnation || (admitted && (seqOf(head.version) <= admitted.floor ||
         isZero(head.previous) !== (seqOf(head.version) === admitted.floor + 1) || head.entries > admitted.quotaEntries || head.bytes > admitted.quotaBytes)))
-      return tell("refused", about, "the certificate does not allow this head");
+      return makeResult("refused", about, "the certificate does not allow this head");
     return undefined;
   }
 
@@ -289,19 +289,19 @@ export class Follower {
    * @param {AboutHead} about
    * @returns {Told}
    */
-  #settle(record, about) {
-    this.#hold(record, undefined, record.fields.version);
-    return tell("refused", about, "the feed is frozen: nodes only agree on which of its versions is final");
+  #settleFrozenFeed(record, about) {
+    this.#storeHead(record, undefined, record.fields.version);
+    return makeResult("refused", about, "the feed is frozen: nodes only agree on which of its versions is final");
   }
 
   /**
-   * @param {HeldFeed} held
+   * @param {HeldFeed} stored
    * @param {AboutHead} about
    * @returns {Told}
    */
-  #contest(held, about) {
-    held.standing = standings.contested;
-    return tell("contested", about);
+  #markContested(stored, about) {
+    stored.standing = standings.contested;
+    return makeResult("contested", about);
   }
 
   /**
@@ -311,7 +311,7 @@ export class Follower {
    * @param {Records["certificate"] | undefined} certificate
    * @param {bigint} since
    */
-  #hold(record, certificate, since) {
+  #storeHead(record, certificate, since) {
     const { participant, version, timeMs } = record.fields, id = toHex(participant), feed = this.#feeds.get(id) ?? newFeed(participant.slice());
     if (certificate) {
       const { feedKey, heartbeatMs, g } = certificate.fields;
@@ -327,14 +327,14 @@ export class Follower {
    * @param {Uint8Array} proof
    * @returns {Proven}
    */
-  #prove(proof) {
-    const shown = /** @type {Proven} */ (/** @type {unknown} */ (check(proof, this.#federation, this.#verify))), held = this.#charter?.record;
-    const same = held && shown.charters[held.fields.version - 1];
-    if (held && !(same && equal(same.hash, held.hash)))
+  #checkProof(proof) {
+    const proven = /** @type {Proven} */ (/** @type {unknown} */ (check(proof, this.#federation, this.#verify))), stored = this.#charter?.record;
+    const counterpart = stored && proven.charters[stored.fields.version - 1];
+    if (stored && !(counterpart && equal(counterpart.hash, stored.hash)))
       refuse("DENIED", "the proof does not have the charter that is held here: it is older, or of a rival one");
-    const last = shown.charters[shown.charters.length - 1];
-    if (!held || last.fields.version > held.fields.version) this.#charter = { bytes: last.bytes.slice(), record: last };
-    return shown;
+    const last = proven.charters[proven.charters.length - 1];
+    if (!stored || last.fields.version > stored.fields.version) this.#charter = { bytes: last.bytes.slice(), record: last };
+    return proven;
   }
 
   /**
@@ -343,7 +343,7 @@ export class Follower {
    * @param {Records["charter"]["fields"]} charter
    * @returns {number}
    */
-  #votes(record, charter) {
+  #countVotes(record, charter) {
     return record.signatures.filter(({ signer, signature }) => charter.governors.some((it) => equal(it.key, signer)) && this.#verify(signer, record.hash, signature)).length;
   }
 
@@ -352,30 +352,30 @@ export class Follower {
    * @param {Uint8Array} bytes
    * @returns {Told}
    */
-  #nextCharter(bytes) {
+  #checkCharter(bytes) {
     const record = open(bytes, "charter"), charter = record.fields, before = this.#charter?.record;
     const about = { charter: charter.version, name: charter.name };
-    if (before && charter.version <= before.fields.version) return tell("repeated", about);
-    if (charter.version === 1 ? !equal(record.hash, this.#federation) : !equal(charter.federation, this.#federation)) return tell("foreign", about);
-    if (charter.version > 1 && !(before && equal(charter.previous, before.hash))) return tell("missing", about, "earlier charters are missing; the next proof contains them");
-    if (this.#votes(record, charter) < charter.quorum || (before && this.#votes(record, before.fields) < before.fields.quorum))
-      return tell("refused", about, "too few governors signed it");
+    if (before && charter.version <= before.fields.version) return makeResult("repeated", about);
+    if (charter.version === 1 ? !equal(record.hash, this.#federation) : !equal(charter.federation, this.#federation)) return makeResult("foreign", about);
+    if (charter.version > 1 && !(before && equal(charter.previous, before.hash))) return makeResult("missing", about, "earlier charters are missing; the next proof contains them");
+    if (this.#countVotes(record, charter) < charter.quorum || (before && this.#countVotes(record, before.fields) < before.fields.quorum))
+      return makeResult("refused", about, "too few governors signed it");
     this.#charter = { bytes, record };
-    return tell("checked", about);
+    return makeResult("checked", about);
   }
 
   /**
    * @param {Uint8Array} bytes
    * @returns {Told}
    */
-  #revocation(bytes) {
+  #checkRevocation(bytes) {
     const record = open(bytes, "revocation", this.#federation), { participant, charter, g, mode, lastValid, reason } = record.fields;
-    const id = toHex(participant), about = { participant: id, reason, version: lastValid > 0n ? versionText(lastValid) : undefined }, held = this.#feeds.get(id) ?? newFeed(participant.slice());
-    if (!this.#charter || !equal(charter, this.#charter.record.hash)) return tell("other", about, "it was signed under a different charter from the stored one");
-    if (this.#votes(record, this.#charter.record.fields) < this.#charter.record.fields.admit) return tell("refused", about, "too few governors signed it");
-    if (g < held.g || held.standing === standings.removed) return tell("repeated", about);
+    const id = toHex(participant), about = { participant: id, reason, version: lastValid > 0n ? versionText(lastValid) : undefined }, stored = this.#feeds.get(id) ?? newFeed(participant.slice());
+    if (!this.#charter || !equal(charter, this.#charter.record.hash)) return makeResult("other", about, "it was signed under a different charter from the stored one");
+    if (this.#countVotes(record, this.#charter.record.fields) < this.#charter.record.fields.admit) return makeResult("refused", about, "too few governors signed it");
+    if (g < stored.g || stored.standing === standings.removed) return makeResult("repeated", about);
     /* Mode 1 is a freeze. */
-    this.#feeds.set(id, Object.assign(held, { g, standing: mode === 1 ? standings.frozen : standings.removed }));
-    return tell("revoked", about);
+    this.#feeds.set(id, Object.assign(stored, { g, standing: mode === 1 ? standings.frozen : standings.removed }));
+    return makeResult("revoked", about);
   }
 }

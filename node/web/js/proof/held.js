@@ -12,8 +12,8 @@ import { hash } from "./crypto.js";
 export const FEED_BYTES = 176;
 const HASHES = /** @type {const} */ (["participant", "certificate", "key", "head"]);
 const NUMBERS = /** @type {const} */ (["version", "since", "timeMs", "heartbeatMs", "g", "standing"]);
-const LEAD_BYTES = 56;
-const SUM_BYTES = 32;
+const HEADER_BYTES = 56;
+const CHECKSUM_BYTES = 32;
 
 /**
  * The states of a feed. In any but `good`, its heads are refused until another certificate is proven.
@@ -38,25 +38,25 @@ const inOrder = (feeds) => [...feeds].sort(([a], [b]) => a < b ? -1 : 1).map(([,
  * @returns {string}
  */
 export function digestOf(feeds) {
-  const runs = inOrder(feeds).filter((feed) => !isZero(feed.head) && feed.standing !== standings.removed).flatMap((feed) => {
+  const parts = inOrder(feeds).filter((feed) => !isZero(feed.head) && feed.standing !== standings.removed).flatMap((feed) => {
     const version = new DataView(new ArrayBuffer(8));
     version.setBigUint64(0, feed.version);
     return [feed.participant, new Uint8Array(version.buffer), feed.head];
   });
-  return toHex(hash("fedcat.digest.1", ...runs));
+  return toHex(hash("fedcat.digest.1", ...parts));
 }
 
 /**
  * @param {HeldState} state
  * @returns {Uint8Array}
  */
-export function write({ federation, cursor, charter, feeds }) {
-  const bytes = new Uint8Array(LEAD_BYTES + charter.length + feeds.size * FEED_BYTES + SUM_BYTES), view = new DataView(bytes.buffer);
-  let at = LEAD_BYTES + charter.length;
+export function encodeState({ federation, cursor, charter, feeds }) {
+  const bytes = new Uint8Array(HEADER_BYTES + charter.length + feeds.size * FEED_BYTES + CHECKSUM_BYTES), view = new DataView(bytes.buffer);
+  let at = HEADER_BYTES + charter.length;
   bytes.set(federation);
   cursor.forEach((number, i) => view.setBigUint64(32 + 8 * i, number));
   view.setBigUint64(48, BigInt(charter.length));
-  bytes.set(charter, LEAD_BYTES);
+  bytes.set(charter, HEADER_BYTES);
   for (const feed of inOrder(feeds)) {
     for (const name of HASHES) bytes.set(feed[name], (at += 32) - 32);
     for (const name of NUMBERS) view.setBigUint64((at += 8) - 8, BigInt(feed[name]));
@@ -83,18 +83,18 @@ function readFeed(bytes, view, at) {
 }
 
 /**
- * Throws FORMAT for anything but what `write` made.
+ * Throws FORMAT for anything but what `encodeState` made.
  * @param {Uint8Array} bytes
  * @returns {HeldState}
  */
-export function read(bytes) {
-  const end = bytes.length - SUM_BYTES, view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
-  if (end < LEAD_BYTES || !equal(hash("fedcat.follow.1", bytes.subarray(0, end)), bytes.subarray(end)))
+export function decodeState(bytes) {
+  const end = bytes.length - CHECKSUM_BYTES, view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+  if (end < HEADER_BYTES || !equal(hash("fedcat.follow.1", bytes.subarray(0, end)), bytes.subarray(end)))
     refuse("FORMAT", "this is not a state that was saved, or it was damaged since");
-  const first = LEAD_BYTES + Number(view.getBigUint64(48)), feeds = new Map();
-  for (let at = first; at < end; at += FEED_BYTES) {
+  const feedsStart = HEADER_BYTES + Number(view.getBigUint64(48)), feeds = new Map();
+  for (let at = feedsStart; at < end; at += FEED_BYTES) {
     const feed = readFeed(bytes, view, at);
     feeds.set(toHex(feed.participant), feed);
   }
-  return { federation: bytes.slice(0, 32), cursor: [view.getBigUint64(32), view.getBigUint64(40)], charter: bytes.slice(LEAD_BYTES, first), feeds };
+  return { federation: bytes.slice(0, 32), cursor: [view.getBigUint64(32), view.getBigUint64(40)], charter: bytes.slice(HEADER_BYTES, feedsStart), feeds };
 }

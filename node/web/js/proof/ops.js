@@ -23,12 +23,12 @@ export const opsHash = (bytes) => hash("fedcat.ops.1", bytes);
 
 /**
  * @param {Reader} reader
- * @param {number} most
+ * @param {number} bytesMax
  * @returns {string}
  */
-function readText(reader, most) {
-  const text = reader.str(most);
-  if (!text || !textValid(text, 1, most)) throw new Fault("FORMAT", "a text breaks its rule");
+function readText(reader, bytesMax) {
+  const text = reader.str(bytesMax);
+  if (!text || !textValid(text, 1, bytesMax)) throw new Fault("FORMAT", "a text breaks its rule");
   return text;
 }
 
@@ -37,20 +37,20 @@ function readText(reader, most) {
  * @returns {Omit<Operation, "key_hash">}
  */
 function readOp(reader) {
-  const width = reader.array(2, 6), { op, width: due } = kinds[reader.uint(3)] ?? {};
-  if (!op || width !== due) throw new Fault("FORMAT", "no operation looks so");
+  const width = reader.array(2, 6), { op, width: expectedWidth } = kinds[reader.uint(3)] ?? {};
+  if (!op || width !== expectedWidth) throw new Fault("FORMAT", "no operation looks so");
   /** @type {Omit<Operation, "key_hash">} */
-  const read = { op, key: readText(reader, KEY_BYTES_MAX) };
+  const operation = { op, key: readText(reader, KEY_BYTES_MAX) };
   if (op === "put") {
-    read.media_type = readText(reader, MEDIA_TYPE_BYTES_MAX);
-    read.size = reader.uint(CONTENT_BYTES_MAX);
+    operation.media_type = readText(reader, MEDIA_TYPE_BYTES_MAX);
+    operation.size = reader.uint(CONTENT_BYTES_MAX);
   }
   if (op !== "delete") {
-    read.status = statuses[reader.uint(4)];
-    if (!read.status) refuse("FORMAT", "no such status");
+    operation.status = statuses[reader.uint(4)];
+    if (!operation.status) refuse("FORMAT", "no such status");
   }
-  if (op === "put") read.commitment = toHex(reader.fixed(32));
-  return read;
+  if (op === "put") operation.commitment = toHex(reader.fixed(32));
+  return operation;
 }
 
 /**
@@ -62,11 +62,11 @@ export function readOps(bytes) {
   const reader = new Reader(bytes), list = [];
   if (bytes.length > OPS_BYTES_MAX) refuse("FORMAT", "larger than a delta may be");
   const count = reader.array(0, OPS_MAX);
-  for (let before, i = 0; i < count; i++) {
+  for (let previousHash, i = 0; i < count; i++) {
     const op = readOp(reader), keyHash = hash("fedcat.key.1", new TextEncoder().encode(op.key));
-    if (before && compare(before, keyHash) >= 0) refuse("FORMAT", "operations are not in order");
+    if (previousHash && compare(previousHash, keyHash) >= 0) refuse("FORMAT", "operations are not in order");
     list.push({ ...op, key_hash: toHex(keyHash) });
-    before = keyHash;
+    previousHash = keyHash;
   }
   reader.end();
   return list;
