@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "sim/sweep/checksum.h"
 #include "sim/sweep/errors.h"
 #include "sim/sweep/inputs.h"
 #include "store/util/os/file.h"

@@ -8,6 +8,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "sim/sweep/checksum.h"
 #include "sim/sweep/errors.h"
 #include "sim/sweep/inputs.h"
 #include "store/util/os/file.h"

@@ -9,6 +9,7 @@
 #include "sim/pack/archive.h"
 #include "sim/scenario/fields.h"
 #include "sim/scenario/scenario.h"
+#include "sim/sweep/checksum.h"
 #include "sim/sweep/errors.h"
 #include "sim/sweep/inputs.h"
 #include "sim/sweep/rows.h"

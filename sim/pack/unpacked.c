@@ -3,6 +3,7 @@
 #include <sys/stat.h>
 
 #include "sim/pack/archive.h"
+#include "sim/sweep/checksum.h"
 #include "sim/sweep/errors.h"
 #include "sim/sweep/inputs.h"
 #include "sim/sweep/rows.h"

@@ -19,6 +19,4 @@ bool fc_inputs_each(struct fc_scenario *scenario, bool (*visit)(void *ctx, struc
 /* Sets the file of a module. On failure, prints an error and returns false. */
 bool fc_inputs_set_module(struct fc_scenario *scenario, const char *name, const char *path);
 
-#include "sim/sweep/checksum.h" /* until its users include it */
-
 #endif

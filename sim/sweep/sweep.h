@@ -6,6 +6,7 @@
 #define FC_SIM_STUDY_SWEEP_H
 
 #include "sim/scenario/scenario.h"
+#include "sim/sweep/checksum.h"
 #include "sim/sweep/inputs.h"
 
 enum { FC_SWEEP_KEYS_MAX = 8, FC_SWEEP_VALUES_MAX = 1000 };

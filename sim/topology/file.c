@@ -5,6 +5,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "sim/topology/construction.h"
 #include "sim/topology/priv.h"
 #include "store/util/append.h"
 

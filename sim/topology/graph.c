@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/topology/construction.h"
 #include "sim/topology/priv.h"
 
 /* -- igraph and its process-wide state -------------------------------------------------------- */

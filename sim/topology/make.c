@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/topology/construction.h"
 #include "sim/topology/graph.h"
 #include "sim/topology/priv.h"
 #include "store/util/hash_map.h"

@@ -19,6 +19,4 @@ FC_MUST_USE enum fc_err fc_edge_list_write(const struct fc_topology *topology, s
 FC_MUST_USE enum fc_err fc_graphml_write(const struct fc_topology *topology, struct fc_buf *out,
                                          struct fc_topology_fault *fault);
 
-#include "sim/topology/construction.h" /* until its users include it */
-
 #endif

@@ -1,6 +1,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "sim/topology/construction.h"
 #include "sim/topology/europe.h"
 #include "sim/topology/priv.h"
 

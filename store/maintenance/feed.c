@@ -2,6 +2,9 @@
 
 #include <string.h>
 
+#include "store/core/replica/local_rows.h"
+#include "store/core/replica/tables.h"
+
 /* One feed under examination; `row` becomes what its row should say. */
 struct feed_check {
     struct fc_verify *verify;

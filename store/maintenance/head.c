@@ -1,3 +1,4 @@
+#include "store/core/replica/tables.h"
 #include "store/maintenance/priv.h"
 
 /* The heads kept of one feed. */

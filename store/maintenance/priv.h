@@ -2,7 +2,8 @@
 #ifndef FC_STORE_MAINTENANCE_PRIV_H
 #define FC_STORE_MAINTENANCE_PRIV_H
 
-#include "store/core/replica/priv.h"
+#include "store/core/replica/state.h"
+
 
 struct fc_verify {
     struct fc_replica *replica;

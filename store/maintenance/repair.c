@@ -3,6 +3,8 @@
 #include <assert.h>
 #include <string.h>
 
+#include "store/core/replica/local_rows.h"
+#include "store/kv/core/scan.h"
 #include "store/maintenance/priv.h"
 #include "store/util/list.h"
 #include "store/util/sorted.h"

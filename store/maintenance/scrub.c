@@ -3,7 +3,7 @@
 #include <stdlib.h>
 
 #include "store/core/replica/load_saved.h"
-#include "store/core/replica/priv.h"
+#include "store/core/replica/state.h"
 #include "store/index/postings/rebuild.h"
 #include "store/index/postings/word_prefixes.h"
 #include "store/kv/lmdb/rewrite.h"

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "store/core/replica/news.h"
+#include "store/core/replica/tables.h"
 #include "store/maintenance/priv.h"
 
 /* The other row of a pair; FC_E_MISSING: the row is none of ours, or alone. */

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "store/core/replica/observer.h"
-#include "store/core/replica/priv.h"
+#include "store/core/replica/tables.h"
 #include "store/maintenance/priv.h"
 #include "store/maintenance/repair_steps.h"
 

@@ -2,6 +2,7 @@
 #include <stdint.h>
 #include <stdlib.h>
 
+#include "store/kv/journal/changes.h"
 #include "store/kv/journal/records.h"
 #include "store/util/crypto.h"
 

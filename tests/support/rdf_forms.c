@@ -8,6 +8,7 @@
 #include "store/rdf/graph/diagnostics.h"
 #include "store/rdf/graph/iri.h"
 #include "store/rdf/graph/nquads.h"
+#include "store/rdf/graph/strict.h"
 #include "store/rdf/parse/read.h"
 #include "store/rdf/write/write.h"
 #include "tests/support/rdf.h"

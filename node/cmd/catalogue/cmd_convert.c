@@ -15,6 +15,7 @@
 #include "store/rdf/graph/canon.h"
 #include "store/rdf/graph/iri.h"
 #include "store/rdf/graph/nquads.h"
+#include "store/rdf/graph/strict.h"
 #include "store/rdf/parse/nquads_stream.h"
 #include "store/rdf/write/write.h"
 #include "store/util/os/file.h"

@@ -11,6 +11,7 @@
 #include "node/control/cli/client.h"
 #include "node/control/cli/rules_client.h"
 #include "node/control/restricted/group_check_cache.h"
+#include "node/control/restricted/restricted_rule.h"
 #include "node/governance/governance.h"
 #include "node/governance/signing.h"
 #include "node/governance/takedowns.h"

@@ -7,6 +7,7 @@
 #include "node/cmd/node/descriptor.h"
 #include "node/control/cli/client.h"
 #include "node/control/cli/passphrase.h"
+#include "node/control/oversight/claimants.h"
 #include "node/control/oversight/findings.h"
 #include "node/control/render/show.h"
 #include "node/governance/governance.h"

@@ -1,6 +1,7 @@
 /* `fedcat nodes`: the federation's nodes, and what each has announced about its program. */
 #include "node/cmd/governance/privacy_report.h"
 #include "node/control/cli/client.h"
+#include "node/control/oversight/claimants.h"
 #include "node/control/oversight/findings.h"
 #include "node/control/render/show.h"
 #include "node/governance/ledger_load.h"

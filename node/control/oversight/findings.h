@@ -32,6 +32,4 @@ FC_MUST_USE enum fc_err fc_findings_each(const struct fc_home *home, struct fc_r
 void fc_findings_metrics(const struct fc_home *home, struct fc_replica *replica, uint64_t now_ms,
                          struct fc_buf *out);
 
-#include "node/control/oversight/claimants.h" /* until its users include it */
-
 #endif

@@ -2,6 +2,7 @@
 #include <stdlib.h>
 
 #include "node/control/restricted/group_check_cache.h"
+#include "node/control/restricted/restricted_rule.h"
 #include "node/control/restricted/rewrite.h"
 
 static enum fc_err add_members(struct fc_group_rewrite *rewrite, struct fc_group_draft *draft)

@@ -28,6 +28,4 @@ bool fc_group_checks_has(const struct fc_group_checks *checks, const struct fc_g
  * memory runs out. */
 void fc_group_checks_add(struct fc_group_checks *checks, const struct fc_group_check *check);
 
-#include "node/control/restricted/restricted_rule.h" /* until its users include it */
-
 #endif

@@ -3,6 +3,7 @@
 
 #include "node/control/restricted/dataset_parts.h"
 #include "node/control/restricted/group_check_cache.h"
+#include "node/control/restricted/restricted_rule.h"
 #include "node/control/restricted/rewrite.h"
 #include "node/state/home/marks.h"
 #include "store/util/os/entropy.h"

@@ -6,6 +6,7 @@
 #include "node/control/restricted/eligible_readers.h"
 #include "node/control/rpc/call.h"
 #include "node/state/home/key_problems.h"
+#include "node/state/home/key_set.h"
 #include "node/state/home/marks.h"
 #include "node/state/restricted/reading_keys.h"
 #include "store/util/append.h"

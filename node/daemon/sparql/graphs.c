@@ -8,6 +8,7 @@
 #include "store/rdf/graph/iri.h"
 #include "store/rdf/graph/names.h"
 #include "store/rdf/graph/nquads.h"
+#include "store/rdf/graph/strict.h"
 #include "store/util/append.h"
 #include "store/util/sorted.h"
 

@@ -7,6 +7,7 @@
 #include "node/state/home/author.h"
 #include "node/state/home/feed_owners.h"
 #include "node/state/home/key_problems.h"
+#include "node/state/home/key_set.h"
 #include "node/state/home/lapsed_decisions.h"
 #include "node/state/home/revocation.h"
 #include "store/core/ledger/recent.h"

@@ -6,6 +6,7 @@
 #include <sys/stat.h>
 
 #include "node/control/rpc/service.h"
+#include "node/daemon/tasks/seed_poller.h"
 #include "node/state/config/log.h"
 #include "node/state/config/seed_record.h"
 
@@ -46,7 +47,5 @@ void fc_bootstrapper_finish(struct fc_bootstrapper *boot);
 void fc_bootstrap_report_json(const void *ctx, struct fc_json *json);
 /* Logs a new problem, and changes to it at most once a minute. */
 void fc_bootstrap_report_log(struct fc_bootstrapper *boot, uint64_t now_us);
-
-#include "node/daemon/tasks/seed_poller.h" /* until its users include it */
 
 #endif

@@ -8,6 +8,7 @@
 #include "node/os/clock.h"
 #include "node/state/home/feed_owners.h"
 #include "node/state/home/key_problems.h"
+#include "node/state/home/key_set.h"
 #include "node/state/home/marks.h"
 #include "node/state/home/node_operator.h"
 #include "store/core/ledger/pins.h"

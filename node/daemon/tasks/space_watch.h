@@ -6,6 +6,7 @@
 #include "node/control/rpc/service.h"
 #include "node/state/config/log.h"
 #include "node/state/home/key_problems.h"
+#include "node/state/home/key_set.h"
 
 enum { FC_DISK_RESERVE_BYTES_MAX = 64 * 1024 * 1024 };
 /* The disk space to keep in reserve: FC_DISK_RESERVE_BYTES_MAX, or a third of the disk if that is

@@ -1,7 +1,9 @@
 #include "node/formats/convert/oai_dc.h"
 
 #include "node/formats/convert/xml_map/xml_map.h"
+#include "node/formats/convert/xml_map/xml_sniff.h"
 #include "node/formats/dsp/upstream_ids.h"
+#include "store/model/codes/license_mentions.h"
 #include "store/model/document/text.h"
 #include "store/rdf/graph/names.h"
 #include "store/util/ascii.h"

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "store/rdf/graph/iri.h"
+#include "store/rdf/graph/strict.h"
 #include "store/util/hash_map.h"
 #include "store/util/quick_hash.h"
 

@@ -9,6 +9,7 @@
 #include "store/model/document/text.h"
 #include "store/rdf/graph/iri.h"
 #include "store/rdf/graph/names.h"
+#include "store/rdf/graph/strict.h"
 #include "store/rdf/write/write.h"
 #include "store/util/date.h"
 

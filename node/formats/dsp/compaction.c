@@ -6,6 +6,7 @@
 #include "store/model/document/text.h"
 #include "store/rdf/graph/iri.h"
 #include "store/rdf/graph/names.h"
+#include "store/rdf/graph/strict.h"
 #include "store/rdf/write/write.h"
 
 /* Terms of https://w3id.org/dspace/2025/1/odrl-profile.jsonld, each surrounded by spaces. */

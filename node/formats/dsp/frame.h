@@ -6,6 +6,7 @@
 #ifndef FC_NODE_FORMATS_DSP_FRAME_H
 #define FC_NODE_FORMATS_DSP_FRAME_H
 
+#include "node/formats/dsp/scratch.h"
 #include "node/formats/dsp/tree.h"
 
 enum {

@@ -53,6 +53,4 @@ unsigned fc_dsp_levels(const struct fc_dsp_value *value);
 /* A hash of what a value states. Order counts only inside lists. */
 struct fc_hash fc_dsp_digest(const struct fc_dsp_value *value);
 
-#include "node/formats/dsp/scratch.h" /* until its users include it */
-
 #endif

@@ -69,6 +69,4 @@ FC_MUST_USE enum fc_err fc_jwe_decrypt(const struct fc_jwe *jwe,
 /* Wipes and frees a buffer. */
 void fc_jwe_plain_finish(struct fc_buf *plain);
 
-#include "node/formats/restricted/jwk.h" /* until its users include it */
-
 #endif

@@ -1,6 +1,7 @@
 #include "node/formats/restricted/reading_key.h"
 
 #include "node/formats/restricted/jwe.h"
+#include "node/formats/restricted/jwk.h"
 #include "node/formats/restricted/plaintext.h"
 #include "store/util/append.h"
 

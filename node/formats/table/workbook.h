@@ -16,6 +16,4 @@ bool fc_workbook_is(struct fc_span bytes);
 /* Whether the path has the extension of a spreadsheet. */
 bool fc_workbook_is_named(const char *path);
 
-#include "node/formats/table/problem.h" /* until its users include it */
-
 #endif

@@ -32,6 +32,4 @@ enum fc_err fc_ckan_resource_names(void *ctx, struct fc_name_index *index,
                                    const struct fc_hash *participant, const struct fc_entry *entry,
                                    struct fc_span content);
 
-#include "node/http/ckan/category.h" /* until its users include it */
-
 #endif

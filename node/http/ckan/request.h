@@ -2,6 +2,7 @@
 #ifndef FC_NODE_HTTP_CKAN_REQUEST_H
 #define FC_NODE_HTTP_CKAN_REQUEST_H
 
+#include "node/http/ckan/category.h"
 #include "node/http/ckan/package.h"
 #include "node/http/server/http.h"
 #include "store/search/run/subset.h"

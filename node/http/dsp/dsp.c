@@ -12,6 +12,7 @@
 #include "node/http/server/views.h"
 #include "node/os/clock.h"
 #include "store/rdf/graph/iri.h"
+#include "store/rdf/graph/strict.h"
 #include "store/util/date.h"
 
 enum {

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/derived/views/feed_stamp.h"
 #include "store/derived/views/source.h"
 #include "store/util/cache.h"
 #include "store/util/list.h"

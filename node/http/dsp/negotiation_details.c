@@ -9,6 +9,7 @@
 #include "node/http/server/http.h"
 #include "node/os/clock.h"
 #include "store/rdf/graph/iri.h"
+#include "store/rdf/graph/strict.h"
 #include "store/util/url.h"
 
 /* A value's string, or the id that it references. */

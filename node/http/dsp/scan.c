@@ -8,6 +8,7 @@
 #include "node/http/dsp/entry_dataset.h"
 #include "node/os/clock.h"
 #include "store/rdf/graph/iri.h"
+#include "store/rdf/graph/strict.h"
 
 void fc_dsp_scan_finish(struct fc_dsp_scan *scan)
 {

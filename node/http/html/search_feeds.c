@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/http/html/entry_times.h"
 #include "node/http/html/internal.h"
 #include "node/http/html/pages.h"
 #include "node/http/html/title.h"

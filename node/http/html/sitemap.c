@@ -2,6 +2,7 @@
  * partitioned by key hash, so that each list can be read without reading the earlier ones. */
 #include <string.h>
 
+#include "node/http/html/entry_times.h"
 #include "node/http/html/pages.h"
 #include "node/http/html/values.h"
 #include "store/util/date.h"

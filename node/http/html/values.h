@@ -19,6 +19,4 @@ void fc_html_updated(const struct fc_value_writer *writer, const char *date);
 /* Appends "1.2 MB". */
 void fc_html_size(const struct fc_value_writer *writer, uint64_t bytes);
 
-#include "node/http/html/entry_times.h" /* until its users include it */
-
 #endif

@@ -33,6 +33,4 @@ FC_MUST_USE enum fc_err fc_pmh_write_record(struct fc_pmh_records *records,
                                             const struct fc_activity *activity,
                                             enum fc_pmh_format format, struct fc_buf *out);
 
-#include "node/http/oai/dublin_core.h" /* until its users include it */
-
 #endif

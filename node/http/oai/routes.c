@@ -6,6 +6,7 @@
 
 #include "node/http/i18n/markup.h"
 #include "node/http/interop/interop.h"
+#include "node/http/oai/dublin_core.h"
 #include "node/http/oai/record.h"
 #include "node/http/server/branding.h"
 #include "node/os/clock.h"

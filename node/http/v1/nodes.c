@@ -1,6 +1,7 @@
 /* The federation's nodes: who operates them, where, and what each last said it holds. */
 #include <stdlib.h>
 
+#include "node/control/oversight/claimants.h"
 #include "node/control/oversight/findings.h"
 #include "node/control/render/show.h"
 #include "node/http/server/privacy.h"

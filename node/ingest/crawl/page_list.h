@@ -36,6 +36,4 @@ FC_MUST_USE enum fc_err fc_page_list_from(struct fc_crawl_page *page, const char
 FC_MUST_USE enum fc_err fc_page_list_link(struct fc_crawl_page *page, const char *url);
 void fc_page_list_free(struct fc_crawl_page *pages, size_t count);
 
-#include "node/ingest/crawl/newest.h" /* until its users include it */
-
 #endif

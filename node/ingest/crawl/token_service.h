@@ -3,6 +3,7 @@
 #ifndef FC_NODE_INGEST_CRAWL_TOKEN_SERVICE_H
 #define FC_NODE_INGEST_CRAWL_TOKEN_SERVICE_H
 
+#include "node/state/sources/token_supply.h"
 #include "node/state/sources/url_credentials.h"
 
 struct fc_token_service;

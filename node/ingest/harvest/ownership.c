@@ -7,6 +7,7 @@
 #include "node/formats/dcat_import/origins.h"
 #include "node/formats/dcat_import/record_linkage.h"
 #include "node/formats/dcat_import/split.h"
+#include "node/ingest/crawl/newest.h"
 #include "node/ingest/crawl/page_list.h"
 #include "node/ingest/harvest/internal.h"
 #include "node/ingest/import/unnamed_keys.h"

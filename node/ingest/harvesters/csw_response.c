@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "node/formats/convert/xml_map/xml_sniff.h"
 #include "node/formats/convert/xml_map/xml_tree.h"
 #include "node/ingest/harvesters/csw_request.h"
 #include "store/util/ascii.h"

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "node/formats/input/documents.h"
+#include "node/ingest/crawl/newest.h"
 #include "node/ingest/publish/batch.h"
 #include "node/ingest/publish/existing_entries.h"
 

@@ -31,6 +31,4 @@ FC_MUST_USE enum fc_err fc_shipment_send(struct fc_shipment *shipment, struct fc
                                          const struct fc_shipment_faults *faults,
                                          struct fc_shipment_outcome *outcome);
 
-#include "node/ingest/publish/pace.h" /* until its users include it */
-
 #endif

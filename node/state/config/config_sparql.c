@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "store/rdf/graph/iri.h"
+#include "store/rdf/graph/strict.h"
 #include "store/util/url.h"
 
 /* An array initialiser with the addresses of all text members. */

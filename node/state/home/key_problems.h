@@ -40,6 +40,4 @@ FC_MUST_USE enum fc_err fc_key_problems_each(const struct fc_home *home, struct 
                                                            const struct fc_key_problem *problem),
                                              void *ctx);
 
-#include "node/state/home/key_set.h" /* until its users include it */
-
 #endif

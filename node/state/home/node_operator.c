@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "node/state/home/key_problems.h"
+#include "node/state/home/key_set.h"
 
 static const char operator_file[] = "operator";
 

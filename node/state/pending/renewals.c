@@ -4,6 +4,7 @@
 
 #include "node/state/home/certificate_expiry.h"
 #include "node/state/home/key_problems.h"
+#include "node/state/home/key_set.h"
 #include "node/state/home/marks.h"
 
 bool fc_renewal_is_due(const struct fc_participant *member, uint64_t now_ms)

@@ -5,6 +5,7 @@
 #define FC_NODE_STATE_RESTRICTED_FEED_PASS_H
 
 #include "node/state/restricted/decrypt.h"
+#include "store/derived/views/feed_stamp.h"
 #include "store/derived/views/source.h"
 
 /* One time slice of work on a view, which the passes over several feeds share. */

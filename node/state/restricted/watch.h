@@ -7,6 +7,7 @@
 #ifndef FC_NODE_STATE_RESTRICTED_WATCH_H
 #define FC_NODE_STATE_RESTRICTED_WATCH_H
 
+#include "store/derived/views/feed_stamp.h"
 #include "store/derived/views/source.h"
 
 struct fc_watched_feed {

@@ -10,6 +10,7 @@
 
 #include "node/formats/restricted/restricted.h"
 #include "node/state/home/home.h"
+#include "node/state/sources/token_supply.h"
 #include "node/state/sources/url_credentials.h"
 #include "store/util/json/json.h"
 

@@ -17,6 +17,4 @@ void fc_login_remove(char *url);
  * or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_login_take(char *url, char header[FC_LOGIN_BYTES]);
 
-#include "node/state/sources/token_supply.h" /* until its users include it */
-
 #endif

@@ -1,7 +1,8 @@
 #include "store/core/local/imposed_keys.h"
 
 #include "store/core/ledger/traits.h"
-#include "store/core/replica/priv.h"
+#include "store/core/replica/local_rows.h"
+#include "store/core/replica/state.h"
 
 /* A row of table LOCAL: 'I' and the certificate's hash. The value has the time (8 bytes), how many
  * of the owner's recoveries named the key then (4), and what was imposed (1). */

@@ -1,7 +1,9 @@
 #include "store/core/local/settling.h"
 
 #include "store/core/ledger/pins.h"
-#include "store/core/replica/priv.h"
+#include "store/core/replica/local_rows.h"
+#include "store/core/replica/state.h"
+#include "store/core/replica/tables.h"
 
 /* Leaves `out` as it is unless the row has exactly that size. */
 static enum fc_err read_row(struct fc_replica *replica, struct fc_span key, void *out, size_t size)

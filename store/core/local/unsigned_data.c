@@ -1,6 +1,8 @@
 #include "store/core/local/unsigned_data.h"
-
-#include "store/core/replica/priv.h"
+#include "store/core/replica/state.h"
+#include "store/core/replica/tables.h"
+#include "store/kv/core/scan.h"
+#include "store/util/pack.h"
 
 static bool is_orphan_carry_list(const struct fc_ledger *ledger, const struct fc_record *record)
 {

@@ -3,7 +3,8 @@
 #include <assert.h>
 
 #include "store/core/ledger/rules.h"
-#include "store/core/replica/priv.h"
+#include "store/core/replica/local_rows.h"
+#include "store/core/replica/state.h"
 
 /* The key of the replica's copy in table LOCAL. */
 static struct fc_local_key piece_key(const struct fc_hash *hash)

@@ -8,6 +8,7 @@
 
 #include <string.h>
 
+#include "store/kv/core/scan.h"
 #include "store/util/field_table.h"
 
 #define EXPIRY_US ((uint64_t)24 * 3600 * 1000000)

@@ -16,7 +16,7 @@
 #ifndef FC_STORE_DERIVED_CHANGELOG_INTERNAL_H
 #define FC_STORE_DERIVED_CHANGELOG_INTERNAL_H
 
-#include "store/core/replica/priv.h"
+#include "store/core/replica/state.h"
 #include "store/derived/changelog/log.h"
 #include "store/util/field_table.h"
 

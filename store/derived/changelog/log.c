@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "store/derived/changelog/internal.h"
+#include "store/kv/core/scan.h"
 #include "store/util/field_table.h"
 
 enum {

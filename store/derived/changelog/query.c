@@ -1,6 +1,7 @@
 #include "store/derived/changelog/query.h"
 
 #include "store/derived/changelog/internal.h"
+#include "store/kv/core/scan.h"
 
 /* The time up to which the index by participant is complete. */
 static enum fc_err read_indexed_time(struct fc_txn *txn, uint64_t *time_us)

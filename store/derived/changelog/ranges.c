@@ -1,5 +1,6 @@
 /* Changelog ranges: finding parts and volumes, and pruning empty ones. */
 #include "store/derived/changelog/internal.h"
+#include "store/kv/core/scan.h"
 
 static char row_kind_of(enum fc_activity_level level)
 {

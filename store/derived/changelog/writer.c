@@ -9,6 +9,7 @@
 #include "store/core/record/part.h"
 #include "store/core/record/restricted.h"
 #include "store/derived/changelog/internal.h"
+#include "store/kv/core/scan.h"
 
 enum {
     EXPIRE_MAX = 256,  /* old activities deleted per batch */

@@ -1,4 +1,5 @@
 #include "store/derived/offers/evidence.h"
+#include "store/kv/core/scan.h"
 
 /* A row's key is a 2-byte prefix, the name (12 bytes), the digest (32) and the document (4). Its
  * value is the kind (1), the problem (1), from_ms (8), until_ms (8) and `listed` (4). An item of a

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "store/core/ledger/traits.h"
+#include "store/derived/views/feed_stamp.h"
 #include "store/derived/views/source.h"
 
 /* An encoded fact is 4 bytes of its name's hash and 8 bytes of its value's hash. */

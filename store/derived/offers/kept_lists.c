@@ -1,5 +1,6 @@
 #include "store/derived/offers/kept_lists.h"
 
+#include "store/kv/core/scan.h"
 #include "store/util/pack.h"
 
 /* A key's prefix is 'S' and the name's scope (8 bytes) and id (4). The digest follows. */

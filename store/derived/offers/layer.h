@@ -3,7 +3,7 @@
 #ifndef FC_STORE_DERIVED_OFFERS_LAYER_H
 #define FC_STORE_DERIVED_OFFERS_LAYER_H
 
-#include "store/core/replica/priv.h"
+#include "store/core/replica/state.h"
 #include "store/derived/offers/rows.h"
 
 enum { FC_SAME_SUBJECT_MAX = 16 }; /* entries of a feed that are found by one subject */

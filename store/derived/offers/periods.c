@@ -1,6 +1,7 @@
 /* Each scheme has a table of pages (pages.h). A document's record there is a list of periods, each
  * a start and an exclusive end in 32-bit Unix seconds. */
 #include "store/derived/offers/periods.h"
+#include "store/kv/core/scan.h"
 
 enum { PAGE_BITS = 9, PERIOD_BYTES = 8 };
 

@@ -3,6 +3,8 @@
 #include <assert.h>
 #include <stdlib.h>
 
+#include "store/kv/core/scan.h"
+
 struct fc_index_key fc_offer_key(enum fc_offer_row kind)
 {
     return (struct fc_index_key){2, {FC_INDEX_OFFERS, (uint8_t)kind}};

@@ -13,7 +13,8 @@
 #ifndef FC_STORE_DERIVED_OFFERS_ROWS_H
 #define FC_STORE_DERIVED_OFFERS_ROWS_H
 
-#include "store/index/postings/priv.h"
+#include "store/index/postings/rows.h"
+#include "store/index/postings/state.h"
 
 enum fc_offer_row {
     FC_OFFER_ROW_SET = 'k',

@@ -5,6 +5,7 @@
 
 #include "store/derived/offers/evidence.h"
 #include "store/derived/offers/facts.h"
+#include "store/kv/core/scan.h"
 
 void fc_offer_survey_finish(struct fc_offer_survey *survey)
 {

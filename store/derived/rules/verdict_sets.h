@@ -2,9 +2,8 @@
 #ifndef FC_STORE_DERIVED_RULES_VERDICT_SETS_H
 #define FC_STORE_DERIVED_RULES_VERDICT_SETS_H
 
-#include "store/core/replica/priv.h"
+#include "store/core/replica/state.h"
 #include "store/derived/rules/verdict.h"
-#include "store/index/postings/priv.h"
 #include "store/index/postings/verdict_rows.h"
 
 _Static_assert((int)FC_VERDICT_SETS == (int)FC_VERDICT_PENDING, "every verdict has a set");

@@ -1,7 +1,7 @@
 #include "store/derived/strays/check.h"
 
 #include "store/core/record/part.h"
-#include "store/core/replica/priv.h"
+#include "store/core/replica/state.h"
 #include "store/core/rules/pieces.h"
 #include "store/util/hash_map.h"
 #include "store/util/sorted.h"

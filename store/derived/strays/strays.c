@@ -1,6 +1,6 @@
 #include "store/derived/strays/strays.h"
 
-#include "store/core/replica/priv.h"
+#include "store/core/replica/state.h"
 #include "store/derived/strays/check.h"
 #include "store/index/postings/observer.h"
 #include "store/index/postings/part_rows.h"

@@ -2,7 +2,8 @@
 
 #include <assert.h>
 
-#include "store/core/replica/priv.h"
+#include "store/core/replica/state.h"
+#include "store/core/replica/tables.h"
 
 void fc_derived_attach(struct fc_replica *derived, struct fc_replica *source)
 {

@@ -3,7 +3,7 @@
 #include <assert.h>
 #include <string.h>
 
-#include "store/core/replica/priv.h"
+#include "store/core/replica/state.h"
 
 /* Notes share table LOCAL with the replica's own rows, whose keys begin with capital letters. */
 struct fc_note_key fc_note_key(char kind, const struct fc_hash *first, const struct fc_hash *second)

@@ -43,6 +43,4 @@ FC_MUST_USE enum fc_err fc_derived_source_missing(
     struct fc_replica *source, uint32_t generation,
     enum fc_err (*each)(void *ctx, const struct fc_hash *key_hash), void *ctx);
 
-#include "store/derived/views/feed_stamp.h" /* until its users include it */
-
 #endif

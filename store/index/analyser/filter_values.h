@@ -3,6 +3,7 @@
 #define FC_STORE_INDEX_ANALYSER_FILTER_VALUES_H
 
 #include "store/index/analyser/terms.h"
+#include "store/model/codes/bbox.h"
 #include "store/model/description/offer_terms.h"
 
 /* The first byte of an FC_TAG_FILTER item is a facet, followed by another name for one of its

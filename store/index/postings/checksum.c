@@ -3,7 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/core/replica/priv.h"
+#include "store/core/replica/state.h"
+#include "store/index/postings/column_pages.h"
 #include "store/index/postings/facet_columns.h"
 #include "store/index/postings/part_rows.h"
 #include "store/index/postings/priv.h"
@@ -13,7 +14,6 @@
 #include "store/index/postings/word_prefixes.h"
 #include "store/util/quick_hash.h"
 #include "store/util/splitmix.h"
-#include "store/index/postings/column_pages.h"
 
 /* Facts are hashed with the entry they are of, not with its number, and added up: the order in
  * which they are met does not matter. */

@@ -2,7 +2,8 @@
 
 #include <assert.h>
 
-#include "store/core/replica/priv.h"
+#include "store/core/replica/state.h"
+#include "store/core/replica/tables.h"
 #include "store/index/postings/checksum.h"
 #include "store/index/postings/postponed.h"
 #include "store/index/postings/priv.h"

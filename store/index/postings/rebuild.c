@@ -4,7 +4,8 @@
 
 #include <assert.h>
 
-#include "store/core/replica/priv.h"
+#include "store/core/replica/state.h"
+#include "store/core/replica/tables.h"
 #include "store/index/postings/internal.h"
 #include "store/index/postings/observer.h"
 #include "store/index/postings/priv.h"

@@ -59,6 +59,4 @@ void fc_journal_left_finish(struct fc_journal_left *contents);
  * contiguous pages and gains nothing from the journal. */
 enum { FC_JOURNAL_CHANGES_BYTES_MAX = 256 * 1024 };
 
-#include "store/kv/journal/changes.h" /* until its users include it */
-
 #endif

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "store/kv/journal/changes.h"
 #include "store/kv/journal/records.h"
 #include "store/kv/lmdb/files.h"
 #include "store/kv/lmdb/pages.h"

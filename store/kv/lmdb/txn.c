@@ -9,6 +9,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "store/kv/journal/changes.h"
 #include "store/kv/journal/records.h"
 #include "store/kv/lmdb/internal.h"
 #include "store/kv/lmdb/prefetch.h"

@@ -46,8 +46,4 @@ const struct fc_code *fc_code_next(enum fc_code_list list, size_t *position);
 /* Changes whenever a result of fc_code_find may; part of the index version. */
 uint64_t fc_codes_version(void);
 
-#include "store/model/codes/bbox.h" /* until its users include it */
-
-#include "store/model/codes/license_mentions.h" /* until its users include it */
-
 #endif

@@ -1,4 +1,5 @@
 /* Reads objects as licences, formats, themes and other values that may be in a code list. */
+#include "store/model/codes/license_mentions.h"
 #include "store/model/description/describer.h"
 #include "store/model/document/text.h"
 

@@ -9,6 +9,7 @@
 #ifndef FC_STORE_MODEL_DESCRIPTION_DESCRIPTION_H
 #define FC_STORE_MODEL_DESCRIPTION_DESCRIPTION_H
 
+#include "store/model/codes/bbox.h"
 #include "store/model/description/attestation.h"
 #include "store/model/description/offer_terms.h"
 #include "store/model/document/statements.h"

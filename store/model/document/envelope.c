@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/model/document/key_rank.h"
 #include "store/model/document/sd_jwt.h"
 #include "store/model/document/text.h"
 #include "store/util/date.h"

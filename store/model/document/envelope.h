@@ -46,6 +46,4 @@ FC_MUST_USE enum fc_err fc_envelope_open(struct fc_span document, bool strict,
 FC_MUST_USE enum fc_err fc_envelope_identify(const struct fc_envelope *envelope,
                                              struct fc_arena *arena, struct fc_statements *out);
 
-#include "store/model/document/key_rank.h" /* until its users include it */
-
 #endif

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "store/model/document/envelope.h"
+#include "store/model/document/key_rank.h"
 #include "store/model/document/text.h"
 #include "store/util/ascii.h"
 #include "store/util/crypto.h"

@@ -2,6 +2,7 @@
  * those that only the statements show, because of aliases, references or @included. */
 #include <string.h>
 
+#include "store/model/document/key_rank.h"
 #include "store/model/document/nodes.h"
 #include "store/model/document/text.h"
 

@@ -17,8 +17,6 @@ void fc_iri_mend(struct fc_span text, struct fc_buf *out);
  * www.city.example. Returns false, appending nothing, if it looks like neither. */
 bool fc_iri_typed(struct fc_span text, struct fc_buf *out);
 
-#include "store/rdf/graph/strict.h" /* until its users include it */
-
 /* Returns the byte that the two hexadecimal digits at offset `at` stand for, or -1 if there are no
  * such digits. */
 int fc_iri_hex_byte_at(struct fc_span text, size_t at);

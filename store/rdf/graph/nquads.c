@@ -5,6 +5,7 @@
 
 #include "store/rdf/graph/characters.h"
 #include "store/rdf/graph/iri.h"
+#include "store/rdf/graph/strict.h"
 
 static void put_escaped(struct fc_buf *out, struct fc_span text)
 {

@@ -7,6 +7,7 @@
 #include "store/rdf/graph/diagnostics.h"
 #include "store/rdf/graph/iri.h"
 #include "store/rdf/graph/names.h"
+#include "store/rdf/graph/strict.h"
 #include "store/rdf/write/write.h"
 #include "store/util/append.h"
 

@@ -3,7 +3,6 @@
 
 #include "store/derived/rules/verdict.h"
 #include "store/index/analyser/filter_values.h"
-#include "store/index/postings/priv.h"
 #include "store/model/document/country.h"
 #include "store/model/document/country_set.h"
 #include "store/search/parse/fields.h"

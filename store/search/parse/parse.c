@@ -4,10 +4,10 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "store/index/postings/priv.h"
 #include "store/search/parse/fields.h"
 #include "store/search/parse/ranges.h"
 #include "store/util/pack.h"
+#include "store/util/text/words.h"
 
 struct parser {
     struct fc_query *query;

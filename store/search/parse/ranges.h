@@ -4,6 +4,7 @@
 #ifndef FC_STORE_SEARCH_PARSE_RANGES_H
 #define FC_STORE_SEARCH_PARSE_RANGES_H
 
+#include "store/model/codes/bbox.h"
 #include "store/model/description/offer_terms.h"
 
 /* The open ends of a range of days. */

@@ -4,7 +4,7 @@
 #define FC_STORE_SEARCH_READ_ENTRY_CACHE_H
 
 #include "store/core/record/entry.h"
-#include "store/index/postings/priv.h"
+#include "store/index/postings/rows.h"
 #include "store/util/cache.h"
 
 struct fc_entry_cache;

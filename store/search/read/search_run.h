@@ -2,10 +2,8 @@
 #ifndef FC_STORE_SEARCH_READ_SEARCH_RUN_H
 #define FC_STORE_SEARCH_READ_SEARCH_RUN_H
 
-#include "store/core/replica/priv.h"
 #include "store/derived/offers/lookup.h"
 #include "store/derived/rules/verdict_sets.h"
-#include "store/index/postings/priv.h"
 #include "store/search/parse/expansion.h"
 #include "store/search/parse/first_letters.h"
 #include "store/search/read/entry_cache.h"

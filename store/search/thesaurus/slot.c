@@ -3,7 +3,7 @@
 #include <pthread.h>
 #include <stdlib.h>
 
-#include "store/core/replica/priv.h"
+#include "store/core/replica/state.h"
 
 struct fc_thesaurus_slot {
     pthread_mutex_t mutex; /* guards the members below */

@@ -5,6 +5,7 @@
 #include "store/util/append.h"
 #include "store/util/json/inside.h"
 #include "store/util/json/jcs.h"
+#include "store/util/json/quote.h"
 #include "store/util/json/view.h"
 
 enum { FLAT = -1, INDENT = 2 };

@@ -53,6 +53,4 @@ const struct fc_json_view *fc_json_view_build(struct fc_json_parser *parser);
  * fc_strict_check and contains nothing `unwanted` (enum fc_json_seen); otherwise 0. FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_json_regular_len(struct fc_span text, unsigned unwanted, size_t *len);
 
-#include "store/util/json/quote.h" /* until its users include it */
-
 #endif

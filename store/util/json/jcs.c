@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "store/util/json/inside.h"
+#include "store/util/json/quote.h"
 #include "store/util/text_encoding.h"
 
 /* Below 2^53 every integer is a double, and above it those that are. */

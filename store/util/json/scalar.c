@@ -8,6 +8,7 @@
 
 #include "store/util/json/inside.h"
 #include "store/util/json/jcs.h"
+#include "store/util/json/quote.h"
 #include "store/util/json/scan.h"
 
 /* -- texts ------------------------------------------------------------------------------------- */

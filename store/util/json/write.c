@@ -5,6 +5,7 @@
 #include "store/util/date.h"
 #include "store/util/json/inside.h"
 #include "store/util/json/json.h"
+#include "store/util/json/quote.h"
 #include "store/util/pack.h"
 #include "store/util/simd.h"
 

@@ -11,6 +11,7 @@
 #include "node/control/cli/passphrase.h"
 #include "node/formats/dcat_import/listed.h"
 #include "node/formats/dcat_import/split.h"
+#include "node/ingest/crawl/newest.h"
 #include "node/ingest/crawl/page_list.h"
 #include "node/ingest/harvest/discover.h"
 #include "node/ingest/harvest/download.h"

@@ -6,6 +6,7 @@
 #include "node/control/restricted/owner.h"
 #include "node/control/rpc/call.h"
 #include "node/state/home/key_problems.h"
+#include "node/state/home/key_set.h"
 
 struct survey {
     const struct fc_group_context *context;

@@ -1,5 +1,6 @@
 /* Spatial and temporal extents of ISO records. */
 #include "node/formats/convert/iso/internal.h"
+#include "store/model/codes/bbox.h"
 
 void fc_iso_add_box(struct fc_xml_map *map, struct fc_xml_subject *subject,
                     const char *const sides[4])

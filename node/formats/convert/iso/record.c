@@ -1,6 +1,7 @@
 #include "node/formats/convert/iso/record.h"
 
 #include "node/formats/convert/iso/internal.h"
+#include "node/formats/convert/xml_map/xml_sniff.h"
 #include "node/formats/convert/xml_map/xml_tree.h"
 
 enum { KEY_BYTES = 1000 };

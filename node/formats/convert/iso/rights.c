@@ -1,6 +1,7 @@
 /* Licences, access rights and other conditions of ISO records. Records put any of them in any
  * constraint element, so the value decides what it is. */
 #include "node/formats/convert/iso/internal.h"
+#include "store/model/codes/license_mentions.h"
 
 #define ACCESS FC_DCT "accessRights"
 #define STATEMENTS                                                                                 \

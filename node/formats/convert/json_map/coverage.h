@@ -3,6 +3,7 @@
 #define FC_NODE_FORMATS_CONVERT_JSON_MAP_COVERAGE_H
 
 #include "node/formats/convert/json_map/json_map.h"
+#include "store/model/codes/bbox.h"
 #include "store/model/codes/codes.h"
 
 /* Adds dct:temporal for a date or an ISO 8601 interval: "2020/2022", "2020-01-01/..",

@@ -1,6 +1,7 @@
 /* The mapper's conversions of a text to an RDF term. */
 #include "node/formats/convert/json_map/json_map.h"
 #include "node/formats/dcat_ap/values.h"
+#include "store/model/codes/bbox.h"
 #include "store/model/codes/codes.h"
 #include "store/rdf/graph/iri.h"
 #include "store/rdf/graph/names.h"

@@ -3,6 +3,7 @@
 #include <stdarg.h>
 #include <stdio.h>
 
+#include "store/model/codes/bbox.h"
 #include "store/model/codes/codes.h"
 #include "store/model/document/text.h"
 #include "store/rdf/graph/names.h"

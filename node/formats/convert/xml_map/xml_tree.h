@@ -42,6 +42,4 @@ const struct fc_xml_node *fc_xml_first(const struct fc_xml_node *node, const cha
 /* Returns the first text among the matches that is not empty, or "". `node` may be NULL. */
 const char *fc_xml_text(const struct fc_xml_node *node, const char *path);
 
-#include "node/formats/convert/xml_map/xml_sniff.h" /* until its users include it */
-
 #endif

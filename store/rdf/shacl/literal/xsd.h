@@ -4,7 +4,7 @@
 #define FC_STORE_RDF_SHACL_LITERAL_XSD_H
 
 #include "store/rdf/graph/rdf.h"
-#include "store/rdf/shacl/literal/xsd_time.h" /* until its users include it */
+#include "store/rdf/shacl/literal/xsd_time.h"
 #include "store/util/bytes.h"
 
 enum fc_xsd_kind {
@@ -29,7 +29,5 @@ struct fc_xsd_value {
  * datatype. The term's text must end with a NUL, as the terms of a graph do. */
 bool fc_xsd_parse(const struct fc_rdf_term *term, struct fc_xsd_value *value);
 enum fc_xsd_order fc_xsd_compare(const struct fc_xsd_value *a, const struct fc_xsd_value *b);
-
-#include "store/rdf/shacl/literal/xsd_time.h"
 
 #endif

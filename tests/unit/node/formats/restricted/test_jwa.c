@@ -9,6 +9,7 @@
 
 #include "node/formats/restricted/jwa.h"
 #include "node/formats/restricted/jwe.h"
+#include "node/formats/restricted/jwk.h"
 #include "store/util/json/base64.h"
 
 static void from_hex(const char *text, uint8_t *out)

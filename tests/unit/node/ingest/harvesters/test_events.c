@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "node/formats/dcat_import/catalogue.h"
+#include "node/ingest/crawl/newest.h"
 #include "node/ingest/crawl/page_list.h"
 #include "node/ingest/harvesters/harvesters.h"
 

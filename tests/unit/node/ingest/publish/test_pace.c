@@ -6,6 +6,7 @@
 
 #include <cmocka.h>
 
+#include "node/ingest/publish/pace.h"
 #include "node/ingest/publish/upload.h"
 
 static void deltas_are_small_while_others_write(void **state)

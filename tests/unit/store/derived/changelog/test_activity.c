@@ -8,6 +8,7 @@
 #include "store/derived/changelog/query.h"
 #include "store/derived/changelog/received.h"
 #include "store/derived/changelog/writer.h"
+#include "store/kv/core/scan.h"
 
 enum { LINES_MAX = 1024 };
 static const uint64_t start_us = 1700000000ull * 1000000;

@@ -10,6 +10,7 @@
 
 #include "store/kv/core/mem.h"
 #include "store/kv/core/undo.h"
+#include "store/kv/journal/changes.h"
 #include "store/kv/journal/journal.h"
 #include "store/kv/journal/records.h"
 #include "store/kv/lmdb/lmdb.h"

@@ -6,6 +6,7 @@
 
 #include <cmocka.h>
 
+#include "store/kv/journal/changes.h"
 #include "store/kv/journal/records.h"
 #include "store/util/crypto.h"
 

@@ -7,6 +7,7 @@
 
 #include <cmocka.h>
 
+#include "store/model/codes/bbox.h"
 #include "store/model/codes/codes.h"
 
 #define EPSG "http://www.opengis.net/def/crs/EPSG/0/"

@@ -8,6 +8,7 @@
 #include <cmocka.h>
 
 #include "store/model/codes/codes.h"
+#include "store/model/codes/license_mentions.h"
 #include "tests/support/data.h"
 
 #define EU "http://publications.europa.eu/resource/authority/"

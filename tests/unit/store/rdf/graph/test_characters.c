@@ -8,6 +8,7 @@
 
 #include "store/rdf/graph/characters.h"
 #include "store/rdf/graph/iri.h"
+#include "store/rdf/graph/strict.h"
 
 static void many_bytes_are_judged_as_each_is(void **state)
 {
