@@ -131,7 +131,8 @@ void fc_survey_run(struct fc_core *core)
             core->sessions[i]->sync.is_current = false;
     }
 
-    survey->until_us = survey->until_us ? survey->until_us : core->now_us + LEASE_US;
+    if (!survey->until_us)
+        survey->until_us = core->now_us + LEASE_US;
     if (core->now_us >= survey->until_us) {
         free(survey);
         core->survey = NULL;

@@ -223,7 +223,8 @@ static void *watch_main(void *arg)
             since_check_ms = 0;
         }
         wait_ms = intake->open > 0 || intake->monitor ? CHECK_MS : -1;
-        wait_ms = intake->has_handshakes ? HANDSHAKE_CHECK_MS : wait_ms;
+        if (intake->has_handshakes)
+            wait_ms = HANDSHAKE_CHECK_MS;
         stopping = intake->stopping;
         pthread_mutex_unlock(&intake->lock);
     }

@@ -105,7 +105,9 @@ static enum fc_exit write_certificate(struct fc_cli *cli, const struct fc_certif
     if (err == FC_OK)
         err = fc_record_write(FC_RECORD_CERTIFICATE, fc_buf_span(&body), NULL, 0, out);
     fc_buf_finish(&body);
-    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot create the certificate");
+    if (err == FC_OK)
+        return FC_EXIT_OK;
+    return fc_cli_fail(cli, err, "cannot create the certificate");
 }
 
 /* Older releases accept addresses such as "none" in applications and certificates. */
@@ -216,8 +218,9 @@ enum fc_exit fc_admission_first(struct fc_cli *cli, const struct fc_record *appl
     static const struct fc_admission terms = FC_ADMISSION_DEFAULT;
     struct fc_application *request = calloc(1, sizeof *request);
     struct fc_charter *parsed_charter = calloc(1, sizeof *parsed_charter);
-    enum fc_err err =
-        request && parsed_charter ? fc_application_parse(application, request) : FC_E_NOMEM;
+    enum fc_err err = FC_E_NOMEM;
+    if (request && parsed_charter)
+        err = fc_application_parse(application, request);
     if (err == FC_OK)
         err = fc_charter_parse(charter, parsed_charter);
     enum fc_exit status;

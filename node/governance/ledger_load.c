@@ -51,7 +51,9 @@ enum fc_err fc_governance_load(const struct fc_record_file *file, struct fc_ledg
     if (fc_hash_is_zero(&federation))
         return FC_E_UNKNOWN;
     enum fc_err err = fc_ledger_create(&federation, fc_verifier_plain(), ledger);
-    return err == FC_OK ? add_file_records(*ledger, file) : err;
+    if (err != FC_OK)
+        return err;
+    return add_file_records(*ledger, file);
 }
 
 /* The charters in force come first, so that no flood of rivals keeps them out. */
@@ -143,7 +145,9 @@ static enum fc_err add_page(struct download *download, struct fc_unpack *in, boo
             err = add_record(download, index, &record);
     }
     *more = fc_unpack_uint(in, 1) == 1;
-    return err == FC_OK ? fc_unpack_end(in) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_unpack_end(in);
 }
 
 static uint32_t record_type_mask(enum fc_ledger_scope scope)
@@ -202,7 +206,9 @@ static enum fc_err fill_from_node(struct fc_client *client, enum fc_ledger_scope
         return err;
     /* Records that count only with the pins may have been refused or displaced. */
     err = follow_pins(client, ledger);
-    return err == FC_OK ? download_records(client, scope, ledger) : err;
+    if (err != FC_OK)
+        return err;
+    return download_records(client, scope, ledger);
 }
 
 enum fc_exit fc_ledger_load_from(struct fc_cli *cli, struct fc_client *client,

@@ -273,7 +273,9 @@ static enum fc_exit append_record(struct fc_member_client *member,
     fc_buf_finish(&record);
     if (err == FC_OK)
         err = out->len > FC_RECORD_FILE_BYTES_MAX ? FC_E_BOUND : fc_buf_check(out);
-    return err == FC_OK ? status : fc_cli_fail(member->cli, err, "%s: records", member->base);
+    if (err == FC_OK)
+        return status;
+    return fc_cli_fail(member->cli, err, "%s: records", member->base);
 }
 
 static enum fc_exit use_token(struct fc_member_client *member, const char *token_file)
@@ -295,7 +297,9 @@ static enum fc_exit use_token(struct fc_member_client *member, const char *token
     fc_buf_finish(&token);
     if (member->authorization.failed)
         return fc_cli_fail(member->cli, FC_E_NOMEM, "%s", token_file);
-    return err == FC_OK ? FC_EXIT_OK : fc_cli_exit(err);
+    if (err == FC_OK)
+        return FC_EXIT_OK;
+    return fc_cli_exit(err);
 }
 
 static enum fc_exit read_records(struct fc_member_client *member, struct fc_buf *out)

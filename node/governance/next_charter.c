@@ -80,7 +80,9 @@ static enum fc_err read_drafts(const char *path, struct fc_record_file *out)
 enum fc_exit fc_drafts_read(struct fc_cli *cli, const char *path, struct fc_record_file *out)
 {
     enum fc_err err = read_drafts(path, out);
-    return err == FC_OK ? FC_EXIT_OK : fc_governance_unread(cli, err, path ? path : "drafts");
+    if (err == FC_OK)
+        return FC_EXIT_OK;
+    return fc_governance_unread(cli, err, path ? path : "drafts");
 }
 
 static void append_draft(struct fc_buf *bytes, struct fc_span carry, const struct fc_record *record)
@@ -103,8 +105,10 @@ enum fc_err fc_drafts_add(const char *path, const struct fc_next_charter *draft,
         if (!fc_next_charter_read(&file.records[i], fc_buf_span(&file.bytes), &old))
             continue;
         if (fc_hash_eq(&old.record->hash, &newest->hash)) {
-            newest = old.record->signature_count > newest->signature_count ? old.record : newest;
-            carry = old.has_list ? old.carry : carry;
+            if (old.record->signature_count > newest->signature_count)
+                newest = old.record;
+            if (old.has_list)
+                carry = old.carry;
         } else if (old.charter.version >= oldest_kept ||
                    !fc_hash_eq(&old.charter.federation, &draft->charter.federation)) {
             append_draft(&bytes, old.carry, old.record);

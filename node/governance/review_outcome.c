@@ -43,7 +43,9 @@ enum fc_exit fc_outcome_keep(struct fc_cli *cli, const char *path, bool also_com
     if (err == FC_OK && *kept > 0)
         err = fc_file_write(path, fc_buf_span(&bytes), 0644, false);
     fc_buf_finish(&bytes);
-    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", path);
+    if (err == FC_OK)
+        return FC_EXIT_OK;
+    return fc_cli_fail(cli, err, "%s", path);
 }
 
 enum fc_exit fc_outcome_hand_in(struct fc_cli *cli, const struct fc_review *review, size_t *count)
@@ -146,7 +148,8 @@ static enum fc_exit send_to(struct fc_cli *cli, const char *url, bool submitted,
             sent_finished++;
         else if (last == FC_EXIT_OK)
             sent_for_review++;
-        status = status == FC_EXIT_OK ? last : status;
+        if (status == FC_EXIT_OK)
+            status = last;
     }
     fc_member_close(member);
 
@@ -173,7 +176,8 @@ enum fc_exit fc_outcome_send(struct fc_cli *cli, const char *urls, bool submitte
             send_status = send_to(cli, url, submitted, review);
         else
             send_status = fc_cli_fail(cli, FC_E_NOMEM, "%s", urls);
-        status = status == FC_EXIT_OK ? send_status : status;
+        if (status == FC_EXIT_OK)
+            status = send_status;
         free(url);
         urls += len + strspn(urls + len, ", ");
     } while (*urls);

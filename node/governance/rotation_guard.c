@@ -60,7 +60,9 @@ static enum fc_exit report_omissions(struct fc_cli *cli, const struct fc_rotatio
                     draft->charter.version, *count, *count == 1 ? "decision" : "decisions");
         err = count_omissions(guard, draft, true, count);
     }
-    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot check the next charter");
+    if (err == FC_OK)
+        return FC_EXIT_OK;
+    return fc_cli_fail(cli, err, "cannot check the next charter");
 }
 
 static enum fc_exit check_rival(struct fc_cli *cli, const struct fc_rotation_guard *guard,
@@ -331,8 +333,9 @@ enum fc_exit fc_rotation_check_merged(struct fc_cli *cli, const struct fc_rotati
         status = check_with_node(cli, guard, &unsigned_draft);
     if (status == FC_EXIT_OK)
         status = check_remembered(cli, guard, draft, NULL, NULL, false);
-    return status == FC_EXIT_OK ? remember_draft(cli, &(struct fc_signing){0}, draft, guard->ledger)
-                                : status;
+    if (status != FC_EXIT_OK)
+        return status;
+    return remember_draft(cli, &(struct fc_signing){0}, draft, guard->ledger);
 }
 
 enum fc_exit fc_rotation_sign(struct fc_cli *cli, const struct fc_rotation_guard *guard,

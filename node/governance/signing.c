@@ -142,8 +142,9 @@ static enum fc_exit add_signature(struct fc_cli *cli, const struct fc_signing *s
     err = fc_record_add_signature(&record, &signature, &signed_record);
     fc_buf_finish(bytes);
     *bytes = signed_record;
-    return err == FC_OK ? FC_EXIT_OK
-                        : fc_cli_fail(cli, err, "cannot sign with %s", signing->names[index]);
+    if (err == FC_OK)
+        return FC_EXIT_OK;
+    return fc_cli_fail(cli, err, "cannot sign with %s", signing->names[index]);
 }
 
 enum fc_exit fc_signing_add(struct fc_cli *cli, const struct fc_signing *signing,

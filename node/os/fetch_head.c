@@ -64,7 +64,8 @@ static void read_links(const char *value, struct fc_fetch_head *head)
         char address[FC_FETCH_URL_BYTES];
         if (!close)
             return;
-        end = end ? end : close + strlen(close);
+        if (!end)
+            end = close + strlen(close);
         if (has_rel_next(close, end) && (size_t)(close - open) < sizeof address) {
             memcpy(address, open + 1, (size_t)(close - open) - 1);
             address[close - open - 1] = 0;

@@ -32,5 +32,7 @@ enum fc_err fc_listening_ports(struct fc_buf *out)
     for (size_t i = 0; i < descriptors.count; i++)
         add_port((int)strtol(descriptors.entries[i].name, NULL, 10), out);
     fc_directory_finish(&descriptors);
-    return err == FC_OK ? fc_buf_check(out) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_buf_check(out);
 }

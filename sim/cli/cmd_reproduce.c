@@ -223,7 +223,8 @@ static bool print_builds(const struct fc_unpacked_results *unpacked)
     for (size_t i = 0; i < fc_json_count(builds); i++) {
         const char *text = fc_json_as_text(fc_json_at(builds, i));
         bool printable = text && fc_text_valid(fc_span_str(text), 1, sizeof own);
-        text = printable ? text : "unknown";
+        if (!printable)
+            text = "unknown";
         known = known && !strstr(text, "unknown");
         same = same && strcmp(text, own) == 0;
         printf("archived build: %s\n", text);

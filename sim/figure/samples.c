@@ -111,7 +111,8 @@ static bool add_row(void *ctx, const struct fc_run_row *row)
         return fc_fail_memory();
     /* Samples are ordered by sweep, then by their first run; outside sweeps, as they appear. */
     uint64_t order = (uint64_t)sweep << 32 | (row->sweep ? row->run : reader->samples->count);
-    sample->order = order < sample->order ? order : sample->order;
+    if (order < sample->order)
+        sample->order = order;
 
     for (uint32_t i = 0; i < spec->measure_count; i++) {
         const struct fc_json_value *value = find_measure(row->json, spec->measures[i]);

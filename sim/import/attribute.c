@@ -265,7 +265,8 @@ void fc_attribute_classify(struct fc_attribute *attribute,
     for (enum fc_role role = FC_ROLE_LATENCY; role <= FC_ROLE_BANDWIDTH; role++) {
         const char *choice = settings->attribute[role];
         if (choice && is_chosen(words, choice)) {
-            attribute->unit = attribute->role == role ? attribute->unit : 0;
+            if (attribute->role != role)
+                attribute->unit = 0;
             attribute->role = role;
         } else if (choice && attribute->role == role) {
             attribute->role = FC_ROLE_UNUSED;

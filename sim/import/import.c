@@ -87,7 +87,8 @@ static enum fc_format detect_format(struct fc_span text)
 static void read_delimited(struct fc_builder *builder, struct fc_span text)
 {
     const char *separator = builder->settings.separator;
-    separator = separator ? separator : fc_rows_separator(text);
+    if (!separator)
+        separator = fc_rows_separator(text);
     if (builder->format == FC_FORMAT_AUTO)
         builder->format =
             fc_is_matrix(text, separator) ? FC_FORMAT_MATRIX : fc_edge_list_format(text, separator);

@@ -56,7 +56,8 @@ static struct shape find_shape(struct fc_span text, const char *separator)
         shape.rows++;
         shape.row_names |= !parse_cell(&table, 0, &value);
         repeats &= shape.rows < top_count && fc_span_eq(table.fields[0], top.fields[shape.rows]);
-        widest = table.count > widest ? table.count : widest;
+        if (table.count > widest)
+            widest = table.count;
         if (shape.rows == 1)
             first_number = value;
     }

@@ -43,7 +43,8 @@ static void read_node(struct fc_builder *builder, json_t *object)
         return;
     }
     const json_t *id = json_object_get(object, "id");
-    id = id ? id : json_object_get(object, "name");
+    if (!id)
+        id = json_object_get(object, "name");
     uint32_t node = id ? find_or_add_node(builder, id) : fc_builder_add_node(builder);
     json_object_foreach(object, key, value)
     {
@@ -92,7 +93,8 @@ static void read_document(struct fc_builder *builder, json_t *root)
     json_t *nodes = json_object_get(root, "nodes"), *edges = json_object_get(root, "links"), *value;
     const char *key;
     bool has_integer_ids = false; /* numbers at the ends of edges are identifiers */
-    edges = edges ? edges : json_object_get(root, "edges");
+    if (!edges)
+        edges = json_object_get(root, "edges");
     if (!json_is_array(nodes) || !json_is_array(edges)) {
         fc_builder_fail(builder, FC_E_FORMAT,
                         "node-link JSON needs an array \"nodes\" and an array \"links\" or "

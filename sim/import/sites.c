@@ -69,7 +69,8 @@ static void name_sites(struct fc_builder *builder, struct fc_hash_map *names)
 
     for (uint32_t i = 0; i < builder->node_count; i++) {
         const char *label = text_of(builder, i, FC_ROLE_NAME);
-        label = label ? label : text_of(builder, i, FC_ROLE_ID);
+        if (!label)
+            label = text_of(builder, i, FC_ROLE_ID);
         if (label)
             compose_name(sites[i].name, label, "");
         else

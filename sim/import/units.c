@@ -101,8 +101,10 @@ static void collect_unitless_stats(struct fc_builder *builder, struct unitless_s
             if (isnan(value) || is_converted(edge, role))
                 continue;
             struct unitless_stats *stats = &all_stats[edge->attribute[role]];
-            stats->min = stats->count == 0 || value < stats->min ? value : stats->min;
-            stats->max = stats->count == 0 || value > stats->max ? value : stats->max;
+            if (stats->count == 0 || value < stats->min)
+                stats->min = value;
+            if (stats->count == 0 || value > stats->max)
+                stats->max = value;
             stats->fractional |= value != floor(value);
             stats->count++;
         }

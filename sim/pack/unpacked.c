@@ -63,8 +63,9 @@ static bool verify_line(const struct fc_unpacked_results *unpacked, const char *
 static bool verify_checksums(struct fc_unpacked_results *unpacked)
 {
     char *path = fc_path_join(unpacked->folder, "SHA256SUMS");
-    enum fc_err err =
-        path ? fc_file_read(path, FC_STUDY_FILE_BYTES_MAX, &unpacked->sums) : FC_E_NOMEM;
+    enum fc_err err = FC_E_NOMEM;
+    if (path)
+        err = fc_file_read(path, FC_STUDY_FILE_BYTES_MAX, &unpacked->sums);
     free(path);
     if (err == FC_E_MISSING)
         return fc_fail("not an archive of `fedcat-sim pack`: SHA256SUMS is missing");

@@ -259,7 +259,8 @@ struct fc_measure_label fc_label_of_key(const char *key, const struct fc_class_n
 const char *fc_label_traffic_note(const struct fc_summary *run)
 {
     bool light = isnan(run->value[FC_MEASURE_ROWS]) && run->value[FC_MEASURE_BYTES_SYNC] == 0;
-    return light ? "Light nodes omit the signatures, handshakes, pings and catch-up traffic of "
-                   "full nodes."
-                 : NULL;
+    if (light)
+        return "Light nodes omit the signatures, handshakes, pings and catch-up traffic of "
+               "full nodes.";
+    return NULL;
 }

@@ -129,7 +129,8 @@ void fc_catch_up_summarize(const struct fc_results *results, double *value)
         uint64_t took_us = row->done_us - row->at_us;
         count++;
         sum_us += took_us;
-        max_us = took_us > max_us ? took_us : max_us;
+        if (took_us > max_us)
+            max_us = took_us;
         bytes += row->bytes;
     }
     value[FC_MEASURE_CATCH_UPS] = (double)count;

@@ -40,7 +40,8 @@ static void warn_about_classes(struct fc_run *run)
             if (!has_joiners(run->scenario, class->spec.name))
                 continue;
         }
-        first = first ? first : class;
+        if (!first)
+            first = class;
         if (strcmp(class->spec.spread, first->spec.spread) != 0)
             fc_warn(&run->warnings, "mixed-spread", 1,
                     "class %s runs %s and class %s runs %s: they exchange pushed deltas, but may "

@@ -203,7 +203,8 @@ void fc_eclipse_conclude(struct fc_run *run, struct fc_summary *summary)
     for (uint32_t i = 0; i < state->count; i++) {
         uint64_t due_us = 0;
         counts[set_verdict(run, i, &due_us)]++;
-        last_us = due_us > last_us ? due_us : last_us;
+        if (due_us > last_us)
+            last_us = due_us;
     }
     fc_results_eclipse(run->results, state->rows, state->count, summary);
 

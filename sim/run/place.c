@@ -44,9 +44,11 @@ static enum fc_err init_group_placement(struct fc_run *run, uint32_t group,
     struct fc_topology_fault fault = {.text = "out of memory"};
     if (group != FC_CLASS_NONE) {
         const struct fc_place_spec *own = &scenario->classes[group].place;
-        spec.rule = own->rule != FC_PLACE_INHERITED ? own->rule : spec.rule;
+        if (own->rule != FC_PLACE_INHERITED)
+            spec.rule = own->rule;
         spec.outside = own->outside;
-        spec.where = own->where.kind != FC_PICK_ALL ? own->where : spec.where;
+        if (own->where.kind != FC_PICK_ALL)
+            spec.where = own->where;
     }
 
     /* A class that inherits a random selection of sites must draw the same one. */
@@ -252,7 +254,9 @@ enum fc_err fc_run_place_nodes(struct fc_run *run)
             &run->underlay);
     if (err == FC_OK)
         err = check_connected(run);
-    return err == FC_OK ? find_first_nodes(run) : err;
+    if (err != FC_OK)
+        return err;
+    return find_first_nodes(run);
 }
 
 /* The group's initial node with this rank, counted from 0. It must exist. */

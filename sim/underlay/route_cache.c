@@ -39,7 +39,8 @@ static void flush_route(struct fc_underlay *underlay, uint32_t site, struct fc_r
             fc_volume_add(&fc_underlay_border(underlay, next, region)->crossing, pending[1]);
             crosses = true;
         }
-        region = next != FC_TOPOLOGY_NONE ? next : region;
+        if (next != FC_TOPOLOGY_NONE)
+            region = next;
     }
     if (crosses)
         underlay->cross_border_bytes += pending[0].bytes + pending[1].bytes;

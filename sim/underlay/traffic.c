@@ -207,5 +207,7 @@ enum fc_err fc_underlay_write(const struct fc_underlay *underlay, const char *di
                                   "end_to_end_bytes_ab,end_to_end_bytes_ba\n",
                                   regions * regions, put_border_row};
     enum fc_err err = write_table(underlay, &edges, dir);
-    return err == FC_OK ? write_table(underlay, &borders, dir) : err;
+    if (err != FC_OK)
+        return err;
+    return write_table(underlay, &borders, dir);
 }

@@ -32,7 +32,9 @@ enum fc_err fc_world_batch_step(const struct fc_world_batch *batch, struct fc_co
 
     event =
         (struct fc_event){.kind = FC_EVENT_TICK, .now_us = last->now_us, .wall_ms = last->wall_ms};
-    return err == FC_OK ? fc_core_step(core, &event, effects) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_core_step(core, &event, effects);
 }
 
 void fc_world_batch_finish(struct fc_world_batch *batch)

@@ -83,7 +83,9 @@ static enum fc_err purge_rows(struct fc_scrub *scrub)
     struct fc_replica *replica = scrub->replica;
     enum fc_err err = fc_replica_tidy(replica, scrub->entries, &scrub->more);
     /* A replica that keeps no index may have inherited one, from which nothing is ever removed. */
-    return err == FC_OK && !replica->index ? fc_kv_clear(replica->txn, FC_TABLE_INDEX) : err;
+    if (err == FC_OK && !replica->index)
+        return fc_kv_clear(replica->txn, FC_TABLE_INDEX);
+    return err;
 }
 
 static enum fc_err purge(struct fc_scrub *scrub)
@@ -155,7 +157,9 @@ static enum fc_err copy_and_switch(struct fc_scrub *scrub, size_t bytes, bool lo
         return err;
     scrub->stage = STAGE_RELEASE;
     err = fc_rewrite_switch(scrub->rewrite);
-    return err == FC_OK ? record_pass(scrub) : err;
+    if (err != FC_OK)
+        return err;
+    return record_pass(scrub);
 }
 
 enum fc_err fc_scrub_step(struct fc_scrub *scrub, size_t bytes, bool long_reader,

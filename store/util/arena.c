@@ -28,7 +28,8 @@ static struct fc_arena_block *add_block(struct fc_arena *arena, size_t size)
     const struct fc_arena_source *source = arena->source;
     size_t capacity = arena->held > FIRST_BLOCK_BYTES ? arena->held : FIRST_BLOCK_BYTES;
     capacity = capacity < LARGEST_BLOCK_BYTES ? capacity : LARGEST_BLOCK_BYTES;
-    capacity = capacity < size ? size : capacity;
+    if (capacity < size)
+        capacity = size;
     if (arena->bound > 0 && capacity > arena->bound - arena->held)
         capacity = size; /* near the limit, a block is only as large as needed */
     if (arena->bound > 0 && capacity > arena->bound - arena->held) {

@@ -41,7 +41,8 @@ bool fc_decimal_read(struct fc_span text, double *out)
         bool negative_exponent = !accept_char(text, &at, '+') && accept_char(text, &at, '-');
         if (read_digits(text, &at, &exponent) == 0 || exponent > LARGEST_EXPONENT)
             return false;
-        exponent = negative_exponent ? -exponent : exponent;
+        if (negative_exponent)
+            exponent = -exponent;
     }
 
     int shift = (int)exponent - decimals;

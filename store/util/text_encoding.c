@@ -87,5 +87,7 @@ enum fc_err fc_decode(struct fc_span bytes, struct fc_buf *converted, struct fc_
            (text->data[text->len - 1] == '\0' || text->data[text->len - 1] == FC_CTRL_Z)) {
         text->len--;
     }
-    return encoding == FC_ENCODING_UTF8 ? FC_OK : fc_buf_check(converted);
+    if (encoding == FC_ENCODING_UTF8)
+        return FC_OK;
+    return fc_buf_check(converted);
 }

@@ -260,7 +260,9 @@ static enum fc_exit check_and_print_proof(struct fc_cli *cli, const struct input
         return FC_EXIT_OK;
     }
     err = fc_output_write(cli, NULL, input->content, proof.content, 0644);
-    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", input->content);
+    if (err == FC_OK)
+        return FC_EXIT_OK;
+    return fc_cli_fail(cli, err, "%s", input->content);
 }
 
 static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
@@ -274,8 +276,10 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     if (status != FC_EXIT_OK)
         return status;
     const enum fc_err err = fc_file_read(input.file, FC_RESPONSE_BYTES_MAX, &bytes);
-    status = err == FC_OK ? check_and_print_proof(cli, &input, &federation, fc_buf_span(&bytes))
-                          : fc_cli_fail(cli, err, "%s", input.file);
+    if (err == FC_OK)
+        status = check_and_print_proof(cli, &input, &federation, fc_buf_span(&bytes));
+    else
+        status = fc_cli_fail(cli, err, "%s", input.file);
     fc_buf_finish(&bytes);
     return status;
 }

@@ -218,7 +218,8 @@ static enum fc_err convert_in_memory(struct conversion *conversion, enum fc_rdf_
 
     if (err == FC_OK || (!conversion->input->strict && (err == FC_E_FORMAT || err == FC_E_BOUND))) {
         enum fc_err write_err = write_piece(conversion, rdf);
-        err = err == FC_OK || conversion->write_failed ? write_err : err;
+        if (err == FC_OK || conversion->write_failed)
+            err = write_err;
     }
     /* If the input is not RDF at all, report what it appears to be. */
     if (err == FC_E_FORMAT && !conversion->wrote_statements && !conversion->input->format.syntax)
@@ -246,7 +247,9 @@ static enum fc_err convert_catalogue(struct conversion *conversion)
     catalogue->odds = (struct fc_rdf_diagnostics){0};
     if (err == FC_E_ARG)
         fc_rdf_say(&conversion->fault, 0, 0, "%s", unknown_format_message);
-    return err == FC_OK && catalogue->rdf ? write_piece(conversion, catalogue->rdf) : err;
+    if (err == FC_OK && catalogue->rdf)
+        return write_piece(conversion, catalogue->rdf);
+    return err;
 }
 
 /* Whether the input must be unpacked or converted to DCAT first. Croissant has a converter, but is

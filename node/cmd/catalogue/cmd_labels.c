@@ -144,7 +144,8 @@ static enum fc_err show_pages(struct listing *listing)
         more = fc_unpack_uint(&in, 1) == 1;
         source = fc_unpack_uint(&in, UINT32_MAX);
         position = fc_unpack_uint(&in, UINT32_MAX);
-        err = err == FC_OK ? fc_unpack_end(&in) : err;
+        if (err == FC_OK)
+            err = fc_unpack_end(&in);
     }
     return err;
 }
@@ -215,7 +216,9 @@ static enum fc_exit show_all(struct listing *listing)
     else if (listing->shown == 0)
         fc_cli_note(cli, "no label or register row names an offer of this participant; a label "
                          "has to list the id of the offer's credential");
-    return cli->json ? fc_cli_print_json(cli, json) : FC_EXIT_OK;
+    if (!cli->json)
+        return FC_EXIT_OK;
+    return fc_cli_print_json(cli, json);
 }
 
 static enum fc_exit run(struct fc_cli *cli, struct fc_client *client, void *parsed_input)

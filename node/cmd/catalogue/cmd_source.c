@@ -66,7 +66,9 @@ static enum fc_exit find_source(struct fc_cli *cli, const char *text, struct fc_
         fc_cli_warn(cli, "there is no source \"%s\"; see fedcat source list", text);
         return FC_EXIT_MISSING;
     }
-    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", text);
+    if (err == FC_OK)
+        return FC_EXIT_OK;
+    return fc_cli_fail(cli, err, "%s", text);
 }
 
 static const char *source_state_name(const struct fc_source *source)
@@ -318,8 +320,10 @@ static enum fc_exit add_new(struct fc_cli *cli, const struct input *input)
 
     snprintf(source.url, sizeof source.url, "%s", input->target);
     enum fc_exit status = set_access(cli, input, &source);
-    status = status == FC_EXIT_OK ? refuse_duplicate(cli, source.url) : status;
-    status = status == FC_EXIT_OK ? fc_token_options_open(cli, &source, &find.credential) : status;
+    if (status == FC_EXIT_OK)
+        status = refuse_duplicate(cli, source.url);
+    if (status == FC_EXIT_OK)
+        status = fc_token_options_open(cli, &source, &find.credential);
     if (status != FC_EXIT_OK)
         return status;
 
@@ -424,7 +428,9 @@ static enum fc_exit set_paused(struct fc_cli *cli, struct fc_source *source, boo
         source->text[0] = 0;
         err = fc_source_write_state(&cli->home, source);
     }
-    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", source->name);
+    if (err == FC_OK)
+        return FC_EXIT_OK;
+    return fc_cli_fail(cli, err, "%s", source->name);
 }
 
 static enum fc_exit run_remove(struct fc_cli *cli, const struct fc_source *source)

@@ -81,7 +81,9 @@ static enum fc_exit print_response(struct fc_cli *cli, struct fc_span text)
     if (err == FC_OK)
         print_report(report);
     fc_json_free(report);
-    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "the node's response");
+    if (err == FC_OK)
+        return FC_EXIT_OK;
+    return fc_cli_fail(cli, err, "the node's response");
 }
 
 static enum fc_exit report(struct fc_cli *cli, struct fc_client *client, void *parsed_input)

@@ -74,7 +74,9 @@ static enum fc_err fetch_matches(struct follow *follow, struct fc_client *client
         follow->changes.index = (uint32_t)fc_unpack_uint(&in, UINT32_MAX);
     }
     err = fc_unpack_end(&in);
-    return err == FC_OK ? fc_buf_check(&follow->pending) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_buf_check(&follow->pending);
 }
 
 static enum fc_err show_pending(struct follow *follow, struct fc_client *client)

@@ -204,7 +204,9 @@ static enum fc_err publish_piece(struct fc_publisher *publisher, struct fc_span 
     fc_pack_array(&arguments, 1);
     fc_pack_bin(&arguments, piece);
     enum fc_err err = fc_client_call(publisher->client, FC_VERB_KEEP_PIECE, &arguments, NULL);
-    return err == FC_OK ? fc_publisher_send(publisher, &op, 1, &content, 1, &changed) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_publisher_send(publisher, &op, 1, &content, 1, &changed);
 }
 
 /* Publishes the data in the operator's feed, where the other governors' nodes find it. */

@@ -191,7 +191,9 @@ static enum fc_exit read_participant(struct fc_cli *cli, const struct fc_ledger 
     issuer->id = fc_arena_copy(arena, fc_span_str(fc_hex_of(&member.id)));
     if (!issuer->name)
         issuer->name = fc_arena_copy(arena, member.certificate->certificate.name);
-    return issuer->id && issuer->name ? FC_EXIT_OK : fc_cli_fail(cli, FC_E_NOMEM, "the issuer");
+    if (issuer->id && issuer->name)
+        return FC_EXIT_OK;
+    return fc_cli_fail(cli, FC_E_NOMEM, "the issuer");
 }
 
 enum fc_exit fc_issuer_edit_read(const struct fc_issuer_edit *edit, struct fc_cli *cli,

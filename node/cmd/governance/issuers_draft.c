@@ -75,7 +75,9 @@ static enum fc_exit load_base_list(struct draft *draft, struct fc_client *client
         return copy_base_list(draft, &(struct fc_issuers){0});
     if (draft->edit->amend) {
         const enum fc_exit status = load_amended(draft, client);
-        return status == FC_EXIT_OK ? copy_base_list(draft, &draft->amended) : status;
+        if (status != FC_EXIT_OK)
+            return status;
+        return copy_base_list(draft, &draft->amended);
     }
     if (err == FC_OK && (state == FC_ISSUERS_READY || state == FC_ISSUERS_NONE))
         return copy_base_list(draft, &draft->in_force);

@@ -44,7 +44,9 @@ static enum fc_exit load_proposal(struct fc_cli *cli, struct fc_client *client, 
         }
     }
     enum fc_err err = fc_client_ruleset(client, &takedown.commitment, out, &fault);
-    return err == FC_OK ? FC_EXIT_OK : refuse(cli, err, &fault);
+    if (err == FC_OK)
+        return FC_EXIT_OK;
+    return refuse(cli, err, &fault);
 }
 
 /* The file's own name, with "-" for each run of characters that a name cannot have. */
@@ -171,7 +173,9 @@ static enum fc_exit add_file(struct fc_cli *cli, const struct fc_ruleset_edit *e
     err = fc_ruleset_files_put(files, &file);
     if (err == FC_E_BOUND)
         return fc_cli_fail(cli, err, "a rule set has at most %d files", FC_RULESET_FILES_MAX);
-    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", path);
+    if (err == FC_OK)
+        return FC_EXIT_OK;
+    return fc_cli_fail(cli, err, "%s", path);
 }
 
 static enum fc_exit copy_remaining_files(struct fc_cli *cli, const struct fc_ruleset *base,
@@ -201,7 +205,9 @@ static enum fc_exit compile(struct fc_cli *cli, const struct fc_ruleset_files *f
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "the rule set");
     err = fc_ruleset_create(fc_buf_span(&draft->data), &draft->rules, &fault);
-    return err == FC_OK ? FC_EXIT_OK : refuse(cli, err, &fault);
+    if (err == FC_OK)
+        return FC_EXIT_OK;
+    return refuse(cli, err, &fault);
 }
 
 static enum fc_exit apply_edit(struct fc_cli *cli, const struct fc_ruleset *base,

@@ -77,7 +77,9 @@ static enum fc_exit print_grant(struct fc_cli *cli, struct fc_client *client,
     fc_json_text(json, "role", fc_grant_role_names[grant->role]);
     fc_json_end(json);
     enum fc_err err = fc_cli_print_json_line(json);
-    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot write the output");
+    if (err == FC_OK)
+        return FC_EXIT_OK;
+    return fc_cli_fail(cli, err, "cannot write the output");
 }
 
 /* Resolves `who` to an id. A full id needs no node, and may be that of an applicant. On failure,
@@ -115,7 +117,9 @@ static enum fc_err audit_admin_change(const struct fc_cli *cli, const char *meth
                                    .access = {.user = grant->user, .roles[FC_GRANT_ADMIN] = true},
                                    .status = 200};
     memcpy(event.access.name, grant->name, sizeof grant->name);
-    return grant->role == FC_GRANT_ADMIN ? fc_audit_append(&cli->home, &event) : FC_OK;
+    if (grant->role != FC_GRANT_ADMIN)
+        return FC_OK;
+    return fc_audit_append(&cli->home, &event);
 }
 
 static enum fc_exit add_grant(struct fc_cli *cli, const struct input *input,

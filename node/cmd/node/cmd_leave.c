@@ -168,7 +168,9 @@ static enum fc_exit open_feed_key(struct departure *departure, struct fc_keyfile
         err = path ? fc_keyfile_open(path, fc_span(NULL, 0), key) : FC_E_MISSING;
     fc_home_names_free(names, count);
     free(path);
-    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(departure->cli, err, "the feed key");
+    if (err == FC_OK)
+        return FC_EXIT_OK;
+    return fc_cli_fail(departure->cli, err, "the feed key");
 }
 
 /* Retires either this node or the participant's others. */
@@ -227,7 +229,9 @@ static enum fc_exit write_removal(struct departure *departure, const struct fc_h
         err = fc_output_write(departure->cli, departure->ledger, path, fc_buf_span(&record), 0644);
     fc_buf_finish(&body);
     fc_buf_finish(&record);
-    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(departure->cli, err, "%s", path);
+    if (err == FC_OK)
+        return FC_EXIT_OK;
+    return fc_cli_fail(departure->cli, err, "%s", path);
 }
 
 /* `path` is NULL if the governors have removed the participant already. */
@@ -284,7 +288,9 @@ static enum fc_exit leave(struct departure *departure, const char *path)
         status = retire_nodes(departure);
     if (status == FC_EXIT_OK)
         status = write_removal(departure, charter, path);
-    return status == FC_EXIT_OK ? report(departure, path) : status;
+    if (status != FC_EXIT_OK)
+        return status;
+    return report(departure, path);
 }
 
 static enum fc_exit leave_if_member(struct departure *departure)

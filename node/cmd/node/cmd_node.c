@@ -34,7 +34,8 @@ static const struct fc_option options[] = {
 static void check(struct argp_state *state)
 {
     struct input *input = state->input;
-    input->verb = input->verb ? input->verb : "list";
+    if (!input->verb)
+        input->verb = "list";
     bool is_list = strcmp(input->verb, "list") == 0, is_add = strcmp(input->verb, "add") == 0;
     fc_cli_check_subcommand(state, input->verb, (const char *const[]){"list", "add", "drop", NULL});
     const bool has_node_key = input->node_key != NULL;

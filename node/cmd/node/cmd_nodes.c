@@ -20,7 +20,9 @@ static enum fc_exit print_json(struct fc_cli *cli, const struct fc_ledger *ledge
     fc_claimants_json(json, ledger, node);
     fc_json_end(json);
     enum fc_err err = fc_cli_print_json_line(json);
-    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot write the output");
+    if (err == FC_OK)
+        return FC_EXIT_OK;
+    return fc_cli_fail(cli, err, "cannot write the output");
 }
 
 static void print_text(const struct fc_ledger *ledger, const struct fc_node *node)

@@ -49,7 +49,9 @@ static enum fc_exit print_json(struct fc_cli *cli, const char *name, const struc
     fc_json_text(json, "public_key", key->text);
     fc_json_end(json);
     const enum fc_err err = fc_cli_print_json_line(json);
-    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot write the output");
+    if (err == FC_OK)
+        return FC_EXIT_OK;
+    return fc_cli_fail(cli, err, "cannot write the output");
 }
 
 static enum fc_exit run_key(struct fc_cli *cli)
@@ -66,7 +68,9 @@ static enum fc_exit run_key(struct fc_cli *cli)
     if (cli->json)
         return print_json(cli, NULL, &pair.public_key);
     err = fc_curve_write("-", &pair.public_key, NULL);
-    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot write the output");
+    if (err == FC_OK)
+        return FC_EXIT_OK;
+    return fc_cli_fail(cli, err, "cannot write the output");
 }
 
 static enum fc_exit run_new(struct fc_cli *cli, const char *path)
@@ -138,7 +142,9 @@ static enum fc_exit run_allow(struct fc_cli *cli, const struct input *input)
                       input->name);
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s/" FC_CURVE_SUBSCRIBERS, cli->home.path);
-    return cli->json ? print_json(cli, input->name, &pair.public_key) : FC_EXIT_OK;
+    if (!cli->json)
+        return FC_EXIT_OK;
+    return print_json(cli, input->name, &pair.public_key);
 }
 
 static enum fc_exit run_list(struct fc_cli *cli)
@@ -167,7 +173,9 @@ static enum fc_exit run_remove(struct fc_cli *cli, const char *name)
     const enum fc_err err = fc_curve_remove(&cli->home, name);
     if (err == FC_E_MISSING)
         return refuse(cli, FC_EXIT_MISSING, "no such subscriber; see fedcat notify list", name);
-    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", name);
+    if (err == FC_OK)
+        return FC_EXIT_OK;
+    return fc_cli_fail(cli, err, "%s", name);
 }
 
 static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)

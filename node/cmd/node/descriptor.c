@@ -28,8 +28,10 @@ enum fc_err fc_descriptor_sign(const struct fc_ledger *ledger,
     struct fc_buf body = {0};
     full.federation = certificate->federation;
     full.participant = certificate->participant;
-    full.time_ms = full.time_ms ? full.time_ms : fc_clock_wall_ms();
-    full.seq = full.seq ? full.seq : next_seq(ledger, certificate, &full.node_key);
+    if (!full.time_ms)
+        full.time_ms = fc_clock_wall_ms();
+    if (!full.seq)
+        full.seq = next_seq(ledger, certificate, &full.node_key);
     enum fc_err err = fc_descriptor_body(&full, &body);
     if (err == FC_OK)
         err = fc_record_sign(FC_RECORD_DESCRIPTOR, fc_buf_span(&body), key, records);

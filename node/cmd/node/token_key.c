@@ -152,5 +152,7 @@ enum fc_exit fc_token_key_create(struct fc_cli *cli, const struct fc_token_key_o
     }
     warn_of_stored_pin(cli, options);
     enum fc_err err = fc_keyfile_create_command(path, public_key, &command);
-    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", path);
+    if (err == FC_OK)
+        return FC_EXIT_OK;
+    return fc_cli_fail(cli, err, "%s", path);
 }

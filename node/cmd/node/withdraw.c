@@ -144,8 +144,9 @@ enum fc_exit fc_withdraw_entries(struct fc_cli *cli, struct fc_publisher *publis
     if (err == FC_OK)
         err = delete_keys(publisher, &keys, deleted);
     fc_buf_finish(&keys.bytes);
-    return err == FC_OK ? FC_EXIT_OK
-                        : fc_client_fail(cli, publisher->client, err, "cannot delete the entries");
+    if (err == FC_OK)
+        return FC_EXIT_OK;
+    return fc_client_fail(cli, publisher->client, err, "cannot delete the entries");
 }
 
 enum fc_exit fc_withdraw_node(struct fc_cli *cli, const struct fc_publisher *publisher,
@@ -160,6 +161,7 @@ enum fc_exit fc_withdraw_node(struct fc_cli *cli, const struct fc_publisher *pub
     if (err == FC_OK)
         err = fc_client_submit_record(publisher->client, fc_buf_span(&record), &hash);
     fc_buf_finish(&record);
-    return err == FC_OK ? FC_EXIT_OK
-                        : fc_client_fail(cli, publisher->client, err, "cannot retire a node");
+    if (err == FC_OK)
+        return FC_EXIT_OK;
+    return fc_client_fail(cli, publisher->client, err, "cannot retire a node");
 }

@@ -287,7 +287,8 @@ static enum fc_exit save_and_submit(struct fc_cli *cli, const struct input *inpu
     bool saved = status == FC_EXIT_OK;
     for (uint32_t i = 0; i < input->member_count && saved; i++) {
         enum fc_exit sent = fc_outcome_send(cli, input->members[i], !input->common.records, review);
-        status = status == FC_EXIT_OK ? sent : status;
+        if (status == FC_EXIT_OK)
+            status = sent;
     }
 
     if (status != FC_EXIT_OK)
@@ -341,7 +342,9 @@ static enum fc_exit collect_items(struct fc_cli *cli, const struct input *input,
         status = fc_review_drafts(cli, ledger, review);
     if (status == FC_EXIT_OK)
         status = fc_review_blocked(cli, ledger, review);
-    return status == FC_EXIT_OK ? fc_review_ending(cli, ledger, review) : status;
+    if (status != FC_EXIT_OK)
+        return status;
+    return fc_review_ending(cli, ledger, review);
 }
 
 static bool has_incomplete_item(const struct fc_review *review)

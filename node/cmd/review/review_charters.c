@@ -102,7 +102,9 @@ static enum fc_exit sign_item(struct fc_cli *cli, const struct fc_rotation_guard
     fc_buf_finish(&item->record);
     item->record = record;
     enum fc_err err = fc_record_parse(fc_buf_span(&record), &item->parsed);
-    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "signing");
+    if (err == FC_OK)
+        return FC_EXIT_OK;
+    return fc_cli_fail(cli, err, "signing");
 }
 
 enum fc_exit fc_review_sign_charters(struct fc_cli *cli, const struct fc_rotation_guard *guard,

@@ -80,7 +80,9 @@ enum fc_exit fc_review_decline(struct fc_cli *cli, const struct fc_own_keys *own
         return status;
     fc_cli_note(cli, "%zu declined", declined);
     enum fc_err err = fc_dropping_rejected(&cli->home, ledger);
-    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot drop declined applications");
+    if (err == FC_OK)
+        return FC_EXIT_OK;
+    return fc_cli_fail(cli, err, "cannot drop declined applications");
 }
 
 void fc_review_find_declined(const struct fc_cli *cli, const struct fc_own_keys *own,

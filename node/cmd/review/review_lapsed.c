@@ -168,7 +168,9 @@ enum fc_exit fc_review_lapsed(struct fc_cli *cli, const struct fc_ledger *ledger
     fc_buf_finish(&reissue.dismissed);
     fc_buf_finish(&reissue.unfinished);
     free(path);
-    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot list the lapsed decisions");
+    if (err == FC_OK)
+        return FC_EXIT_OK;
+    return fc_cli_fail(cli, err, "cannot list the lapsed decisions");
 }
 
 void fc_review_lapsed_print(const struct fc_review_item *item, const struct fc_ledger *ledger)
@@ -242,5 +244,7 @@ enum fc_exit fc_review_dismiss(struct fc_cli *cli, const char *const *ids, uint3
     if (err == FC_OK)
         fc_cli_note(cli, "%zu dismissed, on this node only", hashes.len / sizeof(struct fc_hash));
     fc_buf_finish(&hashes);
-    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot record what is dismissed");
+    if (err == FC_OK)
+        return FC_EXIT_OK;
+    return fc_cli_fail(cli, err, "cannot record what is dismissed");
 }

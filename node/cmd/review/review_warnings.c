@@ -14,7 +14,9 @@ static enum fc_err describe_conflicts(const struct fc_duplicates *index,
     fc_json_end(json);
     enum fc_err err = fc_json_write(json, &item->conflicts);
     fc_json_destroy(json);
-    return err == FC_OK ? fc_buf_check(&item->duplicates) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_buf_check(&item->duplicates);
 }
 
 enum fc_exit fc_review_find_duplicates(struct fc_cli *cli, const struct fc_ledger *ledger,
@@ -31,7 +33,9 @@ enum fc_exit fc_review_find_duplicates(struct fc_cli *cli, const struct fc_ledge
     for (size_t i = 0; i < review->count && err == FC_OK; i++)
         err = describe_conflicts(index, &review->items[i]);
     fc_duplicates_destroy(index);
-    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot check for duplicates");
+    if (err == FC_OK)
+        return FC_EXIT_OK;
+    return fc_cli_fail(cli, err, "cannot check for duplicates");
 }
 
 void fc_review_duplicates_print(const struct fc_review_item *item)

@@ -35,7 +35,8 @@ static enum fc_err add_json(struct fc_validate_data *data, const char *base, str
         data->lines.items[i].line = encoded ? line : data->lines.items[i].line + line - 1;
     if (err != FC_OK) {
         data->fault.line = encoded ? line : data->fault.line + line - 1;
-        data->fault.column = encoded ? 0 : data->fault.column;
+        if (encoded)
+            data->fault.column = 0;
     }
     return err;
 }

@@ -62,7 +62,8 @@ static void add_findings(struct rule_check *check, const struct fc_judgement *ju
     check->selected = true;
     fc_validate_fail(outcome, fc_validate_data_entry(check->data, node, NULL, &class_name, &entry));
     entry.iri = iri;
-    entry.class_name = entry.class_name ? entry.class_name : judgement->kind;
+    if (!entry.class_name)
+        entry.class_name = judgement->kind;
 
     for (uint32_t i = 0; i < judgement->result_count && outcome->err == FC_OK; i++) {
         const struct fc_violation *violation = &judgement->results[i];
@@ -173,7 +174,9 @@ static enum fc_err save_part(struct rule_check *check, const char *key, struct f
     struct part *part = &check->parts[check->part_count++];
     *part = (struct part){.key = strdup(key)};
     fc_buf_put(&part->content, content);
-    return part->key ? fc_buf_check(&part->content) : FC_E_NOMEM;
+    if (!part->key)
+        return FC_E_NOMEM;
+    return fc_buf_check(&part->content);
 }
 
 static void drop_parts(struct rule_check *check)
@@ -214,7 +217,9 @@ static void add_split_fault(void *ctx, const char *name, const char *text)
 static enum fc_err close_catalogue(struct fc_validate_data *data)
 {
     enum fc_err err = fc_schema_org_to_dcat(&data->catalogue);
-    return err == FC_OK ? fc_catalogue_close(&data->catalogue) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_catalogue_close(&data->catalogue);
 }
 
 static void validate_catalogue(struct rule_check *check)

@@ -46,7 +46,8 @@ static struct fc_rdf_location locate(const struct fc_validate_data *data,
     if (!location.file) /* it is only referred to */
         location = fc_rdf_lines_find(&data->lines,
                                      (struct fc_rdf_triple){entry, FC_RDF_NONE, FC_RDF_NONE});
-    location.file = location.file ? location.file : data->file;
+    if (!location.file)
+        location.file = data->file;
     return location;
 }
 

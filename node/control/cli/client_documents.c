@@ -79,8 +79,9 @@ static enum fc_err add_entry(void *ctx, const struct fc_message_entry *entry)
     batch->bytes += entry->entry.size;
     if (fc_buf_check(&batch->strings) != FC_OK)
         return FC_E_NOMEM;
-    return batch->count == BATCH_ENTRIES || batch->bytes >= BATCH_BYTES ? flush_batch(batch)
-                                                                        : FC_OK;
+    if (batch->count == BATCH_ENTRIES || batch->bytes >= BATCH_BYTES)
+        return flush_batch(batch);
+    return FC_OK;
 }
 
 enum fc_err fc_client_documents(struct fc_client *client, const struct fc_client_documents *wanted)

@@ -39,5 +39,7 @@ enum fc_err fc_client_extras(struct fc_client *client, const struct fc_hash *par
     const struct fc_span attestations = fc_unpack_bin(&in, FC_RESPONSE_BYTES_MAX);
     fc_buf_append(&out->supplement, supplement.data, supplement.len);
     fc_buf_append(&out->attestations, attestations.data, attestations.len);
-    return out->supplement.failed || out->attestations.failed ? FC_E_NOMEM : fc_unpack_end(&in);
+    if (out->supplement.failed || out->attestations.failed)
+        return FC_E_NOMEM;
+    return fc_unpack_end(&in);
 }

@@ -18,7 +18,9 @@ static enum fc_err visit_page(struct fc_span page, struct fc_hash *after, bool *
         err = in.err == FC_OK ? each(ctx, &offer) : in.err;
     }
     *more = fc_unpack_uint(&in, 1) == 1;
-    return err == FC_OK ? fc_unpack_end(&in) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_unpack_end(&in);
 }
 
 enum fc_err fc_client_own_offers(struct fc_client *client, const struct fc_hash *participant,
@@ -62,7 +64,9 @@ enum fc_err fc_client_own_offer(struct fc_client *client, const struct fc_hash *
         return err == FC_E_FORMAT ? FC_E_MISSING : err;
     fc_own_offer_get(&in, &offer);
     err = fc_unpack_end(&in);
-    return err == FC_OK ? each(ctx, &offer) : err;
+    if (err != FC_OK)
+        return err;
+    return each(ctx, &offer);
 }
 
 enum fc_err fc_client_encrypted_keys(struct fc_client *client, const struct fc_hash *participant,
@@ -88,5 +92,7 @@ enum fc_err fc_client_encrypted_keys(struct fc_client *client, const struct fc_h
         err = fc_unpack_end(&in);
         done += batch_count;
     } while (err == FC_OK && done < count);
-    return err == FC_OK ? fc_buf_check(out) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_buf_check(out);
 }

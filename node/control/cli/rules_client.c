@@ -49,7 +49,8 @@ enum fc_err fc_client_blocks(struct fc_client *client, const struct fc_hash *par
             err = in.err == FC_OK ? each(ctx, &block) : in.err;
         }
         more = fc_unpack_uint(&in, 1) == 1;
-        err = err == FC_OK ? fc_unpack_end(&in) : err;
+        if (err == FC_OK)
+            err = fc_unpack_end(&in);
     }
     return err;
 }
@@ -96,7 +97,8 @@ enum fc_err fc_client_covered(struct fc_client *client, const struct fc_hash *pa
             err = in.err == FC_OK ? each(ctx, &entry) : in.err;
         }
         more = fc_unpack_uint(&in, 1) == 1;
-        err = err == FC_OK ? fc_unpack_end(&in) : err;
+        if (err == FC_OK)
+            err = fc_unpack_end(&in);
     }
     return err;
 }
@@ -113,7 +115,9 @@ static enum fc_err fetch_piece(void *ctx, const struct fc_hash *hash, struct fc_
     fc_unpack_array(&in, 1, 1);
     struct fc_span piece = fc_unpack_bin(&in, FC_SECTION_PIECE_BYTES);
     fc_buf_append(out, piece.data, piece.len);
-    return out->failed ? FC_E_NOMEM : fc_unpack_end(&in);
+    if (out->failed)
+        return FC_E_NOMEM;
+    return fc_unpack_end(&in);
 }
 
 enum fc_err fc_client_section(struct fc_client *client, const struct fc_hash *manifest,
@@ -156,7 +160,8 @@ enum fc_err fc_client_ruleset(struct fc_client *client, const struct fc_hash *ha
     *out = NULL;
     if (err == FC_OK) {
         err = fc_client_section(client, hash ? hash : &current, &data);
-        err = err == FC_E_MISSING ? FC_E_AGAIN : err;
+        if (err == FC_E_MISSING)
+            err = FC_E_AGAIN;
     }
     if (err == FC_OK)
         err = fc_ruleset_create(fc_buf_span(&data), out, fault);

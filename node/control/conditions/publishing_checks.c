@@ -39,8 +39,9 @@ enum fc_err fc_conditions_check_keys(const struct fc_condition_check *check)
 {
     const enum fc_err err =
         fc_key_problems_each(check->home, check->replica, add_key_problem, check->out);
-    return err == FC_OK ? fc_key_gaps_each(check->home, check->replica, add_key_gap, check->out)
-                        : err;
+    if (err != FC_OK)
+        return err;
+    return fc_key_gaps_each(check->home, check->replica, add_key_gap, check->out);
 }
 
 static void add_unattended(void *ctx, const struct fc_unattended_groups *groups)

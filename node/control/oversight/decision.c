@@ -443,12 +443,16 @@ static enum fc_err classify_evidence(struct fc_classifier *classifier,
     if (first.type == FC_RECORD_HEAD) {
         out->kind = FC_DECISION_KIND_CONFLICTING_VERSIONS;
         err = fc_head_parse(&first, &head);
-        return err == FC_OK ? set_participant(classifier, &head.participant, out) : err;
+        if (err != FC_OK)
+            return err;
+        return set_participant(classifier, &head.participant, out);
     }
     if (first.type == FC_RECORD_CERTIFICATE) {
         out->kind = FC_DECISION_KIND_CONFLICTING_RECOVERIES;
         err = fc_certificate_parse(&first, &recovery);
-        return err == FC_OK ? set_participant(classifier, &recovery.participant, out) : err;
+        if (err != FC_OK)
+            return err;
+        return set_participant(classifier, &recovery.participant, out);
     }
     out->kind = FC_DECISION_KIND_CONFLICTING_CHARTERS;
     return FC_OK;

@@ -236,7 +236,9 @@ enum fc_err fc_findings_each(const struct fc_home *home, struct fc_replica *repl
     find_privacy_rule(&inspection);
     if (err == FC_OK)
         err = find_imposed_keys(&inspection);
-    return err == FC_OK ? find_claimed_nodes(&inspection) : err;
+    if (err != FC_OK)
+        return err;
+    return find_claimed_nodes(&inspection);
 }
 
 static void count_finding(void *ctx, const struct fc_finding *finding)

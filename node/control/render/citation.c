@@ -44,9 +44,9 @@ static const char *url_of(const struct fc_description *description)
     for (uint32_t i = 0; i < description->identifiers.count; i++)
         if (fc_files_is_link(description->identifiers.items[i]))
             return description->identifiers.items[i];
-    return description->distribution_count == 1
-               ? fc_files_url(description->distributions, &is_download)
-               : NULL;
+    if (description->distribution_count != 1)
+        return NULL;
+    return fc_files_url(description->distributions, &is_download);
 }
 
 static void put_identifier(const struct fc_description *description, struct fc_span key,

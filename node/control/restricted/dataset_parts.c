@@ -264,7 +264,9 @@ static enum fc_err add_put(void *ctx, const char *key, struct fc_span document)
     struct fc_planned_op *put = &plan->parts[plan->count - 1];
     put->op.media_type = fc_span_str(FC_DCAT_DOCUMENT_TYPE);
     err = set_document(planner, put, document);
-    return err == FC_OK ? set_add(&planner->planned, &put->op.key_hash) : err;
+    if (err != FC_OK)
+        return err;
+    return set_add(&planner->planned, &put->op.key_hash);
 }
 
 /* Plans a put of the part's document as it is. `*bytes` adds up their sizes. */
@@ -287,7 +289,9 @@ static enum fc_err add_move(struct planner *planner, struct related_entry *part,
         return refuse(planner, FC_E_BOUND, FC_DATASET_TOO_LARGE_TO_MOVE);
     if (err == FC_OK)
         err = fc_rewrite_retain(planner->rewrite, &key); /* for its terminating NUL */
-    return err == FC_OK ? add_put(planner, (const char *)key.data, document) : err;
+    if (err != FC_OK)
+        return err;
+    return add_put(planner, (const char *)key.data, document);
 }
 
 /* Plans a put for each part of the new document that has another audience, or with `all` for each

@@ -48,7 +48,8 @@ enum fc_err fc_roster_published_key(struct fc_replica *replica, const struct fc_
     if (err == FC_OK) {
         fc_buf_clear(&bytes);
         err = fc_replica_content(replica, participant, &key_hash, &bytes);
-        err = err == FC_E_MISSING ? FC_E_AGAIN : err;
+        if (err == FC_E_MISSING)
+            err = FC_E_AGAIN;
     }
     if (err == FC_OK)
         err = fc_reading_key_entry_parse(fc_buf_span(&bytes), key, NULL);
@@ -198,9 +199,9 @@ static enum fc_err check_consent(void *ctx, const struct fc_imposition *impositi
 {
     const struct consent *consent = ctx;
     const struct fc_hash id = consent_id(consent, imposition);
-    return consent->home && fc_mark_find(consent->home, FC_MARK_CONFIRMED, id.b) == FC_OK
-               ? FC_OK
-               : FC_E_DENIED;
+    if (consent->home && fc_mark_find(consent->home, FC_MARK_CONFIRMED, id.b) == FC_OK)
+        return FC_OK;
+    return FC_E_DENIED;
 }
 
 static enum fc_err record_consent(void *ctx, const struct fc_imposition *imposition)
@@ -262,7 +263,8 @@ static enum fc_err rebuild_built_in_group(struct fc_roster *roster, const struct
     enum fc_err err = load_rows(roster);
     struct fc_restricted_member *members = calloc(roster->count + 1, sizeof *members);
     size_t count = 0;
-    err = err == FC_OK && !members ? FC_E_NOMEM : err;
+    if (err == FC_OK && !members)
+        err = FC_E_NOMEM;
     for (size_t i = 0; i < roster->count && err == FC_OK; i++) {
         struct fc_roster_row *row = &roster->rows[i];
         err = load_reading_key(roster, row);

@@ -105,7 +105,9 @@ static enum fc_err create_or_add(struct fc_group_rewrite *rewrite, const char *n
     }
     if (err == FC_OK)
         err = add_members(rewrite, draft);
-    return err == FC_OK ? check_members_exist(rewrite) : err;
+    if (err != FC_OK)
+        return err;
+    return check_members_exist(rewrite);
 }
 
 static enum fc_err remove_members(struct fc_group_rewrite *rewrite, const char *name)

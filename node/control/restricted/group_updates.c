@@ -118,7 +118,8 @@ static enum fc_err add_to_index(struct fc_group_rewrite *rewrite, const char *na
     if (!owner->has_index) {
         snprintf(index->name, sizeof index->name, "%s", FC_GROUP_INDEX_NAME);
         err = fc_entropy_fill(index->naming_secret.b, sizeof index->naming_secret.b);
-        err = err == FC_OK ? prepend_new_key(index) : err;
+        if (err == FC_OK)
+            err = prepend_new_key(index);
         owner->has_index = true;
         rewrite->out->is_checked = false;
     }
@@ -223,7 +224,8 @@ static enum fc_err refresh_group(struct fc_group_rewrite *rewrite, const struct 
     }
 
     err = fc_roster_update(&rewrite->roster, &rewrite->owner.participant, &group, &change);
-    change = is_stale ? FC_ROSTER_SHRANK : change;
+    if (is_stale)
+        change = FC_ROSTER_SHRANK;
     /* A group beyond its limits is refused when it is used; it must not stop other changes. */
     bool is_writable =
         group.member_count < FC_RESTRICTED_MEMBERS_MAX && group.key_count < FC_RESTRICTED_KEYS_MAX;

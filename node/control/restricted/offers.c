@@ -111,7 +111,9 @@ static enum fc_err put_public(struct fc_group_rewrite *rewrite,
     op.status = status_of_put(rewrite, target);
     rewrite->out->extra_count++;
     enum fc_err err = fc_rewrite_keep(rewrite, &op, target->content);
-    return err == FC_OK ? fc_rewrite_delete(rewrite, fc_span_str(target->id.text)) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_rewrite_delete(rewrite, fc_span_str(target->id.text));
 }
 
 /* A restricted offer's status is part of its ciphertext, so the offer is encrypted again. */
@@ -128,8 +130,11 @@ static enum fc_err set_status(struct fc_group_rewrite *rewrite,
         return FC_OK;
     offer.status = target->op->status;
     enum fc_err err = check_groups_confirmed(rewrite);
-    err = err == FC_OK ? fc_rewrite_use_group(rewrite, target->group, &draft) : err;
-    return err == FC_OK ? put_encrypted(rewrite, target, &offer, draft) : err;
+    if (err == FC_OK)
+        err = fc_rewrite_use_group(rewrite, target->group, &draft);
+    if (err != FC_OK)
+        return err;
+    return put_encrypted(rewrite, target, &offer, draft);
 }
 
 static enum fc_err delete_or_set_status(struct fc_group_rewrite *rewrite,
@@ -182,7 +187,8 @@ static enum fc_err open_group(struct fc_group_rewrite *rewrite, const char *name
     enum fc_err err = FC_OK;
     if (rewrite->puts || rewrite->request->author->op_count == 0) {
         err = fc_restricted_check_allowed(&rewrite->owner.context);
-        err = err == FC_OK ? check_groups_confirmed(rewrite) : err;
+        if (err == FC_OK)
+            err = check_groups_confirmed(rewrite);
     }
     if (err != FC_OK)
         return err;

@@ -48,10 +48,10 @@ static enum fc_err check_reserved(const struct fc_group_rewrite *rewrite, const 
                                    "reading keys",
                                    (int)op->key.len, (const char *)op->key.data);
     }
-    return request->asker >= FC_ASKER_OWNER
-               ? FC_OK
-               : fc_group_owner_fail(&rewrite->owner, FC_E_DENIED,
-                                     "deleting a restricted offer needs the right to read");
+    if (request->asker >= FC_ASKER_OWNER)
+        return FC_OK;
+    return fc_group_owner_fail(&rewrite->owner, FC_E_DENIED,
+                               "deleting a restricted offer needs the right to read");
 }
 
 /* Checks the requester's rights and each operation's key, and notes whether the request has puts or

@@ -42,7 +42,8 @@ static enum fc_err list_block(void *ctx, const struct fc_ruling *ruling)
     bool has_entry = err == FC_OK, blocked = ruling->rule.kind == FC_RULE_BLOCK;
     bool listed = blocked || (ruling->rule.kind == FC_RULE_LIFT && has_entry &&
                               entry.state != FC_CONTENT_PRESENT);
-    err = err == FC_E_MISSING ? FC_OK : err;
+    if (err == FC_E_MISSING)
+        err = FC_OK;
     if (blocked && has_entry)
         listing->blocked_entries++;
 

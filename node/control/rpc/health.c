@@ -71,7 +71,9 @@ enum fc_err fc_service_basic_health(struct fc_call *call)
     fc_pack_uint(&call->body,
                  fc_operator_has_left(fc_replica_ledger(call->replica), &call->service->node_key));
     enum fc_err err = put_verdicts(call);
-    return err == FC_OK ? fc_service_status(call) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_service_status(call);
 }
 
 enum fc_err fc_service_health(struct fc_call *call)

@@ -63,8 +63,10 @@ enum fc_err fc_key_gaps_each(const struct fc_home *home, struct fc_replica *repl
     const struct fc_held *charter = fc_ledger_charter(ledger, NULL);
     struct search search = {.replica = replica, .home = home, .visit = visit, .ctx = ctx};
     enum fc_err err = fc_key_set_load(search.home, FC_KEY_FEED, &search.feed);
-    err = err == FC_OK ? fc_key_set_load(search.home, FC_KEY_RECOVERY, &search.recovery) : err;
-    err = err == FC_OK ? fc_key_set_load(search.home, FC_KEY_GOVERNOR, &search.governor) : err;
+    if (err == FC_OK)
+        err = fc_key_set_load(search.home, FC_KEY_RECOVERY, &search.recovery);
+    if (err == FC_OK)
+        err = fc_key_set_load(search.home, FC_KEY_GOVERNOR, &search.governor);
 
     for (size_t i = 0; err == FC_OK && i < fc_ledger_participant_count(ledger); i++) {
         struct fc_participant member;
@@ -104,7 +106,8 @@ enum fc_err fc_service_key_gaps(struct fc_call *call)
         err = fc_key_gaps_each(call->service->home, call->replica, pack_gap, &list);
     fc_pack_array(&call->body, list.count);
     fc_buf_put(&call->body, fc_buf_span(&list.items));
-    err = err == FC_OK ? fc_buf_check(&list.items) : err;
+    if (err == FC_OK)
+        err = fc_buf_check(&list.items);
     fc_buf_finish(&list.items);
     return err;
 }

@@ -266,7 +266,8 @@ enum fc_err fc_service_news(struct fc_call *call)
         fc_pack_uint(&call->body, subscription.changes.serial);
         fc_pack_uint(&call->body, subscription.changes.index);
     }
-    err = err == FC_OK ? fc_buf_check(&subscription.matches) : err;
+    if (err == FC_OK)
+        err = fc_buf_check(&subscription.matches);
     fc_buf_finish(&subscription.matches);
     return err;
 }

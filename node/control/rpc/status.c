@@ -15,7 +15,8 @@ static enum fc_err add_feed(void *ctx, const struct fc_feed *feed)
 {
     struct feed_totals *sums = ctx;
     sums->missing += feed->missing;
-    sums->newest_ms = feed->time_ms > sums->newest_ms ? feed->time_ms : sums->newest_ms;
+    if (feed->time_ms > sums->newest_ms)
+        sums->newest_ms = feed->time_ms;
     return FC_OK;
 }
 

@@ -79,7 +79,8 @@ static enum fc_err write_request(struct fc_follower *poller,
     fc_json_end(json);
     fc_json_end(json);
     poller->has_subjects = hosted->count + records.count > 0;
-    err = err == FC_OK ? fc_json_write(json, out) : err;
+    if (err == FC_OK)
+        err = fc_json_write(json, out);
     fc_json_destroy(json);
     fc_pending_records_finish(&records);
     return err;
@@ -130,7 +131,8 @@ static void run_round(void *ctx)
         err = poll_all_nodes(poller, fc_buf_span(&request));
     if (err == FC_OK && poller->has_subjects)
         err = fc_dropping_rejected(home, poller->ledger);
-    err = settle_err == FC_OK ? err : settle_err;
+    if (settle_err != FC_OK)
+        err = settle_err;
     if (err != FC_OK && err != poller->err)
         fc_log_say(poller->log, FC_LOG_ERROR, "cannot update the applications in %s: %s",
                    home->path, fc_err_text(err));

@@ -63,7 +63,9 @@ static enum fc_err build_record(const struct fc_forward_source *source, const ch
     enum fc_err err = FC_OK;
     if (has_contact)
         err = fc_contact_encode(&contact, &request->contact);
-    return err == FC_OK ? fc_buf_check(&request->body) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_buf_check(&request->body);
 }
 
 static void write_item_json(struct fc_json *json, const struct fc_work_item *item)

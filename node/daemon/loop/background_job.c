@@ -93,7 +93,8 @@ static enum fc_err send_copy(const struct slot *slot)
     enum fc_err err = relay_to_client(pipe_fds[0], slot->client);
     close(pipe_fds[0]); /* stops a writer that has not finished */
     fc_call_wait(&writer);
-    err = err == FC_OK ? copy.err : err;
+    if (err == FC_OK)
+        err = copy.err;
     return respond(slot->client, err, fc_span(NULL, 0));
 }
 
@@ -190,7 +191,9 @@ static enum fc_err start_job(struct slot *slot, struct fc_span request, enum fc_
     enum fc_err err = fc_buf_check(&slot->request);
     if (err == FC_OK && verb == FC_VERB_VERIFY)
         err = fc_reader_open(slot->jobs->readers, &slot->reader);
-    return err == FC_OK ? fc_call_submit(&slot->call) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_call_submit(&slot->call);
 }
 
 /* A repair writes, so it runs on the event loop. */
@@ -213,7 +216,8 @@ bool fc_background_job_take(struct fc_background_job *jobs, struct fc_span reque
         struct slot *slot = &jobs->slots[i];
         if (slot->client >= 0 && fc_call_is_done(&slot->call))
             reap_job(slot);
-        free_slot = !free_slot && slot->client < 0 ? slot : free_slot;
+        if (!free_slot && slot->client < 0)
+            free_slot = slot;
     }
     if (!free_slot)
         return false;
@@ -227,7 +231,8 @@ bool fc_background_job_take(struct fc_background_job *jobs, struct fc_span reque
         err = FC_OK;
 
     free_slot->client = client;
-    err = err == FC_OK ? start_job(free_slot, request, verb) : err;
+    if (err == FC_OK)
+        err = start_job(free_slot, request, verb);
     if (err != FC_OK) {
         (void)respond(client, err, fc_span(NULL, 0));
         close(client);

@@ -34,7 +34,8 @@ enum fc_err fc_front_open(struct fc_daemon *d, const struct fc_config *config,
     enum fc_err err = open_interop(d, config, &front->interop, fault);
     if (err == FC_OK)
         err = fc_roots_load(config->credential_roots, &front->roots, fault);
-    err = err == FC_OK ? fc_scanner_create(d->readers, &front->scanner) : err;
+    if (err == FC_OK)
+        err = fc_scanner_create(d->readers, &front->scanner);
     const struct fc_http_setup setup = {.config = &config->http,
                                         .home = &d->cli->home,
                                         .operator_name = config->operator_name,

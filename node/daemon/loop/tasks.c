@@ -395,7 +395,8 @@ uint64_t fc_daemon_tasks_due_us(const struct fc_daemon *d)
     for (size_t i = 0; i < TASKS; i++) {
         uint64_t due_us = tasks[i].due_us ? tasks[i].due_us(d) : UINT64_MAX;
         due_us = due_us > d->task_resume_us[i] ? due_us : d->task_resume_us[i];
-        first_us = due_us < first_us ? due_us : first_us;
+        if (due_us < first_us)
+            first_us = due_us;
     }
     return first_us;
 }

@@ -40,7 +40,9 @@ static enum fc_err read_secret(const struct fc_home *home, const char *name, str
     }
     fc_buf_finish(&file);
     free(path);
-    return valid ? fc_buf_check(out) : FC_E_IO;
+    if (!valid)
+        return FC_E_IO;
+    return fc_buf_check(out);
 }
 
 enum fc_err fc_sparql_check_credentials(const struct fc_config_sparql *config,
@@ -129,7 +131,9 @@ static enum fc_err send_request(struct fc_sparql_endpoint *endpoint,
         fc_buf_clear(&endpoint->response);
         return FC_OK;
     }
-    return status / 100 == 2 ? FC_OK : explain_status(endpoint, status);
+    if (status / 100 == 2)
+        return FC_OK;
+    return explain_status(endpoint, status);
 }
 
 static void percent_encode(struct fc_buf *out, const char *text)

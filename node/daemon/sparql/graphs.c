@@ -173,9 +173,9 @@ static enum fc_err add_origin(const struct rendering *rendering, const struct fc
                                       (const char *)rendering->out->key.data);
     if (err == FC_OK)
         err = fc_dcat_say_iri(rdf, rendering->name, FC_PROV "wasAttributedTo", agent);
-    return err == FC_OK
-               ? fc_dcat_say_text(rdf, agent, FC_FOAF "name", entry->participant_name, NULL, NULL)
-               : err;
+    if (err != FC_OK)
+        return err;
+    return fc_dcat_say_text(rdf, agent, FC_FOAF "name", entry->participant_name, NULL, NULL);
 }
 
 /* Blank nodes become IRIs (RDF 1.1 Concepts, 3.5): Virtuoso refuses them in INSERT DATA. */

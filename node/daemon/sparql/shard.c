@@ -60,7 +60,9 @@ static enum fc_err read_manifest(const struct fc_sparql_shard_job *job, struct f
     if (items->len > 0)
         qsort(items->data, items->len / sizeof(struct fc_sparql_item),
               sizeof(struct fc_sparql_item), compare_ids);
-    return err == FC_OK ? fc_buf_check(items) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_buf_check(items);
 }
 
 static enum fc_err write_manifest(const struct fc_sparql_shard_job *job, const struct row *rows,
@@ -161,7 +163,8 @@ static enum fc_err flush_batch(struct fc_sparql_shard_job *job, struct batch *ba
 {
     enum fc_err err = fc_sparql_write(job->endpoint, batch->graphs, batch->count);
     bool refused = err == FC_E_FORMAT;
-    err = refused ? FC_OK : err;
+    if (refused)
+        err = FC_OK;
     for (size_t i = 0; i < batch->count && err == FC_OK; i++)
         if (refused)
             err = send_one_graph(job, batch, i);
@@ -205,7 +208,9 @@ static enum fc_err send_changes(struct fc_sparql_shard_job *job, struct row *row
         err = flush_batch(job, batch);
     clear_batch(batch);
     free(batch);
-    return err == FC_OK ? write_manifest(job, rows, count) : err;
+    if (err != FC_OK)
+        return err;
+    return write_manifest(job, rows, count);
 }
 
 enum fc_err fc_sparql_reconcile(struct fc_sparql_shard_job *job)
@@ -214,7 +219,8 @@ enum fc_err fc_sparql_reconcile(struct fc_sparql_shard_job *job)
     enum fc_err err = read_manifest(job, &stored);
     struct row *rows =
         calloc((job->wanted.len + stored.len) / sizeof(struct fc_sparql_item) + 1, sizeof *rows);
-    err = rows ? err : FC_E_NOMEM;
+    if (!rows)
+        err = FC_E_NOMEM;
     size_t count = err == FC_OK ? merge_items(job->wanted, fc_buf_span(&stored), rows) : 0;
 
     bool differs = false;

@@ -367,9 +367,12 @@ static enum fc_err sync_shard(struct worker *worker, struct fc_span wanted)
             return FC_OK;
         err = check_position(worker); /* or writing it could hide a restore */
         worker->used_shards[worker->current] = '1';
-        err = err == FC_OK ? write_position(worker) : err;
+        if (err == FC_OK)
+            err = write_position(worker);
     }
-    return err == FC_OK ? reconcile(worker, wanted) : err;
+    if (err != FC_OK)
+        return err;
+    return reconcile(worker, wanted);
 }
 
 /* Lists the current shard's graphs, and updates the store if the list has changed. */

@@ -66,7 +66,8 @@ enum fc_err fc_changelog_writer_run(struct fc_changelog_writer *writer, uint64_t
     }
 
     struct fc_arrival_mark mark = fc_replica_arrival_mark(writer->replica);
-    writer->behind_us = writer->more ? writer->behind_us : now_us;
+    if (!writer->more)
+        writer->behind_us = now_us;
     bool is_short =
         load == FC_CHANGELOG_WRITER_BESIDE_NEWS && now_us < writer->behind_us + BEHIND_US;
     uint32_t *entries = is_short ? &writer->entries_beside : &writer->entries;

@@ -70,7 +70,9 @@ static enum fc_err remember_impositions(struct fc_governance_watch *watch, uint6
     if (err == FC_OK)
         err = fc_service_begin(replica, WRITE_BYTES);
     watch->report_us = 0;
-    return err == FC_OK ? fc_service_end(replica, fc_impositions_remember(replica, now_ms)) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_service_end(replica, fc_impositions_remember(replica, now_ms));
 }
 
 static void remember_operator(const struct fc_governance_watch *watch)

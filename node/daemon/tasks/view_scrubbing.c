@@ -28,7 +28,8 @@ enum fc_err fc_view_scrubbing_answer(void *ctx, uint64_t *ticket)
         return err;
     if (*ticket <= scrubbing->finished)
         return scrubbing->failure;
-    scrubbing->wanted = *ticket > scrubbing->wanted ? *ticket : scrubbing->wanted;
+    if (*ticket > scrubbing->wanted)
+        scrubbing->wanted = *ticket;
     return FC_E_AGAIN;
 }
 

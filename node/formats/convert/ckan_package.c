@@ -460,7 +460,8 @@ void fc_ckan_package_add(struct fc_json_map *map, struct fc_span site,
 struct fc_span fc_ckan_site(const char *url)
 {
     const char *api = strstr(url, "/api/3/action/");
-    api = api ? api : strstr(url, "/api/action/");
+    if (!api)
+        api = strstr(url, "/api/action/");
     return api && api < url + strcspn(url, "?#") ? fc_span(url, (size_t)(api - url))
                                                  : fc_span(NULL, 0);
 }

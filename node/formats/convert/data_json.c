@@ -181,7 +181,8 @@ static fc_rdf_id node_of(struct conversion *conv, const struct fc_json_view *rec
     if (list == &lists[DATASETS] &&
         fc_json_view_is_object(fc_json_map_find(map, record, "identifier"))) {
         const struct fc_rdf_term blank = fc_rdf_blank(fc_json_map_format(map, "data-json/%u", key));
-        map->err = map->err == FC_OK ? fc_rdf_intern(map->catalogue->rdf, &blank, &key) : map->err;
+        if (map->err == FC_OK)
+            map->err = fc_rdf_intern(map->catalogue->rdf, &blank, &key);
     }
     return key;
 }
@@ -221,7 +222,8 @@ static void link_record(void *ctx, fc_rdf_id subject, const char *property,
         fc_buf_append(&conv->embedded, &list_digit, 1);
         fc_json_view_write(other, &conv->embedded);
         fc_buf_append(&conv->embedded, "", 1);
-        map->err = map->err == FC_OK ? fc_buf_check(&conv->embedded) : map->err;
+        if (map->err == FC_OK)
+            map->err = fc_buf_check(&conv->embedded);
     }
 }
 
@@ -255,7 +257,8 @@ static fc_rdf_id add_record(struct conversion *conv, struct fc_span text, const 
     const struct list *list = list_for_type(fc_json_map_text(map, record, "@type"), from);
     const char *id = id_of(conv, record, embedded || from != &lists[DATASETS] ? list : NULL);
     const char *parent = fc_json_map_text(map, record, "isPartOf");
-    map->record = id ? id : map->record;
+    if (id)
+        map->record = id;
     if (!id && !fc_json_map_find(map, record, "title")) {
         fc_json_map_report(map, "the record is skipped: it has neither identifier nor title");
         map->catalogue->inventory.unidentified++;
@@ -323,8 +326,10 @@ static void add_nested(struct conversion *conv, struct fc_span text, unsigned de
         }
     }
     fc_buf_text(&description, "}");
-    conv->malformed_at = open && skim.broken ? skim.at : conv->malformed_at;
-    conv->map.err = conv->map.err == FC_OK ? fc_buf_check(&description) : conv->map.err;
+    if (open && skim.broken)
+        conv->malformed_at = skim.at;
+    if (conv->map.err == FC_OK)
+        conv->map.err = fc_buf_check(&description);
 
     if (conv->map.err == FC_OK && has_member(text, "title")) {
         fc_json_map_add(&conv->map, outer, FC_RDF_TYPE, FC_JSON_AS_IRI, FC_DCAT "Catalog");
@@ -367,7 +372,8 @@ static void add_items(struct conversion *conv, struct fc_span items, const struc
         add_item(conv, item, list, depth);
         fc_page_out(&resident, item.data);
     }
-    conv->malformed_at = open && skim.broken ? skim.at : conv->malformed_at;
+    if (open && skim.broken)
+        conv->malformed_at = skim.at;
 }
 
 /* Datasets come first, so that one keeps its key if a service has the same identifier. */

@@ -78,9 +78,11 @@ static void add_license(struct fc_json_map *map, fc_rdf_id subject, const char *
 {
     enum { NAME_BYTES = 100 };
     const char *text = fc_json_map_text(map, value, "url|@id|name|title|");
-    text = text ? text : text_of(map, value);
+    if (!text)
+        text = text_of(map, value);
     bool url = fc_ascii_begins(fc_span_str(text), "http") && !strchr(text, ' ');
-    text = url ? text : without_html(map, text);
+    if (!url)
+        text = without_html(map, text);
     if ((url || strlen(text) <= NAME_BYTES) && !strstr(text, "cio.gov/unknown-license"))
         fc_json_map_add(map, subject, property, FC_JSON_AS_LICENSE, text);
     else
@@ -171,7 +173,8 @@ static const char *spatial_text(struct fc_json_map *map, const struct fc_json_vi
     fc_json_view_write(corners ? corners : value, &json);
     const char *text =
         json.failed ? "" : fc_json_map_format(map, "%.*s", (int)json.len, (const char *)json.data);
-    map->err = json.failed ? FC_E_NOMEM : map->err;
+    if (json.failed)
+        map->err = FC_E_NOMEM;
     fc_buf_finish(&json);
     return text;
 }

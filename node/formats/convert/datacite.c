@@ -143,7 +143,8 @@ static void add_polygon(struct fc_xml_map *map, struct fc_xml_subject *subject,
                              fc_xml_text(*at, "pointLatitude"));
         fc_buf_text(&ring, first ? "," : "POLYGON((");
         fc_buf_text(&ring, last);
-        first = first ? first : last;
+        if (!first)
+            first = last;
     }
     if (first)
         fc_buf_text(&ring, strcmp(first, last) == 0 ? "))" : fc_xml_format(map, ",%s))", first));

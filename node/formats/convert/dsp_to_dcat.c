@@ -33,7 +33,8 @@ struct reader {
 
 static void keep_first_error(struct reader *reader, enum fc_err err)
 {
-    reader->err = reader->err == FC_OK ? err : reader->err;
+    if (reader->err == FC_OK)
+        reader->err = err;
 }
 
 const char *fc_offered_endpoint(const struct fc_json_value *service)
@@ -42,8 +43,10 @@ const char *fc_offered_endpoint(const struct fc_json_value *service)
     for (size_t i = 0; i < 2; i++) {
         const struct fc_json_value *value = fc_dsp_member(service, names[i]);
         const char *text = fc_json_as_text(value);
-        text = text ? text : fc_json_get_text(value, "@value");
-        text = text ? text : fc_json_get_text(value, "@id");
+        if (!text)
+            text = fc_json_get_text(value, "@value");
+        if (!text)
+            text = fc_json_get_text(value, "@id");
         if (text)
             return text;
     }

@@ -184,9 +184,9 @@ static struct statement *best_statement(struct run run, enum fc_property meaning
 static const char *value_of(const struct conversion *conv, struct run run, enum fc_property meaning)
 {
     const struct statement *found = best_statement(run, meaning);
-    return found && fc_rdf_kind(conv->rdf, found->triple.o) != FC_RDF_BLANK
-               ? text_of(conv->rdf, found->triple.o)
-               : NULL;
+    if (found && fc_rdf_kind(conv->rdf, found->triple.o) != FC_RDF_BLANK)
+        return text_of(conv->rdf, found->triple.o);
+    return NULL;
 }
 
 /* -- values ------------------------------------------------------------------------------------ */
@@ -201,8 +201,10 @@ static const char *simple_text(const struct conversion *conv, fc_rdf_id value,
     const struct run run = statements_of(conv, value);
     const char *text = form == FC_JSON_AS_TEXT ? value_of(conv, run, FC_PROP_TITLE)
                                                : value_of(conv, run, FC_PROP_URL);
-    text = text ? text : value_of(conv, run, FC_PROP_VALUE);
-    text = text ? text : value_of(conv, run, FC_PROP_TITLE);
+    if (!text)
+        text = value_of(conv, run, FC_PROP_VALUE);
+    if (!text)
+        text = value_of(conv, run, FC_PROP_TITLE);
     if (!text && kind != FC_RDF_BLANK)
         return text_of(conv->rdf, value);
     return text;

@@ -249,8 +249,9 @@ static const char *normalise_literal(enum fc_dcat_value kind, struct fc_span tex
         return is_decimal(text) ? FC_XSD "decimal" : NULL;
     if (kind == FC_DCAT_DURATION)
         return is_duration(start) ? FC_XSD "duration" : NULL;
-    return text.len % 2 == 0 && consists_of(text, "0123456789abcdefABCDEF") ? FC_XSD "hexBinary"
-                                                                            : NULL;
+    if (text.len % 2 == 0 && consists_of(text, "0123456789abcdefABCDEF"))
+        return FC_XSD "hexBinary";
+    return NULL;
 }
 
 /* Repairs an IRI that was written as a string literal. */

@@ -180,9 +180,9 @@ static enum fc_err read_certificate(const struct agent_adder *adder, const char 
         return FC_OK;
     *participant = member->id;
     enum fc_err err = fc_dcat_say_iri(agent, iri, FC_RDF_TYPE, FC_FOAF "Agent");
-    return err == FC_OK
-               ? fc_dcat_say_text(agent, iri, FC_FOAF "name", fc_span_str(member->name), NULL, NULL)
-               : err;
+    if (err != FC_OK)
+        return err;
+    return fc_dcat_say_text(agent, iri, FC_FOAF "name", fc_span_str(member->name), NULL, NULL);
 }
 
 static enum fc_err add_agent(struct agent_adder *adder, const char *iri)

@@ -11,7 +11,8 @@ enum fc_err fc_catalogue_add(struct fc_catalogue *catalogue, const char *name,
 {
     const struct fc_rdf_from from = {base, &catalogue->contexts, catalogue->lines};
     enum fc_err err = catalogue->rdf ? FC_OK : fc_rdf_create(&catalogue->rdf);
-    syntax = syntax ? syntax : fc_rdf_guess(name, bytes);
+    if (!syntax)
+        syntax = fc_rdf_guess(name, bytes);
     if (err == FC_OK && !syntax)
         err = FC_E_ARG;
     catalogue->odds.file = name;
@@ -46,7 +47,9 @@ enum fc_err fc_catalogue_close(struct fc_catalogue *catalogue)
     if (err == FC_OK)
         err = fc_dcat_unnamed(catalogue->rdf, &catalogue->generated);
     fc_dcat_pages_read(catalogue->rdf, &catalogue->pages);
-    return err == FC_OK ? fc_dcat_subcatalogues_to_entries(catalogue->rdf) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_dcat_subcatalogues_to_entries(catalogue->rdf);
 }
 
 bool fc_catalogue_lacks_context(const struct fc_catalogue *catalogue)

@@ -76,7 +76,8 @@ static void record_link(struct page_scan *scan, const struct fc_rdf_triple *trip
         scan->first_url = text_of(scan->rdf, triple->o);
     if (number > 0 && pages->page > 0 && number != pages->page)
         scan->has_several_pages = true;
-    pages->page = number > 0 ? number : pages->page;
+    if (number > 0)
+        pages->page = number;
     if (scan->missing[link] == FC_RDF_NONE &&
         !is_page_present(scan, triple->o, link == LINK_TREE_NODE))
         scan->missing[link] = triple->o;
@@ -119,7 +120,8 @@ static void scan_triple(struct page_scan *scan, const struct fc_rdf_triple *trip
     } else if (triple->p == scan->total &&
                !fc_rdf_has_type(rdf, triple->s, FC_DCAT "Dataset")) { /* not a dataset's total */
         uint64_t total = strtoull(text_of(rdf, triple->o), NULL, 10);
-        pages->total = total > pages->total ? total : pages->total;
+        if (total > pages->total)
+            pages->total = total;
     }
 }
 

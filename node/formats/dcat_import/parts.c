@@ -222,7 +222,9 @@ static enum fc_err begin_main(struct partitioner *state, const struct item *item
     free(text);
     if (err == FC_OK && len > scaled(state->split, MAIN_BYTES_MAX))
         err = FC_E_BOUND;
-    return err == FC_OK ? fc_part_words_collect(&state->words, state->main_graph, NULL, NULL) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_part_words_collect(&state->words, state->main_graph, NULL, NULL);
 }
 
 static bool is_not_word_list(void *ctx, const struct fc_rdf_triple *triple)
@@ -264,9 +266,9 @@ static enum fc_err describe_part(struct partitioner *state, struct fc_rdf *part,
     enum fc_err err = fc_dcat_say_iri(part, key, FC_RDF_TYPE, FC_DCAT "Dataset");
     if (err == FC_OK)
         err = fc_dcat_say_iri(part, key, FC_DCT "isPartOf", entry_iri(state));
-    return err == FC_OK
-               ? fc_dcat_say_text(part, key, FC_DCT "title", fc_span_str(title), NULL, "en")
-               : err;
+    if (err != FC_OK)
+        return err;
+    return fc_dcat_say_text(part, key, FC_DCT "title", fc_span_str(title), NULL, "en");
 }
 
 /* The entry must not appear openly licensed if a file in one of its parts is not. */
@@ -302,7 +304,9 @@ static enum fc_err list_part_in_main(struct partitioner *state, const struct fc_
                                NULL, NULL);
     if (err == FC_OK)
         err = add_closed_license(state, part, key);
-    return err == FC_OK ? fc_part_words_collect(&state->words, part, state->main_graph, key) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_part_words_collect(&state->words, part, state->main_graph, key);
 }
 
 /* Emits one part and lists it in the main document. Returns FC_E_BOUND if the part is too large. */
@@ -361,7 +365,9 @@ static enum fc_err emit_range(struct partitioner *state, size_t from, size_t to,
     while (middle < to && !(state->items[middle].sort_hash >> (63 - depth) & 1))
         middle++;
     enum fc_err err = emit_range(state, from, middle, depth + 1);
-    return err == FC_OK ? emit_range(state, middle, to, depth + 1) : err;
+    if (err != FC_OK)
+        return err;
+    return emit_range(state, middle, to, depth + 1);
 }
 
 static int leading_zeros(uint64_t hash)
@@ -414,7 +420,9 @@ static enum fc_err emit_all(struct partitioner *state)
 
     if (err == FC_OK)
         err = emit_range(state, main_count, state->count, 0);
-    return err == FC_OK ? emit_main(state) : err;
+    if (err != FC_OK)
+        return err;
+    return emit_main(state);
 }
 
 enum fc_err fc_dcat_parts_give(struct fc_dcat_cut *cut, fc_rdf_id entry,

@@ -30,7 +30,9 @@ static enum fc_err on_document(void *ctx, const char *iri, struct fc_span docume
     if (!fc_span_eq(key, splitting->key) && !fc_span_eq(fc_part_whole(key), splitting->key))
         return FC_E_FORMAT; /* a node of the document would become an entry of its own */
     enum fc_err err = read_document(splitting->result, document);
-    return err == FC_OK ? splitting->split->each(splitting->split->ctx, iri, document) : err;
+    if (err != FC_OK)
+        return err;
+    return splitting->split->each(splitting->split->ctx, iri, document);
 }
 
 static void on_failure(void *ctx, const char *name, const char *text)

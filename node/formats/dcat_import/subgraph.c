@@ -100,7 +100,9 @@ static enum fc_err copy_statement(struct fc_dcat_cut *cut, const struct fc_rdf_t
         return FC_OK;
     cut->bytes += o.text.len + STATEMENT_BYTES;
     enum fc_err err = cut->to ? fc_rdf_borrow(cut->to, cut->from, triple) : FC_OK;
-    return err == FC_OK ? enqueue_object(cut, triple, steps, stop_at_iris) : err;
+    if (err != FC_OK)
+        return err;
+    return enqueue_object(cut, triple, steps, stop_at_iris);
 }
 
 /* Copies the back links that point to this document's entry or distributions. Iterates over the run
@@ -150,13 +152,17 @@ static enum fc_err drain_queue(struct fc_dcat_cut *cut)
 enum fc_err fc_dcat_cut_node(struct fc_dcat_cut *cut, fc_rdf_id node)
 {
     enum fc_err err = enqueue(cut, node, 0);
-    return err == FC_OK ? drain_queue(cut) : err;
+    if (err != FC_OK)
+        return err;
+    return drain_queue(cut);
 }
 
 enum fc_err fc_dcat_cut_statement(struct fc_dcat_cut *cut, const struct fc_rdf_triple *triple)
 {
     enum fc_err err = copy_statement(cut, triple, 0, false);
-    return err == FC_OK ? drain_queue(cut) : err;
+    if (err != FC_OK)
+        return err;
+    return drain_queue(cut);
 }
 
 void fc_dcat_cut_next(struct fc_dcat_cut *cut)

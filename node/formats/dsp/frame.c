@@ -34,8 +34,9 @@ struct role {
 /* Returns the URL of the document's first context that could not be resolved, or NULL. */
 static const char *unknown_context(const struct framer *framer)
 {
-    return framer->statements->unknown_context_count > 0 ? framer->statements->unknown_contexts[0]
-                                                         : NULL;
+    if (framer->statements->unknown_context_count > 0)
+        return framer->statements->unknown_contexts[0];
+    return NULL;
 }
 
 /* Returns the message for a term that no known context defines. */
@@ -100,8 +101,9 @@ static const char *expand_string(struct framer *framer, const char *text)
 /* The IRI of a word in a policy that no context defines; NULL if it is not ODRL's. */
 static const char *odrl_iri(struct framer *framer, const char *word)
 {
-    return fc_dsp_vocabulary_is_odrl(word) ? fc_dsp_scratch_join(framer->scratch, FC_ODRL, word)
-                                           : NULL;
+    if (!fc_dsp_vocabulary_is_odrl(word))
+        return NULL;
+    return fc_dsp_scratch_join(framer->scratch, FC_ODRL, word);
 }
 
 /* Returns the IRI of a property or class, or NULL. In a policy without ODRL's context, Gaia-X's

@@ -71,5 +71,7 @@ enum fc_err fc_dsp_offer_id(struct fc_span key, struct fc_span says, const char 
         fc_buf_append(out, ":", 1);
         fc_dsp_upstream_part(own, out);
     }
-    return err == FC_OK ? fc_buf_check(out) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_buf_check(out);
 }

@@ -78,13 +78,15 @@ unsigned fc_dsp_levels(const struct fc_dsp_value *value)
     unsigned deepest = 0;
     for (const struct fc_dsp_value *item = value->items; item; item = item->next) {
         unsigned levels = fc_dsp_levels(item);
-        deepest = levels > deepest ? levels : deepest;
+        if (levels > deepest)
+            deepest = levels;
     }
     for (const struct fc_dsp_property *property = value->properties; property;
          property = property->next) {
         for (const struct fc_dsp_value *each = property->values; each; each = each->next) {
             unsigned levels = fc_dsp_levels(each);
-            deepest = levels > deepest ? levels : deepest;
+            if (levels > deepest)
+                deepest = levels;
         }
     }
     /* The value is an object, and its children may be in an array. */

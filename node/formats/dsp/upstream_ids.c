@@ -29,6 +29,7 @@ const char *fc_dsp_upstream_id(const struct fc_stmt_node *subject, struct fc_spa
 {
     const struct fc_stmt_value *uid = fc_stmt_values(subject, FC_ODRL "uid");
     bool has_one_uid = uid && !uid->next && uid->kind == FC_STMT_STRING && uid->text[0];
-    return has_one_uid && subject->id && fc_span_eq(fc_span_str(subject->id), key) ? uid->text
-                                                                                   : NULL;
+    if (has_one_uid && subject->id && fc_span_eq(fc_span_str(subject->id), key))
+        return uid->text;
+    return NULL;
 }

@@ -109,7 +109,8 @@ static char *member_name(const char *archive, struct archive_entry *entry)
 {
     const char *path = archive_entry_pathname(entry);
     char *name;
-    path = path ? path : archive_entry_pathname_utf8(entry);
+    if (!path)
+        path = archive_entry_pathname_utf8(entry);
     if (asprintf(&name, "%s/%.200s", archive, path ? path : "?") < 0)
         return NULL;
     char *member_path = name + strlen(archive);

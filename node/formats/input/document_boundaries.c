@@ -63,7 +63,8 @@ size_t fc_elements_value_end(struct fc_span text, size_t pos)
                 matching--;
             if (matching == 0 && c == ']')
                 return pos; /* closes an enclosing array */
-            depth = matching > 0 ? matching - 1 : depth;
+            if (matching > 0)
+                depth = matching - 1;
         }
         pos++;
         if (depth == 0)

@@ -29,11 +29,13 @@ static enum fc_err add_file(struct fc_shape_paths *out, struct fc_shape_file fil
 {
     struct fc_buf bytes = {0};
     file.name = fc_arena_copy(&out->memory, fc_span_str(file.name));
-    enum fc_err err =
-        file.name ? fc_file_read(file.name, FC_SHAPE_FILE_BYTES_MAX, &bytes) : FC_E_NOMEM;
+    enum fc_err err = FC_E_NOMEM;
+    if (file.name)
+        err = fc_file_read(file.name, FC_SHAPE_FILE_BYTES_MAX, &bytes);
     if (err == FC_OK) {
         file.bytes = fc_span(fc_arena_copy(&out->memory, fc_buf_span(&bytes)), bytes.len);
-        file.base = file.base ? file.base : file_url(out, file.name);
+        if (!file.base)
+            file.base = file_url(out, file.name);
         if (file.bytes.data && fc_list_room_of(out->files, out->count))
             out->files[out->count++] = file;
         else
@@ -55,7 +57,9 @@ static enum fc_err add_mapped(struct fc_shape_paths *out, const char *mapping)
     }
     const char *iri = fc_arena_copy(&out->memory, fc_span(mapping, (size_t)(equals - mapping)));
     const struct fc_shape_file file = {.name = equals + 1, .iri = iri, .optional = true};
-    return iri ? add_file(out, file) : FC_E_NOMEM;
+    if (!iri)
+        return FC_E_NOMEM;
+    return add_file(out, file);
 }
 
 static bool is_listed(const struct fc_shape_paths *out, const char *path)

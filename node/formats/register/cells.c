@@ -245,7 +245,8 @@ static void read_offers(struct fc_register_sheet *sheet, struct fc_register_plac
         const size_t len = next_key(&rest).len;
         if (len > 0)
             count++;
-        longest = len > longest ? len : longest;
+        if (len > longest)
+            longest = len;
     }
     if (count > FC_REGISTER_OFFERS_MAX || longest > FC_KEY_BYTES_MAX) {
         fc_register_sheet_report(sheet, at, FC_REGISTER_ERROR, "too_large",

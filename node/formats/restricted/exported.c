@@ -24,7 +24,9 @@ enum fc_err fc_exported_offer_write(const struct fc_exported_offer *exported, st
     enum fc_err err = fc_json_write(json, out);
     fc_json_destroy(json);
     fc_buf_append(out, "\n", 1);
-    return err == FC_OK ? fc_buf_check(out) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_buf_check(out);
 }
 
 static struct fc_span member_text(const struct fc_json_value *line, const char *name)

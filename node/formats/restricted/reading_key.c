@@ -25,8 +25,9 @@ enum fc_err fc_reading_key_entry_parse(struct fc_span document, struct fc_key *k
 {
     struct fc_arena arena = {0};
     const struct fc_json_view *jwk = NULL;
-    enum fc_err err =
-        document.len > 0 ? fc_json_view_read(&arena, document, NULL, &jwk, NULL) : FC_E_FORMAT;
+    enum fc_err err = FC_E_FORMAT;
+    if (document.len > 0)
+        err = fc_json_view_read(&arena, document, NULL, &jwk, NULL);
     bool valid = err == FC_OK && read_key(jwk, key);
     fc_arena_finish(&arena);
     if (!valid)

@@ -185,7 +185,8 @@ static bool patch_shared_licence(struct fc_sheet_reading *reading, const struct 
             continue;
         if (agreed && cell && strcmp(agreed->text, cell->text) != 0)
             return false;
-        agreed = agreed ? agreed : cell;
+        if (!agreed)
+            agreed = cell;
         has_inheriting_row = true;
     }
     if (has_inheriting_row)

@@ -105,7 +105,8 @@ enum fc_err fc_sheet_export_add(struct fc_sheet_export *export, const struct fc_
     const struct fc_sheet_text *texts = fc_sheet_show_entry(model);
     size_t row = 0;
     export->has_service |= fc_sheet_kind_of(model->subject) == FC_SHEET_SERVICE;
-    export->version = version > export->version ? version : export->version;
+    if (version > export->version)
+        export->version = version;
 
     fc_buf_clear(&export->token);
     fc_sheet_token_begin(model, texts, participant, &export->token);

@@ -280,7 +280,8 @@ enum fc_err fc_sheet_lay_out(struct fc_sheet_reading *reading)
         struct fc_sheet_layout *layout = &reading->layouts[i];
         if (is_chosen(reading, &book->worksheets[i]))
             counts[i] = fc_sheet_find_headings(book, i, &layout->heading_row, &layout->language);
-        max_count = counts[i] > max_count ? counts[i] : max_count;
+        if (counts[i] > max_count)
+            max_count = counts[i];
     }
     if (max_count == 0) {
         report_no_headings(reading);

@@ -159,7 +159,8 @@ static void mark_reached(struct fc_sheet_model *model)
     for (struct fc_sheet_node *node = model->nodes; node; node = node->next) {
         node->reached = node == model->subject || node->detached;
         node->queued = queue;
-        queue = node->reached ? node : queue;
+        if (node->reached)
+            queue = node;
     }
     while (queue) {
         const struct fc_sheet_node *node = queue;
@@ -346,7 +347,9 @@ static enum fc_err write_json(struct fc_sheet_model *model, struct fc_buf *out)
         err = fc_json_write(json, out);
     fc_json_destroy(json);
     fc_buf_append(out, "\n", 1);
-    return err == FC_OK ? fc_buf_check(out) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_buf_check(out);
 }
 
 enum fc_err fc_sheet_model_write(struct fc_sheet_model *model, struct fc_buf *out)

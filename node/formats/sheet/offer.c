@@ -192,5 +192,7 @@ enum fc_err fc_sheet_read_offer(struct fc_sheet_reading *reading,
         offer.document = fc_buf_span(&reading->document);
     if (offer.change == FC_SHEET_CHANGED)
         offer.field_count = reading->change_count;
-    return err == FC_OK ? reading->sink->offer(reading->sink->ctx, &offer) : err;
+    if (err != FC_OK)
+        return err;
+    return reading->sink->offer(reading->sink->ctx, &offer);
 }

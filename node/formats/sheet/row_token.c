@@ -112,7 +112,8 @@ static enum token_status find_token(struct fc_sheet_reading *reading,
             status = is_own ? TOKEN_OF_ANOTHER_KEY : TOKEN_NONE;
         if (intact && is_own)
             reading->exported = version;
-        best = status > best ? status : best;
+        if (status > best)
+            best = status;
     }
     return best;
 }

@@ -84,7 +84,8 @@ const char *fc_sheet_from_local(struct fc_sheet_model *model, enum fc_sheet_fiel
         return fc_sheet_service_value_from_local(model, field, item);
     const char *name = NULL,
                *iri = fc_sheet_listed_iri(model, &fc_sheet_fields[field], item, &name);
-    name = iri && !name ? fc_country_find(fc_span_str(iri)) : name;
+    if (iri && !name)
+        name = fc_country_find(fc_span_str(iri));
     return name ? name : item;
 }
 

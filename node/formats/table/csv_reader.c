@@ -157,7 +157,8 @@ static uint64_t score_rows(const struct fc_workbook *book, bool (*is_heading)(co
         for (size_t j = 0; j < book->row_count && (headings > 0 || row->width > 1); j++)
             same_width += book->rows[j].width == row->width;
         uint64_t score = headings << 32 | same_width << 16 | row->width;
-        best = score > best ? score : best;
+        if (score > best)
+            best = score;
     }
     return best;
 }

@@ -175,5 +175,7 @@ enum fc_err fc_table_writer_end(struct fc_table_writer *writer, size_t columns, 
         err = fc_package_write(parts, sizeof parts / sizeof parts[0], out);
     fc_buf_finish(&writer->body);
     fc_buf_finish(&writer->columns);
-    return err == FC_OK ? fc_buf_check(out) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_buf_check(out);
 }

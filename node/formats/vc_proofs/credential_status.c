@@ -191,8 +191,10 @@ enum fc_err fc_standing_check(const struct fc_standing_source *source, struct fc
     if (err != FC_OK)
         return err == FC_E_NOMEM ? err : FC_OK;
     struct fc_standing_lists *lists = fc_standing_create(source);
-    err = lists ? fc_standing_judge(lists, description.facts, description.fact_count, out)
-                : FC_E_NOMEM;
+    if (lists)
+        err = fc_standing_judge(lists, description.facts, description.fact_count, out);
+    else
+        err = FC_E_NOMEM;
     fc_standing_destroy(lists);
     fc_document_finish(&description);
     return err;

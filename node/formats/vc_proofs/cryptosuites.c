@@ -68,7 +68,9 @@ static enum fc_err strip_proofs(struct fc_proofs *verifier, const struct fc_json
     }
     *document = fc_json_edit_with(&verifier->arena, *document, "proof",
                                   fc_json_edit_list(&verifier->arena, previous, count));
-    return *document ? FC_OK : fc_arena_fault(&verifier->arena);
+    if (*document)
+        return FC_OK;
+    return fc_arena_fault(&verifier->arena);
 }
 
 /* -- hashes ------------------------------------------------------------------------------------ */
@@ -128,7 +130,9 @@ static enum fc_err apply_proof_context(struct fc_proofs *verifier, const struct 
             break;
     }
     *document = fc_json_edit_with(&verifier->arena, *document, "@context", wanted);
-    return *document ? FC_OK : fc_arena_fault(&verifier->arena);
+    if (*document)
+        return FC_OK;
+    return fc_arena_fault(&verifier->arena);
 }
 
 /* Appends the hash of a value's canonical form. The hash function used in canonicalisation also
@@ -167,7 +171,9 @@ static enum fc_err read_options(struct fc_proofs *verifier, const struct fc_suit
         return FC_E_FORMAT;
     if (suite->graph)
         *options = fc_json_edit_with(&verifier->arena, *options, "@context", context);
-    return *options ? FC_OK : fc_arena_fault(&verifier->arena);
+    if (*options)
+        return FC_OK;
+    return fc_arena_fault(&verifier->arena);
 }
 
 /* Canonicalising a large document is slow, so it is done once for all of its proofs. */
@@ -196,7 +202,9 @@ enum fc_err fc_suite_document_hash(struct fc_proofs *verifier, const struct fc_s
     enum fc_err err = strip_proofs(verifier, proof, &document);
     if (err == FC_OK && !suite->graph)
         err = apply_proof_context(verifier, proof, &document);
-    return err == FC_OK ? append_document_hash(verifier, suite, proof, document, sha384, out) : err;
+    if (err != FC_OK)
+        return err;
+    return append_document_hash(verifier, suite, proof, document, sha384, out);
 }
 
 enum fc_err fc_suite_signed_bytes(struct fc_proofs *verifier, const struct fc_suite *suite,
@@ -206,5 +214,7 @@ enum fc_err fc_suite_signed_bytes(struct fc_proofs *verifier, const struct fc_su
     enum fc_err err = read_options(verifier, suite, proof, &options);
     if (err == FC_OK)
         err = append_value_hash(verifier, suite, options, false, sha384, out);
-    return err == FC_OK ? fc_suite_document_hash(verifier, suite, proof, sha384, out) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_suite_document_hash(verifier, suite, proof, sha384, out);
 }

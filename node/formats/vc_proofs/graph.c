@@ -64,9 +64,10 @@ static enum fc_err add_statement(void *ctx, const struct fc_ld_statement *statem
     for (size_t i = 0; i < FC_LD_TERMS && err == FC_OK; i++)
         if (i != FC_LD_GRAPH || statement->parts[i]->term.text.len > 0)
             err = fc_rdf_intern(reader->rdf, &statement->parts[i]->term, &ids[i]);
-    return err == FC_OK ? fc_rdf_add_in(reader->rdf, ids[FC_LD_GRAPH], ids[FC_LD_SUBJECT],
-                                        ids[FC_LD_PREDICATE], ids[FC_LD_OBJECT])
-                        : err;
+    if (err != FC_OK)
+        return err;
+    return fc_rdf_add_in(reader->rdf, ids[FC_LD_GRAPH], ids[FC_LD_SUBJECT], ids[FC_LD_PREDICATE],
+                         ids[FC_LD_OBJECT]);
 }
 
 static enum fc_err read_statements(struct reader *reader, struct fc_span text,

@@ -297,7 +297,9 @@ static enum fc_err verify_all(struct fc_proofs *verifier, struct fc_credential *
         any_by_issuer = any_by_issuer || by_issuer;
     }
     require_issuer_proof(verifier, issuer, any_by_issuer, decisive_signer, out);
-    return verifier->starved ? fc_arena_fault(&verifier->arena) : FC_OK;
+    if (!verifier->starved)
+        return FC_OK;
+    return fc_arena_fault(&verifier->arena);
 }
 
 /* Returns false if there are too many proofs. */

@@ -102,9 +102,9 @@ static enum fc_err apply_change(struct job *job)
 
     if (job->adds)
         err = fc_colleague_add(job->home, &job->participant, &job->added, job->now_ms, job->token);
-    return err == FC_OK && job->removes
-               ? fc_colleague_remove(job->home, &job->participant, &job->removed)
-               : err;
+    if (err == FC_OK && job->removes)
+        return fc_colleague_remove(job->home, &job->participant, &job->removed);
+    return err;
 }
 
 static void run_job(void *arg)

@@ -21,7 +21,8 @@ static struct slot *slot_of(const struct fc_key *key)
     for (struct slot *slot = slots; slot < slots + FC_GOVERNORS_MAX; slot++) {
         if (fc_key_eq(&slot->key, key))
             return slot;
-        oldest = slot->empty_at_us < oldest->empty_at_us ? slot : oldest;
+        if (slot->empty_at_us < oldest->empty_at_us)
+            oldest = slot;
     }
     *oldest = (struct slot){.key = *key};
     return oldest;

@@ -309,8 +309,9 @@ static bool get_endpoints(struct fc_oidc *oidc, struct endpoints *out)
 static enum fc_err verify_signature(struct fc_oidc *oidc, const struct fc_jws *jws)
 {
     pthread_mutex_lock(&oidc->mutex);
-    enum fc_err err =
-        is_within(oidc->fetched_ms, USABLE_MS) ? fc_jws_verify(jws, &oidc->keys) : FC_E_IO;
+    enum fc_err err = FC_E_IO;
+    if (is_within(oidc->fetched_ms, USABLE_MS))
+        err = fc_jws_verify(jws, &oidc->keys);
     if (err != FC_OK && !is_within(oidc->tried_ms, RETRY_MS))
         err = FC_E_AGAIN;
     pthread_mutex_unlock(&oidc->mutex);
@@ -500,9 +501,9 @@ enum fc_err fc_oidc_redeem(struct fc_oidc *oidc, const struct fc_oidc_login *log
         fc_oidc_refresh(oidc);
 
     (void)snprintf(fault, FC_OIDC_FAULT_BYTES, "the identity provider cannot be reached");
-    enum fc_err err = get_endpoints(oidc, &endpoints)
-                          ? exchange_code(oidc, &endpoints, login, code, &tokens, fault)
-                          : FC_E_IO;
+    enum fc_err err = FC_E_IO;
+    if (get_endpoints(oidc, &endpoints))
+        err = exchange_code(oidc, &endpoints, login, code, &tokens, fault);
     if (err == FC_OK)
         err = check_id_token(oidc, fc_jws_text(tokens.json, "id_token"), login->nonce, &jws, fault);
     if (err == FC_OK) {

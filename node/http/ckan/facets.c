@@ -91,7 +91,8 @@ static enum fc_err count_facet_values(struct fc_ckan_request *request, const str
         if (facets & (1u << tally->facet))
             err = fc_subset_count(request->replica, index_facets[tally->facet], docs, add_value,
                                   tally);
-    tally->count = err == FC_OK ? tally->count : 0;
+    if (err != FC_OK)
+        tally->count = 0;
     return err;
 }
 
@@ -246,7 +247,8 @@ static void write_value(struct fc_ckan_request *request, const struct facet_valu
 static enum fc_err sort_values(struct fc_ckan_request *request, struct tally *tally, bool *reversed)
 {
     const char *sort = fc_ckan_text(request, "sort", 0);
-    sort = sort ? sort : "name";
+    if (!sort)
+        sort = "name";
     const struct fc_span field = fc_span(sort, strcspn(sort, " "));
     const struct fc_span direction = fc_ascii_trim(fc_span_str(sort + field.len));
     bool sorts_by_count = fc_ascii_eq(field, "package_count") || fc_ascii_eq(field, "packages");
@@ -308,13 +310,15 @@ enum fc_err fc_ckan_facet_list(struct fc_ckan_request *request)
         return FC_E_ARG;
     }
 
-    substring = substring ? substring : fc_ckan_text(request, "q", 0);
+    if (!substring)
+        substring = fc_ckan_text(request, "q", 0);
     enum fc_err err = count_facet_values(request, request->packages, 1u << facet, &tally);
     /* This also sets the folded titles that sorting needs. */
     if (err == FC_OK && (substring || fc_ckan_text(request, "sort", 0)))
         err = keep_containing(&tally, substring ? substring : "");
     const size_t total = tally.count;
-    err = err == FC_OK ? sort_values(request, &tally, &reversed) : err;
+    if (err == FC_OK)
+        err = sort_values(request, &tally, &reversed);
 
     fc_json_array(request->json, "result");
     for (size_t i = offset; err == FC_OK && i < total && (limit == 0 || i - offset < limit); i++) {

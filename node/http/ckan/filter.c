@@ -25,8 +25,10 @@ enum fc_err fc_ckan_packages(struct fc_replica *replica, struct fc_docs **docs)
     fc_query_init(&query);
     query.limit = 0;
     enum fc_err err = add_any_of_clause(&query, FC_QUERY_KIND, kinds);
-    err = err == FC_OK ? add_any_of_clause(&query, FC_QUERY_STATE, states) : err;
-    err = err == FC_OK ? fc_query_run_within(replica, &query, NULL, NULL, docs, &result) : err;
+    if (err == FC_OK)
+        err = add_any_of_clause(&query, FC_QUERY_STATE, states);
+    if (err == FC_OK)
+        err = fc_query_run_within(replica, &query, NULL, NULL, docs, &result);
     fc_query_result_destroy(result);
     return err;
 }
@@ -176,9 +178,10 @@ static enum fc_err keep_group(struct fc_ckan_request *request, const struct fc_s
     if (node->kind == FC_SOLR_PREFIX)
         return refuse_term(request, node, "a whole name from group_list");
     enum fc_err err = fc_subset_count(request->replica, FC_FACET_THEME, docs, find_group, &group);
-    return err == FC_OK ? fc_subset_keep_value(request->replica, FC_FACET_THEME,
-                                               fc_span_str(group.theme), false, docs)
-                        : err;
+    if (err != FC_OK)
+        return err;
+    return fc_subset_keep_value(request->replica, FC_FACET_THEME, fc_span_str(group.theme), false,
+                                docs);
 }
 
 static enum fc_err keep_facet_value(struct fc_ckan_request *request,
@@ -211,8 +214,8 @@ static enum fc_err keep_key_range(struct fc_ckan_request *request, struct fc_sho
 {
     struct fc_ckan_index index;
     enum fc_err err = fc_ckan_index_open(request->replica, &index);
-    err = err == FC_OK ? fc_key_order_keep_keys(&index.matches, low, high, FC_KEY_ORDER_FEW, docs)
-                       : err;
+    if (err == FC_OK)
+        err = fc_key_order_keep_keys(&index.matches, low, high, FC_KEY_ORDER_FEW, docs);
     fc_query_matches_close(&index.matches);
     return err;
 }
@@ -253,8 +256,11 @@ static enum fc_err keep_ids(struct fc_ckan_request *request, const struct fc_sol
     }
 
     enum fc_err err = keep_key_range(request, low, high, docs);
-    err = err == FC_OK ? drop_exclusive_bound(request, node->low, docs) : err;
-    return err == FC_OK ? drop_exclusive_bound(request, node->high, docs) : err;
+    if (err == FC_OK)
+        err = drop_exclusive_bound(request, node->low, docs);
+    if (err != FC_OK)
+        return err;
+    return drop_exclusive_bound(request, node->high, docs);
 }
 
 static enum fc_err keep_times(struct fc_ckan_request *request, const struct fc_solr_node *node,

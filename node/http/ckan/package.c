@@ -296,7 +296,8 @@ static void write_extras(struct writer *writer, const char *base)
     fc_buf_clear(&writer->text);
     fc_buf_format(&writer->text, "%s/v1/participants/%s/entries/%s", base,
                   fc_hex_of(&writer->package->participant), fc_hex_of(&writer->package->key_hash));
-    writer->err = writer->text.failed ? FC_E_NOMEM : writer->err;
+    if (writer->text.failed)
+        writer->err = FC_E_NOMEM;
     fc_ckan_extra_write(writer->json, "fedcat_document", fc_buf_span(&writer->text));
     fc_json_end(writer->json);
 }

@@ -140,7 +140,9 @@ static enum fc_err add_parameter(struct fc_ckan_request *request, struct fc_span
     if (!is_encoded_list)
         return add_json(request, copy, value);
     enum fc_err err = parse_json(request, value->text, &value);
-    return err == FC_OK ? add_json(request, copy, value) : err;
+    if (err != FC_OK)
+        return err;
+    return add_json(request, copy, value);
 }
 
 static enum fc_err read_form(struct fc_ckan_request *request, struct fc_span rest)
@@ -152,7 +154,8 @@ static enum fc_err read_form(struct fc_ckan_request *request, struct fc_span res
         fc_buf_clear(&name);
         fc_buf_clear(&value);
         err = fc_percent_decode(raw_name, true, &name);
-        err = err == FC_OK ? fc_percent_decode(raw_value, true, &value) : err;
+        if (err == FC_OK)
+            err = fc_percent_decode(raw_value, true, &value);
         if (err == FC_E_FORMAT) {
             err = fc_ckan_refuse(request, FC_CKAN_BAD_REQUEST, NULL,
                                  "A parameter has an invalid percent escape; write %% as %%25.");

@@ -202,7 +202,8 @@ static void run_action(struct fc_http_call *call)
     fc_json_bool(request->json, "success", true);
 
     enum fc_err err = needs_index ? fc_ckan_packages(request->replica, &request->packages) : FC_OK;
-    err = err == FC_OK ? request->action->run(request) : err;
+    if (err == FC_OK)
+        err = request->action->run(request);
 
     if (err == FC_E_AGAIN && request->ids)
         fc_http_pause(call, run_action);

@@ -238,16 +238,22 @@ static enum fc_err search_packages(struct fc_ckan_request *request, struct page 
 
     fc_json_object(request->json, "result");
     enum fc_err err = read_fields(request, page);
-    err = err == FC_OK ? apply_filters(request, docs) : err;
-    err = err == FC_OK ? apply_q(request, page, docs) : err;
-    err = err == FC_OK ? read_sort(request, page) : err;
-    err = err == FC_OK ? fc_ckan_facets(request, docs) : err;
-    err = err == FC_OK ? select_page(request, docs, page) : err;
+    if (err == FC_OK)
+        err = apply_filters(request, docs);
+    if (err == FC_OK)
+        err = apply_q(request, page, docs);
+    if (err == FC_OK)
+        err = read_sort(request, page);
+    if (err == FC_OK)
+        err = fc_ckan_facets(request, docs);
+    if (err == FC_OK)
+        err = select_page(request, docs, page);
 
     fc_json_uint(request->json, "count", fc_docs_count(docs));
     fc_json_text(request->json, "sort", sort ? sort : "score desc, metadata_modified desc");
     fc_json_array(request->json, "results");
-    err = err == FC_OK ? write_packages(request, NULL, page) : err;
+    if (err == FC_OK)
+        err = write_packages(request, NULL, page);
     fc_json_end(request->json);
     fc_json_end(request->json);
     return err;
@@ -256,17 +262,21 @@ static enum fc_err search_packages(struct fc_ckan_request *request, struct page 
 static enum fc_err show_package(struct fc_ckan_request *request, struct page *page)
 {
     const char *text = fc_ckan_text(request, "id", 0);
-    text = text ? text : fc_ckan_text(request, "name_or_id", 0);
+    if (!text)
+        text = fc_ckan_text(request, "name_or_id", 0);
     if (!text)
         return fc_ckan_refuse(request, FC_CKAN_VALIDATION, "id", "Missing value");
     page->rows = 1;
     enum fc_err err = fc_ckan_filter_id(request, text, request->packages);
-    err = err == FC_OK ? select_page(request, request->packages, page) : err;
+    if (err == FC_OK)
+        err = select_page(request, request->packages, page);
     if (err == FC_OK && page->count == 0) {
         return fc_ckan_refuse(request, FC_CKAN_NOT_FOUND, NULL,
                               "Not found. The id is a UUID, as package_search returns it.");
     }
-    return err == FC_OK ? write_packages(request, "result", page) : err;
+    if (err != FC_OK)
+        return err;
+    return write_packages(request, "result", page);
 }
 
 /* A resource's id is a hash, so the scanner builds an index of them when one is first asked for. */
@@ -305,8 +315,9 @@ static enum fc_err show_resource(struct fc_ckan_request *request, struct page *p
     if (!text)
         return fc_ckan_refuse(request, FC_CKAN_VALIDATION, "id", "Missing value");
 
-    enum fc_err err =
-        fc_ckan_id_read(text, &id) ? locate_resource(request, id, &entry) : FC_E_MISSING;
+    enum fc_err err = FC_E_MISSING;
+    if (fc_ckan_id_read(text, &id))
+        err = locate_resource(request, id, &entry);
     if (err == FC_OK) {
         package->participant = entry.participant;
         fc_put_be64(package->key_hash.b, entry.key);
@@ -315,7 +326,8 @@ static enum fc_err show_resource(struct fc_ckan_request *request, struct page *p
     }
 
     page->rows = 1;
-    err = err == FC_OK ? select_page(request, request->packages, page) : err;
+    if (err == FC_OK)
+        err = select_page(request, request->packages, page);
     if (err == FC_OK && page->count > 0)
         err = fc_ckan_resource_write(request->json, "result", request->replica, package, id);
     if (err == FC_E_MISSING || (err == FC_OK && page->count == 0))
@@ -334,7 +346,8 @@ static enum fc_err write_recent(struct fc_ckan_request *request, const char *key
     page->order = (struct fc_key_order){.by_time = true, .descending = true};
     enum fc_err err = select_page(request, request->packages, page);
     fc_json_array(request->json, key);
-    err = err == FC_OK ? write_packages(request, NULL, page) : err;
+    if (err == FC_OK)
+        err = write_packages(request, NULL, page);
     fc_json_end(request->json);
     free(page);
     return err;
@@ -399,7 +412,8 @@ enum fc_err fc_ckan_facet_show(struct fc_ckan_request *request)
         return FC_E_ARG;
     fc_json_object(request->json, "result");
     enum fc_err err = fc_ckan_value_show(request, facet);
-    err = err == FC_OK && with_packages ? write_recent(request, "packages", 0, rows) : err;
+    if (err == FC_OK && with_packages)
+        err = write_recent(request, "packages", 0, rows);
     fc_json_end(request->json);
     return err;
 }

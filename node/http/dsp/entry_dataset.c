@@ -107,7 +107,7 @@ enum fc_err fc_dsp_look_at(const struct fc_dsp_look *options, const struct fc_ha
     enum fc_err err = fc_replica_content(options->replica, participant, &entry->key_hash, content);
     if (err == FC_E_MISSING || err == FC_E_WITHHELD || err == FC_E_CORRUPT)
         return FC_OK; /* one damaged entry must not fail the rest */
-    return err == FC_OK
-               ? fc_dsp_look_into(options, participant, entry, fc_buf_span(content), out, outcome)
-               : err;
+    if (err != FC_OK)
+        return err;
+    return fc_dsp_look_into(options, participant, entry, fc_buf_span(content), out, outcome);
 }

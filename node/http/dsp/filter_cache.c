@@ -184,7 +184,8 @@ static enum fc_err apply_feed_changes(struct fc_dsp_tally *tally, struct fc_repl
     }
 
     enum fc_err err = invalidate_changed(tally, replica, false, &referred);
-    err = err == FC_OK ? invalidate_changed(tally, replica, true, &referred) : err;
+    if (err == FC_OK)
+        err = invalidate_changed(tally, replica, true, &referred);
     if (err == FC_OK && now->missing > 0)
         err = fc_derived_source_missing(replica, (uint32_t)now->generation, invalidate_missing,
                                         tally);
@@ -231,7 +232,8 @@ enum fc_err fc_dsp_tallies_use(struct fc_dsp_tallies *tallies, struct fc_replica
             slot = candidate;
             break;
         }
-        slot = candidate->last_use < slot->last_use ? candidate : slot;
+        if (candidate->last_use < slot->last_use)
+            slot = candidate;
     }
 
     if (!fc_hash_eq(&slot->hash, filter)) {

@@ -17,7 +17,8 @@ static const char *text_of(const struct fc_json_value *value)
 {
     value = fc_dsp_item(value, 0);
     const char *text = fc_json_as_text(value);
-    text = text ? text : fc_json_get_text(value, "@id");
+    if (!text)
+        text = fc_json_get_text(value, "@id");
     return text ? text : fc_json_get_text(value, "@value");
 }
 

@@ -30,7 +30,8 @@ static void index_form(void *ctx, uint64_t form)
 {
     struct indexer *indexer = ctx;
     enum fc_err err = fc_name_index_add(indexer->index, form, &indexer->entry->key_hash);
-    indexer->err = indexer->err == FC_OK ? err : indexer->err;
+    if (indexer->err == FC_OK)
+        indexer->err = err;
 }
 
 static bool index_policy(void *ctx, const struct fc_entry *entry, const char *policy, bool kept)

@@ -236,7 +236,8 @@ static uint64_t last_arrival_ms(const struct feed *feed)
         if (fc_replica_news_arrival(feed->replica, &hit->participant, hit->version, &arrival) ==
             FC_OK)
             at_ms = arrival.accepted_ms;
-        last_ms = at_ms > last_ms ? at_ms : last_ms;
+        if (at_ms > last_ms)
+            last_ms = at_ms;
     }
     return last_ms;
 }

@@ -48,7 +48,9 @@ static enum fc_err open_index(struct lookup *lookup)
         if (err == FC_OK)
             err = fc_query_term(query, FC_QUERY_PARTICIPANT, FC_QUERY_EQUAL, fc_span_str(id));
     }
-    return err == FC_OK ? fc_query_matches_open(lookup->replica, query, &lookup->matches) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_query_matches_open(lookup->replica, query, &lookup->matches);
 }
 
 /* Whether the content that was read has the identifier, and not only the same short hash. */
@@ -121,9 +123,11 @@ static enum fc_err run_lookup(struct lookup *lookup, enum fc_column column, cons
         err = docs[i] ? FC_OK : FC_E_NOMEM;
     }
 
-    err = err == FC_OK ? fc_identifiers_find(&lookup->matches, column, values, count, docs) : err;
+    if (err == FC_OK)
+        err = fc_identifiers_find(&lookup->matches, column, values, count, docs);
     for (size_t i = 0; docs && i < count; i++) {
-        err = err == FC_OK ? verify_candidates(lookup, i, docs[i]) : err;
+        if (err == FC_OK)
+            err = verify_candidates(lookup, i, docs[i]);
         truncated = truncated || fc_docs_count(docs[i]) > FC_ASSETS_FOUND_MAX;
         fc_docs_destroy(docs[i]);
     }

@@ -179,7 +179,9 @@ static enum fc_err visit_document(struct walker *walker, const struct fc_query_d
                            &entry);
     if (err == FC_E_MISSING)
         return skip_entry(walker);
-    return err == FC_OK ? take_if_exported(walker, &entry) : err;
+    if (err != FC_OK)
+        return err;
+    return take_if_exported(walker, &entry);
 }
 
 static enum fc_err walk_by_arrival(struct walker *walker)
@@ -215,9 +217,9 @@ enum fc_err fc_dcat_selection_walk(const struct fc_dcat_selection *selection,
                                    struct fc_replica *replica, struct fc_dcat_walk *walk)
 {
     struct walker walker = {.selection = selection, .replica = replica, .walk = walk};
-    enum fc_err err = selection->query
-                          ? fc_query_matches_open(replica, selection->query, &walker.matches)
-                          : FC_OK;
+    enum fc_err err = FC_OK;
+    if (selection->query)
+        err = fc_query_matches_open(replica, selection->query, &walker.matches);
     if (err != FC_OK)
         return err;
 

@@ -79,8 +79,10 @@ enum fc_err fc_entry_count_whole(struct fc_replica *replica, unsigned statuses, 
 {
     struct withheld withheld = {.replica = replica, .statuses = statuses};
     enum fc_err err = fc_replica_feeds(replica, require_all_contents, NULL);
-    err = err == FC_OK ? fc_entry_count(replica, statuses, count) : err;
-    err = err == FC_OK ? fc_replica_taken_down(replica, collect_withheld, &withheld) : err;
+    if (err == FC_OK)
+        err = fc_entry_count(replica, statuses, count);
+    if (err == FC_OK)
+        err = fc_replica_taken_down(replica, collect_withheld, &withheld);
     if (err == FC_OK) {
         const size_t distinct = fc_sort_unique(withheld.ids.data, withheld.ids.len / ENTRY_ID_BYTES,
                                                ENTRY_ID_BYTES, compare_ids);

@@ -185,9 +185,9 @@ static enum fc_err add_child_links(struct page *page)
         fc_activity_deletions_kept(page->replica, fc_http_now_ms(page->call) * 1000, &seconds);
     if (err == FC_OK)
         err = fc_ldes_say_retention(&page->stream, seconds);
-    return err == FC_OK
-               ? fc_activity_ranges(page->replica, FC_ACTIVITY_VOLUME, NULL, add_child_link, page)
-               : err;
+    if (err != FC_OK)
+        return err;
+    return fc_activity_ranges(page->replica, FC_ACTIVITY_VOLUME, NULL, add_child_link, page);
 }
 
 /* -- ETags ------------------------------------------------------------------------------------- */

@@ -86,7 +86,8 @@ static enum fc_err run_slice(struct fc_scanner *scanner, struct fc_scanner_task 
 {
     struct fc_replica *replica;
     enum fc_err err = scanner->reader ? FC_OK : fc_reader_open(scanner->readers, &scanner->reader);
-    err = err == FC_OK ? fc_reader_begin(scanner->reader, &replica) : err;
+    if (err == FC_OK)
+        err = fc_reader_begin(scanner->reader, &replica);
     if (err == FC_OK) {
         err = task->step(task, replica, &scanner->cache, fc_clock_mono_us() + SLICE_US);
         fc_reader_end(scanner->reader);
@@ -143,7 +144,8 @@ static struct fc_scanner_task **claim_slot(struct fc_scanner *scanner)
         const struct fc_scanner_task *task = scanner->tasks[i];
         if (!task)
             return &scanner->tasks[i];
-        released = task->released && task != scanner->running ? &scanner->tasks[i] : released;
+        if (task->released && task != scanner->running)
+            released = &scanner->tasks[i];
     }
     if (released)
         (*released)->destroy(*released);

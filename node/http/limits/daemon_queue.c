@@ -153,7 +153,8 @@ static struct fc_http_queued *pop(struct fc_http_queue *queue)
     struct fc_http_queued *item = queue->first;
     if (item) {
         queue->first = item->next;
-        queue->tail = queue->first ? queue->tail : &queue->first;
+        if (!queue->first)
+            queue->tail = &queue->first;
         queue->count--;
         queue->bytes -= item->request.len;
     }

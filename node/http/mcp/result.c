@@ -148,7 +148,8 @@ static const char *choose_language(const struct fc_mcp_result *result,
             const char *language = language_of(fc_json_at(list, i));
             if (language && result->languages[k] && same_language(language, result->languages[k]))
                 return language;
-            first = first ? first : language;
+            if (!first)
+                first = language;
         }
     }
     return first;

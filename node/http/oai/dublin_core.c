@@ -180,5 +180,7 @@ enum fc_err fc_pmh_write_dublin_core(struct fc_replica *replica, const struct fc
     fc_markup(out, NULL, "</oai_dc:dc>\n");
     fc_hash_map_finish(&writer.seen);
     free(key);
-    return err == FC_OK ? fc_buf_check(out) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_buf_check(out);
 }

@@ -58,7 +58,9 @@ enum fc_err fc_pmh_write_header(struct fc_pmh_records *records, const struct fc_
     enum fc_err err = find_shown_version(records, activity, &version);
     if (err == FC_OK)
         put_header(activity, version == 0, out);
-    return err == FC_OK ? fc_buf_check(out) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_buf_check(out);
 }
 
 /* Wraps the export's look-ups of other entries while it describes `entry`. */
@@ -111,7 +113,9 @@ static enum fc_err export_rdf_xml(struct fc_dcat_http_others *others, const char
     fc_buf_append(out, piece.text.data, piece.text.len);
     fc_buf_append(out, FC_RDF_XML_CLOSE, strlen(FC_RDF_XML_CLOSE));
     fc_dcat_piece_finish(&piece);
-    return err == FC_OK ? fc_buf_check(out) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_buf_check(out);
 }
 
 /* Writes the dcat_ap format. Harvesters store records separately, so each is an export of its
@@ -132,7 +136,8 @@ static enum fc_err put_dcat(struct fc_pmh_records *records, struct fc_dcat_entry
         return err;
 
     uint64_t signed_ms = fc_feed_times_of(&records->times, entry->version);
-    entry->signed_ms = signed_ms ? signed_ms : entry->signed_ms;
+    if (signed_ms)
+        entry->signed_ms = signed_ms;
     if (fc_ledger_participant(fc_replica_ledger(records->replica), &entry->participant,
                               &participant) == FC_OK) {
         entry->participant_name = participant.certificate->certificate.name;
@@ -168,5 +173,7 @@ enum fc_err fc_pmh_write_record(struct fc_pmh_records *records, const struct fc_
         fc_markup(out, NULL, "</metadata>");
     }
     fc_markup(out, NULL, "</record>\n");
-    return err == FC_OK ? fc_buf_check(out) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_buf_check(out);
 }

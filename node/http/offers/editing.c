@@ -40,7 +40,9 @@ static enum fc_err context_of_rules(void *ctx, const struct fc_hash *publisher, 
                                     struct fc_buf *content)
 {
     (void)publisher;
-    return ctx ? fc_ruleset_context(ctx, url, content) : FC_E_MISSING;
+    if (!ctx)
+        return FC_E_MISSING;
+    return fc_ruleset_context(ctx, url, content);
 }
 
 /* Writes the text and its outline. Returns why it cannot be edited, or NULL. */
@@ -133,7 +135,8 @@ static bool read_entry(struct fc_http_call *call, const struct fc_hash *particip
     if (err == FC_OK && job->entry.state == FC_CONTENT_PRESENT &&
         !fc_replica_hidden(replica, participant, job->entry.version)) {
         err = fc_replica_content(replica, participant, &key_hash, &job->content);
-        err = err == FC_E_WITHHELD ? FC_OK : err;
+        if (err == FC_E_WITHHELD)
+            err = FC_OK;
     } else if (err == FC_E_MISSING && feed.readable) {
         err = read_restricted(&feed, &key_hash, job);
     }

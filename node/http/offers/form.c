@@ -163,7 +163,8 @@ static void fields_json(struct fc_json *json, const struct fc_form_source *sourc
     for (size_t i = 0; i < built_in->count; i++) {
         const struct fc_shacl_field *field = &built_in->items[i];
         const struct fc_shacl_field *from_rules = find_field(of_shape, field->predicate);
-        from_rules = from_rules ? from_rules : find_field(of_class, field->predicate);
+        if (!from_rules)
+            from_rules = find_field(of_class, field->predicate);
         const struct fc_shacl_field merged = from_rules ? merge_fields(*from_rules, field) : *field;
         field_json(json, source, &merged, from_rules ? NULL : class_iri);
     }

@@ -263,7 +263,8 @@ static enum fc_err fetch_slice(struct upload *upload, const struct fc_own_feed *
     }
     while (err == FC_OK && plan->fetched < plan->entry_count) {
         err = fc_sheet_plan_fetch(plan, feed);
-        err = err == FC_OK && fc_clock_mono_us() > slice.until_us ? FC_E_AGAIN : err;
+        if (err == FC_OK && fc_clock_mono_us() > slice.until_us)
+            err = FC_E_AGAIN;
     }
     return err;
 }

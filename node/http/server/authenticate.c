@@ -37,9 +37,9 @@ enum fc_err fc_http_access_start(struct fc_http *http, struct fc_error *fault)
     const struct fc_http_setup *setup = &http->setup;
     const struct fc_config_sign_in *config = &setup->config->sign_in;
     http->oidc_settings = hash_settings(&config->oidc);
-    enum fc_err err = config->oidc.issuer ? fc_oidc_create(&config->oidc, setup->home, setup->log,
-                                                           &http->oidc, fault)
-                                          : FC_OK;
+    enum fc_err err = FC_OK;
+    if (config->oidc.issuer)
+        err = fc_oidc_create(&config->oidc, setup->home, setup->log, &http->oidc, fault);
     if (err != FC_OK)
         return err;
 
@@ -218,9 +218,9 @@ enum fc_err fc_http_start_session(struct fc_http_call *call, const struct fc_web
     call->identity.caller.session = true;
     call->identity.session_secret = secret;
     call->audit.signs_in = true;
-    return complete_identity(call, FC_IDENTITY_VALID)->state == FC_IDENTITY_VALID
-               ? FC_OK
-               : call->identity.err;
+    if (complete_identity(call, FC_IDENTITY_VALID)->state == FC_IDENTITY_VALID)
+        return FC_OK;
+    return call->identity.err;
 }
 
 const struct fc_caller *fc_http_caller(struct fc_http_call *call)

@@ -40,7 +40,9 @@ enum fc_err fc_http_limits_start(struct fc_http *http)
         err = fc_http_rate_create(&rate, &http->rate);
     if (err == FC_OK)
         err = fc_memory_create(&http->memory);
-    return err == FC_OK ? fc_http_rate_create(&share, &http->share) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_http_rate_create(&share, &http->share);
 }
 
 bool fc_http_check_rate(struct fc_http_call *call)

@@ -87,9 +87,9 @@ enum fc_err fc_readable_encrypted(const struct fc_readable *readable, struct fc_
 {
     struct fc_hash outer_hash;
     enum fc_err err = fc_opened_outer(from, readable->replica, participant, key_hash, &outer_hash);
-    return err == FC_OK
-               ? fc_replica_entry(readable->replica, participant, &outer_hash, entry_buf, encrypted)
-               : err;
+    if (err != FC_OK)
+        return err;
+    return fc_replica_entry(readable->replica, participant, &outer_hash, entry_buf, encrypted);
 }
 
 bool fc_readable_decrypted(const struct fc_readable *readable, const struct fc_hash *participant,

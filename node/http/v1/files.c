@@ -94,9 +94,9 @@ static enum fc_err read_content(struct fc_http_call *call, struct request *reque
     if (err == FC_OK && fc_replica_hidden(replica, &request->participant, entry.version))
         err = FC_E_MISSING;
     fc_buf_finish(&entry_buf);
-    return err == FC_OK ? fc_replica_content(request->from, &request->participant,
-                                             &request->key_hash, content)
-                        : err;
+    if (err != FC_OK)
+        return err;
+    return fc_replica_content(request->from, &request->participant, &request->key_hash, content);
 }
 
 static enum fc_err write_files(struct fc_json *json, const struct request *request,

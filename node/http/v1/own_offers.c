@@ -72,8 +72,9 @@ enum fc_err fc_own_feed_entry(const struct fc_own_feed *feed, const struct fc_ha
     *found = (struct fc_own_offer){.stored = *key_hash};
     enum fc_err err =
         fc_replica_entry(feed->replica, &feed->participant, key_hash, storage, &found->entry.entry);
-    return err == FC_E_MISSING && feed->readable ? fc_own_feed_offer(feed, key_hash, storage, found)
-                                                 : err;
+    if (err == FC_E_MISSING && feed->readable)
+        return fc_own_feed_offer(feed, key_hash, storage, found);
+    return err;
 }
 
 enum fc_err fc_own_feed_offers(const struct fc_own_feed *feed, const struct fc_hash *after,
@@ -115,7 +116,9 @@ enum fc_err fc_own_feed_export(const struct fc_own_feed *feed, struct fc_own_exp
     struct fc_unpack in;
     fc_own_export_ask(export, &arguments);
     enum fc_err err = query_service(feed, FC_VERB_OWN_EXPORT, &arguments, storage, &in);
-    return err == FC_OK ? fc_own_export_take(export, &in) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_own_export_take(export, &in);
 }
 
 enum fc_err fc_own_feed_groups(const struct fc_own_feed *feed,

@@ -107,12 +107,16 @@ enum fc_err fc_xfsc_by_id(struct fc_replica *replica, struct fc_span id,
     enum fc_err err = FC_OK;
     if (first) {
         err = fc_replica_entry(replica, first, &key_hash, &entry_buf, &entry);
-        err = err == FC_OK ? report_holder(&lookup, first, &entry) : err;
-        err = err == FC_E_MISSING ? FC_OK : err;
+        if (err == FC_OK)
+            err = report_holder(&lookup, first, &entry);
+        if (err == FC_E_MISSING)
+            err = FC_OK;
     }
     fc_buf_finish(&entry_buf);
     lookup.others = true;
-    return err == FC_OK ? fc_precedence_holders(replica, &key_hash, report_holder, &lookup) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_precedence_holders(replica, &key_hash, report_holder, &lookup);
 }
 
 /* -- result order ------------------------------------------------------------------------------ */
@@ -207,7 +211,8 @@ static enum fc_err report_matches(const struct match_list *match_list, unsigned 
             fc_buf_clear(&entry_buf);
             err = fc_replica_entry(match_list->replica, participant, &match->key_hash, &entry_buf,
                                    &entry);
-            err = err == FC_OK ? each(ctx, participant, &entry) : err;
+            if (err == FC_OK)
+                err = each(ctx, participant, &entry);
         }
     }
     fc_buf_finish(&entry_buf);
@@ -231,7 +236,8 @@ static enum fc_err collect_about(struct match_list *match_list, enum publishers 
             err = fc_asset_index_subject(match_list->replica, match_list->id, &participant.id,
                                          add_match, match_list);
             truncated = truncated || err == FC_E_BOUND;
-            err = err == FC_E_BOUND ? FC_OK : err;
+            if (err == FC_E_BOUND)
+                err = FC_OK;
         }
     }
 
@@ -254,7 +260,8 @@ static enum fc_err report_about(const struct match_list *search, enum publishers
     enum fc_err err = collect_about(&about, publishers);
     if (err == FC_OK || err == FC_E_BOUND) {
         enum fc_err report_err = report_matches(&about, ALL_CATEGORIES, publishers, each, ctx);
-        err = report_err == FC_OK ? err : report_err;
+        if (report_err != FC_OK)
+            err = report_err;
     }
     free(about.items);
     return err;
@@ -277,7 +284,8 @@ enum fc_err fc_xfsc_called(struct fc_replica *replica, struct fc_span id,
     if (err == FC_OK)
         err = collect_about(&about, ANYONE);
     bool truncated = err == FC_E_BOUND;
-    err = truncated ? FC_OK : err;
+    if (truncated)
+        err = FC_OK;
 
     for (enum publishers publishers = PREFERRED; publishers <= OTHERS && err == FC_OK;
          publishers++) {

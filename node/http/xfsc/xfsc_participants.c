@@ -117,8 +117,9 @@ static void load_description(const struct fc_participant *participant,
     bool has_entry = fc_replica_entry(description->replica, &participant->id, &key_hash, &entry_buf,
                                       &entry) == FC_OK;
 
-    enum fc_err err =
-        has_entry ? consider_credential(description, &participant->id, &entry) : FC_OK;
+    enum fc_err err = FC_OK;
+    if (has_entry)
+        err = consider_credential(description, &participant->id, &entry);
     if (err == FC_OK && description->key.len == 0)
         err = search_credentials(description, &participant->id, id);
     if (description->key.len == 0 && has_entry &&

@@ -98,7 +98,9 @@ static enum fc_err write_turtle(struct fc_rdf *graph, struct fc_buf *out)
     if (err == FC_OK)
         fc_buf_append(out, text, len);
     free(text);
-    return err == FC_OK ? fc_buf_check(out) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_buf_check(out);
 }
 
 /* Runs on a job thread. */

@@ -39,7 +39,8 @@ static enum fc_err load_first_match(void *ctx, const struct fc_hash *participant
     if (err == FC_OK)
         err = fc_xfsc_history_read(requested->replica, participant, entry, &requested->history);
     fc_buf_append(&requested->key, entry->key.data, entry->key.len);
-    err = err == FC_OK ? fc_buf_check(&requested->key) : err;
+    if (err == FC_OK)
+        err = fc_buf_check(&requested->key);
     requested->asset.entry.key = fc_buf_span(&requested->key);
     requested->participant = *participant;
     requested->found = err == FC_OK;

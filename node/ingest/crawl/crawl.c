@@ -54,7 +54,9 @@ static enum fc_err reuse_resumed(struct fc_crawl_page *page, const struct fc_cra
     page->file = resumed->file;
     page->fresh = true;
     enum fc_err err = fc_page_list_copy(page, resumed->type, resumed->etag, resumed->modified);
-    return err == FC_OK ? copy_links(page, resumed) : err;
+    if (err != FC_OK)
+        return err;
+    return copy_links(page, resumed);
 }
 
 /* Reuses an unchanged page, and its body if the source keeps bodies. */
@@ -64,7 +66,9 @@ static enum fc_err reuse_previous(const struct crawler *crawler, struct fc_crawl
     page->file = crawler->crawl->keeps ? previous->file : 0;
     page->final = previous->final;
     enum fc_err err = fc_page_list_copy(page, previous->type, previous->etag, previous->modified);
-    return err == FC_OK ? copy_links(page, previous) : err;
+    if (err != FC_OK)
+        return err;
+    return copy_links(page, previous);
 }
 
 /* Examines a newly received body, and keeps it if it is a valid page. */
@@ -153,9 +157,9 @@ static enum fc_err queue_page(struct crawler *crawler, const char *url)
         crawler->documents++;
     crawl->keeps = crawl->keeps || listed;
     enum fc_err err = fc_page_list_add(&crawl->pages, &crawl->count, &crawl->cap, url);
-    return err == FC_OK
-               ? fc_hash_map_add(&crawler->queued_urls, fc_span(&digest, sizeof digest), NULL, 0)
-               : err;
+    if (err != FC_OK)
+        return err;
+    return fc_hash_map_add(&crawler->queued_urls, fc_span(&digest, sizeof digest), NULL, 0);
 }
 
 /* Queues the pages that follow one, unless it ends a long chain without new entries. */
@@ -223,7 +227,9 @@ static enum fc_err fall_back_to_stored(struct crawler *crawler, struct fc_crawl_
     const struct fc_crawl_page *previous = fc_page_list_find(&crawler->previous, page->url);
     page->lost = !previous || !fc_page_file_is(crawler->setup->folder, previous->file);
     page->erased = page->lost && previous && (previous->file > 0 || previous->erased);
-    return page->lost ? FC_OK : reuse_previous(crawler, page, previous);
+    if (page->lost)
+        return FC_OK;
+    return reuse_previous(crawler, page, previous);
 }
 
 /* A page that a retention policy removed counts as empty (LDES, "410 Gone"). That deletes none of
@@ -233,7 +239,9 @@ static enum fc_err handle_expired(struct crawler *crawler, size_t index)
     enum fc_err err = fall_back_to_stored(crawler, &crawler->crawl->pages[index]);
     crawler->crawl->pages[index].erased = false;
     const struct fc_crawl_page page = crawler->crawl->pages[index];
-    return err == FC_OK ? queue_links(crawler, &page) : err;
+    if (err != FC_OK)
+        return err;
+    return queue_links(crawler, &page);
 }
 
 /* Uses the last copy of a listed document. Its validators are dropped, so that its return counts as
@@ -251,7 +259,9 @@ static enum fc_err handle_failed_document(struct crawler *crawler, size_t index)
         return FC_E_NOMEM;
     fc_error_clear(crawler->fault);
     const struct fc_crawl_page page = *failed;
-    return err == FC_OK ? queue_links(crawler, &page) : err;
+    if (err != FC_OK)
+        return err;
+    return queue_links(crawler, &page);
 }
 
 /* Takes the result `err` of fetching a page, and returns FC_OK if the crawl can continue. The
@@ -414,16 +424,17 @@ enum fc_err fc_crawl_body(const struct fc_crawl *crawl, const struct fc_crawl_pa
 enum fc_err fc_crawl_done(const struct fc_crawl *crawl)
 {
     enum fc_err err = fc_page_list_write(crawl->folder, "seen.ndjson", crawl->pages, crawl->count);
-    return err == FC_OK
-               ? fc_page_files_keep(crawl->folder, crawl->pages, crawl->keeps ? crawl->count : 0)
-               : err;
+    if (err != FC_OK)
+        return err;
+    return fc_page_files_keep(crawl->folder, crawl->pages, crawl->keeps ? crawl->count : 0);
 }
 
 enum fc_err fc_crawl_drop(const struct fc_crawl *crawl)
 {
     struct fc_page_list previous = {.count = 0};
-    enum fc_err err =
-        crawl->keeps ? fc_page_list_read(crawl->folder, "seen.ndjson", &previous) : FC_OK;
+    enum fc_err err = FC_OK;
+    if (crawl->keeps)
+        err = fc_page_list_read(crawl->folder, "seen.ndjson", &previous);
     if (err == FC_OK)
         err = fc_page_files_keep(crawl->folder, previous.pages, previous.count);
     fc_page_list_finish(&previous);
@@ -433,7 +444,9 @@ enum fc_err fc_crawl_drop(const struct fc_crawl *crawl)
 enum fc_err fc_crawl_forget(const struct fc_crawl *crawl)
 {
     enum fc_err err = fc_page_list_write(crawl->folder, "seen.ndjson", NULL, 0);
-    return err == FC_OK ? fc_page_files_keep(crawl->folder, NULL, 0) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_page_files_keep(crawl->folder, NULL, 0);
 }
 
 void fc_crawl_finish(struct fc_crawl *crawl)

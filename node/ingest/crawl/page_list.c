@@ -49,7 +49,9 @@ enum fc_err fc_page_list_copy(struct fc_crawl_page *page, const char *type, cons
     enum fc_err err = set_text(&page->type, type);
     if (err == FC_OK)
         err = set_text(&page->etag, etag);
-    return err == FC_OK ? set_text(&page->modified, modified) : err;
+    if (err != FC_OK)
+        return err;
+    return set_text(&page->modified, modified);
 }
 
 enum fc_err fc_page_list_from(struct fc_crawl_page *page, const char *url)
@@ -160,8 +162,9 @@ void fc_page_list_finish(struct fc_page_list *list)
 const struct fc_crawl_page *fc_page_list_find(const struct fc_page_list *list, const char *url)
 {
     const struct fc_crawl_page key = {.url = (char *)(uintptr_t)url};
-    return list->count == 0 ? NULL
-                            : bsearch(&key, list->pages, list->count, sizeof *list->pages, by_url);
+    if (list->count == 0)
+        return NULL;
+    return bsearch(&key, list->pages, list->count, sizeof *list->pages, by_url);
 }
 
 /* -- writing ----------------------------------------------------------------------------------- */

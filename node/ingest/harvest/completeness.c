@@ -156,8 +156,9 @@ static enum fc_err download_changes(struct fc_coverage *coverage, struct fc_harv
     *download = initial;
     coverage->changes = false;
     state->complete_ms = 0; /* so that the complete harvest is resumed if it is interrupted */
-    return err == FC_OK ? fc_harvest_state_write(download->folder, FC_HARVEST_STATE_FILE, state)
-                        : err;
+    if (err != FC_OK)
+        return err;
+    return fc_harvest_state_write(download->folder, FC_HARVEST_STATE_FILE, state);
 }
 
 static bool awaits_confirmation(const struct fc_harvest_state *state)
@@ -200,7 +201,8 @@ void fc_coverage_advance(const struct fc_coverage *coverage, struct fc_harvest_s
         state->had_total = coverage->has_total || (state->had_total && coverage->partial);
         state->complete_ms = coverage->doubt[0] || inventory->complete_only ? 0 : started_ms;
         state->since_ms = 0;
-        state->mapping = coverage->partial ? state->mapping : mapping_version();
+        if (!coverage->partial)
+            state->mapping = mapping_version();
         state->server_clock = inventory->time_ms > 0;
     }
 

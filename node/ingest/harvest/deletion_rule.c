@@ -53,8 +53,9 @@ static bool is_complete(const struct fc_coverage *coverage)
 
 static enum fc_err add_suspect(struct pass *pass, const struct fc_hash *key)
 {
-    return fc_harvest_keys_have(&pass->keys.live, key) ? FC_OK
-                                                       : fc_harvest_keys_add(&pass->suspects, key);
+    if (fc_harvest_keys_have(&pass->keys.live, key))
+        return FC_OK;
+    return fc_harvest_keys_add(&pass->suspects, key);
 }
 
 static enum fc_err add_suspects(struct pass *pass, const struct fc_harvest_keys *keys)
@@ -215,8 +216,9 @@ static enum fc_err probe_missing(struct pass *pass)
             fc_probes_add(pass->probes, pass->missing.list[i], absence);
     }
 
-    enum fc_err err =
-        fc_probes_want_control(pass->probes) ? scan_feed(pass, collect_control) : FC_OK;
+    enum fc_err err = FC_OK;
+    if (fc_probes_want_control(pass->probes))
+        err = scan_feed(pass, collect_control);
     if (err == FC_OK)
         err = fc_probes_run(pass->probes);
     if (err == FC_OK)

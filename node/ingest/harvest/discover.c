@@ -358,8 +358,9 @@ enum fc_err fc_discover_catalogue(struct fc_find *discovery)
 
     search.start_url = strdup(discovery->found);
     search.head = calloc(1, sizeof *search.head);
-    enum fc_err err =
-        search.start_url && search.head ? fc_fetch_create(&setup, &search.fetch) : FC_E_NOMEM;
+    enum fc_err err = FC_E_NOMEM;
+    if (search.start_url && search.head)
+        err = fc_fetch_create(&setup, &search.fetch);
     if (err == FC_OK)
         err = run_search(&search);
     fc_fetch_destroy(search.fetch);

@@ -269,7 +269,9 @@ enum fc_err fc_download_run(struct fc_download *download, struct fc_error *fault
     if (err != FC_OK || download->visit.unchanged || download->repeated)
         return err;
     err = assemble_catalogue(download, fault);
-    return err == FC_E_FORMAT ? fc_download_reject(download, err) : err;
+    if (err != FC_E_FORMAT)
+        return err;
+    return fc_download_reject(download, err);
 }
 
 void fc_download_finish(struct fc_download *download)

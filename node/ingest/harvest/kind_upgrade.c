@@ -46,5 +46,7 @@ enum fc_err fc_source_upgrade_kind(const struct fc_home *home, struct fc_source 
     if (err != FC_OK || discovery.kind != &fc_csw_harvester || !asks_for_records(discovery.found))
         return err == FC_E_NOMEM ? err : FC_OK; /* the harvest reports a failing server */
     (void)snprintf(source->kind, sizeof source->kind, "%s", discovery.kind->name);
-    return dry_run ? FC_OK : store_kind(home, source);
+    if (dry_run)
+        return FC_OK;
+    return store_kind(home, source);
 }

@@ -149,7 +149,9 @@ static enum fc_err list_source(struct decision *decision)
         err = fc_harvest_keys_merge(&decision->published, &decision->public_keys);
     for (size_t i = 0; i < request->hidden->count && err == FC_OK; i++)
         err = add_key(&decision->listed, fc_span_str(request->hidden->list[i]));
-    return err == FC_OK ? fc_harvest_keys_merge(&decision->listed, &decision->published) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_harvest_keys_merge(&decision->listed, &decision->published);
 }
 
 /* -- what the feed has ------------------------------------------------------------------------- */
@@ -206,7 +208,9 @@ static enum fc_err classify_entry(struct decision *decision, const struct fc_ent
     if (!fc_harvest_keys_have(decision->request->other_sources, key_hash))
         return add_candidate(decision, entry, group);
     err = fc_harvest_keys_add(&decision->out->claimed, key_hash);
-    return err == FC_OK ? fc_harvest_keys_add(&decision->out->foreign, key_hash) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_harvest_keys_add(&decision->out->foreign, key_hash);
 }
 
 /* A source loses the key of a register's row, even if it had that key first. */
@@ -216,7 +220,9 @@ static enum fc_err classify_register_row(struct decision *decision, const struct
     if (!fc_harvest_keys_have(&decision->listed, key_hash))
         return FC_OK;
     const enum fc_err err = fc_harvest_keys_add(&decision->present, key_hash);
-    return err == FC_OK ? fc_harvest_keys_add(&decision->out->foreign, key_hash) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_harvest_keys_add(&decision->out->foreign, key_hash);
 }
 
 static enum fc_err classify_public(void *ctx, const struct fc_message_entry *entry)
@@ -407,7 +413,9 @@ static enum fc_err apply_verdict(struct decision *decision, const struct candida
         enum fc_err err = fc_harvest_keys_add(&out->claimed, key_hash);
         struct fc_harvest_keys *own =
             candidate->is_restricted ? request->own_restricted : request->own_public;
-        return err == FC_OK ? fc_harvest_keys_add(own, key_hash) : err;
+        if (err != FC_OK)
+            return err;
+        return fc_harvest_keys_add(own, key_hash);
     }
 
     enum fc_err err = fc_harvest_keys_add(&out->foreign, key_hash);
@@ -438,7 +446,9 @@ static enum fc_err apply_verdicts(struct decision *decision)
     fc_harvest_names_sort(&out->by_hand_private);
     fc_harvest_names_sort(&out->disclosed);
     fc_harvest_names_sort(&out->regrouped);
-    return err == FC_OK ? fc_harvest_keys_merge(&out->claimed, &out->absent) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_harvest_keys_merge(&out->claimed, &out->absent);
 }
 
 static enum fc_err read_sorted(const struct fc_home *home, const char *source, const char *file,
@@ -499,8 +509,9 @@ enum fc_err fc_ownership_save(const struct fc_home *home, const char *source,
                               const struct fc_ownership *ownership)
 {
     enum fc_err err = save_keys(home, source, FC_SOURCE_CLAIMED_KEYS, &ownership->claimed);
-    return err == FC_OK ? save_keys(home, source, FC_SOURCE_FOREIGN_KEYS, &ownership->foreign)
-                        : err;
+    if (err != FC_OK)
+        return err;
+    return save_keys(home, source, FC_SOURCE_FOREIGN_KEYS, &ownership->foreign);
 }
 
 struct digest_state {

@@ -37,7 +37,9 @@ static enum fc_err add_public(void *ctx, const char *key, struct fc_span documen
     if (!fc_part_is(fc_span_str(key)))
         comparison->out->public_entries++;
     enum fc_err err = fc_harvest_keys_add(&comparison->keys, &key_hash);
-    return err == FC_OK ? fc_harvest_keys_add(&comparison->versions, &version) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_harvest_keys_add(&comparison->versions, &version);
 }
 
 static enum fc_err compare_with_public(void *ctx, const char *key, struct fc_span document)

@@ -195,7 +195,9 @@ enum fc_err fc_removed_text_begin(const struct fc_publisher *publisher, const ch
     enum fc_err err = keeps_pages ? update_list(&review, keys, false) : FC_OK;
     if (err == FC_OK && has_mark(&review, publishing_mark))
         err = set_mark(&review, removed_mark, true);
-    return err == FC_OK ? set_mark(&review, publishing_mark, true) : err;
+    if (err != FC_OK)
+        return err;
+    return set_mark(&review, publishing_mark, true);
 }
 
 enum fc_err fc_removed_text_end(const struct fc_publisher *publisher, const char *name,
@@ -205,7 +207,9 @@ enum fc_err fc_removed_text_end(const struct fc_publisher *publisher, const char
     enum fc_err err = update_list(&review, keys, true);
     if (err == FC_OK && !keeps_pages)
         err = set_mark(&review, removed_mark, false);
-    return err == FC_OK ? set_mark(&review, publishing_mark, false) : err;
+    if (err != FC_OK)
+        return err;
+    return set_mark(&review, publishing_mark, false);
 }
 
 bool fc_removed_text_in_pages(const struct fc_home *home, struct fc_client *client,

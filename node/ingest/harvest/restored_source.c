@@ -255,5 +255,7 @@ enum fc_err fc_restored_source_end(const struct fc_home *home, struct fc_source 
 {
     source->restored = (struct fc_source_restored){0};
     enum fc_err err = store_restored(home, source);
-    return err == FC_OK ? fc_source_keys_remove(home, source->name, FC_SOURCE_BACKUP_KEYS) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_source_keys_remove(home, source->name, FC_SOURCE_BACKUP_KEYS);
 }

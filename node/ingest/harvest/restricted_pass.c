@@ -34,7 +34,9 @@ enum fc_err fc_restricted_pass_init(struct fc_restricted_pass *pass, const struc
     *pass = (struct fc_restricted_pass){.source = source, .folder = folder};
     enum fc_err err = fc_harvested_add(home, source->name, FC_SOURCE_RESTRICTED_KEYS, &pass->mine);
     fc_harvest_keys_sort(&pass->mine);
-    return err == FC_OK ? fc_harvest_state_read(folder, state_file, &pass->crawl.state) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_harvest_state_read(folder, state_file, &pass->crawl.state);
 }
 
 void fc_restricted_pass_finish(struct fc_restricted_pass *pass)
@@ -48,9 +50,9 @@ void fc_restricted_pass_finish(struct fc_restricted_pass *pass)
 static enum fc_err collect_foreign(void *ctx, const struct fc_message_entry *entry)
 {
     const struct selection *selection = ctx;
-    return fc_harvest_keys_have(selection->keys, &entry->entry.key_hash)
-               ? FC_OK
-               : fc_harvest_keys_add(selection->foreign, &entry->entry.key_hash);
+    if (fc_harvest_keys_have(selection->keys, &entry->entry.key_hash))
+        return FC_OK;
+    return fc_harvest_keys_add(selection->foreign, &entry->entry.key_hash);
 }
 
 enum fc_err fc_restricted_pass_prepare(struct fc_restricted_pass *pass,
@@ -103,9 +105,10 @@ static enum fc_err prepare_catalogue(struct fc_restricted_pass *pass,
     enum fc_err err = FC_OK;
     if (download->kind->remember)
         err = fc_offer_ids_keep_hashed(rdf, pass->folder, !harvest->dry_run);
-    return err == FC_OK ? fc_unnamed_keys_keep(harvest, &download->catalogue,
-                                               !harvest->part && !pass->crawl.coverage.doubt[0])
-                        : err;
+    if (err != FC_OK)
+        return err;
+    return fc_unnamed_keys_keep(harvest, &download->catalogue,
+                                !harvest->part && !pass->crawl.coverage.doubt[0]);
 }
 
 /* Publishes the private crawl's records and applies the deletion rule. `new_keys` receives the
@@ -149,10 +152,10 @@ static enum fc_err publish_to_group(struct fc_restricted_pass *pass, const struc
 static enum fc_err collect_selected(void *ctx, const struct fc_message_entry *entry)
 {
     struct selection *selection = ctx;
-    return fc_harvest_keys_have(selection->keys, &entry->entry.key_hash) &&
-                   !fc_part_is(entry->entry.key)
-               ? fc_harvest_names_add(&selection->names, entry->entry.key)
-               : FC_OK;
+    if (fc_harvest_keys_have(selection->keys, &entry->entry.key_hash) &&
+        !fc_part_is(entry->entry.key))
+        return fc_harvest_names_add(&selection->names, entry->entry.key);
+    return FC_OK;
 }
 
 /* Deletes the entries with these keys that `list` still finds, because they did not move. */

@@ -95,8 +95,9 @@ static enum fc_err write_state(struct fc_harvest_work *work)
         record_digests(work);
     enum fc_err err = fc_ownership_digest(&work->publisher, work->source->name, &work->now,
                                           &work->other_sources, &state->owned);
-    return err == FC_OK ? fc_harvest_state_write(work->gather.folder, FC_HARVEST_STATE_FILE, state)
-                        : err;
+    if (err != FC_OK)
+        return err;
+    return fc_harvest_state_write(work->gather.folder, FC_HARVEST_STATE_FILE, state);
 }
 
 /* The first pass: downloads the source, publishes its public records and saves its state. */
@@ -306,7 +307,8 @@ enum fc_err fc_source_run_harvest(struct fc_source_run *run, const char *context
         fc_source_reading_mark(run->lock);
     source->started_ms = fc_clock_wall_ms();
     enum fc_err err = dry_run ? FC_OK : record_start(work->home, source);
-    err = err == FC_OK ? harvest_within_limits(work) : err;
+    if (err == FC_OK)
+        err = harvest_within_limits(work);
 
     const enum fc_err save_err = fc_work_report(work, before, err);
     *result = (struct fc_harvest_result){.problem = work->fault.text,

@@ -27,7 +27,9 @@ static enum fc_err extract_context(struct fc_span body, struct fc_buf *out)
     fc_json_free(document);
     if (!context && err != FC_E_NOMEM)
         return FC_E_FORMAT;
-    return err == FC_OK ? fc_buf_check(out) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_buf_check(out);
 }
 
 /* Replaces the file; after a failure `problem` says why. */
@@ -45,9 +47,9 @@ static void download_context(const struct fc_source_contexts *contexts, const ch
     unsigned status = 0;
 
     /* Resolving against a dummy base percent-encodes the absolute URL. */
-    enum fc_err err = fc_fetch_resolve("http://localhost/", url, encoded)
-                          ? fc_fetch_create(&setup, &fetch)
-                          : FC_E_ARG;
+    enum fc_err err = FC_E_ARG;
+    if (fc_fetch_resolve("http://localhost/", url, encoded))
+        err = fc_fetch_create(&setup, &fetch);
     if (err == FC_OK)
         err = fc_fetch_get(fetch, encoded, &body, &status, &fault);
     if (err == FC_OK && status != 200)

@@ -39,9 +39,8 @@ enum fc_err fc_harvested_read(const struct fc_home *home, const struct fc_source
     for (size_t i = 0; i < count && err == FC_OK; i++)
         if (strcmp(list[i].name, source->name) != 0 && strcmp(list[i].as, source->as) == 0) {
             err = fc_harvested_add(home, list[i].name, FC_SOURCE_KEYS, others);
-            err = err == FC_OK
-                      ? fc_harvested_add(home, list[i].name, FC_SOURCE_RESTRICTED_KEYS, others)
-                      : err;
+            if (err == FC_OK)
+                err = fc_harvested_add(home, list[i].name, FC_SOURCE_RESTRICTED_KEYS, others);
         }
     fc_harvest_keys_sort(mine);
     fc_harvest_keys_sort(others);

@@ -140,9 +140,10 @@ const struct fc_absence *fc_harvest_state_absence(const struct fc_harvest_state 
                                                   const struct fc_hash *key)
 {
     const struct fc_absences *absences = &state->absences;
-    return absences->count > 0 ? bsearch(key, absences->list, absences->count,
-                                         sizeof *absences->list, fc_compare_hashes)
-                               : NULL;
+    if (absences->count > 0)
+        return bsearch(key, absences->list, absences->count, sizeof *absences->list,
+                       fc_compare_hashes);
+    return NULL;
 }
 
 /* -- records ----------------------------------------------------------------------------------- */

@@ -127,7 +127,9 @@ static enum fc_err find_unowned(struct scan *scan)
     fc_harvest_keys_sort(&scan->hosts);
     if (err == FC_OK)
         err = visit_entries(scan, collect_unowned);
-    return err == FC_OK ? fc_buf_check(&scan->lines) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_buf_check(&scan->lines);
 }
 
 enum fc_err fc_unowned_list(const struct fc_unowned *search, uint64_t *count)

@@ -179,5 +179,7 @@ enum fc_err fc_work_crawl(struct fc_harvest_work *work)
     work->retry_ms = work->gather.visit.retry_ms;
     if (err == FC_E_STALE && fc_crawl_forget(&work->gather.visit) != FC_OK)
         fc_error_set(&work->fault, err, "cannot remove the cached pages from its folder");
-    return filtered ? find_private_entries(work, err) : err;
+    if (!filtered)
+        return err;
+    return find_private_entries(work, err);
 }

@@ -127,7 +127,8 @@ static enum fc_err withdraw_private(struct fc_harvest_work *work)
             (certain || fc_harvest_state_absence(&work->state, &key_hash))) {
             if (!fc_part_is(key))
                 err = fc_harvest_names_add(&names, key);
-            err = err == FC_OK ? fc_harvest_keys_add(&keys, &key_hash) : err;
+            if (err == FC_OK)
+                err = fc_harvest_keys_add(&keys, &key_hash);
         }
     }
 
@@ -204,7 +205,9 @@ static enum fc_err decide_ownership(struct fc_harvest_work *work)
         err = check_restored(work, &request);
     if (work->order->dry_run)
         return err;
-    return err == FC_OK ? fc_ownership_save(work->home, work->source->name, &work->ownership) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_ownership_save(work->home, work->source->name, &work->ownership);
 }
 
 /* Connects to the node, and finds the keys that each pass must leave alone. */
@@ -219,9 +222,9 @@ static enum fc_err prepare_passes(struct fc_harvest_work *work)
         err = fc_harvest_keys_merge(&work->others, &work->ownership.foreign);
     if (err == FC_OK)
         err = fc_harvest_keys_merge(&work->not_restricted, &work->others);
-    return err == FC_OK
-               ? fc_restricted_pass_prepare(&work->restricted, &work->publisher, &work->others)
-               : err;
+    if (err != FC_OK)
+        return err;
+    return fc_restricted_pass_prepare(&work->restricted, &work->publisher, &work->others);
 }
 
 enum fc_err fc_work_publish(struct fc_harvest_work *work)

@@ -113,8 +113,9 @@ static enum fc_source_lack impact_of_loss(const char *url)
  * the array. */
 static const struct fc_json_value *versions_in(const struct fc_json_value *response)
 {
-    return fc_json_kind(response) == FC_JSON_OBJECT ? fc_dsp_member(response, "protocolVersions")
-                                                    : NULL;
+    if (fc_json_kind(response) != FC_JSON_OBJECT)
+        return NULL;
+    return fc_dsp_member(response, "protocolVersions");
 }
 
 static const char *text_in(const struct fc_json_value *object, const char *name)
@@ -458,7 +459,9 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
 
 static enum fc_err load_offer_ids(struct fc_catalogue *catalogue, const char *folder)
 {
-    return catalogue->rdf ? fc_offer_ids_recall(catalogue->rdf, folder) : FC_OK;
+    if (!catalogue->rdf)
+        return FC_OK;
+    return fc_offer_ids_recall(catalogue->rdf, folder);
 }
 
 static enum fc_err save_offer_ids(const struct fc_catalogue *catalogue, const char *folder,

@@ -69,8 +69,9 @@ static void next_pages(const struct fc_catalogue *catalogue, const struct fc_sou
 static enum fc_err reduce_to_state(struct fc_catalogue *catalogue)
 {
     struct fc_rdf *state = NULL;
-    enum fc_err err =
-        catalogue->rdf ? fc_ldes_state(catalogue->rdf, &state, &catalogue->inventory) : FC_OK;
+    enum fc_err err = FC_OK;
+    if (catalogue->rdf)
+        err = fc_ldes_state(catalogue->rdf, &state, &catalogue->inventory);
     if (err == FC_OK && state) {
         fc_rdf_destroy(catalogue->rdf);
         catalogue->rdf = state;

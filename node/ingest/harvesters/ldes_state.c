@@ -152,7 +152,9 @@ static enum fc_err copy_triple(struct builder *builder, const struct fc_rdf_trip
         err = copy_term(builder, triple->p, &predicate);
     if (err == FC_OK)
         err = copy_term(builder, triple->o, &object);
-    return err == FC_OK ? fc_rdf_add_ids(builder->state, subject, predicate, object) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_rdf_add_ids(builder->state, subject, predicate, object);
 }
 
 static bool is_in_namespace(const struct builder *builder, fc_rdf_id id, const char *ns)
@@ -218,7 +220,9 @@ static enum fc_err copy_all(struct builder *builder)
         if ((status == NO_MEMBER || status == NEWEST) && !is_foreign_origin(builder, &named[i]))
             err = copy_triple(builder, &named[i].triple);
     }
-    return err == FC_OK ? copy_origins(builder) : err;
+    if (err != FC_OK)
+        return err;
+    return copy_origins(builder);
 }
 
 static void report_deletions(const struct builder *builder, struct fc_inventory *inventory)

@@ -186,8 +186,11 @@ enum fc_err fc_listing_note(struct fc_rdf *rdf, struct fc_listing_size before, c
     if (link.o == FC_RDF_NONE || !fc_rdf_iri_ok(fc_span_str(url)))
         return count > 0 ? FC_OK : FC_E_FORMAT;
     enum fc_err err = fc_rdf_intern_iri(rdf, url, &link.s);
-    err = err == FC_OK ? fc_rdf_intern_iri(rdf, DESCRIBES, &link.p) : err;
-    return err == FC_OK ? fc_rdf_add_ids(rdf, link.s, link.p, link.o) : err;
+    if (err == FC_OK)
+        err = fc_rdf_intern_iri(rdf, DESCRIBES, &link.p);
+    if (err != FC_OK)
+        return err;
+    return fc_rdf_add_ids(rdf, link.s, link.p, link.o);
 }
 
 /* Drops the DESCRIBES links and the replaced URLs. It also drops the class dcat:Resource from

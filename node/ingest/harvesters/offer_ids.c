@@ -79,7 +79,9 @@ static enum fc_err find_replacement(struct fc_rdf *rdf, const struct ids *ids, f
     const struct fc_span *stored =
         stable_len ? find_by_prefix(ids, fc_span(text.data, stable_len)) : NULL;
     const struct fc_rdf_term term = {.kind = FC_RDF_LITERAL, .text = stored ? *stored : text};
-    return stored ? fc_rdf_intern(rdf, &term, name) : FC_OK;
+    if (!stored)
+        return FC_OK;
+    return fc_rdf_intern(rdf, &term, name);
 }
 
 enum fc_err fc_offer_ids_recall(struct fc_rdf *rdf, const char *folder)
@@ -92,7 +94,8 @@ enum fc_err fc_offer_ids_recall(struct fc_rdf *rdf, const char *folder)
     fc_rdf_all(rdf, &count);
     /* New terms are appended after the existing ones, and are not renamed. */
     fc_rdf_id *names = calloc((size_t)terms + count + 1, sizeof *names);
-    err = err == FC_OK && !names ? FC_E_NOMEM : err;
+    if (err == FC_OK && !names)
+        err = FC_E_NOMEM;
     if (names)
         memset(names, 0xff, ((size_t)terms + count + 1) * sizeof *names); /* FC_RDF_NONE */
 

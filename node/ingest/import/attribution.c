@@ -184,7 +184,9 @@ static enum fc_err count_all(struct attribution *attribution, const struct fc_pu
         err = fc_held_entries(publisher, count_version, attribution);
     const struct fc_client_wanted wanted = {&publisher->participant, attribution->hashes.list,
                                             attribution->hashes.count, attribution, count_missing};
-    return err == FC_OK ? fc_held_contents(publisher, &wanted) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_held_contents(publisher, &wanted);
 }
 
 /* Whether the entries that the catalogue lists in the member's group are at least half of that
@@ -244,9 +246,9 @@ enum fc_err fc_attribution_divide(const struct fc_publisher *publisher,
     struct fc_harvest_names own = {0};
     attribution.members = calloc(gone->count, sizeof *attribution.members);
     fc_buf_append(&attribution.groups, &(struct group){0}, sizeof(struct group)); /* number 0 */
-    enum fc_err err = attribution.members && !attribution.groups.failed
-                          ? fc_rdf_create(&attribution.document)
-                          : FC_E_NOMEM;
+    enum fc_err err = FC_E_NOMEM;
+    if (attribution.members && !attribution.groups.failed)
+        err = fc_rdf_create(&attribution.document);
     if (err == FC_OK)
         err = count_all(&attribution, publisher);
     if (err == FC_OK)

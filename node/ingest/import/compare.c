@@ -72,7 +72,9 @@ static enum fc_err on_content(void *ctx, size_t index, enum fc_err code, struct 
 
 static enum fc_err await_connection(const struct fc_feed_comparison *compare)
 {
-    return compare->plan.before_asking ? compare->plan.before_asking(compare->plan.ctx) : FC_OK;
+    if (!compare->plan.before_asking)
+        return FC_OK;
+    return compare->plan.before_asking(compare->plan.ctx);
 }
 
 /* Repeats a failed look-up on its own, to get the node's error message. */

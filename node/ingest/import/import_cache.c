@@ -88,8 +88,9 @@ enum fc_err fc_harvest_memory_open(const struct fc_home *home, const struct fc_h
                              fc_span(format, sizeof format));
     cache->folder = fc_home_path(home, "imports");
     cache->path = fc_home_path(home, name);
-    enum fc_err err =
-        cache->folder && cache->path ? fc_spill_text_load(&cache->stored, cache->path) : FC_E_NOMEM;
+    enum fc_err err = FC_E_NOMEM;
+    if (cache->folder && cache->path)
+        err = fc_spill_text_load(&cache->stored, cache->path);
     if (err == FC_E_NOMEM) {
         fc_harvest_memory_close(cache);
         *out = NULL;

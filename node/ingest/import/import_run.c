@@ -16,7 +16,9 @@ bool fc_harvesting_has(const struct fc_harvest *harvest, struct fc_span key)
 
 enum fc_err fc_harvesting_note(const struct fc_harvesting *run, const struct fc_hash *key_hash)
 {
-    return run->harvest->now ? fc_harvest_keys_add(run->harvest->now, key_hash) : FC_OK;
+    if (!run->harvest->now)
+        return FC_OK;
+    return fc_harvest_keys_add(run->harvest->now, key_hash);
 }
 
 static void report_failure(struct fc_harvesting *run, const char *name, const char *text)
@@ -147,7 +149,9 @@ static enum fc_err publish_document(struct fc_harvesting *run, const struct fc_c
     }
     if (err == FC_OK && run->memory && compared->made)
         err = fc_harvest_memory_put(run->memory, &key_hash, &prepared->source);
-    return err == FC_OK ? fc_harvesting_note(run, &key_hash) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_harvesting_note(run, &key_hash);
 }
 
 static enum fc_err keep_unchanged(struct fc_harvesting *run, const char *iri,

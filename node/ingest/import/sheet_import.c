@@ -70,8 +70,9 @@ static enum fc_err get_current(void *ctx, const char *key, struct fc_buf *docume
     const struct fc_hash key_hash = fc_key_hash(fc_span_str(key));
     if (!exists(run, &key_hash))
         return FC_E_MISSING;
-    enum fc_err err =
-        document ? fc_held_content_anywhere(run->publisher, &key_hash, document) : FC_OK;
+    enum fc_err err = FC_OK;
+    if (document)
+        err = fc_held_content_anywhere(run->publisher, &key_hash, document);
     return err == FC_E_WITHHELD ? FC_E_MISSING : err;
 }
 
@@ -239,7 +240,8 @@ static enum fc_err on_offer(void *ctx, const struct fc_sheet_offer *offer)
     enum fc_err err = get_current(run, offer->key, &document);
     moved.change = FC_SHEET_CHANGED;
     moved.document = fc_buf_span(&document);
-    err = err == FC_OK ? put_offer(run, &moved) : err;
+    if (err == FC_OK)
+        err = put_offer(run, &moved);
     fc_buf_finish(&document);
     return err;
 }
@@ -256,7 +258,8 @@ static enum fc_err read_files(struct run *run)
                                            .publisher = run->publisher,
                                            .ctx = run,
                                            .fault = on_refused};
-    options.base = options.base ? options.base : fc_sheet_base(&run->publisher->participant, base);
+    if (!options.base)
+        options.base = fc_sheet_base(&run->publisher->participant, base);
     options.audience_stated = fc_audience_is_set(&run->publisher->audience);
     options.publisher = run->publisher->name;
     options.participant = &run->publisher->participant;

@@ -117,7 +117,9 @@ static enum fc_err read_traits(struct matcher *matcher)
     const struct fc_client_wanted wanted = {&publisher->participant, matcher->hashes.list,
                                             matcher->hashes.count, matcher, read_entry};
     const enum fc_err err = prepare_traits(matcher);
-    return err == FC_OK ? fc_held_contents(publisher, &wanted) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_held_contents(publisher, &wanted);
 }
 
 /* A new entry whose generated IRI is now another entry's key needs an unused one. */

@@ -67,7 +67,8 @@ static struct block *find_block(struct fc_spool *spool, size_t len)
 
     struct block block = {.cap =
                               spool->block_count < BLOCKS_SMALL ? BLOCK_BYTES : BLOCK_BYTES_LARGE};
-    block.cap = len > block.cap ? len : block.cap;
+    if (len > block.cap)
+        block.cap = len;
     if (!fc_list_room(spool->blocks, spool->block_count, spool->block_cap))
         return NULL;
     block.bytes = fc_spill_alloc(block.cap);

@@ -113,7 +113,9 @@ static enum fc_err send_range(struct fc_shipment *shipment, uint32_t from, uint3
     }
 
     err = send_range(shipment, from, from + count / 2, quota_full);
-    return err == FC_OK ? send_range(shipment, from + count / 2, to, quota_full) : err;
+    if (err != FC_OK)
+        return err;
+    return send_range(shipment, from + count / 2, to, quota_full);
 }
 
 static int compare_numbers(const void *a, const void *b)

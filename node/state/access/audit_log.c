@@ -71,7 +71,9 @@ static enum fc_err format_event(const struct fc_audit_event *event, struct fc_bu
     enum fc_err err = fc_json_write(json, line);
     fc_json_destroy(json);
     fc_buf_append(line, "\n", 1);
-    return err == FC_OK ? fc_buf_check(line) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_buf_check(line);
 }
 
 static void rotate(const struct fc_home *home, const char *series)

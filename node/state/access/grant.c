@@ -50,7 +50,9 @@ enum fc_err fc_grant_add(const struct fc_home *home, const struct fc_caller *cal
     free(files.files);
     if (err == FC_OK && files.count >= FC_CALLER_PARTICIPANTS_MAX)
         err = FC_E_BOUND;
-    return err == FC_OK ? write_grant(home, &folder, caller, participant, now_ms) : err;
+    if (err != FC_OK)
+        return err;
+    return write_grant(home, &folder, caller, participant, now_ms);
 }
 
 enum fc_err fc_grant_revoke(const struct fc_home *home, const struct fc_grant *grant)

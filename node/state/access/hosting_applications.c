@@ -197,7 +197,8 @@ static enum fc_err update_all(struct update_context *update, struct fc_hosting_w
         if (!load_application(update->home, &list.files[i].name, &hosting))
             continue;
         enum fc_err err = update_application(update, &hosting);
-        first_err = first_err == FC_OK ? err : first_err;
+        if (first_err == FC_OK)
+            first_err = err;
         if (hosting.state == FC_HOSTING_WAITING && out->count < FC_HOSTING_WAITING_MAX)
             out->subjects[out->count++] = hosting.subject;
         else if (hosting.state != FC_HOSTING_WAITING &&
@@ -329,7 +330,8 @@ static enum fc_err create_application(const struct update_context *update,
 
     if (err == FC_OK) {
         err = write_keys(update->home, hosting, seeds);
-        err = err == FC_OK ? queue_application(update, &record, hosting->contact) : err;
+        if (err == FC_OK)
+            err = queue_application(update, &record, hosting->contact);
         if (err != FC_OK) {
             discard_keys(update->home, hosting);
             fc_hash_folder_remove(update->home, &fc_folder_hosting, &hosting->user.id);

@@ -82,8 +82,9 @@ const char *fc_privacy_state_text(const struct fc_privacy_state *state)
     }
     if (state->rule_on)
         return "reading needs a sign-in (the governors' rule)";
-    return state->waiting ? "not known until the first sync; until then reading needs a token"
-                          : NULL;
+    if (state->waiting)
+        return "not known until the first sync; until then reading needs a token";
+    return NULL;
 }
 
 bool fc_privacy_state_is_private(const struct fc_privacy_state *state)

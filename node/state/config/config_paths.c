@@ -57,5 +57,7 @@ enum fc_err fc_config_resolve_paths(const struct fc_home *home, struct fc_config
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < sizeof paths / sizeof paths[0] && err == FC_OK; i++)
         err = resolve_path(home, config, paths[i].setting, paths[i].path);
-    return err == FC_OK ? fc_buf_check(&config->path_warnings) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_buf_check(&config->path_warnings);
 }

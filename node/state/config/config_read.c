@@ -577,10 +577,14 @@ enum fc_err fc_config_parse(struct fc_span text, struct fc_config **config, stru
 
     err = fc_config_default(config);
     reader.config = *config;
-    err = err == FC_OK ? read_section(&reader, &root, "") : err;
-    err = err == FC_OK ? check_http(&reader) : err;
-    err = err == FC_OK ? check_sparql(&reader) : err;
-    err = err == FC_OK ? check_notify(&reader) : err;
+    if (err == FC_OK)
+        err = read_section(&reader, &root, "");
+    if (err == FC_OK)
+        err = check_http(&reader);
+    if (err == FC_OK)
+        err = check_sparql(&reader);
+    if (err == FC_OK)
+        err = check_notify(&reader);
     fc_yaml_finish(&root);
     if (err != FC_OK) {
         fc_config_free(*config);

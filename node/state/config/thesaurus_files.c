@@ -246,7 +246,8 @@ enum fc_err fc_thesaurus_files_load(struct fc_thesaurus_files *files)
     for (uint32_t i = 0; i < files->count && err == FC_OK; i++) {
         size_t before = labels;
         err = read_file(files, files->paths[i], rdf);
-        labels = err == FC_OK ? fc_skos_prune(rdf) : labels;
+        if (err == FC_OK)
+            labels = fc_skos_prune(rdf);
         if (err == FC_OK && labels == before && !files->warning[0]) {
             fc_rdf_format(files->warning, sizeof files->warning,
                           "thesauri: %s has no SKOS labels (skos:prefLabel, skos:altLabel or "

@@ -84,8 +84,9 @@ static enum fc_err write_valid_signatures(const struct fc_ledger *ledger,
     for (uint32_t i = 0; i < charter->governor_count; i++)
         if (find_signature(record, &charter->governors[i].key, &valid[count]))
             count++;
-    enum fc_err err =
-        count > 0 ? fc_record_write(record->type, record->body, valid, count, out) : FC_E_SIGNATURE;
+    enum fc_err err = FC_E_SIGNATURE;
+    if (count > 0)
+        err = fc_record_write(record->type, record->body, valid, count, out);
     free(valid);
     return err;
 }

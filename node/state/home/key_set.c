@@ -17,7 +17,8 @@ enum fc_err fc_key_set_load(const struct fc_home *home, enum fc_key_kind kind,
     size_t count = 0;
     enum fc_err err = fc_home_keys(home, fc_key_kind_name(kind), &names, &count);
     *out = (struct fc_key_set){.list = calloc(count + 1, sizeof *out->list)};
-    err = out->list ? err : FC_E_NOMEM;
+    if (!out->list)
+        err = FC_E_NOMEM;
     for (size_t i = 0; i < count && err == FC_OK; i++) {
         char *path = NULL;
         err = fc_home_key_path(home, fc_key_kind_name(kind), names[i], &path);
@@ -34,6 +35,7 @@ enum fc_err fc_key_set_load(const struct fc_home *home, enum fc_key_kind kind,
 const struct fc_keyfile *fc_key_set_find(const struct fc_key_set *set, const struct fc_key *key)
 {
     const struct fc_keyfile wanted = {.public_key = *key};
-    return set->count ? bsearch(&wanted, set->list, set->count, sizeof wanted, compare_public_keys)
-                      : NULL;
+    if (!set->count)
+        return NULL;
+    return bsearch(&wanted, set->list, set->count, sizeof wanted, compare_public_keys);
 }

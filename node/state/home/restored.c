@@ -11,13 +11,17 @@ enum fc_err fc_restored_mark(const struct fc_home *home)
     enum fc_err err = fc_home_write(
         home, restored_file,
         fc_span_str("This node was " FC_RESTORED_TEXT ": " FC_RESTORED_REMEDY ".\n"), 0600);
-    return err == FC_OK ? fc_home_remove(home, caught_up_file) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_home_remove(home, caught_up_file);
 }
 
 enum fc_err fc_restored_clear(const struct fc_home *home)
 {
     enum fc_err err = fc_home_remove(home, caught_up_file);
-    return err == FC_OK ? fc_home_remove(home, restored_file) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_home_remove(home, restored_file);
 }
 
 enum fc_err fc_restored_accept(const struct fc_home *home)
@@ -25,7 +29,9 @@ enum fc_err fc_restored_accept(const struct fc_home *home)
     enum fc_err err =
         fc_home_write(home, caught_up_file,
                       fc_span_str("The operator said that no peer has newer data.\n"), 0600);
-    return err == FC_OK ? fc_home_remove(home, restored_file) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_home_remove(home, restored_file);
 }
 
 bool fc_restored_accepted(const struct fc_home *home)

@@ -88,7 +88,9 @@ enum fc_err fc_contact_encode(const struct fc_contact *contact, struct fc_buf *o
     fc_buf_append(out, "", 1);
     fc_json_destroy(json);
     fc_buf_finish(&text);
-    return err == FC_OK ? fc_buf_check(out) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_buf_check(out);
 }
 
 enum fc_err fc_contact_keep(const struct fc_home *home, const struct fc_record *record,

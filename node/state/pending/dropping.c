@@ -145,7 +145,9 @@ static enum fc_err resolve_prefix(const struct entries *entries, const char *pre
                                   struct fc_hash *id)
 {
     enum fc_err err = match_prefix(entries, false, prefix, id);
-    return err == FC_E_MISSING ? match_prefix(entries, true, prefix, id) : err;
+    if (err != FC_E_MISSING)
+        return err;
+    return match_prefix(entries, true, prefix, id);
 }
 
 enum fc_err fc_dropping_by_id(const struct fc_home *home, const char *const *prefixes, size_t count,

@@ -85,7 +85,8 @@ struct scan {
 
 static void record_error(struct scan *scan, enum fc_err err)
 {
-    scan->err = scan->err == FC_OK ? err : scan->err;
+    if (scan->err == FC_OK)
+        scan->err = err;
 }
 
 /* Adds a copy of the record, preceded by `carry`, which is a charter's carry list or empty. Returns
@@ -135,8 +136,10 @@ static void merge_into_item(struct scan *scan, struct fc_work_item *item,
     item->bytes = merged;
     item->record = parsed;
     item->version = fc_sha256(parsed.bytes);
-    item->since_ms = written_ms < item->since_ms ? written_ms : item->since_ms;
-    item->changed_ms = written_ms > item->changed_ms ? written_ms : item->changed_ms;
+    if (written_ms < item->since_ms)
+        item->since_ms = written_ms;
+    if (written_ms > item->changed_ms)
+        item->changed_ms = written_ms;
 }
 
 /* The collect_ functions add a record to the work if it is pending. They return false if it has

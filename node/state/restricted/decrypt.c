@@ -207,7 +207,8 @@ static enum fc_err update_group(struct fc_opener *opener, struct item *item)
                                        &group, &fault);
         err = set_link_state(opener, item, err, &fault);
     }
-    err = err == FC_E_MISSING ? FC_OK : err;
+    if (err == FC_E_MISSING)
+        err = FC_OK;
 
     item->link.group_keys = fc_span(group.keys, group.key_count * sizeof *group.keys);
     if (group.key_count > 0 && !fc_span_eq(item->link.group_keys, item->old_link.group_keys))
@@ -242,7 +243,9 @@ static enum fc_err load_keys(struct fc_opener *opener)
                    "a provider has more than %d group keys: some of its offers stay unreadable",
                    FC_OPENER_KEYS_MAX);
     opener->keys_loaded = true;
-    return err == FC_OK || err == FC_E_MISSING ? fc_buf_check(&opener->keys) : err;
+    if (err == FC_OK || err == FC_E_MISSING)
+        return fc_buf_check(&opener->keys);
+    return err;
 }
 
 /* -- offers ------------------------------------------------------------------------------------ */

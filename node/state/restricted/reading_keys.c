@@ -96,7 +96,9 @@ static enum fc_err list_names(const struct fc_home *home, const struct fc_hash *
             fc_buf_append(names, &key, sizeof key);
     }
     fc_directory_finish(&files);
-    return err == FC_OK ? fc_buf_check(names) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_buf_check(names);
 }
 
 enum fc_err fc_reading_keys_load(const struct fc_home *home, const struct fc_hash *participant,
@@ -159,8 +161,10 @@ enum fc_err fc_reading_key_create(const struct fc_home *home, const struct fc_ha
     if (err == FC_OK) {
         fc_box_key_from_seed(seed, &secret, public_key);
         path = fc_reading_key_path(home, participant, public_key);
-        err = path ? fc_keyfile_create(path, FC_KEY_READING, seed, fc_span(NULL, 0), public_key)
-                   : FC_E_NOMEM;
+        if (path)
+            err = fc_keyfile_create(path, FC_KEY_READING, seed, fc_span(NULL, 0), public_key);
+        else
+            err = FC_E_NOMEM;
     }
     fc_wipe(seed, sizeof seed);
     fc_wipe(&secret, sizeof secret);

@@ -56,7 +56,9 @@ enum fc_err fc_view_read_counts(struct fc_private_view *view)
     struct fc_digest digest;
     enum fc_err err = fc_replica_digest(view->replica, &digest);
     view->entries = digest.entries;
-    return err == FC_OK ? fc_opened_totals_get(view->replica, &view->totals) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_opened_totals_get(view->replica, &view->totals);
 }
 
 /* Adds the feeds that the view has followed before to the watch. The view may hold offers of feeds
@@ -128,7 +130,9 @@ static enum fc_err continue_cycle(struct fc_private_views *views, struct fc_priv
         opener->changed = true;
         err = fc_replica_tidy(view->replica, PURGE_ROWS_PER_SLICE, &view->untidy);
     }
-    return err == FC_OK ? fc_opened_totals_put(view->replica, &opener->totals) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_opened_totals_put(view->replica, &opener->totals);
 }
 
 static enum fc_err run_follow_transaction(struct fc_private_views *views,

@@ -59,7 +59,8 @@ enum fc_err fc_private_views_sweep(const struct fc_home *home)
         if (!is_view || fc_view_pool_has_key_file(home, name))
             continue;
         enum fc_err remove_err = remove_files(home, name);
-        err = err == FC_OK ? remove_err : err;
+        if (err == FC_OK)
+            err = remove_err;
     }
     fc_directory_finish(&views);
     free(path);
@@ -260,7 +261,9 @@ enum fc_err fc_view_pool_load_keys(struct fc_private_views *views)
 
     fc_reading_keys_finish(&keys);
     fc_view_pool_drop_gone(views);
-    return err == FC_OK ? fc_private_views_sweep(views->home) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_private_views_sweep(views->home);
 }
 
 static void destroy_view(struct fc_private_views *views, struct fc_private_view *view)

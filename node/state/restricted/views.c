@@ -146,7 +146,9 @@ enum fc_err fc_private_views_catch_up(struct fc_private_views *views)
 {
     enum fc_err err = fc_view_pool_load_keys(views);
     fc_view_pool_check_directories(views);
-    return err == FC_OK ? catch_up_range(views, 0, views->count, UINT64_MAX) : err;
+    if (err != FC_OK)
+        return err;
+    return catch_up_range(views, 0, views->count, UINT64_MAX);
 }
 
 /* Reads all keys only if this participant's are not the known ones. */

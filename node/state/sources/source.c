@@ -360,7 +360,9 @@ static enum fc_err load_source(const struct fc_home *home, const char *name,
         return FC_E_MISSING;
     snprintf(source->name, sizeof source->name, "%s", name);
     enum fc_err err = read_configuration(home, source);
-    return err == FC_OK ? read_current_state(home, source) : err;
+    if (err != FC_OK)
+        return err;
+    return read_current_state(home, source);
 }
 
 enum fc_err fc_source_list(const struct fc_home *home, struct fc_source **sources, size_t *count)
@@ -428,7 +430,8 @@ static enum fc_err empty_folder(const char *path)
 {
     struct fc_directory files;
     enum fc_err err = fc_directory_list(path, "*", &files);
-    err = err == FC_E_MISSING ? FC_OK : err;
+    if (err == FC_E_MISSING)
+        err = FC_OK;
     for (size_t i = 0; i < files.count && err == FC_OK; i++)
         if (unlink(files.entries[i].path) != 0 && errno != EISDIR && errno != EPERM)
             err = fc_file_error(errno);

@@ -28,7 +28,8 @@ enum fc_err fc_certificate_recover(const struct fc_ledger *ledger, fc_version he
         return FC_E_BOUND;
     certificate->r += last + 1u - certificate->incarnation; /* both rise together */
     certificate->incarnation = (uint16_t)(last + 1);
-    certificate->floor = held ? fc_version_seq(held) : certificate->floor;
+    if (held)
+        certificate->floor = fc_version_seq(held);
     return FC_OK;
 }
 

@@ -134,6 +134,7 @@ const struct fc_held *fc_ledger_certificate_at(const struct fc_ledger *ledger,
                                                const struct fc_hash *participant, size_t index)
 {
     const struct party *party = fc_ledger_party(ledger->roll, participant);
-    return party && index < party->certificates.count ? &party->certificates.list[index]->fact->held
-                                                      : NULL;
+    if (party && index < party->certificates.count)
+        return &party->certificates.list[index]->fact->held;
+    return NULL;
 }

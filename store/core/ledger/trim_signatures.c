@@ -69,9 +69,9 @@ static enum fc_err trim_record(const struct roll *roll, const struct fc_record *
             fc_ledger_verify(roll, record, &kept[count].signer))
             count++;
     }
-    return count == record->signature_count
-               ? FC_OK
-               : fc_record_write(record->type, record->body, kept, count, out);
+    if (count == record->signature_count)
+        return FC_OK;
+    return fc_record_write(record->type, record->body, kept, count, out);
 }
 
 /* Trims one of the two records in evidence. If that changes it, points `*bytes` to `copy`. */
@@ -79,8 +79,9 @@ static enum fc_err trim_enclosed(const struct roll *roll, struct fc_span *bytes,
                                  struct fc_buf *copy)
 {
     struct fc_record record;
-    enum fc_err err =
-        fc_record_parse(*bytes, &record) == FC_OK ? trim_record(roll, &record, copy) : FC_OK;
+    enum fc_err err = FC_OK;
+    if (fc_record_parse(*bytes, &record) == FC_OK)
+        err = trim_record(roll, &record, copy);
     if (copy->len > 0)
         *bytes = fc_buf_span(copy);
     return err;

@@ -29,7 +29,9 @@ static enum fc_err find_unsigned(struct fc_replica *replica, struct fc_buf *hash
     const enum fc_err scan_err = fc_kv_scan_end(&scan);
     if (err == FC_OK)
         err = scan_err;
-    return err == FC_OK ? fc_buf_check(hashes) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_buf_check(hashes);
 }
 
 static enum fc_err store_copies(struct fc_replica *replica, struct fc_span copies)

@@ -51,7 +51,9 @@ enum fc_err fc_replica_generation_drop(struct fc_replica *replica, uint32_t gene
     enum fc_err err = mark_put(replica, mark_drop, generation);
     if (err == FC_OK && generation >= FC_GENERATION_NAMED)
         err = mark_del(replica, mark_kept, generation);
-    return err == FC_OK ? FC_OBSERVE(replica, dropped, generation) : err;
+    if (err != FC_OK)
+        return err;
+    return FC_OBSERVE(replica, dropped, generation);
 }
 
 enum fc_err fc_replica_generation_keep(struct fc_replica *replica, uint32_t generation)
@@ -59,7 +61,9 @@ enum fc_err fc_replica_generation_keep(struct fc_replica *replica, uint32_t gene
     enum fc_err err = mark_del(replica, mark_drop, generation);
     if (err == FC_OK && generation >= FC_GENERATION_NAMED)
         err = mark_put(replica, mark_kept, generation);
-    return err == FC_OK ? FC_OBSERVE(replica, kept, generation) : err;
+    if (err != FC_OK)
+        return err;
+    return FC_OBSERVE(replica, kept, generation);
 }
 
 /* Derives an unused generation number from the feed's id, so that simulated stores have identical
@@ -99,7 +103,9 @@ enum fc_err fc_replica_generation_new(struct fc_replica *replica, const struct f
     }
     if (err == FC_OK)
         err = fc_replica_generation_drop(replica, *generation);
-    return err == FC_OK ? FC_OBSERVE(replica, created, *generation, participant) : err;
+    if (err != FC_OK)
+        return err;
+    return FC_OBSERVE(replica, created, *generation, participant);
 }
 
 /* Finds the first dropped generation above `after`, or returns FC_E_MISSING. */

@@ -60,7 +60,9 @@ static enum fc_err list_arrived(struct fc_txn *txn, enum fc_record_type type, st
             fc_buf_append(hashes, arrival.hash.b, sizeof arrival.hash.b);
     }
     enum fc_err err = fc_kv_scan_end(&scan);
-    return err == FC_OK ? fc_buf_check(hashes) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_buf_check(hashes);
 }
 
 /* A pin's key is 'P' and the charter's hash (local_rows.h). */

@@ -26,7 +26,9 @@ static enum fc_err apply_load(const struct fc_load_end *end, uint64_t now_ms)
     enum fc_err err = fc_head_parse(&end->head, &head);
     if (err == FC_OK)
         err = fc_replica_row_get(load->replica, &head.participant, &row);
-    return err == FC_OK ? fc_load_apply(load, &row, &end->head, &head, now_ms) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_load_apply(load, &row, &end->head, &head, now_ms);
 }
 
 enum fc_err fc_load_finish_together(const struct fc_load_end *ends, size_t count, uint64_t now_ms)

@@ -63,8 +63,10 @@ enum fc_err fc_load_settle_takedown(struct fc_replica *replica, const struct fc_
         if (!load->staged || load->lost || !fc_hash_eq(&load->row.feed.participant, participant))
             continue;
         load->touched = true;
-        err = key_hash ? fc_replica_content_settle(replica, &load->row, key_hash)
-                       : fc_replica_contents_settle(replica, &load->row);
+        if (key_hash)
+            err = fc_replica_content_settle(replica, &load->row, key_hash);
+        else
+            err = fc_replica_contents_settle(replica, &load->row);
     }
     return err;
 }

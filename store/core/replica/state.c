@@ -164,7 +164,8 @@ enum fc_err fc_replica_release(struct fc_replica *replica)
 {
     enum fc_err err = fc_kv_undo_release(replica->txn);
     const enum fc_err observer_err = FC_OBSERVE(replica, batch_end, err == FC_OK);
-    err = err == FC_OK ? observer_err : err;
+    if (err == FC_OK)
+        err = observer_err;
     if (err != FC_OK)
         fc_kv_undo_spoil(replica->txn, err);
     return err;

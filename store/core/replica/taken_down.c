@@ -25,7 +25,9 @@ static enum fc_err list_subjects(struct fc_replica *replica, struct fc_buf *out)
             fc_buf_append(out, scan.key.data + 1, 64);
     err = fc_kv_scan_end(&scan);
     fc_replica_read_end(&read);
-    return err == FC_OK ? fc_buf_check(out) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_buf_check(out);
 }
 
 enum fc_err fc_replica_taken_down(struct fc_replica *replica,

@@ -43,7 +43,9 @@ enum fc_err fc_piece_kept(struct fc_replica *replica, const struct fc_hash *hash
     if (err == FC_OK)
         fc_buf_append(out, piece.data, piece.len);
     fc_replica_read_end(&read);
-    return err == FC_OK ? fc_buf_check(out) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_buf_check(out);
 }
 
 static enum fc_err collect_holder(void *ctx, const struct fc_hash *participant,
@@ -76,14 +78,18 @@ enum fc_err fc_piece_carried(struct fc_replica *replica, const struct fc_hash *h
     fc_buf_finish(&piece);
     if (err != FC_OK)
         return err;
-    return found ? fc_buf_check(out) : FC_E_MISSING;
+    if (!found)
+        return FC_E_MISSING;
+    return fc_buf_check(out);
 }
 
 enum fc_err fc_piece_find(struct fc_replica *replica, const struct fc_hash *hash,
                           struct fc_buf *out)
 {
     enum fc_err err = fc_piece_kept(replica, hash, out);
-    return err == FC_E_MISSING ? fc_piece_carried(replica, hash, out) : err;
+    if (err != FC_E_MISSING)
+        return err;
+    return fc_piece_carried(replica, hash, out);
 }
 
 static enum fc_err fetch(void *ctx, const struct fc_hash *hash, struct fc_buf *out)
@@ -121,7 +127,9 @@ static enum fc_err list_manifest(struct fc_replica *replica, const struct fc_has
     if (err == FC_OK && fc_manifest_parse(fc_buf_span(&bytes), &manifest) == FC_OK)
         fc_buf_append(hashes, manifest.hashes.data, manifest.hashes.len);
     fc_buf_finish(&bytes);
-    return err == FC_OK || err == FC_E_MISSING ? fc_buf_check(hashes) : err;
+    if (err == FC_OK || err == FC_E_MISSING)
+        return fc_buf_check(hashes);
+    return err;
 }
 
 struct listing {

@@ -109,5 +109,7 @@ enum fc_err fc_section_join(const struct fc_hash *manifest, fc_piece_fetch *fetc
     }
     fc_buf_finish(&manifest_bytes);
     fc_buf_finish(&piece);
-    return err == FC_OK ? fc_buf_check(out) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_buf_check(out);
 }

@@ -88,7 +88,9 @@ enum fc_err fc_duplicate_succeed(struct fc_activity_log *log, const struct fc_ac
     deletion.kind = FC_ACTIVITY_DELETE;
     deletion.time_us = log->mark.last_us = fc_activity_next_us(log);
     enum fc_err err = fc_kv_del(log->replica->txn, FC_TABLE_LOCAL, fc_activity_key_span(&key));
-    return err == FC_OK || err == FC_E_MISSING ? fc_duplicate_keep(log, &deletion) : err;
+    if (err == FC_OK || err == FC_E_MISSING)
+        return fc_duplicate_keep(log, &deletion);
+    return err;
 }
 
 enum fc_err fc_duplicate_next_holder(struct fc_txn *txn, const struct fc_hash *key_hash,

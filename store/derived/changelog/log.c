@@ -88,7 +88,9 @@ enum fc_err fc_activity_row_write(struct fc_activity_log *log, struct fc_activit
 {
     fc_buf_clear(&log->row);
     fc_fields_pack(&log->row, members, object);
-    return log->row.failed ? FC_E_NOMEM : put_row(log, key, fc_buf_span(&log->row));
+    if (log->row.failed)
+        return FC_E_NOMEM;
+    return put_row(log, key, fc_buf_span(&log->row));
 }
 
 enum fc_err fc_activity_mark_read(struct fc_txn *txn, struct fc_activity_mark *mark)
@@ -117,7 +119,9 @@ enum fc_err fc_activity_mark_write(struct fc_activity_log *log)
         fc_kv_get(log->replica->txn, FC_TABLE_LOCAL, fc_activity_key_span(&key), &stored);
     if (err == FC_OK && fc_span_eq(stored, fc_buf_span(&log->row)))
         return FC_OK;
-    return err == FC_OK || err == FC_E_MISSING ? put_row(log, key, fc_buf_span(&log->row)) : err;
+    if (err == FC_OK || err == FC_E_MISSING)
+        return put_row(log, key, fc_buf_span(&log->row));
+    return err;
 }
 
 enum fc_err fc_activity_row_read(struct fc_txn *txn, struct fc_activity_key key,
@@ -179,7 +183,9 @@ static enum fc_err start_part_if_full(struct fc_activity_log *log, uint64_t time
     }
     mark->in_volume++;
     mark->in_part = 0;
-    return err == FC_OK ? put_row(log, fc_activity_time_key('p', from_ms), fc_span("", 0)) : err;
+    if (err != FC_OK)
+        return err;
+    return put_row(log, fc_activity_time_key('p', from_ms), fc_span("", 0));
 }
 
 /* Removes an activity from the indexes by time, by participant and of deletions. */
@@ -219,7 +225,9 @@ enum fc_err fc_activity_tell(struct fc_activity_log *log, const struct fc_activi
         log->mark.deletions++;
         err = put_row(log, fc_activity_time_key('d', last.activity.time_us), fc_span("", 0));
     }
-    return err == FC_OK ? save_last_activity(log, &last) : err;
+    if (err != FC_OK)
+        return err;
+    return save_last_activity(log, &last);
 }
 
 enum fc_err fc_activity_share(struct fc_activity_log *log, struct fc_activity_last *last)
@@ -244,7 +252,9 @@ static enum fc_err expire_deletion(struct fc_activity_log *log, uint64_t time_us
             activity.participant = last.activity.participant;
         err = delete_row(log, fc_activity_key('k', fc_span(activity.key_hash.b, value.len)));
     }
-    return err == FC_OK || err == FC_E_MISSING ? unindex_activity(log, &activity) : err;
+    if (err == FC_OK || err == FC_E_MISSING)
+        return unindex_activity(log, &activity);
+    return err;
 }
 
 /* Drops the oldest deletions while they are too old, or there are too many. */

@@ -66,9 +66,9 @@ enum fc_err fc_activity_index(struct fc_activity_log *log, uint64_t max, bool *m
     struct fc_activity_key key = fc_activity_key('i', (struct fc_span){0});
     uint8_t value[8];
     fc_put_be64(value, time_us);
-    return err == FC_OK ? fc_kv_put(txn, FC_TABLE_LOCAL, fc_activity_key_span(&key),
-                                    fc_span(value, sizeof value))
-                        : err;
+    if (err != FC_OK)
+        return err;
+    return fc_kv_put(txn, FC_TABLE_LOCAL, fc_activity_key_span(&key), fc_span(value, sizeof value));
 }
 
 static enum fc_err check_index_complete(struct fc_txn *txn)

@@ -98,5 +98,7 @@ enum fc_err fc_activity_prune(struct fc_activity_log *log)
     struct pruning parts = {.txn = txn, .child_kind = 't', .child_units_per_ms = 1000, .kind = 'p'};
     struct pruning volumes = {.txn = txn, .child_kind = 'p', .child_units_per_ms = 1, .kind = 'v'};
     enum fc_err err = each_range(txn, FC_ACTIVITY_PART, NULL, prune_range, &parts);
-    return err == FC_OK ? each_range(txn, FC_ACTIVITY_VOLUME, NULL, prune_range, &volumes) : err;
+    if (err != FC_OK)
+        return err;
+    return each_range(txn, FC_ACTIVITY_VOLUME, NULL, prune_range, &volumes);
 }

@@ -46,7 +46,9 @@ static enum fc_err merge_activity(void *ctx, const struct fc_activity *activity)
     if (activity->time_us <= merge->after_us)
         return FC_OK;
     enum fc_err err = emit_duplicates_before(merge, activity->time_us);
-    return err == FC_OK ? merge->each(merge->ctx, activity) : err;
+    if (err != FC_OK)
+        return err;
+    return merge->each(merge->ctx, activity);
 }
 
 enum fc_err fc_activity_tail(struct fc_replica *replica, uint64_t after_us,

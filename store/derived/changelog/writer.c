@@ -93,7 +93,9 @@ static enum fc_err log_removal(struct writer *writer, const struct fc_activity_l
     next.shared = next.activity.kind != FC_ACTIVITY_DELETE;
     if (next.shared)
         err = fc_duplicate_succeed(&writer->log, &before->activity, &next.activity);
-    return err == FC_OK || err == FC_E_AGAIN ? fc_activity_tell(&writer->log, &next, before) : err;
+    if (err == FC_OK || err == FC_E_AGAIN)
+        return fc_activity_tell(&writer->log, &next, before);
+    return err;
 }
 
 /* Logs a visible entry as created or updated. `before` is the key's last activity, or NULL. */
@@ -134,9 +136,9 @@ static enum fc_err load_entry(struct writer *writer, const struct fc_hash *parti
     struct fc_replica_row row;
     enum fc_err err = fc_replica_row_seen(writer->log.replica, participant, &row);
     fc_buf_clear(&writer->entry_buf);
-    return err == FC_OK
-               ? fc_entry_get(txn(writer), row.feed.generation, key_hash, &writer->entry_buf, entry)
-               : err;
+    if (err != FC_OK)
+        return err;
+    return fc_entry_get(txn(writer), row.feed.generation, key_hash, &writer->entry_buf, entry);
 }
 
 /* A part has arrived or is withheld: logs an update of its main entry, if that is logged and shown.
@@ -179,7 +181,9 @@ static enum fc_err log_part_change(struct writer *writer, const struct fc_hash *
     if (err == FC_OK && logged.len > 0)
         return FC_OK;
     err = fc_kv_put(txn(writer), FC_TABLE_LOCAL, fc_activity_key_span(&key), fc_span_str("w"));
-    return err == FC_OK ? log_main_entry_update(writer, participant, part) : err;
+    if (err != FC_OK)
+        return err;
+    return log_main_entry_update(writer, participant, part);
 }
 
 /* For the tail: a change of an entry under a key that another participant's entry represents. */
@@ -223,7 +227,9 @@ static enum fc_err log_change(struct writer *writer, const struct fc_hash *parti
     }
     bool represents_key = logged && before.activity.kind != FC_ACTIVITY_DELETE &&
                           fc_hash_eq(&before.activity.participant, participant);
-    return represents_key ? log_removal(writer, &before) : FC_OK;
+    if (!represents_key)
+        return FC_OK;
+    return log_removal(writer, &before);
 }
 
 static enum fc_err load_and_log_change(struct writer *writer, const struct fc_hash *participant,
@@ -544,7 +550,9 @@ static enum fc_err sweep_duplicates(struct writer *writer, const struct fc_hash 
 static enum fc_err sweep_part(void *ctx, const struct fc_hash *participant,
                               const struct fc_entry *entry)
 {
-    return fc_part_is(entry->key) ? log_part_change(ctx, participant, entry) : FC_OK;
+    if (!fc_part_is(entry->key))
+        return FC_OK;
+    return log_part_change(ctx, participant, entry);
 }
 
 /* Scans all logged keys for entries that no longer exist. Parts have no logged keys, so the
@@ -685,7 +693,8 @@ enum fc_err fc_activity_follow(struct fc_replica *replica, struct fc_activity_pl
     assert(replica->txn);
     *more = false;
     enum fc_err err = fc_activity_mark_read(replica->txn, &writer.log.mark);
-    err = err == FC_E_MISSING ? FC_OK : err;
+    if (err == FC_E_MISSING)
+        err = FC_OK;
 
     bool swept = false;
     if (err == FC_OK) {

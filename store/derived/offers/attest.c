@@ -49,7 +49,9 @@ static enum fc_err pack_attestations(struct fc_buf *found, struct fc_buf *out)
             items[i].until_ms -= items[i].until_ms % 1000;
         fc_attestation_pack(&items[i], out);
     }
-    return found->failed ? FC_E_NOMEM : fc_buf_check(out);
+    if (found->failed)
+        return FC_E_NOMEM;
+    return fc_buf_check(out);
 }
 
 static enum fc_err examine_evidence(struct fc_attester *attester,
@@ -62,9 +64,9 @@ static enum fc_err examine_evidence(struct fc_attester *attester,
         return err;
     if (evidence->kind == FC_EVIDENCE_REGISTER)
         return fc_attest_register(attester, evidence, &carrier);
-    return evidence->kind == FC_EVIDENCE_LABEL && attester->document
-               ? fc_attest_label(attester, evidence, &carrier)
-               : FC_OK;
+    if (evidence->kind == FC_EVIDENCE_LABEL && attester->document)
+        return fc_attest_label(attester, evidence, &carrier);
+    return FC_OK;
 }
 
 static bool is_failed_label(const struct fc_evidence_row *evidence)
@@ -92,10 +94,9 @@ static enum fc_err mark_matching(struct fc_attester *attester, struct fc_evidenc
                                  size_t count)
 {
     struct fc_signed_credentials own = {0};
-    enum fc_err err =
-        attester->document && count > 1
-            ? fc_signed_credentials_read(attester->stored->content, attester->arena, &own)
-            : FC_OK;
+    enum fc_err err = FC_OK;
+    if (attester->document && count > 1)
+        err = fc_signed_credentials_read(attester->stored->content, attester->arena, &own);
     for (size_t i = 0; i < count; i++) {
         bool matches = false;
         for (uint32_t k = 0; k < own.count; k++)
@@ -164,7 +165,9 @@ static enum fc_err examine_offer_names(struct fc_attester *attester)
         err = examine_evidence_under(attester, fc_name_of_subject(participant, subject));
     if (err == FC_OK)
         err = examine_specifications(attester);
-    return err == FC_OK ? examine_evidence_under(attester, fc_name_of_holder(participant)) : err;
+    if (err != FC_OK)
+        return err;
+    return examine_evidence_under(attester, fc_name_of_holder(participant));
 }
 
 enum fc_err fc_attest(struct fc_attester *attester)

@@ -117,9 +117,11 @@ static enum fc_err require_linked_listed(struct label_check *check)
             continue;
         const char *iri = fc_arena_copy(attester->arena, entry.iri);
         const char *key = fc_arena_copy(attester->arena, entry.key);
-        err = iri && key ? fc_linked_credentials(attester->run, NULL,
-                                                 &attester->stored->participant, iri, &credentials)
-                         : FC_E_NOMEM;
+        if (iri && key)
+            err = fc_linked_credentials(attester->run, NULL, &attester->stored->participant, iri,
+                                        &credentials);
+        else
+            err = FC_E_NOMEM;
         if (err == FC_OK)
             err = require_listed(check, credentials, key);
     }
@@ -230,7 +232,9 @@ static enum fc_err check_trusted_label(struct label_check *check, const struct f
         err = check_status(check, &check->label.statuses[i]);
     if (err == FC_OK)
         err = require_listed(check, check->own, attester->stored->key);
-    return err == FC_OK ? require_linked_listed(check) : err;
+    if (err != FC_OK)
+        return err;
+    return require_linked_listed(check);
 }
 
 enum fc_err fc_attest_label(struct fc_attester *attester, const struct fc_evidence_row *evidence,

@@ -139,7 +139,9 @@ static enum fc_err enqueue_set(struct queue *queue, const struct fc_docs *docs,
     enqueue_docs(queue, due, JOBS_MAX);
     fc_docs_destroy(due);
     queue->first_round += JOBS_MAX;
-    return err == FC_OK ? fc_buf_check(&queue->turns) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_buf_check(&queue->turns);
 }
 
 static int compare_turns(const void *a, const void *b)
@@ -239,7 +241,9 @@ static enum fc_err retire_document(struct fc_offer_run *run, struct fc_offer_job
         memcpy(&own_name, watched.data, sizeof own_name);
         fc_docs_add(run->news.names, own_name);
     }
-    return err == FC_OK ? fc_evidence_job_run(run, job, NULL, arena) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_evidence_job_run(run, job, NULL, arena);
 }
 
 static enum fc_err run_job(struct fc_offer_run *run, struct fc_offer_job *job,

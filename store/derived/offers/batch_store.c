@@ -63,10 +63,10 @@ static enum fc_err reindex_entry(struct writer *writer, const struct fc_offer_jo
         err = read_entry(writer, &location, &entry);
     if (err == FC_OK && writer->in_bulk)
         err = fc_index_changes_begin(index, location.generation, FC_INDEX_CHANGES_MIN);
-    return err == FC_OK ? fc_index_put_assembled(index, location.generation, &entry,
-                                                 fc_buf_span(&writer->content),
-                                                 fc_buf_span(&job->supplement), doc)
-                        : err;
+    if (err != FC_OK)
+        return err;
+    return fc_index_put_assembled(index, location.generation, &entry, fc_buf_span(&writer->content),
+                                  fc_buf_span(&job->supplement), doc);
 }
 
 static enum fc_err write_periods(struct writer *writer, uint32_t doc, struct fc_span packed,
@@ -96,9 +96,9 @@ static enum fc_err write_attestations(struct writer *writer, const struct fc_off
         err = write_periods(writer, doc, packed, false);
     if (err == FC_OK && doc != job->doc)
         err = fc_index_row_del(index, &key);
-    return err == FC_OK ? fc_offer_row_put(
-                              index, fc_offer_key_numbered(FC_OFFER_ROW_ATTESTATIONS, doc), packed)
-                        : err;
+    if (err != FC_OK)
+        return err;
+    return fc_offer_row_put(index, fc_offer_key_numbered(FC_OFFER_ROW_ATTESTATIONS, doc), packed);
 }
 
 static enum fc_err write_evidence(struct writer *writer, const struct fc_offer_job *job,
@@ -122,9 +122,9 @@ static enum fc_err write_evidence(struct writer *writer, const struct fc_offer_j
         err = fc_evidence_write(index, doc, list, false);
     if (err == FC_OK)
         err = fc_kept_lists_write(writer->replica, fc_buf_span(&job->kept_lists));
-    return err == FC_OK
-               ? fc_offer_row_put(index, fc_offer_key_numbered(FC_OFFER_ROW_CARRIED, doc), list)
-               : err;
+    if (err != FC_OK)
+        return err;
+    return fc_offer_row_put(index, fc_offer_key_numbered(FC_OFFER_ROW_CARRIED, doc), list);
 }
 
 static void update_sets(struct writer *writer, const struct fc_offer_job *job, uint32_t doc)
@@ -187,7 +187,9 @@ static enum fc_err write_counters(struct writer *writer)
         if (err == FC_OK)
             err = fc_index_row_del(index, &oldest);
     }
-    return err == FC_OK ? fc_offer_counters_put(index, &counters) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_offer_counters_put(index, &counters);
 }
 
 static enum fc_err write_batch(struct writer *writer)
@@ -211,7 +213,9 @@ static enum fc_err write_batch(struct writer *writer)
         err = fc_offer_sets_write(index, &batch->before, &batch->after);
     if (err == FC_OK && batch->facts_changed)
         err = fc_offer_row_put(index, fc_offer_key(FC_OFFER_ROW_FACTS), fc_buf_span(&batch->facts));
-    return err == FC_OK ? write_counters(writer) : err;
+    if (err != FC_OK)
+        return err;
+    return write_counters(writer);
 }
 
 enum fc_err fc_offer_batch_store(struct fc_offer_batch *batch, struct fc_replica *replica)

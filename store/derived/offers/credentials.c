@@ -18,7 +18,9 @@ static enum fc_err load_payload(struct fc_span token, struct fc_arena *arena, st
     if (!fc_jwt_split(token, &jwt) || jwt.disclosures.data)
         return FC_E_FORMAT;
     const enum fc_err err = fc_base64url_decode(jwt.payload, text);
-    return err == FC_OK ? fc_json_view_load(arena, fc_buf_span(text), true, payload, NULL) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_json_view_load(arena, fc_buf_span(text), true, payload, NULL);
 }
 
 /* `text` is scratch space. */

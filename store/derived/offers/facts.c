@@ -96,7 +96,9 @@ static enum fc_err add_public_evidence(struct collector *collector)
         fc_pack_uint(&collector->value, counters.evidence);
         add_fact(collector, fc_name_of_public_evidence());
     }
-    return err == FC_OK ? fc_feed_stamp_takedowns(public->replica, &collector->takedowns) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_feed_stamp_takedowns(public->replica, &collector->takedowns);
 }
 
 static int compare_facts(const void *a, const void *b)
@@ -121,7 +123,9 @@ enum fc_err fc_offer_facts_make(struct fc_offer_run *run, struct fc_buf *out)
         qsort(out->data, out->len / FACT_BYTES, FACT_BYTES, compare_facts);
     fc_buf_finish(&collector.value);
     fc_buf_finish(&collector.takedowns);
-    return err == FC_OK ? fc_buf_check(out) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_buf_check(out);
 }
 
 void fc_offer_facts_compare(struct fc_span before, struct fc_span now, struct fc_docs *names)

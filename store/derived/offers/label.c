@@ -194,9 +194,9 @@ static bool is_tagus_compliance(const struct fc_signed_credential *credential)
 
 const char *fc_label_assigned_to(const struct fc_signed_credential *credential)
 {
-    return has_type(credential, "ServiceOfferingLabelLevel1")
-               ? member_text_or_id(first_subject(credential), "assignedTo")
-               : NULL;
+    if (!has_type(credential, "ServiceOfferingLabelLevel1"))
+        return NULL;
+    return member_text_or_id(first_subject(credential), "assignedTo");
 }
 
 bool fc_is_specification(const char *key)

@@ -181,7 +181,9 @@ enum fc_err fc_layer_read(struct fc_offer_layer *layer, uint32_t doc, size_t byt
     out->entry.media_type.data = (const uint8_t *)fc_arena_copy(arena, out->entry.media_type);
     if (!out->key || !out->entry.media_type.data)
         return FC_E_NOMEM;
-    return out->entry.size <= bytes_max ? read_content(layer, arena, out) : FC_OK;
+    if (out->entry.size <= bytes_max)
+        return read_content(layer, arena, out);
+    return FC_OK;
 }
 
 enum fc_err fc_layer_generation(struct fc_offer_layer *layer, const struct fc_hash *participant,
@@ -244,7 +246,9 @@ static enum fc_err read_subject(struct fc_offer_layer *layer, struct column_page
         err = fc_offer_row_get(layer->txn, fc_index_key_column(FC_COLUMN_SUBJECT, page->number - 1),
                                &page->values);
     }
-    return page->values.len > 0 ? fc_column_page_value(page->values, doc, subject) : err;
+    if (page->values.len > 0)
+        return fc_column_page_value(page->values, doc, subject);
+    return err;
 }
 
 enum fc_err fc_layer_subject(struct fc_offer_layer *layer, uint32_t doc, uint32_t *subject)

@@ -49,7 +49,9 @@ static enum fc_err copy_current_links(struct fc_replica *replica, const struct f
         if (err == FC_E_MISSING)
             err = FC_OK;
     }
-    return err == FC_OK ? fc_buf_check(out) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_buf_check(out);
 }
 
 static enum fc_err get_supplement(struct fc_replica *replica, struct fc_txn *txn,
@@ -99,7 +101,9 @@ static enum fc_err copy_attestations(struct fc_replica *replica, struct fc_span 
     fc_arena_finish(&arena);
     if (err == FC_E_FORMAT)
         return FC_E_CORRUPT;
-    return err == FC_OK ? fc_buf_check(out) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_buf_check(out);
 }
 
 enum fc_err fc_offer_extras_of_doc(struct fc_replica *replica, struct fc_txn *txn, uint32_t doc,
@@ -127,8 +131,9 @@ enum fc_err fc_offer_extras_get(struct fc_replica *replica, const struct fc_hash
     fc_buf_clear(&out->supplement);
     fc_buf_clear(&out->attestations);
 
-    enum fc_err err =
-        is_ready(replica) ? fc_replica_row_seen(replica, participant, &row) : FC_E_MISSING;
+    enum fc_err err = FC_E_MISSING;
+    if (is_ready(replica))
+        err = fc_replica_row_seen(replica, participant, &row);
     if (err == FC_OK)
         err = fc_replica_read_begin(replica, &read);
     if (err == FC_OK) {

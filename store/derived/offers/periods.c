@@ -84,8 +84,8 @@ static enum fc_err collect_page(struct collector *collector, struct fc_span key,
             /* For a period that has ended, the subtraction wraps round to a large number. */
             const uint32_t wait = (from > now ? from : until) - now - 1;
             valid |= from <= now && now < until;
-            collector->seconds_to_change =
-                wait < collector->seconds_to_change ? wait : collector->seconds_to_change;
+            if (wait < collector->seconds_to_change)
+                collector->seconds_to_change = wait;
         }
         collector->bits.words[reader.doc % FC_DOCS_CHUNK / 64] |= valid << (reader.doc % 64);
     }
@@ -109,14 +109,18 @@ static enum fc_err collect_attested(const struct fc_periods_query *query, bool c
     const uint64_t next_ms = ((uint64_t)collector.now + 1 + collector.seconds_to_change) * 1000;
     if (next_ms < *query->next_change_ms)
         *query->next_change_ms = next_ms;
-    return err == FC_OK ? flush_chunk(&collector, 0) : err;
+    if (err != FC_OK)
+        return err;
+    return flush_chunk(&collector, 0);
 }
 
 enum fc_err fc_periods_attested(const struct fc_periods_query *query, const struct fc_code *scheme,
                                 struct fc_docs *docs)
 {
     const enum fc_err err = collect_attested(query, true, scheme, docs);
-    return err == FC_OK ? collect_attested(query, false, scheme, docs) : err;
+    if (err != FC_OK)
+        return err;
+    return collect_attested(query, false, scheme, docs);
 }
 
 /* Finds the first scheme whose rows are at or after `from`, or NULL if there is none. */

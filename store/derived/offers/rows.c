@@ -86,8 +86,10 @@ enum fc_err fc_offer_sets_read(struct fc_txn *txn, struct fc_offer_sets *out)
     for (unsigned set = 0; set < FC_OFFER_SETS && err == FC_OK; set++) {
         const struct fc_index_key prefix = set_key(set);
         out->of[set] = fc_docs_create();
-        err = out->of[set] ? fc_index_docs_all(txn, fc_index_span(&prefix), out->of[set])
-                           : FC_E_NOMEM;
+        if (out->of[set])
+            err = fc_index_docs_all(txn, fc_index_span(&prefix), out->of[set]);
+        else
+            err = FC_E_NOMEM;
     }
     return err;
 }

@@ -16,8 +16,9 @@ enum fc_err fc_offer_run_open(struct fc_offer_run *run, struct fc_replica *repli
     enum fc_err err = fc_layer_open(&run->layers[0], replica);
     if (err == FC_OK && replica->derived)
         err = fc_layer_open(&run->layers[1], replica->source);
-    return err == FC_OK ? fc_issuers_in_force(fc_run_public_layer(run)->replica, &run->issuers)
-                        : err;
+    if (err != FC_OK)
+        return err;
+    return fc_issuers_in_force(fc_run_public_layer(run)->replica, &run->issuers);
 }
 
 void fc_offer_run_close(struct fc_offer_run *run)

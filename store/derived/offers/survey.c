@@ -207,7 +207,9 @@ enum fc_err fc_offer_survey_apply(struct fc_offer_run *run, const struct fc_offe
         err = record_changed_documents(run, survey, due);
     if (err == FC_OK)
         err = fc_offer_news_spread(run, NULL, 0, sets);
-    return err == FC_OK ? add_common(sets->of[FC_OFFERS_FRESH], survey->appeared, due) : err;
+    if (err != FC_OK)
+        return err;
+    return add_common(sets->of[FC_OFFERS_FRESH], survey->appeared, due);
 }
 
 /* -- from names to documents ------------------------------------------------------------------- */

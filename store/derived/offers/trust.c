@@ -15,9 +15,9 @@ enum fc_err fc_trust_check(const struct fc_offer_run *run,
     if (!issuer || issuer->is_participant)
         return FC_OK;
     uint64_t from_ms = 0, until_ms = 0;
-    enum fc_err err = fc_credential_is_plain(credential)
-                          ? run->checks->verify(credential->bytes, issuer, &from_ms, &until_ms)
-                          : FC_E_SIGNATURE;
+    enum fc_err err = FC_E_SIGNATURE;
+    if (fc_credential_is_plain(credential))
+        err = run->checks->verify(credential->bytes, issuer, &from_ms, &until_ms);
     if (err == FC_OK)
         *out = (struct fc_trust){FC_PROBLEM_NONE, from_ms, until_ms};
     else
@@ -203,7 +203,9 @@ static enum fc_err append_if_uncarried(struct fc_offer_run *run, const struct fc
     if (err == FC_OK && trust.problem == FC_PROBLEM_NONE)
         fc_buf_append(out, kept->credential.data, kept->credential.len);
     fc_arena_finish(&arena);
-    return err == FC_OK ? fc_buf_check(out) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_buf_check(out);
 }
 
 enum fc_err fc_uncarried_list_find(struct fc_offer_run *run, struct fc_buf *out)

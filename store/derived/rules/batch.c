@@ -245,7 +245,9 @@ static enum fc_err write_results(struct fc_verdict_batch *batch, struct fc_index
         batch->items[kept++] = item;
     }
     batch->count = kept;
-    return err == FC_OK ? write_rows(batch, index) : err;
+    if (err != FC_OK)
+        return err;
+    return write_rows(batch, index);
 }
 
 /* Deletes a batch of outdated rows. The old stamp is deleted first, and the new one is written once

@@ -57,8 +57,9 @@ enum fc_err fc_ruleset_profile_init(struct fc_ruleset_profile *profile,
         err = merge_files(files, FC_RULESET_VOCABULARY, kind, &profile->vocabulary, fault);
     if (err == FC_OK)
         err = list_namespaces(profile);
-    return err == FC_OK ? fc_shacl_compile(profile->graph, profile->vocabulary, &profile->shapes)
-                        : err;
+    if (err != FC_OK)
+        return err;
+    return fc_shacl_compile(profile->graph, profile->vocabulary, &profile->shapes);
 }
 
 void fc_ruleset_profile_finish(struct fc_ruleset_profile *profile)

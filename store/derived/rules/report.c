@@ -109,7 +109,8 @@ static enum fc_err narrow_to_keys(struct report *report, struct fc_span keys)
         err = fc_index_doc_find(report->sets.txn, report->generation, &key_hash, &doc);
         if (err == FC_OK)
             fc_docs_add(listed, doc);
-        err = err == FC_E_MISSING ? FC_OK : err;
+        if (err == FC_E_MISSING)
+            err = FC_OK;
     }
     fc_docs_and(report->docs, listed);
     fc_docs_destroy(listed);
@@ -283,7 +284,9 @@ static enum fc_err build_report(struct report *report, bool wait)
     err = report->docs ? count_entries(report) : FC_E_NOMEM;
     if (err == FC_OK && report->sets.current)
         err = find_rows(report);
-    return err == FC_OK ? describe_rows(report, wait) : err;
+    if (err != FC_OK)
+        return err;
+    return describe_rows(report, wait);
 }
 
 enum fc_err fc_verdict_report(struct fc_replica *replica, const struct fc_verdict_scope *scope,

@@ -68,7 +68,8 @@ enum fc_err fc_ruleset_source_read(const struct fc_ruleset_file *file, struct fc
                                    struct fc_rdf_diagnostics *diagnostics, struct fc_error *fault)
 {
     struct fc_rdf_diagnostics ignored = {0};
-    diagnostics = diagnostics ? diagnostics : &ignored;
+    if (!diagnostics)
+        diagnostics = &ignored;
     enum fc_err err = parse_rdf(file, graph, diagnostics, fault);
     const struct fc_rdf_diagnostic *unknown = &diagnostics->kept[FC_RDF_DIAGNOSTIC_CONTEXT][0];
     if (err == FC_OK && unknown->count > 0)
@@ -77,7 +78,9 @@ enum fc_err fc_ruleset_source_read(const struct fc_ruleset_file *file, struct fc
                                      "the context, or convert the file to Turtle",
                                      unknown->text);
     fc_rdf_diagnostics_finish(&ignored);
-    return err == FC_OK ? fc_rdf_join_graphs(graph) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_rdf_join_graphs(graph);
 }
 
 /* Checks that the file is a JSON object with "@context". Sets `*only_context` if it has no other

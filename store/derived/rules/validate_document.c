@@ -178,7 +178,9 @@ static enum fc_err add_part(void *ctx, struct fc_span key)
         set_limit_exceeded(run);
     else if (err == FC_OK)
         err = read_statements(run, fc_buf_span(&run->content), &statements);
-    return err == FC_OK && !run->out->outcome ? add_statements(run, &statements) : err;
+    if (err == FC_OK && !run->out->outcome)
+        return add_statements(run, &statements);
+    return err;
 }
 
 static bool names_part(const struct validation *run, fc_rdf_id id)

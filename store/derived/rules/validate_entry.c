@@ -15,7 +15,9 @@ void fc_assessor_finish(struct fc_assessor *assessor)
 enum fc_err fc_assessor_enter(struct fc_assessor *assessor, struct fc_replica **replica)
 {
     *replica = assessor->replica;
-    return assessor->reader ? fc_reader_begin(assessor->reader, replica) : FC_OK;
+    if (!assessor->reader)
+        return FC_OK;
+    return fc_reader_begin(assessor->reader, replica);
 }
 
 void fc_assessor_leave(struct fc_assessor *assessor)

@@ -56,7 +56,9 @@ enum fc_err fc_verdict_sets_within(struct fc_verdict_sets *sets, struct fc_repli
 {
     bool usable = init_sets(sets, replica);
     sets->replica = replica;
-    return usable ? read_stamp(sets, txn) : FC_OK;
+    if (!usable)
+        return FC_OK;
+    return read_stamp(sets, txn);
 }
 
 enum fc_err fc_verdict_sets_begin(struct fc_verdict_sets *sets, struct fc_replica *replica)
@@ -132,12 +134,16 @@ enum fc_err fc_verdict_sets_visible(const struct fc_verdict_sets *sets, uint32_t
     if (err == FC_OK && generation != 0) {
         struct fc_index_key prefix = fc_index_key_doc(FC_INDEX_MERGED, generation);
         struct fc_docs *feed_docs = fc_docs_create();
-        err = feed_docs ? fc_index_docs_all(sets->txn, fc_index_span(&prefix), feed_docs)
-                        : FC_E_NOMEM;
+        if (feed_docs)
+            err = fc_index_docs_all(sets->txn, fc_index_span(&prefix), feed_docs);
+        else
+            err = FC_E_NOMEM;
         fc_docs_and(docs, feed_docs);
         fc_docs_destroy(feed_docs);
     }
-    return err == FC_OK ? add_unmerged(sets->txn, generation, docs) : err;
+    if (err != FC_OK)
+        return err;
+    return add_unmerged(sets->txn, generation, docs);
 }
 
 static enum fc_err read_set(const struct fc_verdict_sets *sets, enum fc_verdict verdict,
@@ -147,7 +153,9 @@ static enum fc_err read_set(const struct fc_verdict_sets *sets, enum fc_verdict 
     *docs = fc_docs_create();
     if (!*docs)
         return FC_E_NOMEM;
-    return sets->current ? fc_index_docs_all(sets->txn, fc_index_span(&prefix), *docs) : FC_OK;
+    if (!sets->current)
+        return FC_OK;
+    return fc_index_docs_all(sets->txn, fc_index_span(&prefix), *docs);
 }
 
 /* Removes the documents of all sets up to and including `last`. */

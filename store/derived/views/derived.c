@@ -54,7 +54,9 @@ enum fc_err fc_derived_put(struct fc_replica *derived, const struct fc_hash *par
         err = fc_replica_entry_write(derived, &row, &put);
     if (row.feed.version < next.version)
         row.feed.version = next.version;
-    return err == FC_OK ? store_row(derived, &row) : err;
+    if (err != FC_OK)
+        return err;
+    return store_row(derived, &row);
 }
 
 enum fc_err fc_derived_delete(struct fc_replica *derived, const struct fc_hash *participant,
@@ -85,6 +87,7 @@ enum fc_err fc_derived_settle(struct fc_replica *derived, struct fc_replica *sou
         return err;
     row.feed.aside = err == FC_E_MISSING; /* a feed that is set aside is hidden */
     err = store_row(derived, &row);
-    return err == FC_OK ? FC_OBSERVE(derived, standing_changed, row.feed.generation, row.feed.aside)
-                        : err;
+    if (err != FC_OK)
+        return err;
+    return FC_OBSERVE(derived, standing_changed, row.feed.generation, row.feed.aside);
 }

@@ -31,7 +31,9 @@ enum fc_err fc_feed_stamp_takedowns(struct fc_replica *source, struct fc_buf *ou
             fc_buf_append(out, scan.key.data + 1, scan.key.len - 1);
     err = fc_kv_scan_end(&scan);
     fc_replica_read_end(&read);
-    return err == FC_OK ? fc_buf_check(out) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_buf_check(out);
 }
 
 /* XORs the hashes of a participant's takedowns, so that their order does not matter. */

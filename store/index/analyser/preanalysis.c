@@ -70,7 +70,8 @@ static void free_first_block(struct fc_preanalysis *preanalysis, struct queue *q
 {
     struct block *block = queue->first;
     queue->first = block->next;
-    queue->last = queue->first ? queue->last : NULL;
+    if (!queue->first)
+        queue->last = NULL;
     queue->read_offset = 0;
     preanalysis->kept_bytes -= block->cap;
     free(block);
@@ -181,7 +182,9 @@ enum fc_err fc_preanalysis_put(struct fc_preanalysis *preanalysis, uint32_t gene
                                 .size = plain.len};
     if (err == FC_OK)
         err = collect_results(preanalysis, false);
-    return err == FC_OK ? fc_team_put(preanalysis->pool, &job) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_team_put(preanalysis->pool, &job);
 }
 
 enum fc_err fc_preanalysis_take(struct fc_preanalysis *preanalysis, uint32_t generation,

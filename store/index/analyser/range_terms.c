@@ -99,7 +99,8 @@ static void add_periods(struct fc_buf *terms, const struct fc_description *about
             fc_put_be32(gap + 5, periods[i].first - 1);
             fc_terms_add_item(terms, FC_TAG_FILTER, gap, sizeof gap);
         }
-        last = periods[i].last > last ? periods[i].last : last;
+        if (periods[i].last > last)
+            last = periods[i].last;
     }
 
     if (count > 0) {

@@ -55,7 +55,9 @@ static enum fc_err submit_entry(struct fc_read_ahead *ahead, struct fc_txn *txn,
         return FC_OK;
     job.size = (size_t)entry.size;
     enum fc_err err = fc_entry_frame(txn, ahead->generation, &entry, &job.frame);
-    return err == FC_OK ? fc_team_put(ahead->pool, &job) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_team_put(ahead->pool, &job);
 }
 
 enum fc_err fc_read_ahead_read(struct fc_read_ahead *ahead, struct fc_txn *txn, uint32_t generation,

@@ -15,7 +15,9 @@ enum fc_err fc_doc_pages_close(struct fc_doc_pages *pages, struct fc_index *inde
     const struct fc_span row = fc_index_doc_page_row(pages->page, scratch);
     if (row.len > 0)
         return fc_index_row_put(index, &key, row);
-    return pages->held ? fc_index_row_del(index, &key) : FC_OK;
+    if (!pages->held)
+        return FC_OK;
+    return fc_index_row_del(index, &key);
 }
 
 static enum fc_err open_page_of(struct fc_doc_pages *pages, struct fc_index *index, uint32_t doc)

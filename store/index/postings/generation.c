@@ -16,7 +16,9 @@ enum fc_err fc_index_generation_new(struct fc_index *index, uint32_t generation,
                                     const struct fc_hash *participant)
 {
     const struct fc_index_generation row = {.participant = *participant};
-    return fc_index_idle(index) ? FC_OK : fc_index_generation_put(index, generation, &row);
+    if (fc_index_idle(index))
+        return FC_OK;
+    return fc_index_generation_put(index, generation, &row);
 }
 
 /* Derives a generation's visibility from the ledger. `seen_max` is its highest visible version, so
@@ -118,7 +120,9 @@ static enum fc_err save_and_update_visibility(struct fc_index *index, uint32_t g
                                               const struct fc_index_generation *row)
 {
     enum fc_err err = fc_index_generation_put(index, generation, row);
-    return err == FC_OK ? update_visibility(index, generation, row) : err;
+    if (err != FC_OK)
+        return err;
+    return update_visibility(index, generation, row);
 }
 
 /* -- full syncs -------------------------------------------------------------------------------- */
@@ -131,7 +135,9 @@ enum fc_err fc_index_look_ahead(struct fc_index *index, uint32_t generation,
         return FC_OK;
     if (!index->early)
         index->early = fc_preanalysis_create(index->analyser);
-    return index->early ? fc_preanalysis_put(index->early, generation, entry, plain) : FC_E_NOMEM;
+    if (!index->early)
+        return FC_E_NOMEM;
+    return fc_preanalysis_put(index->early, generation, entry, plain);
 }
 
 /* Discards what fc_index_look_ahead has prepared for a generation. */
@@ -280,7 +286,9 @@ enum fc_err fc_index_generation_keep(struct fc_index *index, uint32_t generation
     row.state = FC_GENERATION_HELD;
     fc_index_judge(ledger, false, &row);
     err = save_and_update_visibility(index, generation, &row);
-    return err == FC_OK && is_small ? index_rest_one_by_one(index, generation, &upto) : err;
+    if (err == FC_OK && is_small)
+        return index_rest_one_by_one(index, generation, &upto);
+    return err;
 }
 
 enum fc_err fc_index_generation_drop(struct fc_index *index, uint32_t generation)
@@ -377,5 +385,7 @@ enum fc_err fc_index_generation_tidy(struct fc_index *index, uint32_t generation
     if (err == FC_OK)
         err = fc_part_rows_purge(index, generation, left);
     /* PURGED rows may still refer to the generation; they need not be checked. */
-    return err == FC_OK && *left > 0 ? delete_generation(index, generation) : err;
+    if (err == FC_OK && *left > 0)
+        return delete_generation(index, generation);
+    return err;
 }

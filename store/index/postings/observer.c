@@ -79,8 +79,9 @@ static enum fc_err on_committing(struct fc_replica *replica)
         err = fc_observer_invalidate(replica->txn);
     if (err == FC_OK && replica->index->changed)
         err = fc_index_write(replica->index);
-    return err == FC_OK && fc_index_changed(replica->second) ? fc_index_write(replica->second)
-                                                             : err;
+    if (err == FC_OK && fc_index_changed(replica->second))
+        return fc_index_write(replica->second);
+    return err;
 }
 
 static void on_transaction_ended(struct fc_replica *replica, bool committed)
@@ -130,8 +131,9 @@ enum fc_err fc_indexes_reset(struct fc_replica *replica, bool complete)
     enum fc_err err = fc_indexes_end_second(replica);
     replica->index->other_side = false;
     fc_index_enter(replica->index, replica->txn);
-    return err == FC_OK ? fc_index_reset(replica->index, fc_get_be64(random_epoch.b), complete)
-                        : err;
+    if (err != FC_OK)
+        return err;
+    return fc_index_reset(replica->index, fc_get_be64(random_epoch.b), complete);
 }
 
 static enum fc_err initialise(struct fc_replica *replica)
@@ -147,54 +149,68 @@ static enum fc_err put_entry(struct fc_replica *replica, uint32_t generation,
                              struct fc_observed_content content)
 {
     enum fc_err err = fc_index_put(replica->index, generation, old, entry, content);
-    return err == FC_OK ? fc_index_put(replica->second, generation, old, entry, content) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_index_put(replica->second, generation, old, entry, content);
 }
 
 static enum fc_err remove_entry(struct fc_replica *replica, uint32_t generation,
                                 const struct fc_entry *old)
 {
     enum fc_err err = fc_index_remove(replica->index, generation, old);
-    return err == FC_OK ? fc_index_remove(replica->second, generation, old) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_index_remove(replica->second, generation, old);
 }
 
 static enum fc_err on_generation_created(struct fc_replica *replica, uint32_t generation,
                                          const struct fc_hash *participant)
 {
     enum fc_err err = fc_index_generation_new(replica->index, generation, participant);
-    return err == FC_OK ? fc_index_generation_new(replica->second, generation, participant) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_index_generation_new(replica->second, generation, participant);
 }
 
 static enum fc_err on_generation_kept(struct fc_replica *replica, uint32_t generation)
 {
     enum fc_err err = fc_index_generation_keep(replica->index, generation, replica->ledger);
-    return err == FC_OK ? fc_index_generation_keep(replica->second, generation, replica->ledger)
-                        : err;
+    if (err != FC_OK)
+        return err;
+    return fc_index_generation_keep(replica->second, generation, replica->ledger);
 }
 
 static enum fc_err on_generation_dropped(struct fc_replica *replica, uint32_t generation)
 {
     enum fc_err err = fc_index_generation_drop(replica->index, generation);
-    return err == FC_OK ? fc_index_generation_drop(replica->second, generation) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_index_generation_drop(replica->second, generation);
 }
 
 static enum fc_err purge_generation(struct fc_replica *replica, uint32_t generation, uint32_t *left)
 {
     enum fc_err err = fc_index_generation_tidy(replica->index, generation, left);
-    return err == FC_OK ? fc_index_generation_tidy(replica->second, generation, left) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_index_generation_tidy(replica->second, generation, left);
 }
 
 static enum fc_err on_standing_changed(struct fc_replica *replica, uint32_t generation, bool aside)
 {
     enum fc_err err = fc_index_settle(replica->index, generation, replica->ledger, aside);
-    return err == FC_OK ? fc_index_settle(replica->second, generation, replica->ledger, aside)
-                        : err;
+    if (err != FC_OK)
+        return err;
+    return fc_index_settle(replica->second, generation, replica->ledger, aside);
 }
 
 /* A second index defers its purging until it is complete. */
 static enum fc_err on_idle(struct fc_replica *replica, uint32_t rows_max, bool *more)
 {
     enum fc_err err = fc_index_tidy(replica->index, rows_max, more);
-    return err == FC_OK ? fc_index_merge(replica->second, true) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_index_merge(replica->second, true);
 }
 
 static enum fc_err batch_begin(struct fc_replica *replica, uint32_t generation, size_t count)

@@ -65,5 +65,7 @@ enum fc_err fc_part_rows_read(struct fc_txn *txn, uint32_t generation,
             fc_buf_append(rows, &row, sizeof row);
     }
     const enum fc_err err = fc_kv_scan_end(&scan);
-    return err == FC_OK ? fc_buf_check(rows) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_buf_check(rows);
 }

@@ -30,7 +30,9 @@ enum fc_err fc_purge_row_put(struct fc_index *index, uint32_t generation, uint32
     enum fc_err err = fc_entry_write(old, scratch);
     if (err == FC_OK)
         err = fc_buf_check(scratch);
-    return err == FC_OK ? fc_index_purge_later(index, doc, fc_buf_span(scratch)) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_index_purge_later(index, doc, fc_buf_span(scratch));
 }
 
 enum fc_err fc_purge_row_terms(struct fc_index *index, struct fc_span *row)

@@ -24,7 +24,9 @@ static enum fc_err begin_batch(struct fc_index *index, uint32_t docs_max, uint64
     merge->rows_max = docs_max;
     enum fc_err err = fc_merge_gather(merge, FC_INDEX_PURGED);
     *cost_bytes += (uint64_t)merge->item_count * BYTES_PER_ITEM;
-    return err == FC_OK ? fc_merge_sort(merge) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_merge_sort(merge);
 }
 
 static enum fc_err end_batch(struct fc_index *index, bool *more)
@@ -66,5 +68,7 @@ enum fc_err fc_index_tidy(struct fc_index *index, uint32_t rows_max, bool *more)
         return err;
     if (index->purges > 0)
         err = purge_step(index, rows_max, more);
-    return err == FC_OK && !*more ? fc_tails_merge_old(index, more) : err;
+    if (err == FC_OK && !*more)
+        return fc_tails_merge_old(index, more);
+    return err;
 }

@@ -318,9 +318,9 @@ static enum fc_err begin_prefixes(struct fc_index *index, struct filler *filler)
 {
     enum fc_err err = fc_index_merge(index, true);
     filler->phase = WRITING_PREFIXES;
-    return err == FC_OK ? fc_word_prefixes_begin(index, index->held_from >> FC_DOCS_CHUNK_BITS,
-                                                 &filler->prefixes)
-                        : err;
+    if (err != FC_OK)
+        return err;
+    return fc_word_prefixes_begin(index, index->held_from >> FC_DOCS_CHUNK_BITS, &filler->prefixes);
 }
 
 static enum fc_err write_slice(struct fc_index *index, struct filler *filler, uint32_t entries)
@@ -334,7 +334,9 @@ static enum fc_err write_slice(struct fc_index *index, struct filler *filler, ui
     if (filler->phase == WRITING_NAMES) {
         enum fc_err err =
             fc_held_names_write(&filler->names, index, entries * NAMES_PER_ENTRY, &more);
-        return err == FC_OK && !more ? begin_prefixes(index, filler) : err;
+        if (err == FC_OK && !more)
+            return begin_prefixes(index, filler);
+        return err;
     }
     enum fc_err err =
         fc_word_prefixes_write_some(index, &filler->prefixes, entries * WORDS_PER_ENTRY, &more);

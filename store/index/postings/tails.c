@@ -83,7 +83,9 @@ static enum fc_err patch_row_and_tail(struct fc_index *index, struct fc_span row
     for (size_t i = 0; i < change->in_count; i++)
         bits.words[change->in[i] % FC_DOCS_CHUNK / 64] |= 1ull << change->in[i] % 64;
     fc_buf_clear(&index->value);
-    return err == FC_OK ? fc_docs_pack_bits(&bits, &index->value) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_docs_pack_bits(&bits, &index->value);
 }
 
 /* Whether the change only adds documents, and the tail has space for them at 2 bytes each. */
@@ -106,7 +108,9 @@ enum fc_err fc_tail_patch(struct fc_index *index, struct fc_span key, struct fc_
 
     if (fits_tail(key, row, tail, change)) {
         err = patch_value(index, tail, change);
-        return err == FC_OK ? fc_index_row_put(index, &tail_key, fc_buf_span(&index->value)) : err;
+        if (err != FC_OK)
+            return err;
+        return fc_index_row_put(index, &tail_key, fc_buf_span(&index->value));
     }
 
     if (tail.len > 0)
@@ -121,7 +125,9 @@ enum fc_err fc_tail_patch(struct fc_index *index, struct fc_span key, struct fc_
     *remains = index->value.len > 0;
     if (*remains)
         return fc_kv_put(index->txn, FC_TABLE_INDEX, key, fc_buf_span(&index->value));
-    return row.len > 0 ? fc_kv_del(index->txn, FC_TABLE_INDEX, key) : FC_OK;
+    if (row.len > 0)
+        return fc_kv_del(index->txn, FC_TABLE_INDEX, key);
+    return FC_OK;
 }
 
 /* Merges a tail into its row by applying an empty change, which never goes to the tail. */
@@ -133,9 +139,10 @@ static enum fc_err merge_tail(struct fc_index *index, const struct fc_index_key 
     enum fc_err err = fc_index_row_get(index->txn, key, &row);
     if (err == FC_E_MISSING || (err == FC_OK && !fc_tail_is_possible(fc_index_span(key), row)))
         return FC_E_CORRUPT;
-    return err == FC_OK ? fc_tail_patch(index, fc_index_span(key), row,
-                                        &(struct fc_docs_change){.chunk = chunk}, &remains)
-                        : err;
+    if (err != FC_OK)
+        return err;
+    return fc_tail_patch(index, fc_index_span(key), row, &(struct fc_docs_change){.chunk = chunk},
+                         &remains);
 }
 
 enum fc_err fc_tails_merge_old(struct fc_index *index, bool *more)

@@ -63,7 +63,8 @@ static enum fc_err purge_violations(struct fc_index *index, uint32_t generation,
             fc_buf_append(&ids, scan.key.data + prefix.len, FC_VIOLATION_ID_BYTES);
     }
     enum fc_err err = fc_kv_scan_end(&scan);
-    err = err == FC_OK ? fc_buf_check(&ids) : err;
+    if (err == FC_OK)
+        err = fc_buf_check(&ids);
 
     for (size_t at = 0; at < ids.len && err == FC_OK; at += FC_VIOLATION_ID_BYTES) {
         const struct fc_index_key key = fc_verdict_key_chunk(

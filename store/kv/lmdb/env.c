@@ -46,7 +46,9 @@ static enum fc_err open_tables(struct lmdb *lmdb, MDB_txn *txn, unsigned flags)
     int rc = mdb_dbi_open(txn, NULL, 0, &lmdb->names);
     for (unsigned i = 0; i < FC_TABLE_COUNT && !rc; i++)
         rc = mdb_dbi_open(txn, table_names[i], flags, &lmdb->tables[i]);
-    return rc == MDB_NOTFOUND ? FC_E_CORRUPT : fc_lmdb_translate(rc);
+    if (rc == MDB_NOTFOUND)
+        return FC_E_CORRUPT;
+    return fc_lmdb_translate(rc);
 }
 
 static enum fc_err check_format(MDB_txn *txn)
@@ -187,8 +189,11 @@ static enum fc_err open_base(struct lmdb *lmdb, const struct fc_lmdb_recovery *r
     if (!err)
         err = open_env(lmdb, lmdb->data, MDB_NOSYNC);
     enum fc_err mark_err = fc_lmdb_recovery_mark(recovery);
-    err = err ? err : mark_err;
-    return err ? err : load_tables(lmdb, false);
+    if (!err)
+        err = mark_err;
+    if (err)
+        return err;
+    return load_tables(lmdb, false);
 }
 
 static enum fc_err grow_for_replay(const struct lmdb *lmdb)
@@ -301,7 +306,9 @@ static enum fc_err open_recovered(struct lmdb *lmdb)
         err = open_env(lmdb, lmdb->data, 0);
     if (!err)
         err = load_tables(lmdb, false);
-    return !err && lmdb->journaled ? start_journal(lmdb) : err;
+    if (!err && lmdb->journaled)
+        return start_journal(lmdb);
+    return err;
 }
 
 static enum fc_err open_data(struct lmdb *lmdb, struct fc_lmdb_damage *damage)
@@ -365,7 +372,8 @@ enum fc_err fc_lmdb_open_dir(struct lmdb *lmdb, bool create, struct fc_lmdb_dama
     enum fc_err err = FC_OK;
     if (create) {
         err = fc_lmdb_make_dir(lmdb->dir);
-        err = err == FC_E_KNOWN ? FC_OK : err;
+        if (err == FC_E_KNOWN)
+            err = FC_OK;
     } else if (access(lmdb->data, F_OK)) {
         err = fc_lmdb_errno(errno);
     }
@@ -382,7 +390,9 @@ enum fc_err fc_lmdb_open_dir(struct lmdb *lmdb, bool create, struct fc_lmdb_dama
     if (!err && access(lmdb->data, F_OK))
         err = errno == ENOENT && create ? create_data_file(lmdb) : fc_lmdb_errno(errno);
     lmdb->dir_unsynced = interrupted;
-    return err ? err : open_data(lmdb, damage);
+    if (err)
+        return err;
+    return open_data(lmdb, damage);
 }
 
 enum fc_err fc_lmdb_complete_copy(const char *file)
@@ -397,8 +407,10 @@ enum fc_err fc_lmdb_complete_copy(const char *file)
         err = fc_lmdb_cut_tail(fd, fc_lmdb_used_bytes(&copy), &changes);
     if (!err && changes.len > 0) {
         err = load_tables(&copy, false);
-        err = err ? err : grow_for_replay(&copy);
-        err = err ? err : fc_lmdb_translate(replay_commit(&copy, fc_buf_span(&changes)));
+        if (!err)
+            err = grow_for_replay(&copy);
+        if (!err)
+            err = fc_lmdb_translate(replay_commit(&copy, fc_buf_span(&changes)));
     }
     fc_lmdb_close_env(&copy);
     fc_buf_finish(&changes);

@@ -27,7 +27,8 @@ static int write_deferred(const struct lmdb *lmdb, MDB_txn *txn)
             MDB_val key = val(row.key);
             rc = row.deleted ? mdb_del(txn, lmdb->tables[table], &key, NULL)
                              : fc_lmdb_put_row(txn, lmdb->tables[table], &row);
-            rc = rc == MDB_NOTFOUND ? 0 : rc;
+            if (rc == MDB_NOTFOUND)
+                rc = 0;
         }
     }
     return rc;

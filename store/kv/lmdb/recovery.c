@@ -13,13 +13,17 @@
 
 static enum fc_err sync_data(const struct fc_lmdb_recovery *recovery)
 {
-    return fdatasync(recovery->fd) == 0 ? FC_OK : fc_lmdb_errno(errno);
+    if (fdatasync(recovery->fd) == 0)
+        return FC_OK;
+    return fc_lmdb_errno(errno);
 }
 
 static enum fc_err set_mark(const struct fc_lmdb_recovery *recovery, enum fc_journal_mark mark)
 {
     enum fc_err err = fc_lmdb_errno(fc_lmdb_pages_mark(recovery->fd, mark));
-    return err ? err : sync_data(recovery);
+    if (err)
+        return err;
+    return sync_data(recovery);
 }
 
 enum fc_err fc_lmdb_recovery_unmark(const struct fc_lmdb_recovery *recovery)
@@ -46,7 +50,9 @@ static enum fc_err read_files(struct fc_lmdb_recovery *recovery, struct fc_journ
         err = fc_lmdb_pages_marked(recovery->fd, &recovery->mark);
     if (!err)
         err = fc_lmdb_pages_head(recovery->fd, &newest->number, newest->head);
-    return err ? err : fc_lmdb_errno(fc_journal_read(recovery->dir, &recovery->left));
+    if (err)
+        return err;
+    return fc_lmdb_errno(fc_journal_read(recovery->dir, &recovery->left));
 }
 
 /* Whether the journal's latest record reaches the data file's newest commit. */
@@ -71,7 +77,9 @@ static enum fc_err roll_back_to_base(struct fc_lmdb_recovery *recovery)
     recovery->redo = recovery->left.intact;
     if (!err)
         err = fc_lmdb_pages_return(recovery->fd, recovery->left.base.head, recovery->redo > 0);
-    return err ? err : sync_data(recovery);
+    if (err)
+        return err;
+    return sync_data(recovery);
 }
 
 /* -- repair ------------------------------------------------------------------------------------ */
@@ -125,7 +133,9 @@ static enum fc_err repair(struct fc_lmdb_recovery *recovery, const struct fc_jou
     damage->kept = to_base ? journal->base.number + journal->intact : newest->number;
     damage->lost = (journal->last > newest->number ? journal->last : newest->number) - damage->kept;
     report_lost_changes(journal, damage);
-    return to_base ? roll_back_to_base(recovery) : FC_OK;
+    if (!to_base)
+        return FC_OK;
+    return roll_back_to_base(recovery);
 }
 
 enum fc_err fc_lmdb_repair_end(const char *dir)
@@ -142,7 +152,8 @@ enum fc_err fc_lmdb_recovery_begin(struct fc_lmdb_recovery *recovery, const char
     struct fc_lmdb_damage unreported = {0};
     struct fc_journal_state newest = {0};
     *recovery = (struct fc_lmdb_recovery){.dir = dir, .fd = -1};
-    damage = damage ? damage : &unreported;
+    if (!damage)
+        damage = &unreported;
     enum fc_err err = read_files(recovery, &newest);
     if (!err)
         err = fc_lmdb_flag_get(dir, FC_LMDB_REPAIR, &damage->resumed);
@@ -170,7 +181,9 @@ enum fc_err fc_lmdb_recovery_begin(struct fc_lmdb_recovery *recovery, const char
     if (damaged)
         return repair(recovery, &newest, damage);
     damage->kept = needed ? journal->last : newest.number;
-    return needed ? roll_back_to_base(recovery) : FC_OK;
+    if (!needed)
+        return FC_OK;
+    return roll_back_to_base(recovery);
 }
 
 enum fc_err fc_lmdb_recovery_end(struct fc_lmdb_recovery *recovery)
@@ -182,7 +195,9 @@ enum fc_err fc_lmdb_recovery_end(struct fc_lmdb_recovery *recovery)
         err = set_mark(recovery, FC_JOURNAL_IDLE);
     if (!err)
         err = fc_lmdb_errno(fc_journal_remove(recovery->dir));
-    return !err && marked ? set_mark(recovery, FC_JOURNAL_NONE) : err;
+    if (!err && marked)
+        return set_mark(recovery, FC_JOURNAL_NONE);
+    return err;
 }
 
 void fc_lmdb_recovery_finish(struct fc_lmdb_recovery *recovery)

@@ -112,7 +112,8 @@ static enum fc_err copy_changed(struct batch *batch)
             err = fc_kv_put(batch->to, table, key, value);
         else if (err == FC_E_MISSING)
             err = fc_kv_del(batch->to, table, key);
-        err = err == FC_E_MISSING ? FC_OK : err;
+        if (err == FC_E_MISSING)
+            err = FC_OK;
         bytes += value.len + ROW_COST_BYTES;
     }
     return err;

@@ -50,7 +50,9 @@ enum fc_err fc_lmdb_spare_open_replaced(const char *dir, int *fd)
     int rc = *fd < 0 ? errno : 0;
     if (parent >= 0)
         close(parent);
-    return rc == ELOOP ? FC_E_ARG : fc_lmdb_errno(rc);
+    if (rc == ELOOP)
+        return FC_E_ARG;
+    return fc_lmdb_errno(rc);
 }
 
 /* Gives a file the owner and mode of `old` and syncs it, so that a command run by root leaves a

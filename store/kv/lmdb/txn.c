@@ -45,7 +45,9 @@ static enum fc_err begin_txn(struct lmdb *lmdb, bool write, MDB_txn **txn)
     if (rc != MDB_PANIC || lmdb->open)
         return fc_lmdb_translate(rc);
     enum fc_err err = fc_lmdb_reopen(lmdb);
-    return err ? err : fc_lmdb_translate(mdb_txn_begin(lmdb->env, NULL, flags, txn));
+    if (err)
+        return err;
+    return fc_lmdb_translate(mdb_txn_begin(lmdb->env, NULL, flags, txn));
 }
 
 enum fc_err fc_lmdb_begin(struct fc_kv *kv, bool write, struct fc_txn **txn)
@@ -153,7 +155,9 @@ static enum fc_err stop_deferring(struct lmdb_txn *txn)
     txn->txn = direct;
     txn->view.overlay = NULL;
     txn->defers = false;
-    return rc ? fail_txn(txn, rc) : FC_OK;
+    if (!rc)
+        return FC_OK;
+    return fail_txn(txn, rc);
 }
 
 /* Commits to the journal and the overlay, or stops deferring if the journal has no room. */
@@ -269,7 +273,9 @@ static enum fc_err write_direct(struct lmdb_txn *txn, enum fc_table table,
         row->deleted ? mdb_del(txn->txn, dbi, &key, NULL) : fc_lmdb_put_row(txn->txn, dbi, row);
     if (rc == MDB_NOTFOUND && row->deleted)
         return FC_E_MISSING;
-    return rc ? fail_txn(txn, rc) : FC_OK;
+    if (!rc)
+        return FC_OK;
+    return fail_txn(txn, rc);
 }
 
 static enum fc_err write_overlay(struct lmdb_txn *txn, enum fc_table table,
@@ -309,7 +315,9 @@ static enum fc_err write_row(struct lmdb_txn *txn, enum fc_table table, struct f
         return err;
     record_change(txn,
                   &(struct fc_journal_change){(uint8_t)table, row.deleted, row.key, row.value});
-    return txn->defers && changes->failed ? fail_txn(txn, ENOMEM) : FC_OK;
+    if (txn->defers && changes->failed)
+        return fail_txn(txn, ENOMEM);
+    return FC_OK;
 }
 
 enum fc_err fc_lmdb_put(struct fc_txn *base, enum fc_table table, struct fc_span key,
@@ -346,7 +354,9 @@ enum fc_err fc_lmdb_clear(struct fc_txn *base, enum fc_table table)
         txn->lmdb->written(txn->lmdb->written_ctx, table, fc_span("", 0));
 
     int rc = mdb_drop(txn->txn, txn->lmdb->tables[table], 0);
-    return rc ? fail_txn(txn, rc) : FC_OK;
+    if (!rc)
+        return FC_OK;
+    return fail_txn(txn, rc);
 }
 
 bool fc_lmdb_mark(struct fc_txn *base)
@@ -376,5 +386,7 @@ enum fc_err fc_lmdb_unmark(struct fc_txn *base, bool undo)
     mdb_txn_abort(txn->txn);
     txn->txn = NULL; /* if the begin fails, LMDB rejects NULL safely */
     int rc = mdb_txn_begin(txn->lmdb->env, NULL, 0, &txn->txn);
-    return rc ? fail_txn(txn, rc) : FC_OK;
+    if (!rc)
+        return FC_OK;
+    return fail_txn(txn, rc);
 }

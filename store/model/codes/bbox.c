@@ -266,7 +266,8 @@ static void add_positions(struct scan *scan, struct fc_span text, const char *al
                 position[count] = number;
             if (++count == 2)
                 add_position(scan, position[0], position[1]);
-            count = count == scan->dimensions ? 0 : count;
+            if (count == scan->dimensions)
+                count = 0;
             continue;
         }
         if (is_one_of(c, position_ends)) {

@@ -205,8 +205,9 @@ static const struct fc_code *find_language_tag(struct fc_span text)
     end = primary_len;
     while (end < text.len && text.data[end] > ' ' && text.data[end] != ',')
         end++;
-    return end == text.len ? fc_code_find_exact(FC_CODES_LANGUAGE, fc_span(text.data, primary_len))
-                           : NULL;
+    if (end != text.len)
+        return NULL;
+    return fc_code_find_exact(FC_CODES_LANGUAGE, fc_span(text.data, primary_len));
 }
 
 /* Removes a media type's parameters, and what selects a translation or view of a licence. */
@@ -222,7 +223,8 @@ static struct fc_span without_parameters(enum fc_code_list list, struct fc_span 
         for (size_t i = 0; i < sizeof tails / sizeof tails[0]; i++) {
             size_t len = end ? (size_t)(end - text.data) : text.len;
             const uint8_t *tail = memmem(text.data, len, tails[i], strlen(tails[i]));
-            end = tail ? tail : end;
+            if (tail)
+                end = tail;
         }
     }
     return end ? fc_span(text.data, (size_t)(end - text.data)) : text;
@@ -265,7 +267,8 @@ const struct fc_code *fc_code_read_license_name(const struct fc_code_key *key, s
         if (!row || !add_phrase(&extended, row) || (license_of(&parsed) && !license_of(&extended)))
             break;
         parsed = extended;
-        *end = row->role == FC_CODE_FILLER ? *end : pos;
+        if (row->role != FC_CODE_FILLER)
+            *end = pos;
     }
     return license_of(&parsed);
 }

@@ -167,10 +167,10 @@ static struct fc_desc_agent read_agent(struct fc_describer *describer,
 
     if (object->property == FC_PROP_CONTACT) { /* it may be nothing but an address */
         const char *text = fc_desc_scalar(describer, object);
-        agent.email =
-            agent.email ? agent.email : normalise_contact(describer, text, fc_contact_email);
-        agent.phone =
-            agent.phone ? agent.phone : normalise_contact(describer, text, fc_contact_phone);
+        if (!agent.email)
+            agent.email = normalise_contact(describer, text, fc_contact_email);
+        if (!agent.phone)
+            agent.phone = normalise_contact(describer, text, fc_contact_phone);
         agent.url = !node && fc_desc_is_web(text) ? text : agent.url;
     }
     if (!is_identified(&agent) && object->text) {
@@ -212,8 +212,10 @@ static int compare_agents(const void *a, const void *b)
     const struct fc_desc_agent *right = b;
     int order = fc_desc_compare(left->names.count ? left->names.items[0].text : left->iri,
                                 right->names.count ? right->names.items[0].text : right->iri);
-    order = order ? order : fc_desc_compare(left->email, right->email);
-    order = order ? order : fc_desc_compare(left->phone, right->phone);
+    if (!order)
+        order = fc_desc_compare(left->email, right->email);
+    if (!order)
+        order = fc_desc_compare(left->phone, right->phone);
     return order ? order : fc_desc_compare(left->url, right->url);
 }
 
@@ -302,12 +304,14 @@ static void choose_provider(struct fc_describer *describer, struct fc_desc_agent
     for (uint32_t i = 0; i < agents.count && !several; i++) {
         const struct fc_desc_agent *agent = &agents.items[i];
         several = are_different_parties(&chosen, agent);
-        chosen.iri = chosen.iri ? chosen.iri : agent->iri;
+        if (!chosen.iri)
+            chosen.iri = agent->iri;
         chosen.names = chosen.names.count > 0 ? chosen.names : agent->names;
         for (uint32_t k = 0; agents.count > 1 && k < agent->names.count; k++)
             fc_desc_append(describer, &names, &agent->names.items[k], sizeof agent->names.items[k]);
     }
-    chosen.names = agents.count > 1 ? fc_desc_texts_of(describer, &names) : chosen.names;
+    if (agents.count > 1)
+        chosen.names = fc_desc_texts_of(describer, &names);
 
     about->several_providers = several || !is_one_name(chosen.names);
     if (!about->several_providers)

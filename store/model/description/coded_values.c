@@ -31,7 +31,8 @@ static void read_value_node(struct fc_describer *describer, const struct fc_desc
     for (; *property; property++) {
         struct fc_desc_objects objects = fc_desc_best(describer, node, *property);
         const char *text = objects.count > 0 ? fc_desc_scalar(describer, objects.items) : NULL;
-        out->code = out->code ? out->code : find_code(describer, list, text);
+        if (!out->code)
+            out->code = find_code(describer, list, text);
         if (text && fc_iri_ok(text))
             out->iri = out->iri ? out->iri : text;
         else if (text && out->labels.count == 0)
@@ -56,7 +57,8 @@ static const struct fc_code *duration_code(struct fc_describer *describer,
                  {FC_PROP_DAYS, "P", "D"},
                  {FC_PROP_HOURS, "PT", "H"}};
     struct fc_desc_objects inner = fc_desc_all(describer, node, FC_PROP_VALUE);
-    node = inner.count > 0 && inner.items[0].node ? inner.items[0].node : node;
+    if (inner.count > 0 && inner.items[0].node)
+        node = inner.items[0].node;
     for (size_t i = 0; i < sizeof units / sizeof units[0]; i++) {
         const char *count = fc_desc_first(describer, node, units[i].property);
         size_t integer_len = count ? strcspn(count, ".") : 0;
@@ -80,7 +82,8 @@ static const struct fc_code *license_by_type(struct fc_describer *describer,
     for (uint32_t i = 0; i < types.count && (!found || found->open); i++) {
         const struct fc_code *code =
             find_code(describer, FC_CODES_LICENSE, fc_desc_iri(describer, &types.items[i]));
-        found = code ? code : found;
+        if (code)
+            found = code;
     }
     return found;
 }
@@ -256,14 +259,16 @@ static bool add_named_licenses(struct fc_describer *describer, struct fc_desc_li
         if (!value.code || !find_code(describer, FC_CODES_LICENSE, value.labels.items[i].text))
             fc_licenses_in(text, &found);
     }
-    describer->restriction = found.restriction ? found.restriction : describer->restriction;
+    if (found.restriction)
+        describer->restriction = found.restriction;
     if (value.code)
         add_license(describer, values, value);
     for (unsigned i = 0; i < found.count; i++) {
         /* Only the first licence keeps the value's labels, so that they are searched. */
         struct fc_desc_value named = value.code || i > 0 ? (struct fc_desc_value){0} : value;
         named.code = found.codes[i];
-        named.iri = found.count == 1 ? named.iri : NULL;
+        if (found.count != 1)
+            named.iri = NULL;
         add_license(describer, values, named);
     }
     return value.code || found.count > 0;
@@ -293,7 +298,8 @@ struct fc_desc_values fc_desc_licenses(struct fc_describer *describer,
     /* Dublin Core's elements have no licence property, and many portals follow them. */
     for (uint32_t i = 0; i < rights.count; i++) {
         if (fc_desc_value(describer, &rights.items[i], FC_CODES_LICENSE, &value)) {
-            value.iri = value.code ? value.iri : NULL;
+            if (!value.code)
+                value.iri = NULL;
             add_named_licenses(describer, &values, value);
         }
     }

@@ -121,7 +121,8 @@ static struct fc_desc_period parse_period(struct fc_describer *describer, const 
         return (struct fc_desc_period){date, date};
     const char *separator = strstr(text, " - ");
     size_t separator_len = separator ? 3 : 1;
-    separator = separator ? separator : strchr(text, '/');
+    if (!separator)
+        separator = strchr(text, '/');
     if (!separator && digits_at(text) == 4 && text[4] == '-')
         separator = text + 4;
     if (!separator || separator - text >= DATE_BYTES)
@@ -185,7 +186,8 @@ static const char *read_validity_date(struct fc_describer *describer, enum fc_pr
 {
     bool latest = property == FC_PROP_VALID_UNTIL;
     const char *date = fc_desc_read_date(describer, describer->credential, property, latest);
-    date = date ? date : fc_desc_read_date(describer, describer->main, property, latest);
+    if (!date)
+        date = fc_desc_read_date(describer, describer->main, property, latest);
     return date ? date : fallback;
 }
 
@@ -205,9 +207,8 @@ void fc_describe_dates(struct fc_describer *describer)
     describe_periods(describer, is_dataset ? own : (struct fc_desc_period){0});
 
     about->issued = fc_desc_read_date(describer, describer->main, FC_PROP_ISSUED, false);
-    about->issued = about->issued
-                        ? about->issued
-                        : fc_desc_read_date(describer, describer->main, FC_PROP_RELEASED, false);
+    if (!about->issued)
+        about->issued = fc_desc_read_date(describer, describer->main, FC_PROP_RELEASED, false);
     about->modified = fc_desc_read_date(describer, describer->main, FC_PROP_MODIFIED, true);
     about->valid_from = read_validity_date(describer, FC_PROP_VALID_FROM, valid.start);
     about->valid_until = read_validity_date(describer, FC_PROP_VALID_UNTIL, valid.end);

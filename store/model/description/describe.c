@@ -100,7 +100,8 @@ static struct fc_desc_strings read_scalars(struct fc_describer *describer,
     for (uint32_t i = 0; i < objects.count; i++) {
         struct fc_desc_object *object = &objects.items[i];
         const char *text = object->node ? NULL : fc_desc_iri(describer, object);
-        text = text ? text : fc_desc_scalar(describer, object);
+        if (!text)
+            text = fc_desc_scalar(describer, object);
         fc_desc_add_string(describer, &list,
                            text ? text : fc_desc_first(describer, object->node, FC_PROP_URL));
     }
@@ -113,7 +114,8 @@ static bool find_personal_data(struct fc_describer *describer, struct fc_desc_no
 {
     enum fc_desc_flag *result = ctx;
     enum fc_desc_flag flag = fc_desc_flag(fc_desc_first(describer, node, FC_PROP_PERSONAL_DATA));
-    *result = flag > *result ? flag : *result;
+    if (flag > *result)
+        *result = flag;
     return flag != FC_DESC_UNKNOWN;
 }
 

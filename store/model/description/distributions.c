@@ -163,8 +163,10 @@ static int compare_sort_keys(const void *a, const void *b)
 {
     const struct sort_key *left = a, *right = b;
     int order = (int)left->rank - (int)right->rank;
-    order = order ? order : fc_desc_compare(left->title, right->title);
-    order = order ? order : fc_desc_compare(left->url, right->url);
+    if (!order)
+        order = fc_desc_compare(left->title, right->title);
+    if (!order)
+        order = fc_desc_compare(left->url, right->url);
     return order ? order : (left->index > right->index) - (left->index < right->index);
 }
 

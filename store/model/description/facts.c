@@ -119,9 +119,12 @@ static void add_contact(struct facts *facts)
         const struct fc_desc_agent *contact = &about->contacts.items[i];
         const struct fc_desc_text *text = fc_desc_text_for(contact->names, NULL, about->language);
         name = text && !strchr(text->text, '@') && !fc_iri_ok(text->text) ? text->text : name;
-        first.email = contact->email ? contact->email : first.email;
-        first.phone = contact->phone ? contact->phone : first.phone;
-        first.url = contact->url ? contact->url : first.url;
+        if (contact->email)
+            first.email = contact->email;
+        if (contact->phone)
+            first.phone = contact->phone;
+        if (contact->url)
+            first.url = contact->url;
         page = fc_desc_is_web(contact->iri) ? contact->iri : page;
     }
     add_fact(facts, FC_FACT_CONTACT, name);

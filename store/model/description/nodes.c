@@ -248,7 +248,8 @@ static void add_class(struct fc_describer *describer, struct fc_desc_node *node,
                       const struct fc_stmt_name *name)
 {
     enum fc_term_class class = fc_desc_cache_class(describer->cache, name);
-    node->class = class < node->class ? class : node->class;
+    if (class < node->class)
+        node->class = class;
 }
 
 static void map_classes(struct fc_describer *describer, struct fc_desc_node *node)

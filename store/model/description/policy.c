@@ -21,7 +21,8 @@ static const char *blank_name(const struct fc_desc_object *object)
 static const char *name_of(struct fc_describer *describer, struct fc_desc_object *object)
 {
     const char *text = blank_name(object);
-    text = text ? text : fc_desc_scalar(describer, object);
+    if (!text)
+        text = fc_desc_scalar(describer, object);
     if (!text || !fc_iri_ok(text))
         return text;
     text = fc_iri_local(text);
@@ -294,9 +295,11 @@ static const char *offer_id(struct fc_describer *describer)
     for (uint32_t i = 0; i < policies.count; i++) {
         struct fc_desc_object *policy = &policies.items[i];
         const char *id = fc_desc_first(describer, policy->node, FC_PROP_POLICY_ID);
-        id = id ? id : fc_desc_iri(describer, policy);
+        if (!id)
+            id = fc_desc_iri(describer, policy);
         /* Connectors also make ids of three Base64 words, which are not IRIs. */
-        id = id ? id : fc_desc_scalar(describer, policy);
+        if (!id)
+            id = fc_desc_scalar(describer, policy);
         if (id && strchr(id, ':') && !strpbrk(id, " \n{"))
             return id;
         policy->taken = false;

@@ -165,7 +165,8 @@ static char *validity_of(struct fc_describer *describer, const char *date,
 {
     for (; !date && *properties; properties++) {
         date = fc_desc_first(describer, describer->credential, *properties);
-        date = date ? date : fc_desc_first(describer, describer->main, *properties);
+        if (!date)
+            date = fc_desc_first(describer, describer->main, *properties);
     }
     return field_text(describer, date);
 }

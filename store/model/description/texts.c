@@ -30,7 +30,8 @@ static const char *plain_text(struct fc_describer *describer, const char *text, 
     }
     span = fc_ascii_strip(span);
     text = (const char *)span.data;
-    text = text[span.len] == '\0' ? text : fc_desc_copy(describer, text, span.len);
+    if (text[span.len] != '\0')
+        text = fc_desc_copy(describer, text, span.len);
     return text && !is_blank_label(text) ? text : "";
 }
 
@@ -108,7 +109,8 @@ const char *fc_desc_scalar(struct fc_describer *describer, struct fc_desc_object
     for (unsigned level = 0; level < NESTING_LEVELS && fc_desc_has(object->node, FC_PROP_VALUE);
          level++) {
         struct fc_desc_objects values = fc_desc_all(describer, object->node, FC_PROP_VALUE);
-        object = values.count > 0 ? values.items : object;
+        if (values.count > 0)
+            object = values.items;
     }
     return object->node ? fc_desc_id(object->node) : fc_desc_text(describer, object);
 }

@@ -117,7 +117,9 @@ enum fc_err fc_graft_pack(const struct fc_statements *statements, const struct f
     fc_buf_finish(&packer.node);
     free(packer.positions);
     free((void *)packer.order);
-    return has_memory ? fc_buf_check(out) : FC_E_NOMEM;
+    if (!has_memory)
+        return FC_E_NOMEM;
+    return fc_buf_check(out);
 }
 
 /* -- grafting ---------------------------------------------------------------------------------- */

@@ -48,7 +48,9 @@ static enum fc_err load_context(void *contexts, struct fc_span url, struct fc_bu
 {
     static const struct fc_contexts only_snapshot = {0};
     enum fc_err err = fc_contexts_find(contexts ? contexts : &only_snapshot, url, text);
-    return err == FC_E_MISSING ? guess_gaia_x(url, text) : err;
+    if (err != FC_E_MISSING)
+        return err;
+    return guess_gaia_x(url, text);
 }
 
 enum fc_err fc_processor_ignore(void *ctx, const struct fc_ld_odd *warning)

@@ -448,7 +448,8 @@ static struct fc_stmt_draft *add_node(struct fc_stmt_builder *builder,
     /* A credential nested in another is attributed to the outer one's issuer. */
     if (outer_bit == 0 && has_credential_subject(item)) {
         builder->issuer_bit = issuer_bit(builder, item);
-        draft->issuer_bit = draft->issuer_bit ? draft->issuer_bit : builder->issuer_bit;
+        if (!draft->issuer_bit)
+            draft->issuer_bit = builder->issuer_bit;
     }
 
     for (const struct fc_ld_name *type = item->types; type; type = type->next)

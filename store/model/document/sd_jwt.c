@@ -62,7 +62,8 @@ static const struct fc_json_view *take_claim(struct disclosures *disclosures,
         return NULL;
     fc_buf_clear(&disclosures->bytes);
     enum fc_err err = fc_base64url_decode(hash->text, &disclosures->bytes);
-    disclosures->err = err == FC_E_NOMEM ? err : disclosures->err;
+    if (err == FC_E_NOMEM)
+        disclosures->err = err;
     for (size_t i = 0; err == FC_OK && i < disclosures->count; i++) {
         const struct fc_json_view *claim = disclosures->claims[i];
         if (fc_json_view_is_array(claim) && claim->count == elements &&

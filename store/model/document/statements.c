@@ -242,5 +242,7 @@ enum fc_err fc_isolated_reader_read(struct fc_isolated_reader *reader, struct fc
     err = build_isolated(&reading, reader, true);
     if (err == FC_E_BOUND)
         err = build_isolated(&reading, reader, false);
-    return err == FC_OK ? fc_envelope_identify(&reading.envelope, arena, out) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_envelope_identify(&reading.envelope, arena, out);
 }

@@ -212,7 +212,8 @@ static struct fc_span find_rows(struct fc_span url, bool exact_only)
     for (; first_line(table).len > 0; skip_line(&table)) {
         struct fc_span pattern = first_line(table), offset = fc_span_take(&pattern, ' ');
         bool approximate = pattern.len > 0 && pattern.data[0] == '~';
-        pattern = approximate ? fc_span(pattern.data + 1, pattern.len - 1) : pattern;
+        if (approximate)
+            pattern = fc_span(pattern.data + 1, pattern.len - 1);
         if (offset.data[0] == '#' || (approximate && exact_only) || !glob_matches(pattern, url))
             continue;
         const uint8_t *rows = body + 2 + strtoul((const char *)offset.data, NULL, 10);

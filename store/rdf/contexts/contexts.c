@@ -98,7 +98,9 @@ enum fc_err fc_contexts_find_for_proof(struct fc_span url, struct fc_buf *out, b
     err = find_file(NULL, url, out);
     if (err == FC_OK) {
         const size_t len = out->len - old_len;
-        return len > 0 ? check_is_context(fc_span(out->data + old_len, len)) : FC_E_CORRUPT;
+        if (len > 0)
+            return check_is_context(fc_span(out->data + old_len, len));
+        return FC_E_CORRUPT;
     }
 
     if (err == FC_E_MISSING) {

@@ -169,5 +169,7 @@ enum fc_err fc_contexts_snapshot_read(const char *path, struct fc_buf *out)
     if (file)
         fc_buf_append(out, file->text.data, file->text.len);
     pthread_mutex_unlock(&mutex);
-    return file ? fc_buf_check(out) : FC_E_MISSING;
+    if (!file)
+        return FC_E_MISSING;
+    return fc_buf_check(out);
 }

@@ -167,7 +167,9 @@ static enum fc_err build_path(struct fc_canon_state *state, const struct neighbo
         fc_buf_text(path, hash.hex);
         fc_buf_text(path, ">");
     }
-    return state->work > state->work_max ? FC_E_BOUND : fc_buf_check(path);
+    if (state->work > state->work_max)
+        return FC_E_BOUND;
+    return fc_buf_check(path);
 }
 
 static void swap(struct neighbour *a, struct neighbour *b)

@@ -33,7 +33,8 @@ static void append_path(struct fc_buf *out, struct fc_span path)
         bool has_slash = path.data[0] == '/';
         struct fc_span segment = has_slash ? rest : path;
         const uint8_t *end = memchr(segment.data, '/', segment.len);
-        segment.len = end ? (size_t)(end - segment.data) : segment.len;
+        if (end)
+            segment.len = (size_t)(end - segment.data);
         bool is_dot = segment.len == 1 && segment.data[0] == '.';
         bool is_dot_dot = segment.len == 2 && memcmp(segment.data, "..", 2) == 0;
         size_t len = has_slash ? segment.len + 1 : segment.len;

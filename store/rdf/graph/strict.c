@@ -250,7 +250,8 @@ struct fc_span fc_language_strict(struct fc_span tag)
         while (end < tag.len && tag.data[end] != '-')
             end++;
         last = classify_subtag(last, fc_span(tag.data + at, end - at));
-        len = last < SINGLETON ? end : len;
+        if (last < SINGLETON)
+            len = end;
     }
     return len == tag.len || fc_ascii_is_one_of(tag, irregular) ? tag : fc_span(tag.data, len);
 }

@@ -118,7 +118,9 @@ static enum fc_err compact_value(struct fc_ld *ld, struct fc_ld_context *context
             fc_ld_out_text(ld, fc_span_str(item->direction == FC_LD_LTR ? "ltr" : "rtl")));
     if (err == FC_OK && item->index.data && !(container_of(property) & BIT(INDEX)))
         err = set_keyword(ld, context, object, FC_LD_AT_INDEX, fc_ld_out_text(ld, item->index));
-    return err == FC_OK ? set_keyword(ld, context, object, FC_LD_AT_VALUE, value) : err;
+    if (err != FC_OK)
+        return err;
+    return set_keyword(ld, context, object, FC_LD_AT_VALUE, value);
 }
 
 /* Compacts a node reference to a string if the term coerces strings to ids. Otherwise sets `*out`
@@ -186,8 +188,9 @@ static enum fc_err add_to_map(struct fc_ld *ld, struct fc_ld_context *context,
     }
     if (!key.data)
         err = fc_ld_alias(ld, context, FC_LD_AT_NONE, &key);
-    return err == FC_OK ? fc_ld_out_add(ld, map, key, value, container_of(property) & BIT(SET))
-                        : err;
+    if (err != FC_OK)
+        return err;
+    return fc_ld_out_add(ld, map, key, value, container_of(property) & BIT(SET));
 }
 
 /* Replaces a value with an object that has it under a keyword. */
@@ -259,7 +262,8 @@ static enum fc_err extract_map_key(struct fc_ld *ld, struct fc_ld_context *conte
     enum fc_err err = FC_OK;
     *key = fc_span(NULL, 0);
     if (container & BIT(LANGUAGE)) {
-        *key = item->kind == FC_LD_VALUE ? item->language : *key;
+        if (item->kind == FC_LD_VALUE)
+            *key = item->language;
         return FC_OK;
     }
     if ((container & BIT(INDEX)) && !property->term->index.data) {
@@ -324,14 +328,18 @@ static enum fc_err add_graph(struct fc_ld *ld, struct fc_ld_context *context,
 
     if ((container & BIT(GRAPH)) && (container & BIT(ID))) {
         err = fc_ld_shorten(ld, context, id, NULL, 0, &key);
-        return err == FC_OK ? add_to_map(ld, context, target, property, key, value) : err;
+        if (err != FC_OK)
+            return err;
+        return add_to_map(ld, context, target, property, key, value);
     }
     if ((container & BIT(GRAPH)) && (container & BIT(INDEX)) && simple)
         return add_to_map(ld, context, target, property, key, value);
     if ((container & BIT(GRAPH)) && simple) {
         if (value->kind == FC_LD_OUT_ARRAY && value->count > 1)
             err = wrap_in_keyword(ld, context, FC_LD_AT_INCLUDED, &value);
-        return err == FC_OK ? fc_ld_out_add(ld, target, property->name, value, set) : err;
+        if (err != FC_OK)
+            return err;
+        return fc_ld_out_add(ld, target, property->name, value, set);
     }
 
     /* No graph container fits, so write an explicit graph object. */
@@ -343,7 +351,9 @@ static enum fc_err add_graph(struct fc_ld *ld, struct fc_ld_context *context,
     }
     if (err == FC_OK && graph->index.data)
         err = set_keyword(ld, context, value, FC_LD_AT_INDEX, fc_ld_out_text(ld, graph->index));
-    return err == FC_OK ? fc_ld_out_add(ld, target, property->name, value, set) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_ld_out_add(ld, target, property->name, value, set);
 }
 
 /* Compacts one value of the property `iri`, and adds it to `node` under the term that fits it
@@ -380,7 +390,9 @@ static enum fc_err add_item(struct fc_ld *ld, struct fc_ld_context *context, str
         value->view = item->value;
     }
     err = extract_map_key(ld, context, &property, item, &value, &key);
-    return err == FC_OK ? add_to_map(ld, context, target, &property, key, value) : err;
+    if (err != FC_OK)
+        return err;
+    return add_to_map(ld, context, target, &property, key, value);
 }
 
 static enum fc_err add_properties(struct fc_ld *ld, struct fc_ld_context *context,

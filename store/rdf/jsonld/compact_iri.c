@@ -73,8 +73,10 @@ static void find_common_mapping(const struct fc_ld_item *list, struct fc_span *l
         else if (!fc_span_eq(*type, item_type))
             *type = none;
     }
-    *language = language->data ? *language : none;
-    *type = type->data ? *type : none;
+    if (!language->data)
+        *language = none;
+    if (!type->data)
+        *type = none;
 }
 
 static void prefer_graph_containers(struct fc_ld_wanted *preferences,

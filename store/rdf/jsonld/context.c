@@ -45,7 +45,9 @@ static enum fc_err resolve(struct fc_ld *ld, struct fc_span base, struct fc_span
     fc_buf_clear(&ld->buf);
     fc_iri_resolve(base, text, &ld->buf);
     enum fc_err err = fc_buf_check(&ld->buf);
-    return err == FC_OK ? fc_ld_join(ld, fc_buf_span(&ld->buf), fc_span("", 0), out) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_ld_join(ld, fc_buf_span(&ld->buf), fc_span("", 0), out);
 }
 
 /* The shared context that `active` equals, if any. Applying a remote context to it gives a result
@@ -513,7 +515,9 @@ enum fc_err fc_ld_context_scope(struct fc_ld *ld, struct fc_ld_context *active,
         return err;
     }
     err = fc_ld_context_apply(ld, active, term->context, term->base_url, flags, result);
-    return err == FC_OK ? cache_result(ld, active, term->context, flags, *result) : err;
+    if (err != FC_OK)
+        return err;
+    return cache_result(ld, active, term->context, flags, *result);
 }
 
 enum fc_err fc_ld_context_given(struct fc_ld *ld, struct fc_span text,
@@ -535,7 +539,8 @@ enum fc_err fc_ld_context_given(struct fc_ld *ld, struct fc_span text,
     if (err != FC_OK)
         return err;
     wrapped = fc_json_view_get(*parsed, "@context");
-    *parsed = wrapped ? wrapped : *parsed;
+    if (wrapped)
+        *parsed = wrapped;
     return fc_ld_context_apply(ld, *result, *parsed, ld->options.base, 0, result);
 }
 

@@ -18,7 +18,9 @@ struct fc_ld_cached {
 /* Replaces the text with a NUL-terminated copy. The new length includes the NUL. */
 static enum fc_err copy_text(struct fc_ld *ld, struct fc_span *text)
 {
-    return text->data ? fc_ld_join(ld, *text, fc_span("", 1), text) : FC_OK;
+    if (!text->data)
+        return FC_OK;
+    return fc_ld_join(ld, *text, fc_span("", 1), text);
 }
 
 /* Makes a deep copy of a value, without its siblings. */
@@ -40,7 +42,8 @@ static enum fc_err copy_view(struct fc_ld *ld, const struct fc_json_view *from,
             struct fc_json_view *child;
             err = copy_view(ld, item, &child);
             *link = child;
-            link = child ? &child->next : link;
+            if (child)
+                link = &child->next;
         }
     } else if (err == FC_OK && from->kind != FC_JSON_BOOL && from->kind != FC_JSON_NULL) {
         err = copy_text(ld, &to->text);

@@ -43,7 +43,9 @@ static enum fc_err expand_list_or_set(struct fc_ld_object *object, const struct 
     enum fc_err err = fc_ld_place_move(object->ld, place, object->context, &inner);
     inner.in_list = is_list;
     inner.from_map = false;
-    return err == FC_OK ? fc_ld_element(object->ld, &inner, member, &object->within) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_ld_element(object->ld, &inner, member, &object->within);
 }
 
 static enum fc_err expand_reverse(struct fc_ld_object *object, const struct fc_json_view *member)
@@ -408,7 +410,9 @@ enum fc_err fc_ld_object_expand(struct fc_ld_object *object, const struct fc_ld_
                                 struct fc_ld_result *out)
 {
     enum fc_err err = expand_members(object, place, object->element);
-    return err == FC_OK ? fc_ld_object_finish(object, place, out) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_ld_object_finish(object, place, out);
 }
 
 /* A shortcut for a simple reference or string (see object.h). Sets `*item` to NULL for any other
@@ -453,7 +457,9 @@ static enum fc_err expand_object(struct fc_ld *ld, const struct fc_ld_place *pla
 
     struct fc_ld_object object = {.ld = ld, .element = element, .key = place->key};
     enum fc_err err = fc_ld_object_enter(&object, place);
-    return err == FC_OK ? fc_ld_object_expand(&object, place, out) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_ld_object_expand(&object, place, out);
 }
 
 enum fc_err fc_ld_element(struct fc_ld *ld, const struct fc_ld_place *place,

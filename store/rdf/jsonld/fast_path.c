@@ -96,7 +96,9 @@ static enum fc_err emit_property(const struct fc_ld_handing *emitter,
         return emit_value(emitter, &from, &place, member);
     }
     enum fc_err err = fc_ld_object_member(object, member, symbol->term, &result);
-    return err == FC_OK ? emit_items(emitter, &from, &result.items) : err;
+    if (err != FC_OK)
+        return err;
+    return emit_items(emitter, &from, &result.items);
 }
 
 /* Processes the node's own keywords and the values of undefined keys. */
@@ -153,7 +155,9 @@ static enum fc_err emit_object(const struct fc_ld_handing *emitter, const struct
         err = fc_ld_object_expand(&object, place, &result);
     if (err == FC_OK && place->under == FC_LD_UNDER_NOTHING)
         result.items = fc_ld_opened(&result);
-    return err == FC_OK ? emit_items(emitter, from, &result.items) : err;
+    if (err != FC_OK)
+        return err;
+    return emit_items(emitter, from, &result.items);
 }
 
 static enum fc_err emit_scalar(const struct fc_ld_handing *emitter, const struct link *from,
@@ -162,7 +166,9 @@ static enum fc_err emit_scalar(const struct fc_ld_handing *emitter, const struct
     struct fc_ld_result result;
     if (!from->p || (place->term && place->term->context)) {
         enum fc_err err = fc_ld_element(emitter->ld, place, value, &result);
-        return err == FC_OK ? emit_items(emitter, from, &result.items) : err;
+        if (err != FC_OK)
+            return err;
+        return emit_items(emitter, from, &result.items);
     }
 
     if (fc_ld_names_node(place->term, value)) {
@@ -170,7 +176,9 @@ static enum fc_err emit_scalar(const struct fc_ld_handing *emitter, const struct
         struct fc_span iri = {0};
         enum fc_err err = fc_ld_reference(emitter->ld, place->context, place->term, value, &iri);
         fc_ld_resource(&node, iri, value->at, NULL);
-        return err == FC_OK ? fc_ld_say(emitter, from->s, from->p, &node) : err;
+        if (err != FC_OK)
+            return err;
+        return fc_ld_say(emitter, from->s, from->p, &node);
     }
 
     struct fc_ld_item item;

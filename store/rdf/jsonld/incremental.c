@@ -144,8 +144,9 @@ static enum fc_err build_context(struct fc_ld *ld, struct fc_ld_context **contex
         url.text = fc_span(text.data + 1, text.len - 2);
     else
         err = fc_ld_view(ld, text, NULL, &view);
-    return err == FC_OK ? fc_ld_context_apply(ld, *context, view, ld->options.base, 0, context)
-                        : err;
+    if (err != FC_OK)
+        return err;
+    return fc_ld_context_apply(ld, *context, view, ld->options.base, 0, context);
 }
 
 /* Reads a node and advances `*at` past it. */
@@ -175,7 +176,8 @@ static enum fc_err read_part(const struct fc_ld_handing *emitter, const struct f
         err = read_node(ld, &at, &node);
         if (err == FC_OK)
             err = fc_ld_straight(emitter, place, node);
-        at = err == FC_OK && *at == ',' ? skip_space(at + 1, end) : at;
+        if (err == FC_OK && *at == ',')
+            at = skip_space(at + 1, end);
     }
     ld->rest.at = at;
     return err;
@@ -191,7 +193,9 @@ static enum fc_err read_at_once(const struct fc_ld_handing *emitter)
         err = fc_ld_context_begin(emitter->ld, &place.context);
     if (err == FC_OK && top->kind == FC_JSON_ARRAY)
         place.under = FC_LD_UNDER_GRAPH;
-    return err == FC_OK ? fc_ld_straight(emitter, &place, top) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_ld_straight(emitter, &place, top);
 }
 
 enum fc_err fc_ld_next(struct fc_ld *ld, fc_ld_take callback, void *ctx, bool *more)
@@ -212,5 +216,7 @@ enum fc_err fc_ld_next(struct fc_ld *ld, fc_ld_take callback, void *ctx, bool *m
         return FC_OK;
     fc_arena_clear(&ld->arena);
     enum fc_err err = build_context(ld, &place.context);
-    return err == FC_OK ? read_part(&emitter, &place) : err;
+    if (err != FC_OK)
+        return err;
+    return read_part(&emitter, &place);
 }

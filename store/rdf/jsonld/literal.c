@@ -64,7 +64,9 @@ static enum fc_err write_json(struct fc_ld *ld, const struct fc_json_view *value
     if (err == FC_E_FORMAT)
         return fc_ld_warn(ld, FC_LD_JSON_LITERAL, fc_ld_named(value), value->at, fault.text);
     term->datatype = fc_span_str(FC_RDF_NS "JSON");
-    return err == FC_OK ? fc_ld_join(ld, fc_buf_span(&ld->buf), fc_span("", 0), &term->text) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_ld_join(ld, fc_buf_span(&ld->buf), fc_span("", 0), &term->text);
 }
 
 enum fc_err fc_ld_literal(struct fc_ld *ld, const struct fc_ld_item *item, struct fc_rdf_term *term)

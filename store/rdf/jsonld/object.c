@@ -42,7 +42,8 @@ enum fc_err fc_ld_result_wrap(struct fc_ld *ld, enum fc_ld_kind kind, const uint
         wrapper->has_graph = true;
         fc_ld_append(&wrapper->graph, item);
         fc_ld_append(&result->items, wrapper);
-        wrapper = next ? fc_ld_new_item(ld, kind, next->at) : wrapper;
+        if (next)
+            wrapper = fc_ld_new_item(ld, kind, next->at);
         if (!wrapper)
             return fc_ld_no_memory(ld);
     }

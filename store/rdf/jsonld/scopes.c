@@ -143,5 +143,7 @@ enum fc_err fc_ld_object_enter(struct fc_ld_object *object, const struct fc_ld_p
                                   context);
 
     object->type_context = *context;
-    return err == FC_OK ? apply_type_scopes(object) : err;
+    if (err != FC_OK)
+        return err;
+    return apply_type_scopes(object);
 }

@@ -96,7 +96,9 @@ static enum fc_err emit_list(const struct fc_ld_handing *emitter, const struct f
         subject = cell;
         predicate = rest;
     }
-    return err == FC_OK ? fc_ld_say(emitter, &subject, &predicate, &nil) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_ld_say(emitter, &subject, &predicate, &nil);
 }
 
 static struct fc_span direction_text(const struct fc_ld_item *item)
@@ -138,7 +140,9 @@ static enum fc_err emit_compound_literal(const struct fc_ld_handing *emitter,
             err = fc_ld_say(emitter, &node, &language, &text);
     }
     text.term.text = direction_text(item);
-    return err == FC_OK ? fc_ld_say(emitter, &node, &direction, &text) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_ld_say(emitter, &node, &direction, &text);
 }
 
 /* Encodes the language and the direction in the datatype, such as i18n:ar_rtl. */
@@ -152,7 +156,9 @@ static enum fc_err set_i18n_datatype(struct fc_ld *ld, const struct fc_ld_item *
     if (err == FC_OK)
         err = fc_ld_join(ld, tag, fc_span_str("_"), &tag);
     term->language = fc_span("", 0);
-    return err == FC_OK ? fc_ld_join(ld, tag, direction_text(item), &term->datatype) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_ld_join(ld, tag, direction_text(item), &term->datatype);
 }
 
 enum fc_err fc_ld_hand_literal(const struct fc_ld_handing *emitter, const struct fc_ld_part *s,
@@ -167,7 +173,9 @@ enum fc_err fc_ld_hand_literal(const struct fc_ld_handing *emitter, const struct
     enum fc_err err = fc_ld_literal(emitter->ld, item, &literal.term);
     if (err == FC_OK && mode == FC_LD_I18N_DATATYPE)
         err = set_i18n_datatype(emitter->ld, item, &literal.term);
-    return err == FC_OK ? fc_ld_say(emitter, s, p, &literal) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_ld_say(emitter, s, p, &literal);
 }
 
 static enum fc_err emit_value(const struct fc_ld_handing *emitter, const struct fc_ld_part *s,
@@ -182,7 +190,9 @@ static enum fc_err emit_value(const struct fc_ld_handing *emitter, const struct 
     enum fc_err err = fc_ld_subject(emitter->ld, item, &cache_slot, &object);
     if (err == FC_OK)
         err = fc_ld_say(emitter, s, p, &object);
-    return err == FC_OK ? emit_node(emitter, item) : err;
+    if (err != FC_OK)
+        return err;
+    return emit_node(emitter, item);
 }
 
 enum fc_err fc_ld_hand_values(const struct fc_ld_handing *emitter, const struct fc_ld_part *s,

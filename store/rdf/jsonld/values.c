@@ -178,7 +178,8 @@ enum fc_err fc_ld_take_key(struct fc_ld *ld, struct fc_ld_context *context,
     if ((term->container & FC_LD_BIT(FC_LD_AT_INDEX)) && term->index.data)
         return add_key_as_property(ld, context, term->index, key, item);
     if (term->container & FC_LD_BIT(FC_LD_AT_INDEX)) {
-        item->index = item->index.data ? item->index : key->name;
+        if (!item->index.data)
+            item->index = key->name;
     } else if (item->kind != FC_LD_NODE) {
         return FC_OK;
     } else if (term->container & FC_LD_BIT(FC_LD_AT_TYPE)) {

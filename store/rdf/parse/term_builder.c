@@ -113,7 +113,9 @@ enum fc_err fc_rdf_make_iri(struct fc_rdf_reader *reader, struct fc_span text, s
     fc_buf_finish(&repaired);
     if (err == FC_OK && iri->len > 0)
         err = expand_known_prefix(reader, iri);
-    return err == FC_OK ? fc_buf_check(iri) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_buf_check(iri);
 }
 
 bool fc_rdf_take_plain(struct fc_rdf_reader *reader, struct fc_span iri, fc_rdf_id *id)
@@ -184,7 +186,9 @@ enum fc_err fc_rdf_take_object(struct fc_rdf_reader *reader, fc_rdf_id property,
     if (fc_rdf_is_strict(reader) || !is_word(iri) || !expects_file_type(reader, property))
         return fc_rdf_take_node(reader, iri, id);
     enum fc_err err = fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_WORD, iri, empty_span());
-    return err == FC_OK ? fc_rdf_take_literal(reader, iri, empty_span(), empty_span(), id) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_rdf_take_literal(reader, iri, empty_span(), empty_span(), id);
 }
 
 enum fc_err fc_rdf_take_property(struct fc_rdf_reader *reader, struct fc_span iri, fc_rdf_id *id)

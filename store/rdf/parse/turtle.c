@@ -77,7 +77,9 @@ static enum fc_err read_object_iri(struct fc_turtle *parser, fc_rdf_id *id)
     struct fc_span iri;
     enum fc_err err = fc_turtle_address(&parser->text, &parser->word, &iri);
     *id = FC_RDF_NONE;
-    return err == FC_OK ? fc_rdf_take_object(parser->reader, parser->property, iri, id) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_rdf_take_object(parser->reader, parser->property, iri, id);
 }
 
 static enum fc_err read_object(struct fc_turtle *parser, fc_rdf_id *id)
@@ -243,7 +245,9 @@ static enum fc_err read_named_graph(struct fc_turtle *parser)
         err = fc_turtle_iri(parser, false, &name);
     if (err == FC_OK && !empty)
         err = fc_turtle_fault(&parser->text, parser->text.word, "invalid graph name");
-    return err == FC_OK ? read_graph(parser, name) : err;
+    if (err != FC_OK)
+        return err;
+    return read_graph(parser, name);
 }
 
 static enum fc_err read_statement(struct fc_turtle *parser)

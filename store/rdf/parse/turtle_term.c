@@ -159,7 +159,9 @@ static enum fc_err expand_name(struct fc_turtle *parser, struct fc_span prefix,
     fc_buf_clear(&parser->full);
     fc_buf_append(&parser->full, ns.data, ns.len);
     fc_buf_append(&parser->full, local.data, local.len);
-    return err == FC_OK ? fc_buf_check(&parser->full) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_buf_check(&parser->full);
 }
 
 static enum fc_err read_and_expand_name(struct fc_turtle *parser, bool *known)
@@ -168,7 +170,9 @@ static enum fc_err read_and_expand_name(struct fc_turtle *parser, bool *known)
     enum fc_err err = fc_turtle_only(parser);
     if (err == FC_OK)
         err = fc_turtle_name(&parser->text, &parser->word, &prefix, &local);
-    return err == FC_OK ? expand_name(parser, prefix, local, known) : err;
+    if (err != FC_OK)
+        return err;
+    return expand_name(parser, prefix, local, known);
 }
 
 /* Picks a slot by a cheap hash of the name's length and two of its bytes. */
@@ -243,7 +247,9 @@ enum fc_err fc_turtle_label(struct fc_turtle *parser, fc_rdf_id *id)
 {
     struct fc_span label;
     enum fc_err err = fc_turtle_blank(&parser->text, &label);
-    return err == FC_OK ? fc_rdf_take_blank(parser->reader, label, id) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_rdf_take_blank(parser->reader, label, id);
 }
 
 static enum fc_err read_datatype(struct fc_turtle *parser, struct fc_span *iri)
@@ -284,16 +290,18 @@ enum fc_err fc_turtle_literal(struct fc_turtle *parser, fc_rdf_id *id)
             err = fc_turtle_fault(&parser->text, parser->text.at, "expected a datatype after ^^");
     }
     parser->text.word = string_start;
-    return err == FC_OK ? fc_rdf_take_literal(parser->reader, string, datatype, language, id) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_rdf_take_literal(parser->reader, string, datatype, language, id);
 }
 
 static enum fc_err intern_bare_literal(struct fc_turtle *parser, struct fc_span text,
                                        const char *type, fc_rdf_id *id)
 {
     enum fc_err err = fc_turtle_only(parser);
-    return err == FC_OK
-               ? fc_rdf_take_literal(parser->reader, text, fc_span_str(type), fc_span(NULL, 0), id)
-               : err;
+    if (err != FC_OK)
+        return err;
+    return fc_rdf_take_literal(parser->reader, text, fc_span_str(type), fc_span(NULL, 0), id);
 }
 
 static enum fc_err read_number(struct fc_turtle *parser, fc_rdf_id *id)
@@ -301,7 +309,9 @@ static enum fc_err read_number(struct fc_turtle *parser, fc_rdf_id *id)
     struct fc_span number;
     const char *type;
     enum fc_err err = fc_turtle_number(&parser->text, &number, &type);
-    return err == FC_OK ? intern_bare_literal(parser, number, type, id) : err;
+    if (err != FC_OK)
+        return err;
+    return intern_bare_literal(parser, number, type, id);
 }
 
 /* In "true.ex:s", the full stop ends a statement unless the prefix "true.ex" is declared. */

@@ -227,7 +227,9 @@ static enum fc_err emit_triple(struct fc_xml_grammar *grammar, fc_rdf_id s, cons
 {
     fc_rdf_id p;
     enum fc_err err = fc_rdf_intern_iri(grammar->reader->rdf, name, &p);
-    return err == FC_OK ? fc_rdf_take_triple(grammar->reader, s, p, o) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_rdf_take_triple(grammar->reader, s, p, o);
 }
 
 /* Adds the statement of a property element, and its reification if it has an rdf:ID. */
@@ -247,8 +249,9 @@ static enum fc_err emit_property(struct fc_xml_grammar *grammar, const struct el
         err = emit_triple(grammar, property->statement, FC_RDF_NS "subject", property->subject);
     if (err == FC_OK)
         err = emit_triple(grammar, property->statement, FC_RDF_NS "predicate", property->property);
-    return err == FC_OK ? emit_triple(grammar, property->statement, FC_RDF_NS "object", object)
-                        : err;
+    if (err != FC_OK)
+        return err;
+    return emit_triple(grammar, property->statement, FC_RDF_NS "object", object);
 }
 
 /* Interns the name of a property element. Each rdf:li becomes the node's next rdf:_1, rdf:_2 and so
@@ -263,7 +266,9 @@ static enum fc_err intern_property(struct fc_xml_grammar *grammar, struct elemen
         local = fc_span_str(member);
     }
     enum fc_err err = join_name(grammar, ns, local, &full);
-    return err == FC_OK ? fc_rdf_take_property(grammar->reader, full, id) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_rdf_take_property(grammar->reader, full, id);
 }
 
 /* rdf:parseType specifies the element's content. */
@@ -315,7 +320,9 @@ static enum fc_err start_empty_property(struct fc_xml_grammar *grammar, struct e
         err = fc_rdf_take_unlabelled(grammar->reader, &object);
     if (err == FC_OK)
         err = emit_property(grammar, element, object);
-    return err == FC_OK ? emit_attributes(grammar, object, attributes) : err;
+    if (err != FC_OK)
+        return err;
+    return emit_attributes(grammar, object, attributes);
 }
 
 static enum fc_err start_property(struct fc_xml_grammar *grammar, struct element *node,
@@ -402,7 +409,9 @@ static enum fc_err add_to_list(struct fc_xml_grammar *grammar, struct element *l
     if (err == FC_OK)
         err = link_cell(grammar, list, cell);
     list->cell = cell;
-    return err == FC_OK ? emit_triple(grammar, cell, FC_RDF_NS "first", item) : err;
+    if (err != FC_OK)
+        return err;
+    return emit_triple(grammar, cell, FC_RDF_NS "first", item);
 }
 
 /* Whether an element is text markup rather than a node: it has no namespace or HTML's, or is in the
@@ -489,7 +498,9 @@ static enum fc_err start_element(struct fc_xml_grammar *grammar, struct element 
             return start_property(grammar, parent, element, name, pairs);
         err = report_problem(grammar, name,
                              "expected a property but found a node: read as a separate node");
-        return err == FC_OK ? start_node(grammar, element, name, pairs, &node) : err;
+        if (err != FC_OK)
+            return err;
+        return start_node(grammar, element, name, pairs, &node);
     case PROPERTY:
         element->state = SKIPPED;
         if (parent->has_node)
@@ -500,7 +511,9 @@ static enum fc_err start_element(struct fc_xml_grammar *grammar, struct element 
         }
         parent->has_node = true;
         err = start_node(grammar, element, name, pairs, &node);
-        return err == FC_OK ? emit_property(grammar, parent, node) : err;
+        if (err != FC_OK)
+            return err;
+        return emit_property(grammar, parent, node);
     case COLLECTION:
         err = start_node(grammar, element, name, pairs, &node);
         if (err == FC_OK && node != FC_RDF_NONE)
@@ -535,7 +548,9 @@ static enum fc_err end_element(struct fc_xml_grammar *grammar, const struct elem
         }
         err = fc_rdf_take_literal(grammar->reader, fc_buf_span(&grammar->literal.text),
                                   fc_span_str(FC_RDF_NS "XMLLiteral"), empty_span(), &object);
-        return err == FC_OK ? emit_property(grammar, element, object) : err;
+        if (err != FC_OK)
+            return err;
+        return emit_property(grammar, element, object);
     case PROPERTY:
         if (element->has_node)
             return FC_OK;
@@ -546,7 +561,9 @@ static enum fc_err end_element(struct fc_xml_grammar *grammar, const struct elem
             err = fc_rdf_take_literal(grammar->reader, text, datatype,
                                       fc_span_str(element->datatype ? "" : language_of(grammar)),
                                       &object);
-        return err == FC_OK ? emit_property(grammar, element, object) : err;
+        if (err != FC_OK)
+            return err;
+        return emit_property(grammar, element, object);
     case COLLECTION:
         err = fc_rdf_intern_iri(grammar->reader->rdf, FC_RDF_NS "nil", &object);
         if (err != FC_OK)
@@ -623,7 +640,9 @@ enum fc_err fc_xml_grammar_start(struct fc_xml_grammar *grammar, unsigned line, 
     *element = (struct element){
         .line = line, .property = FC_RDF_NONE, .statement = FC_RDF_NONE, .cell = FC_RDF_NONE};
     enum fc_err err = apply_xml_attributes(grammar, element, attributes);
-    return err == FC_OK ? start_element(grammar, parent, element, name, attributes) : err;
+    if (err != FC_OK)
+        return err;
+    return start_element(grammar, parent, element, name, attributes);
 }
 
 enum fc_err fc_xml_grammar_end(struct fc_xml_grammar *grammar, const char *name)

@@ -305,7 +305,8 @@ enum fc_err fc_rdf_turtle_add(struct fc_rdf_turtle *turtle, struct fc_rdf *rdf)
     size_t count;
     uint32_t *labels = NULL;
     enum fc_err err = fc_rdf_strict(rdf, NULL);
-    err = err == FC_OK ? fc_rdf_blank_names(rdf, &labels, NULL) : err;
+    if (err == FC_OK)
+        err = fc_rdf_blank_names(rdf, &labels, NULL);
     const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);
     if (err != FC_OK)
         return err;
@@ -328,7 +329,8 @@ enum fc_err fc_rdf_turtle_write(struct fc_rdf *rdf, uint32_t number, struct fc_b
     size_t count;
     uint32_t *labels = NULL;
     enum fc_err err = fc_rdf_strict(rdf, NULL);
-    err = err == FC_OK ? fc_rdf_blank_names(rdf, &labels, NULL) : err;
+    if (err == FC_OK)
+        err = fc_rdf_blank_names(rdf, &labels, NULL);
     const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);
     const struct writer writer = {text, rdf, labels, number};
     if (err == FC_OK && count > 0) {
@@ -336,7 +338,9 @@ enum fc_err fc_rdf_turtle_write(struct fc_rdf *rdf, uint32_t number, struct fc_b
         put_remaining_statements(&writer, triples, count);
     }
     free(labels);
-    return err == FC_OK ? fc_buf_check(text) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_buf_check(text);
 }
 
 /* Only an IRI is kept; blank node identity does not carry over to another graph. */

@@ -225,7 +225,9 @@ enum fc_err fc_rdf_xml_nodes(struct fc_rdf *rdf, uint32_t number, struct fc_buf 
     const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);
     for (size_t at = 0; at < count;)
         at = put_subject(&writer, triples, count, at);
-    return err == FC_OK ? fc_buf_check(text) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_buf_check(text);
 }
 
 static enum fc_err flush(struct fc_buf *text, FILE *out)
@@ -246,7 +248,8 @@ enum fc_err fc_rdf_write_xml(FILE *out, struct fc_rdf *rdf, struct fc_rdf_diagno
     const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);
 
     put_raw(&writer, FC_RDF_XML_DECLARATION);
-    err = err == FC_OK ? fc_rdf_xml_open(&text) : err;
+    if (err == FC_OK)
+        err = fc_rdf_xml_open(&text);
     for (size_t at = 0; at < count && err == FC_OK;) {
         at = put_subject(&writer, triples, count, at);
         err = flush(&text, out);

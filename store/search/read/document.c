@@ -57,7 +57,9 @@ enum fc_err fc_run_entry(struct fc_search_run *run, const struct fc_index_doc *l
     struct fc_entry_key key = fc_entry_key(location->generation, &location->key_hash);
     struct fc_span row;
     enum fc_err err = fc_kv_get(run->txn, FC_TABLE_ENTRY, fc_span(key.b, sizeof key.b), &row);
-    return err == FC_OK ? fc_entry_parse(&location->key_hash, row, entry) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_entry_parse(&location->key_hash, row, entry);
 }
 
 /* Decompresses the entry's content. `plain` stays empty if it is missing or damaged. */

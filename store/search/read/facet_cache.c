@@ -131,7 +131,8 @@ static enum fc_err load_column(struct column *column, unsigned facet, struct fc_
             enum fc_err err = FC_OK;
             if (stored >= FC_FACET_COLUMNS_FAR)
                 err = fc_facet_columns_list(row, stored, &list);
-            err = err == FC_OK ? intern_list(column, list, &code) : err;
+            if (err == FC_OK)
+                err = intern_list(column, list, &code);
             if (err != FC_OK)
                 return err;
             previous = stored;

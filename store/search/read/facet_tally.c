@@ -55,7 +55,9 @@ enum fc_err fc_tally_add(struct fc_tally *tally, const struct fc_counted *value,
 enum fc_err fc_tally_text(struct fc_tally *tally, struct fc_span text, uint64_t count)
 {
     const struct fc_counted value = {.text = text};
-    return count > 0 ? fc_tally_add(tally, &value, count) : FC_OK;
+    if (count > 0)
+        return fc_tally_add(tally, &value, count);
+    return FC_OK;
 }
 
 void fc_tally_finish(struct fc_tally *tally)

@@ -60,7 +60,8 @@ enum fc_err fc_part_lift_all(const struct fc_search_run *part, struct fc_docs **
 {
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < count; i++) {
-        err = err == FC_OK ? fc_part_lift(part, part_docs[i], &joint[i]) : err;
+        if (err == FC_OK)
+            err = fc_part_lift(part, part_docs[i], &joint[i]);
         fc_docs_destroy(part_docs[i]);
         part_docs[i] = NULL;
     }

@@ -121,7 +121,8 @@ static enum fc_err read_hashes(const struct filling *filling)
         enum fc_err err = FC_OK;
         if (doc / FC_DOC_PAGE != page)
             err = fc_run_row(filling->run, doc, &row);
-        err = err == FC_OK ? fc_index_doc_parse(row, doc, &location) : err;
+        if (err == FC_OK)
+            err = fc_index_doc_parse(row, doc, &location);
         if (err != FC_OK)
             return err;
         page = doc / FC_DOC_PAGE;
@@ -263,7 +264,8 @@ static enum fc_err look_up_versions(const struct filling *filling, size_t lookup
         lookups_max--;
 
         enum fc_err err = fc_run_doc(filling->run, filling->docs[i], &location);
-        err = err == FC_OK ? fc_run_entry(filling->run, &location, &entry) : err;
+        if (err == FC_OK)
+            err = fc_run_entry(filling->run, &location, &entry);
         if (err != FC_OK)
             return err;
         *version = entry.version;
@@ -284,7 +286,9 @@ static enum fc_err read_versions(const struct filling *filling, fc_version cache
             return err;
     }
     enum fc_err err = join_versions(filling);
-    return err == FC_OK ? look_up_versions(filling, SIZE_MAX) : err;
+    if (err != FC_OK)
+        return err;
+    return look_up_versions(filling, SIZE_MAX);
 }
 
 enum fc_err fc_key_columns_fill(struct fc_key_columns *columns, struct fc_search_run *run,
@@ -303,7 +307,8 @@ enum fc_err fc_key_columns_fill(struct fc_key_columns *columns, struct fc_search
         return FC_OK;
 
     enum fc_err err = list_docs(&filling);
-    err = err == FC_OK ? read_hashes(&filling) : err;
+    if (err == FC_OK)
+        err = read_hashes(&filling);
     feed->hashes_commit = err == FC_OK ? run->number : 0;
     if (err == FC_OK && with_versions) {
         err = read_versions(&filling, feed->head, head, lookups_max);

@@ -311,7 +311,8 @@ static enum fc_err select_page(struct walk *walk, uint64_t below, bool descendin
         return FC_E_NOMEM;
     enum fc_err err =
         fc_key_ranges_select(&walk->ranges, below, walk->wanted, candidates, &walk->skip);
-    err = err == FC_OK ? sort_page(walk, candidates, descending, page) : err;
+    if (err == FC_OK)
+        err = sort_page(walk, candidates, descending, page);
     fc_docs_destroy(candidates);
     return err;
 }

@@ -162,7 +162,8 @@ enum fc_err fc_key_ranges_select(const struct fc_key_ranges *ranges, uint64_t st
     size_t samples = 2 * (size_t)ranges->few + 16;
     size_t stride = (size_t)fc_docs_count(ranges->docs) / samples + 1;
     enum fc_err err = fc_run_key_columns(ranges->run, &pass.columns);
-    err = err == FC_OK ? fill_window(&pass, stride, &sample) : err;
+    if (err == FC_OK)
+        err = fill_window(&pass, stride, &sample);
 
     bool found = false;
     /* A sorted sample gives two keys that enclose the page, and only what lies between them is
@@ -172,8 +173,10 @@ enum fc_err fc_key_ranges_select(const struct fc_key_ranges *ranges, uint64_t st
         struct window window = unbounded_window;
         size_t low = start / stride, high = (start + count) / stride + margin;
         bool has_low = low >= margin && low - margin < sample.count, has_high = high < sample.count;
-        window.low = has_low ? sample.keys[low - margin] : window.low;
-        window.high = has_high ? sample.keys[high] : window.high;
+        if (has_low)
+            window.low = sample.keys[low - margin];
+        if (has_high)
+            window.high = sample.keys[high];
 
         err = fill_window(&pass, 1, &window);
         found = err == FC_OK && window.keys && window.below <= start &&
@@ -225,5 +228,7 @@ enum fc_err fc_key_ranges_filter(const struct fc_key_ranges *ranges, struct fc_d
 {
     struct pass pass = {.ranges = ranges};
     enum fc_err err = fc_run_key_columns(ranges->run, &pass.columns);
-    return err == FC_OK ? run_pass(&pass, 1, add_kept, &(struct filter){ranges, out}) : err;
+    if (err != FC_OK)
+        return err;
+    return run_pass(&pass, 1, add_kept, &(struct filter){ranges, out});
 }

@@ -28,7 +28,9 @@ enum fc_err fc_run_doc(struct fc_search_run *run, uint32_t doc, struct fc_index_
 {
     struct fc_span row;
     enum fc_err err = fc_run_row(run, doc, &row);
-    return err == FC_OK ? fc_index_doc_parse(row, doc, out) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_index_doc_parse(row, doc, out);
 }
 
 /* Adds the documents whose pending rows have an item, or an item with this prefix. */
@@ -188,7 +190,9 @@ static enum fc_err add_prefix_rows(struct fc_search_run *run, uint32_t chunk,
             scan.err = fc_docs_bits_add(&bits, scan.value);
     }
     enum fc_err err = fc_kv_scan_end(&scan);
-    return err == FC_OK && rows > 1 ? fc_docs_take(docs, chunk, &bits) : err;
+    if (err == FC_OK && rows > 1)
+        return fc_docs_take(docs, chunk, &bits);
+    return err;
 }
 
 /* All rows of one chunk with this key prefix. */

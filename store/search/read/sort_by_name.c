@@ -43,8 +43,9 @@ static enum fc_err find_cursor_rank(struct fc_search_run *run, const struct fc_c
     struct fc_span name;
     uint32_t bound = run->query->sort == FC_QUERY_NAME_UP ? cursor->doc + 1 : cursor->doc;
     enum fc_err err = fc_run_cursor_name(run, cursor->doc, cursor, &name);
-    return err == FC_OK ? fc_run_place_by_name(run, collation, docs, count, name, bound, before)
-                        : err;
+    if (err != FC_OK)
+        return err;
+    return fc_run_place_by_name(run, collation, docs, count, name, bound, before);
 }
 
 /* Lists the matches among the sorted `docs`, from the cursor's rank `before` on, in the query's

@@ -113,7 +113,8 @@ static enum fc_err select_names(struct fc_search_run *run, const struct fc_docs 
                 continue;
             if (doc / FC_DOC_PAGE != page)
                 err = fc_run_row(run, doc, &row);
-            err = err == FC_OK ? fc_index_doc_parse(row, doc, &location) : err;
+            if (err == FC_OK)
+                err = fc_index_doc_parse(row, doc, &location);
             page = doc / FC_DOC_PAGE;
             if (err == FC_OK)
                 consider_doc(selection, doc, location.name);

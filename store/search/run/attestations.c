@@ -44,7 +44,9 @@ enum fc_err fc_run_attested(struct fc_search_run *run, enum fc_facet facet, stru
 {
     const struct fc_periods_query query = make_periods_query(run, facet);
     const struct fc_code *scheme = fc_code_find(FC_CODES_SCHEME, text);
-    return scheme ? fc_periods_attested(&query, scheme, docs) : FC_OK;
+    if (!scheme)
+        return FC_OK;
+    return fc_periods_attested(&query, scheme, docs);
 }
 
 struct counter {

@@ -155,7 +155,8 @@ static void trim_top_list(struct top_list *top)
 {
     qsort(top->list, top->count, sizeof *top->list, compare_ranked);
     top->full = top->count >= top->wanted;
-    top->count = top->full ? top->wanted : top->count;
+    if (top->full)
+        top->count = top->wanted;
 }
 
 static void consider_doc(struct top_list *top, uint32_t doc, uint32_t value)

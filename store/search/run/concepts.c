@@ -56,7 +56,9 @@ static enum fc_err collect_postings(struct fc_search_run *run, uint16_t concept,
         append_word(&out->words, i, fc_span(terms.text, terms.len));
         fc_tiers_merge(out->tiers, tiers);
     }
-    return err == FC_OK ? fc_buf_check(&out->words) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_buf_check(&out->words);
 }
 
 /* Gets a concept's postings. They are borrowed from the cache or, if the query excludes words,

@@ -18,7 +18,9 @@ enum fc_err fc_run_named_value(struct fc_search_run *run, enum fc_facet facet, s
     if (value.len == 0)
         return FC_OK;
     enum fc_err err = fc_run_item(run, (uint8_t)(FC_TAG_FACET + facet), value, docs);
-    return err == FC_OK ? fc_run_filter_term(run, facet, value, docs) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_run_filter_term(run, facet, value, docs);
 }
 
 enum fc_err fc_run_tested_terms(struct fc_search_run *run, uint8_t kind,

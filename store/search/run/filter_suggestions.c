@@ -237,7 +237,8 @@ enum fc_err fc_run_suggest(struct fc_search_run *run)
         run->found = levels[words_max > 2 ? words_max - 1 : words_max];
         if (!fc_query_has_field(run->query, FC_QUERY_KIND))
             err = suggest_values(run, run->units[0].typed, FC_FACET_KIND, 2);
-        err = err == FC_OK ? suggest_properties(run) : err;
+        if (err == FC_OK)
+            err = suggest_properties(run);
         run->found = found;
     }
     fc_word_levels_finish(levels);

@@ -15,7 +15,9 @@ enum fc_err fc_run_label_scheme(struct fc_search_run *run, struct fc_span text,
         return FC_OK;
     const enum fc_err err =
         fc_run_filter_term(run, FC_FACET_LABEL, fc_span_str(scheme->code), docs);
-    return err == FC_OK ? fc_run_attested(run, FC_FACET_ATTESTED, text, docs) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_run_attested(run, FC_FACET_ATTESTED, text, docs);
 }
 
 /* Adds the documents with a valid certificate of this name, whether claimed or attested. */
@@ -31,7 +33,9 @@ static enum fc_err add_certified(struct fc_search_run *run, struct fc_span text,
     if (err == FC_OK)
         fc_docs_or(docs, valid);
     fc_docs_destroy(valid);
-    return err == FC_OK ? fc_run_attested(run, FC_FACET_ATTESTED, text, docs) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_run_attested(run, FC_FACET_ATTESTED, text, docs);
 }
 
 static enum fc_err keep_place_words(struct fc_search_run *run, struct fc_span text,
@@ -176,7 +180,9 @@ static enum fc_err keep_intersecting(struct fc_search_run *run, struct fc_span t
         err = add_overlapping(run, docs, box.west + turn, box.east + turn, found);
     fc_docs_and(docs, found);
     fc_docs_destroy(found);
-    return err == FC_OK ? keep_with_area(run, &box, docs) : err;
+    if (err != FC_OK)
+        return err;
+    return keep_with_area(run, &box, docs);
 }
 
 /* Amounts are never converted. A range without a currency is in euros, and also matches prices that
@@ -196,9 +202,9 @@ static enum fc_err keep_priced(struct fc_search_run *run, const struct fc_price_
         err = fc_run_filter_term(run, FC_FILTER_CURRENCY, fc_span_str(FC_ANY_CURRENCY), comparable);
     fc_docs_and(docs, comparable);
     fc_docs_destroy(comparable);
-    return err == FC_OK
-               ? fc_run_narrow(run, fc_column_of_unit(range->unit), range->low, range->high, docs)
-               : err;
+    if (err != FC_OK)
+        return err;
+    return fc_run_narrow(run, fc_column_of_unit(range->unit), range->low, range->high, docs);
 }
 
 static enum fc_err keep_matching(struct fc_search_run *run, const struct fc_query_term *term,
@@ -263,5 +269,7 @@ enum fc_err fc_run_filter(struct fc_search_run *run, const struct fc_query_term 
     bool by_words =
         (facet == FC_FACET_PLACE || facet == FC_FACET_HOSTING) && term->match == FC_QUERY_WORD;
     enum fc_err err = fc_run_filter_value(run, facet, value, docs);
-    return err == FC_OK && by_words ? add_by_narrowing(run, term, docs) : err;
+    if (err == FC_OK && by_words)
+        return add_by_narrowing(run, term, docs);
+    return err;
 }

@@ -158,7 +158,8 @@ static enum fc_err read_slice(struct fc_search_run *run, const struct fc_query_t
                 err = fc_run_content(run, list[i], &text);
             else
                 err = FC_E_AGAIN;
-            err = err == FC_OK ? has_phrase(run, list[i], &text, term, &has) : err;
+            if (err == FC_OK)
+                err = has_phrase(run, list[i], &text, term, &has);
             if (err != FC_OK)
                 break;
             run->slice->bytes_left -= DOCUMENT_COST_BYTES + (int64_t)text.plain.len;

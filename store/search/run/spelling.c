@@ -119,7 +119,8 @@ static enum fc_err find_indexed_prefix(struct respelling *state, struct fc_kv_cu
         if (err != FC_OK && err != FC_E_MISSING)
             return err;
         size_t shared = err == FC_OK ? shared_bytes(at, found) : 0;
-        longest = shared > longest ? shared : longest;
+        if (shared > longest)
+            longest = shared;
     }
     state->indexed_prefix = longest - head;
     return FC_OK;
@@ -232,7 +233,8 @@ static bool add_letter(struct edit_matrix *matrix, uint8_t c)
         if (is_transposed && matrix->rows[i - 2][j - 2] + 1u < cost)
             cost = matrix->rows[i - 2][j - 2] + 1u;
         row[j] = (uint8_t)cost;
-        least = row[j] < least ? row[j] : least;
+        if (row[j] < least)
+            least = row[j];
     }
     return least <= EDITS_MAX;
 }
@@ -337,7 +339,8 @@ static enum fc_err weigh_cut(struct fc_search_run *run, struct fc_span word, siz
         err = fc_run_word_places(run, halves[i], &places);
         uint32_t bonus = fc_known_word(halves[i]).languages ? THESAURUS_HALF_BONUS : 0;
         uint32_t score = places.rows + bonus;
-        *weight = score < *weight ? score : *weight;
+        if (score < *weight)
+            *weight = score;
     }
     return err;
 }

@@ -101,7 +101,9 @@ static enum fc_err add_abbreviation_docs(struct fc_search_run *run, struct fc_sp
                                          struct fc_docs *tiers[FC_TIERS])
 {
     enum fc_err err = add_term_docs(run, word, FC_TIERS, tiers);
-    return err == FC_OK ? add_marked_term_docs(run, word, 's', FC_TIERS, tiers) : err;
+    if (err != FC_OK)
+        return err;
+    return add_marked_term_docs(run, word, 's', FC_TIERS, tiers);
 }
 
 /* Removes from the detail tier the documents that have the term in a URL. */
@@ -128,7 +130,9 @@ static enum fc_err find_word_docs(struct fc_search_run *run, const struct fc_con
     struct fc_span folded = fc_span(word.text, word.len);
     if (is_abbreviation(synonym->text) && !fc_span_eq(folded, term)) {
         enum fc_err err = add_abbreviation_docs(run, folded, tiers);
-        return err == FC_OK ? drop_urls(run, folded, tiers) : err;
+        if (err != FC_OK)
+            return err;
+        return drop_urls(run, folded, tiers);
     }
 
     const size_t prefix = derived_prefix(synonym->language, folded, term);
@@ -235,7 +239,8 @@ enum fc_err fc_run_synonym_docs(struct fc_search_run *run, const struct fc_conce
     for (uint32_t i = 1; i < run->part_count && err == FC_OK; i++) {
         struct fc_docs *part_tiers[FC_TIERS] = {0};
         err = find_synonym_in_part(run->parts[i], word, terms, part_tiers);
-        err = err == FC_OK ? fc_part_lift_all(run->parts[i], part_tiers, tiers, FC_TIERS) : err;
+        if (err == FC_OK)
+            err = fc_part_lift_all(run->parts[i], part_tiers, tiers, FC_TIERS);
         fc_tiers_finish(part_tiers);
     }
     return err;
@@ -249,7 +254,8 @@ static enum fc_err add_compound_docs_of_all_parts(struct fc_search_run *run, str
     for (uint32_t i = 1; i < run->part_count && err == FC_OK; i++) {
         struct fc_docs *part_tiers[FC_TIERS] = {0};
         err = add_compound_docs(run->parts[i], stem, part_tiers);
-        err = err == FC_OK ? fc_part_lift_all(run->parts[i], part_tiers, tiers, FC_TIERS) : err;
+        if (err == FC_OK)
+            err = fc_part_lift_all(run->parts[i], part_tiers, tiers, FC_TIERS);
         fc_tiers_finish(part_tiers);
     }
     return err;

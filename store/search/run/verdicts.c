@@ -48,7 +48,9 @@ enum fc_err fc_run_verdict_of(const struct fc_search_run *run, uint32_t doc,
 {
     const struct fc_search_run *part = fc_run_locate(run, &doc);
     *verdict = view_verdict(run);
-    return part->view > 0 ? FC_OK : fc_verdict_sets_of(&part->verdicts, doc, verdict);
+    if (part->view > 0)
+        return FC_OK;
+    return fc_verdict_sets_of(&part->verdicts, doc, verdict);
 }
 
 enum fc_err fc_run_verdict_counts(const struct fc_search_run *run, uint64_t counts[FC_VERDICTS])

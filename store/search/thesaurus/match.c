@@ -74,7 +74,8 @@ static uint32_t best_score(const struct fc_language_guess *guess, int reader_lan
     for (; languages; languages &= languages - 1) {
         int language = __builtin_ctz(languages);
         uint32_t score = guess->scores[language] + (language == reader_language ? READER_SCORE : 0);
-        best = score > best ? score : best;
+        if (score > best)
+            best = score;
     }
     return best;
 }
@@ -306,7 +307,8 @@ static void choose_concepts(const struct matcher *matcher, const struct phrase *
     for (size_t i = 0; i < phrase->count; i++) {
         weights[i] = weigh_candidate(matcher, phrase, &phrase->candidates[i]);
         schemes[i] = fc_thesaurus_scheme(matcher->thesaurus, phrase->candidates[i].concept);
-        best = weights[i] > best ? weights[i] : best;
+        if (weights[i] > best)
+            best = weights[i];
     }
 
     for (size_t i = 0; i < phrase->count && match->concept_count < FC_LABEL_CONCEPTS_MAX; i++) {

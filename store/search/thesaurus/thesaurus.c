@@ -161,7 +161,9 @@ static enum fc_err reserve_label(struct fc_thesaurus *thesaurus, struct fc_span 
         return FC_E_NOMEM;
     }
     enum fc_err err = fc_hash_table_reserve(&thesaurus->keys, 1);
-    return err == FC_OK ? fc_hash_table_reserve(&thesaurus->words, FC_LABEL_WORDS_MAX) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_hash_table_reserve(&thesaurus->words, FC_LABEL_WORDS_MAX);
 }
 
 static void add_words(struct fc_thesaurus *thesaurus, const struct analysis *analysis, int language)

@@ -36,7 +36,8 @@ static enum fc_err plan_next_mark(struct fc_index *index, const struct fc_index 
     if (err == FC_OK && is_mark(key)) {
         uint32_t earlier = public_before(last, public);
         *needed = fc_get_be32(key.data + 1) < index->next_doc;
-        *before = earlier > *before ? earlier : *before;
+        if (earlier > *before)
+            *before = earlier;
     }
     fc_kv_cursor_close(cursor);
     return err == FC_E_MISSING ? FC_OK : err;

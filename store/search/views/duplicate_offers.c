@@ -154,7 +154,8 @@ static enum fc_err update_overlap(struct overlap *overlap, struct fc_search_run 
                overlap->sides[OTHER].commit != parts[OTHER]->number) {
         drop_stale_pairs(overlap, parts);
         err = add_pairs(overlap, parts, OWN);
-        err = err == FC_OK ? add_pairs(overlap, parts, OTHER) : err;
+        if (err == FC_OK)
+            err = add_pairs(overlap, parts, OTHER);
     } else {
         return FC_OK;
     }

@@ -61,7 +61,9 @@ static enum fc_err add_candidate(struct merge *merge, struct fc_ranked ranked)
     if (merge->by_name)
         err = add_name_key(merge, ranked.doc);
     added->key_len = merge->keys.len - added->key_at;
-    return err == FC_OK ? fc_run_arrival(merge->run, ranked.doc, &added->arrival) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_run_arrival(merge->run, ranked.doc, &added->arrival);
 }
 
 /* Converts `start` to the same position in a part's own numbers. */
@@ -93,7 +95,8 @@ static enum fc_err rank_part(struct fc_search_run *part, fc_page_finder *find,
 {
     struct fc_search_run *run = part->joint;
     struct fc_docs *found = run->found;
-    start.doc = start.given ? fc_part_joint_doc(part, start.doc) : start.doc;
+    if (start.given)
+        start.doc = fc_part_joint_doc(part, start.doc);
     run->found = fc_docs_and_of(found, part->shown);
     enum fc_err err = FC_E_NOMEM;
     if (run->found)

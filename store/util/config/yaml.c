@@ -207,7 +207,9 @@ static enum fc_err read_child(struct reader *reader, yaml_event_t *event, unsign
         if (err == FC_OK)
             err = next_event(reader, event);
     }
-    return err == FC_OK ? read_node(reader, event, depth, &node->nodes[at]) : err;
+    if (err != FC_OK)
+        return err;
+    return read_node(reader, event, depth, &node->nodes[at]);
 }
 
 /* Reads up to the end of the current list or map. */

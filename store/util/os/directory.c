@@ -109,5 +109,7 @@ enum fc_err fc_directory_remove(const char *path)
     if (lstat(path, &status) != 0)
         return errno == ENOENT ? FC_OK : FC_E_IO;
     const enum fc_err err = remove_tree(path, status.st_dev);
-    return err == FC_OK ? fc_file_sync_directory(path) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_file_sync_directory(path);
 }

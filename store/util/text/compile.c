@@ -166,9 +166,9 @@ static void check_key(struct table *table, const char *key)
 /* Returns the second column that the current group needs next, or NULL if the group is complete. */
 static const char *next_member(const struct table *table)
 {
-    return table->next_member < table->members.len
-               ? (const char *)table->members.data + table->next_member
-               : NULL;
+    if (table->next_member < table->members.len)
+        return (const char *)table->members.data + table->next_member;
+    return NULL;
 }
 
 static void end_group(struct table *table)

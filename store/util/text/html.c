@@ -290,7 +290,8 @@ static struct tag parse_tag(struct source *in, size_t start)
     if (tag.effect == HIDDEN && !tag.closes) {
         memcpy(closing_tag + 2, in->text + name, at - name);
         size_t closing = find_ignoring_case(in, tag_end, closing_tag, at - name + 2);
-        tag_end = closing ? closing : tag_end;
+        if (closing)
+            tag_end = closing;
     }
     tag.len = tag_end - start;
     return tag;

@@ -107,7 +107,9 @@ enum fc_exit fc_export_sheet(struct fc_cli *cli, struct fc_client *client, const
 
     fc_sheet_export_destroy(exporter.sheet);
     fc_buf_finish(&bytes);
-    return err == FC_OK ? FC_EXIT_OK : report_error(cli, err, language);
+    if (err == FC_OK)
+        return FC_EXIT_OK;
+    return report_error(cli, err, language);
 }
 
 enum fc_exit fc_export_template(struct fc_cli *cli, const char *path, const char *language)
@@ -134,5 +136,7 @@ enum fc_exit fc_export_template(struct fc_cli *cli, const char *path, const char
     }
     if (err == FC_OK && !is_stdout)
         fc_cli_note(cli, "Wrote %s: fill it in, then run fedcat import %s", path, path);
-    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", path);
+    if (err == FC_OK)
+        return FC_EXIT_OK;
+    return fc_cli_fail(cli, err, "%s", path);
 }

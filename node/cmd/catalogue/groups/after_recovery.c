@@ -28,7 +28,9 @@ static enum fc_exit update_mark(struct fc_cli *cli, enum fc_mark which,
         err = fc_mark_set(&cli->home, which, participant->b);
     else
         err = fc_mark_clear(&cli->home, which, participant->b);
-    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s/marks", cli->home.path);
+    if (err == FC_OK)
+        return FC_EXIT_OK;
+    return fc_cli_fail(cli, err, "%s/marks", cli->home.path);
 }
 
 enum fc_exit fc_groups_before_recovery(struct fc_cli *cli, struct fc_client *client,
@@ -121,5 +123,7 @@ enum fc_exit fc_groups_resume(struct fc_cli *cli, struct fc_client *client,
                 "check who is in the groups of participant %.12s, and remove anyone who should not "
                 "be: fedcat group remove NAME MEMBER --as %.12s",
                 id, id);
-    return cli->json ? FC_EXIT_OK : update_mark(cli, FC_MARK_UNLISTED, participant, false);
+    if (cli->json)
+        return FC_EXIT_OK;
+    return update_mark(cli, FC_MARK_UNLISTED, participant, false);
 }

@@ -141,7 +141,9 @@ static enum fc_exit change_group(struct fc_cli *cli, struct fc_publisher *publis
         fc_cli_note(cli, "made a reading key. It is not included in backups, and your groups are "
                          "lost without it: save it with fedcat reading-key export FILE");
     }
-    return status == FC_EXIT_OK ? report_change(cli, publisher, input) : status;
+    if (status != FC_EXIT_OK)
+        return status;
+    return report_change(cli, publisher, input);
 }
 
 static enum fc_exit refresh(struct fc_cli *cli, struct fc_publisher *publisher)

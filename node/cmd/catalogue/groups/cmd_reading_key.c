@@ -152,8 +152,9 @@ static enum fc_exit run_delete(struct fc_cli *cli, struct fc_client *client,
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "cannot delete the key");
     err = fc_private_views_sweep(&cli->home);
-    return err == FC_OK ? FC_EXIT_OK
-                        : fc_cli_fail(cli, err, "cannot delete the offers that it opened");
+    if (err == FC_OK)
+        return FC_EXIT_OK;
+    return fc_cli_fail(cli, err, "cannot delete the offers that it opened");
 }
 
 static enum fc_exit run_list(struct fc_cli *cli, struct fc_client *client,

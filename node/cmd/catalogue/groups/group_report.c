@@ -111,7 +111,9 @@ enum fc_exit fc_group_report_show(struct fc_cli *cli, struct fc_client *client,
         fc_json_destroy(offers.json);
         return fc_provider_fail(cli, client, err);
     }
-    return cli->json ? fc_cli_print_json(cli, offers.json) : FC_EXIT_OK;
+    if (!cli->json)
+        return FC_EXIT_OK;
+    return fc_cli_print_json(cli, offers.json);
 }
 
 static enum fc_err list_group(struct fc_cli *cli, struct fc_client *client,
@@ -174,8 +176,11 @@ enum fc_exit fc_group_report_list(struct fc_cli *cli, struct fc_client *client,
                                   const struct fc_hash *provider)
 {
     enum fc_err err = list_group(cli, client, provider, fc_span_str(FC_GROUP_OF_MEMBERS));
-    err = err == FC_OK ? for_each_group(cli, client, provider, list_group) : err;
-    return err == FC_OK ? FC_EXIT_OK : fc_provider_fail(cli, client, err);
+    if (err == FC_OK)
+        err = for_each_group(cli, client, provider, list_group);
+    if (err == FC_OK)
+        return FC_EXIT_OK;
+    return fc_provider_fail(cli, client, err);
 }
 
 static enum fc_err list_members(struct fc_cli *cli, struct fc_client *client,
@@ -187,7 +192,8 @@ static enum fc_err list_members(struct fc_cli *cli, struct fc_client *client,
     uint64_t key_count = 0;
     uint32_t count = 0;
     enum fc_err err = fc_client_participant(client, provider, &owner);
-    err = err == FC_OK ? fc_message_certificate(&owner, &certificate) : err;
+    if (err == FC_OK)
+        err = fc_message_certificate(&owner, &certificate);
     if (err != FC_OK || cli->json)
         return err;
 

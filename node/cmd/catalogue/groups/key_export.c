@@ -42,7 +42,8 @@ static enum fc_exit export_key(struct fc_cli *cli, const char *from, const struc
     if (reader)
         fc_buf_format(&text, HEADING "%s\n", fc_hex_of(reader));
     enum fc_err err = from && to ? fc_keyfile_read(from, &key) : FC_E_NOMEM;
-    err = err == FC_OK ? fc_file_read(from, EXPORT_BYTES_MAX, &text) : err;
+    if (err == FC_OK)
+        err = fc_file_read(from, EXPORT_BYTES_MAX, &text);
     const char *failed_path = err == FC_OK ? to : from;
     if (err == FC_OK)
         err = fc_file_write(to, fc_buf_span(&text), 0600, true);
@@ -183,7 +184,8 @@ enum fc_exit fc_keys_export(struct fc_cli *cli, const char *folder)
     size_t saved = 0, failed = 0;
     enum fc_err err = path ? fc_directory_list_if_any(path, "*", &keys) : FC_E_NOMEM;
     free(path);
-    err = err == FC_OK && keys.count == 0 ? FC_E_MISSING : err;
+    if (err == FC_OK && keys.count == 0)
+        err = FC_E_MISSING;
     enum fc_exit status =
         err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s/keys", cli->home.path);
     if (status == FC_EXIT_OK && mkdir(folder, 0700) != 0 && errno != EEXIST)
@@ -269,10 +271,9 @@ static enum fc_err read_export(const char *file, struct exported_key *out)
     normalise(&out->text);
     if (err != FC_OK)
         return err == FC_E_BOUND ? FC_E_FORMAT : err;
-    return parse_export(fc_buf_span(&out->text), &out->participant, &out->public_key,
-                        &out->key_file)
-               ? FC_OK
-               : FC_E_FORMAT;
+    if (parse_export(fc_buf_span(&out->text), &out->participant, &out->public_key, &out->key_file))
+        return FC_OK;
+    return FC_E_FORMAT;
 }
 
 bool fc_reading_key_identify(const char *file, struct fc_hash *participant,
@@ -296,7 +297,8 @@ static enum fc_exit install(struct fc_cli *cli, struct fc_client *client, const 
     if (err == FC_OK) {
         path = fc_reading_key_path(&cli->home, &key->participant, &key->public_key);
         err = path ? fc_file_write(path, key->key_file, 0600, false) : FC_E_NOMEM;
-        err = err == FC_OK ? fc_mark_set(&cli->home, FC_MARK_EXPORTED, key->public_key.b) : err;
+        if (err == FC_OK)
+            err = fc_mark_set(&cli->home, FC_MARK_EXPORTED, key->public_key.b);
         fc_home_give_back(&cli->home); /* the node has to read it now */
     }
     fc_keyfile_wipe_buf(&key->text);

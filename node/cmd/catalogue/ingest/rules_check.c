@@ -30,7 +30,9 @@ enum fc_exit fc_conformity_init(struct fc_conformity *check, struct fc_cli *cli,
     }
     err = rules ? fc_judge_create(rules, &check->judge) : FC_OK;
     fc_ruleset_release(rules);
-    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot load the rule set");
+    if (err == FC_OK)
+        return FC_EXIT_OK;
+    return fc_cli_fail(cli, err, "cannot load the rule set");
 }
 
 void fc_conformity_finish(struct fc_conformity *check)
@@ -91,7 +93,9 @@ enum fc_err fc_conformity_check(struct fc_conformity *check, const char *place,
         (void)snprintf(check->first, sizeof check->first, "%.400s: %.600s", place,
                        judgement.violations > 0 ? judgement.results[0].problem : judgement.detail);
     *refused = check->strict;
-    return check->strict ? describe_failure(&judgement, &check->problems) : FC_OK;
+    if (!check->strict)
+        return FC_OK;
+    return describe_failure(&judgement, &check->problems);
 }
 
 void fc_conformity_warn(const struct fc_conformity *check)

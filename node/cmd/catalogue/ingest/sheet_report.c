@@ -176,9 +176,9 @@ static enum fc_exit print_summary(struct output *output)
 
     if (status != FC_EXIT_OK || counts->failed == 0)
         return status;
-    return counts->fresh + counts->changed + counts->unchanged + output->result.skipped > 0
-               ? FC_EXIT_PARTLY
-               : FC_EXIT_USAGE;
+    if (counts->fresh + counts->changed + counts->unchanged + output->result.skipped > 0)
+        return FC_EXIT_PARTLY;
+    return FC_EXIT_USAGE;
 }
 
 static enum fc_exit report_outcome(struct output *output, const char *path, enum fc_err err)
@@ -201,7 +201,9 @@ static enum fc_exit report_outcome(struct output *output, const char *path, enum
         return FC_EXIT_REFUSED;
     }
     enum fc_exit status = print_summary(output);
-    return err == FC_OK ? status : fc_client_fail(cli, output->publisher->client, err, "stopped");
+    if (err == FC_OK)
+        return status;
+    return fc_client_fail(cli, output->publisher->client, err, "stopped");
 }
 
 enum fc_exit fc_sheet_import_print(struct fc_cli *cli, struct fc_sheet_import import)

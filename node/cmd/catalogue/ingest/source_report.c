@@ -29,7 +29,9 @@ enum fc_exit fc_source_refuse(struct fc_cli *cli, const char *url, enum fc_err e
         fc_cli_warn(cli, "%s: %s: use --any-address if this is intended", url, fault);
     else
         fc_cli_warn(cli, "%s: %s", url, fault[0] ? fault : fc_err_text(err));
-    return err == FC_E_AGAIN || err == FC_E_STALE ? FC_EXIT_FAILED : fc_cli_exit(err);
+    if (err == FC_E_AGAIN || err == FC_E_STALE)
+        return FC_EXIT_FAILED;
+    return fc_cli_exit(err);
 }
 
 /* -- source check ------------------------------------------------------------------------------ */

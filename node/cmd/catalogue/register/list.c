@@ -123,7 +123,9 @@ static enum fc_exit write_sheet(struct fc_cli *cli, struct fc_client *client,
     if (err == FC_OK)
         err = fc_file_write(path, fc_buf_span(&file), SHEET_MODE, false);
     fc_buf_finish(&file);
-    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", path);
+    if (err == FC_OK)
+        return FC_EXIT_OK;
+    return fc_cli_fail(cli, err, "%s", path);
 }
 
 enum fc_exit fc_register_run_list(struct fc_cli *cli, struct fc_client *client,

@@ -82,7 +82,9 @@ static enum fc_exit save_config(struct fc_cli *cli, const char *path, const stru
     }
     if (err == FC_OK)
         err = fc_file_write(path, fc_buf_span(text), 0600, false);
-    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", path);
+    if (err == FC_OK)
+        return FC_EXIT_OK;
+    return fc_cli_fail(cli, err, "%s", path);
 }
 
 enum fc_exit fc_address_config_update(struct fc_cli *cli, const char *address, const char *listen)

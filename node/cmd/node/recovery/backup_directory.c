@@ -122,7 +122,9 @@ enum fc_err fc_backup_begin(const char *path, const struct fc_key *node_key, int
 enum fc_err fc_backup_complete(const char *path)
 {
     const enum fc_err err = remove_child(path, marker);
-    return err == FC_OK ? fc_file_sync_directory(path) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_file_sync_directory(path);
 }
 
 /* The backup is marked as incomplete first, so that an interrupted removal leaves nothing that
@@ -159,7 +161,9 @@ static enum fc_err copy_setting(const char *from_directory, const char *to_direc
 enum fc_err fc_backup_copy_settings(const char *from, const char *to)
 {
     const enum fc_err err = copy_setting(from, to, "fedcat.yaml");
-    return err == FC_OK ? copy_setting(from, to, "bootstrap.json") : err;
+    if (err != FC_OK)
+        return err;
+    return copy_setting(from, to, "bootstrap.json");
 }
 
 enum fc_err fc_backup_open_store(const char *path, struct fc_replica **replica)
@@ -170,5 +174,7 @@ enum fc_err fc_backup_open_store(const char *path, struct fc_replica **replica)
     enum fc_err err = fc_entropy_fill(config.seed, sizeof config.seed);
     if (err == FC_OK)
         err = fc_kv_lmdb_open(&kv_config, &config.kv);
-    return err == FC_OK ? fc_replica_open(&config, replica) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_replica_open(&config, replica);
 }

@@ -183,8 +183,9 @@ enum fc_exit fc_inventory_back_up(struct fc_cli *cli, const char *backup)
     fc_home_finish(&backup_home);
     fc_buf_finish(&text);
     free(path);
-    return err == FC_OK ? FC_EXIT_OK
-                        : fc_cli_fail(cli, err, "cannot back up the key names and sources");
+    if (err == FC_OK)
+        return FC_EXIT_OK;
+    return fc_cli_fail(cli, err, "cannot back up the key names and sources");
 }
 
 static bool has_mark(const struct fc_json_value *inventory, enum fc_mark mark, const uint8_t id[32])
@@ -266,7 +267,8 @@ enum fc_err fc_inventory_restore(const struct fc_cli *cli, const char *backup,
         fc_backup_sources_name_removed(cli, &backup_home);
     } else if (err == FC_OK) {
         err = fc_backup_sources_restore(home, &backup_home, inventory, replica);
-        err = err == FC_OK ? restore_marks(home, inventory, fc_replica_ledger(replica)) : err;
+        if (err == FC_OK)
+            err = restore_marks(home, inventory, fc_replica_ledger(replica));
     }
     if (err == FC_OK)
         err = mark_moved(home, inventory, fc_replica_ledger(replica));

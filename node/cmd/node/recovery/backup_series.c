@@ -92,7 +92,9 @@ enum fc_exit fc_backup_series_prepare(struct fc_cli *cli, const struct fc_backup
     if (status != FC_EXIT_OK)
         return status;
     *path = next_path(series->folder);
-    return *path ? FC_EXIT_OK : fc_cli_fail(cli, FC_E_NOMEM, "%s", series->folder);
+    if (*path)
+        return FC_EXIT_OK;
+    return fc_cli_fail(cli, FC_E_NOMEM, "%s", series->folder);
 }
 
 struct dated_backup {

@@ -138,7 +138,9 @@ static enum fc_err restore_source(const struct restoring *restoring, struct fc_s
             (struct fc_source_restored){.needs_check = true, .version = feed.version};
     source->restored.accepted = 0;
     enum fc_err err = is_present ? FC_OK : fc_source_write(restoring->home, source, false);
-    return err == FC_OK ? restore_keys(restoring, source, has_feed ? &participant : NULL) : err;
+    if (err != FC_OK)
+        return err;
+    return restore_keys(restoring, source, has_feed ? &participant : NULL);
 }
 
 enum fc_err fc_backup_sources_restore(const struct fc_home *home, const struct fc_home *backup,
@@ -192,7 +194,9 @@ enum fc_exit fc_backup_sources_pause_unheard(struct fc_cli *cli)
         }
     }
     free(sources);
-    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s/sources", cli->home.path);
+    if (err == FC_OK)
+        return FC_EXIT_OK;
+    return fc_cli_fail(cli, err, "%s/sources", cli->home.path);
 }
 
 enum fc_exit fc_backup_sources_compare(struct fc_cli *cli, struct fc_client *client,
@@ -208,9 +212,9 @@ enum fc_exit fc_backup_sources_compare(struct fc_cli *cli, struct fc_client *cli
             err = fc_restored_source_compare(&cli->home, client, &participant, &sources[i]);
     }
     free(sources);
-    return err == FC_OK
-               ? FC_EXIT_OK
-               : fc_client_fail(cli, client, err, "cannot compare the sources with the feed");
+    if (err == FC_OK)
+        return FC_EXIT_OK;
+    return fc_client_fail(cli, client, err, "cannot compare the sources with the feed");
 }
 
 static void report_source(const struct fc_cli *cli, const struct fc_source *source)

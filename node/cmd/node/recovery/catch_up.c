@@ -110,7 +110,9 @@ static enum fc_err fetch_survey(struct fc_client *client, const struct fc_owners
         run->peers += run->nodes[i].state == FC_SURVEY_CURRENT;
     }
     run->result = fc_survey_result(run->nodes, run->count);
-    return err == FC_OK ? fc_unpack_end(&in) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_unpack_end(&in);
 }
 
 static bool has_node(const struct fc_catch_up *run, enum fc_survey_state state)

@@ -133,7 +133,9 @@ static enum fc_exit install_backup(struct fc_cli *cli, const struct input *input
 
     if (status == FC_EXIT_OK && err == FC_OK)
         err = fc_restoring_begin(&cli->home, &id, guided);
-    return err == FC_OK ? status : fc_cli_fail(cli, err, "%s/restoring", cli->home.path);
+    if (err == FC_OK)
+        return status;
+    return fc_cli_fail(cli, err, "%s/restoring", cli->home.path);
 }
 
 static enum fc_exit install(struct fc_cli *cli, const struct input *input)

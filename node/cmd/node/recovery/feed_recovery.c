@@ -108,8 +108,9 @@ enum fc_exit fc_recovery_sign(struct fc_cli *cli, const struct fc_certificate *c
     if (err == FC_OK)
         err = fc_record_sign(FC_RECORD_CERTIFICATE, fc_buf_span(&body), &recovery->sign, record);
     fc_buf_finish(&body);
-    return err == FC_OK ? FC_EXIT_OK
-                        : fc_cli_fail(cli, err, "cannot create the recovery certificate");
+    if (err == FC_OK)
+        return FC_EXIT_OK;
+    return fc_cli_fail(cli, err, "cannot create the recovery certificate");
 }
 
 static void temporary_key_name(const char *name, uint16_t incarnation,

@@ -82,7 +82,8 @@ static void sign_all(struct signing *signing)
     if (signing->kept->self)
         sign_self(signing);
     enum fc_err err = fc_ledger_claimed_nodes(ledger, id, sign_kept, signing);
-    signing->err = signing->err == FC_OK ? err : signing->err;
+    if (signing->err == FC_OK)
+        signing->err = err;
 
     /* Retire every node that a certificate names and that was not kept above. The cut-off voids the
      * old key's retirements, which would bring those nodes back. */
@@ -149,5 +150,7 @@ enum fc_exit fc_kept_nodes_sign(struct fc_cli *cli, const struct fc_ledger *ledg
     if (status != FC_EXIT_OK)
         fc_cli_warn(cli, "the old key can still add nodes, until a recovery succeeds in this step");
     err = cli->quiet ? FC_OK : fc_ledger_claimed_nodes(ledger, &owner.id, list_node, &signing);
-    return err == FC_OK ? status : fc_cli_fail(cli, err, "cannot list the nodes");
+    if (err == FC_OK)
+        return status;
+    return fc_cli_fail(cli, err, "cannot list the nodes");
 }

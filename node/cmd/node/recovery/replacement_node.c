@@ -35,9 +35,9 @@ struct plan {
 static const struct fc_owner *owner_of(const struct plan *plan, const struct fc_key *node_key)
 {
     struct fc_node node;
-    return fc_ledger_node(plan->ledger, node_key, &node) == FC_OK
-               ? fc_owners_find(plan->announcement->owners, &node.participant)
-               : NULL;
+    if (fc_ledger_node(plan->ledger, node_key, &node) != FC_OK)
+        return NULL;
+    return fc_owners_find(plan->announcement->owners, &node.participant);
 }
 
 static void list_nodes(const struct plan *plan)
@@ -171,13 +171,15 @@ static enum fc_exit sign_records(const struct plan *plan, const struct fc_certif
     fc_announce_describe(plan->config, &self);
     /* The retirement comes first, because a repeated run that finds its own node assumes it was
      * done. */
-    enum fc_err err = plan->retires_dead_node
-                          ? fc_descriptor_sign(plan->ledger, &provisional, &dead, &key, records)
-                          : FC_OK;
+    enum fc_err err = FC_OK;
+    if (plan->retires_dead_node)
+        err = fc_descriptor_sign(plan->ledger, &provisional, &dead, &key, records);
     if (err == FC_OK)
         err = fc_descriptor_sign(plan->ledger, &provisional, &self, &key, records);
     fc_wipe(&key, sizeof key);
-    return err == FC_OK ? status : fc_cli_fail(plan->cli, err, "cannot sign the descriptors");
+    if (err == FC_OK)
+        return status;
+    return fc_cli_fail(plan->cli, err, "cannot sign the descriptors");
 }
 
 /* Signs and stores the announcement. A node that the ledger already has is described again only
@@ -273,5 +275,7 @@ enum fc_exit fc_announce_node(struct fc_cli *cli, const struct fc_announcement *
         collect_announcement(ledger, &self, records);
     fc_ledger_destroy(ledger);
     err = fc_buf_check(records);
-    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot collect the records");
+    if (err == FC_OK)
+        return FC_EXIT_OK;
+    return fc_cli_fail(cli, err, "cannot collect the records");
 }

@@ -68,7 +68,9 @@ static enum fc_exit record_created_key(struct session *session, const struct fc_
     enum fc_err err = fc_buf_check(&session->list);
     if (err == FC_OK)
         err = fc_file_write(session->taken_path, fc_buf_span(&session->list), 0600, false);
-    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(session->cli, err, "%s", session->taken_path);
+    if (err == FC_OK)
+        return FC_EXIT_OK;
+    return fc_cli_fail(session->cli, err, "%s", session->taken_path);
 }
 
 /* An empty version proves that the key can sign, and outranks all that the old key signs. */
@@ -103,13 +105,15 @@ static enum fc_exit recover_feed(struct session *session, const struct fc_owner 
     if (status == FC_EXIT_OK)
         status = fc_recovery_key_install(cli, owner->name, next.incarnation);
     struct fc_hash hash;
-    enum fc_err err = status == FC_EXIT_OK
-                          ? fc_client_submit_record(session->client, fc_buf_span(&record), &hash)
-                          : FC_OK;
+    enum fc_err err = FC_OK;
+    if (status == FC_EXIT_OK)
+        err = fc_client_submit_record(session->client, fc_buf_span(&record), &hash);
     if (status == FC_EXIT_OK && err == FC_OK)
         err = sign_heartbeat(session, &owner->id);
     fc_buf_finish(&record);
-    return err == FC_OK ? status : fc_client_fail(cli, session->client, err, owner->path);
+    if (err == FC_OK)
+        return status;
+    return fc_client_fail(cli, session->client, err, owner->path);
 }
 
 /* `kept` is the feed's state at its recovery, or NULL if an earlier run has taken it over. */
@@ -196,8 +200,9 @@ static enum fc_exit open_session(struct session *session)
     struct fc_node self = {0};
     char *key_path = fc_home_path(&cli->home, "keys/node.key");
     session->taken_path = fc_home_path(&cli->home, "taken-over");
-    enum fc_err err =
-        key_path && session->taken_path ? fc_keyfile_read(key_path, &key) : FC_E_NOMEM;
+    enum fc_err err = FC_E_NOMEM;
+    if (key_path && session->taken_path)
+        err = fc_keyfile_read(key_path, &key);
     free(key_path);
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s/keys/node.key", cli->home.path);
@@ -350,7 +355,8 @@ static enum fc_exit take_over_feeds(struct session *session)
         if (feed_status == FC_EXIT_OK &&
             (takeover->stolen || is_reading_key_outdated(session, owner)))
             feed_status = fc_groups_withdraw_key(session->cli, session->client, &owner->id, &key);
-        status = status == FC_EXIT_OK ? feed_status : status;
+        if (status == FC_EXIT_OK)
+            status = feed_status;
     }
     fc_json_end(session->json);
     (void)fflush(stdout);
@@ -409,7 +415,9 @@ static enum fc_exit catch_up_with_peers(struct fc_cli *cli, struct fc_takeover *
     }
 
     enum fc_err err = fc_restored_clear(&cli->home);
-    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s/restored", cli->home.path);
+    if (err == FC_OK)
+        return FC_EXIT_OK;
+    return fc_cli_fail(cli, err, "%s/restored", cli->home.path);
 }
 
 static void report_losses(const struct session *session, const struct fc_catch_up *run)

@@ -69,13 +69,17 @@ static enum fc_exit make_store(struct fc_cli *cli, const char *source,
 static enum fc_exit save_bootfile(struct fc_cli *cli, struct fc_bootfile *boot)
 {
     enum fc_err err = fc_bootfile_save(&cli->home, boot);
-    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s/bootstrap.json", cli->home.path);
+    if (err == FC_OK)
+        return FC_EXIT_OK;
+    return fc_cli_fail(cli, err, "%s/bootstrap.json", cli->home.path);
 }
 
 enum fc_exit fc_enter(struct fc_cli *cli, const char *source, struct fc_bootfile *boot)
 {
     enum fc_exit status = make_store(cli, source, boot);
-    return status == FC_EXIT_OK ? save_bootfile(cli, boot) : status;
+    if (status != FC_EXIT_OK)
+        return status;
+    return save_bootfile(cli, boot);
 }
 
 /* The node rereads bootstrap.json by itself, unless it is of a release without bootstrap reports.

@@ -65,7 +65,9 @@ static enum fc_err read_bootstrap(struct fc_unpack *in, struct fc_bootfile *boot
     }
     if (err == FC_OK)
         err = fc_unpack_end(in);
-    return err == FC_OK ? fc_buf_check(&boot->charter) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_buf_check(&boot->charter);
 }
 
 /* Adds the seeds of the command line, of the configuration, and those that the node joined with. */
@@ -86,7 +88,9 @@ static enum fc_exit add_seeds(struct fc_cli *cli, const struct input *input,
     fc_bootfile_finish(&joined);
     if (err == FC_E_BOUND)
         fc_cli_warn(cli, "the file lists only the first %d seeds", FC_BOOTFILE_SEEDS_MAX);
-    return err == FC_OK || err == FC_E_BOUND ? FC_EXIT_OK : fc_cli_fail(cli, err, "seeds");
+    if (err == FC_OK || err == FC_E_BOUND)
+        return FC_EXIT_OK;
+    return fc_cli_fail(cli, err, "seeds");
 }
 
 /* A line of a zone file. The text has no character that would need escaping. */
@@ -188,15 +192,17 @@ static enum fc_exit write_output(struct fc_cli *cli, struct fc_client *client,
         else
             print_err = fc_bootfile_print(boot, draft.stream);
         err = fc_file_draft_close(&draft, 0644, print_err == FC_OK);
-        err = print_err == FC_OK ? err : print_err;
+        if (print_err != FC_OK)
+            err = print_err;
     }
 
     if (err == FC_OK && input->txt)
         note_unconnected(cli, client, &status.node_key, boot);
     if (boot->node_count == 0)
         fc_cli_note(cli, "The file lists no nodes, because none has a public endpoint.");
-    return err == FC_OK ? FC_EXIT_OK
-                        : fc_cli_fail(cli, err, "%s", input->out ? input->out : "output");
+    if (err == FC_OK)
+        return FC_EXIT_OK;
+    return fc_cli_fail(cli, err, "%s", input->out ? input->out : "output");
 }
 
 static enum fc_exit bootstrap(struct fc_cli *cli, struct fc_client *client, void *ctx)

@@ -118,7 +118,9 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
         .sealed = input.sealed,
     };
     status = fc_new_node_make(cli, &plan, &keys);
-    return status == FC_EXIT_OK ? report(cli, &keys) : status;
+    if (status != FC_EXIT_OK)
+        return status;
+    return report(cli, &keys);
 }
 
 const struct fc_command fc_command_init = {

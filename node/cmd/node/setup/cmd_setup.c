@@ -128,7 +128,9 @@ static enum fc_exit find_governor_key(struct fc_cli *cli, const struct input *in
     const char *name = input->key ? input->key : "operator";
     if (input->key && fc_governance_is_file(name)) {
         *path = strdup(name);
-        return *path ? FC_EXIT_OK : fc_cli_fail(cli, FC_E_NOMEM, "%s", name);
+        if (*path)
+            return FC_EXIT_OK;
+        return fc_cli_fail(cli, FC_E_NOMEM, "%s", name);
     }
     if (input->key) /* an existing key: never create one in its place */
         return fc_cli_key_path(cli, "governor", name, path);
@@ -138,7 +140,9 @@ static enum fc_exit find_governor_key(struct fc_cli *cli, const struct input *in
         fc_cli_note(cli,
                     "Your governor key is the file keys/governor-%s.key, as no --key was given.",
                     name);
-    return status == FC_EXIT_OK ? fc_cli_key_path(cli, "governor", name, path) : status;
+    if (status != FC_EXIT_OK)
+        return status;
+    return fc_cli_key_path(cli, "governor", name, path);
 }
 
 static enum fc_exit create_draft(struct fc_cli *cli, struct input *input, const char *draft_path)
@@ -319,7 +323,9 @@ static enum fc_exit set_up(struct fc_cli *cli, struct input *input, const char *
     } else if (input->copy) {
         status = fc_founding_draft_merge(cli, draft_path, input->copy);
     }
-    return status == FC_EXIT_OK ? finish_if_signed(cli, draft_path) : status;
+    if (status != FC_EXIT_OK)
+        return status;
+    return finish_if_signed(cli, draft_path);
 }
 
 static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)

@@ -99,7 +99,9 @@ static enum fc_exit save_records(struct fc_cli *cli, const char *path, const str
     enum fc_err err = fc_buf_check(bytes);
     if (err == FC_OK)
         err = fc_output_write(cli, NULL, path, fc_buf_span(bytes), 0644);
-    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", path);
+    if (err == FC_OK)
+        return FC_EXIT_OK;
+    return fc_cli_fail(cli, err, "%s", path);
 }
 
 enum fc_exit fc_founding_draft_write(struct fc_cli *cli, const char *path,
@@ -138,8 +140,10 @@ enum fc_exit fc_founding_draft_merge(struct fc_cli *cli, const char *path, const
             fc_cli_warn(cli, "%s founds a different federation from %s", copy, path);
             status = FC_EXIT_REFUSED;
         } else {
-            status =
-                err == FC_OK ? save_records(cli, path, &merged) : fc_cli_fail(cli, err, "%s", copy);
+            if (err == FC_OK)
+                status = save_records(cli, path, &merged);
+            else
+                status = fc_cli_fail(cli, err, "%s", copy);
         }
         fc_founding_draft_finish(&theirs);
     }

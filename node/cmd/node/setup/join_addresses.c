@@ -82,8 +82,9 @@ static enum fc_exit read_address(struct fc_cli *cli, struct fc_join_address *add
         return read_file(cli, text, &address->boot);
     case FC_JOIN_URL:
         status = fc_member_open(cli, text, &address->member);
-        return status == FC_EXIT_OK ? fc_member_federation(address->member, &address->boot)
-                                    : status;
+        if (status != FC_EXIT_OK)
+            return status;
+        return fc_member_federation(address->member, &address->boot);
     case FC_JOIN_ENDPOINT:
         if (fc_bootfile_from_endpoint(text, &address->boot) == FC_OK)
             return FC_EXIT_OK;
@@ -203,7 +204,9 @@ enum fc_exit fc_join_open(struct fc_join_request *join, struct fc_cli *cli, char
 
     for (size_t i = 0; i < count && status == FC_EXIT_OK; i++)
         status = resolve_seeds(join, &join->addresses[i]);
-    return status == FC_EXIT_OK ? overall_status(join) : status;
+    if (status != FC_EXIT_OK)
+        return status;
+    return overall_status(join);
 }
 
 /* The name is as trustworthy as the id, because the charter hashes to the id. */

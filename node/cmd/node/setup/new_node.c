@@ -71,7 +71,8 @@ enum fc_exit fc_new_node_key(struct fc_cli *cli, enum fc_key_kind kind, const ch
             status = fc_cli_fail(cli, err, "%s", path);
     } else if (status == FC_EXIT_OK) {
         enum fc_err err = fc_passphrase_create_key(cli, path, kind, sealed, public_key, &status);
-        status = err == FC_OK ? FC_EXIT_OK : status;
+        if (err == FC_OK)
+            status = FC_EXIT_OK;
     }
     free(path);
     return status;
@@ -111,5 +112,7 @@ enum fc_exit fc_new_node_make(struct fc_cli *cli, const struct fc_new_node *plan
         status = fc_new_node_key(cli, FC_KEY_FEED, name, false, &keys->feed);
     if (status == FC_EXIT_OK)
         status = fc_new_node_key(cli, FC_KEY_NODE, "", false, &keys->node);
-    return status == FC_EXIT_OK ? write_config(cli, plan) : status;
+    if (status != FC_EXIT_OK)
+        return status;
+    return write_config(cli, plan);
 }

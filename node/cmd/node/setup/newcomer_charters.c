@@ -46,7 +46,9 @@ static enum fc_exit stay_private(struct fc_cli *cli)
         return FC_EXIT_OK;
     state = (struct fc_privacy_state){.last_on.serial = 1, .waiting = true, .rule_on = true};
     const enum fc_err err = fc_privacy_state_save(&cli->home, &state);
-    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s/privacy.json", cli->home.path);
+    if (err == FC_OK)
+        return FC_EXIT_OK;
+    return fc_cli_fail(cli, err, "%s/privacy.json", cli->home.path);
 }
 
 static enum fc_exit submit_charters(struct fc_cli *cli, const char *source, struct fc_span records,

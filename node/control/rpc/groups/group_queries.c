@@ -16,7 +16,9 @@ static enum fc_err open_owner(struct fc_call *call, const struct fc_hash *partic
     enum fc_err err = fc_call_ready(call);
     if (err == FC_OK)
         err = fc_group_owner_open(FC_CALL_GROUP_CONTEXT(call), participant, owner);
-    return err == FC_OK ? fc_group_owner_require(owner) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_group_owner_require(owner);
 }
 
 /* Decrypts the entry `stored`, and appends it as a struct fc_own_offer. */
@@ -131,7 +133,8 @@ static enum fc_err list_next_batch(struct listing *listing, struct fc_hash *afte
     listing->has_more = false;
     enum fc_err err = fc_replica_entries_all(owner->context.replica, &owner->participant,
                                              has_after ? after : NULL, collect_offer, listing);
-    err = err == FC_E_CLOSED ? FC_OK : err;
+    if (err == FC_E_CLOSED)
+        err = FC_OK;
     for (size_t i = 0; i < listing->count && err == FC_OK; i++) {
         if (!fc_page_room(&listing->page)) {
             listing->has_more = false;
@@ -225,7 +228,8 @@ enum fc_err fc_service_encrypted_keys(struct fc_call *call)
         key_hash = fc_key_hash(fc_span_str(id.text));
         fc_buf_append(&encrypted, key_hash.b, sizeof key_hash);
     }
-    err = err == FC_OK ? fc_buf_check(&encrypted) : err;
+    if (err == FC_OK)
+        err = fc_buf_check(&encrypted);
     if (err == FC_OK) {
         fc_pack_array(&call->body, 1);
         fc_pack_bin(&call->body, fc_buf_span(&encrypted));
@@ -248,7 +252,8 @@ enum fc_err fc_service_groups(struct fc_call *call)
     char(*names)[FC_RESTRICTED_NAME_BYTES_MAX + 1] =
         calloc(owner.index.member_count + 1, sizeof *names);
     uint32_t count = 0;
-    err = err == FC_OK && !names ? FC_E_NOMEM : err;
+    if (err == FC_OK && !names)
+        err = FC_E_NOMEM;
     for (size_t i = 0; i < owner.index.member_count && err == FC_OK; i++) {
         struct fc_restricted_group group;
         bool is_stale;
@@ -320,7 +325,8 @@ static enum fc_err put_members(struct fc_call *call, const struct fc_hash *provi
     fc_pack_uint(&call->body, group->key_count);
     fc_pack_array(&call->body, count);
     fc_buf_append(&call->body, items.data, items.len);
-    err = err == FC_OK ? fc_buf_check(&items) : err;
+    if (err == FC_OK)
+        err = fc_buf_check(&items);
     fc_buf_finish(&items);
     fc_roster_finish(&roster);
     return err;

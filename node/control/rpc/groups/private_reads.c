@@ -120,7 +120,9 @@ static enum fc_err put_holder(void *ctx, const struct fc_hash *participant,
         put_entry(search->call, first, participant, entry, &search->found);
         search->count++;
     }
-    return err == FC_OK ? fc_buf_check(&search->found) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_buf_check(&search->found);
 }
 
 static enum fc_err handle_find(struct fc_call *call)
@@ -261,7 +263,8 @@ enum fc_err fc_service_as_reader(struct fc_call *call)
     if (err == FC_OK)
         err = fc_private_snapshot_begin(views, call->replica, &reader, 1, &snapshot);
     if (err != FC_OK) {
-        err = err == FC_E_MISSING ? FC_E_DENIED : err;
+        if (err == FC_E_MISSING)
+            err = FC_E_DENIED;
         explain_error(call, err);
         return err;
     }

@@ -111,7 +111,8 @@ enum fc_err fc_service_stale_groups(struct fc_call *call)
         err = fc_unattended_groups_each(FC_CALL_GROUP_CONTEXT(call), pack_groups, &list);
     fc_pack_array(&call->body, list.count);
     fc_buf_append(&call->body, list.items.data, list.items.len);
-    err = err == FC_OK ? fc_buf_check(&list.items) : err;
+    if (err == FC_OK)
+        err = fc_buf_check(&list.items);
     fc_buf_finish(&list.items);
     return err;
 }

@@ -23,8 +23,10 @@ static void add_polygon(struct fc_xml_map *map, struct fc_xml_subject *subject,
     const char *system = "", *dimensions = "", *positions = node->text;
     struct fc_bbox box;
     for (const struct fc_xml_node *at = node; at; at = at->parent) {
-        system = system[0] ? system : fc_xml_text(at, "@srsName");
-        dimensions = dimensions[0] ? dimensions : fc_xml_text(at, "@srsDimension");
+        if (!system[0])
+            system = fc_xml_text(at, "@srsName");
+        if (!dimensions[0])
+            dimensions = fc_xml_text(at, "@srsDimension");
     }
     const char *gml = fc_xml_format(map, "<posList srsName='%s' srsDimension='%s'>%s</posList>",
                                     system[0] ? system : "CRS84", dimensions, positions);

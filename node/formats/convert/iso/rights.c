@@ -18,7 +18,8 @@ static const char *strictest_license(const struct fc_license_mentions *found)
         if (!code->open && code->iri)
             return code->iri;
         closed = closed || !code->open;
-        open = open ? open : code->iri;
+        if (!open)
+            open = code->iri;
     }
     return closed ? NULL : open;
 }

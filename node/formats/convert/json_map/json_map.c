@@ -92,7 +92,8 @@ static const char *language_tag(struct fc_json_map *map, struct fc_span name)
     size_t len = strcspn(text, "_-");
     if (len < 2 || len > 3 || fc_ascii_eq(name, "url") || fc_ascii_eq(name, "uri"))
         return NULL;
-    text = text[len] ? fc_json_map_format(map, "%.*s-%s", (int)len, text, text + len + 1) : text;
+    if (text[len])
+        text = fc_json_map_format(map, "%.*s-%s", (int)len, text, text + len + 1);
     return fc_rdf_language_ok(fc_span_str(text)) ? text : NULL;
 }
 
@@ -170,15 +171,16 @@ static void follow_path(struct walk *walk, const struct fc_json_view *value, str
     const bool wants_one = !rule || (rule->flags & FC_JSON_RULE_ONE);
     if (walk->map->err != FC_OK || (walk->first && wants_one))
         return;
-    value =
-        rule && rule->flags & FC_JSON_RULE_ENCODED ? decode_embedded_json(walk->map, value) : value;
+    if (rule && rule->flags & FC_JSON_RULE_ENCODED)
+        value = decode_embedded_json(walk->map, value);
     if (value && fc_json_view_is_array(value)) {
         for (const struct fc_json_view *item = value->first; item; item = item->next)
             follow_path(walk, item, filter, path);
     } else if (is_blank(value) || !passes_filter(value, filter)) {
         return;
     } else if (!*path || *path == '|') { /* the end of this alternative */
-        walk->first = walk->first ? walk->first : value;
+        if (!walk->first)
+            walk->first = value;
         if (rule)
             add_value(walk, value);
     } else {

@@ -60,7 +60,8 @@ enum fc_err fc_json_sequence_convert(
         len = 1;
         if (fc_ascii_space(rest.data[0]))
             continue;
-        rest = is_json_lines ? first_line(rest) : rest;
+        if (is_json_lines)
+            rest = first_line(rest);
         len = value_len(rest);
         if (len > 0) {
             add(&map, file, &sequence, fc_span(rest.data, len));

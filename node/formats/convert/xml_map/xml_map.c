@@ -295,7 +295,8 @@ static void apply_rule(struct fc_xml_map *map, struct fc_xml_subject *subject,
 {
     struct fc_xml_subject inner = {.parent = subject, .property = rule->property};
     const char *text = node->text, *language = fc_xml_text(node, "@lang");
-    language = language[0] ? language : map->language;
+    if (!language[0])
+        language = map->language;
     switch (rule->form) {
     case FC_XML_LINK:
     case FC_XML_TEXT:

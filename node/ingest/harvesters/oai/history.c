@@ -59,7 +59,8 @@ static enum fc_err put_version(struct fc_rdf *rdf, const struct fc_oai_request *
     enum fc_err err = large ? put_pieces(rdf, content, &version) : FC_OK;
     if (!large && content.len > 0 && tags[0] != DELETED)
         fc_buf_append(&version, content.data, content.len);
-    err = err == FC_OK ? fc_buf_check(&version) : err;
+    if (err == FC_OK)
+        err = fc_buf_check(&version);
     if (err == FC_OK)
         err = fc_newest_put(rdf, key, fc_buf_span(&version));
     fc_buf_finish(&version);

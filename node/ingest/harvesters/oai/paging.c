@@ -156,8 +156,10 @@ static enum fc_err rephrase(struct planner *planner, struct fc_span token)
 
     enum fc_err err = fc_percent_decode(token, false, &decoded);
     fc_buf_append(&decoded, "", 1);
-    err = err == FC_OK ? fc_buf_check(&decoded) : err;
-    err = err == FC_OK ? request_next(planner, "ListRecords", (const char *)decoded.data) : err;
+    if (err == FC_OK)
+        err = fc_buf_check(&decoded);
+    if (err == FC_OK)
+        err = request_next(planner, "ListRecords", (const char *)decoded.data);
     fc_buf_finish(&decoded);
     return err;
 }
@@ -214,7 +216,9 @@ static enum fc_err follow_records(struct planner *planner)
     enum fc_err err = step->request.spares[0] ? assess_format(planner, &useless) : FC_OK;
     if (err != FC_OK || useless) {
         step->final = step->request.history && planner->live_records > 0;
-        return err == FC_OK ? try_next_format(planner) : err;
+        if (err != FC_OK)
+            return err;
+        return try_next_format(planner);
     }
 
     if (has_error(step, "badArgument")) {
@@ -294,7 +298,8 @@ enum fc_err fc_oai_step(const struct fc_source_page *page, struct fc_oai_step *s
         fc_error_set(fault, err, "not a valid OAI-PMH response: line %u: %s", parse_error.line,
                      parse_error.text);
     }
-    err = err == FC_OK ? plan_next_request(&planner) : err;
+    if (err == FC_OK)
+        err = plan_next_request(&planner);
     step->answer.ctx = NULL;
     fc_rdf_diagnostics_finish(&diagnostics);
     fc_catalogue_finish(&planner.sample);

@@ -73,7 +73,9 @@ static enum fc_err parse_file(struct loader *loader, const struct fc_shape_file 
                                diagnostics, fault);
     }
     fc_buf_finish(&converted);
-    return err == FC_OK ? fc_rdf_join_graphs(rdf) : err;
+    if (err != FC_OK)
+        return err;
+    return fc_rdf_join_graphs(rdf);
 }
 
 static bool is_shacl(const struct fc_rdf *rdf, fc_rdf_id id)

@@ -140,7 +140,8 @@ enum fc_err fc_shape_mistakes(const struct fc_rdf *graph,
 
     for (size_t i = 0; i < count; i++) {
         const size_t last = all[i].p > all[i].o ? all[i].p : all[i].o;
-        highest_id = last > highest_id ? last : highest_id;
+        if (last > highest_id)
+            highest_id = last;
     }
     struct finder finder = {
         .graph = graph, .seen = calloc(highest_id + 1, 1), .report = report, .ctx = ctx};
