@@ -2,12 +2,12 @@
 #include "store/core/replica/priv.h"
 #include "tests/broken/numbered.h"
 
-static bool newcomer_1(const struct fc_replica_row *row, const struct fc_head *head);
+static bool is_new_to_feed_1(const struct fc_replica_row *row, const struct fc_head *head);
 
-#define newcomer NUMBERED(newcomer)
+#define is_new_to_feed NUMBERED(is_new_to_feed)
 #include "store/core/replica/accept_head.c" // NOLINT(bugprone-suspicious-include)
 
-static bool newcomer_1(const struct fc_replica_row *row, const struct fc_head *head)
+static bool is_new_to_feed_1(const struct fc_replica_row *row, const struct fc_head *head)
 {
-    return !(row && row->feed.aside) && newcomer_0(row, head);
+    return !(row && row->feed.aside) && is_new_to_feed_0(row, head);
 }

@@ -40,7 +40,7 @@ const char *fc_source_end_name(enum fc_source_end end);
 /* Harvest counters and their names. */
 #define FC_SOURCE_COUNT_TABLE(X)                                                                   \
     X(entries, "entries") /* delivered or kept */                                                  \
-    X(is_new, "new")                                                                               \
+    X(fresh, "new")                                                                                \
     X(changed, "changed")                                                                          \
     X(unchanged, "unchanged")                                                                      \
     X(deleted, "deleted")       /* no longer in the catalogue */                                   \

@@ -68,7 +68,7 @@ static void describe_type(struct setting *setting, const struct field *field)
 {
     const char *noun = field->form ? field->form->noun : "text";
     if (field->kind == WORD) {
-        APPEND(setting->type, "%s", field->takes);
+        APPEND(setting->type, "%s", field->words_text);
     } else if (field->kind == TEXT) {
         APPEND(setting->type, "%s", noun);
         append_range(setting, field, " bytes");
@@ -79,7 +79,7 @@ static void describe_type(struct setting *setting, const struct field *field)
     } else {
         APPEND(setting->type, "%s", field->kind == SECONDS ? "duration" : "integer");
         append_range(setting, field, "");
-        APPEND(setting->type, "%s", field->unset_at_0 ? "; 0 means the default" : "");
+        APPEND(setting->type, "%s", field->zero_means_default ? "; 0 means the default" : "");
     }
 }
 
