@@ -13,11 +13,17 @@ const tones = { critical: "bad", warning: "warn" };
 /** @param {Condition} condition */
 function conditionNotice({ severity, text, remedy, runbook, count, details }) {
   const unlisted = details.length > 0 && count > details.length;
-  return notice(tones[severity] ?? "",
+  return notice(
+    tones[severity] ?? "",
     h("p", {}, h("strong", {}, t(`account.node.${severity}`), ": "), h("span", { lang: "en" }, text)),
-    details.length > 0 && h("ul", { lang: "en" }, details.map((it) => h("li", {}, it)), unlisted && h("li", {}, "…")),
+    details.length > 0 &&
+      h("ul", { lang: "en" },
+        details.map((it) => h("li", {}, it)),
+        unlisted && h("li", {}, "…"),
+      ),
     h("p", { lang: "en" }, remedy),
-    h("p", { class: "hint" }, `${t("account.node.runbook")}: `, h("code", {}, runbook)));
+    h("p", { class: "hint" }, `${t("account.node.runbook")}: `, h("code", {}, runbook)),
+  );
 }
 
 /**
@@ -26,8 +32,15 @@ function conditionNotice({ severity, text, remedy, runbook, count, details }) {
  */
 export async function conditionsSection(signal) {
   /** @type {Condition[] | undefined} */
-  const conditions = await get("/v1/status", { signal }).then((status) => status.conditions, () => undefined);
-  return conditions && h("section", { class: "stack account-card", id: "conditions", "aria-labelledby": "conditions-title" },
-    h("h2", { id: "conditions-title" }, t("account.node.title")),
-    conditions.length > 0 ? conditions.map(conditionNotice) : h("p", {}, t("account.node.fine")));
+  const conditions = await get("/v1/status", { signal }).then(
+    (status) => status.conditions,
+    () => undefined,
+  );
+  return (
+    conditions &&
+    h("section", { class: "stack account-card", id: "conditions", "aria-labelledby": "conditions-title" },
+      h("h2", { id: "conditions-title" }, t("account.node.title")),
+      conditions.length > 0 ? conditions.map(conditionNotice) : h("p", {}, t("account.node.fine")),
+    )
+  );
 }

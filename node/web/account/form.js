@@ -12,8 +12,10 @@ let fieldCount = 0;
  */
 export function field({ label, hint, control }) {
   control.id ||= `field-${++fieldCount}`;
-  const hintId = `${control.id}-hint`, errorId = `${control.id}-error`;
+  const hintId = `${control.id}-hint`;
+  const errorId = `${control.id}-error`;
   const error = h("p", { class: "error", id: errorId, hidden: true });
+
   /** @param {string} [text] */
   const setError = (text) => {
     error.textContent = text ?? "";
@@ -23,9 +25,15 @@ export function field({ label, hint, control }) {
     if (described) control.setAttribute("aria-describedby", described);
     else control.removeAttribute("aria-describedby");
   };
+
   setError();
-  const element = h("div", { class: control.getAttribute("type") === "checkbox" ? "field ticked" : "field" }, h("label", { for: control.id }, label),
-    hint && h("p", { class: "hint", id: hintId }, hint), control, error);
+
+  const element = h("div", { class: control.getAttribute("type") === "checkbox" ? "field ticked" : "field" },
+    h("label", { for: control.id }, label),
+    hint && h("p", { class: "hint", id: hintId }, hint),
+    control,
+    error,
+  );
   return Object.assign(element, { setError });
 }
 
@@ -36,12 +44,20 @@ export function field({ label, hint, control }) {
  */
 export function tokenNotice(text, token) {
   const label = h("span", {}, t("copy"));
-  const copy = () => navigator.clipboard.writeText(token).then(() => {
-    replace(label, t("copied"));
-    say(t("copied"));
-  });
-  return notice("warn", h("p", {}, h("strong", {}, text)), h("div", { class: "command" }, h("pre", { class: "code new-token" }, token),
-    navigator.clipboard && h("button", { class: "button", type: "button", on: { click: copy } }, icon("copy"), label)));
+
+  const copy = () =>
+    navigator.clipboard.writeText(token).then(() => {
+      replace(label, t("copied"));
+      say(t("copied"));
+    });
+
+  return notice("warn",
+    h("p", {}, h("strong", {}, text)),
+    h("div", { class: "command" },
+      h("pre", { class: "code new-token" }, token),
+      navigator.clipboard && h("button", { class: "button", type: "button", on: { click: copy } }, icon("copy"), label),
+    ),
+  );
 }
 
 /**
@@ -52,9 +68,14 @@ export const spokenKey = (key) => h("span", { class: "spoken-key" }, key.replace
 
 /** @type {Record<string, string>} */
 const messageOfCode = {
-  CSRF: "account.error.retry", DENIED: "account.error.role", INSECURE: "account.error.insecure",
-  PROVIDER: "account.error.provider", REFUSED: "account.error.retry", ROLE: "account.error.role",
-  STATE: "account.error.retry", TOKEN: "account.expired.text",
+  CSRF: "account.error.retry",
+  DENIED: "account.error.role",
+  INSECURE: "account.error.insecure",
+  PROVIDER: "account.error.provider",
+  REFUSED: "account.error.retry",
+  ROLE: "account.error.role",
+  STATE: "account.error.retry",
+  TOKEN: "account.expired.text",
 };
 
 /**

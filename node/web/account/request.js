@@ -33,6 +33,7 @@ import { showUser } from "../js/signed_in.js";
 
 /** @type {Session | undefined} */
 let session;
+
 export const currentSession = () => session;
 
 /** Dispatches "change" whenever the session has been read. */
@@ -63,16 +64,23 @@ function parseOrUndefined(text) {
  */
 export async function request(method, path, { json, body, type, query, headers, signal } = {}) {
   const url = new URL(root + path, location.origin);
-  const fields = !query || Symbol.iterator in query ? query ?? [] : Object.entries(query);
+  const fields = !query || Symbol.iterator in query ? (query ?? []) : Object.entries(query);
   for (const [name, value] of /** @type {Iterable<string[]>} */ (fields)) url.searchParams.append(name, value);
-  const mediaType = json === undefined ? type : type ?? "application/json";
-  let response, text;
+  const mediaType = json === undefined ? type : (type ?? "application/json");
+  let response;
+  let text;
+
   try {
     response = await fetch(url, {
-      method, signal, body: json === undefined ? body : JSON.stringify(json),
+      method,
+      signal,
+      body: json === undefined ? body : JSON.stringify(json),
       headers: {
-        Accept: "application/json", "Accept-Language": current(), "Fedcat-CSRF": session?.csrf ?? "none",
-        ...(mediaType && { "Content-Type": mediaType }), ...headers,
+        Accept: "application/json",
+        "Accept-Language": current(),
+        "Fedcat-CSRF": session?.csrf ?? "none",
+        ...(mediaType && { "Content-Type": mediaType }),
+        ...headers,
       },
     });
     text = await response.text();
@@ -88,4 +96,5 @@ export async function request(method, path, { json, body, type, query, headers, 
 export const refresh = async () => setSession(await request("GET", "/v1/session"));
 
 /** @param {string} token */
-export const signInWithToken = async (token) => setSession(await request("POST", "/v1/session", { json: { token: token.trim() } }));
+export const signInWithToken = async (token) =>
+  setSession(await request("POST", "/v1/session", { json: { token: token.trim() } }));

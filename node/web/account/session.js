@@ -7,7 +7,10 @@ export { currentSession, refresh, signInWithToken } from "./request.js";
 
 /** @type {string | null | undefined} */
 let lastUser;
-sessionEvents.addEventListener("change", () => { lastUser = currentSession()?.user ?? lastUser; });
+
+sessionEvents.addEventListener("change", () => {
+  lastUser = currentSession()?.user ?? lastUser;
+});
 
 /**
  * @param {string} method

@@ -25,18 +25,23 @@ const pages = {
   review: (session) => session.pages.review && session.governor,
   apply: (session) => session.pages.apply && session.may_apply,
 };
+
 const offeredPages = (/** @type {Session} */ session) => Object.keys(pages).filter((name) => pages[name](session));
 
 /** @type {Map<string, Promise<unknown>>} */
 const styles = new Map();
+
 /** @param {string} file */
 function loadStyle(file) {
   if (!styles.has(file)) {
-    styles.set(file, new Promise((resolve) => {
-      const link = h("link", { rel: "stylesheet", on: { load: resolve, error: resolve } });
-      link.setAttribute("href", new URL(file, import.meta.url).href);
-      document.head.append(link);
-    }));
+    styles.set(
+      file,
+      new Promise((resolve) => {
+        const link = h("link", { rel: "stylesheet", on: { load: resolve, error: resolve } });
+        link.setAttribute("href", new URL(file, import.meta.url).href);
+        document.head.append(link);
+      }),
+    );
   }
   return styles.get(file);
 }
@@ -44,7 +49,11 @@ function loadStyle(file) {
 /** @param {string} name */
 async function loadPage(name) {
   const parts = [import(`./${name}/index.js`), addMessages(`account/${name}/i18n`), loadStyle(`./${name}/style.css`)];
-  return (await Promise.all(parts).catch(() => { throw new Problem(0, "PART", ""); }))[0];
+  return (
+    await Promise.all(parts).catch(() => {
+      throw new Problem(0, "PART", "");
+    })
+  )[0];
 }
 
 /**
@@ -89,18 +98,31 @@ async function signOut(event) {
 function navigation(section, signal) {
   const bar = h("div", { class: "account-bar" });
   let drawn = "";
+
   const draw = () => {
     const session = currentSession();
     if (!session?.signed_in) return;
-    const names = offeredPages(session), state = JSON.stringify([names, session.name]);
+    const names = offeredPages(session);
+    const state = JSON.stringify([names, session.name]);
     if (state === drawn) return;
     drawn = state;
-    const item = (/** @type {string} */ name) => h("li", {},
-      h("a", { href: name ? `/account/${name}` : "/account", "aria-current": name === section && "page" }, t(name ? `account.${name}` : "account.overview")));
-    replace(bar, h("nav", { "aria-label": t("nav.account") }, h("ul", {}, ["", ...names].map(item))),
-      h("div", { class: "row" }, h("span", { class: "hint" }, t("account.signed_in_as", { name: session.name })),
-        h("button", { class: "button", type: "button", on: { click: signOut } }, t("account.sign_out"))));
+
+    const item = (/** @type {string} */ name) =>
+      h("li", {},
+        h("a", { href: name ? `/account/${name}` : "/account", "aria-current": name === section && "page" },
+          t(name ? `account.${name}` : "account.overview"),
+        ),
+      );
+
+    replace(bar,
+      h("nav", { "aria-label": t("nav.account") }, h("ul", {}, ["", ...names].map(item))),
+      h("div", { class: "row" },
+        h("span", { class: "hint" }, t("account.signed_in_as", { name: session.name })),
+        h("button", { class: "button", type: "button", on: { click: signOut } }, t("account.sign_out")),
+      ),
+    );
   };
+
   draw();
   sessionEvents.addEventListener("change", draw, { signal });
   return bar;
@@ -114,19 +136,44 @@ function navigation(section, signal) {
 async function showOverview(place, session, signal) {
   const { participants, governor } = session;
   const ids = new Set([...participants, ...session.administers].filter((it) => it.name).map((it) => it.participant));
-  const [conditions, ...notices] = await Promise.all([conditionsSection(signal),
-    ...[...ids].map((id) => get(`/v1/participants/${id}`, { signal }).then(standingNotice, () => undefined))]);
-  const participantItem = (/** @type {Session["participants"][0]} */ { participant, name }) => h("li", {},
-    name ? h("a", { href: `/participants/${participant}` }, name) : [h("code", {}, participant.slice(0, 12)), ` (${t("account.not_admitted")})`]);
-  replace(place, h("div", { class: "stack" }, h("h1", {}, t("nav.account")), notices,
-    h("div", { class: "card stack account-card" },
-      participants.length > 0 && [h("h2", {}, t("account.publishes")), h("ul", {}, participants.map(participantItem))],
-      governor && h("p", {}, t("account.governor")),
-      !session.may_read && notice("warn", h("p", {}, t("account.private_refused"))),
-      !governor && !session.reader && participants.length + session.administers.length === 0 && h("p", {}, t("account.no_role")),
-      h("div", { class: "actions" }, session.reader && session.may_read && h("a", { class: "button", href: "/" }, t("nav.search")), offeredPages(session).map((name, i) => h("a", { class: i ? "button" : "button main", href: `/account/${name}` }, t(`account.${name}`)))),
-      session.may_apply && h("p", { class: "hint" }, `${t("account.user_id")}: `, h("code", {}, session.user))),
-    conditions));
+  const [conditions, ...notices] = await Promise.all([
+    conditionsSection(signal),
+    ...[...ids].map((id) => get(`/v1/participants/${id}`, { signal }).then(standingNotice, () => undefined)),
+  ]);
+
+  const participantItem = (/** @type {Session["participants"][0]} */ { participant, name }) =>
+    h("li", {},
+      name
+        ? h("a", { href: `/participants/${participant}` }, name)
+        : [h("code", {}, participant.slice(0, 12)), ` (${t("account.not_admitted")})`],
+    );
+
+  replace(place,
+    h("div", { class: "stack" },
+      h("h1", {}, t("nav.account")),
+      notices,
+      h("div", { class: "card stack account-card" },
+        participants.length > 0 && [
+          h("h2", {}, t("account.publishes")),
+          h("ul", {}, participants.map(participantItem)),
+        ],
+        governor && h("p", {}, t("account.governor")),
+        !session.may_read && notice("warn", h("p", {}, t("account.private_refused"))),
+        !governor &&
+          !session.reader &&
+          participants.length + session.administers.length === 0 &&
+          h("p", {}, t("account.no_role")),
+        h("div", { class: "actions" },
+          session.reader && session.may_read && h("a", { class: "button", href: "/" }, t("nav.search")),
+          offeredPages(session).map((name, i) =>
+            h("a", { class: i ? "button" : "button main", href: `/account/${name}` }, t(`account.${name}`)),
+          ),
+        ),
+        session.may_apply && h("p", { class: "hint" }, `${t("account.user_id")}: `, h("code", {}, session.user)),
+      ),
+      conditions,
+    ),
+  );
   return { title: t("nav.account") };
 }
 
@@ -135,7 +182,8 @@ async function showOverview(place, session, signal) {
  * @param {Session} session
  */
 function showSignIn({ place, go }, session) {
-  const here = unrooted(location.pathname) + location.search + location.hash, code = new URLSearchParams(location.search).get("error");
+  const here = unrooted(location.pathname) + location.search + location.hash;
+  const code = new URLSearchParams(location.search).get("error");
   const error = code && problemText({ status: 400, code });
   if (code) {
     move("/account", { instead: true });
@@ -143,10 +191,16 @@ function showSignIn({ place, go }, session) {
   } else {
     swapReturnAddress(here);
   }
-  replace(place, h("div", { class: "stack account-sign-in" }, h("h1", {}, t("account.sign_in")), h("p", { class: "lead" }, t(session.private ? "account.private" : "account.lead")),
-    error && notice("bad", h("p", {}, error)),
-    h("div", { class: "card" }, signInForm(() => go(code ? "/account" : here, { instead: true }))),
-    session.pages.apply && !session.oidc && h("p", {}, h("a", { href: "/account/apply" }, t("account.apply")))));
+
+  replace(place,
+    h("div", { class: "stack account-sign-in" },
+      h("h1", {}, t("account.sign_in")),
+      h("p", { class: "lead" }, t(session.private ? "account.private" : "account.lead")),
+      error && notice("bad", h("p", {}, error)),
+      h("div", { class: "card" }, signInForm(() => go(code ? "/account" : here, { instead: true }))),
+      session.pages.apply && !session.oidc && h("p", {}, h("a", { href: "/account/apply" }, t("account.apply"))),
+    ),
+  );
   return { title: t("account.sign_in") };
 }
 
@@ -179,9 +233,22 @@ export async function open(context) {
   const content = h("div", {});
   replace(place, navigation(name, signal), content);
   if (!name) return showOverview(content, session, signal);
+
   if (session.signed_in && !pages[name](session)) {
-    replace(content, h("div", { class: "stack" }, h("h1", {}, t(`account.${name}`)), notice("warn", h("p", {}, t("account.error.role")))));
+    replace(content,
+      h("div", { class: "stack" },
+        h("h1", {}, t(`account.${name}`)),
+        notice("warn", h("p", {}, t("account.error.role"))),
+      ),
+    );
     return { title: t(`account.${name}`) };
   }
-  return (await loadPage(name)).open({ place: content, signal, parts, go, session: session.signed_in ? session : undefined });
+
+  return (await loadPage(name)).open({
+    place: content,
+    signal,
+    parts,
+    go,
+    session: session.signed_in ? session : undefined,
+  });
 }

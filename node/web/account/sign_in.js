@@ -10,8 +10,17 @@ export const signInChannel = new BroadcastChannel("fedcat-session");
 
 /** @param {() => void} done */
 function tokenForm(done) {
-  const control = /** @type {HTMLInputElement} */ (h("input", { type: "password", name: "token", autocomplete: "current-password", spellcheck: "false", required: true }));
+  const control = /** @type {HTMLInputElement} */ (
+    h("input", {
+      type: "password",
+      name: "token",
+      autocomplete: "current-password",
+      spellcheck: "false",
+      required: true,
+    })
+  );
   const token = field({ label: t("account.token"), hint: t("account.token_hint"), control });
+
   /** @param {Event} event */
   const submit = async (event) => {
     event.preventDefault();
@@ -25,8 +34,11 @@ function tokenForm(done) {
       control.focus();
     }
   };
-  return h("form", { class: "form", method: "post", novalidate: true, on: { submit } }, token,
-    h("div", { class: "actions" }, h("button", { class: "button main", type: "submit" }, t("account.sign_in"))));
+
+  return h("form", { class: "form", method: "post", novalidate: true, on: { submit } },
+    token,
+    h("div", { class: "actions" }, h("button", { class: "button main", type: "submit" }, t("account.sign_in"))),
+  );
 }
 
 /**
@@ -40,10 +52,16 @@ export function signInForm(done, { newTab = false } = {}) {
   if (!session.oidc) return tokenForm(done);
   /* After a sign-out, the next person at this computer must not get in without a password. */
   const href = `/v1/session/oidc${kept.get("signed-out") ? "?prompt=login" : ""}`;
+
   return h("div", { class: "stack" },
-    h("div", { class: "actions" }, h("a", { class: "button main", href, target: newTab && "_blank", rel: newTab && "noopener" }, t("account.with_provider")),
-      newTab && h("span", { class: "hint" }, t("account.new_tab"))),
-    h("details", {}, h("summary", {}, t("account.use_token")), tokenForm(done)));
+    h("div", { class: "actions" },
+      h("a", { class: "button main", href, target: newTab && "_blank", rel: newTab && "noopener" },
+        t("account.with_provider"),
+      ),
+      newTab && h("span", { class: "hint" }, t("account.new_tab")),
+    ),
+    h("details", {}, h("summary", {}, t("account.use_token")), tokenForm(done)),
+  );
 }
 
 /** @type {Promise<void> | undefined} */
@@ -52,12 +70,30 @@ let dialogClosed;
 /** Shows one dialog for all waiting requests. Resolves when it closes, with or without a sign-in. */
 export function askToSignIn() {
   dialogClosed ??= new Promise((resolve) => {
-    const dialog = /** @type {HTMLDialogElement} */ (h("dialog", { class: "account", "aria-labelledby": "expired-title" }));
-    const close = () => dialog.close(), listening = new AbortController();
-    const check = () => refresh().then((session) => { if (session.signed_in) close(); }, () => {});
-    dialog.append(h("div", { class: "stack" }, h("h2", { id: "expired-title" }, t("account.expired.title")), h("p", {}, t("account.expired.text")),
-      signInForm(close, { newTab: true }),
-      h("div", { class: "actions" }, h("button", { class: "button", type: "button", on: { click: close } }, t("account.cancel")))));
+    const dialog = /** @type {HTMLDialogElement} */ (
+      h("dialog", { class: "account", "aria-labelledby": "expired-title" })
+    );
+    const close = () => dialog.close();
+    const listening = new AbortController();
+
+    const check = () =>
+      refresh().then(
+        (session) => {
+          if (session.signed_in) close();
+        },
+        () => {},
+      );
+
+    dialog.append(
+      h("div", { class: "stack" },
+        h("h2", { id: "expired-title" }, t("account.expired.title")),
+        h("p", {}, t("account.expired.text")),
+        signInForm(close, { newTab: true }),
+        h("div", { class: "actions" },
+          h("button", { class: "button", type: "button", on: { click: close } }, t("account.cancel")),
+        ),
+      ),
+    );
     signInChannel.addEventListener("message", check, { signal: listening.signal });
     addEventListener("focus", check, { signal: listening.signal });
     addEventListener("popstate", close, { signal: listening.signal });

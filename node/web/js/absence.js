@@ -14,23 +14,60 @@ import { fault } from "./states.js";
  */
 export function absence({ participant, name }, signal) {
   /** @type {HTMLInputElement} */
-  const input = h("input", { class: "field hash", id: "absent-key", type: "text", spellcheck: "false", autocomplete: "off", required: true });
-  const result = h("div"), download = h("div");
+  const input = h("input", {
+    class: "field hash",
+    id: "absent-key",
+    type: "text",
+    spellcheck: "false",
+    autocomplete: "off",
+    required: true,
+  });
+  const result = h("div");
+  const download = h("div");
+
   /** @param {SubmitEvent} event */
   const submit = async (event) => {
     event.preventDefault();
     const key = input.value.trim();
     if (!key) return;
     replace(download);
+
     try {
       /** @type {[{ bytes: Uint8Array }, Status]} */
-      const [{ bytes }, status] = await Promise.all([getBytes(`/v1/participants/${participant}/proof`, { signal, query: [["key", key]] }), get("/v1/status", { signal })]);
+      const [{ bytes }, status] = await Promise.all([
+        getBytes(`/v1/participants/${participant}/proof`, { signal, query: [["key", key]] }),
+        get("/v1/status", { signal }),
+      ]);
       await runCheck(result, bytes, trustedId() || status.federation, { participant, key });
-      replace(download, h("button", { class: "button", type: "button", on: { click: () => save(bytes, "absence.proof", "application/vnd.fedcat.proof") } }, icon("down"), t("proof.download")));
+      replace(download,
+        h("button",
+          {
+            class: "button",
+            type: "button",
+            on: { click: () => save(bytes, "absence.proof", "application/vnd.fedcat.proof") },
+          },
+          icon("down"),
+          t("proof.download"),
+        ),
+      );
     } catch (problem) {
       if (/** @type {Error} */ (problem).name !== "AbortError") replace(result, fault(problem));
     }
   };
-  const form = h("form", { class: "stack trust", on: { submit } }, h("label", { for: "absent-key" }, h("strong", {}, t("absence.key"))), h("div", { class: "command" }, input, h("button", { class: "button", type: "submit" }, icon("shield"), t("absence.prove"))));
-  return h("section", { class: "card stack", "aria-labelledby": "absence" }, h("h2", { id: "absence" }, t("absence.title")), h("p", { class: "small muted" }, t("absence.about", { name })), form, result, download);
+
+  const form = h("form", { class: "stack trust", on: { submit } },
+    h("label", { for: "absent-key" }, h("strong", {}, t("absence.key"))),
+    h("div", { class: "command" },
+      input,
+      h("button", { class: "button", type: "submit" }, icon("shield"), t("absence.prove")),
+    ),
+  );
+
+  return h("section", { class: "card stack", "aria-labelledby": "absence" },
+    h("h2", { id: "absence" }, t("absence.title")),
+    h("p", { class: "small muted" }, t("absence.about", { name })),
+    form,
+    result,
+    download,
+  );
 }

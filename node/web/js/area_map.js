@@ -6,8 +6,15 @@ import { base, t } from "./i18n.js";
 /** @typedef {number[]} Box left, top, right and bottom, in the units of map/world.json */
 /** @typedef {Record<string, [Box, string]>} World */
 
-const UNITS_PER_DEGREE = 20, FULL_TURN = 360 * UNITS_PER_DEGREE, WIDTH = 320, HEIGHT = 200;
-const VIEW_HEIGHT_MIN = 9 * UNITS_PER_DEGREE; /* the least height of the view, so that a town is shown with some coast or border */
+const UNITS_PER_DEGREE = 20;
+
+const FULL_TURN = 360 * UNITS_PER_DEGREE;
+const WIDTH = 320;
+const HEIGHT = 200;
+
+const VIEW_HEIGHT_MIN =
+  9 * UNITS_PER_DEGREE; /* the least height of the view, so that a town is shown with some coast or border */
+
 const DOT_PIXELS = 8; /* an area of fewer pixels is marked with a dot */
 const EU = "AT BE BG CY CZ DE DK EE ES FI FR GR HR HU IE IT LT LU LV MT NL PL PT RO SE SI SK".split(" ");
 
@@ -18,7 +25,8 @@ let world;
  * Converts an area in degrees to map units, in which y points south.
  * @type {(area: number[]) => Box}
  */
-const boxOf = ([west, south, east, north]) => [west, -north, east < west ? east + 360 : east, -south].map((it) => it * UNITS_PER_DEGREE);
+const boxOf = ([west, south, east, north]) =>
+  [west, -north, east < west ? east + 360 : east, -south].map((it) => it * UNITS_PER_DEGREE);
 
 /**
  * Moves boxes east by a full turn, so that the map is cut at the widest gap between them.
@@ -27,12 +35,14 @@ const boxOf = ([west, south, east, north]) => [west, -north, east < west ? east 
  */
 function cutAtWidestGap(boxes) {
   const sorted = [...boxes].sort((a, b) => a[0] - b[0]);
-  let right = sorted.reduce((max, it) => Math.max(max, it[2]), -Infinity) - FULL_TURN, gap = 0, cut = 0;
+  let right = sorted.reduce((max, it) => Math.max(max, it[2]), -Infinity) - FULL_TURN;
+  let gap = 0;
+  let cut = 0;
   for (const [i, box] of sorted.entries()) {
     if (box[0] - right > gap) [gap, cut] = [box[0] - right, i];
     right = Math.max(right, box[2]);
   }
-  return sorted.map((box, i) => i < cut ? [box[0] + FULL_TURN, box[1], box[2] + FULL_TURN, box[3]] : box);
+  return sorted.map((box, i) => (i < cut ? [box[0] + FULL_TURN, box[1], box[2] + FULL_TURN, box[3]] : box));
 }
 
 /**
@@ -40,14 +50,33 @@ function cutAtWidestGap(boxes) {
  * @param {Box[]} boxes
  */
 function viewOf(boxes) {
-  const [west, north, east, south] = boxes.reduce((a, b) => [Math.min(a[0], b[0]), Math.min(a[1], b[1]), Math.max(a[2], b[2]), Math.max(a[3], b[3])]);
+  const [west, north, east, south] = boxes.reduce((a, b) => [
+    Math.min(a[0], b[0]),
+    Math.min(a[1], b[1]),
+    Math.max(a[2], b[2]),
+    Math.max(a[3], b[3]),
+  ]);
   /* Degrees of longitude get shorter towards the poles. */
-  const middle = (north + south) / 2, squeeze = Math.max(Math.cos(middle / UNITS_PER_DEGREE * Math.PI / 180), 0.4);
+  const middle = (north + south) / 2;
+  const squeeze = Math.max(Math.cos(((middle / UNITS_PER_DEGREE) * Math.PI) / 180), 0.4);
   /* Leave a margin around the boxes, but show no more than one turn of the globe. */
-  const height = Math.min(Math.max(VIEW_HEIGHT_MIN, 1.5 * (south - north), 1.3 * (east - west) * squeeze * HEIGHT / WIDTH), FULL_TURN * squeeze * HEIGHT / WIDTH);
-  const scaleY = HEIGHT / Math.max(height, south - north), scaleX = scaleY * squeeze;
-  const panLimit = Math.max(FULL_TURN / 4 - HEIGHT / scaleY / 2, 0); /* how far the view can move before it passes a pole */
-  return { scaleX, scaleY, left: WIDTH / 2 - (west + east) / 2 * scaleX, top: HEIGHT / 2 - Math.max(-panLimit, Math.min(panLimit, middle)) * scaleY };
+  const height = Math.min(
+    Math.max(VIEW_HEIGHT_MIN, 1.5 * (south - north), (1.3 * (east - west) * squeeze * HEIGHT) / WIDTH),
+    (FULL_TURN * squeeze * HEIGHT) / WIDTH,
+  );
+  const scaleY = HEIGHT / Math.max(height, south - north);
+  const scaleX = scaleY * squeeze;
+  /* how far the view can move before it passes a pole */
+  const panLimit = Math.max(
+    FULL_TURN / 4 - HEIGHT / scaleY / 2,
+    0,
+  );
+  return {
+    scaleX,
+    scaleY,
+    left: WIDTH / 2 - ((west + east) / 2) * scaleX,
+    top: HEIGHT / 2 - Math.max(-panLimit, Math.min(panLimit, middle)) * scaleY,
+  };
 }
 
 /**
@@ -57,16 +86,35 @@ function viewOf(boxes) {
  * @returns {Element[]}
  */
 function draw(land, areas, countries) {
-  const boxes = cutAtWidestGap(areas.length > 0 ? areas.map(boxOf) : countries.map((code) => land[code][0])), { scaleX, scaleY, left, top } = viewOf(boxes);
-  const outlines = Object.entries(land).map(([code, [, d]]) => s("path", { d, class: countries.includes(code) && "covered" }));
+  const boxes = cutAtWidestGap(areas.length > 0 ? areas.map(boxOf) : countries.map((code) => land[code][0]));
+  const { scaleX, scaleY, left, top } = viewOf(boxes);
+  const outlines = Object.entries(land).map(([code, [, d]]) =>
+    s("path", { d, class: countries.includes(code) && "covered" }),
+  );
   const marks = boxes.map(([west, north, east, south]) => {
-    const x = west * scaleX + left, y = north * scaleY + top, width = (east - west) * scaleX, height = (south - north) * scaleY;
-    if (Math.max(width, height) < DOT_PIXELS) return s("circle", { class: "area", cx: x + width / 2, cy: y + height / 2, r: DOT_PIXELS / 2 });
-    return areas.length > 0 && s("rect", { class: "area", x, y, width: Math.max(width, 1), height: Math.max(height, 1) });
+    const x = west * scaleX + left;
+    const y = north * scaleY + top;
+    const width = (east - west) * scaleX;
+    const height = (south - north) * scaleY;
+    if (Math.max(width, height) < DOT_PIXELS)
+      return s("circle", { class: "area", cx: x + width / 2, cy: y + height / 2, r: DOT_PIXELS / 2 });
+    return (
+      areas.length > 0 && s("rect", { class: "area", x, y, width: Math.max(width, 1), height: Math.max(height, 1) })
+    );
   });
   /* The world repeats sideways: draw each copy that is in view. Outlines reach a little beyond half a turn. */
-  const copies = [-FULL_TURN, 0, FULL_TURN, 2 * FULL_TURN].filter((shift) => (shift - 0.55 * FULL_TURN) * scaleX + left < WIDTH && (shift + 0.55 * FULL_TURN) * scaleX + left > 0);
-  return [...copies.map((shift) => s("g", { class: "land", transform: `matrix(${scaleX} 0 0 ${scaleY} ${left + shift * scaleX} ${top})` }, outlines.map((it) => it.cloneNode()))), s("g", {}, marks)];
+  const copies = [-FULL_TURN, 0, FULL_TURN, 2 * FULL_TURN].filter(
+    (shift) => (shift - 0.55 * FULL_TURN) * scaleX + left < WIDTH && (shift + 0.55 * FULL_TURN) * scaleX + left > 0,
+  );
+
+  return [
+    ...copies.map((shift) =>
+      s("g", { class: "land", transform: `matrix(${scaleX} 0 0 ${scaleY} ${left + shift * scaleX} ${top})` },
+        outlines.map((it) => it.cloneNode()),
+      ),
+    ),
+    s("g", {}, marks),
+  ];
 }
 
 /**
@@ -79,17 +127,26 @@ export function areaMap({ bbox, areas = bbox ? [bbox] : [], places = [] }, words
   const codes = areas.length > 0 ? [] : places.map((it) => it.labels?.[0].text ?? "");
   /* With a region beside it, a country only says where that region is. */
   if (areas.length === 0 && (codes.length === 0 || !codes.every((it) => /^[A-Z]{2}$/.test(it)))) return undefined;
-  const picture = s("svg", { class: "map", viewBox: `0 0 ${WIDTH} ${HEIGHT}`, role: "img", "aria-label": `${t("map.area")}: ${words}` });
+  const picture = s("svg", {
+    class: "map",
+    viewBox: `0 0 ${WIDTH} ${HEIGHT}`,
+    role: "img",
+    "aria-label": `${t("map.area")}: ${words}`,
+  });
   const figure = h("figure", { class: "area-map", "aria-busy": "true" }, picture);
   world ??= fetch(new URL("map/world.json", base)).then((answer) => answer.json());
-  world.then((land) => {
-    const countries = codes.flatMap((it) => it === "EU" ? EU : it).filter((it) => it in land);
-    if (areas.length + countries.length === 0) figure.remove();
-    else picture.append(...draw(land, areas, countries));
-    figure.removeAttribute("aria-busy");
-  }, () => {
-    world = undefined;
-    figure.remove();
-  });
+
+  world.then(
+    (land) => {
+      const countries = codes.flatMap((it) => (it === "EU" ? EU : it)).filter((it) => it in land);
+      if (areas.length + countries.length === 0) figure.remove();
+      else picture.append(...draw(land, areas, countries));
+      figure.removeAttribute("aria-busy");
+    },
+    () => {
+      world = undefined;
+      figure.remove();
+    },
+  );
   return figure;
 }

@@ -14,6 +14,8 @@ const PENDING_IGNORED = 5;
  */
 export function attestationNotes({ issuers = "ready", pending_offers: pending = 0 }) {
   const why = issuers === "none" ? "search.no_issuers" : "search.unreadable_issuers";
-  return [issuers !== "ready" && notice("warn", h("p", {}, t(why))),
-    pending > PENDING_IGNORED && h("p", { class: "small" }, t("search.pending_offers"))];
+  return [
+    issuers !== "ready" && notice("warn", h("p", {}, t(why))),
+    pending > PENDING_IGNORED && h("p", { class: "small" }, t("search.pending_offers")),
+  ];
 }

@@ -6,8 +6,9 @@ import { cardCertificate } from "./rows.js";
 /** @import { Content, Hit } from "../types.js" */
 
 const NAME_LENGTH_MAX = 40;
+
 /** @type {(text: string) => string} */
-const truncate = (text) => text.length > NAME_LENGTH_MAX ? `${text.slice(0, NAME_LENGTH_MAX - 1)}…` : text;
+const truncate = (text) => (text.length > NAME_LENGTH_MAX ? `${text.slice(0, NAME_LENGTH_MAX - 1)}…` : text);
 
 /**
  * Up to `n` of the names. If there are more, the last one says how many were left out.
@@ -15,7 +16,9 @@ const truncate = (text) => text.length > NAME_LENGTH_MAX ? `${text.slice(0, NAME
  */
 const firstNames = (names, n) => {
   const named = names.filter((it) => !isLink(it)).map(truncate); /* a URL alone tells the reader nothing */
-  return named.length > n ? [...named.slice(0, n - 1), t("card.labels", { label: named[n - 1], n: named.length - n })] : named;
+  return named.length > n
+    ? [...named.slice(0, n - 1), t("card.labels", { label: named[n - 1], n: named.length - n })]
+    : named;
 };
 
 /**
@@ -25,9 +28,18 @@ const firstNames = (names, n) => {
  */
 export function cardFacts({ rows = [], facts = {}, formats = [], licenses = [] }) {
   const access = facts.access_rights;
-  const words = [...rows.flatMap((row) => row.card ?? []), ...firstNames(licenses.map(licenseWord), 2),
-    access && access !== "PUBLIC" && known(`access.${access}`) && t(`access.${access}`)].filter(Boolean);
-  const items = [...firstNames(formats, 5).map((it) => h("li", { class: "format" }, it)), ...words.map((it) => h("li", {}, it))];
+  const words = [
+    ...rows.flatMap((row) => row.card ?? []),
+    ...firstNames(licenses.map(licenseWord), 2),
+    access && access !== "PUBLIC" && known(`access.${access}`) && t(`access.${access}`),
+  ].filter(Boolean);
+  const items = [
+    ...firstNames(formats, 5).map((it) => h("li", { class: "format" }, it)),
+    ...words.map((it) => h("li", {}, it)),
+  ];
   const certificates = rows.flatMap((row) => row.card_items ?? []).map(cardCertificate);
-  return [certificates.length > 0 && h("ul", { class: "certificates" }, certificates), items.length > 0 && h("ul", { class: "deciding" }, items)];
+  return [
+    certificates.length > 0 && h("ul", { class: "certificates" }, certificates),
+    items.length > 0 && h("ul", { class: "deciding" }, items),
+  ];
 }

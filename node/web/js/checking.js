@@ -11,8 +11,17 @@ import { Follower } from "./proof/follow.js";
 /** @typedef {"checked" | "missing" | "invalid"} Mark */
 
 const CACHE_SIZE_MAX = 1000;
+
 /** @type {Partial<Record<Verdict, Mark>>} */
-const marks = { checked: "checked", missing: "missing", altered: "invalid", foreign: "invalid", contested: "invalid", refused: "invalid" };
+const marks = {
+  checked: "checked",
+  missing: "missing",
+  altered: "invalid",
+  foreign: "invalid",
+  contested: "invalid",
+  refused: "invalid",
+};
+
 const tones = { checked: "good", missing: "warn", invalid: "bad" };
 
 /**
@@ -36,13 +45,19 @@ function cachingVerifier() {
  * @type {(ops?: { op: string, key: string, status?: string }[]) => string | undefined}
  */
 const summariseOps = (ops) => JSON.stringify(ops?.map(({ op, key, status }) => [op, key, status]));
+
 /**
  * Whether the unsigned summary that the page displays matches the signed bytes. It gives the time in whole
  * seconds.
  * @type {(change: Change, result: Told) => boolean}
  */
-const matchesSigned = ({ participant, feed }, result) => participant === result.participant && !!feed && feed.version === result.version && result.timeMs !== undefined &&
-  Date.parse(feed.signed ?? "") === result.timeMs - result.timeMs % 1000 && summariseOps(feed.ops ?? undefined) === summariseOps(result.ops);
+const matchesSigned = ({ participant, feed }, result) =>
+  participant === result.participant &&
+  !!feed &&
+  feed.version === result.version &&
+  result.timeMs !== undefined &&
+  Date.parse(feed.signed ?? "") === result.timeMs - (result.timeMs % 1000) &&
+  summariseOps(feed.ops ?? undefined) === summariseOps(result.ops);
 
 export class Checking {
   /**
@@ -64,7 +79,10 @@ export class Checking {
   async #follow(change) {
     const result = this.follower.take(change);
     if (result.verdict !== "unproven") return result;
-    const proof = await getBytes(`/v1/participants/${result.participant}/proof`, { signal: this.signal, query: [["key", "x"]] }).catch(() => undefined);
+    const proof = await getBytes(`/v1/participants/${result.participant}/proof`, {
+      signal: this.signal,
+      query: [["key", "x"]],
+    }).catch(() => undefined);
     return proof ? this.follower.take(change, proof.bytes) : result;
   }
 
@@ -88,6 +106,10 @@ export class Checking {
   badge(change) {
     const mark = this.last.then(() => this.#markOf(change));
     this.last = mark.catch(() => {});
-    return mark.then((word) => word && h("span", { class: `badge ${tones[word]}` }, icon(word === "checked" ? "check" : "warn"), t(`changes.${word}`)));
+    return mark.then(
+      (word) =>
+        word &&
+        h("span", { class: `badge ${tones[word]}` }, icon(word === "checked" ? "check" : "warn"), t(`changes.${word}`)),
+    );
   }
 }

@@ -9,15 +9,19 @@ const STORAGE_KEY = "fedcat.compare";
 function loadSelection() {
   try {
     const list = JSON.parse(sessionStorage.getItem(STORAGE_KEY) ?? "[]");
-    return Array.isArray(list) ? list.filter((it) => /^[0-9a-f]{64}\.[0-9a-f]{64}$/.test(it)).slice(0, COMPARED_MAX) : [];
+    return Array.isArray(list)
+      ? list.filter((it) => /^[0-9a-f]{64}\.[0-9a-f]{64}$/.test(it)).slice(0, COMPARED_MAX)
+      : [];
   } catch {
     return [];
   }
 }
 
 let chosen = loadSelection();
+
 /** @type {Set<string>} restricted offers, which are never stored */
 const unstored = new Set();
+
 /** @type {(ids: string[]) => string} */
 export const compareLink = (ids) => `/compare?${ids.map((it) => `e=${it}`).join("&")}`;
 
@@ -30,17 +34,40 @@ function drawBar(full = false) {
   const bar = document.getElementById("comparing") ?? h("aside", { id: "comparing", "aria-label": t("compare.bar") });
   if (!bar.isConnected) document.getElementById("foot")?.before(bar);
   bar.hidden = chosen.length === 0 || unrooted(location.pathname) === "/compare";
-  replace(bar, h("div", { class: "wide row" }, h("span", {}, t("compare.chosen", { n: chosen.length })),
-    full && h("span", { class: "badge warn" }, t("compare.full", { n: COMPARED_MAX })),
-    chosen.length > 1 ? h("a", { class: "button main", href: compareLink(chosen) }, t("compare.go")) : h("span", { class: "muted small" }, t("compare.one_more")),
-    h("button", { class: "button quiet", type: "button", on: { click: () => { setSelection([]); document.getElementById("main")?.focus({ preventScroll: true }); } } }, t("compare.clear"))));
+  replace(bar,
+    h("div", { class: "wide row" },
+      h("span", {}, t("compare.chosen", { n: chosen.length })),
+      full && h("span", { class: "badge warn" }, t("compare.full", { n: COMPARED_MAX })),
+      chosen.length > 1
+        ? h("a", { class: "button main", href: compareLink(chosen) }, t("compare.go"))
+        : h("span", { class: "muted small" }, t("compare.one_more")),
+      h("button",
+        {
+          class: "button quiet",
+          type: "button",
+          on: {
+            click: () => {
+              setSelection([]);
+              document.getElementById("main")?.focus({ preventScroll: true });
+            },
+          },
+        },
+        t("compare.clear"),
+      ),
+    ),
+  );
 }
 
 /** @param {string[]} list */
 function setSelection(list) {
   chosen = list;
-  try { sessionStorage.setItem(STORAGE_KEY, JSON.stringify(list.filter((it) => !unstored.has(it)))); } catch { /* it lasts as long as the page */ }
-  for (const button of document.querySelectorAll("button[data-compare]")) button.setAttribute("aria-pressed", String(list.includes(button.getAttribute("data-compare") ?? "")));
+  try {
+    sessionStorage.setItem(STORAGE_KEY, JSON.stringify(list.filter((it) => !unstored.has(it))));
+  } catch {
+    /* it lasts as long as the page */
+  }
+  for (const button of document.querySelectorAll("button[data-compare]"))
+    button.setAttribute("aria-pressed", String(list.includes(button.getAttribute("data-compare") ?? "")));
   drawBar();
 }
 
@@ -48,7 +75,9 @@ function setSelection(list) {
 export const deselect = (id) => setSelection(chosen.filter((it) => it !== id));
 
 /* Called on every navigation, because the bar belongs to no view. */
-export const showBar = () => { if (chosen.length || document.getElementById("comparing")) drawBar(); };
+export const showBar = () => {
+  if (chosen.length || document.getElementById("comparing")) drawBar();
+};
 
 /**
  * @param {{ participant: string, key_hash: string, restricted?: boolean }} offer
@@ -58,10 +87,27 @@ export const showBar = () => { if (chosen.length || document.getElementById("com
 export function compareButton(offer, name) {
   const id = `${offer.participant}.${offer.key_hash}`;
   if (offer.restricted) unstored.add(id);
-  return h("button", { class: "button quiet small compare", type: "button", "data-compare": id, "aria-pressed": String(chosen.includes(id)), "aria-label": t("compare.choose", { name }), on: { click: () => {
-    if (chosen.includes(id)) deselect(id);
-    else if (chosen.length < COMPARED_MAX) setSelection([...chosen, id]);
-    else drawBar(true);
-    say(chosen.length === COMPARED_MAX && !chosen.includes(id) ? t("compare.full", { n: COMPARED_MAX }) : t("compare.chosen", { n: chosen.length }));
-  } } }, icon("check"), t("compare.button"));
+  return h("button",
+    {
+      class: "button quiet small compare",
+      type: "button",
+      "data-compare": id,
+      "aria-pressed": String(chosen.includes(id)),
+      "aria-label": t("compare.choose", { name }),
+      on: {
+        click: () => {
+          if (chosen.includes(id)) deselect(id);
+          else if (chosen.length < COMPARED_MAX) setSelection([...chosen, id]);
+          else drawBar(true);
+          say(
+            chosen.length === COMPARED_MAX && !chosen.includes(id)
+              ? t("compare.full", { n: COMPARED_MAX })
+              : t("compare.chosen", { n: chosen.length }),
+          );
+        },
+      },
+    },
+    icon("check"),
+    t("compare.button"),
+  );
 }

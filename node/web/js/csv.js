@@ -6,7 +6,8 @@ import { number } from "./i18n.js";
  * Escapes values that a spreadsheet would run as formulas (OWASP, CSV injection), including full-width forms.
  * @type {(text: string) => string}
  */
-const escapeFormula = (text) => /^[\s]*[=+\-@\t\r\uff1d\uff0b\uff0d\uff20]/.test(text) ? `'${text}` : text;
+const escapeFormula = (text) => (/^[\s]*[=+\-@\t\r\uff1d\uff0b\uff0d\uff20]/.test(text) ? `'${text}` : text);
+
 /** @type {(value: unknown) => string} */
 const quoteCell = (value) => `"${escapeFormula(String(value ?? "")).replaceAll('"', '""')}"`;
 

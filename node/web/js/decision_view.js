@@ -8,7 +8,9 @@ import { imposedMark, restrictedLabel, whyWithheld } from "./states.js";
 /** @param {Decision} decision */
 function statusBadge({ status }) {
   if (!status || status === "in_force") return undefined;
-  return status === "superseded" ? h("span", { class: "badge" }, t("decision.superseded")) : h("span", { class: "badge warn" }, t("decision.not_in_force"));
+  return status === "superseded"
+    ? h("span", { class: "badge" }, t("decision.superseded"))
+    : h("span", { class: "badge warn" }, t("decision.not_in_force"));
 }
 
 /**
@@ -18,8 +20,13 @@ function statusBadge({ status }) {
  * @param {boolean} isLive whether it has just been announced
  */
 function receivedTime({ received, received_exact: noted }, isLive) {
-  const when = received ?? new Date().toISOString(), isExact = received ? noted : isLive;
-  return h("span", { class: "small muted end" }, rich(isExact ? "decision.received" : "decision.received_before", { time: h("time", { datetime: when }, time(when)) }));
+  const when = received ?? new Date().toISOString();
+  const isExact = received ? noted : isLive;
+  return h("span", { class: "small muted end" },
+    rich(isExact ? "decision.received" : "decision.received_before", {
+      time: h("time", { datetime: when }, time(when)),
+    }),
+  );
 }
 
 /**
@@ -38,8 +45,12 @@ function subject({ name, participant, listed, charter_version: version }) {
  */
 function entry({ participant, key, key_hash: keyHash }) {
   if (!key) return h("span", { class: "hash muted" }, keyHash);
-  const label = restrictedLabel(key), isPart = /[#/]fedcat-part-[01]+$/.test(key);
-  return [isPart ? h("span", { class: "hash" }, key) : h("a", { class: "hash", href: entryLink(participant, keyHash) }, key), label && [" ", h("span", { class: "badge" }, label)]];
+  const label = restrictedLabel(key);
+  const isPart = /[#/]fedcat-part-[01]+$/.test(key);
+  return [
+    isPart ? h("span", { class: "hash" }, key) : h("a", { class: "hash", href: entryLink(participant, keyHash) }, key),
+    label && [" ", h("span", { class: "badge" }, label)],
+  ];
 }
 
 /**
@@ -48,12 +59,30 @@ function entry({ participant, key, key_hash: keyHash }) {
  * @returns {unknown[]} children for h()
  */
 export function decisionView(decision, isLive = false) {
-  const { kind, status, reason, signers } = decision, about = subject(decision);
-  const mark = decision.imposed_keys && imposedMark({ name: decision.name, imposed_keys: { current: status === "in_force" } });
-  return [h("div", { class: "row" }, h("strong", {}, known(`decision.${kind}`) ? t(`decision.${kind}`) : kind), statusBadge(decision), receivedTime(decision, isLive)),
-    about && h("p", {}, about), decision.key_hash && h("p", { class: "small" }, entry(decision)), mark?.notice,
-    decision.changes && h("p", { class: "small" }, t("decision.changes", { list: list(decision.changes.map((change) => t(`decision.change_${change}`, { name: decision.previous_name }))) })),
-    (status === "lapsed" || status === "disputed") && h("p", { class: "small" }, h("strong", {}, t(`decision.${status}`))),
+  const { kind, status, reason, signers } = decision;
+  const about = subject(decision);
+  const mark =
+    decision.imposed_keys && imposedMark({ name: decision.name, imposed_keys: { current: status === "in_force" } });
+  return [
+    h("div", { class: "row" },
+      h("strong", {}, known(`decision.${kind}`) ? t(`decision.${kind}`) : kind),
+      statusBadge(decision),
+      receivedTime(decision, isLive),
+    ),
+    about && h("p", {}, about),
+    decision.key_hash && h("p", { class: "small" }, entry(decision)),
+    mark?.notice,
+    decision.changes &&
+      h("p", { class: "small" },
+        t("decision.changes", {
+          list: list(
+            decision.changes.map((change) => t(`decision.change_${change}`, { name: decision.previous_name })),
+          ),
+        }),
+      ),
+    (status === "lapsed" || status === "disputed") &&
+      h("p", { class: "small" }, h("strong", {}, t(`decision.${status}`))),
     reason && h("p", { class: "small muted" }, whyWithheld({ by: "governors", reason })),
-    signers.length > 0 && h("p", { class: "small muted" }, t("decision.signed_by", { names: list(signers) }))];
+    signers.length > 0 && h("p", { class: "small muted" }, t("decision.signed_by", { names: list(signers) })),
+  ];
 }

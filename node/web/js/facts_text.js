@@ -14,9 +14,15 @@ import { date, primary, readerLanguages, t } from "./i18n.js";
  */
 export function textFor(texts = [], documentLanguage = undefined) {
   /** @type {(tag: string) => Text | undefined} */
-  const findInLanguage = (tag) => texts.find((it) => (it.language ?? documentLanguage)?.toLowerCase() === tag.toLowerCase()) ?? texts.find((it) => primary(it.language ?? documentLanguage ?? "") === primary(tag));
-  const best = [...readerLanguages(), "en"].map(findInLanguage).find(Boolean) ?? texts.find((it) => documentLanguage && primary(it.language ?? "") === primary(documentLanguage))
-    ?? texts.find((it) => !it.language) ?? texts[0];
+  const findInLanguage = (tag) =>
+    texts.find((it) => (it.language ?? documentLanguage)?.toLowerCase() === tag.toLowerCase()) ??
+    texts.find((it) => primary(it.language ?? documentLanguage ?? "") === primary(tag));
+
+  const best =
+    [...readerLanguages(), "en"].map(findInLanguage).find(Boolean) ??
+    texts.find((it) => documentLanguage && primary(it.language ?? "") === primary(documentLanguage)) ??
+    texts.find((it) => !it.language) ??
+    texts[0];
   return best ? { text: best.text, language: best.language ?? documentLanguage } : {};
 }
 
@@ -28,7 +34,8 @@ export function textFor(texts = [], documentLanguage = undefined) {
  * @returns {{ text?: string, language?: string }}
  */
 export function inLanguage(texts, plain, language) {
-  const all = Object.entries(texts ?? {}).map(([tag, text]) => ({ text, language: tag })), main = all.find((it) => it.text === plain);
+  const all = Object.entries(texts ?? {}).map(([tag, text]) => ({ text, language: tag }));
+  const main = all.find((it) => it.text === plain);
   return textFor(plain === undefined || main ? all : [{ text: plain }, ...all], main?.language ?? language);
 }
 
@@ -58,18 +65,25 @@ export function decodeSegment(segment) {
  * Licences keep their proper names in all languages, but the public domain has none.
  * @type {(name: string) => string}
  */
-export const licenseWord = (name) => name === "Public domain" ? t("license.public-domain") : name;
+export const licenseWord = (name) => (name === "Public domain" ? t("license.public-domain") : name);
 
 /* -- links --------------------------------------------------------------------------------------- */
 
 /** @type {(text: string) => boolean} */
 export const isLink = (text) => /^(?:https?|ftp):\/\//i.test(text);
+
 /**
  * A URL without its scheme, and cut if it is long; other text is unchanged.
  * @type {(text: string) => string}
  */
-export const shortUrl = (text) => isLink(text) ? text.replace(/^\w+:\/\/(?:www\.)?|\/$/g, "").replace(/^(.{56}).{4,}$/u, "$1…") : text;
+export const shortUrl = (text) =>
+  isLink(text) ? text.replace(/^\w+:\/\/(?:www\.)?|\/$/g, "").replace(/^(.{56}).{4,}$/u, "$1…") : text;
+
 /** @type {(text: string, words?: string) => HTMLElement | string} */
-export const link = (text, words = text) => isLink(text) ? h("a", { href: text, rel: "noreferrer noopener", target: "_blank", "data-elsewhere": words !== text }, words) : text;
+export const link = (text, words = text) =>
+  isLink(text)
+    ? h("a", { href: text, rel: "noreferrer noopener", target: "_blank", "data-elsewhere": words !== text }, words)
+    : text;
+
 /** @type {(id: string) => string} */
 export const providerLink = (id) => `/provider?id=${encodeURIComponent(id)}`;

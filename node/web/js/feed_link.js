@@ -2,7 +2,10 @@
 import { h, rooted } from "./dom.js";
 import { t } from "./i18n.js";
 
-const FEED_FORMATS = [["application/atom+xml", "/v1/search.atom"], ["application/feed+json", "/v1/search.json-feed"]];
+const FEED_FORMATS = [
+  ["application/atom+xml", "/v1/search.atom"],
+  ["application/feed+json", "/v1/search.json-feed"],
+];
 
 /**
  * Updates the autodiscovery links and returns the visible one. `address` is the page's, such as
@@ -14,7 +17,7 @@ export function feedLink(address) {
   const query = new URLSearchParams(address.split("?")[1] ?? "");
   query.delete("sort");
   /** @type {(path: string) => string} */
-  const withQuery = (path) => query.size ? `${path}?${query}` : path;
+  const withQuery = (path) => (query.size ? `${path}?${query}` : path);
   for (const [type, path] of FEED_FORMATS) {
     const served = document.head.querySelector(`link[type="${type}"]`);
     const link = served ?? document.head.appendChild(h("link", { rel: "alternate", type, "data-here": true }));

@@ -21,8 +21,12 @@ export const areaWords = (rows) => rowText(rowNamed(rows, "coverage")) || (rowNa
  * The values that a buyer's connector needs, in the order it asks for them.
  * @type {(negotiation: Negotiation) => Fact[]}
  */
-const connectorFacts = ({ connector, participant_id: participant, asset_id: asset, offer_ids: offers }) => [["connector", [copied(connector), h("div", { class: "small muted" }, t("offer.negotiate"))]],
-  ["participant_id", participant && copied(participant)], ["dataset_id", copied(asset)], ["offer_id", offers.map((it) => h("div", {}, copied(it)))]];
+const connectorFacts = ({ connector, participant_id: participant, asset_id: asset, offer_ids: offers }) => [
+  ["connector", [copied(connector), h("div", { class: "small muted" }, t("offer.negotiate"))]],
+  ["participant_id", participant && copied(participant)],
+  ["dataset_id", copied(asset)],
+  ["offer_id", offers.map((it) => h("div", {}, copied(it)))],
+];
 
 /**
  * How to get an offer or reach its provider.
@@ -33,12 +37,20 @@ const connectorFacts = ({ connector, participant_id: participant, asset_id: asse
 export function ways({ rows, description, negotiation }, providerContact) {
   const email = rowNamed(rows, "contact")?.items.find(({ href }) => href?.startsWith("mailto:"));
   /** @type {Fact[]} */
-  const connector = negotiation ? connectorFacts(negotiation) : [["connector", description?.connector && copied(description.connector)]];
-  const accessFacts = factsIn(providerContact ? [providerContact, ...rows ?? []] : rows, "access");
+  const connector = negotiation
+    ? connectorFacts(negotiation)
+    : [["connector", description?.connector && copied(description.connector)]];
+  const accessFacts = factsIn(providerContact ? [providerContact, ...(rows ?? [])] : rows, "access");
   const isFurtherReading = (/** @type {Fact} */ [name]) => ["documentation", "homepage"].includes(name);
+
   return {
-    facts: [...accessFacts.filter((fact) => !isFurtherReading(fact)), ...connector.filter(([, value]) => value), ...accessFacts.filter(isFurtherReading)],
-    action: email && description?.kind !== "dataset" && h("a", { class: "button main", href: email.href }, t("offer.write")),
+    facts: [
+      ...accessFacts.filter((fact) => !isFurtherReading(fact)),
+      ...connector.filter(([, value]) => value),
+      ...accessFacts.filter(isFurtherReading),
+    ],
+    action:
+      email && description?.kind !== "dataset" && h("a", { class: "button main", href: email.href }, t("offer.write")),
   };
 }
 
@@ -48,20 +60,32 @@ export function ways({ rows, description, negotiation }, providerContact) {
  * A country, with its source if it is not from the document itself.
  * @type {(about: About) => Content[]}
  */
-export const located = (about) => [country(about.country), about.country_from && h("div", { class: "small muted" }, t(`country.by_${about.country_from}`))];
+export const located = (about) => [
+  country(about.country),
+  about.country_from && h("div", { class: "small muted" }, t(`country.by_${about.country_from}`)),
+];
 
 /**
  * A hit's country, unless that is only the country of a participant that published another's offer.
  * @type {(hit?: Hit) => string | undefined}
  */
-export const providerCountry = (hit) => hit?.country_from === "certificate" && offeredBy(hit) !== hit.participant_name ? undefined : hit?.country ?? undefined;
+export const providerCountry = (hit) =>
+  hit?.country_from === "certificate" && offeredBy(hit) !== hit.participant_name
+    ? undefined
+    : (hit?.country ?? undefined);
 
 /** @type {(about: About) => string | undefined} */
 export const providerName = (about) => clearName(about.provider_name);
+
 /**
  * A link to the provider, or to the participant if the document gives no clear name.
  * @type {(about: About, participant: { participant?: string, name?: string | null }, description?: Description) => HTMLElement}
  */
-export const providerOf = (about, { participant, name }, description) => providerName(about)
-  ? h("a", { href: providerLink(about.provider ?? about.provider_name ?? "") }, h("bdi", {}, clearName(textFor(description?.provider?.names, description?.language).text) ?? providerName(about)))
-  : h("a", { href: `/participants/${participant}` }, h("bdi", {}, name));
+export const providerOf = (about, { participant, name }, description) =>
+  providerName(about)
+    ? h("a", { href: providerLink(about.provider ?? about.provider_name ?? "") },
+        h("bdi", {},
+          clearName(textFor(description?.provider?.names, description?.language).text) ?? providerName(about),
+        ),
+      )
+    : h("a", { href: `/participants/${participant}` }, h("bdi", {}, name));

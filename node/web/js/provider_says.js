@@ -13,14 +13,32 @@ import { rowNamed } from "./rows.js";
  * @param {AbortSignal} [signal]
  * @returns {Promise<Row | undefined>}
  */
-export async function providerContact({ about, rows }, { provider_participant: participant, provider_key_hash: key } = {}, signal) {
+export async function providerContact(
+  { about, rows },
+  { provider_participant: participant, provider_key_hash: key } = {},
+  signal,
+) {
   if (!participant || !offers.includes(about?.kind ?? "") || rowNamed(rows, "contact")) return undefined;
   /** @type {Partial<Entry & Participant> | undefined} */
-  const provider = await (key ? get(`${entryPath(participant, key)}/meta`, { signal, query: [WITH_ROWS] }) : get(`/v1/participants/${participant}`, { signal })).catch(() => undefined);
+  const provider = await (
+    key
+      ? get(`${entryPath(participant, key)}/meta`, { signal, query: [WITH_ROWS] })
+      : get(`/v1/participants/${participant}`, { signal })
+  ).catch(() => undefined);
 
-  const items = [...rowNamed(provider?.rows, "contact")?.items ?? []];
+  const items = [...(rowNamed(provider?.rows, "contact")?.items ?? [])];
   const page = key ? rowNamed(provider?.rows, "homepage")?.items[0].text : provider?.url;
-  if (page && !items.some(({ href }) => isLink(href ?? ""))) items.push({ text: page, href: isLink(page) ? page : undefined });
+  if (page && !items.some(({ href }) => isLink(href ?? "")))
+    items.push({ text: page, href: isLink(page) ? page : undefined });
   if (items.length === 0) return undefined;
-  return { name: "contact", label: t("field.contact"), section: "access", layout: "lines", compared: true, items, basis: t("country.by_provider") };
+
+  return {
+    name: "contact",
+    label: t("field.contact"),
+    section: "access",
+    layout: "lines",
+    compared: true,
+    items,
+    basis: t("country.by_provider"),
+  };
 }

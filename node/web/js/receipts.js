@@ -8,13 +8,20 @@ import { fault, notice } from "./states.js";
  * People type a host name, or paste several addresses with commas between them.
  * @param {string} text
  */
-const addressesIn = (text) => text.split(/[\s,;]+/).filter(Boolean).map((it) => it.includes("://") ? it : `https://${it}`);
+const addressesIn = (text) =>
+  text
+    .split(/[\s,;]+/)
+    .filter(Boolean)
+    .map((it) => (it.includes("://") ? it : `https://${it}`));
 
 /** @param {any} problem */
 function failureNotice(problem) {
   if (problem.code === "NO_WITNESSES") return notice("warn", h("p", {}, t("receipts.no_witnesses")));
   if (!["NO_RECEIPTS", "QUERY"].includes(problem.code)) return fault(problem);
-  return notice("bad", h("strong", {}, t("receipts.none")), h("p", {}, rich("fault.said", { said: h("span", { lang: "en" }, problem.detail) })));
+  return notice("bad",
+    h("strong", {}, t("receipts.none")),
+    h("p", {}, rich("fault.said", { said: h("span", { lang: "en" }, problem.detail) })),
+  );
 }
 
 /**
@@ -33,8 +40,19 @@ function missingReceiptsNotice(headers) {
  */
 export function receiptsForm(proofPath, signal, onProof) {
   const outcome = h("div", { role: "status" });
-  const input = /** @type {HTMLInputElement} */ (h("input", { class: "field", id: "witnesses", spellcheck: "false", autocomplete: "off", placeholder: "https://node.example" }));
-  const button = /** @type {HTMLButtonElement} */ (h("button", { class: "button", type: "submit" }, icon("down"), t("receipts.download")));
+  const input = /** @type {HTMLInputElement} */ (
+    h("input", {
+      class: "field",
+      id: "witnesses",
+      spellcheck: "false",
+      autocomplete: "off",
+      placeholder: "https://node.example",
+    })
+  );
+  const button = /** @type {HTMLButtonElement} */ (
+    h("button", { class: "button", type: "submit" }, icon("down"), t("receipts.download"))
+  );
+
   /** @param {Event} event */
   const submit = async (event) => {
     event.preventDefault();
@@ -50,6 +68,11 @@ export function receiptsForm(proofPath, signal, onProof) {
     }
     button.disabled = false;
   };
-  return h("form", { class: "stack", on: { submit } }, h("p", { class: "muted" }, t("receipts.lead")),
-    h("label", { for: "witnesses", class: "small" }, t("receipts.addresses")), h("div", { class: "command" }, input, button), outcome);
+
+  return h("form", { class: "stack", on: { submit } },
+    h("p", { class: "muted" }, t("receipts.lead")),
+    h("label", { for: "witnesses", class: "small" }, t("receipts.addresses")),
+    h("div", { class: "command" }, input, button),
+    outcome,
+  );
 }

@@ -6,8 +6,19 @@ import { t } from "./i18n.js";
 
 /** Rows with more characters are folded. */
 const FOLD_LENGTH = 240;
+
 /** These rows decide a purchase, so they are never folded. */
-const NEVER_FOLDED = ["price", "labels", "provider_attested", "not_counted", "locations", "jurisdiction", "exit", "conditions", "contact"];
+const NEVER_FOLDED = [
+  "price",
+  "labels",
+  "provider_attested",
+  "not_counted",
+  "locations",
+  "jurisdiction",
+  "exit",
+  "conditions",
+  "contact",
+];
 
 /**
  * A value with a copy button; with `asLink`, it is also a link.
@@ -16,17 +27,29 @@ const NEVER_FOLDED = ["price", "labels", "provider_attested", "not_counted", "lo
  * @returns {HTMLElement}
  */
 export function copied(text, asLink = false) {
-  const shown = h("span", { class: "hash" }, asLink ? link(text) : text), words = h("span", { class: "unseen" }, `${t("copy")}: ${text}`);
-  const button = h("button", { class: "button quiet small", type: "button", title: t("copy"), on: { click: async () => {
-    try {
-      await navigator.clipboard.writeText(text);
-      say(t("copied"));
-      button.replaceChildren(icon("check"), h("span", { class: "unseen" }, t("copied")));
-      setTimeout(() => button.replaceChildren(icon("copy"), words), 2000);
-    } catch {
-      getSelection()?.selectAllChildren(shown); /* no clipboard without TLS: it is marked instead */
-    }
-  } } }, icon("copy"), words);
+  const shown = h("span", { class: "hash" }, asLink ? link(text) : text);
+  const words = h("span", { class: "unseen" }, `${t("copy")}: ${text}`);
+  const button = h("button",
+    {
+      class: "button quiet small",
+      type: "button",
+      title: t("copy"),
+      on: {
+        click: async () => {
+          try {
+            await navigator.clipboard.writeText(text);
+            say(t("copied"));
+            button.replaceChildren(icon("check"), h("span", { class: "unseen" }, t("copied")));
+            setTimeout(() => button.replaceChildren(icon("copy"), words), 2000);
+          } catch {
+            getSelection()?.selectAllChildren(shown); /* no clipboard without TLS: it is marked instead */
+          }
+        },
+      },
+    },
+    icon("copy"),
+    words,
+  );
   return h("span", { class: "copied" }, shown, button);
 }
 
@@ -40,19 +63,29 @@ function textOf({ text, href, heading }) {
 const warningOf = ({ text, warning }) => warning && [text && " ", h("span", { class: "badge warn" }, warning)];
 
 /** @type {(item: RowItem) => Content[]} */
-const itemOf = (item) => [textOf(item), warningOf(item),
-  item.note && [(item.text || item.warning) && " ", h("span", { class: "small muted" }, item.note)]];
+const itemOf = (item) => [
+  textOf(item),
+  warningOf(item),
+  item.note && [(item.text || item.warning) && " ", h("span", { class: "small muted" }, item.note)],
+];
 
 /**
  * Who attested a certificate and until when, and the link to the evidence.
  * @type {(item: RowItem) => Content}
  */
-const sourceOf = ({ note, evidence }) => (note || evidence) && h("div", { class: "source small muted" }, note,
-  evidence && [" ", h("a", { href: evidence.href }, evidence.text)]);
+const sourceOf = ({ note, evidence }) =>
+  (note || evidence) &&
+  h("div", { class: "source small muted" }, note, evidence && [" ", h("a", { href: evidence.href }, evidence.text)]);
 
 /** @type {(item: RowItem) => HTMLElement} */
-const certificateOf = (item) => h("div", { class: "certificate", "data-standing": item.standing },
-  h("span", { class: "standing" }, item.standing_text), " ", h("bdi", {}, textOf(item)), warningOf(item), sourceOf(item));
+const certificateOf = (item) =>
+  h("div", { class: "certificate", "data-standing": item.standing },
+    h("span", { class: "standing" }, item.standing_text),
+    " ",
+    h("bdi", {}, textOf(item)),
+    warningOf(item),
+    sourceOf(item),
+  );
 
 /**
  * A certificate on a card. One click on an attestation shows its source.
@@ -61,7 +94,9 @@ const certificateOf = (item) => h("div", { class: "certificate", "data-standing"
  */
 export function cardCertificate(item) {
   const summary = [h("span", { class: "standing" }, item.text), warningOf(item)];
-  return h("li", { "data-standing": item.standing }, item.evidence ? h("details", {}, h("summary", {}, summary), sourceOf(item)) : summary);
+  return h("li", { "data-standing": item.standing },
+    item.evidence ? h("details", {}, h("summary", {}, summary), sourceOf(item)) : summary,
+  );
 }
 
 /**
@@ -69,10 +104,13 @@ export function cardCertificate(item) {
  * @type {(row: Row) => HTMLElement}
  */
 function linesOf({ name, items }) {
-  const all = h("div", {}, items.map((item) => item.standing ? certificateOf(item) : h("div", {}, itemOf(item))));
+  const all = h("div", {}, items.map((item) => (item.standing ? certificateOf(item) : h("div", {}, itemOf(item)))));
   const text = [...all.children].map((line) => line.textContent).join(" · ");
   if (text.length <= FOLD_LENGTH || NEVER_FOLDED.includes(name)) return all;
-  const start = [...text].slice(0, FOLD_LENGTH / 2).join("").replace(/[.,;]*\s+\S*$/, "");
+  const start = [...text]
+    .slice(0, FOLD_LENGTH / 2)
+    .join("")
+    .replace(/[.,;]*\s+\S*$/, "");
   return h("details", { class: "long" }, h("summary", {}, h("span", {}, `${start}…`), " ", t("participant.more")), all);
 }
 
@@ -80,15 +118,22 @@ function linesOf({ name, items }) {
 const layouts = {
   lines: linesOf,
   list: ({ items }) => items.map((item, i) => [i > 0 && ", ", itemOf(item)]),
-  tags: ({ items }) => h("span", { class: "row tags" }, items.map(({ text, href }) => h(href ? "a" : "span", { class: "badge", href }, text))),
+  tags: ({ items }) =>
+    h("span", { class: "row tags" },
+      items.map(({ text, href }) => h(href ? "a" : "span", { class: "badge", href }, text)),
+    ),
   codes: ({ items }) => items.map(({ text = "", href }) => h("div", {}, copied(text, Boolean(href)))),
 };
 
 /** @type {(row: Row) => Content} */
-export const valueOf = (row) => [layouts[row.layout](row), row.basis && h("div", { class: "small muted basis" }, row.basis)];
+export const valueOf = (row) => [
+  layouts[row.layout](row),
+  row.basis && h("div", { class: "small muted basis" }, row.basis),
+];
 
 /** @type {(rows: Row[] | undefined, section: Row["section"]) => Fact[]} */
-export const factsIn = (rows, section) => (rows ?? []).filter((row) => row.section === section).map((row) => [row.name, valueOf(row)]);
+export const factsIn = (rows, section) =>
+  (rows ?? []).filter((row) => row.section === section).map((row) => [row.name, valueOf(row)]);
 
 /** @type {(rows: Row[] | undefined, name: string) => Row | undefined} */
 export const rowNamed = (rows, name) => rows?.find((row) => row.name === name);
@@ -97,7 +142,7 @@ export const rowNamed = (rows, name) => rows?.find((row) => row.name === name);
 function itemText({ text, href, warning, note, standing_text: standing, evidence }) {
   const source = evidence && new URL(rooted(evidence.href), location.origin).href;
   const remarks = [warning, note, href !== text && isLink(href ?? "") && href, source].filter(Boolean).join("; ");
-  const fullText = text && remarks ? `${text} (${remarks})` : text ?? remarks;
+  const fullText = text && remarks ? `${text} (${remarks})` : (text ?? remarks);
   /* A line break in a claim must not start a line that reads as attested. */
   return standing ? `${standing}: ${fullText.replace(/\s+/g, " ")}` : fullText;
 }
@@ -106,19 +151,25 @@ function itemText({ text, href, warning, note, standing_text: standing, evidence
  * A row as plain text, for a cell of a spreadsheet.
  * @type {(row?: Row) => string}
  */
-export const rowText = (row) => row ? row.items.map(itemText).join(row.layout === "lines" ? "\n" : ", ") : "";
+export const rowText = (row) => (row ? row.items.map(itemText).join(row.layout === "lines" ? "\n" : ", ") : "");
 
 /**
  * The rows of a file, on one line.
  * @type {(rows?: Row[]) => Content}
  */
-export const inlineRows = (rows = []) => rows.map((row) => row.layout === "tags"
-  ? row.items.map(({ text }) => h("span", { class: "format" }, text))
-  : h("span", {}, layouts.list(row)));
+export const inlineRows = (rows = []) =>
+  rows.map((row) =>
+    row.layout === "tags"
+      ? row.items.map(({ text }) => h("span", { class: "format" }, text))
+      : h("span", {}, layouts.list(row)),
+  );
 
 /** @type {(fact: Fact) => HTMLElement[]} */
 const pair = ([name, value]) => [h("dt", {}, t(`field.${name}`)), h("dd", { "data-row": name }, value)];
+
 /** @type {(facts: Fact[]) => HTMLElement} */
 export const factList = (facts) => h("dl", { class: "facts" }, facts.map(pair));
+
 /** @type {(facts: Fact[]) => HTMLElement} */
-export const keyFacts = (facts) => h("dl", { class: "key-facts" }, facts.map((fact) => h("div", {}, pair(fact))));
+export const keyFacts = (facts) =>
+  h("dl", { class: "key-facts" }, facts.map((fact) => h("div", {}, pair(fact))));

@@ -15,14 +15,18 @@ const FILTERS_TRIED_MAX = 8; /* each costs a search */
  */
 function filtersOf({ text, chosen }) {
   const ticked = [...chosen].map(([facet, values]) => ({
-    name: rangeNames.includes(facet) ? rangeChip(facet, values[0]).join(": ")
+    name: rangeNames.includes(facet)
+      ? rangeChip(facet, values[0]).join(": ")
       : `${t(`facet.name.${facet}`)}: ${values.map((it) => valueName(facet, it, undefined)).join(", ")}`,
     without: { chosen: new Map([...chosen].filter(([other]) => other !== facet)) },
   }));
   /* Matches field:value, -field:value and field:"some words", but not sort:... or a URL. */
-  const typed = [...text.matchAll(/(?<=^|\s)-?(?!sort:|https?:)\w[\w-]*:(?:"[^"]*"|\S+)/g)].map(({ 0: name, index }) => ({
-    name, without: { text: (text.slice(0, index) + text.slice(index + name.length)).trim() },
-  }));
+  const typed = [...text.matchAll(/(?<=^|\s)-?(?!sort:|https?:)\w[\w-]*:(?:"[^"]*"|\S+)/g)].map(
+    ({ 0: name, index }) => ({
+      name,
+      without: { text: (text.slice(0, index) + text.slice(index + name.length)).trim() },
+    }),
+  );
   return [...ticked, ...typed].slice(0, FILTERS_TRIED_MAX);
 }
 
@@ -35,12 +39,23 @@ function filtersOf({ text, chosen }) {
  */
 export function blockingFilters(query, signal, change) {
   const place = h("div", { class: "blocking" });
-  Promise.all(filtersOf(query).map(async ({ name, without }) => {
-    const page = await ask({ ...query, ...without }, { limit: 1, signal }).catch(() => undefined);
-    return page?.total > 0 && h("li", {}, h("button", { type: "button", class: "chip", on: { click: () => change(without) } },
-      h("bdi", {}, name), ` (${t("search.found", { n: page.total })})`, icon("cross")));
-  })).then((items) => {
-    if (items.some(Boolean)) replace(place, h("p", {}, t("search.blocking")), h("ul", { class: "chips" }, items.filter(Boolean)));
+  Promise.all(
+    filtersOf(query).map(async ({ name, without }) => {
+      const page = await ask({ ...query, ...without }, { limit: 1, signal }).catch(() => undefined);
+      return (
+        page?.total > 0 &&
+        h("li", {},
+          h("button", { type: "button", class: "chip", on: { click: () => change(without) } },
+            h("bdi", {}, name),
+            ` (${t("search.found", { n: page.total })})`,
+            icon("cross"),
+          ),
+        )
+      );
+    }),
+  ).then((items) => {
+    if (items.some(Boolean))
+      replace(place, h("p", {}, t("search.blocking")), h("ul", { class: "chips" }, items.filter(Boolean)));
   });
   return place;
 }

@@ -8,16 +8,27 @@ import { t } from "./i18n.js";
 
 /** @type {Record<string, string>} */
 const dateLabels = { modified: "field.modified", issued: "field.published", time: "field.period" };
+
 const DATE_PATTERN = String.raw`\s*\d{4}(-(0[1-9]|1[0-2])(-(0[1-9]|[12]\d|3[01]))?)?\s*`;
 
 /**
  * The units that prices can be compared in, with their messages.
  * @type {Record<string, string | undefined>}
  */
-const priceUnits = { month: "price.per.month", hour: "price.per.hour", year: "price.per.year", "GB-month": "price.per.gigabyte_month" };
+const priceUnits = {
+  month: "price.per.month",
+  hour: "price.per.hour",
+  year: "price.per.year",
+  "GB-month": "price.per.gigabyte_month",
+};
 
 /** The URL parameters of filters that are not facets. */
-export const rangeNames = ["place_name", "bbox", "price_max", ...Object.keys(dateLabels).flatMap((name) => [name, `${name}_from`, `${name}_to`])];
+export const rangeNames = [
+  "place_name",
+  "bbox",
+  "price_max",
+  ...Object.keys(dateLabels).flatMap((name) => [name, `${name}_from`, `${name}_to`]),
+];
 
 /**
  * The title and the text of such a parameter's chip.
@@ -27,7 +38,8 @@ export const rangeNames = ["place_name", "bbox", "price_max", ...Object.keys(dat
  */
 export function rangeChip(name, value) {
   if (name === "price_max") {
-    const [price, unit = "month"] = value.split("/"), key = priceUnits[unit];
+    const [price, unit = "month"] = value.split("/");
+    const key = priceUnits[unit];
     return [t("facet.name.price"), `≤ ${key ? t(key, { price }) : value}`];
   }
   const [field, end] = name.split("_");
@@ -39,16 +51,28 @@ export function rangeChip(name, value) {
 }
 
 /** @type {(id: string, attributes: Record<string, string>) => HTMLInputElement} */
-const field = (id, attributes) => /** @type {HTMLInputElement} */ (h("input", { class: "field", type: "text", autocomplete: "off", "data-id": id, ...attributes }));
+const field = (id, attributes) =>
+  /** @type {HTMLInputElement} */ (
+    h("input", { class: "field", type: "text", autocomplete: "off", "data-id": id, ...attributes })
+  );
 
 /** @type {(id: string) => HTMLElement} */
 const button = (id) => h("button", { class: "button small", "data-id": id }, t("filter.apply"));
 
 /** @type {(submit: () => void, ...children: HTMLElement[]) => HTMLElement} */
-const form = (submit, ...children) => h("form", { class: "typed", on: { submit: (/** @type {Event} */ event) => {
-  event.preventDefault();
-  submit();
-} } }, ...children);
+const form = (submit, ...children) =>
+  h("form",
+    {
+      class: "typed",
+      on: {
+        submit: (/** @type {Event} */ event) => {
+          event.preventDefault();
+          submit();
+        },
+      },
+    },
+    ...children,
+  );
 
 /**
  * @param {Apply} apply
@@ -71,18 +95,48 @@ const currencies = ["EUR", "CHF", "CZK", "DKK", "GBP", "HUF", "NOK", "PLN", "RON
  */
 export function priceForm(apply) {
   const amount = field("price-max", { inputmode: "decimal", pattern: String.raw`\s*\d+([.,]\d+)?\s*` });
+
   /** @type {(id: string, label: string, options: [value: string, text: string][]) => HTMLSelectElement} */
-  const select = (id, label, options) => /** @type {HTMLSelectElement} */ (h("select", { class: "field", "aria-label": t(label), "data-id": id },
-    options.map(([value, text]) => h("option", { value }, text))));
-  const currency = select("price-currency", "property.priceCurrency", currencies.map((code) => [code, code]));
-  const unit = select("price-unit", "filter.price_unit", Object.entries(priceUnits).map(([value, key]) => [value, t(key ?? "", { price: "…" })]));
-  const submit = () => apply({ price_max: amount.value.trim() && `${amount.value.trim().replace(",", ".")} ${currency.value}/${unit.value}` });
-  const element = form(submit, h("label", {}, t("filter.price_max"), amount), currency, unit, h("p", { class: "small muted" }, t("filter.price_note")), button("price-apply"));
+  const select = (id, label, options) =>
+    /** @type {HTMLSelectElement} */ (
+      h("select", { class: "field", "aria-label": t(label), "data-id": id },
+        options.map(([value, text]) => h("option", { value }, text)),
+      )
+    );
+
+  const currency = select(
+    "price-currency",
+    "property.priceCurrency",
+    currencies.map((code) => [code, code]),
+  );
+  const unit = select(
+    "price-unit",
+    "filter.price_unit",
+    Object.entries(priceUnits).map(([value, key]) => [value, t(key ?? "", { price: "…" })]),
+  );
+
+  const submit = () =>
+    apply({
+      price_max: amount.value.trim() && `${amount.value.trim().replace(",", ".")} ${currency.value}/${unit.value}`,
+    });
+
+  const element = form(
+    submit,
+    h("label", {}, t("filter.price_max"), amount),
+    currency,
+    unit,
+    h("p", { class: "small muted" }, t("filter.price_note")),
+    button("price-apply"),
+  );
+
   return (chosen) => {
     if (element.contains(document.activeElement)) return element;
     /* The parameter reads like "12.5 EUR/month". */
-    const [, shown = "", code = currency.value, per = unit.value] = /^([\d.,]+) ?([A-Z]{3})\/(\S+)$/.exec(chosen.get("price_max")?.[0] ?? "") ?? [];
-    amount.value = shown; currency.value = code; unit.value = per;
+    const [, shown = "", code = currency.value, per = unit.value] =
+      /^([\d.,]+) ?([A-Z]{3})\/(\S+)$/.exec(chosen.get("price_max")?.[0] ?? "") ?? [];
+    amount.value = shown;
+    currency.value = code;
+    unit.value = per;
     return element;
   };
 }
@@ -94,25 +148,42 @@ export function priceForm(apply) {
 export function dateForm(apply) {
   /** @type {Chosen} */
   let shown = new Map();
-  const [from, to] = ["from", "to"].map((end) => field(`date-${end}`, { pattern: DATE_PATTERN, title: t("filter.date_hint"), "aria-describedby": "date-hint" }));
-  const dateKind = /** @type {HTMLSelectElement} */ (h("select", { class: "field", "aria-label": t("filter.date"), "data-id": "date-which" },
-    Object.entries(dateLabels).map(([value, key]) => h("option", { value }, t(key)))));
+  const [from, to] = ["from", "to"].map((end) =>
+    field(`date-${end}`, { pattern: DATE_PATTERN, title: t("filter.date_hint"), "aria-describedby": "date-hint" }),
+  );
+  const dateKind = /** @type {HTMLSelectElement} */ (
+    h("select", { class: "field", "aria-label": t("filter.date"), "data-id": "date-which" },
+      Object.entries(dateLabels).map(([value, key]) => h("option", { value }, t(key))),
+    )
+  );
   /** @type {(name: string) => boolean} */
   const isSet = (name) => shown.has(`${name}_from`) || shown.has(`${name}_to`);
+
   const fill = () => {
     from.value = shown.get(`${dateKind.value}_from`)?.[0] ?? "";
     to.value = shown.get(`${dateKind.value}_to`)?.[0] ?? "";
   };
+
   dateKind.addEventListener("change", () => isSet(dateKind.value) && fill());
+
   const submit = () => {
-    const first = from.value.trim(), last = to.value.trim();
+    const first = from.value.trim();
+    const last = to.value.trim();
     const isReversed = last && first.slice(0, last.length) > last;
     from.value = isReversed ? last : first;
     to.value = isReversed ? first : last;
     apply({ [`${dateKind.value}_from`]: from.value, [`${dateKind.value}_to`]: to.value });
   };
-  const element = form(submit, dateKind, h("label", {}, t("filter.from"), from), h("label", {}, t("filter.to"), to),
-  h("p", { id: "date-hint", class: "small muted" }, t("filter.date_hint")), button("date-apply"));
+
+  const element = form(
+    submit,
+    dateKind,
+    h("label", {}, t("filter.from"), from),
+    h("label", {}, t("filter.to"), to),
+    h("p", { id: "date-hint", class: "small muted" }, t("filter.date_hint")),
+    button("date-apply"),
+  );
+
   return (chosen) => {
     shown = chosen;
     if (element.contains(document.activeElement)) return element;

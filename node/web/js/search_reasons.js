@@ -6,8 +6,12 @@ import { valueName } from "./search_facets.js";
 
 /** @type {Record<string, string>} */
 const FIELDS = {
-  name: "field.name", keyword: "field.keywords", provider: "field.provider", description: "field.description",
-  other: "provenance.more", key: "field.identifiers",
+  name: "field.name",
+  keyword: "field.keywords",
+  provider: "field.provider",
+  description: "field.description",
+  other: "provenance.more",
+  key: "field.identifiers",
 };
 
 /**
@@ -16,7 +20,8 @@ const FIELDS = {
  * @returns {Content[]}
  */
 function explain({ typed, field, word, via }) {
-  const property = via === "property", found = word && (property ? valueName(field, word, undefined) : word);
+  const property = via === "property";
+  const found = word && (property ? valueName(field, word, undefined) : word);
   const route = via !== "word" && [h("bdi", {}, typed), found && (via === "related" ? " ≈ " : " → ")];
   return [t(property ? `facet.name.${field}` : FIELDS[field]), ": ", ...(route || []), found && h("bdi", {}, found)];
 }
@@ -26,8 +31,14 @@ function explain({ typed, field, word, via }) {
  * @returns {Content}
  */
 export function reasons({ matched = [] }) {
-  return matched.length > 0 && h("p", { class: "small muted matched" }, t("hit.matched"), " – ",
-    matched.flatMap((it, i) => [i > 0 && " · ", ...explain(it)]));
+  return (
+    matched.length > 0 &&
+    h("p", { class: "small muted matched" },
+      t("hit.matched"),
+      " – ",
+      matched.flatMap((it, i) => [i > 0 && " · ", ...explain(it)]),
+    )
+  );
 }
 
 /**
@@ -36,8 +47,19 @@ export function reasons({ matched = [] }) {
  * @returns {Content}
  */
 export function suggestedFilters({ suggested_filters: filters = [] }, choose) {
-  return filters.length > 0 && h("div", { class: "small suggested" }, h("span", {}, t("search.suggested")),
-    h("ul", { class: "chips" }, filters.map(({ field, value, count }) => h("li", {},
-      h("button", { type: "button", class: "chip", on: { click: () => choose(field, value) } },
-        h("bdi", {}, `${t(`facet.name.${field}`)}: ${valueName(field, value, undefined)} (${number(count)})`))))));
+  return (
+    filters.length > 0 &&
+    h("div", { class: "small suggested" },
+      h("span", {}, t("search.suggested")),
+      h("ul", { class: "chips" },
+        filters.map(({ field, value, count }) =>
+          h("li", {},
+            h("button", { type: "button", class: "chip", on: { click: () => choose(field, value) } },
+              h("bdi", {}, `${t(`facet.name.${field}`)}: ${valueName(field, value, undefined)} (${number(count)})`),
+            ),
+          ),
+        ),
+      ),
+    )
+  );
 }

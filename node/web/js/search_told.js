@@ -8,7 +8,8 @@ import { known, primary, readerLanguages, rich, t } from "./i18n.js";
  * @type {(text: string, at?: number, length?: number) => string}
  */
 const sliceBytes = (text, at = 0, length = 0) => {
-  const bytes = new TextEncoder().encode(text), decoder = new TextDecoder();
+  const bytes = new TextEncoder().encode(text);
+  const decoder = new TextDecoder();
   return decoder.decode(bytes.subarray(at, at + length));
 };
 
@@ -39,13 +40,40 @@ export function also(page, drop, unfolded = false) {
    * @type {(also: SearchPage["also"][number]) => number}
    */
   const rank = ({ language }) => [...wanted, language].indexOf(language);
-  const corrections = (page.also ?? []).filter((it) => !it.language), translations = (page.also ?? []).filter((it) => it.language).sort((a, b) => rank(a) - rank(b));
+  const corrections = (page.also ?? []).filter((it) => !it.language);
+  const translations = (page.also ?? []).filter((it) => it.language).sort((a, b) => rank(a) - rank(b));
+
   /** @type {(also: SearchPage["also"][number]) => HTMLElement} */
-  const chip = ({ word, language }) => h("li", {}, h("button", { type: "button", class: "chip", "aria-label": t("search.also.drop", { word }), on: { click: () => drop(word) } },
-    h("bdi", { lang: language }, word), icon("cross")));
+  const chip = ({ word, language }) =>
+    h("li", {},
+      h("button",
+        {
+          type: "button",
+          class: "chip",
+          "aria-label": t("search.also.drop", { word }),
+          on: { click: () => drop(word) },
+        },
+        h("bdi", { lang: language }, word),
+        icon("cross"),
+      ),
+    );
+
   return [
-    ...corrections.map((it) => h("p", { class: "small" }, rich("search.instead", { typed: it.typed, word: h("strong", {}, it.word) }))),
-    translations.length > 0 && h("details", { class: "small also", open: unfolded }, h("summary", {}, t("search.also", { words: translations.slice(0, 5).map((it) => it.word).join(", ") }), translations.length > 5 ? "…" : ""),
-      h("ul", { class: "chips" }, translations.map(chip))),
+    ...corrections.map((it) =>
+      h("p", { class: "small" }, rich("search.instead", { typed: it.typed, word: h("strong", {}, it.word) })),
+    ),
+    translations.length > 0 &&
+      h("details", { class: "small also", open: unfolded },
+        h("summary", {},
+          t("search.also", {
+            words: translations
+              .slice(0, 5)
+              .map((it) => it.word)
+              .join(", "),
+          }),
+          translations.length > 5 ? "…" : "",
+        ),
+        h("ul", { class: "chips" }, translations.map(chip)),
+      ),
   ].filter(Boolean);
 }

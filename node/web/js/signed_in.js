@@ -21,11 +21,18 @@ export function showUser(session) {
  * @param {string[]} actions
  * @param {string} subject the participant's id, and perhaps "/" and the hash of an entry's key
  */
-export const governorCard = (actions, subject) => h("section", { class: "card stack governing", "aria-labelledby": "governing", hidden: !mayPropose },
-  h("h2", { id: "governing" }, t("govern.title")), h("div", { class: "row" }, actions.map((it) => h("a", { class: "button", href: `/account/review/${it}/${subject}` }, t(`govern.${it}`)))));
+export const governorCard = (actions, subject) =>
+  h("section", { class: "card stack governing", "aria-labelledby": "governing", hidden: !mayPropose },
+    h("h2", { id: "governing" }, t("govern.title")),
+    h("div", { class: "row" },
+      actions.map((it) => h("a", { class: "button", href: `/account/review/${it}/${subject}` }, t(`govern.${it}`))),
+    ),
+  );
 
 /** Asks the node. Call it only when the user acts: every request keeps the session alive. */
 export const checkUser = () => get("/v1/session").then(showUser, () => {});
 
 /* After signing out, the back button must not bring back a page with restricted offers. */
-addEventListener("pageshow", (event) => { if (event.persisted && userName.textContent) location.reload(); });
+addEventListener("pageshow", (event) => {
+  if (event.persisted && userName.textContent) location.reload();
+});

@@ -20,10 +20,17 @@ const rowColumn = (name) => [`field.${name}`, (it) => rowText(rowNamed(it.rows, 
  * @type {() => Column[]}
  */
 const columns = () => [
-  ["field.name", (it) => it.name?.text || calledBy(it.kind, offeredBy(it), it.key)], ["field.kind", (it) => it.kind && t(`kind.${it.kind.replaceAll(" ", "_")}`)], ["field.provider", offeredBy], ["field.country", (it) => it.country && country(it.country)],
+  ["field.name", (it) => it.name?.text || calledBy(it.kind, offeredBy(it), it.key)],
+  ["field.kind", (it) => it.kind && t(`kind.${it.kind.replaceAll(" ", "_")}`)],
+  ["field.provider", offeredBy],
+  ["field.country", (it) => it.country && country(it.country)],
   ...["price", "labels", "locations"].map(rowColumn),
-  ["field.license", (it) => it.licenses?.join(", ")], ["field.formats", (it) => it.formats?.join(", ")],
-  ["participant.state", statesText], ["provenance.participant", (it) => it.participant_name], ["provenance.key", (it) => it.key], ["export.address", (it) => new URL(rooted(entryLink(it.participant, it.key_hash)), location.origin).href],
+  ["field.license", (it) => it.licenses?.join(", ")],
+  ["field.formats", (it) => it.formats?.join(", ")],
+  ["participant.state", statesText],
+  ["provenance.participant", (it) => it.participant_name],
+  ["provenance.key", (it) => it.key],
+  ["export.address", (it) => new URL(rooted(entryLink(it.participant, it.key_hash)), location.origin).href],
   ...["jurisdiction", "category", "exit"].map(rowColumn),
 ];
 
@@ -40,6 +47,7 @@ export function asTable(hits) {
  */
 export function takeAlong(ask) {
   const progress = h("span", { class: "small muted", role: "status" });
+
   const fetchAllHits = async () => {
     /** @type {Hit[]} */
     const hits = [];
@@ -54,20 +62,37 @@ export function takeAlong(ask) {
     replace(progress, cursor && t("export.cut", { n: HITS_MAX }));
     return hits;
   };
+
   /** @type {(name: string, write: (hits: Hit[]) => void) => HTMLElement} */
-  const button = (name, write) => h("button", { class: "button quiet small", type: "button", on: { click: async (/** @type {MouseEvent} */ event) => {
-    const it = /** @type {HTMLButtonElement} */ (event.currentTarget);
-    it.disabled = true;
-    try {
-      write(await fetchAllHits());
-    } catch (problem) {
-      const { title } = told(/** @type {Problem} */ (problem));
-      replace(progress, title);
-      say(title);
-    }
-    it.disabled = false;
-  } } }, icon("down"), t(`export.${name}`));
+  const button = (name, write) =>
+    h("button",
+      {
+        class: "button quiet small",
+        type: "button",
+        on: {
+          click: async (/** @type {MouseEvent} */ event) => {
+            const it = /** @type {HTMLButtonElement} */ (event.currentTarget);
+            it.disabled = true;
+            try {
+              write(await fetchAllHits());
+            } catch (problem) {
+              const { title } = told(/** @type {Problem} */ (problem));
+              replace(progress, title);
+              say(title);
+            }
+            it.disabled = false;
+          },
+        },
+      },
+      icon("down"),
+      t(`export.${name}`),
+    );
+
   return h("div", { class: "row taking", role: "group", "aria-label": t("export.label") },
     button("csv", (hits) => saveCsv(asTable(hits), "fedcat.csv")),
-    button("json", (hits) => save(JSON.stringify({ address: location.href, hits }, null, 2), "fedcat.json", "application/json")), progress);
+    button("json", (hits) =>
+      save(JSON.stringify({ address: location.href, hits }, null, 2), "fedcat.json", "application/json"),
+    ),
+    progress,
+  );
 }

@@ -10,28 +10,35 @@ import { violationText } from "./violation_text.js";
 const TONES = { yes: "good", no: "bad", unchecked: "warn" };
 
 /** @type {(state: string, ...more: string[]) => HTMLElement} */
-const badge = (state, ...more) => h("span", { class: `badge verdict ${TONES[state] ?? ""}` }, t(`verdict.${state}`), more);
+const badge = (state, ...more) =>
+  h("span", { class: `badge verdict ${TONES[state] ?? ""}` }, t(`verdict.${state}`), more);
 
 /** @type {(key: string, count: number) => Content} */
 const countNote = (key, count) => count > 0 && h("p", { class: "small" }, t(key, { count }));
 
 /** @type {(...body: Content[]) => HTMLElement} */
-const section = (...body) => h("section", { class: "card stack", "aria-labelledby": "verdict" }, h("h2", { id: "verdict" }, t("facet.name.conforms")), body);
+const section = (...body) =>
+  h("section", { class: "card stack", "aria-labelledby": "verdict" },
+    h("h2", { id: "verdict" }, t("facet.name.conforms")),
+    body,
+  );
 
 /**
  * Nothing if there are no rules, or none applies.
  * @type {(state?: string | null) => HTMLElement | undefined}
  */
-export const verdictBadge = (state) => state && state !== "no_rule" ? badge(state) : undefined;
+export const verdictBadge = (state) => (state && state !== "no_rule" ? badge(state) : undefined);
 
 /**
  * Says so if a search by verdict is incomplete, or has no rules to go by.
  * @type {(page: SearchPage) => Content}
  */
-export const verdictNote = ({ pending_verdicts: pending }) => pending === null ? h("p", { class: "small" }, t("verdict.no_rules")) : countNote("verdict.incomplete", pending ?? 0);
+export const verdictNote = ({ pending_verdicts: pending }) =>
+  pending === null ? h("p", { class: "small" }, t("verdict.no_rules")) : countNote("verdict.incomplete", pending ?? 0);
 
 /** @type {(violation: Violation) => boolean} */
 export const isError = ({ severity }) => severity === "violation";
+
 /** @type {(violation: Violation) => string} */
 export const subjectOf = (violation) => violationText(labelled(violation)).subject;
 
@@ -40,7 +47,8 @@ export const subjectOf = (violation) => violationText(labelled(violation)).subje
  * @type {(violation: Violation) => string}
  */
 export function adviceOf(violation) {
-  const { problem, fix, detail } = violationText(violation), { code, limit, value } = violation;
+  const { problem, fix, detail } = violationText(violation);
+  const { code, limit, value } = violation;
   if (!isError(violation) && code === "min_count" && limit === "1") return t("verdict.recommended");
   const valueNote = value ? ` (${value})` : "";
   const opening = isError(violation) ? problem : `${t("verdict.warning")}${valueNote}:`;
@@ -51,12 +59,21 @@ export function adviceOf(violation) {
  * Recommendations, folded away; nothing if there are none.
  * @type {(items: HTMLElement[], open?: boolean) => HTMLElement | undefined}
  */
-export const recommendations = (items, open = false) => items.length === 0 ? undefined
-  : h("details", { class: "recommendations", open }, h("summary", {}, t("verdict.recommendations", { count: items.length })), h("ul", {}, items));
+export const recommendations = (items, open = false) =>
+  items.length === 0
+    ? undefined
+    : h("details", { class: "recommendations", open },
+        h("summary", {}, t("verdict.recommendations", { count: items.length })),
+        h("ul", {}, items),
+      );
 
 /** @type {(violation: Violation, count?: number) => HTMLElement} */
-const recommendationItem = (violation, count) => h("li", {}, h("strong", {}, h("bdi", {}, subjectOf(violation))), `: ${adviceOf(violation)}`,
-  count !== undefined && [" ", h("span", { class: "muted" }, t("verdict.affected", { count }))]);
+const recommendationItem = (violation, count) =>
+  h("li", {},
+    h("strong", {}, h("bdi", {}, subjectOf(violation))),
+    `: ${adviceOf(violation)}`,
+    count !== undefined && [" ", h("span", { class: "muted" }, t("verdict.affected", { count }))],
+  );
 
 /** @type {(violation: Violation) => Content} */
 function describeViolation(violation) {
@@ -75,14 +92,21 @@ function describeViolation(violation) {
  */
 export function verdictSection(verdict) {
   if (!verdict || (verdict.results.length === 0 && !verdict.detail)) return undefined;
-  const { results, detail, violations = 0, warnings = 0 } = verdict, errors = results.filter(isError);
+  const { results, detail, violations = 0, warnings = 0 } = verdict;
+  const errors = results.filter(isError);
   const advice = results.filter((it) => !isError(it)).map((it) => recommendationItem(it));
   const distinctAdvice = [...new Map(advice.map((it) => [it.textContent, it])).values()];
   const fold = recommendations(distinctAdvice);
   const unlisted = warnings - advice.length;
   if (unlisted > 0) fold?.append(h("p", { class: "small" }, t("change.rest", { n: unlisted })));
-  return section(detail && h("p", { lang: "en" }, detail), errors.length > 0 && h("ul", { class: "lines violations" }, errors.map((it) => h("li", {}, describeViolation(it)))),
-    countNote("verdict.more", violations - errors.length), fold);
+
+  return section(
+    detail && h("p", { lang: "en" }, detail),
+    errors.length > 0 &&
+      h("ul", { class: "lines violations" }, errors.map((it) => h("li", {}, describeViolation(it)))),
+    countNote("verdict.more", violations - errors.length),
+    fold,
+  );
 }
 
 /**
@@ -93,15 +117,36 @@ export function verdictSection(verdict) {
  */
 export function reportView(report, nameOf) {
   if (!report?.rules) return undefined;
-  const { participant, entries, others } = report, violations = report.violations.filter((it) => isError(it.violation));
-  const fold = recommendations(report.violations.filter((it) => !isError(it.violation)).map((it) => recommendationItem(it.violation, it.count)));
-  const counts = Object.entries(entries).filter(([state, count]) => state === "yes" || (count > 0 && state !== "pending"));
+  const { participant, entries, others } = report;
+  const violations = report.violations.filter((it) => isError(it.violation));
+  const fold = recommendations(
+    report.violations.filter((it) => !isError(it.violation)).map((it) => recommendationItem(it.violation, it.count)),
+  );
+  const counts = Object.entries(entries).filter(
+    ([state, count]) => state === "yes" || (count > 0 && state !== "pending"),
+  );
+
+  /* errors come first, so after a recommendation only others are left */
   return section(
     h("p", { class: "row" }, counts.map(([state, count]) => badge(state, `: ${number(count)}`))),
     countNote("verdict.incomplete", entries.pending),
-    violations.length > 0 && h("ol", { class: "lines violations" }, violations.map(({ count, violation, examples }) => h("li", {},
-      describeViolation(violation), countNote("verdict.affected", count),
-      h("p", { class: "small muted" }, t("verdict.examples"), ": ",
-        examples.map((it, i) => [i > 0 && ", ", h("a", { href: entryLink(participant, it.key_hash) }, h("bdi", {}, nameOf?.(it.key_hash) ?? it.key))]))))),
-    fold ?? countNote("verdict.more", others)); /* errors come first, so after a recommendation only others are left */
+    violations.length > 0 &&
+      h("ol", { class: "lines violations" },
+        violations.map(({ count, violation, examples }) =>
+          h("li", {},
+            describeViolation(violation),
+            countNote("verdict.affected", count),
+            h("p", { class: "small muted" },
+              t("verdict.examples"),
+              ": ",
+              examples.map((it, i) => [
+                i > 0 && ", ",
+                h("a", { href: entryLink(participant, it.key_hash) }, h("bdi", {}, nameOf?.(it.key_hash) ?? it.key)),
+              ]),
+            ),
+          ),
+        ),
+      ),
+    fold ?? countNote("verdict.more", others),
+  );
 }

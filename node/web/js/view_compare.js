@@ -16,7 +16,11 @@ import { calledBy, empty, kindBadge, restrictedBadge, stateBadges, statesText } 
 /** @typedef {{ label: string, cells: (Cell | undefined)[] }} Line */
 
 /** The distinct offer ids in the URL, each of the form "PARTICIPANT.KEY_HASH". */
-const idsInUrl = () => new URLSearchParams(location.search).getAll("e").filter((it, i, all) => /^[0-9a-f]{64}\.[0-9a-f]{64}$/.test(it) && all.indexOf(it) === i).slice(0, COMPARED_MAX);
+const idsInUrl = () =>
+  new URLSearchParams(location.search)
+    .getAll("e")
+    .filter((it, i, all) => /^[0-9a-f]{64}\.[0-9a-f]{64}$/.test(it) && all.indexOf(it) === i)
+    .slice(0, COMPARED_MAX);
 
 /**
  * @param {string} id
@@ -24,25 +28,49 @@ const idsInUrl = () => new URLSearchParams(location.search).getAll("e").filter((
  * @returns {Promise<Offer>}
  */
 async function loadOffer(id, signal) {
-  const [participant, key] = id.split("."), path = entryPath(participant, key);
+  const [participant, key] = id.split(".");
+  const path = entryPath(participant, key);
   /** @type {Entry | undefined} */
-  const meta = await get(`${path}/meta`, { signal, query: [WITH_ROWS] }).catch((problem) => { if (problem.name === "AbortError") throw problem; });
+  const meta = await get(`${path}/meta`, { signal, query: [WITH_ROWS] }).catch((problem) => {
+    if (problem.name === "AbortError") throw problem;
+  });
   /** @type {Hit | undefined} */
-  const hit = meta && (await get("/v1/search", { signal, query: [["q", `key:"${meta.key}"`], ["participant", participant], ["limit", "1"]] }).catch(() => undefined))?.hits[0];
-  const about = meta?.about ?? {}, description = meta?.description ?? { files: [] }, contact = await providerContact(meta ?? {}, hit, signal);
-  const rows = [...meta?.rows ?? [], ...contact ? [contact] : []].filter((row) => row.compared);
+  const hit =
+    meta &&
+    (
+      await get("/v1/search", {
+        signal,
+        query: [
+          ["q", `key:"${meta.key}"`],
+          ["participant", participant],
+          ["limit", "1"],
+        ],
+      }).catch(() => undefined)
+    )?.hits[0];
+  const about = meta?.about ?? {};
+  const description = meta?.description ?? { files: [] };
+  const contact = await providerContact(meta ?? {}, hit, signal);
+  const rows = [...(meta?.rows ?? []), ...(contact ? [contact] : [])].filter((row) => row.compared);
 
   /* The search hit supplies what the document does not say about its provider. */
-  const nameFromProvider = hit?.provider_from === "provider" ? hit.provider ?? undefined : undefined;
+  const nameFromProvider = hit?.provider_from === "provider" ? (hit.provider ?? undefined) : undefined;
   const hasOwnCountry = about.country && hit?.country_from !== "provider";
-  const completed = { ...about, provider_name: about.provider_name ?? nameFromProvider, country: about.country ?? providerCountry(hit), country_from: hasOwnCountry ? undefined : hit?.country_from };
+  const completed = {
+    ...about,
+    provider_name: about.provider_name ?? nameFromProvider,
+    country: about.country ?? providerCountry(hit),
+    country_from: hasOwnCountry ? undefined : hit?.country_from,
+  };
   return { id, participant, key, meta, description, rows, member: hit?.participant_name, about: completed };
 }
 
 /** @type {(offer: Offer) => { name: string, language?: string }} */
 function titleOf({ meta, about, description, member }) {
   const { text, language } = textFor(description.titles, description.language);
-  return { name: text ?? (meta ? calledBy(about.kind, providerName(about) ?? member, meta.key) : t("compare.gone")), language };
+  return {
+    name: text ?? (meta ? calledBy(about.kind, providerName(about) ?? member, meta.key) : t("compare.gone")),
+    language,
+  };
 }
 
 /**
@@ -53,9 +81,28 @@ function titleOf({ meta, about, description, member }) {
  */
 function heading(offer, ids, go) {
   const { name, language } = titleOf(offer);
-  return h("th", { scope: "col" }, h("div", { class: "row" }, kindBadge(offer.about.kind), restrictedBadge(offer.meta), stateBadges(offer.meta?.warnings)),
+  return h("th", { scope: "col" },
+    h("div", { class: "row" },
+      kindBadge(offer.about.kind),
+      restrictedBadge(offer.meta),
+      stateBadges(offer.meta?.warnings),
+    ),
     offer.meta ? h("a", { href: entryLink(offer.participant, offer.key), lang: language }, h("bdi", {}, name)) : name,
-    h("button", { class: "button quiet small", type: "button", "aria-label": t("compare.drop", { name }), on: { click: () => { deselect(offer.id); go(compareLink(ids.filter((id) => id !== offer.id))); } } }, icon("cross")));
+    h("button",
+      {
+        class: "button quiet small",
+        type: "button",
+        "aria-label": t("compare.drop", { name }),
+        on: {
+          click: () => {
+            deselect(offer.id);
+            go(compareLink(ids.filter((id) => id !== offer.id)));
+          },
+        },
+      },
+      icon("cross"),
+    ),
+  );
 }
 
 /**
@@ -83,7 +130,8 @@ function providerCell({ about, description, participant, member }) {
 }
 
 /** @type {(offer: Offer) => Cell | undefined} */
-const countryCell = ({ about }) => about.country ? { content: located(about), text: country(about.country) } : undefined;
+const countryCell = ({ about }) =>
+  about.country ? { content: located(about), text: country(about.country) } : undefined;
 
 /** @type {(row?: Row) => Cell | undefined} */
 const rowCell = (row) => row && { content: valueOf(row), text: [rowText(row), row.basis].filter(Boolean).join("\n") };
@@ -93,27 +141,46 @@ const rowCell = (row) => row && { content: valueOf(row), text: [rowText(row), ro
  * @param {Offer[]} offers
  * @returns {Line[]}
  */
-const linesOf = (offers) => [
-  { label: t("field.provider"), cells: offers.map(providerCell) },
-  { label: t("field.country"), cells: offers.map(countryCell) },
-  ...rowNames(offers).map((name) => ({ label: t(`field.${name}`), cells: offers.map(({ rows }) => rowCell(rowNamed(rows, name))) })),
-].filter(({ cells }) => cells.some(Boolean));
+const linesOf = (offers) =>
+  [
+    { label: t("field.provider"), cells: offers.map(providerCell) },
+    { label: t("field.country"), cells: offers.map(countryCell) },
+    ...rowNames(offers).map((name) => ({
+      label: t(`field.${name}`),
+      cells: offers.map(({ rows }) => rowCell(rowNamed(rows, name))),
+    })),
+  ].filter(({ cells }) => cells.some(Boolean));
 
 /** @type {(offers: Offer[], lines: Line[]) => HTMLElement} */
 function downloadButton(offers, lines) {
-  const download = () => saveCsv(csvOf([
-    [t("field.name"), ...offers.map((it) => titleOf(it).name)],
-    [t("participant.state"), ...offers.map(({ meta }) => meta && statesText(meta))],
-    ...lines.map(({ label, cells }) => [label, ...cells.map((cell) => cell?.text ?? t("offer.unsaid"))]),
-    [t("export.address"), ...offers.map((it) => new URL(rooted(entryLink(it.participant, it.key)), location.origin).href)],
-  ]), "fedcat-comparison.csv");
+  const download = () =>
+    saveCsv(
+      csvOf([
+        [t("field.name"), ...offers.map((it) => titleOf(it).name)],
+        [t("participant.state"), ...offers.map(({ meta }) => meta && statesText(meta))],
+        ...lines.map(({ label, cells }) => [label, ...cells.map((cell) => cell?.text ?? t("offer.unsaid"))]),
+        [
+          t("export.address"),
+          ...offers.map((it) => new URL(rooted(entryLink(it.participant, it.key)), location.origin).href),
+        ],
+      ]),
+      "fedcat-comparison.csv",
+    );
+
   return h("div", { class: "row taking", role: "group", "aria-label": t("export.label") },
-    h("button", { class: "button quiet small", type: "button", on: { click: download } }, icon("down"), t("export.csv")));
+    h("button", { class: "button quiet small", type: "button", on: { click: download } },
+      icon("down"),
+      t("export.csv"),
+    ),
+  );
 }
 
 /** @type {(line: Line) => HTMLElement} */
-const tableRow = ({ label, cells }) => h("tr", {}, h("th", { scope: "row" }, label),
-  cells.map((cell) => h("td", {}, cell?.content ?? h("span", { class: "muted" }, t("offer.unsaid")))));
+const tableRow = ({ label, cells }) =>
+  h("tr", {},
+    h("th", { scope: "row" }, label),
+    cells.map((cell) => h("td", {}, cell?.content ?? h("span", { class: "muted" }, t("offer.unsaid")))),
+  );
 
 /**
  * @param {ViewContext} context
@@ -121,19 +188,49 @@ const tableRow = ({ label, cells }) => h("tr", {}, h("th", { scope: "row" }, lab
  */
 export async function open({ place, signal, go }) {
   const show = async () => {
-    const ids = idsInUrl(), offers = await Promise.all(ids.map((id) => loadOffer(id, signal))), lines = linesOf(offers);
-    const body = offers.length === 0 ? empty("search", t("compare.none"), h("p", {}, t("compare.none_text")), h("a", { class: "button", href: "/" }, t("nav.search")))
-      : h("div", { class: "scroll", tabindex: "0", role: "region", "aria-label": t("compare.title") }, h("table", { class: "compare" }, h("caption", { class: "unseen" }, t("compare.title")),
-        h("thead", {}, h("tr", {}, h("td"), offers.map((it) => heading(it, ids, go)))),
-        h("tbody", {}, lines.map(tableRow))));
-    replace(place, h("div", { class: "stack" }, h("h1", {}, t("compare.title")), h("p", { class: "lead" }, t("compare.lead")), body, offers.length > 0 && downloadButton(offers, lines)));
+    const ids = idsInUrl();
+    const offers = await Promise.all(ids.map((id) => loadOffer(id, signal)));
+    const lines = linesOf(offers);
+    const body =
+      offers.length === 0
+        ? empty(
+            "search",
+            t("compare.none"),
+            h("p", {}, t("compare.none_text")),
+            h("a", { class: "button", href: "/" }, t("nav.search")),
+          )
+        : h("div", { class: "scroll", tabindex: "0", role: "region", "aria-label": t("compare.title") },
+            h("table", { class: "compare" },
+              h("caption", { class: "unseen" }, t("compare.title")),
+              h("thead", {},
+                h("tr", {},
+                  h("td"),
+                  offers.map((it) => heading(it, ids, go)),
+                ),
+              ),
+              h("tbody", {}, lines.map(tableRow)),
+            ),
+          );
+
+    replace(place,
+      h("div", { class: "stack" },
+        h("h1", {}, t("compare.title")),
+        h("p", { class: "lead" }, t("compare.lead")),
+        body,
+        offers.length > 0 && downloadButton(offers, lines),
+      ),
+    );
   };
+
   await show();
-  const update = async () => { /* the removed column had the focus */
+
+  const update = async () => {
+    /* the removed column had the focus */
     await show();
     /** @type {HTMLElement | null} */
     const first = place.querySelector("thead button") ?? place.querySelector("a");
     if (document.activeElement === document.body) first?.focus({ preventScroll: true });
   };
+
   return { title: t("compare.title"), update };
 }

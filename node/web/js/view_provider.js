@@ -26,12 +26,14 @@ async function findSelfDescription(id, hits) {
   const own = /^([0-9a-f]{64})\.([0-9a-f]{64})$/.exec(new URLSearchParams(location.search).get("own") ?? "");
   if (own) return { participant: own[1], key: own[2] };
   const members = /** @type {Promise<Map<string, Participant>>} */ (/** @type {unknown} */ (participantNames()));
+
   /** @param {Participant} candidate */
   const matches = (candidate) => {
     if (isProvider(candidate, { id })) return true;
     const publishesHit = hits.some((it) => it.participant === candidate.participant);
     return publishesHit && isProvider(candidate, { name: hits[0].provider ?? id });
   };
+
   const membersById = await members.catch(() => new Map());
   const member = [...membersById.values()].find(matches);
   return { participant: member?.participant };
@@ -49,8 +51,10 @@ async function loadSelfDescription(id, hits, signal) {
   /** @type {[Entry | undefined, Participant | undefined]} */
   const [entry, member] = await Promise.all([
     key ? get(`${entryPath(participant, key)}/meta`, { signal, query: [WITH_ROWS] }).catch(() => undefined) : undefined,
-    get(`/v1/participants/${participant}`, { signal }).catch(() => undefined)]);
-  if (key && hits.length === 0 && ![entry?.key, ...(entry?.about?.subjects ?? [])].includes(id)) return {}; /* the URL is untrusted */
+    get(`/v1/participants/${participant}`, { signal }).catch(() => undefined),
+  ]);
+  if (key && hits.length === 0 && ![entry?.key, ...(entry?.about?.subjects ?? [])].includes(id))
+    return {}; /* the URL is untrusted */
   return { entry, participant: member };
 }
 
@@ -59,16 +63,26 @@ async function loadSelfDescription(id, hits, signal) {
  * @returns {HTMLElement}
  */
 function selfDescriptionCard({ entry }) {
-  const about = entry.about ?? {}, until = rowNamed(entry.rows, "valid_until");
+  const about = entry.about ?? {};
+  const until = rowNamed(entry.rows, "valid_until");
   /** @type {Fact[]} */
   const rows = [
-    ...factsIn(entry.rows, "party"), ["country", !rowNamed(entry.rows, "jurisdiction") && about.country && country(about.country)], ...factsIn(entry.rows, "key"), ...factsIn(entry.rows, "access"),
-    ["issuer", about.issuer && h("span", { class: "hash" }, about.issuer)], ["valid_until", until && valueOf(until)],
+    ...factsIn(entry.rows, "party"),
+    ["country", !rowNamed(entry.rows, "jurisdiction") && about.country && country(about.country)],
+    ...factsIn(entry.rows, "key"),
+    ...factsIn(entry.rows, "access"),
+    ["issuer", about.issuer && h("span", { class: "hash" }, about.issuer)],
+    ["valid_until", until && valueOf(until)],
   ];
-  const state = entry.signature?.state, key = `provider.signature.${state?.replaceAll(" ", "_")}`;
-  return h("section", { class: "card stack", "aria-labelledby": "own" }, h("h2", { id: "own" }, t("provider.own")), factList(rows.filter(([, value]) => value)),
+  const state = entry.signature?.state;
+  const key = `provider.signature.${state?.replaceAll(" ", "_")}`;
+
+  return h("section", { class: "card stack", "aria-labelledby": "own" },
+    h("h2", { id: "own" }, t("provider.own")),
+    factList(rows.filter(([, value]) => value)),
     state && h("p", { class: "small muted" }, t(key, { issuer: entry.signature?.issuer })),
-    h("p", {}, h("a", { href: `/entry/${entry.participant}/${entry.key_hash}` }, t("provider.own_entry"))));
+    h("p", {}, h("a", { href: `/entry/${entry.participant}/${entry.key_hash}` }, t("provider.own_entry"))),
+  );
 }
 
 /**
@@ -79,11 +93,28 @@ function selfDescriptionCard({ entry }) {
  */
 function certificateCard(participant, own) {
   /** @type {Fact[]} */
-  const rows = [["participant", h("a", { href: `/participants/${participant.participant}` }, participant.name)], ["country", country(participant.country)],
-    ["url", participant.url], ["valid", t("provider.period", { from: date(participant.not_before), to: date(participant.not_after) })]];
-  return h("section", { class: "card stack", "aria-labelledby": "certificate" }, h("div", { class: "row" }, h("h2", { id: "certificate" }, t(own ? "provider.certificate" : "provider.published_by")), stateBadges(participant.state, { all: true })),
-    (own || !participant.revoked) && h("p", { class: "small muted" }, t(own ? "provider.certificate_text" : "provider.published_text", { name: participant.name })),
-    h("dl", { class: "facts tight" }, rows.map(([name, value]) => [h("dt", {}, t(name === "participant" ? "participant.name" : `participant.${name}`)), h("dd", {}, value)])));
+  const rows = [
+    ["participant", h("a", { href: `/participants/${participant.participant}` }, participant.name)],
+    ["country", country(participant.country)],
+    ["url", participant.url],
+    ["valid", t("provider.period", { from: date(participant.not_before), to: date(participant.not_after) })],
+  ];
+  return h("section", { class: "card stack", "aria-labelledby": "certificate" },
+    h("div", { class: "row" },
+      h("h2", { id: "certificate" }, t(own ? "provider.certificate" : "provider.published_by")),
+      stateBadges(participant.state, { all: true }),
+    ),
+    (own || !participant.revoked) &&
+      h("p", { class: "small muted" },
+        t(own ? "provider.certificate_text" : "provider.published_text", { name: participant.name }),
+      ),
+    h("dl", { class: "facts tight" },
+      rows.map(([name, value]) => [
+        h("dt", {}, t(name === "participant" ? "participant.name" : `participant.${name}`)),
+        h("dd", {}, value),
+      ]),
+    ),
+  );
 }
 
 /**
@@ -93,7 +124,14 @@ function certificateCard(participant, own) {
  * @returns {Promise<Offers>}
  */
 async function fetchOffers(id, signal, after) {
-  const query = [["provider", id], ...offers.map((it) => ["kind", it]), ["sort", "name"], ["limit", "20"], WITH_ROWS, ...(after ? [["cursor", after]] : [])];
+  const query = [
+    ["provider", id],
+    ...offers.map((it) => ["kind", it]),
+    ["sort", "name"],
+    ["limit", "20"],
+    WITH_ROWS,
+    ...(after ? [["cursor", after]] : []),
+  ];
   return get("/v1/search", { query, signal });
 }
 
@@ -102,25 +140,56 @@ async function fetchOffers(id, signal, after) {
  * @returns {Promise<View>}
  */
 export async function open({ place, signal }) {
-  const id = new URLSearchParams(location.search).get("id") ?? "", page = id ? await fetchOffers(id, signal) : { hits: [], total: 0 };
-  const { entry, participant } = await loadSelfDescription(id, page.hits, signal), about = entry?.about ?? {};
+  const id = new URLSearchParams(location.search).get("id") ?? "";
+  const page = id ? await fetchOffers(id, signal) : { hits: [], total: 0 };
+  const { entry, participant } = await loadSelfDescription(id, page.hits, signal);
+  const about = entry?.about ?? {};
   const isMember = participant && (!entry || isProvider(participant, { id, name: about.name }));
-  const found = page.hits.map((it) => clearName(it.provider)).find(Boolean), shown = inLanguage(about.names, about.name);
+  const found = page.hits.map((it) => clearName(it.provider)).find(Boolean);
+  const shown = inLanguage(about.names, about.name);
   const title = shown.text ?? (isMember ? participant.name : undefined) ?? found ?? clearName(id);
-  const list = h("ul", { class: "results" }), foot = h("div", { class: "more" });
+  const list = h("ul", { class: "results" });
+  const foot = h("div", { class: "more" });
+
   /** @type {(next: Offers) => void} */
   const appendOffers = (next) => {
     list.append(...next.hits.map((it) => card(it, new Map())));
-    replace(foot, next.next && h("button", { class: "button", type: "button", on: { click: async () => appendOffers(await fetchOffers(id, signal, next.next)) } }, t("search.more", { n: page.total - list.children.length })));
+    replace(foot,
+      next.next &&
+        h("button",
+          {
+            class: "button",
+            type: "button",
+            on: { click: async () => appendOffers(await fetchOffers(id, signal, next.next)) },
+          },
+          t("search.more", { n: page.total - list.children.length }),
+        ),
+    );
   };
+
   appendOffers(page);
-  replace(place, h("div", { class: "stack loose" },
-    h("header", { class: "stack" }, h("h1", { lang: shown.language }, h("bdi", {}, title || t("provider.title"))), id && !clearName(id) && h("p", { class: "hash muted" }, id)),
-    !entry && !isMember && notice("warn", h("p", {}, t("provider.unknown", { name: title ?? id }))),
-    isMember && participant.revoked && revokedNotice(participant),
-    h("div", { class: "split" },
-      h("section", { class: "stack", "aria-labelledby": "offers" }, h("h2", { id: "offers" }, t("provider.offers", { n: page.total })), list, foot,
-        page.total === 0 && empty("search", t("provider.no_offers"))),
-      h("div", { class: "beside stack loose" }, participant && certificateCard(participant, isMember), entry && selfDescriptionCard({ entry })))));
+
+  replace(place,
+    h("div", { class: "stack loose" },
+      h("header", { class: "stack" },
+        h("h1", { lang: shown.language }, h("bdi", {}, title || t("provider.title"))),
+        id && !clearName(id) && h("p", { class: "hash muted" }, id),
+      ),
+      !entry && !isMember && notice("warn", h("p", {}, t("provider.unknown", { name: title ?? id }))),
+      isMember && participant.revoked && revokedNotice(participant),
+      h("div", { class: "split" },
+        h("section", { class: "stack", "aria-labelledby": "offers" },
+          h("h2", { id: "offers" }, t("provider.offers", { n: page.total })),
+          list,
+          foot,
+          page.total === 0 && empty("search", t("provider.no_offers")),
+        ),
+        h("div", { class: "beside stack loose" },
+          participant && certificateCard(participant, isMember),
+          entry && selfDescriptionCard({ entry }),
+        ),
+      ),
+    ),
+  );
   return { title: title || t("provider.title"), update: () => open({ place, signal }) };
 }

@@ -47,12 +47,13 @@ function remedyOf(code, parameter) {
  * @returns {{ subject: string, problem: string, fix: string, detail?: string }}
  */
 export function violationText(violation) {
-  const parameter = violation.limit || [...violation.allowed ?? [], ...violation.allowed_more ? ["…"] : []].join(", ");
+  const parameter =
+    violation.limit || [...(violation.allowed ?? []), ...(violation.allowed_more ? ["…"] : [])].join(", ");
   const { problem, fix, sign } = remedyOf(violation.code, parameter);
   return {
     subject: [violation.focus_class, violation.label || violation.property].filter(Boolean).join(" › "),
     problem: t(`violation.${problem ?? (violation.value ? "value" : "unmet")}`, { value: violation.value }),
     fix: t(`remedy.${fix}`, { rule: sign ? `${sign} ${parameter}` : parameter }),
-    detail: fix === "see" ? violation.expected ?? undefined : undefined,
+    detail: fix === "see" ? (violation.expected ?? undefined) : undefined,
   };
 }

@@ -4,10 +4,18 @@
 import { writeFileSync } from "node:fs";
 
 const official = "bg cs da de el en es et fi fr ga hr hu it lt lv mt nl pl pt ro sk sl sv".split(" ");
-const spoken = [...official, ..."ar be bs ca cy eu fa fy gl he hi is ja ko ku lb mk mo nb nn no oc pl rm ru se sq sr tr uk ur vi zh".split(" ")];
-const letters = [..."ABCDEFGHIJKLMNOPQRSTUVWXYZ"], codes = letters.flatMap((a) => letters.map((b) => a + b));
+
+const spoken = [
+  ...official,
+  ..."ar be bs ca cy eu fa fy gl he hi is ja ko ku lb mk mo nb nn no oc pl rm ru se sq sr tr uk ur vi zh".split(" "),
+];
+
+const letters = [..."ABCDEFGHIJKLMNOPQRSTUVWXYZ"];
+const codes = letters.flatMap((a) => letters.map((b) => a + b));
+
 /* Region codes that are retired or are not countries. */
-const excludedRegions = "AN BU CS DD DY FX HV NH NT QU RH SU TP UK VD YD YU ZR EZ QO UN XA XB ZZ EA IC AC CP CQ DG TA".split(" ");
+const excludedRegions =
+  "AN BU CS DD DY FX HV NH NT QU RH SU TP UK VD YD YU ZR EZ QO UN XA XB ZZ EA IC AC CP CQ DG TA".split(" ");
 
 /**
  * @param {string} language
@@ -30,7 +38,9 @@ function dateFormatOf(language) {
   /** @type {(month: number) => Intl.DateTimeFormatPart[]} */
   const parts = (month) => format.formatToParts(Date.UTC(2026, month, 5));
   return {
-    date: parts(0).map(({ type, value }) => type === "literal" ? value : `{${type}}`).join(""),
+    date: parts(0)
+      .map(({ type, value }) => (type === "literal" ? value : `{${type}}`))
+      .join(""),
     months: Array.from({ length: 12 }, (_, month) => parts(month).find(({ type }) => type === "month")?.value),
   };
 }
@@ -45,7 +55,7 @@ function regionalDateFormats(language) {
   const groups = new Map();
   for (const region of codes.filter((it) => !excludedRegions.includes(it))) {
     const format = JSON.stringify(dateFormatOf(`${language}-${region}`));
-    groups.set(format, [...groups.get(format) ?? [], region]);
+    groups.set(format, [...(groups.get(format) ?? []), region]);
   }
   groups.delete(JSON.stringify(dateFormatOf(language)));
   return [...groups].map(([format, regions]) => ({ regions: regions.join(" "), ...JSON.parse(format) }));
@@ -66,13 +76,21 @@ function conjunctionOf(language) {
  * @returns {{ form: string, euro: string, decimal: string, group: string, from: number }}
  */
 function moneyFormatOf(language) {
-  const format = new Intl.NumberFormat(language, { style: "currency", currency: "EUR" }), parts = format.formatToParts(12345.5);
+  const format = new Intl.NumberFormat(language, { style: "currency", currency: "EUR" });
+  const parts = format.formatToParts(12345.5);
   /** @type {(type: Intl.NumberFormatPartTypes) => string} */
   const part = (type) => parts.find((it) => it.type === type)?.value ?? "";
   /** @type {Partial<Record<Intl.NumberFormatPartTypes, string>>} */
   const placeholders = { currency: "{currency}", decimal: "{amount}" };
-  const form = parts.map(({ type, value }) => type === "literal" ? value : placeholders[type] ?? "").join("");
-  return { form, euro: part("currency"), decimal: part("decimal"), group: part("group"), from: format.formatToParts(1234.5).some(({ type }) => type === "group") ? 4 : 5 };
+  const form = parts.map(({ type, value }) => (type === "literal" ? value : (placeholders[type] ?? ""))).join("");
+
+  return {
+    form,
+    euro: part("currency"),
+    decimal: part("decimal"),
+    group: part("group"),
+    from: format.formatToParts(1234.5).some(({ type }) => type === "group") ? 4 : 5,
+  };
 }
 
 /**
@@ -82,13 +100,30 @@ function moneyFormatOf(language) {
  */
 function durationsOf(language) {
   /** @type {(unit: string) => string[]} */
-  const forms = (unit) => [1, 2, 3, 5, 30].map((n) => new Intl.NumberFormat(language, { style: "unit", unit, unitDisplay: "long" }).format(n).replace(String(n), "#"));
+  const forms = (unit) =>
+    [1, 2, 3, 5, 30].map((n) =>
+      new Intl.NumberFormat(language, { style: "unit", unit, unitDisplay: "long" }).format(n).replace(String(n), "#"),
+    );
+
   return { H: forms("hour"), D: forms("day"), W: forms("week"), M: forms("month"), Y: forms("year") };
 }
 
 for (const language of official) {
-  if (!Intl.DisplayNames.supportedLocalesOf([language]).length) throw new Error(`no names in ${language}: Node.js was built without them`);
-  const parts = { ...dateFormatOf(language), regional: regionalDateFormats(language), and: conjunctionOf(language), money: moneyFormatOf(language), durations: durationsOf(language), countries: names(language, "region", codes.filter((it) => !excludedRegions.includes(it))), languages: names(language, "language", spoken) };
+  if (!Intl.DisplayNames.supportedLocalesOf([language]).length)
+    throw new Error(`no names in ${language}: Node.js was built without them`);
+  const parts = {
+    ...dateFormatOf(language),
+    regional: regionalDateFormats(language),
+    and: conjunctionOf(language),
+    money: moneyFormatOf(language),
+    durations: durationsOf(language),
+    countries: names(
+      language,
+      "region",
+      codes.filter((it) => !excludedRegions.includes(it)),
+    ),
+    languages: names(language, "language", spoken),
+  };
   const lines = Object.entries(parts).map(([key, value]) => `  ${JSON.stringify(key)}: ${JSON.stringify(value)}`);
   writeFileSync(new URL(`${language}.json`, import.meta.url), `{\n${lines.join(",\n")}\n}\n`);
 }

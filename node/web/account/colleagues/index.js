@@ -13,9 +13,11 @@ import { currentSession, send, signInWithToken } from "../session.js";
 
 /** @type {Role[]} */
 const roles = ["publisher", "reader", "admin"];
+
 const NAME_LENGTH = 85; /* UTF-16 units that always fit into the 255 bytes of a name */
 
-const failureText = (/** @type {any} */ problem) => problem.code === "COLLEAGUES" ? t("colleagues.too_many") : problemText(problem);
+const failureText = (/** @type {any} */ problem) =>
+  problem.code === "COLLEAGUES" ? t("colleagues.too_many") : problemText(problem);
 
 /**
  * Runs `action` on submit, once at a time, and shows its failure.
@@ -26,6 +28,7 @@ const failureText = (/** @type {any} */ problem) => problem.code === "COLLEAGUES
 function form(action, children, buttons) {
   const failure = h("p", { class: "error", role: "alert" });
   let sending = false;
+
   /** @param {Event} event */
   async function submit(event) {
     event.preventDefault();
@@ -35,7 +38,11 @@ function form(action, children, buttons) {
     await action().catch((problem) => replace(failure, failureText(problem)));
     sending = false;
   }
-  return h("form", { class: "form", novalidate: true, on: { submit } }, children, h("div", { class: "actions" }, buttons, failure));
+
+  return h("form", { class: "form", novalidate: true, on: { submit } },
+    children,
+    h("div", { class: "actions" }, buttons, failure),
+  );
 }
 
 /**
@@ -44,7 +51,10 @@ function form(action, children, buttons) {
  * @param {Change} change
  */
 function colleagueItem(colleague, grantable, change) {
-  const isMe = colleague.user === currentSession()?.user, id = `colleague-${colleague.user}`, mayManage = roles.every((role) => grantable[role] || !colleague[role]);
+  const isMe = colleague.user === currentSession()?.user;
+  const id = `colleague-${colleague.user}`;
+  const mayManage = roles.every((role) => grantable[role] || !colleague[role]);
+
   /** @param {"replace" | "remove"} verb */
   function confirm(verb) {
     const action = async () => {
@@ -52,17 +62,54 @@ function colleagueItem(colleague, grantable, change) {
       else await change("DELETE", `/${colleague.user}`);
       dialog.close();
     };
-    const dialog = h("dialog", { "aria-labelledby": "colleague-change", on: { close: () => dialog.remove() } }, form(action,
-      [h("h2", { id: "colleague-change" }, `${t(`colleagues.${verb}`)}: `, h("bdi", {}, colleague.name)), h("p", {}, t(`colleagues.${verb}_text`)), colleague.shared && notice("warn", h("p", {}, t("colleagues.shared")))],
-      [h("button", { class: "button main" }, t(`colleagues.${verb}`)), h("button", { class: "button", type: "button", autofocus: true, on: { click: () => dialog.close() } }, t("account.cancel"))]));
+
+    const dialog = h("dialog", { "aria-labelledby": "colleague-change", on: { close: () => dialog.remove() } },
+      form(
+        action,
+        [
+          h("h2", { id: "colleague-change" }, `${t(`colleagues.${verb}`)}: `, h("bdi", {}, colleague.name)),
+          h("p", {}, t(`colleagues.${verb}_text`)),
+          colleague.shared && notice("warn", h("p", {}, t("colleagues.shared"))),
+        ],
+        [
+          h("button", { class: "button main" }, t(`colleagues.${verb}`)),
+          h("button", { class: "button", type: "button", autofocus: true, on: { click: () => dialog.close() } },
+            t("account.cancel"),
+          ),
+        ],
+      ),
+    );
     item.appendChild(dialog).showModal();
   }
-  const button = (/** @type {"replace" | "remove"} */ verb) => h("button",
-    { class: "button", type: "button", "aria-describedby": id, "aria-haspopup": "dialog", on: { click: () => confirm(verb) } }, t(`colleagues.${verb}`));
-  const item = h("li", { class: "colleague" }, h("div", {}, h("strong", { id }, h("bdi", {}, colleague.name)), isMe && [" ", h("span", { class: "badge kind" }, t("colleagues.you"))],
-    h("div", { class: "hint" }, list(roles.filter((role) => colleague[role]).map((role) => t(`colleagues.${role}`))), " · ", t("colleagues.used", { date: colleague.used ? date(colleague.used) : t("never") })),
-    !mayManage && h("div", { class: "hint" }, t("colleagues.beyond"))),
-  h("div", { class: "actions" }, mayManage && button("replace"), !isMe && (mayManage || !colleague.admin) && button("remove")));
+
+  const button = (/** @type {"replace" | "remove"} */ verb) =>
+    h("button",
+      {
+        class: "button",
+        type: "button",
+        "aria-describedby": id,
+        "aria-haspopup": "dialog",
+        on: { click: () => confirm(verb) },
+      },
+      t(`colleagues.${verb}`),
+    );
+
+  const item = h("li", { class: "colleague" },
+    h("div", {},
+      h("strong", { id }, h("bdi", {}, colleague.name)),
+      isMe && [" ", h("span", { class: "badge kind" }, t("colleagues.you"))],
+      h("div", { class: "hint" },
+        list(roles.filter((role) => colleague[role]).map((role) => t(`colleagues.${role}`))),
+        " · ",
+        t("colleagues.used", { date: colleague.used ? date(colleague.used) : t("never") }),
+      ),
+      !mayManage && h("div", { class: "hint" }, t("colleagues.beyond")),
+    ),
+    h("div", { class: "actions" },
+      mayManage && button("replace"),
+      !isMe && (mayManage || !colleague.admin) && button("remove"),
+    ),
+  );
   return item;
 }
 
@@ -71,18 +118,30 @@ function colleagueItem(colleague, grantable, change) {
  * @param {Change} change
  */
 function addForm(grantable, change) {
-  const name = h("input", { name: "name", required: true, maxlength: NAME_LENGTH, autocomplete: "off" }), nameField = field({ label: t("colleagues.name"), control: name });
-  const boxes = roles.filter((role) => grantable[role]).map((role) => h("input", { type: "checkbox", name: role, checked: role === "publisher" }));
-  const roleFields = boxes.map((control) => field({ label: t(`colleagues.${control.name}`), hint: t(`colleagues.${control.name}_hint`), control }));
+  const name = h("input", { name: "name", required: true, maxlength: NAME_LENGTH, autocomplete: "off" });
+  const nameField = field({ label: t("colleagues.name"), control: name });
+  const boxes = roles
+    .filter((role) => grantable[role])
+    .map((role) => h("input", { type: "checkbox", name: role, checked: role === "publisher" }));
+  const roleFields = boxes.map((control) =>
+    field({ label: t(`colleagues.${control.name}`), hint: t(`colleagues.${control.name}_hint`), control }),
+  );
+
   async function action() {
-    const text = name.value.replace(/\s+/g, " ").trim(), hasRole = boxes.some((it) => it.checked);
+    const text = name.value.replace(/\s+/g, " ").trim();
+    const hasRole = boxes.some((it) => it.checked);
     nameField.setError(text ? "" : t("account.required"));
     roleFields[0].setError(hasRole ? "" : t("colleagues.no_role"));
     if (!text) return name.focus();
     if (!hasRole) return boxes[0].focus();
     await change("POST", "", { name: text, ...Object.fromEntries(boxes.map((it) => [it.name, it.checked])) });
   }
-  return form(action, [h("h3", {}, t("colleagues.add")), nameField, roleFields], [h("button", { class: "button main" }, t("colleagues.add"))]);
+
+  return form(
+    action,
+    [h("h3", {}, t("colleagues.add")), nameField, roleFields],
+    [h("button", { class: "button main" }, t("colleagues.add"))],
+  );
 }
 
 /**
@@ -90,20 +149,35 @@ function addForm(grantable, change) {
  * @param {AbortSignal} signal
  */
 async function section({ participant, name }, signal) {
-  const path = `/v1/account/participants/${participant}/colleagues`, outcome = h("div", { class: "colleagues-outcome", tabindex: "-1" }), content = h("div", { class: "stack" });
+  const path = `/v1/account/participants/${participant}/colleagues`;
+  const outcome = h("div", { class: "colleagues-outcome", tabindex: "-1" });
+  const content = h("div", { class: "stack" });
+
   async function load() {
     /** @type {{colleagues: Colleague[], may_grant: Record<Role, boolean>}} */
     const { colleagues, may_grant: grantable } = await send("GET", path, { signal });
     /* A deputy is another user with all the roles that this one may grant. */
-    const hasDeputy = colleagues.some((it) => it.user !== currentSession()?.user && roles.every((role) => it[role] || !grantable[role]));
-    replace(content, h("ul", { class: "lines" }, colleagues.sort((a, b) => a.name.localeCompare(b.name)).map((it) => colleagueItem(it, grantable, change))),
-      !hasDeputy && notice("info", h("p", {}, t("colleagues.only_admin"))), addForm(grantable, change));
+    const hasDeputy = colleagues.some(
+      (it) => it.user !== currentSession()?.user && roles.every((role) => it[role] || !grantable[role]),
+    );
+    replace(content,
+      h("ul", { class: "lines" },
+        colleagues.sort((a, b) => a.name.localeCompare(b.name)).map((it) => colleagueItem(it, grantable, change)),
+      ),
+      !hasDeputy && notice("info", h("p", {}, t("colleagues.only_admin"))),
+      addForm(grantable, change),
+    );
   }
+
   /** @type {Change} */
   async function change(method, subpath, json) {
-    const isOwn = subpath.startsWith(`/${currentSession()?.user}/`), response = await send(method, path + subpath, { json });
+    const isOwn = subpath.startsWith(`/${currentSession()?.user}/`);
+    const response = await send(method, path + subpath, { json });
     const text = response ? t("colleagues.token", { name: response.colleague.name }) : t("colleagues.removed");
-    replace(outcome, response ? tokenNotice(text, response.token) : notice("good", h("p", {}, text))); /* first: it must not be lost if the rest fails */
+    /* first: it must not be lost if the rest fails */
+    replace(outcome,
+      response ? tokenNotice(text, response.token) : notice("good", h("p", {}, text)),
+    );
     say(text);
     try {
       if (isOwn) await signInWithToken(response.token);
@@ -113,8 +187,14 @@ async function section({ participant, name }, signal) {
     }
     outcome.focus();
   }
+
   await load();
-  return h("section", { class: "card stack" }, h("h2", {}, h("bdi", {}, name ?? participant.slice(0, 12))), outcome, content);
+
+  return h("section", { class: "card stack" },
+    h("h2", {}, h("bdi", {}, name ?? participant.slice(0, 12))),
+    outcome,
+    content,
+  );
 }
 
 /**
@@ -122,8 +202,19 @@ async function section({ participant, name }, signal) {
  * @returns {Promise<{title: string}>}
  */
 export async function open({ place, signal, session }) {
-  const title = t("account.colleagues"), unavailableKey = session.oidc ? "colleagues.provider" : session.administers.length === 0 && "colleagues.not_admin";
-  const content = unavailableKey ? notice("info", h("p", {}, t(unavailableKey))) : await Promise.all(session.administers.map((it) => section(it, signal)));
-  replace(place, h("div", { class: "stack colleagues" }, h("h1", {}, title), h("p", { class: "lead" }, t("colleagues.lead")), content));
+  const title = t("account.colleagues");
+  const unavailableKey = session.oidc
+    ? "colleagues.provider"
+    : session.administers.length === 0 && "colleagues.not_admin";
+  const content = unavailableKey
+    ? notice("info", h("p", {}, t(unavailableKey)))
+    : await Promise.all(session.administers.map((it) => section(it, signal)));
+  replace(place,
+    h("div", { class: "stack colleagues" },
+      h("h1", {}, title),
+      h("p", { class: "lead" }, t("colleagues.lead")),
+      content,
+    ),
+  );
   return { title };
 }

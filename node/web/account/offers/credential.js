@@ -12,6 +12,7 @@ import { accountPath, askToConfirm, drawPage, guardAction, HOME, showOutcome, se
 /** @import { Page, Violation } from "./types.js" */
 
 const BYTES_MAX = 1024 * 1024; /* of any document */
+
 const OCTET_STREAM = "application/octet-stream"; /* the node detects the media type */
 
 /**
@@ -33,10 +34,14 @@ function hasCredentialType(body) {
  */
 async function examineFile(page, body) {
   const options = { body, type: OCTET_STREAM, signal: page.signal };
-  const [described, verdict] = await Promise.all([send("POST", accountPath(page, "preview"), options),
-    send("POST", "/v1/validate", options).catch((problem) => ({ verdict: "unchecked", detail: problem.body?.detail }))]);
-  if (!described.description) return { refusal: "offers.credential.unreadable", detail: verdict.detail, violations: [] };
-  if (described.about.signed_as === "none" && !hasCredentialType(body)) return { refusal: "offers.credential.other", violations: [] };
+  const [described, verdict] = await Promise.all([
+    send("POST", accountPath(page, "preview"), options),
+    send("POST", "/v1/validate", options).catch((problem) => ({ verdict: "unchecked", detail: problem.body?.detail })),
+  ]);
+  if (!described.description)
+    return { refusal: "offers.credential.unreadable", detail: verdict.detail, violations: [] };
+  if (described.about.signed_as === "none" && !hasCredentialType(body))
+    return { refusal: "offers.credential.other", violations: [] };
   return { described, violations: (verdict.results ?? []).filter(isError), checked: verdict.verdict !== "unchecked" };
 }
 
@@ -47,32 +52,49 @@ async function examineFile(page, body) {
  */
 async function publishFile(page, body, query) {
   /** @type {(headers?: Record<string, string>) => Promise<any>} */
-  const post = (headers) => send("POST", `/v1/participants/${page.participant.participant}/entries`, { body, query, type: OCTET_STREAM, headers });
+  const post = (headers) =>
+    send("POST", `/v1/participants/${page.participant.participant}/entries`, {
+      body,
+      query,
+      type: OCTET_STREAM,
+      headers,
+    });
+
   try {
     return await post({ "If-None-Match": "*" });
   } catch (problem) {
     if (/** @type {any} */ (problem).status !== 412) throw problem;
   }
-  if (!await askToConfirm(t("offers.credential.replace"), t("offers.publish"))) return undefined;
-  return post().catch((problem) => { throw Object.assign(problem, { replacing: true }); });
+  if (!(await askToConfirm(t("offers.credential.replace"), t("offers.publish")))) return undefined;
+  return post().catch((problem) => {
+    throw Object.assign(problem, { replacing: true });
+  });
 }
 
 /** @type {(page: Page) => Promise<{ title: string }>} */
 export async function openCredential(page) {
   const title = t("offers.credential");
   if (page.halted) return drawPage(page, undefined, title);
-  const audience = await chooseAudience(page), outcome = h("div"), details = h("div", { class: "stack" });
+  const audience = await chooseAudience(page);
+  const outcome = h("div");
+  const details = h("div", { class: "stack" });
   const file = h("input", { type: "file" });
   let latestRequest = 0;
 
   /** @type {(key: string, detail?: string) => void} */
-  const refuse = (key, detail) => showOutcome(outcome, "bad", h("p", {}, t(key)), detail && h("p", { class: "small", lang: "en" }, detail));
+  const refuse = (key, detail) =>
+    showOutcome(outcome, "bad", h("p", {}, t(key)), detail && h("p", { class: "small", lang: "en" }, detail));
+
   /** @type {(body: ArrayBuffer) => Promise<void>} */
   const publish = async (body) => {
     try {
       const written = await publishFile(page, body, audience.query());
       if (!written) return;
-      setFlashMessage(t(written.changed ? "offers.published" : "offers.unchanged"), " ", h("a", { href: entryLink(page.participant.participant, written.key_hash) }, t("files.open")));
+      setFlashMessage(
+        t(written.changed ? "offers.published" : "offers.unchanged"),
+        " ",
+        h("a", { href: entryLink(page.participant.participant, written.key_hash) }, t("files.open")),
+      );
       page.go(HOME);
     } catch (/** @type {any} */ problem) {
       if (problem.code === "DENIED" && problem.replacing && !audience.group()) refuse("offers.credential.restricted");
@@ -80,25 +102,54 @@ export async function openCredential(page) {
       else throw problem;
     }
   };
+
   const preview = async () => {
-    const thisRequest = ++latestRequest, chosen = file.files?.[0];
+    const thisRequest = ++latestRequest;
+    const chosen = file.files?.[0];
     replace(details);
     replace(outcome, chosen && busy());
     if (!chosen) return;
     if (chosen.size > BYTES_MAX) throw Object.assign(new Error(), { status: 413 });
-    const body = await chosen.arrayBuffer(), { refusal, detail, described, violations, checked } = await examineFile(page, body);
+    const body = await chosen.arrayBuffer();
+    const { refusal, detail, described, violations, checked } = await examineFile(page, body);
     if (thisRequest !== latestRequest) return;
     if (refusal) return refuse(refusal, detail);
     const how = described.about.signed_as;
-    showOutcome(outcome, how === "none" || violations.length > 0 || !checked ? "warn" : "info",
-      h("p", {}, how === "none" ? t("signature.none") : t("signature.carried", { how })), !checked && h("p", {}, t("offers.unchecked")));
-    replace(details, lossNotice(described.ends_labels), violations.length > 0 && notice("warn", h("strong", {}, t("offers.problems", { count: violations.length })),
-      h("ul", {}, violations.map((it) => h("li", {}, [subjectOf(it), adviceOf(it)].filter(Boolean).join(": "))))),
-    h("section", { class: "preview stack", "aria-labelledby": "preview" }, h("h2", { id: "preview", class: "muted" }, t("offers.preview")),
-      previewOf(described, page.standing ?? page.participant, page.signal)),
-    h("p", {}, h("button", { class: "button main", type: "button", on: { click: guardAction(outcome, () => publish(body)) } }, t(violations.length > 0 ? "offers.anyway" : "offers.publish"))));
+    showOutcome(
+      outcome,
+      how === "none" || violations.length > 0 || !checked ? "warn" : "info",
+      h("p", {}, how === "none" ? t("signature.none") : t("signature.carried", { how })),
+      !checked && h("p", {}, t("offers.unchecked")),
+    );
+
+    replace(details,
+      lossNotice(described.ends_labels),
+      violations.length > 0 &&
+        notice("warn",
+          h("strong", {}, t("offers.problems", { count: violations.length })),
+          h("ul", {}, violations.map((it) => h("li", {}, [subjectOf(it), adviceOf(it)].filter(Boolean).join(": ")))),
+        ),
+      h("section", { class: "preview stack", "aria-labelledby": "preview" },
+        h("h2", { id: "preview", class: "muted" }, t("offers.preview")),
+        previewOf(described, page.standing ?? page.participant, page.signal),
+      ),
+      h("p", {},
+        h("button", { class: "button main", type: "button", on: { click: guardAction(outcome, () => publish(body)) } },
+          t(violations.length > 0 ? "offers.anyway" : "offers.publish"),
+        ),
+      ),
+    );
   };
+
   file.addEventListener("change", () => guardAction(outcome, preview)());
-  return drawPage(page, undefined, title, h("p", { class: "lead" }, t("offers.credential.lead")),
-    h("div", { class: "card stack" }, h("div", { class: "filters" }, h("label", {}, t("check.choose"), file)), audience.element), outcome, details);
+
+  return drawPage(page, undefined, title,
+    h("p", { class: "lead" }, t("offers.credential.lead")),
+    h("div", { class: "card stack" },
+      h("div", { class: "filters" }, h("label", {}, t("check.choose"), file)),
+      audience.element,
+    ),
+    outcome,
+    details,
+  );
 }

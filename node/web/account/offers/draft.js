@@ -43,8 +43,16 @@ function inputFor({ node, datatype }) {
  */
 function inferForm({ values }) {
   const onePerProperty = [...new Map(values.map((it) => [it.property, it])).values()];
-  return { built_in: true, fields: onePerProperty.map((it) =>
-    ({ property: it.property, level: "recommended", input: inputFor(it), datatype: it.datatype, tagged: Boolean(it.language) })) };
+  return {
+    built_in: true,
+    fields: onePerProperty.map((it) => ({
+      property: it.property,
+      level: "recommended",
+      input: inputFor(it),
+      datatype: it.datatype,
+      tagged: Boolean(it.language),
+    })),
+  };
 }
 
 /**
@@ -61,11 +69,13 @@ export async function takesPlaceName({ loadForm }, field) {
 /** @typedef {{ subjects: Subject[], at: Map<number | undefined, Json>, shown: Set<Subject>, loadForm: LoadForm }} Reader */
 
 const NIL = "http://www.w3.org/1999/02/22-rdf-syntax-ns#nil";
+
 /**
  * schema.org's terms are the same with "http" and with "https".
  * @type {(a: string, b: string) => boolean}
  */
-const isSameProperty = (a, b) => a.replace("https://schema.org/", "http://schema.org/") === b.replace("https://schema.org/", "http://schema.org/");
+const isSameProperty = (a, b) =>
+  a.replace("https://schema.org/", "http://schema.org/") === b.replace("https://schema.org/", "http://schema.org/");
 
 /**
  * The text or IRI at the end of a path, if the nodes on the way state nothing else.
@@ -76,7 +86,8 @@ function valueAtPath(reader, node, [property, ...rest], fixed = {}) {
   if (!property) return node.values.length === 0 ? node.id : undefined;
 
   /** @param {OutlineValue} value */
-  const isFixed = (value) => Object.entries(fixed).some(([name, text]) => isSameProperty(name, value.property) && text === value.text);
+  const isFixed = (value) =>
+    Object.entries(fixed).some(([name, text]) => isSameProperty(name, value.property) && text === value.text);
   const [only, ...more] = node.values.filter((it) => !isFixed(it));
   const hasAllFixed = node.values.length === Object.keys(fixed).length + 1;
   if (!only || more.length > 0 || !hasAllFixed || !isSameProperty(only.property, property)) return undefined;
@@ -88,8 +99,10 @@ function valueAtPath(reader, node, [property, ...rest], fixed = {}) {
  * The one value that a node wraps, if the field shows it without that node.
  * @type {(reader: Reader, field: Field, node: Subject) => string | undefined}
  */
-const unwrapped = (reader, field, node) => field.path ? valueAtPath(reader, node, field.path, field.fixed)
-  : field.choices?.find((it) => it.path && valueAtPath(reader, node, it.path) === it.value)?.value;
+const unwrapped = (reader, field, node) =>
+  field.path
+    ? valueAtPath(reader, node, field.path, field.fixed)
+    : field.choices?.find((it) => it.path && valueAtPath(reader, node, it.path) === it.value)?.value;
 
 /**
  * Chooses the input with which a stored value is edited. "kept" means that it cannot be edited and stays as it is;
@@ -97,34 +110,40 @@ const unwrapped = (reader, field, node) => field.path ? valueAtPath(reader, node
  * @type {(reader: Reader, field: Field, stored: OutlineValue) => Promise<Value>}
  */
 async function readValue(reader, field, stored) {
-  const language = stored.language ?? "", target = reader.subjects[stored.node ?? -1];
+  const language = stored.language ?? "";
+  const target = reader.subjects[stored.node ?? -1];
   /** @type {(input: Value["input"], text: string, group?: Group) => Value} */
   const makeValue = (input, text, group) => ({ input, text, language, group, before: { text, language, stored } });
   const json = reader.at.get(target ? stored.at : stored.text_at);
   if (!json || !reader.at.has(stored.at)) return makeValue("kept", stored.text ?? "");
-  if (field.instead && (target ? target.id === NIL : stored.text === field.instead)) return makeValue("word", field.instead);
+  if (field.instead && (target ? target.id === NIL : stored.text === field.instead))
+    return makeValue("word", field.instead);
   const inner = target && unwrapped(reader, field, target);
   if (inner !== undefined) return makeValue(field.input, inner);
   const isPlace = await takesPlaceName(reader, field);
   if (!target) {
-    if (stored.text === undefined || (stringOf(json) ?? json.raw) !== stored.text) return makeValue("kept", stored.text ?? "");
+    if (stored.text === undefined || (stringOf(json) ?? json.raw) !== stored.text)
+      return makeValue("kept", stored.text ?? "");
     if (isPlace) return makeValue("place", stored.text);
     return makeValue(field.input === "node" ? "text" : field.input, stored.text);
   }
   /* The value is a node: show it as a place, as a link, or as a nested group. */
   const iri = target.id && !target.id.startsWith("_:") ? target.id : undefined;
-  const isLink = iri && (target.values.length === 0 || (field.input === "choice" && !isWrapped(field)) || reader.shown.has(target));
+  const isLink =
+    iri && (target.values.length === 0 || (field.input === "choice" && !isWrapped(field)) || reader.shown.has(target));
   if (isPlace && isLink) return makeValue("place", placeName(field, iri));
   const [label, ...more] = target.values;
-  if (isPlace && !iri && more.length === 0 && label?.text && localName(label.property) === "prefLabel") return makeValue("place", label.text);
+  if (isPlace && !iri && more.length === 0 && label?.text && localName(label.property) === "prefLabel")
+    return makeValue("place", label.text);
   if (isLink) return makeValue(field.input === "choice" ? "choice" : "iri", iri);
-  if (reader.shown.has(target) || json.kind !== "object" && target.values.length === 0) return makeValue("kept", "");
+  if (reader.shown.has(target) || (json.kind !== "object" && target.values.length === 0)) return makeValue("kept", "");
   const form = field.input === "node" ? await reader.loadForm(field) : inferForm(target);
   return makeValue("node", "", await readGroup(reader, target, form));
 }
 
 /** @type {(form: Form, stored: OutlineValue) => Field | undefined} */
-const fieldOf = ({ fields }, { property }) => fields.find((it) => it.property === property) ?? fields.find((it) => isSameProperty(it.property, property));
+const fieldOf = ({ fields }, { property }) =>
+  fields.find((it) => it.property === property) ?? fields.find((it) => isSameProperty(it.property, property));
 
 /** @type {(reader: Reader, subject: Subject, form: Form) => Promise<Group>} */
 async function readGroup(reader, subject, form) {
@@ -132,10 +151,17 @@ async function readGroup(reader, subject, form) {
   reader.shown.add(subject);
   for (const field of form.fields) {
     const values = [];
-    for (const stored of subject.values) if (fieldOf(form, stored) === field) values.push(await readValue(reader, field, stored));
+    for (const stored of subject.values)
+      if (fieldOf(form, stored) === field) values.push(await readValue(reader, field, stored));
     slots.push({ field, values });
   }
-  return { id: subject.id?.startsWith("_:") ? "" : subject.id ?? "", class: subject.types[0], builtIn: form.built_in, slots, subject };
+  return {
+    id: subject.id?.startsWith("_:") ? "" : (subject.id ?? ""),
+    class: subject.types[0],
+    builtIn: form.built_in,
+    slots,
+    subject,
+  };
 }
 
 /**
@@ -161,14 +187,24 @@ export async function readDraft(entry, loadForm) {
  */
 export function emptyEntry(type, key = newId(), builtIn = false) {
   if (builtIn && type === SERVICE) {
-    const text = JSON.stringify({ "@context": servicePrefixes, "@id": key, "@type": ["gx:ServiceOffering", "dcat:Resource"] });
+    const text = JSON.stringify({
+      "@context": servicePrefixes,
+      "@id": key,
+      "@type": ["gx:ServiceOffering", "dcat:Resource"],
+    });
     return { key, text, outline: [{ at: 0, id: key, types: [SERVICE, RESOURCE], values: [] }] };
   }
   const isDcat = type.startsWith(prefixes.dcat);
   /* DCAT classes get every prefix but schema.org's; other classes get only that and xsd. */
-  const context = Object.entries(prefixes).filter(([name]) => isDcat ? name !== "schema" : name === "schema" || name === "xsd");
+  const context = Object.entries(prefixes).filter(([name]) =>
+    isDcat ? name !== "schema" : name === "schema" || name === "xsd",
+  );
   const [prefix, namespace] = context.find(([, iri]) => type.startsWith(iri)) ?? [];
-  const text = JSON.stringify({ "@context": Object.fromEntries(context), "@id": key, "@type": namespace ? `${prefix}:${type.slice(namespace.length)}` : type });
+  const text = JSON.stringify({
+    "@context": Object.fromEntries(context),
+    "@id": key,
+    "@type": namespace ? `${prefix}:${type.slice(namespace.length)}` : type,
+  });
   return { key, text, outline: [{ at: 0, id: key, types: [type], values: [] }] };
 }
 
@@ -177,21 +213,38 @@ export function emptyEntry(type, key = newId(), builtIn = false) {
  * @type {(draft: Draft) => void}
  */
 export function makeCopy({ entry, root, subjects, renamed }) {
-  const id = newId(), old = root.id || entry.key;
+  const id = newId();
+  const old = root.id || entry.key;
   if (!root.id) renamed.set(old, id);
   for (const { id: subjectId, types, values } of subjects) {
-    const isPart = values.length > 0 && (subjectId?.startsWith(`${old}#`) || subjectId?.startsWith(`${old}/`) || types.includes(`${prefixes.dcat}Distribution`));
+    const isPart =
+      values.length > 0 &&
+      (subjectId?.startsWith(`${old}#`) ||
+        subjectId?.startsWith(`${old}/`) ||
+        types.includes(`${prefixes.dcat}Distribution`));
     if (!subjectId || subjectId.startsWith("_:") || renamed.has(subjectId)) continue;
     if (subjectId === old) renamed.set(subjectId, id);
     else if (subjectId === entry.key || isPart) renamed.set(subjectId, `${id}#${renamed.size + 1}`);
   }
-  for (const slot of root.slots) if (localName(slot.field.property) === "identifier") for (const value of slot.values) value.removed = true;
+  for (const slot of root.slots)
+    if (localName(slot.field.property) === "identifier") for (const value of slot.values) value.removed = true;
 }
 
 /** @type {(draft: Draft, field: Field, language: string) => Promise<Value>} */
 export async function newValue({ loadForm }, field, language) {
   const value = { input: field.input, text: "", language: field.tagged ? language : "" };
   if (field.input !== "node") return value;
-  const form = await loadForm(field), slots = form.fields.map((it) => ({ field: it, values: [] }));
-  return { ...value, group: { id: "", class: field.class, builtIn: form.built_in, slots, fallbackId: field.needs_id ? newId() : undefined } };
+  const form = await loadForm(field);
+  const slots = form.fields.map((it) => ({ field: it, values: [] }));
+
+  return {
+    ...value,
+    group: {
+      id: "",
+      class: field.class,
+      builtIn: form.built_in,
+      slots,
+      fallbackId: field.needs_id ? newId() : undefined,
+    },
+  };
 }

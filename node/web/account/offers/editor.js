@@ -12,13 +12,26 @@ import { emptyEntry, makeCopy, newValue, readDraft } from "./draft.js";
 import { findingsOf } from "./findings.js";
 import { FormView } from "./form_view.js";
 import { lossNotice } from "./labels.js";
-import { accountPath, askToConfirm, loadTakedown, decisionNotice, errorText, drawPage, guardAction, HOME, showOutcome, setFlashMessage } from "./parts.js";
+import {
+  accountPath,
+  askToConfirm,
+  loadTakedown,
+  decisionNotice,
+  errorText,
+  drawPage,
+  guardAction,
+  HOME,
+  showOutcome,
+  setFlashMessage,
+} from "./parts.js";
 import { documentOf } from "./patch.js";
 import { arrangeForm, SERVICE } from "./service.js";
 import { isFilled, localName } from "./values.js";
 /** @import { Audience, Draft, Entry, Finding, LabelLosses, LoadForm, Page } from "./types.js" */
 
-const DEBOUNCE_MS = 400, JSON_LD = "application/ld+json";
+const DEBOUNCE_MS = 400;
+
+const JSON_LD = "application/ld+json";
 
 /**
  * Returns a function that fetches the form for a class or shape, and caches it.
@@ -27,7 +40,12 @@ const DEBOUNCE_MS = 400, JSON_LD = "application/ld+json";
 function formLoader({ signal }, kind) {
   const forms = new Map();
   return async ({ class: type = "", shape }) => {
-    const query = [["kind", kind], ["class", type], ["language", current()], ...shape === undefined ? [] : [["shape", String(shape)]]];
+    const query = [
+      ["kind", kind],
+      ["class", type],
+      ["language", current()],
+      ...(shape === undefined ? [] : [["shape", String(shape)]]),
+    ];
     const key = `${shape} ${type}`;
     if (!forms.has(key)) {
       const form = await send("GET", "/v1/account/form", { query, signal });
@@ -42,13 +60,23 @@ function formLoader({ signal }, kind) {
  * @type {(signal: AbortSignal, isDirty: () => boolean) => void}
  */
 function confirmBeforeLeaving(signal, isDirty) {
-  addEventListener("beforeunload", (event) => { if (isDirty()) event.preventDefault(); }, { signal });
-  addEventListener("click", (/** @type {any} */ event) => {
-    const link = event.target.closest?.("a[href]:not([href^='#'], [target])");
-    if (!link || event.ctrlKey || event.metaKey || !isDirty() || confirm(t("offers.leave"))) return;
-    event.preventDefault();
-    event.stopPropagation();
-  }, { signal, capture: true });
+  addEventListener(
+    "beforeunload",
+    (event) => {
+      if (isDirty()) event.preventDefault();
+    },
+    { signal },
+  );
+  addEventListener(
+    "click",
+    (/** @type {any} */ event) => {
+      const link = event.target.closest?.("a[href]:not([href^='#'], [target])");
+      if (!link || event.ctrlKey || event.metaKey || !isDirty() || confirm(t("offers.leave"))) return;
+      event.preventDefault();
+      event.stopPropagation();
+    },
+    { signal, capture: true },
+  );
 }
 
 class Editor {
@@ -96,25 +124,41 @@ class Editor {
    */
   async showPreview(body) {
     const { checkNumber, page } = this;
-    const described = await send("POST", accountPath(page, "preview"), { body, type: JSON_LD, signal: page.signal }).catch(() => undefined);
-    if (checkNumber === this.checkNumber && described?.description) replace(this.preview, previewOf(described, page.standing ?? page.participant, page.signal));
+    const described = await send("POST", accountPath(page, "preview"), {
+      body,
+      type: JSON_LD,
+      signal: page.signal,
+    }).catch(() => undefined);
+    if (checkNumber === this.checkNumber && described?.description)
+      replace(this.preview, previewOf(described, page.standing ?? page.participant, page.signal));
     const warning = lossNotice(described?.ends_labels);
-    if (checkNumber === this.checkNumber && (warning?.textContent ?? "") !== this.losses.textContent) replace(this.losses, warning);
+    if (checkNumber === this.checkNumber && (warning?.textContent ?? "") !== this.losses.textContent)
+      replace(this.losses, warning);
     return described?.ends_labels;
   }
 
   /* Returns the findings; the page shows only those of the latest check. */
   async check() {
     clearTimeout(this.timer);
-    const checkNumber = ++this.checkNumber, body = documentOf(this.draft), { signal } = this.page;
+    const checkNumber = ++this.checkNumber;
+    const body = documentOf(this.draft);
+    const { signal } = this.page;
     this.latestLosses = this.showPreview(body);
-    const verdict = await send("POST", "/v1/validate", { body, type: JSON_LD, signal }).catch(() => ({ verdict: "unchecked" }));
+    const verdict = await send("POST", "/v1/validate", { body, type: JSON_LD, signal }).catch(() => ({
+      verdict: "unchecked",
+    }));
     const findings = findingsOf(this.draft, verdict.results ?? []);
     if (verdict.verdict === "unchecked") findings.push({ text: t("offers.unchecked") });
     if (checkNumber !== this.checkNumber) return findings;
     const count = findings.filter((it) => !it.warning).length;
-    this.view.showErrors(findings.filter((it) => !it.warning), this.showAll);
-    const advice = recommendations(findings.filter((it) => it.warning).map((it) => this.view.renderFinding(it)), this.advice.querySelector("details")?.open);
+    this.view.showErrors(
+      findings.filter((it) => !it.warning),
+      this.showAll,
+    );
+    const advice = recommendations(
+      findings.filter((it) => it.warning).map((it) => this.view.renderFinding(it)),
+      this.advice.querySelector("details")?.open,
+    );
     if (advice?.textContent !== this.advice.textContent) replace(this.advice, advice);
     this.state.textContent = count > 0 ? t("offers.problems", { count }) : t("offers.fine");
     if (count === 0 && this.summary.querySelector("ul")) replace(this.summary);
@@ -124,33 +168,63 @@ class Editor {
   /** @param {boolean} [anyway] publish although the rules are not met */
   async submit(anyway) {
     const body = documentOf(this.draft);
-    if (this.keyHash && body === this.draft.entry.text && this.audience.group() === this.initialGroup) return this.leave(t("offers.unchanged"));
+    if (this.keyHash && body === this.draft.entry.text && this.audience.group() === this.initialGroup)
+      return this.leave(t("offers.unchanged"));
     this.showAll = true;
-    const errors = (await this.check()).filter((it) => !it.warning), blocked = errors.some((it) => it.blocks);
+    const errors = (await this.check()).filter((it) => !it.warning);
+    const blocked = errors.some((it) => it.blocks);
     if (errors.length === 0 || (anyway && !blocked)) return this.write(body);
-    const force = h("button", { class: "button", type: "button", on: { click: (/** @type {Event} */ event) => this.publish(event, true) } }, t("offers.anyway"));
-    return showOutcome(this.summary, "bad", h("strong", {}, t("offers.summary")), h("ul", {}, errors.map((it) => this.view.renderFinding(it))), !blocked && h("p", {}, force));
+    const force = h(
+      "button",
+      { class: "button", type: "button", on: { click: (/** @type {Event} */ event) => this.publish(event, true) } },
+      t("offers.anyway"),
+    );
+
+    return showOutcome(
+      this.summary,
+      "bad",
+      h("strong", {}, t("offers.summary")),
+      h("ul", {}, errors.map((it) => this.view.renderFinding(it))),
+      !blocked && h("p", {}, force),
+    );
   }
 
   /** @param {string} body */
   async write(body) {
-    const { entry } = this.draft, id = this.page.participant.participant, { keyHash } = this;
+    const { entry } = this.draft;
+    const id = this.page.participant.participant;
+    const { keyHash } = this;
     const warning = lossNotice(await this.latestLosses);
-    if (warning && !await askToConfirm(t("own_label.publish_ask"), t("offers.anyway"), warning)) return;
+    if (warning && !(await askToConfirm(t("own_label.publish_ask"), t("offers.anyway"), warning))) return;
     const becomesPublic = keyHash && entry.group && !this.audience.group();
     const query = becomesPublic ? [["public", "true"]] : this.audience.query();
+
     try {
       let written;
       if (keyHash) {
-        written = await send("PUT", entryPath(id, keyHash), { body, query, type: entry.media_type, headers: { "If-Match": `"${entry.etag}"` } });
+        written = await send("PUT", entryPath(id, keyHash), {
+          body,
+          query,
+          type: entry.media_type,
+          headers: { "If-Match": `"${entry.etag}"` },
+        });
       } else {
-        written = await send("POST", `/v1/participants/${id}/entries`, { body, query, type: JSON_LD, headers: entry.restores ? { "If-Match": `"${entry.restores}"` } : { "If-None-Match": "*" } });
+        written = await send("POST", `/v1/participants/${id}/entries`, {
+          body,
+          query,
+          type: JSON_LD,
+          headers: entry.restores ? { "If-Match": `"${entry.restores}"` } : { "If-None-Match": "*" },
+        });
       }
       this.leave(t("offers.published"), " ", h("a", { href: entryLink(id, written.key_hash) }, t("files.open")));
     } catch (problem) {
       if (!keyHash || /** @type {any} */ (problem).status !== 412) throw problem;
-      showOutcome(this.summary, "bad", h("p", {}, errorText(problem)),
-        h("p", {}, h("a", { href: `${HOME}/edit/${id}/${keyHash}`, target: "_blank" }, t("offers.reopen"))));
+      showOutcome(
+        this.summary,
+        "bad",
+        h("p", {}, errorText(problem)),
+        h("p", {}, h("a", { href: `${HOME}/edit/${id}/${keyHash}`, target: "_blank" }, t("offers.reopen"))),
+      );
     }
   }
 
@@ -163,16 +237,40 @@ class Editor {
 
   /** @param {string} title */
   async open(title) {
-    const { page } = this, fields = await this.view.renderGroup(this.draft.root, []);
-    const form = h("form", { class: "stack loose", novalidate: true, on: { input: () => this.scheduleCheck(), submit: this.publish } },
-      this.summary, fields, this.advice, this.draft.entry.etag && h("p", { class: "small muted" }, t("offers.kept")), this.audience.element, this.losses,
-      h("div", { class: "row" }, h("button", { class: "button main", type: "submit" }, t("offers.publish")), h("a", { class: "button", href: HOME }, t("account.cancel")), this.state));
-    confirmBeforeLeaving(page.signal, () => !this.saved && (documentOf(this.draft) !== this.initial || this.audience.group() !== this.initialGroup));
+    const { page } = this;
+    const fields = await this.view.renderGroup(this.draft.root, []);
+    const form = h(
+      "form",
+      { class: "stack loose", novalidate: true, on: { input: () => this.scheduleCheck(), submit: this.publish } },
+      this.summary,
+      fields,
+      this.advice,
+      this.draft.entry.etag && h("p", { class: "small muted" }, t("offers.kept")),
+      this.audience.element,
+      this.losses,
+      h("div", { class: "row" },
+        h("button", { class: "button main", type: "submit" }, t("offers.publish")),
+        h("a", { class: "button", href: HOME }, t("account.cancel")),
+        this.state,
+      ),
+    );
+    confirmBeforeLeaving(
+      page.signal,
+      () => !this.saved && (documentOf(this.draft) !== this.initial || this.audience.group() !== this.initialGroup),
+    );
     page.signal.addEventListener("abort", () => clearTimeout(this.timer));
     this.view.showLicences();
     this.check();
-    return drawPage(page, undefined, title, h("div", { class: "editor" }, form,
-      h("section", { class: "preview stack", "aria-labelledby": "preview" }, h("h2", { id: "preview", class: "muted" }, t("offers.preview")), this.preview)));
+
+    return drawPage(page, undefined, title,
+      h("div", { class: "editor" },
+        form,
+        h("section", { class: "preview stack", "aria-labelledby": "preview" },
+          h("h2", { id: "preview", class: "muted" }, t("offers.preview")),
+          this.preview,
+        ),
+      ),
+    );
   }
 }
 
@@ -184,11 +282,17 @@ export async function openEntry(page, keyHash, copy) {
   let locked = entry.locked;
   if (entry.outline?.length === 0 || (copy && entry.has_parts)) locked = "unreadable";
   else if (copy && locked === "source") locked = undefined; /* a harvested entry may be copied */
-  const decision = entry.locked === "unreadable" && await loadTakedown(page, keyHash);
-  if (decision || page.halted) return drawPage(page, undefined, title, decision ? decisionNotice(page, decision) : undefined);
+  const decision = entry.locked === "unreadable" && (await loadTakedown(page, keyHash));
+  if (decision || page.halted)
+    return drawPage(page, undefined, title, decision ? decisionNotice(page, decision) : undefined);
+
   if (locked) {
-    return drawPage(page, undefined, title, notice("info", h("p", {}, t(`offers.locked.${locked}`, { name: entry.source })),
-      h("p", {}, h("a", { href: entryLink(page.participant.participant, keyHash) }, t("files.open")))));
+    return drawPage(page, undefined, title,
+      notice("info",
+        h("p", {}, t(`offers.locked.${locked}`, { name: entry.source })),
+        h("p", {}, h("a", { href: entryLink(page.participant.participant, keyHash) }, t("files.open"))),
+      ),
+    );
   }
   const draft = await readDraft(entry, formLoader(page, entry.kind ?? ""));
   if (copy) makeCopy(draft);
@@ -197,10 +301,17 @@ export async function openEntry(page, keyHash, copy) {
 
 /** @type {(draft: Draft, name: string) => Promise<void>} */
 async function prefillPublisher(draft, name) {
-  const slot = draft.root.slots.find(({ field }) => field.input === "node" && /^(publisher|provider)$/.test(localName(field.property)));
+  const slot = draft.root.slots.find(
+    ({ field }) => field.input === "node" && /^(publisher|provider)$/.test(localName(field.property)),
+  );
   if (!slot) return;
-  const value = await newValue(draft, slot.field, ""), nameSlot = value.group?.slots.find(({ field }) => localName(field.property) === "name");
-  nameSlot?.values.push({ input: nameSlot.field.input, text: name, language: nameSlot.field.tagged && draft.root.class !== SERVICE ? current() : "" });
+  const value = await newValue(draft, slot.field, "");
+  const nameSlot = value.group?.slots.find(({ field }) => localName(field.property) === "name");
+  nameSlot?.values.push({
+    input: nameSlot.field.input,
+    text: name,
+    language: nameSlot.field.tagged && draft.root.class !== SERVICE ? current() : "",
+  });
   if (isFilled(value)) slot.values.push(value);
 }
 
@@ -218,16 +329,26 @@ function nameOf(form) {
  */
 export async function openNew(page, kind, query) {
   if (page.halted) return drawPage(page, "/new", t("offers.new"));
-  const type = query.get("class"), restore = query.get("restore"), heading = t(restore ? "offers.restore" : "offers.new");
+  const type = query.get("class");
+  const restore = query.get("restore");
+  const heading = t(restore ? "offers.restore" : "offers.new");
   /** @type {Entry | undefined} */
-  const old = restore ? await send("GET", accountPath(page, `entries/${encodeURIComponent(restore)}`), { signal: page.signal }) : undefined;
-  if (restore && !await loadTakedown(page, encodeURIComponent(restore))) return openEntry(page, restore, false); /* someone has restored it */
-  if (old?.source) return drawPage(page, undefined, heading, notice("info", h("p", {}, t("offers.locked.source", { name: old.source }))));
+  const old = restore
+    ? await send("GET", accountPath(page, `entries/${encodeURIComponent(restore)}`), { signal: page.signal })
+    : undefined;
+  if (restore && !(await loadTakedown(page, encodeURIComponent(restore))))
+    return openEntry(page, restore, false); /* someone has restored it */
+
+  if (old?.source)
+    return drawPage(page, undefined, heading,
+      notice("info", h("p", {}, t("offers.locked.source", { name: old.source }))),
+    );
   /** @type {{ forms: Kind[] }} */
   const { forms } = await send("GET", "/v1/account/forms", { signal: page.signal });
   const slug = (/** @type {Kind} */ it) => it.kind.replace(" ", "-");
   forms.sort((a, b) => Number(b.built_in) - Number(a.built_in));
   const form = forms.find((it) => slug(it) === kind && (!type || it.class === type));
+
   if (!form) {
     const queryString = (/** @type {Kind} */ it) => {
       const parameters = new URLSearchParams();
@@ -236,11 +357,19 @@ export async function openNew(page, kind, query) {
       const text = String(parameters);
       return text ? `?${text}` : "";
     };
-    const link = (/** @type {Kind} */ it) => h("li", {}, h("a", { class: "card", href: `${HOME}/new/${slug(it)}${queryString(it)}` }, nameOf(it)));
+
+    const link = (/** @type {Kind} */ it) =>
+      h("li", {}, h("a", { class: "card", href: `${HOME}/new/${slug(it)}${queryString(it)}` }, nameOf(it)));
     const credential = h("li", {}, h("a", { class: "card", href: `${HOME}/credential` }, t("offers.credential")));
-    return drawPage(page, restore ? undefined : "/new", heading, h("h2", {}, t("offers.choose")), h("ul", { class: "kinds" }, forms.map(link), credential));
+    return drawPage(page, restore ? undefined : "/new", heading,
+      h("h2", {}, t("offers.choose")),
+      h("ul", { class: "kinds" }, forms.map(link), credential),
+    );
   }
-  const draft = await readDraft({ ...emptyEntry(form.class, old?.key, form.built_in), restores: old?.etag }, formLoader(page, form.kind));
+  const draft = await readDraft(
+    { ...emptyEntry(form.class, old?.key, form.built_in), restores: old?.etag },
+    formLoader(page, form.kind),
+  );
   await prefillPublisher(draft, page.participant.name);
   return new Editor(page, draft, await chooseAudience(page)).open(`${heading}: ${nameOf(form)}`);
 }

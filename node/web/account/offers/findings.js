@@ -6,7 +6,8 @@ import { isDescribed, isFilled, isIri, isUnchanged, itemsOf, localName, toTerm }
 /** @import { ViolationReport } from "../../types.js" */
 
 /* Values that a provider chooses or names, and does not describe. */
-const CHOSEN_CLASSES = /^(Concept|ConceptScheme|Document|Frequency|LegalResource|LicenseDocument|LinguisticSystem|Location|MediaType|MediaTypeOrExtent|RightsStatement|Standard)$/;
+const CHOSEN_CLASSES =
+  /^(Concept|ConceptScheme|Document|Frequency|LegalResource|LicenseDocument|LinguisticSystem|Location|MediaType|MediaTypeOrExtent|RightsStatement|Standard)$/;
 
 /** @type {(violation: Violation) => boolean} */
 const hasField = ({ focus_class: type, path }) => isIri(path ?? "") && !CHOSEN_CLASSES.test(localName(type ?? ""));
@@ -17,21 +18,34 @@ const hasField = ({ focus_class: type, path }) => isIri(path ?? "") && !CHOSEN_C
  */
 export function reportOf(report, nameOf) {
   const violations = report.violations.filter((it) => isError(it.violation) || hasField(it.violation));
-  return violations.length > 0 && reportView({ ...report, violations, others: violations.length < report.violations.length ? 0 : report.others }, nameOf);
+  return (
+    violations.length > 0 &&
+    reportView(
+      { ...report, violations, others: violations.length < report.violations.length ? 0 : report.others },
+      nameOf,
+    )
+  );
 }
 
 /**
  * All slots of the groups that the document has.
  * @type {(group: Group) => { group: Group, slot: Slot }[]}
  */
-const slotsOf = (group) => group.slots.flatMap((slot) =>
-  [{ group, slot }, ...slot.values.flatMap((it) => it.group && isFilled(it) && isDescribed(it.group) ? slotsOf(it.group) : [])]);
+const slotsOf = (group) =>
+  group.slots.flatMap((slot) => [
+    { group, slot },
+    ...slot.values.flatMap((it) => (it.group && isFilled(it) && isDescribed(it.group) ? slotsOf(it.group) : [])),
+  ]);
 
 /**
  * Whether a price plan needs a currency, which "on request" and "0" do not.
  * @type {(group: Group) => boolean}
  */
-const hasAmount = ({ slots }) => slots.some(({ field, values }) => field.datatype?.endsWith("#decimal") && values.some((it) => isFilled(it) && /[1-9]/.test(it.text)));
+const hasAmount = ({ slots }) =>
+  slots.some(
+    ({ field, values }) =>
+      field.datatype?.endsWith("#decimal") && values.some((it) => isFilled(it) && /[1-9]/.test(it.text)),
+  );
 
 /**
  * Finds an invalid value or a missing required one. A finding with `blocks` cannot be overridden by "publish
@@ -60,8 +74,10 @@ function checkSlot(draft, group, slot) {
  * @type {(draft: Draft, violation: Violation, group: Group, slot: Slot) => boolean}
  */
 function concernsSlot(draft, { code, focus, focus_class: type, path, value }, group, slot) {
-  const filled = slot.values.flatMap((it) => itemsOf(slot.field, it)).filter(isFilled), id = draft.renamed.get(group.id) ?? (group.id || group.fallbackId);
-  const hasValue = (/** @type {string} */ text) => filled.some((it) => !it.group && toTerm(slot.field, it).text === text);
+  const filled = slot.values.flatMap((it) => itemsOf(slot.field, it)).filter(isFilled);
+  const id = draft.renamed.get(group.id) ?? (group.id || group.fallbackId);
+  const hasValue = (/** @type {string} */ text) =>
+    filled.some((it) => !it.group && toTerm(slot.field, it).text === text);
   const isSameProperty = path === slot.field.property;
   if (focus && !focus.startsWith("_:")) {
     if (focus === id) return isSameProperty;
@@ -80,18 +96,31 @@ function concernsSlot(draft, { code, focus, focus_class: type, path, value }, gr
  */
 export function findingsOf(draft, violations) {
   const slots = slotsOf(draft.root);
-  const pageFindings = slots.flatMap(({ group, slot }) => checkSlot(draft, group, slot) ?? []), flagged = new Set(pageFindings.map((it) => it.slot));
+  const pageFindings = slots.flatMap(({ group, slot }) => checkSlot(draft, group, slot) ?? []);
+  const flagged = new Set(pageFindings.map((it) => it.slot));
   const findings = [...pageFindings];
+
   for (const violation of violations) {
-    const subject = subjectOf(violation), advice = adviceOf(violation), warning = !isError(violation);
-    const concernedSlots = slots.filter(({ group, slot }) => concernsSlot(draft, violation, group, slot)).map((it) => it.slot);
+    const subject = subjectOf(violation);
+    const advice = adviceOf(violation);
+    const warning = !isError(violation);
+    const concernedSlots = slots
+      .filter(({ group, slot }) => concernsSlot(draft, violation, group, slot))
+      .map((it) => it.slot);
+
     for (const slot of concernedSlots.length > 0 ? concernedSlots : [undefined]) {
-      const isSlotProperty = slot?.field.property === violation.path, text = isSlotProperty || !subject ? advice : `${subject}: ${advice}`;
-      if ((warning && !isSlotProperty) || flagged.has(slot) || findings.some((it) => it.slot === slot && it.text === text)) continue;
+      const isSlotProperty = slot?.field.property === violation.path;
+      const text = isSlotProperty || !subject ? advice : `${subject}: ${advice}`;
+      if (
+        (warning && !isSlotProperty) ||
+        flagged.has(slot) ||
+        findings.some((it) => it.slot === slot && it.text === text)
+      )
+        continue;
       findings.push({ slot, text, warning });
     }
   }
   const order = new Map(slots.map((it, i) => [it.slot, i]));
-  const rank = (/** @type {Finding} */ it) => it.slot ? order.get(it.slot) ?? 0 : slots.length;
+  const rank = (/** @type {Finding} */ it) => (it.slot ? (order.get(it.slot) ?? 0) : slots.length);
   return findings.sort((a, b) => rank(a) - rank(b));
 }

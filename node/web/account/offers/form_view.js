@@ -11,17 +11,24 @@ import { isFilled, localName } from "./values.js";
 /** @import { Draft, Field, Finding, Group, Slot, Value } from "./types.js" */
 
 const OPEN_DEPTH = 2; /* required groups below this depth wait for "Add", as shapes may be recursive */
+
 /** @type {(element: Element) => void} */
-const focusIn = (element) => /** @type {HTMLElement | null} */ (element.querySelector("input, select, textarea, button"))?.focus();
+const focusIn = (element) =>
+  /** @type {HTMLElement | null} */ (element.querySelector("input, select, textarea, button"))?.focus();
+
 /** @type {(slot: Slot) => boolean} */
 const isLicence = ({ field }) => localName(field.property) === "license";
+
 /** @type {(field: Field) => string} */
 const nameOf = (field) => field.label ?? labelOf(field);
+
 /** @type {(value: Value) => string} */
 const idOf = (value) => value.group?.id ?? value.text;
+
 /** @type {(element: Element) => void} */
 function unfold(element) {
-  for (let fold = element.closest("details"); fold; fold = fold.parentElement?.closest("details") ?? null) fold.open = true;
+  for (let fold = element.closest("details"); fold; fold = fold.parentElement?.closest("details") ?? null)
+    fold.open = true;
 }
 
 export class FormView {
@@ -44,26 +51,69 @@ export class FormView {
    * @type {(group: Group, path: string[]) => Promise<HTMLElement>}
    */
   async renderGroup(group, path) {
-    const isHeadline = (/** @type {Slot} */ { field }) => path.length === 0 && /^(name|title|description)$/.test(localName(field.property));
+    const isHeadline = (/** @type {Slot} */ { field }) =>
+      path.length === 0 && /^(name|title|description)$/.test(localName(field.property));
+
     const rank = (/** @type {Slot} */ it) => {
       if (it.field.level === "required" || isHeadline(it)) return "required";
       if (it.field.level === "recommended" || isLicence(it) || it.values.some(isFilled)) return "recommended";
       return "optional";
     };
-    const [required, recommended, optional] = await Promise.all(["required", "recommended", "optional"].map((level) =>
-      Promise.all(group.slots.filter((it) => !it.field.section && rank(it) === level).map((it) => this.renderSlot(it, path)))));
-    const sections = await Promise.all(SECTIONS.map((key) => this.renderSection(key, group.slots.filter((it) => it.field.section === key), path)));
-    const idField = !group.subject && !group.builtIn && h("label", { class: "slot" }, h("span", { class: "name" }, t("absence.key")),
-      h("input", { class: "control", type: "text", inputmode: "url", on: { input: (/** @type {any} */ event) => { group.id = event.target.value.trim(); } } }));
-    return h("div", { class: "group" }, idField, required, recommended, sections,
-      optional.length > 0 && h("details", {}, h("summary", {}, t("offers.more")), h("div", { class: "group" }, optional)));
+
+    const [required, recommended, optional] = await Promise.all(
+      ["required", "recommended", "optional"].map((level) =>
+        Promise.all(
+          group.slots.filter((it) => !it.field.section && rank(it) === level).map((it) => this.renderSlot(it, path)),
+        ),
+      ),
+    );
+    const sections = await Promise.all(
+      SECTIONS.map((key) =>
+        this.renderSection(
+          key,
+          group.slots.filter((it) => it.field.section === key),
+          path,
+        ),
+      ),
+    );
+
+    const idField =
+      !group.subject &&
+      !group.builtIn &&
+      h("label", { class: "slot" },
+        h("span", { class: "name" }, t("absence.key")),
+        h("input", {
+          class: "control",
+          type: "text",
+          inputmode: "url",
+          on: {
+            input: (/** @type {any} */ event) => {
+              group.id = event.target.value.trim();
+            },
+          },
+        }),
+      );
+
+    return h("div", { class: "group" },
+      idField,
+      required,
+      recommended,
+      sections,
+      optional.length > 0 &&
+        h("details", {}, h("summary", {}, t("offers.more")), h("div", { class: "group" }, optional)),
+    );
   }
 
   /** @type {(key: string, slots: Slot[], path: string[]) => Promise<HTMLElement | false>} */
   async renderSection(key, slots, path) {
     const open = slots.some((slot) => slot.values.some((it) => it.before));
-    return slots.length > 0 && h("details", { class: "section", open }, h("summary", {}, t(key)),
-      h("div", { class: "group" }, await Promise.all(slots.map((it) => this.renderSlot(it, path)))));
+    return (
+      slots.length > 0 &&
+      h("details", { class: "section", open },
+        h("summary", {}, t(key)),
+        h("div", { class: "group" }, await Promise.all(slots.map((it) => this.renderSlot(it, path)))),
+      )
+    );
   }
 
   /**
@@ -71,29 +121,48 @@ export class FormView {
    * @type {(slot: Slot, word: string, onToggle: () => void) => HTMLElement}
    */
   renderWordCheckbox(slot, word, onToggle) {
-    const stored = slot.values.find((it) => it.input === "word"), value = stored ?? { input: "word", text: word, language: "", removed: true };
+    const stored = slot.values.find((it) => it.input === "word");
+    const value = stored ?? { input: "word", text: word, language: "", removed: true };
     /** @type {Value[]} */
     let suspended = [];
     if (!stored) slot.values.push(value);
-    const box = h("input", { type: "checkbox", checked: !value.removed, on: { input: () => {
-      if (box.checked) suspended = slot.values.filter((it) => it !== value && !it.removed);
-      for (const it of suspended) it.removed = box.checked;
-      value.removed = !box.checked;
-      onToggle();
-    } } });
-    return h("label", { class: "tick" }, box, capitalised(t(word === "none" ? "jurisdiction.none" : "price.on-request")));
+
+    const box = h("input", {
+      type: "checkbox",
+      checked: !value.removed,
+      on: {
+        input: () => {
+          if (box.checked) suspended = slot.values.filter((it) => it !== value && !it.removed);
+          for (const it of suspended) it.removed = box.checked;
+          value.removed = !box.checked;
+          onToggle();
+        },
+      },
+    });
+    return h("label", { class: "tick" },
+      box,
+      capitalised(t(word === "none" ? "jurisdiction.none" : "price.on-request")),
+    );
   }
 
   /** @type {(slot: Slot, value: Value, path: string[], onRemove: () => void) => Promise<HTMLElement>} */
   async renderValue(slot, value, path, onRemove) {
-    const label = nameOf(slot.field), remove = t("offers.remove", { name: label });
+    const label = nameOf(slot.field);
+    const remove = t("offers.remove", { name: label });
+
     const click = () => {
       value.removed = true;
       row.remove();
       onRemove();
     };
-    const button = value.input !== "kept" && h("button", { class: "button quiet remove", type: "button", "aria-label": remove, title: remove, on: { click } }, icon("cross"));
-    const row = value.group ? h("div", { class: "value nested" }, await this.renderGroup(value.group, [...path, label]), button)
+
+    const button =
+      value.input !== "kept" &&
+      h("button", { class: "button quiet remove", type: "button", "aria-label": remove, title: remove, on: { click } },
+        icon("cross"),
+      );
+    const row = value.group
+      ? h("div", { class: "value nested" }, await this.renderGroup(value.group, [...path, label]), button)
       : h("div", { class: "value" }, controlsFor(slot.field, value, label), button);
     return row;
   }
@@ -104,49 +173,86 @@ export class FormView {
    * @type {(slot: Slot, path: string[]) => Promise<HTMLElement>}
    */
   async renderSlot(slot, path) {
-    const { field } = slot, label = nameOf(field), id = `slot-${++this.serial}`, required = field.level === "required";
-    const rows = h("div", { class: "values" }), messages = h("div", { class: "messages", id: `${id}-messages` });
-    const takesPlace = await takesPlaceName(this.draft, field), simple = takesPlace || field.input !== "node";
-    const hasFiles = path.length === 0 && this.draft.root.slots.some((it) => localName(it.field.property) === "distribution");
-    const hint = field.description || (takesPlace ? t("offers.hint.place") : hasFiles && isLicence(slot) && t("offers.hint.license"));
+    const { field } = slot;
+    const label = nameOf(field);
+    const id = `slot-${++this.serial}`;
+    const required = field.level === "required";
+    const rows = h("div", { class: "values" });
+    const messages = h("div", { class: "messages", id: `${id}-messages` });
+    const takesPlace = await takesPlaceName(this.draft, field);
+    const simple = takesPlace || field.input !== "node";
+    const hasFiles =
+      path.length === 0 && this.draft.root.slots.some((it) => localName(it.field.property) === "distribution");
+    const hint =
+      field.description ||
+      (takesPlace ? t("offers.hint.place") : hasFiles && isLicence(slot) && t("offers.hint.license"));
+
     const refresh = () => {
       const isWordTicked = slot.values.some((it) => it.input === "word" && !it.removed);
       rows.hidden = isWordTicked && !slot.values.some((it) => it.input !== "word" && isFilled(it));
-      for (const it of [addButton, addAreaButton]) if (it) it.hidden = isWordTicked || rows.children.length >= (field.max ?? Infinity);
+      for (const it of [addButton, addAreaButton])
+        if (it) it.hidden = isWordTicked || rows.children.length >= (field.max ?? Infinity);
       rows.classList.toggle("single", simple && rows.children.length === 1 && slot.values.every((it) => !it.group));
       for (const it of rows.querySelectorAll(":scope > .value > .control:not(span)")) {
         it.setAttribute("aria-describedby", `${id}-hint ${id}-messages`);
         if (required) it.setAttribute("aria-required", "true");
       }
     };
+
     const onRemove = () => {
       refresh();
       state.touched = true;
       (addButton.hidden ? element : addButton).focus();
       this.changed();
     };
+
     const append = async (byName = takesPlace) => {
-      const value = await newValue(this.draft, byName ? { ...field, input: "place" } : field, current()), row = await this.renderValue(slot, value, path, onRemove);
+      const value = await newValue(this.draft, byName ? { ...field, input: "place" } : field, current());
+      const row = await this.renderValue(slot, value, path, onRemove);
       slot.values.push(value);
       rows.append(row);
       refresh();
       return row;
     };
-    const showFailure = (/** @type {unknown} */ problem) => replace(messages, h("p", { class: "wrong", role: "alert" }, errorText(problem)));
+
+    const showFailure = (/** @type {unknown} */ problem) =>
+      replace(messages, h("p", { class: "wrong", role: "alert" }, errorText(problem)));
+
     /** @type {(name: string, byName: boolean) => HTMLElement} */
-    const makeAddButton = (name, byName) => h("button", { class: "button quiet add", type: "button", on: { click: () => append(byName).then(focusIn, showFailure) } },
-      h("span", { "aria-hidden": "true" }, "+"), t("offers.add", { name }));
-    const addButton = makeAddButton(label, takesPlace), addAreaButton = takesPlace && field.input === "node" && makeAddButton(t("field.bbox"), false);
+    const makeAddButton = (name, byName) =>
+      h(
+        "button",
+        { class: "button quiet add", type: "button", on: { click: () => append(byName).then(focusIn, showFailure) } },
+        h("span", { "aria-hidden": "true" }, "+"),
+        t("offers.add", { name }),
+      );
+
+    const addButton = makeAddButton(label, takesPlace);
+    const addAreaButton = takesPlace && field.input === "node" && makeAddButton(t("field.bbox"), false);
+
     const markTouched = (/** @type {any} */ event) => {
       if (event.target.closest("fieldset") === element) state.touched = true;
     };
-    const element = h("fieldset", { class: "slot", id, tabindex: "-1", "data-property": field.property, on: { input: markTouched } },
-      h("legend", { class: field.section && label === t(field.section) ? "unseen" : "name" }, label, required && h("span", { class: "small muted" }, ` (${t("offers.required")})`)),
-      h("p", { class: "small muted", id: `${id}-hint`, hidden: !hint }, hint), rows, field.instead && this.renderWordCheckbox(slot, field.instead, refresh),
-      hasFiles && isLicence(slot) && this.ownLicences, messages, addButton, addAreaButton);
+
+    const element = h(
+      "fieldset",
+      { class: "slot", id, tabindex: "-1", "data-property": field.property, on: { input: markTouched } },
+      h("legend", { class: field.section && label === t(field.section) ? "unseen" : "name" },
+        label,
+        required && h("span", { class: "small muted" }, ` (${t("offers.required")})`),
+      ),
+      h("p", { class: "small muted", id: `${id}-hint`, hidden: !hint }, hint),
+      rows,
+      field.instead && this.renderWordCheckbox(slot, field.instead, refresh),
+      hasFiles && isLicence(slot) && this.ownLicences,
+      messages,
+      addButton,
+      addAreaButton,
+    );
     const state = { element, messages, path: [...path, label], touched: false };
     this.slots.set(slot, state);
-    for (const value of slot.values) if (!value.removed && value.input !== "word") rows.append(await this.renderValue(slot, value, path, onRemove));
+    for (const value of slot.values)
+      if (!value.removed && value.input !== "word") rows.append(await this.renderValue(slot, value, path, onRemove));
     if (rows.children.length === 0 && (simple || field.open || (required && path.length < OPEN_DEPTH))) await append();
     refresh();
     return element;
@@ -154,11 +260,18 @@ export class FormView {
 
   /* The offer's licence does not replace those of its files, so the form names those that differ. */
   showLicences() {
-    const { slots } = this.draft.root, offerLicences = slots.find(isLicence)?.values.filter(isFilled) ?? [];
-    const files = slots.filter((it) => localName(it.field.property) === "distribution").flatMap((it) => it.values.filter(isFilled));
-    const differing = (/** @type {Slot} */ slot) => slot.values.filter((it) => isFilled(it) && !offerLicences.some((one) => idOf(one) === idOf(it)));
-    const differingSlots = files.flatMap((it) => it.group?.slots.filter(isLicence) ?? []).filter((it) => differing(it).length > 0);
+    const { slots } = this.draft.root;
+    const offerLicences = slots.find(isLicence)?.values.filter(isFilled) ?? [];
+    const files = slots
+      .filter((it) => localName(it.field.property) === "distribution")
+      .flatMap((it) => it.values.filter(isFilled));
+    const differing = (/** @type {Slot} */ slot) =>
+      slot.values.filter((it) => isFilled(it) && !offerLicences.some((one) => idOf(one) === idOf(it)));
+    const differingSlots = files
+      .flatMap((it) => it.group?.slots.filter(isLicence) ?? [])
+      .filter((it) => differing(it).length > 0);
     const names = new Set(differingSlots.flatMap((slot) => differing(slot).map((it) => valueLabel(slot.field, it))));
+
     const click = async () => {
       for (const slot of differingSlots) {
         const old = this.slots.get(slot);
@@ -170,11 +283,24 @@ export class FormView {
       this.showLicences();
       this.changed();
     };
-    const button = offerLicences.length > 0 && offerLicences.every((it) => !it.group && it.input !== "kept") && h("p", {}, h("button", { class: "button", type: "button", on: { click } }, t("offers.license_all")));
+
+    const button =
+      offerLicences.length > 0 &&
+      offerLicences.every((it) => !it.group && it.input !== "kept") &&
+      h("p", {}, h("button", { class: "button", type: "button", on: { click } }, t("offers.license_all")));
     const state = JSON.stringify([[...names], differingSlots.length, offerLicences.map(idOf)]);
     if (state === this.ownLicences.dataset.state) return; /* or the button would lose the focus */
     this.ownLicences.dataset.state = state;
-    replace(this.ownLicences, names.size > 0 && notice(offerLicences.length > 0 ? "warn" : "info", h("p", {}, t("offers.license_own", { names: list([...names]) })), button));
+
+    replace(
+      this.ownLicences,
+      names.size > 0 &&
+        notice(
+          offerLicences.length > 0 ? "warn" : "info",
+          h("p", {}, t("offers.license_own", { names: list([...names]) })),
+          button,
+        ),
+    );
   }
 
   /**
@@ -184,10 +310,17 @@ export class FormView {
    */
   showErrors(findings, all) {
     for (const [slot, { element, messages, touched }] of this.slots) {
-      const errors = all || touched ? findings.filter((it) => it.slot === slot) : [], before = messages.textContent;
+      const errors = all || touched ? findings.filter((it) => it.slot === slot) : [];
+      const before = messages.textContent;
       replace(messages, errors.map((it) => h("p", { class: "wrong" }, icon("warn"), h("span", {}, it.text))));
-      for (const it of element.querySelectorAll(":scope > .values > .value > .control:not(span)")) it.setAttribute("aria-invalid", String(errors.length > 0));
-      if (errors.length > 0 && messages.textContent !== before && document.activeElement?.closest("fieldset") === element) say(messages.textContent);
+      for (const it of element.querySelectorAll(":scope > .values > .value > .control:not(span)"))
+        it.setAttribute("aria-invalid", String(errors.length > 0));
+      if (
+        errors.length > 0 &&
+        messages.textContent !== before &&
+        document.activeElement?.closest("fieldset") === element
+      )
+        say(messages.textContent);
     }
   }
 
@@ -200,6 +333,7 @@ export class FormView {
     if (!state) return h("li", {}, text);
     const { element, path } = state;
     if (!warning) unfold(element);
+
     const click = (/** @type {Event} */ event) => {
       event.preventDefault();
       event.stopPropagation();
@@ -207,6 +341,7 @@ export class FormView {
       element.scrollIntoView({ block: "center" });
       focusIn(element);
     };
+
     return h("li", {}, h("a", { href: `#${element.id}`, on: { click } }, path.join(" › ")), `: ${text}`);
   }
 }

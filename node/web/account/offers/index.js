@@ -9,13 +9,24 @@ import { isHalted } from "../../js/states.js";
  * @returns {Promise<{ title: string }>}
  */
 export async function open({ place, signal, go, parts: [section = "", ...rest], session: { participants } }) {
-  const ofEntry = section === "edit" || section === "copy", id = ofEntry ? rest[0] : kept.get("participant");
+  const ofEntry = section === "edit" || section === "copy";
+  const id = ofEntry ? rest[0] : kept.get("participant");
   const participant = participants.find((it) => it.participant === id) ?? (ofEntry ? undefined : participants[0]);
   if (!participant) throw new Problem(404, "ADDRESS", "");
   const standing = await get(`/v1/participants/${participant.participant}`, { signal }).catch(() => undefined);
-  const page = { place, signal, go, participant, participants, standing, halted: Boolean(standing && isHalted(standing)) };
+
+  const page = {
+    place,
+    signal,
+    go,
+    participant,
+    participants,
+    standing,
+    halted: Boolean(standing && isHalted(standing)),
+  };
   if (ofEntry) return (await import("./editor.js")).openEntry(page, rest[1], section === "copy");
-  if (section === "new") return (await import("./editor.js")).openNew(page, rest[0], new URLSearchParams(location.search));
+  if (section === "new")
+    return (await import("./editor.js")).openNew(page, rest[0], new URLSearchParams(location.search));
   if (section === "credential") return (await import("./credential.js")).openCredential(page);
   if (section === "sheet") return (await import("./sheet.js")).openSheet(page);
   if (section === "sources") return (await import("./sources.js")).openSources(page, rest[0]);

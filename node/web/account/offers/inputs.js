@@ -9,9 +9,12 @@ import { isEmail, localName, typeOf } from "./values.js";
 
 /** The value of the option "Other", which no real choice can have. */
 const OTHER = "\0other";
+
 let datalistCount = 0;
+
 /** @type {(options: string[][], chosen: string) => HTMLElement[]} */
-export const optionsOf = (options, chosen) => options.map(([value, text]) => h("option", { value, selected: value === chosen }, text));
+export const optionsOf = (options, chosen) =>
+  options.map(([value, text]) => h("option", { value, selected: value === chosen }, text));
 
 /** @type {(field: Field, choice: Choice) => string} */
 function choiceLabel({ list }, { value, code, label, literal }) {
@@ -25,7 +28,8 @@ function choiceLabel({ list }, { value, code, label, literal }) {
 
 /** @type {(field: Field, value: Value) => string} */
 export function valueLabel(field, value) {
-  const text = value.group?.id ?? value.text, chosen = field.choices?.find((it) => it.value === text);
+  const text = value.group?.id ?? value.text;
+  const chosen = field.choices?.find((it) => it.value === text);
   return chosen ? choiceLabel(field, chosen) : text || "…";
 }
 
@@ -39,14 +43,35 @@ const common = {
 
 /** @type {(value: Value, tag: string, attributes: object, text?: string) => HTMLInputElement} */
 function boundInput(value, tag, attributes, text = value.text) {
-  const input = h(tag, { class: "control", autocomplete: "off", ...attributes, on: { input: () => { value.text = input.value; } } });
+  const input = h(tag, {
+    class: "control",
+    autocomplete: "off",
+    ...attributes,
+    on: {
+      input: () => {
+        value.text = input.value;
+      },
+    },
+  });
   input.value = text;
   return input;
 }
 
 /** @type {(value: Value, label: string, options: (HTMLElement | HTMLElement[])[]) => HTMLSelectElement} */
 function boundSelect(value, label, options) {
-  const select = h("select", { class: "control", "aria-label": label, on: { input: () => { value.text = select.value === OTHER ? "" : select.value; } } }, h("option", { value: "" }, "–"), options);
+  const select = h("select",
+    {
+      class: "control",
+      "aria-label": label,
+      on: {
+        input: () => {
+          value.text = select.value === OTHER ? "" : select.value;
+        },
+      },
+    },
+    h("option", { value: "" }, "–"),
+    options,
+  );
   return select;
 }
 
@@ -55,14 +80,31 @@ function boundSelect(value, label, options) {
  * @type {(field: Field, value: Value, label: string) => HTMLElement[]}
  */
 function choiceControls(field, value, label) {
-  const choices = field.choices ?? [], commonCodes = common[field.list ?? ""] ?? [];
+  const choices = field.choices ?? [];
+  const commonCodes = common[field.list ?? ""] ?? [];
   const pair = (/** @type {Choice} */ it) => [it.value, choiceLabel(field, it)];
-  const usual = commonCodes.flatMap((code) => choices.filter((it) => it.code === code)), rest = choices.filter((it) => !usual.includes(it)).map(pair);
+  const usual = commonCodes.flatMap((code) => choices.filter((it) => it.code === code));
+  const rest = choices.filter((it) => !usual.includes(it)).map(pair);
   if (rest.length > 12 && field.list !== "frequency") rest.sort((a, b) => a[1].localeCompare(b[1], current()));
   const unlistedOption = value.text && !choices.some((it) => it.value === value.text) ? [[value.text, value.text]] : [];
-  const select = boundSelect(value, label, [optionsOf([...unlistedOption, ...usual.map(pair)], value.text), usual.length > 0 ? h("hr") : [],
-    optionsOf([...rest, ...field.closed ? [] : [[OTHER, t("offers.other")]]], value.text)]);
-  const address = boundInput(value, "input", { type: "text", inputmode: "url", hidden: true, placeholder: "https://", "aria-label": `${label}: ${t("offers.other")}` }, "");
+  const select = boundSelect(value, label, [
+    optionsOf([...unlistedOption, ...usual.map(pair)], value.text),
+    usual.length > 0 ? h("hr") : [],
+    optionsOf([...rest, ...(field.closed ? [] : [[OTHER, t("offers.other")]])], value.text),
+  ]);
+
+  const address = boundInput(
+    value,
+    "input",
+    {
+      type: "text",
+      inputmode: "url",
+      hidden: true,
+      placeholder: "https://",
+      "aria-label": `${label}: ${t("offers.other")}`,
+    },
+    "",
+  );
   select.addEventListener("input", () => {
     address.hidden = select.value !== OTHER;
     address.value = "";
@@ -73,11 +115,20 @@ function choiceControls(field, value, label) {
 /** @type {(field: Field, value: Value, label: string) => HTMLElement[]} */
 function textControls(field, value, label) {
   const long = /description|notes/i.test(localName(field.property)) || /[\r\n]/.test(value.text);
-  const input = boundInput(value, long ? "textarea" : "input", { "aria-label": label, lang: value.language || undefined, ...long ? { rows: 5 } : { type: "text" } });
+  const input = boundInput(value, long ? "textarea" : "input", {
+    "aria-label": label,
+    lang: value.language || undefined,
+    ...(long ? { rows: 5 } : { type: "text" }),
+  });
   const unlistedOption = value.language && !(value.language in languages) ? [[value.language, value.language]] : [];
-  const choose = () => { input.lang = value.language = language.value; };
+
+  const choose = () => {
+    input.lang = value.language = language.value;
+  };
+
   const language = h("select", { class: "language", "aria-label": `${label}: ${t("language")}`, on: { input: choose } },
-    optionsOf([["", "–"], ...unlistedOption, ...Object.entries(languages)], value.language));
+    optionsOf([["", "–"], ...unlistedOption, ...Object.entries(languages)], value.language),
+  );
   return field.tagged || value.language || field.name !== undefined ? [input, language] : [input];
 }
 
@@ -87,18 +138,50 @@ export function controlsFor(field, value, label) {
   if (value.input === "choice") return choiceControls(field, value, label);
   if (value.input === "place") {
     const list = `countries-${++datalistCount}`;
-    return [boundInput(value, "input", { type: "text", list, "aria-label": label }), h("datalist", { id: list }, countryNames(field).map((it) => h("option", { value: it })))];
+    return [
+      boundInput(value, "input", { type: "text", list, "aria-label": label }),
+      h("datalist", { id: list }, countryNames(field).map((it) => h("option", { value: it }))),
+    ];
   }
   if (value.input === "literal" && field.choices) {
     const list = `suggestions-${++datalistCount}`;
-    return [boundInput(value, "input", { type: "text", list, "aria-label": label }), h("datalist", { id: list }, field.choices.map((it) => h("option", { value: it.value })))];
+    return [
+      boundInput(value, "input", { type: "text", list, "aria-label": label }),
+      h("datalist", { id: list }, field.choices.map((it) => h("option", { value: it.value }))),
+    ];
   }
   if (value.input === "text") return textControls(field, value, label);
-  if (value.input !== "literal" && isEmail(field)) return [boundInput(value, "input", { type: "text", inputmode: "email", "aria-label": label }, value.text.replace(/^mailto:/, ""))];
+
+  if (value.input !== "literal" && isEmail(field))
+    return [
+      boundInput(
+        value,
+        "input",
+        { type: "text", inputmode: "email", "aria-label": label },
+        value.text.replace(/^mailto:/, ""),
+      ),
+    ];
   const type = value.input === "literal" ? typeOf(field) : "url";
-  if (type === "boolean") return [boundSelect(value, label, optionsOf([["true", t("offers.yes")], ["false", t("offers.no")]], value.text))];
+
+  if (type === "boolean")
+    return [
+      boundSelect(
+        value,
+        label,
+        optionsOf(
+          [
+            ["true", t("offers.yes")],
+            ["false", t("offers.no")],
+          ],
+          value.text,
+        ),
+      ),
+    ];
   const picker = type === "date" && /^(\d{4}-\d\d-\d\d)?$/.test(value.text);
   const inputmode = type && { url: "url", integer: "numeric", decimal: "decimal", date: undefined }[type];
-  const placeholder = type === "url" ? "https://" : { duration: "P1D", dateTime: "2030-12-31T12:00:00Z" }[localName(field.datatype ?? "")];
+  const placeholder =
+    type === "url"
+      ? "https://"
+      : { duration: "P1D", dateTime: "2030-12-31T12:00:00Z" }[localName(field.datatype ?? "")];
   return [boundInput(value, "input", { type: picker ? "date" : "text", inputmode, placeholder, "aria-label": label })];
 }

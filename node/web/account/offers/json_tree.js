@@ -3,6 +3,7 @@
 
 /** After white space: a string, a bare word (a number, true, false or null), or one punctuation mark. */
 const TOKEN = /\s*("[^"\\]*(?:\\.[^"\\]*)*"|[^\s"{}[\],:]+|\S)/gy;
+
 const encoder = new TextEncoder();
 
 /** @type {(token: string) => Json["kind"]} */
@@ -18,8 +19,12 @@ function kindOf(token) {
  */
 export function parse(text) {
   /** @type {Json} */
-  const top = { at: -1, kind: "array", raw: "", children: [] }, at = new Map();
-  let container = top, end = 0, name;
+  const top = { at: -1, kind: "array", raw: "", children: [] };
+  const at = new Map();
+  let container = top;
+  let end = 0;
+  let name;
+
   for (const [match, token] of text.trimStart().matchAll(TOKEN)) {
     const start = end + match.length - token.length;
     end = start + (token[0] === '"' ? encoder.encode(token).length : token.length);
@@ -46,7 +51,8 @@ export function stringify(json) {
 }
 
 /** @type {(json?: Json) => string | undefined} */
-export const stringOf = (json) => json?.raw[0] === '"' ? JSON.parse(json.raw) : undefined;
+export const stringOf = (json) => (json?.raw[0] === '"' ? JSON.parse(json.raw) : undefined);
+
 /** @type {(object: Json, name: string) => Json | undefined} */
 export const member = (object, name) => object.children.find((it) => JSON.parse(it.name ?? "null") === name);
 
@@ -64,7 +70,8 @@ export function assign(json, { kind, raw, children }) {
  * @type {(object: Json, name: string, value: unknown) => void}
  */
 export function append(object, name, value) {
-  const added = parse(JSON.stringify(value)).root, existing = member(object, name);
+  const added = parse(JSON.stringify(value)).root;
+  const existing = member(object, name);
   let parent = existing ?? object;
   if (existing && existing.kind !== "array") {
     parent = { at: -1, kind: "array", raw: "[", children: [existing], name: existing.name, parent: object };

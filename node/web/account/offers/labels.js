@@ -16,9 +16,20 @@ const lastDay = (end) => date(`${new Date(Date.parse(end) - 1).toISOString().sli
 /** @type {(page: Page, alert: LabelAlert) => HTMLElement} */
 function alertItem(page, alert) {
   const what = t(`own_label.${alert.reason}`, { date: alert.valid_until && lastDay(alert.valid_until) });
-  const link = alert.key_hash && h("a", { href: entryLink(page.participant.participant, alert.key_hash) }, h("bdi", {}, alert.key));
-  return h("li", {}, h("strong", {}, alert.text), " (", h("bdi", {}, alert.issuer_name), "): ", what,
-    h("p", { class: "small" }, link || page.participant.name, alert.offers > 1 && ` · ${t("own_label.offers", { count: alert.offers })}`));
+  const link =
+    alert.key_hash &&
+    h("a", { href: entryLink(page.participant.participant, alert.key_hash) }, h("bdi", {}, alert.key));
+  return h("li", {},
+    h("strong", {}, alert.text),
+    " (",
+    h("bdi", {}, alert.issuer_name),
+    "): ",
+    what,
+    h("p", { class: "small" },
+      link || page.participant.name,
+      alert.offers > 1 && ` · ${t("own_label.offers", { count: alert.offers })}`,
+    ),
+  );
 }
 
 /**
@@ -29,14 +40,24 @@ export async function renewalNotice(page) {
   /** @type {{ label_alerts: LabelAlert[], more_label_alerts: number } | undefined} */
   const found = await send("GET", accountPath(page, "labels"), { signal: page.signal }).catch(() => undefined);
   if (!found?.label_alerts.length) return undefined;
-  return notice("warn", h("p", {}, h("strong", {}, t("own_label.renew"))),
-    h("ul", { class: "own-labels" }, found.label_alerts.map((it) => alertItem(page, it)), found.more_label_alerts > 0 && h("li", {}, "…")));
+  return notice("warn",
+    h("p", {}, h("strong", {}, t("own_label.renew"))),
+    h("ul", { class: "own-labels" },
+      found.label_alerts.map((it) => alertItem(page, it)),
+      found.more_label_alerts > 0 && h("li", {}, "…"),
+    ),
+  );
 }
 
 /** @type {(losses: LabelLosses | undefined) => HTMLElement | undefined} */
 export function lossNotice(losses) {
   if (!losses) return undefined;
-  const items = losses.labels.map((it) => h("li", {}, h("strong", {}, it.text), " (", h("bdi", {}, it.issuer_name), "): ", h("bdi", {}, it.offer)));
-  return notice("warn", h("p", {}, t("own_label.would_end")), h("ul", { class: "own-labels" }, items),
-    losses.offers > 1 && h("p", {}, t("own_label.offers", { count: losses.offers }), losses.at_least && "+"));
+  const items = losses.labels.map((it) =>
+    h("li", {}, h("strong", {}, it.text), " (", h("bdi", {}, it.issuer_name), "): ", h("bdi", {}, it.offer)),
+  );
+  return notice("warn",
+    h("p", {}, t("own_label.would_end")),
+    h("ul", { class: "own-labels" }, items),
+    losses.offers > 1 && h("p", {}, t("own_label.offers", { count: losses.offers }), losses.at_least && "+"),
+  );
 }

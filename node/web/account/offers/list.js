@@ -2,18 +2,39 @@
 import { entryLink, entryPath, get, Problem } from "../../js/api.js";
 import { h, icon, replace } from "../../js/dom.js";
 import { t } from "../../js/i18n.js";
-import { calledBy, decisionBadge, decisionOn, fault, kindBadge, restrictedBadge, stateBadges } from "../../js/states.js";
+import {
+  calledBy,
+  decisionBadge,
+  decisionOn,
+  fault,
+  kindBadge,
+  restrictedBadge,
+  stateBadges,
+} from "../../js/states.js";
 import { table } from "../../js/table.js";
 import { verdictBadge } from "../../js/verdict_view.js";
 import { send } from "../session.js";
 import { reportOf } from "./findings.js";
 import { optionsOf } from "./inputs.js";
 import { lossNotice, renewalNotice } from "./labels.js";
-import { accountPath, askToConfirm, loadTakedown, decisionNotice, drawPage, guardAction, HOME, showOutcome } from "./parts.js";
+import {
+  accountPath,
+  askToConfirm,
+  loadTakedown,
+  decisionNotice,
+  drawPage,
+  guardAction,
+  HOME,
+  showOutcome,
+} from "./parts.js";
 /** @import { Page } from "./types.js" */
 /** @typedef {{ key: string, key_hash: string, version: string, status: string, content: string, kind: string, name?: { text: string, language?: string }, conforms?: string, restricted?: boolean }} Hit */
 
-const PAGE_SIZE = 20, DEBOUNCE_MS = 300, NOTICES_MAX = 10;
+const PAGE_SIZE = 20;
+
+const DEBOUNCE_MS = 300;
+const NOTICES_MAX = 10;
+
 /** @type {(hit: Hit) => string} */
 const nameOf = (hit) => hit.name?.text || calledBy(hit.kind, undefined, hit.key);
 
@@ -31,7 +52,7 @@ async function changeOffer(page, hit, status) {
   const losses = status ? undefined : lossNotice(entry.deleting_ends_labels);
   if (status !== "active") {
     const question = t(status ? "offers.deprecate_ask" : "offers.delete_ask", { name: nameOf(hit) }) + warning;
-    if (!await askToConfirm(question, t(status ? "offers.deprecate" : "offers.delete"), losses)) return false;
+    if (!(await askToConfirm(question, t(status ? "offers.deprecate" : "offers.delete"), losses))) return false;
   }
   if (status) await send("PUT", `${path}/status`, { json: { status }, headers });
   else await send("DELETE", path, { headers });
@@ -41,20 +62,54 @@ async function changeOffer(page, hit, status) {
 /** @type {(page: Page, hits: Hit[], act: (hit: Hit, status?: string) => void) => HTMLElement} */
 function tableOf(page, hits, act) {
   const id = page.participant.participant;
+
   /** @type {(hit: Hit, key: string, attributes: object) => HTMLElement} */
-  const action = (hit, key, attributes) => h("href" in attributes ? "a" : "button", { class: "button quiet", "aria-label": `${t(key)}: ${nameOf(hit)}`, ...attributes }, t(key));
-  const click = (/** @type {Hit} */ hit, /** @type {string | undefined} */ status) => ({ type: "button", on: { click: () => act(hit, status) } });
+  const action = (hit, key, attributes) =>
+    h(
+      "href" in attributes ? "a" : "button",
+      { class: "button quiet", "aria-label": `${t(key)}: ${nameOf(hit)}`, ...attributes },
+      t(key),
+    );
+
+  const click = (/** @type {Hit} */ hit, /** @type {string | undefined} */ status) => ({
+    type: "button",
+    on: { click: () => act(hit, status) },
+  });
+
   const decision = (/** @type {Hit} */ hit) => decisionOn(hit, page.standing);
+
   /** @type {({ title: string, show: (hit: Hit) => unknown } | false)[]} */
   const columns = [
-    { title: t("field.name"), show: (hit) => h("a", { href: entryLink(id, hit.key_hash), lang: hit.name?.language }, h("bdi", {}, nameOf(hit))) },
+    {
+      title: t("field.name"),
+      show: (hit) => h("a", { href: entryLink(id, hit.key_hash), lang: hit.name?.language }, h("bdi", {}, nameOf(hit))),
+    },
     { title: t("field.kind"), show: (hit) => kindBadge(hit.kind) },
-    { title: t("facet.name.state"), show: (hit) => [decision(hit) ? decisionBadge(decision(hit)) : stateBadges([hit.status], { all: true }), restrictedBadge(hit)] },
-    hits.some((it) => it.conforms) && { title: t("facet.name.conforms"), show: (hit) => !decision(hit) && verdictBadge(hit.conforms) },
-    !page.halted && { title: t("offers.actions"), show: (hit) => h("span", { class: "row-actions" },
-      action(hit, "offers.edit", { href: `${HOME}/edit/${id}/${hit.key_hash}` }), !decision(hit) && [action(hit, "copy", { href: `${HOME}/copy/${id}/${hit.key_hash}` }),
-        hit.status === "active" ? action(hit, "offers.deprecate", click(hit, "deprecated")) : action(hit, "offers.activate", click(hit, "active"))],
-      action(hit, "offers.delete", click(hit, undefined))) },
+    {
+      title: t("facet.name.state"),
+      show: (hit) => [
+        decision(hit) ? decisionBadge(decision(hit)) : stateBadges([hit.status], { all: true }),
+        restrictedBadge(hit),
+      ],
+    },
+    hits.some((it) => it.conforms) && {
+      title: t("facet.name.conforms"),
+      show: (hit) => !decision(hit) && verdictBadge(hit.conforms),
+    },
+    !page.halted && {
+      title: t("offers.actions"),
+      show: (hit) =>
+        h("span", { class: "row-actions" },
+          action(hit, "offers.edit", { href: `${HOME}/edit/${id}/${hit.key_hash}` }),
+          !decision(hit) && [
+            action(hit, "copy", { href: `${HOME}/copy/${id}/${hit.key_hash}` }),
+            hit.status === "active"
+              ? action(hit, "offers.deprecate", click(hit, "deprecated"))
+              : action(hit, "offers.activate", click(hit, "active")),
+          ],
+          action(hit, "offers.delete", click(hit, undefined)),
+        ),
+    },
   ];
   return table(t("account.offers"), columns.filter(Boolean), hits);
 }
@@ -65,8 +120,10 @@ function tableOf(page, hits, act) {
  */
 function downloadLink(page) {
   const href = accountPath(page, "restricted");
-  return send("HEAD", href, { signal: page.signal })
-    .then(() => h("p", {}, h("a", { class: "button", href, download: true }, icon("down"), t("offers.download_restricted"))), () => undefined);
+  return send("HEAD", href, { signal: page.signal }).then(
+    () => h("p", {}, h("a", { class: "button", href, download: true }, icon("down"), t("offers.download_restricted"))),
+    () => undefined,
+  );
 }
 
 /**
@@ -74,8 +131,13 @@ function downloadLink(page) {
  * @type {(page: Page, hits: Hit[]) => Promise<unknown[]>}
  */
 async function decisionNotices(page, hits) {
-  const { blocks = {} } = page.standing ?? {}, keys = Object.keys(blocks);
-  const keyHashes = new Set([...keys.filter((it) => blocks[it] === "lifted"), ...hits.filter((it) => decisionOn(it, page.standing)).map((it) => it.key_hash), ...keys]);
+  const { blocks = {} } = page.standing ?? {};
+  const keys = Object.keys(blocks);
+  const keyHashes = new Set([
+    ...keys.filter((it) => blocks[it] === "lifted"),
+    ...hits.filter((it) => decisionOn(it, page.standing)).map((it) => it.key_hash),
+    ...keys,
+  ]);
   const entries = await Promise.all([...keyHashes].slice(0, NOTICES_MAX).map((it) => loadTakedown(page, it)));
   return entries.map((it) => it && decisionNotice(page, it));
 }
@@ -90,45 +152,76 @@ function countText(page, listed, total, isFiltered) {
 /** The controls that filter the list. */
 function filterControls() {
   const words = h("input", { type: "search", name: "q" });
-  const states = h("select", { name: "state" }, optionsOf([["", t("offers.all")], ...["active", "deprecated", "ended", "revoked"].map((it) => [it, t(`state.${it}`)])], ""));
-  const verdicts = h("select", { name: "conforms" }, optionsOf([["", t("offers.all")], ...["yes", "no"].map((it) => [it, verdictBadge(it)?.textContent ?? it])], ""));
+  const states = h("select", { name: "state" },
+    optionsOf(
+      [["", t("offers.all")], ...["active", "deprecated", "ended", "revoked"].map((it) => [it, t(`state.${it}`)])],
+      "",
+    ),
+  );
+  const verdicts = h("select", { name: "conforms" },
+    optionsOf([["", t("offers.all")], ...["yes", "no"].map((it) => [it, verdictBadge(it)?.textContent ?? it])], ""),
+  );
   return { words, states, verdicts };
 }
 
 /** @type {(page: Page) => Promise<{ title: string }>} */
 export async function openList(page) {
-  const { signal } = page, id = page.participant.participant;
-  const outcome = h("div"), count = h("p", { class: "muted", role: "status" }), results = h("div", { class: "stack" });
-  const getViolations = () => get(`/v1/participants/${id}/violations`, { signal }).catch(() => undefined), problems = h("div");
+  const { signal } = page;
+  const id = page.participant.participant;
+  const outcome = h("div");
+  const count = h("p", { class: "muted", role: "status" });
+  const results = h("div", { class: "stack" });
+  const getViolations = () => get(`/v1/participants/${id}/violations`, { signal }).catch(() => undefined);
+  const problems = h("div");
   let [violations, download] = await Promise.all([getViolations(), downloadLink(page)]);
-  const renewals = h("div"), showRenewals = async () => replace(renewals, await renewalNotice(page));
+  const renewals = h("div");
+  const showRenewals = async () => replace(renewals, await renewalNotice(page));
   const decisions = h("div", { class: "stack" });
   const { words, states, verdicts } = filterControls();
   /** @type {Hit[]} */
   let hits = [];
-  let latestRequest = 0, timer = 0;
+  let latestRequest = 0;
+  let timer = 0;
 
   /** @type {(cursor?: string) => Promise<void>} */
   const load = async (cursor) => {
-    const thisRequest = ++latestRequest, filters = [words, states, verdicts].map((it) => [it.name, it.value.trim()]).filter(([, value]) => value);
-    const query = [...filters, ["participant", id], ["limit", String(PAGE_SIZE)], ["sort", words.value.trim() ? "best" : "newest"], ...cursor ? [["cursor", cursor]] : []];
+    const thisRequest = ++latestRequest;
+    const filters = [words, states, verdicts].map((it) => [it.name, it.value.trim()]).filter(([, value]) => value);
+    const query = [
+      ...filters,
+      ["participant", id],
+      ["limit", String(PAGE_SIZE)],
+      ["sort", words.value.trim() ? "best" : "newest"],
+      ...(cursor ? [["cursor", cursor]] : []),
+    ];
     try {
       const found = await get("/v1/search", { query, signal });
       /* Not with each search, so that the field does not move while someone types. */
       if (filters.length === 0 && !cursor) replace(decisions, await decisionNotices(page, found.hits));
       if (thisRequest !== latestRequest) return;
       const firstNewRow = cursor ? hits.length : -1;
-      hits = [...cursor ? hits : [], ...found.hits];
+      hits = [...(cursor ? hits : []), ...found.hits];
       count.textContent = countText(page, hits.length, found.total, filters.length > 0);
-      replace(results, hits.length > 0 && tableOf(page, hits, act),
-        found.next && h("p", {}, h("button", { class: "button", type: "button", on: { click: () => load(found.next) } }, t("participant.more"))), download);
+
+      replace(results,
+        hits.length > 0 && tableOf(page, hits, act),
+        found.next &&
+          h("p", {},
+            h("button", { class: "button", type: "button", on: { click: () => load(found.next) } },
+              t("participant.more"),
+            ),
+          ),
+        download,
+      );
       const nameByKeyHash = (/** @type {string} */ keyHash) => hits.find((it) => it.key_hash === keyHash)?.name?.text;
       replace(problems, violations?.violations?.length > 0 && reportOf(violations, nameByKeyHash));
       results.querySelectorAll("tbody th a")[firstNewRow]?.focus();
     } catch (problem) {
-      if (!signal.aborted && thisRequest === latestRequest) replace(results, fault(problem, () => load()));
+      if (!signal.aborted && thisRequest === latestRequest)
+        replace(results, fault(problem, () => load()));
     }
   };
+
   const act = guardAction(outcome, async (hit, status) => {
     const done = await changeOffer(page, hit, status).catch(async (problem) => {
       await load();
@@ -139,14 +232,25 @@ export async function openList(page) {
     await Promise.all([load(), showRenewals()]);
     showOutcome(outcome, "good", h("p", {}, `${nameOf(hit)}: ${t(status ? `state.${status}` : "source.deleted")}`));
   });
+
   const scheduleLoad = (/** @type {Event} */ event) => {
     event.preventDefault();
     clearTimeout(timer);
     timer = window.setTimeout(load, DEBOUNCE_MS);
   };
+
   await Promise.all([load(), showRenewals()]);
-  return drawPage(page, "", t("account.offers"), outcome, decisions, renewals,
+
+  return drawPage(page, "", t("account.offers"),
+    outcome,
+    decisions,
+    renewals,
     h("form", { class: "filters", role: "search", on: { input: scheduleLoad, submit: scheduleLoad } },
-      h("label", {}, t("nav.search"), words), h("label", {}, t("facet.name.state"), states), violations?.rules && h("label", {}, t("facet.name.conforms"), verdicts)),
-    h("div", { class: "stack" }, count, results), problems);
+      h("label", {}, t("nav.search"), words),
+      h("label", {}, t("facet.name.state"), states),
+      violations?.rules && h("label", {}, t("facet.name.conforms"), verdicts),
+    ),
+    h("div", { class: "stack" }, count, results),
+    problems,
+  );
 }

@@ -7,11 +7,18 @@ import { problemText } from "../form.js";
 /** @import { Decided, Page } from "./types.js" */
 
 export const HOME = "/account/offers";
+
 /** @type {(page: Page, rest: string) => string} */
 export const accountPath = (page, rest) => `/v1/account/participants/${page.participant.participant}/${rest}`;
 
 /** @type {Record<string, string | undefined>} */
-const HALTS = { REVOKED: "offers.error.REVOKED", FROZEN: "offers.error.REVOKED", CONTESTED: "flag.contested", DISPUTED: "charter.disputed" };
+const HALTS = {
+  REVOKED: "offers.error.REVOKED",
+  FROZEN: "offers.error.REVOKED",
+  CONTESTED: "flag.contested",
+  DISPUTED: "charter.disputed",
+};
+
 /**
  * Whether a change was refused for a cause that only the governors can remove.
  * @type {(problem: any) => boolean}
@@ -33,7 +40,9 @@ export function errorText(problem) {
  * @type {(page: Page, keyHash: string) => Promise<Decided | undefined>}
  */
 export async function loadTakedown(page, keyHash) {
-  const meta = await get(`${entryPath(page.participant.participant, keyHash)}/meta`, { signal: page.signal }).catch(() => undefined);
+  const meta = await get(`${entryPath(page.participant.participant, keyHash)}/meta`, { signal: page.signal }).catch(
+    () => undefined,
+  );
   const decision = meta && decisionOn(meta, page.standing);
   return decision ? { ...meta, decision } : undefined;
 }
@@ -43,11 +52,19 @@ export async function loadTakedown(page, keyHash) {
  * @type {(page: Page, entry: Decided) => HTMLElement}
  */
 export function decisionNotice(page, { key, key_hash: keyHash, decision, withheld }) {
-  const lifted = decision === "lifted", mayRestore = decision !== "blocked" && !page.halted && !restrictedLabel(key);
-  return notice(lifted ? "info" : "warn", h("p", { class: "decided" }, decisionBadge(decision), " ", h("bdi", {}, restrictedLabel(key) ?? key)),
-    !lifted && withheld?.reason ? h("p", {}, whyWithheld(withheld)) : undefined, h("p", {}, t(`offers.${decision}`)),
-    mayRestore && h("p", { class: "row" }, lifted && h("a", { class: "button", href: `${HOME}/sheet` }, t("offers.sheet")),
-      h("a", { class: "button", href: `${HOME}/new?restore=${keyHash}` }, t("offers.restore"))));
+  const lifted = decision === "lifted";
+  const mayRestore = decision !== "blocked" && !page.halted && !restrictedLabel(key);
+  return notice(
+    lifted ? "info" : "warn",
+    h("p", { class: "decided" }, decisionBadge(decision), " ", h("bdi", {}, restrictedLabel(key) ?? key)),
+    !lifted && withheld?.reason ? h("p", {}, whyWithheld(withheld)) : undefined,
+    h("p", {}, t(`offers.${decision}`)),
+    mayRestore &&
+      h("p", { class: "row" },
+        lifted && h("a", { class: "button", href: `${HOME}/sheet` }, t("offers.sheet")),
+        h("a", { class: "button", href: `${HOME}/new?restore=${keyHash}` }, t("offers.restore")),
+      ),
+  );
 }
 
 /**
@@ -73,7 +90,8 @@ export function guardAction(place, action) {
     try {
       await action(...args);
     } catch (problem) {
-      if (/** @type {Error} */ (problem).name !== "AbortError") showOutcome(place, "bad", h("p", {}, errorText(problem)));
+      if (/** @type {Error} */ (problem).name !== "AbortError")
+        showOutcome(place, "bad", h("p", {}, errorText(problem)));
     }
     running = false;
   };
@@ -81,44 +99,88 @@ export function guardAction(place, action) {
 
 /** @type {(question: string, action: string, warning?: HTMLElement) => Promise<boolean>} */
 export function askToConfirm(question, action, warning) {
-  const dialog = h("dialog", { class: "offers-dialog", role: "alertdialog", "aria-labelledby": "question", "aria-describedby": warning && "consequence" },
-    h("form", { method: "dialog", class: "stack" }, h("p", { id: "question" }, question), warning && h("div", { id: "consequence" }, warning), h("div", { class: "row" },
-      h("button", { class: "button main", type: "button", on: { click: () => dialog.close("yes") } }, action),
-      h("button", { class: "button", type: "button", autofocus: true, on: { click: () => dialog.close() } }, t("account.cancel")))));
+  const dialog = h("dialog",
+    {
+      class: "offers-dialog",
+      role: "alertdialog",
+      "aria-labelledby": "question",
+      "aria-describedby": warning && "consequence",
+    },
+    h("form", { method: "dialog", class: "stack" },
+      h("p", { id: "question" }, question),
+      warning && h("div", { id: "consequence" }, warning),
+      h("div", { class: "row" },
+        h("button", { class: "button main", type: "button", on: { click: () => dialog.close("yes") } }, action),
+        h("button", { class: "button", type: "button", autofocus: true, on: { click: () => dialog.close() } },
+          t("account.cancel"),
+        ),
+      ),
+    ),
+  );
   document.querySelector("main")?.append(dialog);
   dialog.showModal();
-  return new Promise((resolve) => dialog.addEventListener("close", () => {
-    dialog.remove();
-    resolve(dialog.returnValue === "yes");
-  }));
+  return new Promise((resolve) =>
+    dialog.addEventListener("close", () => {
+      dialog.remove();
+      resolve(dialog.returnValue === "yes");
+    }),
+  );
 }
 
 /** @type {unknown[] | undefined} */
 let flashMessage;
+
 /**
  * Leaves a message for the next page.
  * @type {(...body: unknown[]) => void}
  */
-export const setFlashMessage = (...body) => { flashMessage = body; };
+export const setFlashMessage = (...body) => {
+  flashMessage = body;
+};
 
 /**
  * Draws a page with its heading, the links between the sections, and the choice of participant.
  * @type {(page: Page, section: string | undefined, title: string, ...body: unknown[]) => { title: string }}
  */
 export function drawPage(page, section, title, ...body) {
-  const sections = [["", "account.offers"], ["/new", "offers.new"], ["/sheet", "offers.sheet"], ["/sources", "sources.title"]];
+  const sections = [
+    ["", "account.offers"],
+    ["/new", "offers.new"],
+    ["/sheet", "offers.sheet"],
+    ["/sources", "sources.title"],
+  ];
+
   const change = (/** @type {any} */ event) => {
     kept.set("participant", event.target.value);
     page.go(HOME + section);
   };
-  const chooser = section !== undefined && page.participants.length > 1 && h("select", { "aria-label": t("provenance.participant"), on: { change } },
-    page.participants.map((it) => h("option", { value: it.participant, selected: it === page.participant }, it.name)));
+
+  const chooser =
+    section !== undefined &&
+    page.participants.length > 1 &&
+    h("select", { "aria-label": t("provenance.participant"), on: { change } },
+      page.participants.map((it) => h("option", { value: it.participant, selected: it === page.participant }, it.name)),
+    );
   const flash = flashMessage && notice("good", h("p", {}, flashMessage));
   flashMessage = undefined;
-  replace(page.place, h("div", { class: "offers stack loose" },
-    h("header", { class: "stack" }, h("h1", {}, h("bdi", {}, title)), chooser || h("p", { class: "lead" }, page.participant.name),
-      h("nav", { class: "tabs", "aria-label": t("account.offers") }, sections.map(([path, key]) => h("a", { href: HOME + path, "aria-current": path === section && "page" }, t(key))))),
-    page.standing && standingNotice(page.standing), flash, body));
+
+  replace(
+    page.place,
+    h("div", { class: "offers stack loose" },
+      h("header", { class: "stack" },
+        h("h1", {}, h("bdi", {}, title)),
+        chooser || h("p", { class: "lead" }, page.participant.name),
+        h("nav", { class: "tabs", "aria-label": t("account.offers") },
+          sections.map(([path, key]) =>
+            h("a", { href: HOME + path, "aria-current": path === section && "page" }, t(key)),
+          ),
+        ),
+      ),
+      page.standing && standingNotice(page.standing),
+      flash,
+      body,
+    ),
+  );
   if (flash) say(flash.textContent);
   return { title };
 }

@@ -15,7 +15,9 @@ function onlyPrefixes(root, text) {
   const context = root.kind === "object" ? member(root, "@context") : undefined;
   if (context?.kind !== "object" || text.split('"@context"').length !== 2) return undefined;
   const terms = Object.entries(JSON.parse(stringify(context)));
-  return terms.every(([name, iri]) => /^\w+$/.test(name) && typeof iri === "string" && /^https?:\/\/.*[/#]$/.test(iri)) ? terms : undefined;
+  return terms.every(([name, iri]) => /^\w+$/.test(name) && typeof iri === "string" && /^https?:\/\/.*[/#]$/.test(iri))
+    ? terms
+    : undefined;
 }
 
 class Patch {
@@ -35,17 +37,26 @@ class Patch {
 
   /** @type {(iri: string) => string} */
   compactIri(iri) {
-    const found = this.prefixes?.find(([, namespace]) => iri.startsWith(namespace) && /^[\w-]+$/.test(iri.slice(namespace.length)));
+    const found = this.prefixes?.find(
+      ([, namespace]) => iri.startsWith(namespace) && /^[\w-]+$/.test(iri.slice(namespace.length)),
+    );
     return found ? `${found[0]}:${iri.slice(found[1].length)}` : iri;
   }
 
   /** @type {(group: Group) => object} */
   groupJson(group) {
     const members = group.slots.map(({ field, values }) => {
-      const all = values.flatMap((it) => itemsOf(field, it)).filter(isFilled).map((it) => this.valueJson(field, it));
+      const all = values
+        .flatMap((it) => itemsOf(field, it))
+        .filter(isFilled)
+        .map((it) => this.valueJson(field, it));
       return [this.compactIri(field.property), all.length > 1 ? all : all[0]];
     });
-    return { "@id": group.id || group.fallbackId, "@type": group.class && this.compactIri(group.class), ...Object.fromEntries(members) };
+    return {
+      "@id": group.id || group.fallbackId,
+      "@type": group.class && this.compactIri(group.class),
+      ...Object.fromEntries(members),
+    };
   }
 
   /**
@@ -54,9 +65,24 @@ class Patch {
    * @type {(field: Field, value: Value, path: string[]) => object}
    */
   wrappedJson(field, value, [first, ...rest]) {
-    const bare = this.valueJson({ ...field, class: undefined, path: undefined, choices: field.choices?.map((it) => ({ ...it, path: undefined })) }, value);
-    const fixed = Object.entries(field.fixed ?? {}).map(([property, text]) => [this.compactIri(property), this.prefixes ? text : { "@value": text }]);
-    return { "@type": field.class && this.compactIri(field.class), [this.compactIri(first)]: rest.reduceRight((inner, it) => ({ [this.compactIri(it)]: inner }), bare), ...Object.fromEntries(fixed) };
+    const bare = this.valueJson(
+      {
+        ...field,
+        class: undefined,
+        path: undefined,
+        choices: field.choices?.map((it) => ({ ...it, path: undefined })),
+      },
+      value,
+    );
+    const fixed = Object.entries(field.fixed ?? {}).map(([property, text]) => [
+      this.compactIri(property),
+      this.prefixes ? text : { "@value": text },
+    ]);
+    return {
+      "@type": field.class && this.compactIri(field.class),
+      [this.compactIri(first)]: rest.reduceRight((inner, it) => ({ [this.compactIri(it)]: inner }), bare),
+      ...Object.fromEntries(fixed),
+    };
   }
 
   /** @type {(field: Field, value: Value) => unknown} */
@@ -66,12 +92,24 @@ class Patch {
     if (value.group) return isDescribed(value.group) ? this.groupJson(value.group) : { "@id": value.group.id };
     const { text, iri, datatype, language, label } = toTerm(field, value);
     if (!field.property.includes(":") && !language) return text; /* plain JSON */
+
     if (value.input === "place") {
-      return { "@id": iri ? text : undefined, "@type": this.compactIri(field.class ?? `${prefixes.dct}Location`), [this.compactIri(PREFERRED_LABEL)]: iri ? undefined : { "@value": text } };
+      return {
+        "@id": iri ? text : undefined,
+        "@type": this.compactIri(field.class ?? `${prefixes.dct}Location`),
+        [this.compactIri(PREFERRED_LABEL)]: iri ? undefined : { "@value": text },
+      };
     }
-    if (!iri) return this.prefixes && !datatype && !language ? text : { "@value": text, "@language": language, "@type": datatype && this.compactIri(datatype) };
+    if (!iri)
+      return this.prefixes && !datatype && !language
+        ? text
+        : { "@value": text, "@language": language, "@type": datatype && this.compactIri(datatype) };
     const type = field.input === "node" ? undefined : field.class;
-    return { "@id": text, "@type": type && this.compactIri(type), ...(label && field.label_property ? { [this.compactIri(field.label_property)]: { "@value": label } } : {}) };
+    return {
+      "@id": text,
+      "@type": type && this.compactIri(type),
+      ...(label && field.label_property ? { [this.compactIri(field.label_property)]: { "@value": label } } : {}),
+    };
   }
 
   /**
@@ -79,15 +117,19 @@ class Patch {
    * @type {(field: Field, value: Value, stored: OutlineValue) => boolean}
    */
   rewriteInPlace(field, value, stored) {
-    const { text, iri, datatype, language } = toTerm(field, value), target = this.draft.subjects[stored.node ?? -1];
+    const { text, iri, datatype, language } = toTerm(field, value);
+    const target = this.draft.subjects[stored.node ?? -1];
     const json = this.at.get(target ? stored.at : stored.text_at);
     if (json?.kind !== "scalar" || isWrapped(field)) return false;
-    if (stringOf(json) === undefined) { /* a number or a boolean */
+    if (stringOf(json) === undefined) {
+      /* a number or a boolean */
       if (language || !/^(true|false|-?(0|[1-9]\d*)(\.\d+)?)$/.test(text)) return false;
       json.raw = text;
       return true;
     }
-    const onlyTextChanges = target ? iri && target.places.length === 1 && !field.class : !iri && language === stored.language && datatype === stored.datatype;
+    const onlyTextChanges = target
+      ? iri && target.places.length === 1 && !field.class
+      : !iri && language === stored.language && datatype === stored.datatype;
     if (onlyTextChanges) json.raw = JSON.stringify(text);
     return Boolean(onlyTextChanges);
   }
@@ -98,11 +140,12 @@ class Patch {
    */
   apply(group) {
     /* A node may occur in several places. New values go to the object that says most about it. */
-    const places = [...group.subject?.places ?? []].sort((a, b) => b.values.length - a.values.length);
+    const places = [...(group.subject?.places ?? [])].sort((a, b) => b.values.length - a.values.length);
     const object = places.map((it) => this.at.get(it.at)).find((it) => it?.kind === "object");
     for (const { field, values } of group.slots) {
       for (const value of values.flatMap((it) => itemsOf(field, it))) {
-        const stored = value.before?.stored, filled = isFilled(value);
+        const stored = value.before?.stored;
+        const filled = isFilled(value);
         if (stored && filled && value.group) this.apply(value.group);
         const needsNoEdit = stored ? filled && isUnchanged(value) : !filled;
         if (needsNoEdit) continue;
@@ -119,12 +162,17 @@ class Patch {
    * @returns {Set<Subject | undefined>}
    */
   reachable() {
-    const { subjects, root } = this.draft, all = new Set(subjects);
+    const { subjects, root } = this.draft;
+    const all = new Set(subjects);
+
     /* Extends `found` with all that it links to. Iterating over a Set also visits the items added on the way. */
     const followLinks = (/** @type {Set<Subject | undefined>} */ found, /** @type {Set<OutlineValue>} */ skipped) => {
-      for (const subject of found) for (const it of subject?.values ?? []) if (it.node !== undefined && !skipped.has(it)) found.add(subjects[it.node]);
+      for (const subject of found)
+        for (const it of subject?.values ?? [])
+          if (it.node !== undefined && !skipped.has(it)) found.add(subjects[it.node]);
       return found;
     };
+
     const before = followLinks(new Set([root.subject]), new Set());
     /* Subjects that the root never led to are kept, with all that they link to. */
     return followLinks(new Set([root.subject, ...[...all].filter((it) => !before.has(it))]), this.dropped);
@@ -138,23 +186,42 @@ class Patch {
   /* A node that nothing refers to any more goes too, wherever it is described. One that was
    * described inside a removed value, and is still referred to, moves to such a reference. */
   removeDropped() {
-    const kept = this.reachable(), subjects = new Set(this.draft.subjects);
+    const kept = this.reachable();
+    const subjects = new Set(this.draft.subjects);
     const gone = [...this.dropped, ...[...subjects].filter((it) => !kept.has(it)).flatMap((it) => it.places)];
     for (const json of gone.map((it) => this.at.get(it.at))) if (json) remove(json, this.nodes);
+
     for (const subject of [...subjects].reverse()) {
       const described = (/** @type {Subject["places"][0]} */ it) => it.values.length + it.types.length > 0;
-      const lost = kept.has(subject) && subject.places.filter(described).map((it) => this.at.get(it.at)).find((it) => it && !this.isAttached(it));
-      const reference = lost && subject.places.filter((it) => !described(it)).map((it) => this.at.get(it.at)).find((it) => this.isAttached(it));
+      const lost =
+        kept.has(subject) &&
+        subject.places
+          .filter(described)
+          .map((it) => this.at.get(it.at))
+          .find((it) => it && !this.isAttached(it));
+      const reference =
+        lost &&
+        subject.places
+          .filter((it) => !described(it))
+          .map((it) => this.at.get(it.at))
+          .find((it) => this.isAttached(it));
       if (reference) assign(reference, lost);
     }
   }
 
   /* A document without an id has its key from a value that may be edited, so it gets the key as its id. */
   ensureId() {
-    const { entry: { key }, root, subjects, renamed } = this.draft, id = renamed.get(key) ?? key;
+    const {
+      entry: { key },
+      root,
+      subjects,
+      renamed,
+    } = this.draft;
+    const id = renamed.get(key) ?? key;
     if (root.id || subjects.some((it) => it.id === key) || (!this.changed && id === key)) return;
     for (const { at, id: blank } of root.subject?.places ?? []) {
-      const json = this.at.get(at), idJson = json?.kind === "object" ? member(json, "@id") ?? (blank && member(json, "id")) : json;
+      const json = this.at.get(at);
+      const idJson = json?.kind === "object" ? (member(json, "@id") ?? (blank && member(json, "id"))) : json;
       if (idJson) idJson.raw = JSON.stringify(id);
       else if (json) append(json, "@id", id);
     }
@@ -166,13 +233,16 @@ class Patch {
    * and deletes those whose row is gone. A copy has no row, so its first member, the context, moves to the end.
    */
   applyNewIds() {
-    if (this.draft.renamed.size > 0 && this.root.kind === "object") this.root.children.push(...this.root.children.splice(0, 1));
+    if (this.draft.renamed.size > 0 && this.root.kind === "object")
+      this.root.children.push(...this.root.children.splice(0, 1));
     for (const { id = "", at } of this.draft.entry.outline) {
-      const newId = this.draft.renamed.get(id), json = this.at.get(at);
+      const newId = this.draft.renamed.get(id);
+      const json = this.at.get(at);
       if (!newId || !json) continue;
       /* Whether a string is the id, possibly shortened with a prefix. "\0" keeps an empty string from matching. */
       const spellsId = (/** @type {Json} */ it) => id.endsWith(stringOf(it)?.replace(/^[\w-]+:/, "") || "\0");
-      const idJson = json.kind === "scalar" ? json : member(json, "@id") ?? member(json, "id") ?? json.children.find(spellsId);
+      const idJson =
+        json.kind === "scalar" ? json : (member(json, "@id") ?? member(json, "id") ?? json.children.find(spellsId));
       if (idJson) idJson.raw = JSON.stringify(newId);
       this.changed = true;
     }

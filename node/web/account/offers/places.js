@@ -3,17 +3,27 @@ import { country, current, languages } from "../../js/i18n.js";
 /** @import { Field } from "./types.js" */
 
 const COUNTRIES = "http://publications.europa.eu/resource/authority/country/";
+
 /** @type {(text: string) => string} */
-const foldName = (text) => text.normalize("NFD").replace(/[^\p{L}]/gu, "").toLowerCase();
+const foldName = (text) =>
+  text
+    .normalize("NFD")
+    .replace(/[^\p{L}]/gu, "")
+    .toLowerCase();
 
 /** @type {Map<string, string> | undefined} */
 let codeOfName;
+
 /** @type {(codes: string[]) => Map<string, string>} */
 function indexByName(codes) {
   const all = Object.keys(languages).map((tag) => new Intl.DisplayNames(tag, { type: "region" }));
   /** @type {((code: string) => string | undefined)[]} */
   const namers = [...all.map((it) => it.of.bind(it)), country]; /* the reader's language wins */
-  return new Map(namers.flatMap((nameOf) => codes.map((code) => /** @type {[string, string]} */ ([foldName(nameOf(code) ?? code), code]))));
+  return new Map(
+    namers.flatMap((nameOf) =>
+      codes.map((code) => /** @type {[string, string]} */ ([foldName(nameOf(code) ?? code), code])),
+    ),
+  );
 }
 
 /**
@@ -40,4 +50,7 @@ export function placeName({ countries = {} }, iri) {
 }
 
 /** @type {(field: Field) => string[]} */
-export const countryNames = ({ countries = {} }) => Object.keys(countries).map(country).sort((a, b) => a.localeCompare(b, current()));
+export const countryNames = ({ countries = {} }) =>
+  Object.keys(countries)
+    .map(country)
+    .sort((a, b) => a.localeCompare(b, current()));

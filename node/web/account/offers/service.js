@@ -4,16 +4,28 @@ import { capitalised, localName, prefixes } from "../../js/labels.js";
 /** @import { Field, Form } from "./types.js" */
 
 const GX = "https://w3id.org/gaia-x/development#";
-export const SERVICE = `${GX}ServiceOffering`, RESOURCE = `${prefixes.dcat}Resource`;
+
+export const SERVICE = `${GX}ServiceOffering`;
+export const RESOURCE = `${prefixes.dcat}Resource`;
+
 /* A spreadsheet spells schema.org like this. */
-export const servicePrefixes = { ...prefixes, schema: "http://schema.org/", gx: GX, odrl: "http://www.w3.org/ns/odrl/2/" };
+export const servicePrefixes = {
+  ...prefixes,
+  schema: "http://schema.org/",
+  gx: GX,
+  odrl: "http://www.w3.org/ns/odrl/2/",
+};
 
 /** Maps the message key of each section's title to the local names of its properties. */
 const sections = {
-  "field.price": "offers", "field.labels": "hasCertification", "offers.section.location": "hostedOn spatial areaServed",
-  "offers.section.law": "publisher provider subContractors possiblePersonalDataTransfers legalDocuments", "field.exit": "dataPortability",
+  "field.price": "offers",
+  "field.labels": "hasCertification",
+  "offers.section.location": "hostedOn spatial areaServed",
+  "offers.section.law": "publisher provider subContractors possiblePersonalDataTransfers legalDocuments",
+  "field.exit": "dataPortability",
   "offers.section.terms": "termsOfService license hasPolicy creativeWorkStatus validFrom validThrough",
 };
+
 export const SECTIONS = Object.keys(sections);
 
 /**
@@ -21,17 +33,42 @@ export const SECTIONS = Object.keys(sections);
  * @type {Record<string, string | undefined>}
  */
 const labels = {
-  additionalType: "field.category", offers: "offers.plan", hasCertification: "offers.certificate", hostedOn: "field.locations",
-  "ServiceOffering.spatial": "offers.regions", "Service.areaServed": "offers.regions", "ServiceOffering.publisher": "field.provider",
-  subContractors: "jurisdiction.subcontractor", possiblePersonalDataTransfers: "jurisdiction.transfer", legalDocuments: "jurisdiction.governing_law",
-  dataPortability: "field.exit", creativeWorkStatus: "field.lifecycle", validFrom: "field.valid_from", validThrough: "field.valid_until",
-  expires: "field.valid_until", unitText: "offers.unit", priceSpecification: "offers.setup_fee", issuedBy: "offers.auditor", legalName: "field.name",
-  legalAddress: "jurisdiction.seat", headquartersAddress: "jurisdiction.headquarters", subOrganisationOf: "jurisdiction.parent",
-  applicableJurisdiction: "field.country", means: "exit.means", formats: "exit.formats", pricing: "exit.charges", noticePeriod: "exit.notice_period",
-  transitionPeriod: "exit.transition_period", retrievalPeriod: "exit.retrieval_period", deletionTimeframe: "exit.deletion_time", documentations: "exit.documentation",
+  additionalType: "field.category",
+  offers: "offers.plan",
+  hasCertification: "offers.certificate",
+  hostedOn: "field.locations",
+  "ServiceOffering.spatial": "offers.regions",
+  "Service.areaServed": "offers.regions",
+  "ServiceOffering.publisher": "field.provider",
+  subContractors: "jurisdiction.subcontractor",
+  possiblePersonalDataTransfers: "jurisdiction.transfer",
+  legalDocuments: "jurisdiction.governing_law",
+  dataPortability: "field.exit",
+  creativeWorkStatus: "field.lifecycle",
+  validFrom: "field.valid_from",
+  validThrough: "field.valid_until",
+  expires: "field.valid_until",
+  unitText: "offers.unit",
+  priceSpecification: "offers.setup_fee",
+  issuedBy: "offers.auditor",
+  legalName: "field.name",
+  legalAddress: "jurisdiction.seat",
+  headquartersAddress: "jurisdiction.headquarters",
+  subOrganisationOf: "jurisdiction.parent",
+  applicableJurisdiction: "field.country",
+  means: "exit.means",
+  formats: "exit.formats",
+  pricing: "exit.charges",
+  noticePeriod: "exit.notice_period",
+  transitionPeriod: "exit.transition_period",
+  retrievalPeriod: "exit.retrieval_period",
+  deletionTimeframe: "exit.deletion_time",
+  documentations: "exit.documentation",
 };
+
 /** @type {Record<string, string | undefined>} */
 const hints = { "Certification.name": "offers.hint.scheme", hostedOn: "offers.hint.hosting" };
+
 /** The groups that are shown without a click on "Add". */
 const OPEN_GROUPS = ["contactPoint", "offers", "dataPortability"];
 
@@ -41,21 +78,41 @@ const OPEN_GROUPS = ["contactPoint", "offers", "dataPortability"];
  */
 export function arrangeForm(form) {
   if (!form.built_in) return form;
-  const owner = localName(form.class ?? ""), isRoot = /^Service(Offering)?$/.test(owner);
+  const owner = localName(form.class ?? "");
+  const isRoot = /^Service(Offering)?$/.test(owner);
+
   /** @type {(field: Field) => Field} */
   const arrange = (field) => {
-    const name = localName(field.property), label = labels[`${owner}.${name}`] ?? labels[name], hint = hints[`${owner}.${name}`] ?? hints[name];
-    const section = isRoot ? Object.entries(sections).find(([, names]) => names.split(" ").includes(name))?.[0] : undefined;
-    return { ...field, label: label && !field.name ? capitalised(t(label)) : undefined, description: field.description ?? (hint && t(hint)), section, open: isRoot && OPEN_GROUPS.includes(name) };
+    const name = localName(field.property);
+    const label = labels[`${owner}.${name}`] ?? labels[name];
+    const hint = hints[`${owner}.${name}`] ?? hints[name];
+    const section = isRoot
+      ? Object.entries(sections).find(([, names]) => names.split(" ").includes(name))?.[0]
+      : undefined;
+
+    return {
+      ...field,
+      label: label && !field.name ? capitalised(t(label)) : undefined,
+      description: field.description ?? (hint && t(hint)),
+      section,
+      open: isRoot && OPEN_GROUPS.includes(name),
+    };
   };
+
   return { ...form, fields: form.fields.map(arrange) };
 }
 
 /** @type {(code: string) => string} */
-export const areaName = (code) => code === "EEA" ? t("place.EEA") : country(code);
+export const areaName = (code) => (code === "EEA" ? t("place.EEA") : country(code));
 
 /**
  * "… per gigabyte per month" for "GB-month".
  * @type {(code: string) => string}
  */
-export const unitName = (code) => code.split("-").reduce((price, part) => t(part === "once" ? "price.once" : `price.per.${part.replace("GB", "gigabyte")}`, { price }), "…");
+export const unitName = (code) =>
+  code
+    .split("-")
+    .reduce(
+      (price, part) => t(part === "once" ? "price.once" : `price.per.${part.replace("GB", "gigabyte")}`, { price }),
+      "…",
+    );

@@ -13,12 +13,34 @@ import { previewOf, cellProblemText } from "./sheet_preview.js";
 const BYTES_MAX = 8 * 1024 * 1024;
 
 /** @type {(plan: any) => string} */
-const countsOf = (plan) => [["source.new", plan.added], ["source.changed", plan.changed], ["offers.same", plan.unchanged], ["offers.failed", plan.failed],
-  ...plan.skipped > 0 ? [["offers.skipped", plan.skipped]] : []].map(([key, count]) => `${t(key)}: ${number(count)}`).join(" · ");
+const countsOf = (plan) =>
+  [
+    ["source.new", plan.added],
+    ["source.changed", plan.changed],
+    ["offers.same", plan.unchanged],
+    ["offers.failed", plan.failed],
+    ...(plan.skipped > 0 ? [["offers.skipped", plan.skipped]] : []),
+  ]
+    .map(([key, count]) => `${t(key)}: ${number(count)}`)
+    .join(" · ");
 
 /** @type {(title: string, path: string) => HTMLElement} */
-const downloads = (title, path) => h("div", { class: "row" }, h("span", { class: "name" }, title), ["xlsx", "csv"].map((format) =>
-  h("a", { class: "button", href: `${path}?format=${format}&language=${current()}`, download: true, "aria-label": `${title}: ${format.toUpperCase()}` }, icon("down"), format.toUpperCase())));
+const downloads = (title, path) =>
+  h("div", { class: "row" },
+    h("span", { class: "name" }, title),
+    ["xlsx", "csv"].map((format) =>
+      h("a",
+        {
+          class: "button",
+          href: `${path}?format=${format}&language=${current()}`,
+          download: true,
+          "aria-label": `${title}: ${format.toUpperCase()}`,
+        },
+        icon("down"),
+        format.toUpperCase(),
+      ),
+    ),
+  );
 
 /** @type {(outcome: HTMLElement, plan: any) => void} */
 function reportPlan(outcome, plan) {
@@ -42,21 +64,51 @@ function reportInterruption(outcome, details, problem) {
   if (n === undefined && !nodeFailed) throw problem;
   const showsCount = isHalt(problem) ? n > 0 : n !== undefined;
   replace(details);
-  showOutcome(outcome, "bad", showsCount && h("p", {}, h("strong", {}, t("change.put", { n }))), h("p", {}, errorText(problem)), !isHalt(problem) && h("p", {}, t("offers.stopped")));
+
+  showOutcome(
+    outcome,
+    "bad",
+    showsCount && h("p", {}, h("strong", {}, t("change.put", { n }))),
+    h("p", {}, errorText(problem)),
+    !isHalt(problem) && h("p", {}, t("offers.stopped")),
+  );
 }
 
 /** The choice of date and number formats, which is hidden until a cell turns out to be ambiguous. */
 function formatControls() {
-  const dates = h("select", { name: "dates" }, optionsOf([["", "–"], ["day-first", "31/12/2030"], ["month-first", "12/31/2030"]], ""));
-  const decimal = h("select", { name: "decimal" }, optionsOf([["", "–"], ["point", "1,234.5"], ["comma", "1.234,5"]], ""));
-  const formats = h("div", { class: "filters", hidden: true }, h("label", {}, t("offers.dates"), dates), h("label", {}, t("offers.numbers"), decimal));
+  const dates = h("select", { name: "dates" },
+    optionsOf(
+      [
+        ["", "–"],
+        ["day-first", "31/12/2030"],
+        ["month-first", "12/31/2030"],
+      ],
+      "",
+    ),
+  );
+  const decimal = h("select", { name: "decimal" },
+    optionsOf(
+      [
+        ["", "–"],
+        ["point", "1,234.5"],
+        ["comma", "1.234,5"],
+      ],
+      "",
+    ),
+  );
+  const formats = h("div", { class: "filters", hidden: true },
+    h("label", {}, t("offers.dates"), dates),
+    h("label", {}, t("offers.numbers"), decimal),
+  );
   return { dates, decimal, formats };
 }
 
 /** @type {(page: Page) => Promise<{ title: string }>} */
 export async function openSheet(page) {
   const audience = await chooseAudience(page);
-  const outcome = h("div"), details = h("div", { class: "stack" }), file = h("input", { type: "file", accept: ".csv,.xlsx,.ods,.tsv,.txt" });
+  const outcome = h("div");
+  const details = h("div", { class: "stack" });
+  const file = h("input", { type: "file", accept: ".csv,.xlsx,.ods,.tsv,.txt" });
   const language = h("select", { name: "language" }, optionsOf(Object.entries(languages), current()));
   const { dates, decimal, formats } = formatControls();
   const force = h("input", { name: "force", type: "checkbox" });
@@ -68,17 +120,24 @@ export async function openSheet(page) {
   let latestRequest = 0;
 
   /** @type {(path: string, query: string[][]) => Promise<any>} */
-  const upload = (path, query) => send("POST", accountPath(page, path), { body, type: "application/octet-stream", query, signal: page.signal });
+  const upload = (path, query) =>
+    send("POST", accountPath(page, path), { body, type: "application/octet-stream", query, signal: page.signal });
 
   const preview = async () => {
     if (audience.group()) confirmPublic.checked = false;
-    const thisRequest = ++latestRequest, query = [...[language, dates, decimal].map((it) => [it.name, it.value]), ["force", String(force.checked)], ...audience.query()];
+    const thisRequest = ++latestRequest;
+    const query = [
+      ...[language, dates, decimal].map((it) => [it.name, it.value]),
+      ["force", String(force.checked)],
+      ...audience.query(),
+    ];
     if (confirmPublic.checked) query.push(["public", "true"]);
     markedRows.hidden = !confirmPublic.checked;
     replace(outcome, busy());
     replace(details);
     const plan = await upload("sheet/preview", query);
     if (thisRequest !== latestRequest) return;
+
     const click = guardAction(outcome, async () => {
       try {
         const { published } = await upload("sheet", [...query, ["plan", plan.plan]]);
@@ -91,26 +150,56 @@ export async function openSheet(page) {
     if (plan.problems.some((/** @type {CellProblem} */ it) => it.code.startsWith("ambiguous"))) formats.hidden = false;
     if (plan.problems.some((/** @type {CellProblem} */ it) => it.code === "audience")) markedRows.hidden = false;
     reportPlan(outcome, plan);
-    replace(details, previewOf(plan, audience.group()),
-      plan.offers.length > 0 && h("p", {}, h("button", { class: "button main", type: "button", on: { click } }, t(plan.violating > 0 ? "offers.anyway" : "offers.publish"))));
+
+    replace(details,
+      previewOf(plan, audience.group()),
+      plan.offers.length > 0 &&
+        h("p", {},
+          h("button", { class: "button main", type: "button", on: { click } },
+            t(plan.violating > 0 ? "offers.anyway" : "offers.publish"),
+          ),
+        ),
+    );
   };
+
   /* The file is read once, so that what is published is what was previewed. */
-  const change = (/** @type {Event} */ event) => guardAction(outcome, async () => {
-    const chosen = file.files?.[0];
-    if (event.target === file) {
-      replace(details);
-      body = undefined;
-      force.checked = false;
-      confirmPublic.checked = false;
-      if (chosen?.size > BYTES_MAX) throw Object.assign(new Error(), { status: 413 });
-      body = await chosen?.arrayBuffer();
-    }
-    if (body) await preview();
-  })();
-  file.addEventListener("click", () => { file.value = ""; }); /* the corrected file has the same name */
-  return drawPage(page, "/sheet", t("offers.sheet"), !page.halted && h("p", { class: "lead" }, t("offers.sheet_lead")),
-    h("div", { class: "card stack" }, downloads(t("offers.template"), "/v1/account/template"), downloads(t("account.offers"), accountPath(page, "sheet"))),
-    !page.halted && h("div", { class: "card stack", on: { change } }, h("div", { class: "filters" }, h("label", {}, t("check.choose"), file), h("label", {}, t("offers.text_language"), language)), formats,
-      h("label", { class: "tick" }, force, t("offers.force")), audience.element, markedRows),
-    outcome, details);
+  const change = (/** @type {Event} */ event) =>
+    guardAction(outcome, async () => {
+      const chosen = file.files?.[0];
+      if (event.target === file) {
+        replace(details);
+        body = undefined;
+        force.checked = false;
+        confirmPublic.checked = false;
+        if (chosen?.size > BYTES_MAX) throw Object.assign(new Error(), { status: 413 });
+        body = await chosen?.arrayBuffer();
+      }
+      if (body) await preview();
+    })();
+
+  /* the corrected file has the same name */
+  file.addEventListener("click", () => {
+    file.value = "";
+  });
+
+  return drawPage(page, "/sheet", t("offers.sheet"),
+    !page.halted && h("p", { class: "lead" }, t("offers.sheet_lead")),
+    h("div", { class: "card stack" },
+      downloads(t("offers.template"), "/v1/account/template"),
+      downloads(t("account.offers"), accountPath(page, "sheet")),
+    ),
+    !page.halted &&
+      h("div", { class: "card stack", on: { change } },
+        h("div", { class: "filters" },
+          h("label", {}, t("check.choose"), file),
+          h("label", {}, t("offers.text_language"), language),
+        ),
+        formats,
+        h("label", { class: "tick" }, force, t("offers.force")),
+        audience.element,
+        markedRows,
+      ),
+    outcome,
+    details,
+  );
 }

@@ -12,15 +12,22 @@ import { localName } from "./values.js";
 /** @typedef {{ heading: string, property: string, aliases: string | null, via: string | null, class: string | null }} Column */
 /** @typedef {{ rows: string, column: string, text: unknown, warning: boolean }} Line */
 
-const ROWS_SHOWN = 200, ROWS_NAMED = 10, SHORT_TEXT = 200, CONTEXT_LENGTH = 40;
+const ROWS_SHOWN = 200;
+
+const ROWS_NAMED = 10;
+const SHORT_TEXT = 200;
+const CONTEXT_LENGTH = 40;
 
 /** @type {(place: { worksheet: string, row: number }) => string} */
 const rowOf = ({ worksheet, row }) => [worksheet, row || ""].filter(Boolean).join(", ") || t("files.file");
+
 /**
  * On a narrow screen, rows are cards without the table's headings.
  * @type {(rows: string) => unknown}
  */
-const cardTitle = (rows) => rows === t("files.file") ? rows : h("span", { class: "rows", "data-label": t("offers.row") }, rows);
+const cardTitle = (rows) =>
+  rows === t("files.file") ? rows : h("span", { class: "rows", "data-label": t("offers.row") }, rows);
+
 /** @type {(count: number) => unknown} */
 const omittedNote = (count) => count > 0 && h("p", { class: "muted" }, t("change.rest", { n: count }));
 
@@ -29,14 +36,22 @@ const omittedNote = (count) => count > 0 && h("p", { class: "muted" }, t("change
  * @type {(problem: CellProblem) => unknown}
  */
 export function cellProblemText({ code, warning, value, published, message, property = "" }) {
-  const keys = SHEET_PROBLEMS[code], english = h("span", { lang: "en" }, message);
+  const keys = SHEET_PROBLEMS[code];
+  const english = h("span", { lang: "en" }, message);
   const suitsPage = !/ --[a-z]/.test(message); /* or it names an option of the command */
   if (!keys || (current() === "en" && suitsPage)) return english;
   if (code === "from_source") return t(`offers.${keys.error}`, { name: value });
-  const examples = code === "unknown_value" && { type: `${t("kind.dataset")}, API, ${t("kind.service")}`, priceCurrency: "EUR, CHF, PLN, …" }[localName(property)];
+  const examples =
+    code === "unknown_value" &&
+    { type: `${t("kind.dataset")}, API, ${t("kind.service")}`, priceCurrency: "EUR, CHF, PLN, …" }[localName(property)];
   const text = examples ? t("remedy.in", { rule: examples }) : t(`offers.${(warning && keys.warning) || keys.error}`);
   const publishedKey = code === "reformatted" ? "offers.cell.kept" : "offers.now";
-  return [value && [h("q", {}, value), ": "], text, published && [` ${t(publishedKey)}: `, h("q", {}, published)], keys.several && suitsPage && h("span", { class: "small muted detail" }, english)];
+  return [
+    value && [h("q", {}, value), ": "],
+    text,
+    published && [` ${t(publishedKey)}: `, h("q", {}, published)],
+    keys.several && suitsPage && h("span", { class: "small muted detail" }, english),
+  ];
 }
 
 /**
@@ -44,15 +59,22 @@ export function cellProblemText({ code, warning, value, published, message, prop
  * @type {(columns: Column[], key: string, violation: Violation) => string}
  */
 function headingsOf(columns, key, { focus, focus_class: type, path }) {
-  const hasProperty = (/** @type {Column} */ it) => it.property === path || Boolean(path && it.aliases?.includes(` ${localName(path)} `));
-  const fitsNestedNode = (/** @type {Column} */ it) => it.class && localName(it.class) === localName(type ?? "") && hasProperty(it);
+  const hasProperty = (/** @type {Column} */ it) =>
+    it.property === path || Boolean(path && it.aliases?.includes(` ${localName(path)} `));
+  const fitsNestedNode = (/** @type {Column} */ it) =>
+    it.class && localName(it.class) === localName(type ?? "") && hasProperty(it);
+
   /* `via` is the property that leads from the offer to the node that a column describes. */
   const fitsOffer = (/** @type {Column} */ it) => {
     if (it.via === path && !/license$/.test(it.property)) return true;
     return hasProperty(it) && (!it.via || /(license|format)$/.test(it.property));
   };
+
   const found = columns.filter(focus === key ? fitsOffer : fitsNestedNode);
-  return found.slice(0, 2).map((it) => it.heading).join(", ");
+  return found
+    .slice(0, 2)
+    .map((it) => it.heading)
+    .join(", ");
 }
 
 /**
@@ -65,9 +87,12 @@ function violationsOf({ offers, columns }) {
   const lines = new Map();
   for (const offer of offers) {
     for (const violation of offer.results ?? []) {
-      const headings = headingsOf(columns, offer.key, violation), warning = !isError(violation);
+      const headings = headingsOf(columns, offer.key, violation);
+      const warning = !isError(violation);
       if (warning && !headings) continue;
-      const column = headings || subjectOf(violation), text = adviceOf(violation) + (headings ? "" : ` ${t("offers.cell.no_column")}`), id = `${column} ${text}`;
+      const column = headings || subjectOf(violation);
+      const text = adviceOf(violation) + (headings ? "" : ` ${t("offers.cell.no_column")}`);
+      const id = `${column} ${text}`;
       const line = lines.get(id) ?? { column, text, warning, places: new Set() };
       line.places.add(rowOf(offer));
       lines.set(id, line);
@@ -83,8 +108,15 @@ function violationsOf({ offers, columns }) {
 /** @type {(plan: any, problem: CellProblem) => Line} */
 function lineOf({ columns }, problem) {
   const { column, heading, property, more_rows: more, warning } = problem;
-  const missing = property && (columns.find((/** @type {Column} */ it) => it.property === property)?.heading ?? labelOf({ property }));
-  return { rows: rowOf(problem) + (more > 0 ? ` (+${number(more)})` : ""), column: column ? column + (heading && ` (${heading})`) : missing ?? "", text: cellProblemText(problem), warning };
+  const missing =
+    property &&
+    (columns.find((/** @type {Column} */ it) => it.property === property)?.heading ?? labelOf({ property }));
+  return {
+    rows: rowOf(problem) + (more > 0 ? ` (+${number(more)})` : ""),
+    column: column ? column + (heading && ` (${heading})`) : (missing ?? ""),
+    text: cellProblemText(problem),
+    warning,
+  };
 }
 
 /** @type {(problem: CellProblem) => boolean} */
@@ -94,40 +126,76 @@ const isConflict = ({ code, column, published }) => code === "edit_conflict" && 
  * Whether the rules report the same missing value as an error.
  * @type {(plan: any, problem: CellProblem) => boolean}
  */
-const isRepeated = ({ offers }, { code, worksheet, row, property }) => code === "missing_value" && offers.some((/** @type {any} */ offer) =>
-  offer.row === row && offer.worksheet === worksheet && offer.results?.some((/** @type {Violation} */ it) => isError(it) && it.path === property));
+const isRepeated = ({ offers }, { code, worksheet, row, property }) =>
+  code === "missing_value" &&
+  offers.some(
+    (/** @type {any} */ offer) =>
+      offer.row === row &&
+      offer.worksheet === worksheet &&
+      offer.results?.some((/** @type {Violation} */ it) => isError(it) && it.path === property),
+  );
 
 /** @type {(plan: any) => unknown} */
 function problemsOf(plan) {
   /** @type {CellProblem[]} */
   const problems = plan.problems.filter((/** @type {CellProblem} */ it) => !isConflict(it) && !isRepeated(plan, it));
-  const violations = violationsOf(plan), unlisted = plan.problem_count - plan.problems.length;
-  const lines = [...problems.map((it) => lineOf(plan, it)), ...violations.filter((it) => !it.warning)].sort((a, b) => Number(a.warning) - Number(b.warning));
+  const violations = violationsOf(plan);
+  const unlisted = plan.problem_count - plan.problems.length;
+  const lines = [...problems.map((it) => lineOf(plan, it)), ...violations.filter((it) => !it.warning)].sort(
+    (a, b) => Number(a.warning) - Number(b.warning),
+  );
+
   /** @type {{ title: string, show: (line: Line) => unknown }[]} */
   const columns = [
     { title: t("offers.row"), show: (it) => cardTitle(it.rows) },
     { title: t("offers.column"), show: (it) => it.column },
-    { title: t("field.description"), show: (it) => h("span", { class: it.warning ? "advice" : "wrong" }, icon(it.warning ? "info" : "warn"), h("span", {}, it.text)) },
+    {
+      title: t("field.description"),
+      show: (it) =>
+        h("span", { class: it.warning ? "advice" : "wrong" },
+          icon(it.warning ? "info" : "warn"),
+          h("span", {}, it.text),
+        ),
+    },
   ];
   const title = t("offers.problems", { count: lines.length + unlisted });
-  return [lines.length > 0 && h("section", { class: "stack problems" }, h("h2", {}, title), table(title, columns, lines)), omittedNote(unlisted),
-    recommendations(violations.filter((it) => it.warning).map((it) => h("li", {}, h("strong", {}, it.column), ` (${t("offers.row")} ${it.rows}): `, it.text)))];
+
+  return [
+    lines.length > 0 && h("section", { class: "stack problems" }, h("h2", {}, title), table(title, columns, lines)),
+    omittedNote(unlisted),
+    recommendations(
+      violations
+        .filter((it) => it.warning)
+        .map((it) => h("li", {}, h("strong", {}, it.column), ` (${t("offers.row")} ${it.rows}): `, it.text)),
+    ),
+  ];
 }
 
 /** @type {(text: string) => unknown} */
-const valueOf = (text) => text ? h("bdi", {}, text) : h("span", { class: "muted" }, t("offers.empty"));
+const valueOf = (text) => (text ? h("bdi", {}, text) : h("span", { class: "muted" }, t("offers.empty")));
 
 /** @type {(plan: any) => unknown} */
 function conflictsOf({ problems }) {
-  const conflicts = problems.filter(isConflict), title = t("offers.conflicts", { count: conflicts.length });
+  const conflicts = problems.filter(isConflict);
+  const title = t("offers.conflicts", { count: conflicts.length });
   /** @type {{ title: string, show: (problem: CellProblem) => unknown }[]} */
   const columns = [
     { title: t("offers.row"), show: (it) => cardTitle(rowOf(it)) },
-    { title: t("offers.column"), show: ({ column, heading }) => column ? `${column} (${heading})` : t("files.title") },
+    {
+      title: t("offers.column"),
+      show: ({ column, heading }) => (column ? `${column} (${heading})` : t("files.title")),
+    },
     { title: t("offers.now"), show: (it) => valueOf(it.published) },
     { title: t("offers.yours"), show: (it) => valueOf(it.value) },
   ];
-  return conflicts.length > 0 && h("section", { class: "stack conflicts" }, h("h2", {}, title), h("p", {}, t("offers.conflicts_lead")), table(title, columns, conflicts));
+  return (
+    conflicts.length > 0 &&
+    h("section", { class: "stack conflicts" },
+      h("h2", {}, title),
+      h("p", {}, t("offers.conflicts_lead")),
+      table(title, columns, conflicts),
+    )
+  );
 }
 
 /**
@@ -135,9 +203,12 @@ function conflictsOf({ problems }) {
  * @type {(before: string, after: string) => string[]}
  */
 function excerpts(before, after) {
-  const texts = [[...before], [...after]], [a, b] = texts, shorter = Math.min(a.length, b.length);
+  const texts = [[...before], [...after]];
+  const [a, b] = texts;
+  const shorter = Math.min(a.length, b.length);
   if (Math.max(a.length, b.length) <= SHORT_TEXT) return [before, after];
-  let start = 0, end = 0;
+  let start = 0;
+  let end = 0;
   while (start < shorter && a[start] === b[start]) start++;
   while (end < shorter - start && a.at(-1 - end) === b.at(-1 - end)) end++;
   [start, end] = [start, end].map((it) => Math.max(0, it - CONTEXT_LENGTH));
@@ -148,17 +219,31 @@ function excerpts(before, after) {
 function differencesOf({ differences, moves_from: from, fields }, group) {
   const everyone = t("offers.audience.everyone");
   const all = [...differences];
-  if (from) all.unshift({ heading: t("offers.audience"), before: from === "public" ? everyone : t("state.restricted"), after: group ? groupName(group) : everyone });
+  if (from)
+    all.unshift({
+      heading: t("offers.audience"),
+      before: from === "public" ? everyone : t("state.restricted"),
+      after: group ? groupName(group) : everyone,
+    });
   if (all.length === 0) return `${t("source.changed")}: ${fields}`;
-  return h("dl", { class: "differences" }, all.map(({ heading, before, after }) => {
-    const [old, now] = excerpts(before, after);
-    return [h("dt", {}, heading), h("dd", {}, h("span", { class: "unseen" }, `${t("offers.now")}: `), h("del", {}, valueOf(old))),
-      h("dd", {}, h("span", { class: "unseen" }, `${t("offers.yours")}: `), h("ins", {}, valueOf(now)))];
-  }));
+
+  return h("dl", { class: "differences" },
+    all.map(({ heading, before, after }) => {
+      const [old, now] = excerpts(before, after);
+      return [
+        h("dt", {}, heading),
+        h("dd", {}, h("span", { class: "unseen" }, `${t("offers.now")}: `), h("del", {}, valueOf(old))),
+        h("dd", {}, h("span", { class: "unseen" }, `${t("offers.yours")}: `), h("ins", {}, valueOf(now))),
+      ];
+    }),
+  );
 }
 
 /** The names that verdictBadge() has for a plan's verdicts, where they differ. */
-const BADGE_STATES = new Map([["conforms", "yes"], ["violates", "no"]]);
+const BADGE_STATES = new Map([
+  ["conforms", "yes"],
+  ["violates", "no"],
+]);
 
 /** @type {(plan: any, group: string) => unknown} */
 function changesOf({ offers }, group) {
@@ -169,10 +254,19 @@ function changesOf({ offers }, group) {
   const columns = [
     { title: t("field.name"), show: (it) => h("bdi", {}, it.title || it.key) },
     { title: t("offers.row"), show: rowOf },
-    { title: t("nav.changes"), show: (it) => it.change === "added" ? t("source.new") : differencesOf(it, group) },
-    shown.some((it) => it.verdict) && { title: t("facet.name.conforms"), show: (it) => verdictBadge(BADGE_STATES.get(it.verdict) ?? it.verdict) },
+    { title: t("nav.changes"), show: (it) => (it.change === "added" ? t("source.new") : differencesOf(it, group)) },
+    shown.some((it) => it.verdict) && {
+      title: t("facet.name.conforms"),
+      show: (it) => verdictBadge(BADGE_STATES.get(it.verdict) ?? it.verdict),
+    },
   ];
-  return shown.length > 0 && [h("h2", {}, t("offers.preview")), table(t("offers.preview"), columns.filter(Boolean), shown), omittedNote(offers.length - shown.length)];
+  return (
+    shown.length > 0 && [
+      h("h2", {}, t("offers.preview")),
+      table(t("offers.preview"), columns.filter(Boolean), shown),
+      omittedNote(offers.length - shown.length),
+    ]
+  );
 }
 
 /**

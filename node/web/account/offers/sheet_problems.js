@@ -15,7 +15,7 @@ export const SHEET_PROBLEMS = {
   conflict: { error: "cell.conflict", several: true },
   damaged_token: { error: "cell.damaged_token" },
   duplicate_column: { error: "cell.duplicate_column" },
-  edit_conflict: { error: "cell.gone" }, /* one with a published value is shown as a conflict */
+  edit_conflict: { error: "cell.gone" } /* one with a published value is shown as a conflict */,
   encoding: { error: "cell.unreadable", warning: "cell.encoding", several: true },
   from_source: { error: "locked.source" },
   invalid_date: { error: "error.date" },

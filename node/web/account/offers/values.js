@@ -24,7 +24,12 @@ export function typeOf({ datatype = "" }) {
 }
 
 /** @type {[RegExp, string][]} */
-const DATE_TYPES = [[/^\d{4}-\d\d-\d\d$/, "date"], [/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\S*$/, "dateTime"], [/^\d{4}-\d\d$/, "gYearMonth"], [/^\d{4}$/, "gYear"]];
+const DATE_TYPES = [
+  [/^\d{4}-\d\d-\d\d$/, "date"],
+  [/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\S*$/, "dateTime"],
+  [/^\d{4}-\d\d$/, "gYearMonth"],
+  [/^\d{4}$/, "gYear"],
+];
 
 /**
  * Converts what was typed to an RDF term: an IRI if `iri` is set, else a literal. `error` names the message if it
@@ -37,15 +42,24 @@ export function toTerm(field, value) {
   let text = value.text.trim();
   if (value.input === "word") return { text };
   const choice = value.input === "choice" ? field.choices?.find((it) => it.value === value.text) : undefined;
-  if (choice) return { text: choice.value, iri: !choice.literal, datatype: choice.datatype, language: choice.language, label: choice.label };
+  if (choice)
+    return {
+      text: choice.value,
+      iri: !choice.literal,
+      datatype: choice.datatype,
+      language: choice.language,
+      label: choice.label,
+    };
   if (value.input === "place" && !/^(\w+:\/\/|urn:|www\.)/i.test(text)) {
     const iri = countryIri(field, text);
     return { text: iri ?? text, iri: Boolean(iri) };
   }
   const error = isEmail(field) && !/^(mailto:)?[^\s@<>"]+@[^\s@<>"]+\.[^\s@<>"]+$/.test(text) ? "email" : undefined;
   if (value.input === "text") return { text, language: value.language || undefined, error };
-  if (value.input !== "literal" && isEmail(field)) return { text: `mailto:${text.replace(/^mailto:/, "")}`, iri: true, error };
-  const type = value.input === "literal" ? typeOf(field) : "url", datatype = field.datatype === `${XSD}string` ? undefined : field.datatype;
+  if (value.input !== "literal" && isEmail(field))
+    return { text: `mailto:${text.replace(/^mailto:/, "")}`, iri: true, error };
+  const type = value.input === "literal" ? typeOf(field) : "url";
+  const datatype = field.datatype === `${XSD}string` ? undefined : field.datatype;
   if (type === "url") {
     text = text.replace(/^www\./i, "https://$&");
     return { text, iri: value.input !== "literal", datatype, error: isIri(text) ? undefined : "url" };
@@ -67,9 +81,15 @@ export function toTerm(field, value) {
  */
 export function itemsOf(field, value) {
   const name = localName(field.property);
-  const isList = (value.input === "place" && !toTerm(field, value).iri) || (value.input === "text" && /^keywords?$/.test(name)) || (value.input === "literal" && name === "formats");
+  const isList =
+    (value.input === "place" && !toTerm(field, value).iri) ||
+    (value.input === "text" && /^keywords?$/.test(name)) ||
+    (value.input === "literal" && name === "formats");
   if (value.before || !isList) return [value];
-  return value.text.split(value.text.includes(";") ? ";" : ",").map((text) => ({ ...value, text })).filter(isFilled);
+  return value.text
+    .split(value.text.includes(";") ? ";" : ",")
+    .map((text) => ({ ...value, text }))
+    .filter(isFilled);
 }
 
 /** @type {(value: Value) => boolean} */
@@ -81,6 +101,7 @@ export function isFilled(value) {
   if (value.group) return value.group.id !== "" || isDescribed(value.group);
   return isUnchanged(value) || value.text.trim() !== "";
 }
+
 /**
  * A new group with only an id is a link to something that is described elsewhere.
  * @type {(group: Group) => boolean}

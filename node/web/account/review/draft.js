@@ -17,7 +17,9 @@ const actions = { takedown: "block", lift: "lift", freeze: "freeze", unfreeze: "
 
 /** @param {any[]} heads newest first */
 function versionField(heads) {
-  const control = h("select", { name: "last_valid" }, heads.map((it) => h("option", { value: it.version }, `${it.version} · ${time(it.signed)}`)));
+  const control = h("select", { name: "last_valid" },
+    heads.map((it) => h("option", { value: it.version }, `${it.version} · ${time(it.signed)}`)),
+  );
   return { control, element: field({ label: t("review.last_valid"), hint: t("review.last_valid_hint"), control }) };
 }
 
@@ -29,28 +31,69 @@ function versionField(heads) {
  * @returns {Promise<{title: string, content: unknown[]}>}
  */
 export async function draftPage([verb, id = "", keyHash], pending, signal, done) {
-  const action = Object.hasOwn(actions, verb) && actions[verb], ofEntry = action === "block" || action === "lift";
-  if (!action || !(ofEntry ? [id, keyHash] : [id]).every((it) => /^[0-9a-f]{64}$/.test(it))) throw new Problem(404, "ADDRESS", "");
-  const [member, meta, history] = await Promise.all([get(`/v1/participants/${id}`, { signal }), ofEntry && get(`${entryPath(id, keyHash)}/meta`, { signal }),
-    action === "freeze" && get(`/v1/participants/${id}/history`, { signal })]);
-  const title = titleOf({ action, member }), back = ofEntry ? entryLink(id, keyHash) : `/participants/${id}`;
-  const version = history && history.heads.length > 0 && versionField(history.heads), keys = usableKeysOf(pending, pending.charter.governors);
-  const facts = h("dl", { class: "facts" }, fact("review.name", member.name),
+  const action = Object.hasOwn(actions, verb) && actions[verb];
+  const ofEntry = action === "block" || action === "lift";
+  if (!action || !(ofEntry ? [id, keyHash] : [id]).every((it) => /^[0-9a-f]{64}$/.test(it)))
+    throw new Problem(404, "ADDRESS", "");
+  const [member, meta, history] = await Promise.all([
+    get(`/v1/participants/${id}`, { signal }),
+    ofEntry && get(`${entryPath(id, keyHash)}/meta`, { signal }),
+    action === "freeze" && get(`/v1/participants/${id}/history`, { signal }),
+  ]);
+  const title = titleOf({ action, member });
+  const back = ofEntry ? entryLink(id, keyHash) : `/participants/${id}`;
+  const version = history && history.heads.length > 0 && versionField(history.heads);
+  const keys = usableKeysOf(pending, pending.charter.governors);
+
+  const facts = h("dl", { class: "facts" },
+    fact("review.name", member.name),
     meta ? fact("review.entry", entryName(meta, meta.key)) : fact("participant.entries", number(member.entries)),
-    action === "unfreeze" && fact("review.feed_key", spokenKey(member.feed_key)));
-  const isProposed = pending.review.items.some((it) => actionOf(it) === action && !it.complete && it.record.participant === id && (!meta || it.preview?.key === meta.key));
+    action === "unfreeze" && fact("review.feed_key", spokenKey(member.feed_key)),
+  );
+
+  const isProposed = pending.review.items.some(
+    (it) =>
+      actionOf(it) === action &&
+      !it.complete &&
+      it.record.participant === id &&
+      (!meta || it.preview?.key === meta.key),
+  );
   let form;
+
   if (isProposed) {
     /* A second record with another reason would split the signatures between the two. */
-    form = notice("info", h("p", {}, t("review.proposed")), h("p", {}, h("a", { href: "/account/review" }, t("account.review"))));
+    form = notice("info",
+      h("p", {}, t("review.proposed")),
+      h("p", {}, h("a", { href: "/account/review" }, t("account.review"))),
+    );
   } else if (keys.length > 0) {
     form = signingForm({
-      path: `participants/${id}/${ofEntry ? `entries/${keyHash}/` : ""}${verb}`, keys, verb: t("review.propose"),
-      reasonHint: action === "unfreeze" ? undefined : t("review.reason_public"), /* a certificate has no reason */
-      above: [h("p", {}, t("review.quorum", { need: pending.charter.admit })), meta?.restricted_kind && notice("warn", h("p", {}, t("review.restricted"))), version && version.element],
-      query: () => version ? { last_valid: version.control.value } : /** @type {Record<string, string>} */ ({}),
-      cancel: h("a", { class: "button", href: back }, t("account.cancel")), done: (after) => done(title, after),
+      path: `participants/${id}/${ofEntry ? `entries/${keyHash}/` : ""}${verb}`,
+      keys,
+      verb: t("review.propose"),
+      reasonHint: action === "unfreeze" ? undefined : t("review.reason_public") /* a certificate has no reason */,
+      above: [
+        h("p", {}, t("review.quorum", { need: pending.charter.admit })),
+        meta?.restricted_kind && notice("warn", h("p", {}, t("review.restricted"))),
+        version && version.element,
+      ],
+      query: () => (version ? { last_valid: version.control.value } : /** @type {Record<string, string>} */ ({})),
+      cancel: h("a", { class: "button", href: back }, t("account.cancel")),
+      done: (after) => done(title, after),
     });
   }
-  return { title, content: [h("h1", {}, title), obstacleNotices(pending), h("div", { class: "card stack" }, action === "unfreeze" && member.revoked && revokedNotice(member), facts, consequence(action), form)] };
+
+  return {
+    title,
+    content: [
+      h("h1", {}, title),
+      obstacleNotices(pending),
+      h("div", { class: "card stack" },
+        action === "unfreeze" && member.revoked && revokedNotice(member),
+        facts,
+        consequence(action),
+        form,
+      ),
+    ],
+  };
 }

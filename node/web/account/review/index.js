@@ -15,7 +15,10 @@ import { failureText, usableKeysOf, obstacleNotices, PATH, signingForm } from ".
  * @typedef {(ruleset: string) => HTMLElement} Trial
  */
 
-const TRIAL_RETRY_MS = 2000, TRIAL_TRIES = 60, CAUSES_SHOWN = 10;
+const TRIAL_RETRY_MS = 2000;
+
+const TRIAL_TRIES = 60;
+const CAUSES_SHOWN = 10;
 
 /**
  * Counts the entries that would fail, once for each rule set: the node checks its whole catalogue, for one page at a time.
@@ -25,6 +28,7 @@ const TRIAL_RETRY_MS = 2000, TRIAL_TRIES = 60, CAUSES_SHOWN = 10;
 function makeTrialRunner(signal) {
   /** @type {Map<string, Promise<any>>} */
   const resultsByRuleset = new Map();
+
   /** @param {string} ruleset */
   async function fetchTrial(ruleset) {
     for (let tries = 1; ; tries++) {
@@ -33,25 +37,61 @@ function makeTrialRunner(signal) {
       } catch (/** @type {any} */ problem) {
         if (problem.code !== "AGAIN" || tries === TRIAL_TRIES) throw problem;
       }
-      await new Promise((resolve) => { setTimeout(resolve, TRIAL_RETRY_MS); });
+      await new Promise((resolve) => {
+        setTimeout(resolve, TRIAL_RETRY_MS);
+      });
     }
   }
+
   /** @param {Item} it */
   const counts = (it) => ({ failing: number(it.violates), entries: number(it.entries) });
+
   /** @param {Item} result */
-  const resultNotice = (result) => notice(result.violates ? "warn" : "good", h("p", {}, h("strong", {}, t("review.trial", counts(result)))),
-    result.unchecked > 0 && h("p", {}, t("review.trial_unchecked", { entries: number(result.unchecked) })),
-    result.violates > 0 && h("details", {}, h("summary", {}, t("nav.participants")), h("ul", {}, result.participants.filter((/** @type {Item} */ it) => it.violates > 0)
-      .map((/** @type {Item} */ it) => h("li", {}, h("bdi", {}, it.name), `: ${counts(it).failing} / ${counts(it).entries}`)))),
-    result.causes.length > 0 && h("details", {}, h("summary", {}, t("review.trial_causes")), h("ul", {}, result.causes.slice(0, CAUSES_SHOWN)
-      .map((/** @type {Item} */ it) => h("li", {}, `${number(it.entries)} × `, h("span", { lang: "en" }, it.text), h("div", { class: "hash" }, it.example))))));
+  const resultNotice = (result) =>
+    notice(
+      result.violates ? "warn" : "good",
+      h("p", {}, h("strong", {}, t("review.trial", counts(result)))),
+      result.unchecked > 0 && h("p", {}, t("review.trial_unchecked", { entries: number(result.unchecked) })),
+      result.violates > 0 &&
+        h("details", {},
+          h("summary", {}, t("nav.participants")),
+          h("ul", {},
+            result.participants
+              .filter((/** @type {Item} */ it) => it.violates > 0)
+              .map((/** @type {Item} */ it) =>
+                h("li", {}, h("bdi", {}, it.name), `: ${counts(it).failing} / ${counts(it).entries}`),
+              ),
+          ),
+        ),
+      result.causes.length > 0 &&
+        h("details", {},
+          h("summary", {}, t("review.trial_causes")),
+          h("ul", {},
+            result.causes
+              .slice(0, CAUSES_SHOWN)
+              .map((/** @type {Item} */ it) =>
+                h("li", {},
+                  `${number(it.entries)} × `,
+                  h("span", { lang: "en" }, it.text),
+                  h("div", { class: "hash" }, it.example),
+                ),
+              ),
+          ),
+        ),
+    );
+
   return (ruleset) => {
-    const place = h("div", { class: "review-trial", role: "status" }, h("p", { class: "hint" }, t("review.trial_running")));
+    const place = h("div", { class: "review-trial", role: "status" },
+      h("p", { class: "hint" }, t("review.trial_running")),
+    );
     if (!resultsByRuleset.has(ruleset)) resultsByRuleset.set(ruleset, fetchTrial(ruleset));
-    resultsByRuleset.get(ruleset)?.then((result) => replace(place, resultNotice(result)), (problem) => {
-      resultsByRuleset.delete(ruleset);
-      replace(place, notice("warn", h("p", {}, t("review.trial_failed")), h("p", {}, failureText(problem))));
-    });
+    resultsByRuleset.get(ruleset)?.then(
+      (result) => replace(place, resultNotice(result)),
+      (problem) => {
+        resultsByRuleset.delete(ruleset);
+        replace(place, notice("warn", h("p", {}, t("review.trial_failed")), h("p", {}, failureText(problem))));
+      },
+    );
     return place;
   };
 }
@@ -65,39 +105,75 @@ function makeTrialRunner(signal) {
  * @param {Done} done
  */
 function itemCard(pending, item, trial, done) {
-  const { record, missing } = item, id = `item-${record.hash}`, title = titleOf(item);
+  const { record, missing } = item;
+  const id = `item-${record.hash}`;
+  const title = titleOf(item);
   /* A readmission can have all its signatures and still wait for a governor to confirm it. */
-  const keys = usableKeysOf(pending, [...pending.charter.governors, ...record.governors ?? []])
-    .filter((key) => missing === 0 || !record.signed_by.some((/** @type {Item} */ it) => it.key === key.key));
+  const keys = usableKeysOf(pending, [...pending.charter.governors, ...(record.governors ?? [])]).filter(
+    (key) => missing === 0 || !record.signed_by.some((/** @type {Item} */ it) => it.key === key.key),
+  );
   const undeclined = keys.filter((key) => !item.declines.some((/** @type {Item} */ it) => it.key === key.key));
-  const details = () => [describe(item, pending.charter), item.preview?.ruleset?.state === "ready" && trial(record.commitment)];
+
+  const details = () => [
+    describe(item, pending.charter),
+    item.preview?.ruleset?.state === "ready" && trial(record.commitment),
+  ];
+
   /**
    * Repeats the decision in a dialog.
    * @param {"sign" | "decline"} verb
    * @param {Key[]} usableKeys
    */
   function openDialog(verb, usableKeys) {
-    const dialog = h("dialog", { class: "review-dialog", "aria-labelledby": "review-decision", on: { close: () => dialog.remove() } }, signingForm({
-      path: `${record.hash}/${verb}`, keys: usableKeys, verb: t(`review.${verb}`), reasonHint: verb === "decline" ? t("review.reason_hint") : undefined,
-      above: [h("h2", { id: "review-decision" }, title), verb === "sign" && details()],
-      cancel: h("button", { class: "button", type: "button", on: { click: () => dialog.close() } }, t("account.cancel")),
-      done: (after) => {
-        dialog.close();
-        return done(title, after, verb === "decline");
-      },
-    }));
+    const dialog = h(
+      "dialog",
+      { class: "review-dialog", "aria-labelledby": "review-decision", on: { close: () => dialog.remove() } },
+      signingForm({
+        path: `${record.hash}/${verb}`,
+        keys: usableKeys,
+        verb: t(`review.${verb}`),
+        reasonHint: verb === "decline" ? t("review.reason_hint") : undefined,
+        above: [h("h2", { id: "review-decision" }, title), verb === "sign" && details()],
+        cancel: h("button", { class: "button", type: "button", on: { click: () => dialog.close() } },
+          t("account.cancel"),
+        ),
+        done: (after) => {
+          dialog.close();
+          return done(title, after, verb === "decline");
+        },
+      }),
+    );
     dialog.querySelector("input")?.setAttribute("autofocus", "");
     card.appendChild(dialog).showModal();
   }
+
   /**
    * @param {"sign" | "decline"} verb
    * @param {Key[]} usableKeys
    * @param {string} className
    */
-  const button = (verb, usableKeys, className) => usableKeys.length > 0
-    && h("button", { class: className, type: "button", "aria-describedby": id, "aria-haspopup": "dialog", on: { click: () => openDialog(verb, usableKeys) } }, t(`review.${verb}`));
-  const card = h("article", { class: "card stack", "data-action": item.action }, h("h2", { id }, title), details(), progress(item),
-    h("div", { class: "actions" }, isReadable(item) && button("sign", keys, undeclined.length ? "button main" : "button"), button("decline", undeclined, "button")));
+  const button = (verb, usableKeys, className) =>
+    usableKeys.length > 0 &&
+    h("button",
+      {
+        class: className,
+        type: "button",
+        "aria-describedby": id,
+        "aria-haspopup": "dialog",
+        on: { click: () => openDialog(verb, usableKeys) },
+      },
+      t(`review.${verb}`),
+    );
+
+  const card = h("article", { class: "card stack", "data-action": item.action },
+    h("h2", { id }, title),
+    details(),
+    progress(item),
+    h("div", { class: "actions" },
+      isReadable(item) && button("sign", keys, undeclined.length ? "button main" : "button"),
+      button("decline", undeclined, "button"),
+    ),
+  );
   return { card, open: undeclined.length > 0 };
 }
 
@@ -134,31 +210,58 @@ export async function open({ place, signal, parts, go }) {
     replace(place, h("div", { class: "stack review" }, draft.content));
     return { title: draft.title };
   }
-  const title = t("account.review"), outcome = h("div", { class: "review-outcome", tabindex: "-1", role: "status" }, proposed), content = h("div", { class: "stack" });
+  const title = t("account.review");
+  const outcome = h("div", { class: "review-outcome", tabindex: "-1", role: "status" }, proposed);
+  const content = h("div", { class: "stack" });
   const trial = makeTrialRunner(signal);
   let loading = 0;
   proposed = undefined;
+
   async function load() {
     loading++;
     content.setAttribute("aria-busy", "true");
     /** @type {Pending} */
-    const pending = await send("GET", PATH, { signal }).finally(() => { if (--loading === 0) content.removeAttribute("aria-busy"); });
+    const pending = await send("GET", PATH, { signal }).finally(() => {
+      if (--loading === 0) content.removeAttribute("aria-busy");
+    });
     const cards = pending.review.items.filter((it) => !it.complete).map((it) => itemCard(pending, it, trial, done));
-    replace(content, obstacleNotices(pending), cards.sort((a, b) => Number(b.open) - Number(a.open)).map((it) => it.card), cards.length === 0 && empty("check", t("review.empty")));
+    replace(content,
+      obstacleNotices(pending),
+      cards.sort((a, b) => Number(b.open) - Number(a.open)).map((it) => it.card),
+      cards.length === 0 && empty("check", t("review.empty")),
+    );
   }
-  const reload = () => load().catch((problem) => { if (!signal.aborted) outcome.append(notice("bad", h("p", {}, failureText(problem)))); });
+
+  const reload = () =>
+    load().catch((problem) => {
+      if (!signal.aborted) outcome.append(notice("bad", h("p", {}, failureText(problem))));
+    });
+
   /** @type {Done} */
   async function done(...result) {
     replace(outcome, outcomeNotice(...result));
     outcome.focus();
     await reload();
   }
+
   const refresh = () => {
     replace(outcome);
     reload();
   };
+
   await load();
-  replace(place, h("div", { class: "stack review" }, h("div", { class: "row review-head" }, h("h1", {}, title), h("button", { class: "button", type: "button", on: { click: refresh } }, t("review.refresh"))),
-    h("p", { class: "lead" }, t("review.lead")), outcome, content, h("p", { class: "hint" }, t("review.how_to_propose"))));
+
+  replace(place,
+    h("div", { class: "stack review" },
+      h("div", { class: "row review-head" },
+        h("h1", {}, title),
+        h("button", { class: "button", type: "button", on: { click: refresh } }, t("review.refresh")),
+      ),
+      h("p", { class: "lead" }, t("review.lead")),
+      outcome,
+      content,
+      h("p", { class: "hint" }, t("review.how_to_propose")),
+    ),
+  );
   return { title };
 }

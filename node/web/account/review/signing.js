@@ -12,6 +12,7 @@ import { send } from "../session.js";
  */
 
 export const PATH = "/v1/account/review";
+
 const REASON_LENGTH = 150; /* UTF-16 units that always fit into a record's 512 bytes, with a rule's tag */
 
 /**
@@ -23,7 +24,9 @@ export const nodeMessage = (text) => rich("fault.said", { said: h("span", { lang
 /** @param {any} problem */
 export function failureText(problem) {
   if (["REFUSED", "REVIEW"].includes(problem.code)) return nodeMessage(problem.detail);
-  return known(`review.${problem.code}`) && problem.code !== "UNSEALED" ? t(`review.${problem.code}`) : problemText(problem);
+  return known(`review.${problem.code}`) && problem.code !== "UNSEALED"
+    ? t(`review.${problem.code}`)
+    : problemText(problem);
 }
 
 /**
@@ -31,16 +34,27 @@ export function failureText(problem) {
  * @param {Pending} pending
  * @param {Item[]} governors
  */
-export const usableKeysOf = ({ keys, confidential }, governors) => confidential && isSecureContext ? keys.filter((key) => key.sealed && governors.some((it) => it.key === key.key)) : [];
+export const usableKeysOf = ({ keys, confidential }, governors) =>
+  confidential && isSecureContext ? keys.filter((key) => key.sealed && governors.some((it) => it.key === key.key)) : [];
 
 /**
  * What keeps this reader from signing, and the node's warnings.
  * @param {Pending} pending
  */
 export function obstacleNotices({ confidential, keys, notes }) {
-  return [!(confidential && isSecureContext) && notice("bad", h("p", {}, t("review.INSECURE"))), keys.length === 0 && notice("warn", h("p", {}, t("review.KEY"))),
-    keys.filter((it) => !it.sealed).map((it) => notice("warn", h("p", {}, t("review.UNSEALED", { name: it.governor })), h("code", {}, `fedcat key seal keys/governor-${it.name}.key`))),
-    notes.map((it) => notice("warn", h("p", {}, nodeMessage(it))))];
+  return [
+    !(confidential && isSecureContext) && notice("bad", h("p", {}, t("review.INSECURE"))),
+    keys.length === 0 && notice("warn", h("p", {}, t("review.KEY"))),
+    keys
+      .filter((it) => !it.sealed)
+      .map((it) =>
+        notice("warn",
+          h("p", {}, t("review.UNSEALED", { name: it.governor })),
+          h("code", {}, `fedcat key seal keys/governor-${it.name}.key`),
+        ),
+      ),
+    notes.map((it) => notice("warn", h("p", {}, nodeMessage(it)))),
+  ];
 }
 
 /**
@@ -60,12 +74,19 @@ export function signingForm({ path, keys, verb, above, cancel, reasonHint, query
   const reason = h("input", { name: "reason", required: true, maxlength: REASON_LENGTH, autocomplete: "off" });
   const passphrase = h("input", { name: "passphrase", type: "password", required: true, autocomplete: "off" });
   const reasonField = field({ label: t("review.reason"), hint: reasonHint, control: reason });
-  const passphraseField = field({ label: t("review.passphrase"), hint: keys.length === 1 ? keys[0].governor : undefined, control: passphrase });
-  const failure = h("p", { class: "error", role: "alert" }), button = h("button", { class: "button main" }, verb);
+  const passphraseField = field({
+    label: t("review.passphrase"),
+    hint: keys.length === 1 ? keys[0].governor : undefined,
+    control: passphrase,
+  });
+  const failure = h("p", { class: "error", role: "alert" });
+  const button = h("button", { class: "button main" }, verb);
+
   /** @param {Event} event */
   async function submit(event) {
     event.preventDefault();
-    const reasonText = reason.value.replace(/\s+/g, " ").trim(), lacksReason = reasonHint && !reasonText;
+    const reasonText = reason.value.replace(/\s+/g, " ").trim();
+    const lacksReason = reasonHint && !reasonText;
     if (button.getAttribute("aria-disabled")) return;
     reasonField.setError(lacksReason ? t("account.required") : "");
     passphraseField.setError(passphrase.value ? "" : t("account.required"));
@@ -75,8 +96,15 @@ export function signingForm({ path, keys, verb, above, cancel, reasonHint, query
     passphrase.value = "";
     button.setAttribute("aria-disabled", "true");
     replace(failure, h("span", { class: "hint" }, t("busy")));
+
     try {
-      await done(await send("POST", `${PATH}/${path}`, { query: { key: key.value, ...query?.() }, body, type: "text/plain; charset=utf-8" }));
+      await done(
+        await send("POST", `${PATH}/${path}`, {
+          query: { key: key.value, ...query?.() },
+          body,
+          type: "text/plain; charset=utf-8",
+        }),
+      );
     } catch (/** @type {any} */ problem) {
       button.removeAttribute("aria-disabled");
       replace(failure, failureText(problem));
@@ -84,6 +112,13 @@ export function signingForm({ path, keys, verb, above, cancel, reasonHint, query
       if (problem.code === "CHANGED") await done(undefined);
     }
   }
-  return h("form", { class: "form", method: "post", novalidate: true, on: { submit } }, above, keys.length > 1 && field({ label: t("charter.governors"), control: key }),
-    reasonHint && reasonField, passphraseField, failure, h("div", { class: "actions" }, button, cancel));
+
+  return h("form", { class: "form", method: "post", novalidate: true, on: { submit } },
+    above,
+    keys.length > 1 && field({ label: t("charter.governors"), control: key }),
+    reasonHint && reasonField,
+    passphraseField,
+    failure,
+    h("div", { class: "actions" }, button, cancel),
+  );
 }
