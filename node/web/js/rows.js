@@ -151,7 +151,10 @@ function itemText({ text, href, warning, note, standing_text: standing, evidence
  * A row as plain text, for a cell of a spreadsheet.
  * @type {(row?: Row) => string}
  */
-export const rowText = (row) => (row ? row.items.map(itemText).join(row.layout === "lines" ? "\n" : ", ") : "");
+export function rowText(row) {
+  if (!row) return "";
+  return row.items.map(itemText).join(row.layout === "lines" ? "\n" : ", ");
+}
 
 /**
  * The rows of a file, on one line.

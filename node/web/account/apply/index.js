@@ -96,8 +96,8 @@ function contactFields() {
   return { element, checks, values };
 }
 
-/** @param {(response: {application: Application, token?: string}) => Promise<void>} done */
-async function applicationForm(done) {
+/** The fields for the organisation and its consent, with their checks. */
+async function organisationFields() {
   const name = h("input", { name: "name", required: true, maxlength: TEXT_LENGTH, autocomplete: "organization" });
   const countrySelect = h("select", { name: "country", required: true, autocomplete: "country" },
     h("option", { value: "" }),
@@ -135,6 +135,12 @@ async function applicationForm(done) {
   ].map((it) => ({ ...it, box: field({ label: t(it.label), control: it.control }) }));
   const organisationChecks = mainChecks.slice(0, 3);
   const consentCheck = mainChecks[3];
+  return { name, countrySelect, url, organisationChecks, consentCheck };
+}
+
+/** @param {(response: {application: Application, token?: string}) => Promise<void>} done */
+async function applicationForm(done) {
+  const { name, countrySelect, url, organisationChecks, consentCheck } = await organisationFields();
   const contact = contactFields();
   const checks = [...organisationChecks, ...contact.checks, consentCheck];
   const failure = h("p", { class: "error", role: "alert" });

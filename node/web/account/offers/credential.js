@@ -71,6 +71,34 @@ async function publishFile(page, body, query) {
   });
 }
 
+/** @type {(outcome: HTMLElement, how: string, violations: Violation[], checked?: boolean) => void} */
+function reportSignature(outcome, how, violations, checked) {
+  showOutcome(
+    outcome,
+    how === "none" || violations.length > 0 || !checked ? "warn" : "info",
+    h("p", {}, how === "none" ? t("signature.none") : t("signature.carried", { how })),
+    !checked && h("p", {}, t("offers.unchecked")),
+  );
+}
+
+/** @param {Violation[]} violations */
+function violationsNotice(violations) {
+  return notice("warn",
+    h("strong", {}, t("offers.problems", { count: violations.length })),
+    h("ul", {}, violations.map((it) => h("li", {}, [subjectOf(it), adviceOf(it)].filter(Boolean).join(": ")))),
+  );
+}
+
+/** @type {(page: Page, written: { key_hash: string, changed: boolean }) => void} */
+function returnToList(page, written) {
+  setFlashMessage(
+    t(written.changed ? "offers.published" : "offers.unchanged"),
+    " ",
+    h("a", { href: entryLink(page.participant.participant, written.key_hash) }, t("files.open")),
+  );
+  page.go(HOME);
+}
+
 /** @type {(page: Page) => Promise<{ title: string }>} */
 export async function openCredential(page) {
   const title = t("offers.credential");
@@ -89,13 +117,7 @@ export async function openCredential(page) {
   const publish = async (body) => {
     try {
       const written = await publishFile(page, body, audience.query());
-      if (!written) return;
-      setFlashMessage(
-        t(written.changed ? "offers.published" : "offers.unchanged"),
-        " ",
-        h("a", { href: entryLink(page.participant.participant, written.key_hash) }, t("files.open")),
-      );
-      page.go(HOME);
+      if (written) returnToList(page, written);
     } catch (/** @type {any} */ problem) {
       if (problem.code === "DENIED" && problem.replacing && !audience.group()) refuse("offers.credential.restricted");
       else if (problem.status === 400) refuse("offers.credential.unreadable", problem.body?.detail);
@@ -114,21 +136,10 @@ export async function openCredential(page) {
     const { refusal, detail, described, violations, checked } = await examineFile(page, body);
     if (thisRequest !== latestRequest) return;
     if (refusal) return refuse(refusal, detail);
-    const how = described.about.signed_as;
-    showOutcome(
-      outcome,
-      how === "none" || violations.length > 0 || !checked ? "warn" : "info",
-      h("p", {}, how === "none" ? t("signature.none") : t("signature.carried", { how })),
-      !checked && h("p", {}, t("offers.unchecked")),
-    );
-
+    reportSignature(outcome, described.about.signed_as, violations, checked);
     replace(details,
       lossNotice(described.ends_labels),
-      violations.length > 0 &&
-        notice("warn",
-          h("strong", {}, t("offers.problems", { count: violations.length })),
-          h("ul", {}, violations.map((it) => h("li", {}, [subjectOf(it), adviceOf(it)].filter(Boolean).join(": ")))),
-        ),
+      violations.length > 0 && violationsNotice(violations),
       h("section", { class: "preview stack", "aria-labelledby": "preview" },
         h("h2", { id: "preview", class: "muted" }, t("offers.preview")),
         previewOf(described, page.standing ?? page.participant, page.signal),

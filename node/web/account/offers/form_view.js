@@ -31,6 +31,33 @@ function unfold(element) {
     fold.open = true;
 }
 
+/** @type {(rows: HTMLElement, id: string, required: boolean) => void} */
+function setAriaAttributes(rows, id, required) {
+  for (const it of rows.querySelectorAll(":scope > .value > .control:not(span)")) {
+    it.setAttribute("aria-describedby", `${id}-hint ${id}-messages`);
+    if (required) it.setAttribute("aria-required", "true");
+  }
+}
+
+/** @type {(field: Field, label: string, required: boolean) => HTMLElement} */
+function legendOf(field, label, required) {
+  return h("legend", { class: field.section && label === t(field.section) ? "unseen" : "name" },
+    label,
+    required && h("span", { class: "small muted" }, ` (${t("offers.required")})`),
+  );
+}
+
+/** @type {(name: string, click: () => void) => HTMLElement} */
+function plusButton(name, click) {
+  return h("button", { class: "button quiet add", type: "button", on: { click } },
+    h("span", { "aria-hidden": "true" }, "+"),
+    t("offers.add", { name }),
+  );
+}
+
+/** @type {(slot: Slot) => boolean} */
+const isDistribution = ({ field }) => localName(field.property) === "distribution";
+
 export class FormView {
   /** @type {Map<Slot, { element: HTMLElement, messages: HTMLElement, path: string[], touched: boolean }>} */
   slots = new Map();
@@ -181,11 +208,8 @@ export class FormView {
     const messages = h("div", { class: "messages", id: `${id}-messages` });
     const takesPlace = await takesPlaceName(this.draft, field);
     const simple = takesPlace || field.input !== "node";
-    const hasFiles =
-      path.length === 0 && this.draft.root.slots.some((it) => localName(it.field.property) === "distribution");
-    const hint =
-      field.description ||
-      (takesPlace ? t("offers.hint.place") : hasFiles && isLicence(slot) && t("offers.hint.license"));
+    const coversFiles = isLicence(slot) && path.length === 0 && this.draft.root.slots.some(isDistribution);
+    const hint = field.description || (takesPlace ? t("offers.hint.place") : coversFiles && t("offers.hint.license"));
 
     const refresh = () => {
       const isWordTicked = slot.values.some((it) => it.input === "word" && !it.removed);
@@ -193,10 +217,7 @@ export class FormView {
       for (const it of [addButton, addAreaButton])
         if (it) it.hidden = isWordTicked || rows.children.length >= (field.max ?? Infinity);
       rows.classList.toggle("single", simple && rows.children.length === 1 && slot.values.every((it) => !it.group));
-      for (const it of rows.querySelectorAll(":scope > .value > .control:not(span)")) {
-        it.setAttribute("aria-describedby", `${id}-hint ${id}-messages`);
-        if (required) it.setAttribute("aria-required", "true");
-      }
+      setAriaAttributes(rows, id, required);
     };
 
     const onRemove = () => {
@@ -219,14 +240,7 @@ export class FormView {
       replace(messages, h("p", { class: "wrong", role: "alert" }, errorText(problem)));
 
     /** @type {(name: string, byName: boolean) => HTMLElement} */
-    const makeAddButton = (name, byName) =>
-      h(
-        "button",
-        { class: "button quiet add", type: "button", on: { click: () => append(byName).then(focusIn, showFailure) } },
-        h("span", { "aria-hidden": "true" }, "+"),
-        t("offers.add", { name }),
-      );
-
+    const makeAddButton = (name, byName) => plusButton(name, () => append(byName).then(focusIn, showFailure));
     const addButton = makeAddButton(label, takesPlace);
     const addAreaButton = takesPlace && field.input === "node" && makeAddButton(t("field.bbox"), false);
 
@@ -237,14 +251,11 @@ export class FormView {
     const element = h(
       "fieldset",
       { class: "slot", id, tabindex: "-1", "data-property": field.property, on: { input: markTouched } },
-      h("legend", { class: field.section && label === t(field.section) ? "unseen" : "name" },
-        label,
-        required && h("span", { class: "small muted" }, ` (${t("offers.required")})`),
-      ),
+      legendOf(field, label, required),
       h("p", { class: "small muted", id: `${id}-hint`, hidden: !hint }, hint),
       rows,
       field.instead && this.renderWordCheckbox(slot, field.instead, refresh),
-      hasFiles && isLicence(slot) && this.ownLicences,
+      coversFiles && this.ownLicences,
       messages,
       addButton,
       addAreaButton,
@@ -262,9 +273,7 @@ export class FormView {
   showLicences() {
     const { slots } = this.draft.root;
     const offerLicences = slots.find(isLicence)?.values.filter(isFilled) ?? [];
-    const files = slots
-      .filter((it) => localName(it.field.property) === "distribution")
-      .flatMap((it) => it.values.filter(isFilled));
+    const files = slots.filter(isDistribution).flatMap((it) => it.values.filter(isFilled));
     const differing = (/** @type {Slot} */ slot) =>
       slot.values.filter((it) => isFilled(it) && !offerLicences.some((one) => idOf(one) === idOf(it)));
     const differingSlots = files

@@ -164,6 +164,37 @@ function filterControls() {
   return { words, states, verdicts };
 }
 
+/** @type {(id: string, filters: string[][], words: string, cursor?: string) => string[][]} */
+function searchQuery(id, filters, words, cursor) {
+  return [
+    ...filters,
+    ["participant", id],
+    ["limit", String(PAGE_SIZE)],
+    ["sort", words.trim() ? "best" : "newest"],
+    ...(cursor ? [["cursor", cursor]] : []),
+  ];
+}
+
+/** @param {() => void} click */
+const moreButton = (click) =>
+  h("p", {}, h("button", { class: "button", type: "button", on: { click } }, t("participant.more")));
+
+/** @type {(controls: ReturnType<typeof filterControls>, hasRules: boolean, load: () => void) => HTMLElement} */
+function filterForm({ words, states, verdicts }, hasRules, load) {
+  let timer = 0;
+  const scheduleLoad = (/** @type {Event} */ event) => {
+    event.preventDefault();
+    clearTimeout(timer);
+    timer = window.setTimeout(load, DEBOUNCE_MS);
+  };
+
+  return h("form", { class: "filters", role: "search", on: { input: scheduleLoad, submit: scheduleLoad } },
+    h("label", {}, t("nav.search"), words),
+    h("label", {}, t("facet.name.state"), states),
+    hasRules && h("label", {}, t("facet.name.conforms"), verdicts),
+  );
+}
+
 /** @type {(page: Page) => Promise<{ title: string }>} */
 export async function openList(page) {
   const { signal } = page;
@@ -181,19 +212,12 @@ export async function openList(page) {
   /** @type {Hit[]} */
   let hits = [];
   let latestRequest = 0;
-  let timer = 0;
 
   /** @type {(cursor?: string) => Promise<void>} */
   const load = async (cursor) => {
     const thisRequest = ++latestRequest;
     const filters = [words, states, verdicts].map((it) => [it.name, it.value.trim()]).filter(([, value]) => value);
-    const query = [
-      ...filters,
-      ["participant", id],
-      ["limit", String(PAGE_SIZE)],
-      ["sort", words.value.trim() ? "best" : "newest"],
-      ...(cursor ? [["cursor", cursor]] : []),
-    ];
+    const query = searchQuery(id, filters, words.value, cursor);
     try {
       const found = await get("/v1/search", { query, signal });
       /* Not with each search, so that the field does not move while someone types. */
@@ -203,16 +227,8 @@ export async function openList(page) {
       hits = [...(cursor ? hits : []), ...found.hits];
       count.textContent = countText(page, hits.length, found.total, filters.length > 0);
 
-      replace(results,
-        hits.length > 0 && tableOf(page, hits, act),
-        found.next &&
-          h("p", {},
-            h("button", { class: "button", type: "button", on: { click: () => load(found.next) } },
-              t("participant.more"),
-            ),
-          ),
-        download,
-      );
+      const more = found.next && moreButton(() => load(found.next));
+      replace(results, hits.length > 0 && tableOf(page, hits, act), more, download);
       const nameByKeyHash = (/** @type {string} */ keyHash) => hits.find((it) => it.key_hash === keyHash)?.name?.text;
       replace(problems, violations?.violations?.length > 0 && reportOf(violations, nameByKeyHash));
       results.querySelectorAll("tbody th a")[firstNewRow]?.focus();
@@ -233,23 +249,13 @@ export async function openList(page) {
     showOutcome(outcome, "good", h("p", {}, `${nameOf(hit)}: ${t(status ? `state.${status}` : "source.deleted")}`));
   });
 
-  const scheduleLoad = (/** @type {Event} */ event) => {
-    event.preventDefault();
-    clearTimeout(timer);
-    timer = window.setTimeout(load, DEBOUNCE_MS);
-  };
-
   await Promise.all([load(), showRenewals()]);
 
   return drawPage(page, "", t("account.offers"),
     outcome,
     decisions,
     renewals,
-    h("form", { class: "filters", role: "search", on: { input: scheduleLoad, submit: scheduleLoad } },
-      h("label", {}, t("nav.search"), words),
-      h("label", {}, t("facet.name.state"), states),
-      violations?.rules && h("label", {}, t("facet.name.conforms"), verdicts),
-    ),
+    filterForm({ words, states, verdicts }, Boolean(violations?.rules), load),
     h("div", { class: "stack" }, count, results),
     problems,
   );

@@ -103,11 +103,11 @@ function formatControls() {
   return { dates, decimal, formats };
 }
 
-/** @type {(page: Page) => Promise<{ title: string }>} */
-export async function openSheet(page) {
-  const audience = await chooseAudience(page);
-  const outcome = h("div");
-  const details = h("div", { class: "stack" });
+/**
+ * The file chooser and the options of an upload, and the card that holds them.
+ * @param {HTMLElement} audienceElement
+ */
+function uploadControls(audienceElement) {
   const file = h("input", { type: "file", accept: ".csv,.xlsx,.ods,.tsv,.txt" });
   const language = h("select", { name: "language" }, optionsOf(Object.entries(languages), current()));
   const { dates, decimal, formats } = formatControls();
@@ -115,6 +115,44 @@ export async function openSheet(page) {
   /* Offered only after a preview has refused such rows, since it would also open restricted offers. */
   const confirmPublic = h("input", { name: "public", type: "checkbox" });
   const markedRows = h("label", { class: "tick", hidden: true }, confirmPublic, t("offers.publish_marked"));
+  /* the corrected file has the same name */
+  file.addEventListener("click", () => {
+    file.value = "";
+  });
+
+  const card = h("div", { class: "card stack" },
+    h("div", { class: "filters" },
+      h("label", {}, t("check.choose"), file),
+      h("label", {}, t("offers.text_language"), language),
+    ),
+    formats,
+    h("label", { class: "tick" }, force, t("offers.force")),
+    audienceElement,
+    markedRows,
+  );
+  return { file, selects: [language, dates, decimal], formats, force, confirmPublic, markedRows, card };
+}
+
+/** @type {(plan: any, click: () => void) => HTMLElement} */
+function publishButton(plan, click) {
+  const label = t(plan.violating > 0 ? "offers.anyway" : "offers.publish");
+  return h("p", {}, h("button", { class: "button main", type: "button", on: { click } }, label));
+}
+
+/** @param {Page} page */
+function downloadsCard(page) {
+  return h("div", { class: "card stack" },
+    downloads(t("offers.template"), "/v1/account/template"),
+    downloads(t("account.offers"), accountPath(page, "sheet")),
+  );
+}
+
+/** @type {(page: Page) => Promise<{ title: string }>} */
+export async function openSheet(page) {
+  const audience = await chooseAudience(page);
+  const outcome = h("div");
+  const details = h("div", { class: "stack" });
+  const { file, selects, formats, force, confirmPublic, markedRows, card } = uploadControls(audience.element);
   /** @type {ArrayBuffer | undefined} */
   let body;
   let latestRequest = 0;
@@ -127,7 +165,7 @@ export async function openSheet(page) {
     if (audience.group()) confirmPublic.checked = false;
     const thisRequest = ++latestRequest;
     const query = [
-      ...[language, dates, decimal].map((it) => [it.name, it.value]),
+      ...selects.map((it) => [it.name, it.value]),
       ["force", String(force.checked)],
       ...audience.query(),
     ];
@@ -151,15 +189,7 @@ export async function openSheet(page) {
     if (plan.problems.some((/** @type {CellProblem} */ it) => it.code === "audience")) markedRows.hidden = false;
     reportPlan(outcome, plan);
 
-    replace(details,
-      previewOf(plan, audience.group()),
-      plan.offers.length > 0 &&
-        h("p", {},
-          h("button", { class: "button main", type: "button", on: { click } },
-            t(plan.violating > 0 ? "offers.anyway" : "offers.publish"),
-          ),
-        ),
-    );
+    replace(details, previewOf(plan, audience.group()), plan.offers.length > 0 && publishButton(plan, click));
   };
 
   /* The file is read once, so that what is published is what was previewed. */
@@ -177,28 +207,12 @@ export async function openSheet(page) {
       if (body) await preview();
     })();
 
-  /* the corrected file has the same name */
-  file.addEventListener("click", () => {
-    file.value = "";
-  });
+  card.addEventListener("change", change);
 
   return drawPage(page, "/sheet", t("offers.sheet"),
     !page.halted && h("p", { class: "lead" }, t("offers.sheet_lead")),
-    h("div", { class: "card stack" },
-      downloads(t("offers.template"), "/v1/account/template"),
-      downloads(t("account.offers"), accountPath(page, "sheet")),
-    ),
-    !page.halted &&
-      h("div", { class: "card stack", on: { change } },
-        h("div", { class: "filters" },
-          h("label", {}, t("check.choose"), file),
-          h("label", {}, t("offers.text_language"), language),
-        ),
-        formats,
-        h("label", { class: "tick" }, force, t("offers.force")),
-        audience.element,
-        markedRows,
-      ),
+    downloadsCard(page),
+    !page.halted && card,
     outcome,
     details,
   );

@@ -20,6 +20,43 @@ const TRIAL_RETRY_MS = 2000;
 const TRIAL_TRIES = 60;
 const CAUSES_SHOWN = 10;
 
+/** @param {Item} it */
+const counts = (it) => ({ failing: number(it.violates), entries: number(it.entries) });
+
+/** @param {Item} result */
+const resultNotice = (result) =>
+  notice(
+    result.violates ? "warn" : "good",
+    h("p", {}, h("strong", {}, t("review.trial", counts(result)))),
+    result.unchecked > 0 && h("p", {}, t("review.trial_unchecked", { entries: number(result.unchecked) })),
+    result.violates > 0 &&
+      h("details", {},
+        h("summary", {}, t("nav.participants")),
+        h("ul", {},
+          result.participants
+            .filter((/** @type {Item} */ it) => it.violates > 0)
+            .map((/** @type {Item} */ it) =>
+              h("li", {}, h("bdi", {}, it.name), `: ${counts(it).failing} / ${counts(it).entries}`),
+            ),
+        ),
+      ),
+    result.causes.length > 0 &&
+      h("details", {},
+        h("summary", {}, t("review.trial_causes")),
+        h("ul", {},
+          result.causes
+            .slice(0, CAUSES_SHOWN)
+            .map((/** @type {Item} */ it) =>
+              h("li", {},
+                `${number(it.entries)} × `,
+                h("span", { lang: "en" }, it.text),
+                h("div", { class: "hash" }, it.example),
+              ),
+            ),
+        ),
+      ),
+  );
+
 /**
  * Counts the entries that would fail, once for each rule set: the node checks its whole catalogue, for one page at a time.
  * @param {AbortSignal} signal
@@ -43,43 +80,6 @@ function makeTrialRunner(signal) {
     }
   }
 
-  /** @param {Item} it */
-  const counts = (it) => ({ failing: number(it.violates), entries: number(it.entries) });
-
-  /** @param {Item} result */
-  const resultNotice = (result) =>
-    notice(
-      result.violates ? "warn" : "good",
-      h("p", {}, h("strong", {}, t("review.trial", counts(result)))),
-      result.unchecked > 0 && h("p", {}, t("review.trial_unchecked", { entries: number(result.unchecked) })),
-      result.violates > 0 &&
-        h("details", {},
-          h("summary", {}, t("nav.participants")),
-          h("ul", {},
-            result.participants
-              .filter((/** @type {Item} */ it) => it.violates > 0)
-              .map((/** @type {Item} */ it) =>
-                h("li", {}, h("bdi", {}, it.name), `: ${counts(it).failing} / ${counts(it).entries}`),
-              ),
-          ),
-        ),
-      result.causes.length > 0 &&
-        h("details", {},
-          h("summary", {}, t("review.trial_causes")),
-          h("ul", {},
-            result.causes
-              .slice(0, CAUSES_SHOWN)
-              .map((/** @type {Item} */ it) =>
-                h("li", {},
-                  `${number(it.entries)} × `,
-                  h("span", { lang: "en" }, it.text),
-                  h("div", { class: "hash" }, it.example),
-                ),
-              ),
-          ),
-        ),
-    );
-
   return (ruleset) => {
     const place = h("div", { class: "review-trial", role: "status" },
       h("p", { class: "hint" }, t("review.trial_running")),
@@ -96,6 +96,14 @@ function makeTrialRunner(signal) {
   };
 }
 
+/** @type {(pending: Pending, item: Item) => Key[]} */
+function signingKeys(pending, { record, missing }) {
+  /* A readmission can have all its signatures and still wait for a governor to confirm it. */
+  return usableKeysOf(pending, [...pending.charter.governors, ...(record.governors ?? [])]).filter(
+    (key) => missing === 0 || !record.signed_by.some((/** @type {Item} */ it) => it.key === key.key),
+  );
+}
+
 /**
  * The card of a pending decision. `open` says whether the user has a key that can still sign it and has not
  * declined it.
@@ -105,13 +113,10 @@ function makeTrialRunner(signal) {
  * @param {Done} done
  */
 function itemCard(pending, item, trial, done) {
-  const { record, missing } = item;
+  const { record } = item;
   const id = `item-${record.hash}`;
   const title = titleOf(item);
-  /* A readmission can have all its signatures and still wait for a governor to confirm it. */
-  const keys = usableKeysOf(pending, [...pending.charter.governors, ...(record.governors ?? [])]).filter(
-    (key) => missing === 0 || !record.signed_by.some((/** @type {Item} */ it) => it.key === key.key),
-  );
+  const keys = signingKeys(pending, item);
   const undeclined = keys.filter((key) => !item.declines.some((/** @type {Item} */ it) => it.key === key.key));
 
   const details = () => [
