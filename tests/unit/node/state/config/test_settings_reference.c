@@ -159,17 +159,17 @@ static void add_sign_in(const char *name, enum effect effect)
 /* Adds the section's own settings first, then the sections in it. */
 static void add_section(const char *section, const struct fc_config *defaults)
 {
-    for (const struct field *field = fields; field < fields + FIELDS; field++) {
-        if (name_in(field, section) && field->kind != SECTION && field->kind != SIGN_IN) {
+    for (const struct field *field = fields; field < fields + FIELD_COUNT; field++) {
+        if (name_in_section(field, section) && field->kind != SECTION && field->kind != SIGN_IN) {
             struct setting *setting = add_setting(field->name, field->effect);
             describe_type(setting, field);
             describe_default(setting, field, defaults);
         }
     }
-    for (const struct field *field = fields; field < fields + FIELDS; field++)
-        if (name_in(field, section) && field->kind == SECTION)
+    for (const struct field *field = fields; field < fields + FIELD_COUNT; field++)
+        if (name_in_section(field, section) && field->kind == SECTION)
             add_section(field->name, defaults);
-        else if (name_in(field, section) && field->kind == SIGN_IN)
+        else if (name_in_section(field, section) && field->kind == SIGN_IN)
             add_sign_in(field->name, field->effect);
 }
 
@@ -257,8 +257,10 @@ static void append_roff(struct fc_buf *out, const char *markdown)
         if (*at == '`') {
             in_code = !in_code;
             fc_buf_text(out, in_code ? "\\fB" : "\\fR");
-        } else if (*at == '\\' || (in_code && strchr("-'", *at))) {
-            fc_buf_text(out, *at == '\\' ? "\\e" : *at == '-' ? "\\-" : "\\(aq");
+        } else if (*at == '\\') {
+            fc_buf_text(out, "\\e");
+        } else if (in_code && strchr("-'", *at)) {
+            fc_buf_text(out, *at == '-' ? "\\-" : "\\(aq");
         } else if (!in_code && strncmp(at, "](", 2) == 0) {
             const bool is_beside = strncmp(at, "](../", 5) != 0;
             at += is_beside ? 2 : 5;
