@@ -8,6 +8,7 @@
 /* -- dispatch.c -------------------------------------------------------------------------------- */
 
 void fc_dispatch_message(struct fc_core *core, const struct fc_event *event);
+
 /* Answers the request that a peer sent while it was unproven. */
 void fc_dispatch_postponed(struct fc_core *core, struct fc_session *session);
 
@@ -23,8 +24,10 @@ void fc_greet_goodbye(struct fc_core *core, struct fc_session *session,
                       const struct fc_wire_goodbye *goodbye);
 
 bool fc_greet_is_member(const struct fc_core *core, const struct fc_key *key);
+
 /* Whether a peer that is not known to be a member may be read from (see unproven.c). */
 bool fc_greet_may_prove(const struct fc_core *core, const struct fc_session *session);
+
 /* Hands an open session with a member to the view. */
 void fc_greet_member(struct fc_core *core, struct fc_session *session);
 
@@ -54,6 +57,7 @@ enum { FC_EFFECTS_BYTES_MAX = 32 * 1024 * 1024 }; /* limit on the pushes of one 
  * blocked, or the record is not stored. */
 bool fc_push_one(void *ctx, const struct fc_key *key, const struct fc_arrival *arrival,
                  uint32_t tag);
+
 /* Sends a record out of order, at a peer's request, without advancing the peer's sync cursor. */
 bool fc_push_again(struct fc_core *core, struct fc_session *session,
                    const struct fc_arrival *arrival, uint32_t tag);

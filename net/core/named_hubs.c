@@ -37,6 +37,7 @@ static const struct {
     [FC_NAMED_HUB_TOO_MANY] = {"too_many",
                                "exceeds the limit of 16 named nodes; name single nodes by key"},
 };
+
 _Static_assert(FC_VIEW_NAMED_MAX == 16, "the text above states the limit");
 
 const char *fc_named_hub_code(enum fc_named_hub_state state)

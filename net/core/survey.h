@@ -16,6 +16,7 @@ enum fc_survey_state {
     FC_SURVEY_BEHIND,  /* it has nothing newer, but lacks a head that this node began with */
     FC_SURVEY_CURRENT, /* it has nothing newer, and has shown all of those heads or later ones */
 };
+
 struct fc_survey_node {
     struct fc_key key;
     struct fc_hash participant;
@@ -37,6 +38,7 @@ enum fc_survey_result {
     FC_SURVEY_MAJORITY, /* more than half are */
     FC_SURVEY_COMPLETE, /* one is, and all have answered */
 };
+
 enum fc_survey_result fc_survey_result(const struct fc_survey_node *nodes, uint32_t count);
 
 /* For core.c. */

@@ -9,8 +9,10 @@
 /* Starts a comparison with every peer if this new revocation or certificate may make a head count
  * that the node has ignored, refused or replaced. */
 void fc_best_head_review(struct fc_core *core, const struct fc_arrival *arrival);
+
 /* Whether this new head may be better than a higher version that a peer holds. */
 bool fc_best_head_may_replace_newer(const struct fc_core *core, const struct fc_arrival *arrival);
+
 /* Whether a head at this version may be better than the one held, although the node holds or once
  * held a version at least as high. */
 bool fc_best_head_may_be_better(struct fc_core *core, const struct fc_participant *participant,

@@ -49,6 +49,7 @@ enum fc_load_stage {
     FC_STAGE_WALK,    /* comparing the state trees */
     FC_STAGE_THROUGH, /* fully received: it is applied at the next TICK */
 };
+
 struct fc_catchup { /* one feed being brought up to date from one peer */
     bool used;
     struct fc_hash participant;
@@ -80,18 +81,23 @@ struct fc_catchup { /* one feed being brought up to date from one peer */
 /* Catches up to a head of this version, which the peer announced. */
 void fc_catchup_begin(struct fc_core *core, struct fc_catchup *load, struct fc_session *session,
                       const struct fc_hash *participant, fc_version version);
+
 /* Handle the BLOCK and NODES messages. */
 void fc_catchup_block(struct fc_core *core, struct fc_session *session,
                       const struct fc_wire_block *block);
 void fc_catchup_nodes(struct fc_core *core, struct fc_session *session,
                       const struct fc_wire_nodes *nodes);
 void fc_catchup_settle(struct fc_core *core); /* applies completed transfers when due */
+
 /* Logs the failure, ends the transfer, and backs off from its feed. */
 void fc_catchup_failed(struct fc_core *core, struct fc_catchup *load, const char *why);
+
 /* Ends the transfers from this session. */
 void fc_catchup_closed(struct fc_core *core, const struct fc_session *session);
+
 /* Ends all transfers, including paused ones. */
 void fc_catchup_reset(struct fc_core *core);
+
 /* Whether the transfer has run for this long and is below FC_SLOW_BYTES_PER_S. */
 bool fc_catchup_is_slow(const struct fc_core *core, const struct fc_catchup *load,
                         uint64_t after_us);
@@ -106,26 +112,34 @@ struct fc_paused {
     fc_version since;
     uint64_t paused_us, until_us;
 };
+
 /* Whether enough has arrived to resume the transfer rather than repeat it. */
 bool fc_paused_is_worthwhile(const struct fc_catchup *load);
+
 /* Pauses the full syncs that were in progress when the node last stopped. */
 void fc_paused_restore(struct fc_core *core);
+
 /* Takes over `load->load` if it is worth keeping; the oldest paused sync is evicted. */
 void fc_paused_keep(struct fc_core *core, struct fc_catchup *load);
+
 /* Returns the earliest time to ask this peer for a head: 0, or later if the peer cannot resume the
  * feed's paused sync. */
 uint64_t fc_paused_ask_at_us(const struct fc_core *core, const struct fc_session *session,
                              const struct fc_pending *pending);
+
 /* Hands over the paused sync of its feed, if any. */
 void fc_paused_take(struct fc_core *core, struct fc_catchup *load);
+
 /* Drops the paused syncs that have expired by `now_us`; FC_NEVER drops all. */
 void fc_paused_expire(struct fc_core *core, uint64_t now_us);
 uint64_t fc_paused_deadline_us(const struct fc_core *core);
 
 /* Starts to descend the peer's state tree where it differs from ours (walk.c). */
 enum fc_err fc_walk_begin(struct fc_core *core, struct fc_catchup *load);
+
 /* Requests the next subtrees in the queue. */
 void fc_walk_ask(struct fc_core *core, struct fc_catchup *load);
+
 /* Processes the received subtrees. Returns FC_E_BOUND if so much differs that a full sync is
  * cheaper. FC_E_FORMAT and the errors of fc_load_walk mean that the peer is dishonest. */
 enum fc_err fc_walk_take(struct fc_core *core, struct fc_catchup *load,
@@ -137,6 +151,7 @@ struct fc_backoff {
     uint32_t attempts;
     uint64_t until_us;
 };
+
 uint64_t fc_backoff_until_us(const struct fc_core *core, const struct fc_hash *participant);
 uint32_t fc_backoff_doublings(const struct fc_core *core, const struct fc_hash *participant);
 void fc_backoff_add(struct fc_core *core, const struct fc_hash *participant);

@@ -61,7 +61,8 @@ static bool is_ready(struct fc_core *core, const struct fc_session *session,
     if (pending->wait != FC_WAIT_LOAD || is_loading(core, &pending->participant))
         return false;
     if (core->space.waiting_count > 0 &&
-        fc_space_is_lacking(core, &pending->participant, pending->version, promised_bytes(core)))
+        fc_space_is_insufficient(core, &pending->participant, pending->version,
+                                 promised_bytes(core)))
         return false;
 
     uint64_t at_us = has_priority(session) ? 0 : fc_backoff_until_us(core, &pending->participant);
@@ -101,7 +102,7 @@ static struct fc_pending *find_candidate(struct fc_core *core, struct fc_session
 static bool wants_transfer(const struct fc_core *core, const struct fc_pending *pending)
 {
     return pending->wait == FC_WAIT_LOAD &&
-           !fc_space_is_lacking(core, &pending->participant, pending->version, 0);
+           !fc_space_is_insufficient(core, &pending->participant, pending->version, 0);
 }
 
 /* Whether a peer with priority waits for this feed, or for any slot. */

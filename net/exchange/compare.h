@@ -17,16 +17,21 @@ enum {
 
 /* Starts a comparison by sending COMPARE. */
 void fc_compare_ask(struct fc_core *core, struct fc_session *session);
+
 /* Handles the peer's SKETCH, the answer to COMPARE. */
 void fc_compare_sketch(struct fc_core *core, struct fc_session *session,
                        const struct fc_wire_sketch *sketch);
+
 /* Handles the peer's RECORDS, the answer to FETCH. */
 void fc_compare_records(struct fc_core *core, struct fc_session *session,
                         const struct fc_wire_records *records);
+
 /* Continues a comparison that is waiting for missing records to arrive on their own. */
 void fc_compare_waited(struct fc_core *core, struct fc_session *session);
+
 /* Frees the session's comparison, if any. */
 void fc_compare_drop(struct fc_session *session);
+
 /* Records the result of a comparison: `lacking` records are missing here, and `ahead` at the
  * peer. */
 void fc_compare_note(struct fc_core *core, struct fc_session *session, uint32_t lacking,

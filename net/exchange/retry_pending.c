@@ -72,7 +72,7 @@ static void request_overdue(struct fc_session *session, uint32_t at)
 {
     struct fc_pending taken = fc_pending_take(session, at);
     fc_pending_finish(&taken);
-    fc_cursor_back(session, taken.index);
+    fc_cursor_rewind(session, taken.index);
 }
 
 static void retry_due_in_session(struct fc_core *core, struct fc_session *session)

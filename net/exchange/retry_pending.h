@@ -7,11 +7,14 @@
 /* Retries the pending record at this position; it is put back if it must still wait. Returns false
  * if the session was closed. */
 bool fc_retry_one(struct fc_core *core, struct fc_session *session, uint32_t at);
+
 /* Retries the records that referred to an unknown record, until none makes progress. */
 void fc_retry_unknown(struct fc_core *core);
+
 /* Retries future-dated heads whose time has come, and requests announced records that are
  * overdue. */
 void fc_retry_due(struct fc_core *core);
+
 /* Drops the session's orphans (net/session/pending.h) once their time is up. It needs no timer,
  * because pings wake every session. */
 void fc_retry_drop_orphans(struct fc_core *core, struct fc_session *session);

@@ -36,8 +36,10 @@ void fc_serve_walk(struct fc_core *core, struct fc_session *session,
                    const struct fc_wire_walk *walk);
 void fc_serve_want(struct fc_core *core, struct fc_session *session,
                    const struct fc_wire_want *want);
+
 /* Sends a few blocks of the feeds being served, as their credit allows. */
 void fc_serve_run(struct fc_core *core);
+
 /* Call when a session closes. If it was sent unchecked contents lately, it may have hung up on a
  * damaged one, so contents are checked before sending for the next hour. */
 void fc_serve_closed(struct fc_core *core, const struct fc_session *session);

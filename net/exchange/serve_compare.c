@@ -107,6 +107,7 @@ struct wanted {
     struct fc_riblt_item item;
     uint32_t position; /* in the request */
 };
+
 struct lookup {
     struct wanted *wanted; /* ascending by item */
     uint32_t count;

@@ -14,8 +14,10 @@ enum {
 
 /* Sets up a new session's cursor from the peer's HELLO. */
 void fc_sync_open(struct fc_core *core, struct fc_session *session);
+
 /* Sends the requests and audits that are due, and closes sessions that have not answered. */
 void fc_sync_run(struct fc_core *core);
+
 /* Handles a PAGE of the peer's arrival log. */
 void fc_sync_page(struct fc_core *core, struct fc_session *session,
                   const struct fc_wire_page *page);

@@ -13,12 +13,15 @@ enum {
 /* Handles CONTENTS, the answer to a WANT request. */
 void fc_want_contents(struct fc_core *core, struct fc_session *session,
                       const struct fc_wire_contents *contents);
+
 /* Times out old requests, and sends new ones if they are due. */
 void fc_want_run(struct fc_core *core);
 uint64_t fc_want_deadline_us(const struct fc_core *core);
+
 /* Abandons the requests to this session. */
 void fc_want_closed(struct fc_core *core, const struct fc_session *session);
 void fc_want_finish(struct fc_core *core);
+
 /* Schedules a request, because `from` has sent entries without their documents. */
 void fc_want_soon(struct fc_core *core, const struct fc_session *from);
 

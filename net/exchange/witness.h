@@ -22,6 +22,7 @@ struct fc_doubt {
 
 /* Compares a newly stored checkpoint, given by its hash, with this node's states. */
 void fc_witness_take(struct fc_core *core, const struct fc_hash *record);
+
 /* Compares again the checkpoints whose waiting time is over. */
 void fc_witness_run(struct fc_core *core);
 uint64_t fc_witness_deadline_us(const struct fc_core *core);

@@ -23,6 +23,7 @@ enum fc_witness_view {
     FC_WITNESS_OTHER,    /* its state was never this node's state, three times in a row */
     FC_WITNESS_WITHHELD, /* the same, with fewer feeds than this node has long held */
 };
+
 struct fc_core_witness {
     struct fc_key node_key;
     enum fc_witness_view view;

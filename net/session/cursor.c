@@ -80,7 +80,7 @@ void fc_cursor_mark(struct fc_core *core, struct fc_session *session,
     fc_cursor_note_synced(core, session);
 }
 
-void fc_cursor_back(struct fc_session *session, uint64_t index)
+void fc_cursor_rewind(struct fc_session *session, uint64_t index)
 {
     struct fc_sync *sync = &session->sync;
     if (index != 0 && sync->reached >= index)

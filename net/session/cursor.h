@@ -7,18 +7,24 @@
 
 /* Whether this node has everything that the peer is known to have. */
 bool fc_cursor_is_synced(const struct fc_session *session);
+
 /* The same, apart from the feeds that wait for disk space. */
 bool fc_cursor_has_all_that_fits(const struct fc_core *core, const struct fc_session *session);
+
 /* Call after anything that may have brought this node in sync with the peer. */
 void fc_cursor_note_synced(struct fc_core *core, struct fc_session *session);
+
 /* Processes the mark in a peer's message, which covers the log positions above `prev` up to
  * `index`. It advances the cursor or, if that would leave a gap, schedules a sync. */
 void fc_cursor_mark(struct fc_core *core, struct fc_session *session,
                     const struct fc_wire_mark *mark);
+
 /* Rewinds: records at `index` or above in the peer's log may be missing after all. */
-void fc_cursor_back(struct fc_session *session, uint64_t index);
+void fc_cursor_rewind(struct fc_session *session, uint64_t index);
+
 /* Resets all peers' cursors: their earlier records were judged under other rules, or were lost. */
 void fc_cursor_restart_all(struct fc_core *core);
+
 /* All requested records were accepted: the cursor moves to sync.page_next, unless sync.again. */
 void fc_cursor_answered(struct fc_core *core, struct fc_session *session);
 

@@ -12,10 +12,12 @@ struct fc_agenda_entry {
     uint64_t deadline_us; /* UINT64_MAX: none */
     bool busy;            /* due at every step, whatever its deadline */
 };
+
 struct fc_agenda {
     struct fc_agenda_entry *tree; /* the root is at 1, the leaves start at `places` */
     uint32_t places;              /* a power of two, or 0 */
 };
+
 #define FC_AGENDA_UNUSED ((struct fc_agenda_entry){.deadline_us = UINT64_MAX})
 
 /* Grows the tree to at least `count` leaves. Returns false, and changes nothing, if out of
@@ -25,6 +27,7 @@ void fc_agenda_finish(struct fc_agenda *agenda);
 
 struct fc_agenda_entry fc_agenda_get(const struct fc_agenda *agenda, uint32_t place);
 void fc_agenda_set(struct fc_agenda *agenda, uint32_t place, struct fc_agenda_entry entry);
+
 /* The first place at or after `from` that is busy or past its deadline; UINT32_MAX if none is. */
 uint32_t fc_agenda_next(const struct fc_agenda *agenda, uint32_t from, uint64_t now_us);
 uint64_t fc_agenda_deadline_us(const struct fc_agenda *agenda); /* the earliest */

@@ -9,9 +9,11 @@
 enum { FC_DECLINED_MAX = 16384 }; /* per session; further ones are fetched by each audit */
 
 void fc_declined_add(struct fc_session *session, const struct fc_hash *record);
+
 /* Empties every session's list, because a new record or a pin may make them acceptable. With
  * `compare`, the peers that had any are compared with at once. */
 void fc_declined_forget(struct fc_core *core, bool compare);
+
 /* Removes the declined records, and those that wait for another, from the ascending `items` of a
  * comparison. Returns how many are left. */
 uint32_t fc_declined_filter(const struct fc_session *session, const struct fc_sip_key *key,

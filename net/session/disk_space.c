@@ -7,6 +7,7 @@
 /* Typical of offers: documents are compressed, and each entry has rows in the feed and the index.
  */
 enum { COMPRESSION_RATIO = 3, BYTES_PER_ENTRY = 1200 };
+
 /* Keeps the products below from overflowing, whatever a head states. */
 static const uint64_t stated_max = (uint64_t)1 << 44, permille_max = (uint64_t)1 << 19;
 
@@ -168,8 +169,8 @@ bool fc_space_fits(struct fc_core *core, const struct fc_head *head, uint64_t pr
     return false;
 }
 
-bool fc_space_is_lacking(const struct fc_core *core, const struct fc_hash *participant,
-                         fc_version version, uint64_t promised_bytes)
+bool fc_space_is_insufficient(const struct fc_core *core, const struct fc_hash *participant,
+                              fc_version version, uint64_t promised_bytes)
 {
     const struct fc_waiting_feed *feed = fc_space_waiting(core, participant);
     return core->space.is_limited && feed && version <= feed->version &&

@@ -33,20 +33,26 @@ struct fc_peer {
 };
 
 struct fc_peer *fc_peer_find(const struct fc_core *core, const struct fc_key *key);
+
 /* Finds or adds a peer. Returns NULL if out of memory. */
 struct fc_peer *fc_peer_get(struct fc_core *core, const struct fc_key *key);
+
 /* Schedules the next dial, with exponential backoff. */
 void fc_peer_dial_later(struct fc_core *core, struct fc_peer *peer);
+
 /* Dials once, whatever the view wants, unless it has a link or is banned. */
 void fc_peer_dial_now(struct fc_core *core, const struct fc_key *key);
+
 /* After a failed dial to a node that several members claim, dials the next of their endpoints at
  * once, so that false ones cost no backoff. Returns false if all have been tried, or it is an
  * ordinary node. */
 bool fc_peer_dial_next_claim(struct fc_core *core, struct fc_peer *peer);
 void fc_peer_strike(struct fc_core *core, struct fc_peer *peer); /* bans it for a time */
+
 /* Starts the dials that are due, and times out those in progress. */
 void fc_peer_run(struct fc_core *core);
 uint64_t fc_peer_deadline_us(struct fc_core *core);
+
 /* Call this when the ledger has changed, since endpoints may be known now. */
 void fc_peer_membership(struct fc_core *core);
 

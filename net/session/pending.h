@@ -24,6 +24,7 @@ enum fc_wait {
     FC_WAIT_LOAD,   /* a head whose feed must be caught up */
     FC_WAIT_NEWS,   /* announced but not received */
 };
+
 struct fc_pending {
     enum fc_wait wait;
     uint64_t index; /* in the peer's arrival log: its cursor stays below */
@@ -46,28 +47,35 @@ struct fc_pending_source {
 /* Whether more may be requested from this peer. Records that wait for another do not count, because
  * they can be evicted. */
 bool fc_pending_has_room(const struct fc_session *session);
+
 /* Adds a copy of the record; `head` is NULL unless it is one. Returns false if the list is full,
  * even after evicting the records that wait for another. The cursor then stays where it is, and the
  * record is requested again. */
 bool fc_pending_add(struct fc_core *core, const struct fc_pending_source *from, enum fc_wait wait,
                     uint64_t index, const struct fc_record *record, const struct fc_head *head);
+
 /* The same for an item that the peer has announced, and that this node does not have. */
 bool fc_pending_add_news(struct fc_core *core, struct fc_session *session,
                          const struct fc_spread_item *item);
+
 /* Removes and returns a record, which the caller frees with fc_pending_finish. Another record takes
  * its position. */
 struct fc_pending fc_pending_take(struct fc_session *session, uint32_t at);
 void fc_pending_finish(struct fc_pending *taken);
+
 /* Stops waiting for an announced item, because it or a newer one was accepted or refused. */
 void fc_pending_drop_news(struct fc_core *core, struct fc_session *session,
                           const struct fc_spread_item *item);
+
 /* Drops all peers' pending heads of this feed up to `version`. */
 void fc_pending_drop_feed(struct fc_core *core, const struct fc_hash *participant,
                           fc_version version);
+
 /* Drops this peer's pending records of a feed, because the peer cannot serve them. */
 void fc_pending_drop_here(struct fc_core *core, struct fc_session *session,
                           const struct fc_hash *participant);
 void fc_pending_clear(struct fc_session *session);
+
 /* The cursor to save for the next session, which will not know this one's pending records. */
 uint64_t fc_pending_cursor(const struct fc_session *session);
 

@@ -11,6 +11,7 @@ enum {
     USUAL_LINKS = 7,
     SMALL_NODES = 100, /* in so small a federation, one of the first lenders is always near */
 };
+
 enum { STAMP_SHIFT = 26 }; /* a tree's age is kept in units of 67 s */
 
 static uint16_t stamp_of(uint64_t time_us)

@@ -13,6 +13,7 @@ static inline uint32_t fc_link_word(uint32_t link)
 {
     return link / FC_LINK_WORD_BITS;
 }
+
 static inline uint32_t fc_link_bit(uint32_t link)
 {
     return 1u << link % FC_LINK_WORD_BITS;

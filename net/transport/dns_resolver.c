@@ -22,6 +22,7 @@ struct name {
     bool unanswered; /* its last lookup got no answer, nor has any other since */
     uint64_t asked_ms, fresh_until_ms, used_ms;
 };
+
 struct fc_names {
     pthread_mutex_t lock; /* guards the members below, and the names */
     struct fc_lookup lookup;
@@ -227,7 +228,7 @@ static bool is_unanswered(const struct fc_names *names, const struct name *name)
 {
     const bool in_use = names->now_ms < name->used_ms + FC_NAMES_WANTED_MS;
     const bool overdue = name->stage != IDLE && name->asked_ms >= names->answered_ms &&
-                         names->now_ms >= name->asked_ms + FC_NAMES_PATIENCE_MS;
+                         names->now_ms >= name->asked_ms + FC_NAMES_TIMEOUT_MS;
     return in_use && (name->unanswered || overdue);
 }
 

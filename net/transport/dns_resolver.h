@@ -16,7 +16,7 @@ enum {
     FC_LOOKUPS_MAX = 16,  /* at a time; others wait */
     FC_NAMES_KEPT = 1024,
     FC_NAMES_FRESH_MS = 60 * 1000,
-    FC_NAMES_PATIENCE_MS = 4 * 1000,    /* a slower answer counts as none */
+    FC_NAMES_TIMEOUT_MS = 4 * 1000,     /* a slower answer counts as none */
     FC_NAMES_WANTED_MS = 3 * 60 * 1000, /* a name is in use for this long after a request */
 };
 
@@ -26,10 +26,12 @@ struct fc_addresses { /* in the order in which to try them: RFC 8305, section 4 
 };
 
 struct fc_names;
+
 /* Creates a resolver. `wake_fd` is a borrowed eventfd that is written when a lookup ends. Can fail
  * with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_names_create(const struct fc_lookup *lookup, int wake_fd,
                                         struct fc_names **names);
+
 /* Does not block: lookups in progress end on their own. NULL is fine. */
 void fc_names_destroy(struct fc_names *names);
 
@@ -39,8 +41,10 @@ void fc_names_destroy(struct fc_names *names);
  * clock. */
 FC_MUST_USE enum fc_err fc_names_get(struct fc_names *names, const char *host, uint64_t now_ms,
                                      struct fc_addresses *addresses);
+
 /* Call periodically while lookups may be in progress. */
 void fc_names_tick(struct fc_names *names, uint64_t now_ms);
+
 /* The number of names in use that no name server answers for. `host`, if not NULL, receives the
  * first of them. */
 uint32_t fc_names_unanswered(struct fc_names *names, char host[FC_HOST_BYTES_MAX + 1]);

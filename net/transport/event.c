@@ -77,8 +77,8 @@ void fc_transport_hand_out(struct fc_transport *transport, const struct fc_trans
         .key = link->key,
         .inbound = link->inbound,
         .bytes = bytes,
-        .clear = fc_intake_is_clear(transport->intake, link->watched),
-        .crowded = fc_intake_took(transport->intake, link->watched, wire_bytes(bytes.len))};
+        .clear = fc_intake_is_send_queue_empty(transport->intake, link->watched),
+        .crowded = fc_intake_consumed(transport->intake, link->watched, wire_bytes(bytes.len))};
 }
 
 void fc_transport_release(struct fc_transport *transport)

@@ -13,6 +13,7 @@ struct fc_address {
     char text[46]; /* numeric, without brackets */
     bool ipv6;
 };
+
 struct fc_lookup {
     void *ctx;
     /* Writes at most `max` addresses in order of preference (RFC 6724) and returns their number; 0:
@@ -20,7 +21,9 @@ struct fc_lookup {
      * called from several threads at once. */
     size_t (*find)(void *ctx, const char *host, struct fc_address *list, size_t max);
 };
+
 extern const struct fc_lookup fc_lookup_system;
+
 /* The addresses of a network interface such as "eth0" that need no scope id; 0: there are none, or
  * no such interface. */
 size_t fc_lookup_interface(const char *name, struct fc_address *list, size_t max);

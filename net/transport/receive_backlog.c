@@ -29,6 +29,7 @@ struct connection {
     uint64_t consumed, unread;
     bool authenticated;
 };
+
 struct fc_intake {
     struct fc_intake_bounds bounds;
     struct fc_thread thread;
@@ -313,7 +314,7 @@ void fc_intake_leave(struct fc_intake *intake, uint32_t number)
     pthread_mutex_unlock(&intake->lock);
 }
 
-bool fc_intake_took(struct fc_intake *intake, uint32_t number, size_t bytes)
+bool fc_intake_consumed(struct fc_intake *intake, uint32_t number, size_t bytes)
 {
     if (number == 0)
         return false;
@@ -326,7 +327,7 @@ bool fc_intake_took(struct fc_intake *intake, uint32_t number, size_t bytes)
     return crowded;
 }
 
-bool fc_intake_is_clear(struct fc_intake *intake, uint32_t number)
+bool fc_intake_is_send_queue_empty(struct fc_intake *intake, uint32_t number)
 {
     struct tcp_info info;
     if (number == 0)

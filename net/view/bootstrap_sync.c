@@ -4,6 +4,7 @@
 
 #define SECOND_US UINT64_C(1000000)
 #define MINUTE_US (60 * SECOND_US)
+
 /* The first BURST visits start at once, and the rest `spacing_us` apart. They do not wait for
  * others to end, so peers that stall delay nobody. */
 enum { BURST = 16 };
@@ -13,11 +14,13 @@ static const uint64_t dial_us = 12 * SECOND_US;
 struct range {
     uint64_t min, max;
 };
+
 static const struct range stay_us = {3 * SECOND_US, MINUTE_US};
 static const struct range retry_us = {2 * SECOND_US, 10 * MINUTE_US};
 static const struct range revisit_us = {2 * MINUTE_US, 360 * MINUTE_US};
 
 enum state { WAITING, DIALLING, SYNCING };
+
 struct fc_visit {
     struct fc_key key;
     enum state state;
@@ -200,7 +203,7 @@ bool fc_visits_holds(const struct fc_visits *visits, const struct fc_key *key)
     return visit && visit->state == SYNCING;
 }
 
-bool fc_visits_under_way(const struct fc_visits *visits)
+bool fc_visits_any_syncing(const struct fc_visits *visits)
 {
     for (uint32_t i = 0; i < visits->count; i++)
         if (visits->list[i].state == SYNCING)

@@ -8,6 +8,7 @@
 #include "net/view/view.h"
 
 struct fc_visit;
+
 struct fc_visits {
     const struct fc_view_host *host;
     /* Whether the view has a use for the link or the dial; if so, the view drops it in the end. */
@@ -28,9 +29,11 @@ void fc_visits_relist(struct fc_visits *visits); /* the host's bootstrap list ha
 /* The view reports every link that opens, and every link or dial that ends. */
 void fc_visits_opened(struct fc_visits *visits, const struct fc_key *key, uint64_t now_us);
 void fc_visits_closed(struct fc_visits *visits, const struct fc_key *key, uint64_t now_us);
+
 /* Whether a visit is under way, so that the link is not idle. */
 bool fc_visits_holds(const struct fc_visits *visits, const struct fc_key *key);
-bool fc_visits_under_way(const struct fc_visits *visits); /* with any peer */
+bool fc_visits_any_syncing(const struct fc_visits *visits); /* with any peer */
+
 /* Starts and ends visits. Does nothing before `visits->due_us`. */
 void fc_visits_tick(struct fc_visits *visits, uint64_t now_us);
 

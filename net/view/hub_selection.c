@@ -17,11 +17,13 @@ struct rank {
     bool shared; /* another link leads to the same operator */
     uint64_t operator_score, node_score;
 };
+
 struct link {
     struct fc_registry_place *place;
     struct fc_hash participant;
     struct rank rank;
 };
+
 struct links {
     struct link list[LINKS_MAX];
     uint32_t count;

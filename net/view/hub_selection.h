@@ -22,21 +22,28 @@ struct fc_hubs { /* all zero at first */
 struct fc_hub_score {
     uint64_t of_operator, of_node;
 };
+
 struct fc_hub_score fc_hubs_score(struct fc_view *view, const struct fc_view_node *node);
 
 /* How many links the node should have besides those with named hubs. */
 uint32_t fc_hubs_wanted(const struct fc_view *view);
+
 /* The priority of the next NEIGHBOR: high for a first link, swap for a second, then low. */
 enum fc_view_priority fc_hubs_priority(const struct fc_view *view);
+
 /* Picks the best hub for one more link. Returns false if there is none, and reports it if that is
  * because hubs are full. */
 bool fc_hubs_pick(struct fc_view *view, struct fc_key *out);
+
 /* Picks a hub that ranks above one of the current ones. Returns false if there is none. */
 bool fc_hubs_pick_better(struct fc_view *view, struct fc_key *out);
+
 /* The link to give up if there are too many, or NULL. */
 struct fc_registry_place *fc_hubs_surplus(struct fc_view *view);
+
 /* Whether an audited hub is clearly nearer than all current ones. */
 bool fc_hubs_is_nearer(const struct fc_view *view, const struct fc_key *key);
+
 /* Whether to run the audit that is due. Dial-only nodes skip enough of them to spare the hubs. */
 bool fc_hubs_may_audit(const struct fc_view *view);
 

@@ -19,6 +19,7 @@ struct fc_local_hubs {        /* all zero at first */
 /* Picks the next local hub to dial. Returns false if none is due. */
 bool fc_local_hubs_pick(struct fc_view *view, struct fc_key *out);
 uint64_t fc_local_hubs_deadline_us(const struct fc_view *view);
+
 /* A local link to give up because the node has enough links without it, or NULL. */
 struct fc_registry_place *fc_local_hubs_surplus(struct fc_view *view);
 

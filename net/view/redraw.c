@@ -20,7 +20,7 @@ void fc_redraw_on_membership(struct fc_view *view)
     if (nodes <= redraw->nodes + (redraw->nodes / 4))
         return;
     redraw->nodes = nodes;
-    if (view->dial_only || !fc_visits_under_way(&view->visits))
+    if (view->dial_only || !fc_visits_any_syncing(&view->visits))
         return; /* a dial-only node moves to the best hubs anyway */
     for (uint32_t i = 0; i < view->count; i++)
         view->places[i].early = view->places[i].ours;

@@ -13,6 +13,7 @@
 #include "net/wire/deadline.h"
 
 #define NEVER UINT64_MAX
+
 enum {
     SECOND_US = 1000000,
     DIAL_US = 12 * SECOND_US, /* timeout for opening a link */
@@ -69,11 +70,13 @@ struct fc_registry_place {
     bool named;      /* by the operator: never given up, and not counted towards the bound */
     uint64_t due_us; /* when the current state times out */
 };
+
 struct fc_redraw {     /* all zero at first */
     uint64_t nodes;    /* reachable ones in the registry, when it last grew by a quarter */
     uint32_t attempts; /* that are left */
     uint64_t at_us;    /* of the next */
 };
+
 struct fc_view {
     struct fc_view_host host;
     struct fc_registry_place *places; /* links with reachable nodes, and dials under way */
@@ -106,17 +109,23 @@ static inline bool fc_registry_is_local(const struct fc_registry_place *place)
 /* Returns NULL if there is no link or dial. The pointer is valid until the next call to the
  * host. */
 struct fc_registry_place *fc_registry_find(struct fc_view *view, const struct fc_key *key);
+
 /* Records an idle link with a reachable node. Returns NULL if out of memory. */
 struct fc_registry_place *fc_registry_add(struct fc_view *view, const struct fc_key *key);
+
 /* Ends a neighbourship; an active link carries updates for a few more seconds. */
 void fc_registry_disconnect(struct fc_view *view, struct fc_registry_place *place);
+
 /* The number of reachable neighbours, without the named and the local hubs. */
 uint32_t fc_registry_degree(const struct fc_view *view);
+
 /* Drops the link or dial at once. `place` holds another node afterwards. */
 void fc_registry_leave(struct fc_view *view, struct fc_registry_place *place);
+
 /* Make before break: the link carries updates for a while, and both ends move to others. */
 void fc_registry_retire(struct fc_view *view, struct fc_registry_place *place, uint64_t for_us);
 bool fc_registry_is_named(const struct fc_view *view, const struct fc_key *key);
+
 /* Whether a node may be asked to become a neighbour now. `ctx` is the view. */
 bool fc_registry_may_seek(void *ctx, const struct fc_key *key);
 
@@ -124,8 +133,10 @@ bool fc_registry_may_seek(void *ctx, const struct fc_key *key);
 
 /* How many of the random links that a node chose itself are never evicted. */
 uint32_t fc_redraw_protected(const struct fc_view *view);
+
 /* Starts a redraw if a bootstrap peer has made the registry much larger. */
 void fc_redraw_on_membership(struct fc_view *view);
+
 /* Picks a node to ask with swap priority. Returns false if none is due. */
 bool fc_redraw_pick(struct fc_view *view, bool (*usable)(void *view, const struct fc_key *key),
                     struct fc_key *out);
@@ -135,6 +146,7 @@ uint64_t fc_redraw_deadline_us(const struct fc_view *view);
 
 /* A bootstrap peer is not dial-only, whatever the registry says. */
 bool fc_roles_is_dial_only(struct fc_view *view, const struct fc_key *key);
+
 /* Reads the roles of this node and its peers again. The view may exceed its bound afterwards. */
 void fc_roles_update(struct fc_view *view);
 

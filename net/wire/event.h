@@ -19,6 +19,7 @@ enum fc_event_kind {
     FC_EVENT_LOCAL,   /* records or deltas were accepted from this node's own users */
     FC_EVENT_RESET,   /* the transaction of the last steps was aborted */
 };
+
 struct fc_event {
     enum fc_event_kind kind;
     uint64_t now_us;  /* monotonic: timers, rates */

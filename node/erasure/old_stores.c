@@ -32,7 +32,7 @@ static void erase_old_store(struct fc_erasure_pass *pass, const char *path, cons
     }
     bool directory = lstat(full, &status) == 0 && S_ISDIR(status.st_mode);
     bool has_store = has_file(full, "data.mdb") || has_file(full, "store/data.mdb");
-    uint64_t set_aside_ms = directory ? fc_set_aside_time_ms(name) : 0;
+    uint64_t set_aside_ms = directory ? fc_erasure_old_store_time_ms(name) : 0;
     free(full);
 
     if (set_aside_ms > pass->keep_after_ms && set_aside_ms <= pass->now_ms)
@@ -45,7 +45,7 @@ static void erase_old_store(struct fc_erasure_pass *pass, const char *path, cons
         fc_erasure_remove(pass, path, "deleted the copy left by an interrupted restore");
     else if (directory && has_store && strcmp(name, "store") != 0)
         fc_erasure_report_left(pass, path, not_ours);
-    else if (has_store && fc_set_aside_time_ms(name) > 0)
+    else if (has_store && fc_erasure_old_store_time_ms(name) > 0)
         fc_erasure_report_left(pass, path,
                                "a link to a previous store; delete the store and the link");
 }

@@ -116,7 +116,7 @@ static void drop_bad_endpoints(struct fc_cli *cli, struct fc_certificate *certif
     uint32_t kept = 0;
     for (uint32_t i = 0; i < certificate->endpoint_count; i++) {
         struct fc_span endpoint = certificate->endpoints[i];
-        if (fc_endpoint_is_public(endpoint))
+        if (fc_public_address_is_valid(endpoint))
             certificate->endpoints[kept++] = endpoint;
         else
             fc_cli_warn(cli, "%.*s: %.*s cannot be dialled and is left out of the certificate",
@@ -166,7 +166,8 @@ static enum fc_exit build_certificate(struct fc_cli *cli, struct fc_certificate 
     apply_terms(certificate, ledger, charter, terms);
     use_common_start(certificate, terms, start_ms);
     drop_bad_endpoints(cli, certificate);
-    if (terms->spent && fc_certificate_restart(ledger, terms->spent, certificate) != FC_OK) {
+    if (terms->restart_after &&
+        fc_certificate_restart(ledger, terms->restart_after, certificate) != FC_OK) {
         fc_cli_warn(cli, "--restart-after cannot be the last version that this feed signed: use "
                          "the version that fedcat status shows on the feed's own node");
         return FC_EXIT_USAGE;

@@ -7,16 +7,19 @@
 
 #define FC_ADMISSION_AS_BEFORE UINT64_MAX
 enum { FC_ADMISSION_DAYS = 1095, FC_ADMISSION_DAYS_MAX = 36500 };
+
 /* The terms to grant. A quota of FC_ADMISSION_AS_BEFORE is taken from the previous certificate or,
  * without one, from the charter. */
 struct fc_admission {
     uint64_t entries, bytes, ops, nodes, days;
     /* Restart the feed after this version (store/core/ledger/feed_restart.h); 0 continues it. */
-    fc_version spent;
+    fc_version restart_after;
 };
+
 #define FC_ADMISSION_DEFAULT                                                                       \
     {FC_ADMISSION_AS_BEFORE, FC_ADMISSION_AS_BEFORE, FC_ADMISSION_AS_BEFORE,                       \
      FC_ADMISSION_AS_BEFORE, FC_ADMISSION_DAYS,      0}
+
 /* Rows for the options of a command whose `struct input` has these as `terms`. */
 /* clang-format off */
 #define FC_ADMISSION_OPTIONS \
@@ -32,7 +35,8 @@ struct fc_admission {
      FC_NUMBER(terms.nodes, UINT32_MAX)}, \
     {"restart-after", 0, "VERSION", "Restart the feed after this version, such as 1.57, which " \
      "fedcat status on its own node shows as held back because its clock was ahead", \
-     FC_OPTION_CALL, FC_PLACE(fc_version, terms.spent), .call = fc_admission_read_version}
+     FC_OPTION_CALL, FC_PLACE(fc_version, terms.restart_after), .call = fc_admission_read_version}
+
 /* Parses the argument of --restart-after. */
 void fc_admission_read_version(const struct fc_option *option, const char *arg,
                                struct argp_state *state);
@@ -44,9 +48,11 @@ enum fc_exit fc_admission_certificate(struct fc_cli *cli, const char *from,
                                       const struct fc_record *application,
                                       const struct fc_ledger *ledger,
                                       const struct fc_admission *terms, struct fc_buf *out);
+
 /* Appends a federation's first certificate, unsigned. Its charter may still lack signatures. */
 enum fc_exit fc_admission_first(struct fc_cli *cli, const struct fc_record *application,
                                 const struct fc_record *charter, struct fc_buf *out);
+
 /* Appends the unsigned renewal of a participant's current certificate, which needs no
  * application. */
 enum fc_exit fc_admission_renewal(struct fc_cli *cli, const struct fc_participant *participant,

@@ -13,7 +13,7 @@ enum fc_exit fc_applicant_check(struct fc_cli *cli, const struct fc_applicant *a
     if (status == FC_EXIT_OK)
         status = fc_governance_text(cli, "--url", applicant->url);
     for (uint32_t i = 0; i < applicant->endpoint_count && status == FC_EXIT_OK; i++) {
-        if (!fc_endpoint_is_public(fc_span_str(applicant->endpoints[i]))) {
+        if (!fc_public_address_is_valid(fc_span_str(applicant->endpoints[i]))) {
             fc_cli_warn(cli,
                         "invalid endpoint \"%.200s\": expected tcp://HOST:PORT with a host that "
                         "other nodes can dial; omit it for outgoing connections only",

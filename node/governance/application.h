@@ -15,8 +15,10 @@ struct fc_applicant {
     const struct fc_hash *renewed;  /* the participant to renew, or NULL to look in `ledger` */
     const struct fc_ledger *ledger; /* to find a participant by recovery key; may be NULL */
 };
+
 /* Checks that the values are valid for a certificate; prints any error. */
 enum fc_exit fc_applicant_check(struct fc_cli *cli, const struct fc_applicant *applicant);
+
 /* Appends the signed application and sets `*participant` to its id. Prints any error. */
 enum fc_exit fc_application_make(struct fc_cli *cli, const struct fc_applicant *applicant,
                                  struct fc_buf *record, struct fc_hash *participant);

@@ -8,18 +8,22 @@
 #include "store/core/ledger/ledger.h"
 
 struct fc_duplicates;
+
 /* Indexes the members of `ledger`, which must outlive the index. NULL if out of memory. */
 struct fc_duplicates *fc_duplicates_create(const struct fc_ledger *ledger);
 void fc_duplicates_destroy(struct fc_duplicates *index); /* accepts NULL */
+
 /* Adds a pending application or certificate, and ignores other records. Fails only with
  * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_duplicates_add(struct fc_duplicates *index,
                                           const struct fc_record *record);
+
 /* Appends one line for each other participant that shares something with this application or
  * certificate. What a renewal leaves unchanged is not reported. Also adds an object for each to
  * an open array of `json`, which may be NULL. */
 void fc_duplicates_describe(const struct fc_duplicates *index, const struct fc_record *record,
                             struct fc_buf *out, struct fc_json *json);
+
 /* Like fc_duplicates_describe, for a URL that is a page on another participant's site, so that both
  * control the page's DID. That gets a warning of at most one line, but does not count as a
  * duplicate. */

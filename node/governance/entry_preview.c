@@ -70,7 +70,7 @@ static void print_preview(struct fc_client *client, const struct fc_takedown *ta
         return;
     }
     if (fc_proposal_is_ruleset(takedown)) {
-        fc_proposal_print(client, &takedown->commitment, out);
+        fc_ruleset_proposal_print(client, &takedown->commitment, out);
         return;
     }
     if (rule.kind == FC_RULE_SECTION && client) {
@@ -157,7 +157,7 @@ void fc_entry_preview_json(const struct fc_cli *cli, const struct fc_record *rec
     else if (fc_privacy_rule_is(&takedown, &is_private))
         fc_json_bool(json, "private", is_private);
     else if (fc_proposal_is_ruleset(&takedown))
-        fc_proposal_json(client, &takedown.commitment, json);
+        fc_ruleset_proposal_json(client, &takedown.commitment, json);
     else if (client && rule.kind == FC_RULE_SECTION)
         err = fc_client_section(client, &takedown.commitment, &content);
     else if (client &&
@@ -190,7 +190,7 @@ bool fc_entry_preview_allows(const struct fc_cli *cli, const struct fc_record *r
         return true;
     struct fc_client *client = open_client(&cli_copy);
     bool allowed = is_issuers ? fc_issuers_proposal_may_sign(cli, client, &takedown.commitment)
-                              : fc_proposal_may_sign(cli, client, &takedown.commitment);
+                              : fc_ruleset_proposal_may_sign(cli, client, &takedown.commitment);
     fc_client_close(client);
     return allowed;
 }

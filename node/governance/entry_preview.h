@@ -8,9 +8,11 @@
 /* Prints the key and the start of the document from this home's node, or why they are not
  * available. Prints nothing for a record that is not a takedown. */
 void fc_entry_preview_record(const struct fc_cli *cli, const struct fc_record *record, FILE *out);
+
 /* Adds the same information to an open object as "preview", omitting what is not available. */
 void fc_entry_preview_json(const struct fc_cli *cli, const struct fc_record *record,
                            struct fc_json *json);
+
 /* Whether the record may be signed. Prints why not if it names a rule set or a list of issuers that
  * this node cannot load. */
 bool fc_entry_preview_allows(const struct fc_cli *cli, const struct fc_record *record);

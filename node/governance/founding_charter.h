@@ -13,6 +13,7 @@ struct fc_founding {
     uint64_t heartbeat_ms;
     uint64_t entries, bytes, ops, nodes; /* the default quotas */
 };
+
 #define FC_FOUNDING_HEARTBEAT_MS ((uint64_t)6 * 3600 * 1000)
 #define FC_FOUNDING_BYTES        ((uint64_t)16 << 30)
 enum { FC_FOUNDING_ENTRIES = 2500000, FC_FOUNDING_NODES = 8 };

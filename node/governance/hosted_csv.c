@@ -47,7 +47,8 @@ static void report_error(struct reader *reader, const struct fc_hosted *item, si
     char letters[FC_COLUMN_NAME_BYTES];
     if (reader->error_count++ < ERRORS_SHOWN)
         fc_cli_warn(reader->cli, "%s: row %zu, column %s (%s): %s", reader->path, item->row,
-                    fc_column_name(reader->columns[column], letters), column_names[column], what);
+                    fc_table_column_name(reader->columns[column], letters), column_names[column],
+                    what);
 }
 
 /* Scores how well a heading names one of the columns, from 0 (not at all) to 3 (exactly). */

@@ -16,10 +16,12 @@ struct fc_hosted {
     bool feed_made, recovery_made;        /* created by this run */
     struct fc_hash participant;
 };
+
 struct fc_hosted_list {
     struct fc_hosted *items;
     size_t count;
 };
+
 /* Validates all rows and prints every error with its row and column. Call fc_hosted_finish on
  * `*list` even after a failure. */
 enum fc_exit fc_hosted_read(struct fc_cli *cli, const char *path, const struct fc_workbook *table,

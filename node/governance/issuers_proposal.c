@@ -7,7 +7,7 @@
 struct proposal {
     struct fc_ledger *ledger;
     struct fc_issuers before, after;
-    struct fc_error fault; /* why `after` is not ready */
+    struct fc_error error; /* why `after` is not ready */
 };
 
 bool fc_proposal_is_issuers(const struct fc_takedown *takedown)
@@ -27,10 +27,10 @@ static bool load_proposal(struct fc_cli *cli, struct fc_client *client, const st
     struct fc_error ignored;
     *proposal = (struct proposal){
         .after.state = FC_ISSUERS_UNAVAILABLE,
-        .fault.text =
+        .error.text =
             "the list of issuers is not available without a node; run fedcat show on one"};
     if (!client || fc_governance_from(cli, client, &proposal->ledger) != FC_EXIT_OK ||
-        fc_client_issuers(client, hash, &proposal->after, &proposal->fault) != FC_OK)
+        fc_client_issuers(client, hash, &proposal->after, &proposal->error) != FC_OK)
         return false;
     if (fc_client_issuers_in_force(client, proposal->ledger, &proposal->before, &ignored) != FC_OK)
         proposal->before.state = FC_ISSUERS_UNAVAILABLE;
@@ -100,7 +100,7 @@ void fc_issuers_proposal_print(struct fc_cli *cli, struct fc_client *client,
             fputs("    the list is empty, so nothing will be attested\n", out);
         each_warning(&proposal, fc_issuer_print_warning, out);
     } else {
-        fc_issuer_print_warning(out, fc_span_str(proposal.fault.text));
+        fc_issuer_print_warning(out, fc_span_str(proposal.error.text));
     }
     finish_proposal(&proposal);
 }
@@ -143,7 +143,7 @@ void fc_issuers_proposal_json(struct fc_cli *cli, struct fc_client *client,
     const bool ready = load_proposal(cli, client, hash, &proposal);
     fc_json_object(json, "issuers");
     fc_json_text(json, "state", state_name(proposal.after.state));
-    fc_json_text(json, "problem", ready ? NULL : proposal.fault.text);
+    fc_json_text(json, "problem", ready ? NULL : proposal.error.text);
     fc_json_array(json, "changes");
     uint32_t unchanged = 0;
     if (ready)
@@ -162,17 +162,17 @@ bool fc_issuers_proposal_may_sign(const struct fc_cli *cli, struct fc_client *cl
                                   const struct fc_hash *hash)
 {
     struct fc_issuers issuers;
-    struct fc_error fault;
+    struct fc_error error;
     if (!client) {
         fc_cli_warn(cli, "the list of issuers cannot be checked without a node");
         return true;
     }
-    const bool ready = fc_client_issuers(client, hash, &issuers, &fault) == FC_OK &&
+    const bool ready = fc_client_issuers(client, hash, &issuers, &error) == FC_OK &&
                        issuers.state == FC_ISSUERS_READY;
     if (issuers.state == FC_ISSUERS_MALFORMED)
         fc_cli_warn(cli, "not signed: the list of issuers is malformed; fedcat show tells why");
     else if (!ready)
-        fc_cli_warn(cli, "not signed: %s; try again later", fault.text);
+        fc_cli_warn(cli, "not signed: %s; try again later", error.text);
     fc_issuers_finish(&issuers);
     return ready;
 }

@@ -12,9 +12,11 @@ bool fc_proposal_is_issuers(const struct fc_takedown *takedown);
  * NULL for a governor without a node. */
 void fc_issuers_proposal_print(struct fc_cli *cli, struct fc_client *client,
                                const struct fc_hash *hash, FILE *out);
+
 /* Adds the same comparison to an open object, as "issuers". */
 void fc_issuers_proposal_json(struct fc_cli *cli, struct fc_client *client,
                               const struct fc_hash *hash, struct fc_json *json);
+
 /* Whether the list can be read, and so may be signed; prints why not. Without a node it warns and
  * returns true. */
 bool fc_issuers_proposal_may_sign(const struct fc_cli *cli, struct fc_client *client,

@@ -10,17 +10,21 @@
  * marks what differs from `before`, which may be NULL. */
 void fc_issuer_print(const struct fc_issuer *issuer, const struct fc_issuer *before,
                      const char *indent, FILE *out);
+
 /* Writes its members into an open object. */
 void fc_issuer_json(const struct fc_issuer *issuer, struct fc_json *json);
+
 /* Whether name, schemes and keys are the same, in any order. */
 bool fc_issuer_equals(const struct fc_issuer *a, const struct fc_issuer *b);
 
 /* Receives one warning, which is not escaped. */
 typedef void fc_issuer_warn(void *ctx, struct fc_span sentence);
+
 /* Calls `warn` for each thing about the issuer that may not work as it seems to: an unknown scheme,
  * an unusable key, or a participant that is not a member or has another name. */
 void fc_issuer_warnings(const struct fc_issuer *issuer, const struct fc_ledger *ledger,
                         fc_issuer_warn *warn, void *ctx);
+
 /* Prints a warning, indented, on the FILE `out`. */
 void fc_issuer_print_warning(void *out, struct fc_span sentence);
 

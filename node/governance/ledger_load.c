@@ -153,7 +153,7 @@ static enum fc_err add_page(struct download *download, struct fc_unpack *in, boo
 static uint32_t record_type_mask(enum fc_ledger_scope scope)
 {
     uint32_t excluded = 1U << FC_RECORD_HEAD;
-    if (scope < FC_LEDGER_WHOLE)
+    if (scope < FC_LEDGER_ALL)
         excluded |= 1U << FC_RECORD_CHECKPOINT;
     if (scope < FC_LEDGER_NODES)
         excluded |= 1U << FC_RECORD_DESCRIPTOR;
@@ -253,10 +253,10 @@ enum fc_exit fc_ledger_load_of_node(struct fc_cli *cli, bool optional, enum fc_l
 enum fc_exit fc_governance_from(struct fc_cli *cli, struct fc_client *client,
                                 struct fc_ledger **ledger)
 {
-    return fc_ledger_load_from(cli, client, FC_LEDGER_WHOLE, ledger);
+    return fc_ledger_load_from(cli, client, FC_LEDGER_ALL, ledger);
 }
 
 enum fc_exit fc_governance_of_node(struct fc_cli *cli, bool optional, struct fc_ledger **ledger)
 {
-    return fc_ledger_load_of_node(cli, optional, FC_LEDGER_WHOLE, ledger);
+    return fc_ledger_load_of_node(cli, optional, FC_LEDGER_ALL, ledger);
 }

@@ -9,12 +9,14 @@
 enum fc_ledger_scope {
     FC_LEDGER_DECISIONS, /* what the governors signed, recoveries and evidence */
     FC_LEDGER_NODES,     /* descriptors */
-    FC_LEDGER_WHOLE,     /* checkpoints */
+    FC_LEDGER_ALL,       /* checkpoints */
 };
+
 /* Loads the records of this scope through an open client. Prints any error. The caller destroys the
  * ledger. */
 enum fc_exit fc_ledger_load_from(struct fc_cli *cli, struct fc_client *client,
                                  enum fc_ledger_scope scope, struct fc_ledger **ledger);
+
 /* Like fc_ledger_load_from, but connects to this home's node itself. With `optional`, a node
  * without a charter is not an error, and `*ledger` is left unchanged. */
 enum fc_exit fc_ledger_load_of_node(struct fc_cli *cli, bool optional, enum fc_ledger_scope scope,

@@ -92,7 +92,7 @@ static enum fc_exit send_request(struct fc_member_client *member, const char *pa
                                  const struct fc_span *body, struct fc_buf *out)
 {
     char *url = NULL;
-    struct fc_error fault = {0};
+    struct fc_error error = {0};
     unsigned status = 0;
     if (asprintf(&url, "%s%s", member->base, path) < 0)
         return fc_cli_fail(member->cli, FC_E_NOMEM, "%s", member->base);
@@ -104,11 +104,11 @@ static enum fc_exit send_request(struct fc_member_client *member, const char *pa
         .type = body ? "application/octet-stream" : NULL,
         .body = body ? *body : fc_span(NULL, 0),
     };
-    enum fc_err err = fc_fetch_ask(member->fetch, &request, out, &head, &status, &fault);
+    enum fc_err err = fc_fetch_ask(member->fetch, &request, out, &head, &status, &error);
     free(url);
     if (err != FC_OK) {
         fc_cli_warn(member->cli, "%s: %s%s", member->base,
-                    fault.text[0] ? fault.text : fc_err_text(err),
+                    error.text[0] ? error.text : fc_err_text(err),
                     err == FC_E_DENIED ? ": specify that node's own URL if this is intended" : "");
         return fc_cli_exit(err);
     }
@@ -142,7 +142,7 @@ enum fc_exit fc_member_federation(struct fc_member_client *member, struct fc_boo
     struct fc_json_value *charter = NULL;
     struct fc_buf record = {0};
     char path[96] = "/v1/records/";
-    struct fc_error fault = {0};
+    struct fc_error error = {0};
     *out = (struct fc_bootfile){0};
     enum fc_exit status = get_json(member, "/v1/charter", &charter);
     if (status == FC_EXIT_OK &&
@@ -157,10 +157,10 @@ enum fc_exit fc_member_federation(struct fc_member_client *member, struct fc_boo
     if (status == FC_EXIT_OK)
         status = send_request(member, path, NULL, &record);
     if (status == FC_EXIT_OK) {
-        enum fc_err err = fc_bootfile_parse(fc_buf_span(&record), out, &fault);
+        enum fc_err err = fc_bootfile_parse(fc_buf_span(&record), out, &error);
         if (err != FC_OK || !fc_hash_eq(&claimed_id, &out->federation)) {
             fc_cli_warn(member->cli, "%s: invalid first charter: %s", member->base,
-                        fault.text[0] ? fault.text : "it belongs to another federation");
+                        error.text[0] ? error.text : "it belongs to another federation");
             status = FC_EXIT_REFUSED;
         }
     }
@@ -281,18 +281,18 @@ static enum fc_exit append_record(struct fc_member_client *member,
 static enum fc_exit use_token(struct fc_member_client *member, const char *token_file)
 {
     struct fc_buf token = {0};
-    struct fc_error fault;
+    struct fc_error error;
     if (!fc_url_is_secure(member->base)) {
         fc_cli_warn(member->cli, "%s: a token is sent only over HTTPS", member->base);
         return FC_EXIT_USAGE;
     }
-    enum fc_err err = fc_credential_read_secret("token file", token_file, &token, &fault);
+    enum fc_err err = fc_credential_read_secret("token file", token_file, &token, &error);
     if (err == FC_OK) {
         fc_buf_append(&member->authorization, "Bearer ", strlen("Bearer "));
         fc_buf_append(&member->authorization, token.data, token.len);
         fc_buf_append(&member->authorization, "", 1);
     } else {
-        fc_cli_warn(member->cli, "%s", fault.text);
+        fc_cli_warn(member->cli, "%s", error.text);
     }
     fc_buf_finish(&token);
     if (member->authorization.failed)
@@ -350,7 +350,7 @@ static enum fc_exit post_record(struct fc_member_client *member, const char *pat
     return status;
 }
 
-enum fc_exit fc_member_hand_in(struct fc_member_client *member, struct fc_span record)
+enum fc_exit fc_member_submit_for_review(struct fc_member_client *member, struct fc_span record)
 {
     return post_record(member, "/v1/applications", record);
 }

@@ -7,30 +7,38 @@
 #include "node/state/config/bootfile.h"
 
 struct fc_member_client;
+
 /* `url` is the node's base URL, such as "https://node.example". Close `*out` even after a failure.
  * All functions in this header print their errors. */
 enum fc_exit fc_member_open(struct fc_cli *cli, const char *url, struct fc_member_client **out);
 void fc_member_close(struct fc_member_client *member); /* accepts NULL */
+
 /* Whether the string is a URL rather than a file name. */
 bool fc_member_is_url(const char *text);
 
 /* Fetches the federation's id and first charter, and verifies that the charter hashes to the id. */
 enum fc_exit fc_member_federation(struct fc_member_client *member, struct fc_bootfile *out);
+
 /* Adds some nodes to dial, starting after `from`. Callers pass a key of their own, so that new
  * nodes do not all dial the same ones. */
 enum fc_exit fc_member_nodes(struct fc_member_client *member, const struct fc_key *from,
                              struct fc_bootfile *out);
+
 /* Appends all records that the node holds, except heads. They are not verified. `token_file` holds
  * the token for a private node, or is NULL. If `charter` is not NULL, it receives the hash of the
  * charter in force there. */
 enum fc_exit fc_member_records(struct fc_member_client *member, const char *token_file,
                                struct fc_buf *out, struct fc_hash *charter);
+
 /* Submits an application, or a record that lacks signatures, for governors to review. */
-enum fc_exit fc_member_hand_in(struct fc_member_client *member, struct fc_span record);
+enum fc_exit fc_member_submit_for_review(struct fc_member_client *member, struct fc_span record);
+
 /* Submits a charter that lacks signatures, after its carry list, for governors to review. */
 enum fc_exit fc_member_propose_charter(struct fc_member_client *member, struct fc_span records);
+
 /* Submits a fully signed record, which the node broadcasts. */
 enum fc_exit fc_member_submit(struct fc_member_client *member, struct fc_span record);
+
 /* Adds the charters after the first to `out`, whose `federation` must be set. Returns false if some
  * may be missing: the node is private or in dispute, or a request failed, which is only a
  * warning. */

@@ -9,6 +9,7 @@
  * returns true. A record that merely repeats one in force gets a note, and the result is false. */
 bool fc_no_effect_pending(const struct fc_cli *cli, const struct fc_ledger *ledger,
                           const struct fc_record *record);
+
 /* Like fc_no_effect_pending, for a certificate or revocation that is in the ledger and counts under
  * the charter. */
 bool fc_no_effect_stored(const struct fc_cli *cli, const struct fc_ledger *ledger,

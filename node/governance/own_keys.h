@@ -14,6 +14,7 @@ struct fc_own_keys {
     char **found; /* the names of all governor keys in keys/; owned */
     size_t found_count;
 };
+
 /* Selects the `count` keys in `names`. If none are named, looks in keys/ for a key that belongs to
  * one of the charter's governors and runs no command; if there are several, selects none and prints
  * a note. Prints any error. */

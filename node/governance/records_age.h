@@ -8,10 +8,12 @@
 /* Warns if the file at `path`, which `ledger` was read from, is more than a week old. */
 void fc_records_warn_age(const struct fc_cli *cli, const char *path,
                          const struct fc_ledger *ledger);
+
 /* Warns if a record refers to a charter, certificate or participant that `ledger` lacks. Returns
  * whether it did. */
 bool fc_records_warn_behind(const struct fc_cli *cli, const char *path,
                             const struct fc_ledger *ledger, const struct fc_record *record);
+
 /* The newest checkpoint, which dates the records even in a copy of their file; NULL if none. */
 const struct fc_held *fc_records_newest_checkpoint(const struct fc_ledger *ledger);
 

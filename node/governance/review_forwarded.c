@@ -4,8 +4,8 @@
 
 #include <stdlib.h>
 
-enum fc_exit fc_review_drafts(struct fc_cli *cli, const struct fc_ledger *ledger,
-                              struct fc_review *review)
+enum fc_exit fc_review_add_drafts(struct fc_cli *cli, const struct fc_ledger *ledger,
+                                  struct fc_review *review)
 {
     struct fc_hash_files copies;
     size_t first_new = review->count;
@@ -14,14 +14,14 @@ enum fc_exit fc_review_drafts(struct fc_cli *cli, const struct fc_ledger *ledger
     for (size_t i = 0; i < copies.count && status == FC_EXIT_OK; i++) {
         char *path = fc_hash_folder_path(&cli->home, &fc_folder_drafts, &copies.files[i].name);
         if (path)
-            status = fc_review_file(cli, path, ledger, review);
+            status = fc_review_add_file(cli, path, ledger, review);
         else
             status = fc_cli_fail(cli, FC_E_NOMEM, "charter drafts");
         status = status == FC_EXIT_MISSING ? FC_EXIT_OK : status; /* removed meanwhile */
         free(path);
     }
     for (size_t i = first_new; i < review->count; i++)
-        review->items[i].handed_in = true;
+        review->items[i].received_over_http = true;
     free(copies.files);
     return status;
 }
@@ -32,7 +32,7 @@ static struct fc_hash undated_hash(const struct fc_review_item *item)
     struct fc_certificate certificate;
     struct fc_buf body = {0};
     struct fc_hash hash = {{0}};
-    if (!item->certifies || fc_certificate_parse(&item->parsed, &certificate) != FC_OK)
+    if (!item->is_certificate || fc_certificate_parse(&item->parsed, &certificate) != FC_OK)
         return hash;
     certificate.not_after_ms -= certificate.not_before_ms;
     certificate.not_before_ms = 0;
@@ -45,7 +45,7 @@ static struct fc_hash undated_hash(const struct fc_review_item *item)
 /* Whether both are the same certificate apart from its start, and `item` is the one to keep. */
 static bool supersedes(const struct fc_review_item *item, const struct fc_review_item *other)
 {
-    if (!item->certifies || !other->certifies ||
+    if (!item->is_certificate || !other->is_certificate ||
         !fc_hash_eq(&item->participant, &other->participant))
         return false;
     bool ahead = item->tally.have != other->tally.have

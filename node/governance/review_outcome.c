@@ -20,10 +20,10 @@ static bool is_kept(const struct fc_review_item *item, bool also_complete)
         return false;
     if (fc_tally_complete(&item->tally))
         return also_complete;
-    return item->chosen || !item->handed_in;
+    return item->chosen || !item->received_over_http;
 }
 
-enum fc_exit fc_outcome_keep(struct fc_cli *cli, const char *path, bool also_complete,
+enum fc_exit fc_outcome_save(struct fc_cli *cli, const char *path, bool also_complete,
                              const struct fc_ledger *backup_ledger, const struct fc_review *review,
                              size_t *kept)
 {
@@ -33,7 +33,7 @@ enum fc_exit fc_outcome_keep(struct fc_cli *cli, const char *path, bool also_com
         const struct fc_review_item *item = &review->items[i];
         if (!is_kept(item, also_complete))
             continue;
-        fc_buf_append(&bytes, item->before.data, item->before.len);
+        fc_buf_append(&bytes, item->carry_list.data, item->carry_list.len);
         fc_buf_append(&bytes, item->record.data, item->record.len);
         ++*kept;
     }
@@ -48,13 +48,13 @@ enum fc_exit fc_outcome_keep(struct fc_cli *cli, const char *path, bool also_com
     return fc_cli_fail(cli, err, "%s", path);
 }
 
-enum fc_exit fc_outcome_hand_in(struct fc_cli *cli, const struct fc_review *review, size_t *count)
+enum fc_exit fc_outcome_submit(struct fc_cli *cli, const struct fc_review *review, size_t *count)
 {
     struct fc_buf complete = {0};
     for (size_t i = 0; i < review->count; i++) {
         const struct fc_review_item *item = &review->items[i];
         if (fc_tally_complete(&item->tally)) {
-            fc_buf_append(&complete, item->before.data, item->before.len);
+            fc_buf_append(&complete, item->carry_list.data, item->carry_list.len);
             fc_buf_append(&complete, item->record.data, item->record.len);
             ++*count;
         }
@@ -109,15 +109,15 @@ static enum fc_exit send_item(struct fc_cli *cli, struct fc_member_client *membe
     struct fc_span record = fc_buf_span(&item->record);
     if (finished) {
         enum fc_exit status = fc_member_submit(member, record);
-        if (status == FC_EXIT_OK && item->before.len > 0)
-            status = fc_member_submit(member, fc_buf_span(&item->before));
+        if (status == FC_EXIT_OK && item->carry_list.len > 0)
+            status = fc_member_submit(member, fc_buf_span(&item->carry_list));
         return status;
     }
     if (item->parsed.type != FC_RECORD_CHARTER)
-        return fc_member_hand_in(member, record);
+        return fc_member_submit_for_review(member, record);
 
     struct fc_buf with_carry_list = {0};
-    fc_buf_put(&with_carry_list, fc_buf_span(&item->before));
+    fc_buf_put(&with_carry_list, fc_buf_span(&item->carry_list));
     fc_buf_put(&with_carry_list, record);
     enum fc_exit status;
     if (fc_buf_check(&with_carry_list) == FC_OK)
@@ -201,7 +201,7 @@ static enum fc_err append_finished(const char *path, const struct fc_review *rev
     enum fc_err err = fc_file_read(path, FC_RECORD_FILE_BYTES_MAX, &bytes);
     for (size_t i = 0; i < review->count; i++) {
         if (fc_tally_complete(&review->items[i].tally)) {
-            fc_buf_put(&bytes, fc_buf_span(&review->items[i].before));
+            fc_buf_put(&bytes, fc_buf_span(&review->items[i].carry_list));
             fc_buf_put(&bytes, fc_buf_span(&review->items[i].record));
         }
     }

@@ -17,7 +17,7 @@
 
 static void item_finish(struct fc_review_item *item)
 {
-    fc_buf_finish(&item->before);
+    fc_buf_finish(&item->carry_list);
     fc_buf_finish(&item->duplicates);
     fc_buf_finish(&item->shared_site);
     fc_buf_finish(&item->conflicts);
@@ -89,7 +89,7 @@ static enum fc_exit add_item(struct fc_cli *cli, struct fc_review *review,
         item_finish(item);
         return fc_cli_fail(cli, err, "cannot list the pending items");
     }
-    item->certifies = participant_of(&item->parsed, &item->participant);
+    item->is_certificate = participant_of(&item->parsed, &item->participant);
     review->items[review->count++] = *item;
     return FC_EXIT_OK;
 }
@@ -101,8 +101,8 @@ static bool has_certificate_for(const struct fc_review *review, const struct fc_
 {
     for (size_t i = 0; i < review->count; i++) {
         const struct fc_review_item *item = &review->items[i];
-        if (item->certifies && fc_hash_eq(&item->participant, participant) &&
-            (!from_governor || strcmp(item->what, "signature") == 0))
+        if (item->is_certificate && fc_hash_eq(&item->participant, participant) &&
+            (!from_governor || strcmp(item->kind, "signature") == 0))
             return true;
     }
     return false;
@@ -120,7 +120,7 @@ static bool is_answered_by_others(const struct fc_review *review, const struct f
 static enum fc_exit add_application(struct fc_cli *cli, const struct fc_ledger *ledger,
                                     const struct fc_record *record, struct fc_review *review)
 {
-    struct fc_review_item item = {.id = record->hash, .what = "application"};
+    struct fc_review_item item = {.id = record->hash, .kind = "application"};
     char name[80];
     for (size_t i = 0; i < review->count; i++)
         if (fc_hash_eq(&review->items[i].id, &record->hash))
@@ -130,8 +130,8 @@ static enum fc_exit add_application(struct fc_cli *cli, const struct fc_ledger *
     /* Skip an application that fails and continue with the others. */
     bool failed = fc_admission_certificate(cli, name, record, ledger, &review->terms,
                                            &item.record) != FC_EXIT_OK;
-    if (failed && review->naming)
-        review->named_void = true;
+    if (failed && review->reading_named_files)
+        review->named_has_no_effect = true;
     if (failed || fc_record_parse(fc_buf_span(&item.record), &item.parsed) != FC_OK ||
         is_answered_by_others(review, &item.parsed)) {
         item_finish(&item);
@@ -167,7 +167,7 @@ static bool merge_signatures(struct fc_review *review, const struct fc_record *r
 static enum fc_exit add_record(struct fc_cli *cli, const char *path, const struct fc_record *record,
                                const struct fc_buf *carry_list, struct fc_review *review)
 {
-    struct fc_review_item item = {.id = record->hash, .what = "signature"};
+    struct fc_review_item item = {.id = record->hash, .kind = "signature"};
     enum fc_err err = fc_record_check_body(record);
     const bool was_merged = err == FC_OK && merge_signatures(review, record, &err);
     if (err != FC_OK)
@@ -175,7 +175,7 @@ static enum fc_exit add_record(struct fc_cli *cli, const char *path, const struc
     if (was_merged)
         return FC_EXIT_OK;
 
-    fc_buf_append(&item.before, carry_list->data, carry_list->len);
+    fc_buf_append(&item.carry_list, carry_list->data, carry_list->len);
     fc_buf_append(&item.record, record->bytes.data, record->bytes.len);
     return add_item(cli, review, &item);
 }
@@ -188,15 +188,15 @@ static bool is_undecided(const struct fc_cli *cli, const struct fc_ledger *ledge
     if (fc_ledger_find(ledger, &record->hash))
         return false;
     bool outranked = fc_ledger_effect(ledger, record) == FC_DECISION_OUTRANKED;
-    if (review->naming) {
+    if (review->reading_named_files) {
         if (fc_no_effect_pending(cli, ledger, record))
-            review->named_void = true;
+            review->named_has_no_effect = true;
     } else if (outranked) {
         (void)fc_no_effect_pending(cli, ledger, record);
         fc_cli_note(cli, "Discard the old one with fedcat review --drop %.8s",
                     fc_hex_of(&record->hash));
     }
-    return !outranked && !fc_cosigned_over(ledger, record);
+    return !outranked && !fc_cosigned_is_settled(ledger, record);
 }
 
 /* Notes whether this one copy of the record has enough signatures by itself. */
@@ -209,8 +209,8 @@ static void mark_if_complete(struct fc_review *review, const struct fc_record *r
             review->items[i].came_complete = true;
 }
 
-enum fc_exit fc_review_file(struct fc_cli *cli, const char *path, const struct fc_ledger *ledger,
-                            struct fc_review *review)
+enum fc_exit fc_review_add_file(struct fc_cli *cli, const char *path,
+                                const struct fc_ledger *ledger, struct fc_review *review)
 {
     struct fc_record_file file;
     struct fc_buf carry = {0}; /* the next charter's carry list */
@@ -230,7 +230,7 @@ enum fc_exit fc_review_file(struct fc_cli *cli, const char *path, const struct f
         } else if ((record->type == FC_RECORD_CHARTER || fc_record_is_governed(record->type)) &&
                    is_undecided(cli, ledger, record, review)) {
             status = add_record(cli, path, record, &carry, review);
-            if (record->type == FC_RECORD_CHARTER || review->naming)
+            if (record->type == FC_RECORD_CHARTER || review->reading_named_files)
                 mark_if_complete(review, record, ledger);
             fc_buf_finish(&carry);
         }
@@ -261,7 +261,7 @@ static enum fc_err add_received_record(void *ctx, const struct fc_record *record
         collector->status =
             add_record(collector->cli, "applications", record, &no_carry_list, collector->review);
     if (collector->review->count > old_count)
-        collector->review->items[old_count].handed_in = true;
+        collector->review->items[old_count].received_over_http = true;
     return collector->status == FC_EXIT_OK ? FC_OK : FC_E_NOMEM;
 }
 
@@ -286,16 +286,16 @@ static enum fc_exit add_received(struct collector *collector,
     return fc_cli_fail(collector->cli, err, "applications");
 }
 
-enum fc_exit fc_review_signed_records(struct fc_cli *cli, const struct fc_ledger *ledger,
-                                      struct fc_review *review)
+enum fc_exit fc_review_add_signed_records(struct fc_cli *cli, const struct fc_ledger *ledger,
+                                          struct fc_review *review)
 {
     return add_received(&(struct collector){cli, ledger, review, FC_EXIT_OK}, add_received_record);
 }
 
-enum fc_exit fc_review_applications(struct fc_cli *cli, const struct fc_ledger *ledger,
-                                    struct fc_review *review)
+enum fc_exit fc_review_add_applications(struct fc_cli *cli, const struct fc_ledger *ledger,
+                                        struct fc_review *review)
 {
-    enum fc_exit status = fc_review_signed_records(cli, ledger, review);
+    enum fc_exit status = fc_review_add_signed_records(cli, ledger, review);
     if (status != FC_EXIT_OK)
         return status;
     /* This adds only the applications that no governor has answered. */
@@ -305,15 +305,15 @@ enum fc_exit fc_review_applications(struct fc_cli *cli, const struct fc_ledger *
 
 /* -- expiring certificates --------------------------------------------------------------------- */
 
-enum fc_exit fc_review_ending(struct fc_cli *cli, const struct fc_ledger *ledger,
-                              struct fc_review *review)
+enum fc_exit fc_review_add_renewals(struct fc_cli *cli, const struct fc_ledger *ledger,
+                                    struct fc_review *review)
 {
     uint64_t now_ms = fc_clock_wall_ms();
     enum fc_exit status = FC_EXIT_OK;
     for (size_t i = 0; i < fc_ledger_participant_count(ledger) && status == FC_EXIT_OK; i++) {
         struct fc_participant member;
         fc_ledger_participant_at(ledger, i, &member);
-        struct fc_review_item item = {.id = member.id, .what = "renewal"};
+        struct fc_review_item item = {.id = member.id, .kind = "renewal"};
         if (!fc_renewal_is_due(&member, now_ms) || has_certificate_for(review, &member.id, false))
             continue;
         status = fc_admission_renewal(cli, &member, ledger, &review->terms, &item.record);
@@ -327,8 +327,8 @@ enum fc_exit fc_review_ending(struct fc_cli *cli, const struct fc_ledger *ledger
 
 /* -- new versions of blocked keys -------------------------------------------------------------- */
 
-enum fc_exit fc_review_blocked(struct fc_cli *cli, const struct fc_ledger *ledger,
-                               struct fc_review *review)
+enum fc_exit fc_review_add_blocked(struct fc_cli *cli, const struct fc_ledger *ledger,
+                                   struct fc_review *review)
 {
     const struct fc_buf no_carry_list = {0};
     struct fc_record_file file = {0};
@@ -347,7 +347,7 @@ enum fc_exit fc_review_blocked(struct fc_cli *cli, const struct fc_ledger *ledge
         size_t old_count = review->count;
         status = add_record(cli, "blocked entries", &file.records[i], &no_carry_list, review);
         if (review->count > old_count)
-            review->items[old_count].what = "takedown";
+            review->items[old_count].kind = "takedown";
     }
     fc_record_file_finish(&file);
     return status;
@@ -360,8 +360,8 @@ bool fc_review_is_on_hold(const struct fc_review_item *item)
     return item->readmits && !item->chosen && !(item->named && item->came_complete);
 }
 
-void fc_review_count(struct fc_review *review, const struct fc_ledger *ledger,
-                     const struct fc_key *keys, uint32_t key_count)
+void fc_review_count_signatures(struct fc_review *review, const struct fc_ledger *ledger,
+                                const struct fc_key *keys, uint32_t key_count)
 {
     for (size_t i = 0; i < review->count; i++) {
         struct fc_review_item *item = &review->items[i];

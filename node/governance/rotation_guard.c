@@ -42,7 +42,7 @@ static enum fc_err count_omissions(const struct fc_rotation_guard *guard,
         if (fc_record_parse(fc_unpack_any(&in), &record) != FC_OK ||
             fc_ledger_charter_of(guard->ledger, &record) != charter ||
             fc_ledger_find(guard->ledger, &record.hash) ||
-            fc_carry_lists(draft->hashes, &record.hash))
+            fc_carry_contains(draft->hashes, &record.hash))
             continue;
         ++*count;
         if (print)
@@ -175,7 +175,7 @@ static bool carries_more(const struct fc_next_charter *next, const struct fc_nex
     for (size_t at = 0; more && at < old->hashes.len; at += 32) {
         struct fc_hash hash;
         memcpy(hash.b, old->hashes.data + at, 32);
-        more = fc_carry_lists(next->hashes, &hash);
+        more = fc_carry_contains(next->hashes, &hash);
     }
     return more;
 }
@@ -376,7 +376,8 @@ static bool keeps_a_participant(const struct fc_ledger *ledger, const struct fc_
 {
     for (size_t i = 0; i < fc_ledger_record_count(ledger); i++) {
         const struct fc_record *record = &fc_ledger_record_at(ledger, i)->record;
-        if (record->type == FC_RECORD_CERTIFICATE && fc_carry_lists(draft->hashes, &record->hash))
+        if (record->type == FC_RECORD_CERTIFICATE &&
+            fc_carry_contains(draft->hashes, &record->hash))
             return true;
     }
     return false;

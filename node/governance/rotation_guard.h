@@ -18,26 +18,31 @@ struct fc_rotation_guard {
 /* Refuses a draft whose predecessor already has another successor, or that omits decisions. */
 enum fc_exit fc_rotation_check_draft(struct fc_cli *cli, const struct fc_rotation_guard *guard,
                                      const struct fc_next_charter *draft);
+
 /* Checks a draft that merging its copies has just completed, as if it were still to be signed, and
  * adds it to the home's drafts file. */
 enum fc_exit fc_rotation_check_merged(struct fc_cli *cli, const struct fc_rotation_guard *guard,
                                       const struct fc_next_charter *draft);
+
 /* Like fc_signing_add. A next charter, whose carry list is among the records in `records`, is first
  * checked as above and against the drafts and decisions that the keys signed, and is then
  * remembered. */
 enum fc_exit fc_rotation_sign(struct fc_cli *cli, const struct fc_rotation_guard *guard,
                               const struct fc_signing *signing, const struct fc_record *record,
                               struct fc_span records, struct fc_buf *out);
+
 /* Checks a complete charter before it is submitted. One that omits decisions passes with a list of
  * them: left in a file, it could be submitted at any time as a rival of its replacement. Only one
  * that would leave no participant is refused. */
 enum fc_exit fc_rotation_check_submission(struct fc_cli *cli, const struct fc_rotation_guard *guard,
                                           const struct fc_next_charter *draft);
+
 /* Like fc_governance_submit. It submits nothing if a charter fails fc_rotation_check_submission.
  * A decision that the node stores but that has no effect gives FC_EXIT_REFUSED, unless the records
  * include a charter, as a file of all records does. */
 enum fc_exit fc_rotation_submit(struct fc_cli *cli, struct fc_span records, bool allow_rival,
                                 enum fc_submitted *results);
+
 /* Warns, before a decision is signed, if the home or the keys know of a pending successor of
  * the charter that the decision names. */
 void fc_rotation_warn_pending(struct fc_cli *cli, const struct fc_ledger *ledger,

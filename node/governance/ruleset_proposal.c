@@ -8,7 +8,7 @@
 
 struct proposal {
     enum fc_err err;
-    struct fc_error fault;
+    struct fc_error error;
     struct fc_ruleset *before, *after;
     bool before_unknown; /* a rule set is in force, but this node cannot load it */
 };
@@ -29,10 +29,10 @@ static void load_proposal(struct fc_client *client, const struct fc_hash *hash,
     struct fc_error ignored;
     *proposal = (struct proposal){
         .err = FC_E_AGAIN,
-        .fault = {.text = "the rule set is not available without a node; run fedcat show on one"}};
+        .error = {.text = "the rule set is not available without a node; run fedcat show on one"}};
     if (!client)
         return;
-    proposal->err = fc_client_ruleset(client, hash, &proposal->after, &proposal->fault);
+    proposal->err = fc_client_ruleset(client, hash, &proposal->after, &proposal->error);
     if (proposal->err != FC_OK)
         return;
     enum fc_err err = fc_client_ruleset(client, NULL, &proposal->before, &ignored);
@@ -45,8 +45,8 @@ static void finish_proposal(struct proposal *proposal)
     fc_ruleset_release(proposal->after);
 }
 
-void fc_proposal_print_change(const struct fc_ruleset *before, const struct fc_ruleset *after,
-                              FILE *out)
+void fc_ruleset_proposal_print_change(const struct fc_ruleset *before,
+                                      const struct fc_ruleset *after, FILE *out)
 {
     struct fc_buf text = {0};
     fc_ruleset_change_text(before, after, &text);
@@ -63,17 +63,17 @@ void fc_proposal_print_change(const struct fc_ruleset *before, const struct fc_r
     fc_buf_finish(&text);
 }
 
-void fc_proposal_print(struct fc_client *client, const struct fc_hash *hash, FILE *out)
+void fc_ruleset_proposal_print(struct fc_client *client, const struct fc_hash *hash, FILE *out)
 {
     struct proposal proposal;
     load_proposal(client, hash, &proposal);
     if (proposal.err == FC_OK) {
         fputs("    a new rule set for validation:\n", out);
-        fc_proposal_print_change(proposal.before, proposal.after, out);
+        fc_ruleset_proposal_print_change(proposal.before, proposal.after, out);
     } else {
         fputs(proposal.err == FC_E_AGAIN ? "    " : "    WARNING: the rule set does not load: ",
               out);
-        fc_terminal_put_unwrapped(out, fc_span_str(proposal.fault.text));
+        fc_terminal_put_unwrapped(out, fc_span_str(proposal.error.text));
         fputc('\n', out);
     }
     if (proposal.before_unknown)
@@ -88,13 +88,14 @@ static const char *state_name(enum fc_err err)
     return err == FC_E_AGAIN ? "arriving" : "unusable";
 }
 
-void fc_proposal_json(struct fc_client *client, const struct fc_hash *hash, struct fc_json *json)
+void fc_ruleset_proposal_json(struct fc_client *client, const struct fc_hash *hash,
+                              struct fc_json *json)
 {
     struct proposal proposal;
     load_proposal(client, hash, &proposal);
     fc_json_object(json, "ruleset");
     fc_json_text(json, "state", state_name(proposal.err));
-    fc_json_text(json, "problem", proposal.err == FC_OK ? NULL : proposal.fault.text);
+    fc_json_text(json, "problem", proposal.err == FC_OK ? NULL : proposal.error.text);
     if (proposal.err == FC_OK) {
         fc_ruleset_change_json(json, proposal.before, proposal.after);
     } else {
@@ -105,20 +106,20 @@ void fc_proposal_json(struct fc_client *client, const struct fc_hash *hash, stru
     finish_proposal(&proposal);
 }
 
-bool fc_proposal_may_sign(const struct fc_cli *cli, struct fc_client *client,
-                          const struct fc_hash *hash)
+bool fc_ruleset_proposal_may_sign(const struct fc_cli *cli, struct fc_client *client,
+                                  const struct fc_hash *hash)
 {
     struct fc_ruleset *rules = NULL;
-    struct fc_error fault;
+    struct fc_error error;
     if (!client) {
         fc_cli_warn(cli, "the rule set cannot be checked without a node");
         return true;
     }
-    enum fc_err err = fc_client_ruleset(client, hash, &rules, &fault);
+    enum fc_err err = fc_client_ruleset(client, hash, &rules, &error);
     fc_ruleset_release(rules);
     if (err != FC_OK)
         fc_cli_warn(cli, "not signed: %s",
-                    err == FC_E_AGAIN ? fault.text
+                    err == FC_E_AGAIN ? error.text
                                       : "the rule set does not load; fedcat review shows why");
     return err == FC_OK;
 }

@@ -9,17 +9,20 @@
 bool fc_proposal_is_ruleset(const struct fc_takedown *takedown);
 
 /* Prints the change in indented lines. `before` may be NULL. */
-void fc_proposal_print_change(const struct fc_ruleset *before, const struct fc_ruleset *after,
-                              FILE *out);
+void fc_ruleset_proposal_print_change(const struct fc_ruleset *before,
+                                      const struct fc_ruleset *after, FILE *out);
 
 /* Prints how the rule set with this hash differs from the one in force. Here and below, `client` is
  * NULL for a governor without a node. */
-void fc_proposal_print(struct fc_client *client, const struct fc_hash *hash, FILE *out);
+void fc_ruleset_proposal_print(struct fc_client *client, const struct fc_hash *hash, FILE *out);
+
 /* Adds the same comparison to an open object, as "ruleset". */
-void fc_proposal_json(struct fc_client *client, const struct fc_hash *hash, struct fc_json *json);
+void fc_ruleset_proposal_json(struct fc_client *client, const struct fc_hash *hash,
+                              struct fc_json *json);
+
 /* Whether the rule set loads, and so may be signed; prints why not. Without a node it warns and
  * returns true. */
-bool fc_proposal_may_sign(const struct fc_cli *cli, struct fc_client *client,
-                          const struct fc_hash *hash);
+bool fc_ruleset_proposal_may_sign(const struct fc_cli *cli, struct fc_client *client,
+                                  const struct fc_hash *hash);
 
 #endif

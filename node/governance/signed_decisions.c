@@ -124,9 +124,9 @@ enum fc_exit fc_signed_decisions_lacking(struct fc_cli *cli, const struct fc_sig
         const struct fc_held *charter = fc_ledger_charter_of(ledger, record);
         if (!charter || !fc_hash_eq(&charter->record.hash, &draft->charter.previous))
             continue;
-        if (fc_carry_lists(draft->hashes, &record->hash))
+        if (fc_carry_contains(draft->hashes, &record->hash))
             continue;
-        if (fc_cosigned_over(ledger, record) ||
+        if (fc_cosigned_is_settled(ledger, record) ||
             fc_ledger_effect(ledger, record) == FC_DECISION_OUTRANKED)
             continue; /* it can no longer take effect */
 

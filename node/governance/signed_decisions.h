@@ -10,6 +10,7 @@
  * charters. `ledger` may be NULL. A file that cannot be written gives only a note. */
 void fc_signed_decisions_add(struct fc_cli *cli, const struct fc_signing *signing,
                              const struct fc_ledger *ledger, struct fc_span records);
+
 /* Appends the open decisions that the draft lacks: those that the keys remember and, if `on_node`,
  * those that wait in the home. Each goes to `complete` or to `partial`, once. */
 enum fc_exit fc_signed_decisions_lacking(struct fc_cli *cli, const struct fc_signing *signing,

@@ -13,6 +13,7 @@ struct fc_signing {
     uint32_t count;
     struct fc_buf decisions; /* signed, but not yet in KEYFILE.decisions */
 };
+
 /* A key file with a command runs a program, so it is used only if the user named it with --key. */
 enum fc_key_choice { FC_KEY_BY_DEFAULT, FC_KEY_BY_OPTION };
 
@@ -20,12 +21,15 @@ enum fc_key_choice { FC_KEY_BY_DEFAULT, FC_KEY_BY_OPTION };
 enum fc_exit fc_signing_open(struct fc_cli *cli, const char *const *names, uint32_t count,
                              enum fc_key_choice choice, struct fc_signing *out);
 void fc_signing_close(struct fc_signing *signing); /* wipes the keys */
+
 /* Signs a hash with the key at `index`. Prints a failure. */
 enum fc_exit fc_signing_sign(struct fc_cli *cli, const struct fc_signing *signing, uint32_t index,
                              const struct fc_hash *hash, struct fc_sig *out);
+
 /* Appends the record with these keys' signatures added. */
 enum fc_exit fc_signing_add(struct fc_cli *cli, const struct fc_signing *signing,
                             const struct fc_record *record, struct fc_buf *out);
+
 /* Warns about keys that are not a governor's in the current charter, nor in `record` if that is a
  * charter. Their signatures are still written, because this node's ledger may be out of date. */
 void fc_signing_warn(const struct fc_cli *cli, const struct fc_signing *signing,

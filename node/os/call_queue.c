@@ -44,7 +44,7 @@ static void complete_call(struct fc_background_call *call, bool should_run)
     call->has_run = should_run;
     pthread_mutex_unlock(&lock);
     if (should_run) {
-        fc_thread_become(call->kind->name, call->kind->role);
+        fc_thread_set_role(call->kind->name, call->kind->role);
         call->run(call->arg);
     }
     if (!is_awaited)

@@ -35,12 +35,14 @@ struct fc_background_call {
  * kind are waiting, FC_E_CLOSED if its group is closed, and FC_E_NOMEM if there is no thread for
  * it. */
 FC_MUST_USE enum fc_err fc_call_submit(struct fc_background_call *call);
+
 /* Fills in and submits `call`, which must not be pending. If it cannot be submitted, it runs at
  * once in this thread. */
 void fc_call_start(struct fc_background_call *call, const struct fc_call_kind *kind,
                    void (*run)(void *arg), void *arg);
 bool fc_call_is_done(const struct fc_background_call *call);
 void fc_call_wait(const struct fc_background_call *call);
+
 /* Cancels the group's calls that wait, waits for those that run, and refuses new ones. */
 void fc_call_group_close(struct fc_call_group *group);
 

@@ -60,9 +60,9 @@ bool fc_confinement_spend(uint64_t requests, uint64_t bytes)
            fc_clock_mono_us() <= deadline_us;
 }
 
-enum fc_err fc_confinement_explain(struct fc_error *fault)
+enum fc_err fc_confinement_explain(struct fc_error *error)
 {
-    return fc_error_set(fault, FC_E_BOUND,
+    return fc_error_set(error, FC_E_BOUND,
                         "a source added in the browser is limited to %" PRIu64 " MiB, %" PRIu64
                         " requests and %" PRIu64 " minutes: ask the operator to add this one",
                         active->bytes_max >> 20, active->requests_max, active->duration_ms / 60000);

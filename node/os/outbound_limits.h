@@ -13,17 +13,21 @@ struct fc_confinement {
     size_t network_count;
     uint64_t bytes_max, requests_max, duration_ms;
 };
+
 /* Starts the limits, or ends them with NULL. `confinement` is borrowed until then. No request may
  * be under way. */
 void fc_confinement_set(const struct fc_confinement *confinement);
 bool fc_confinement_is_set(void);
+
 /* Whether the address is in one of the networks of the confinement that is set. */
 bool fc_confinement_allows(const struct sockaddr *address);
+
 /* Adds to the counts of requests made and bytes received. Returns false if a limit is now exceeded,
  * and always true if no confinement is set. */
 bool fc_confinement_spend(uint64_t requests, uint64_t bytes);
+
 /* Returns FC_E_BOUND, with a sentence that names the limits. */
-enum fc_err fc_confinement_explain(struct fc_error *fault);
+enum fc_err fc_confinement_explain(struct fc_error *error);
 
 /* Whether a URL's host is an address that would be refused, or "localhost". Resolves no name. */
 bool fc_confinement_refuses_host(const struct fc_confinement *confinement, struct fc_span host);

@@ -17,6 +17,7 @@
 #include "store/util/crypto.h"
 
 enum { POLL_MS = 10 };
+
 /* The child's descriptors for {in} and {out}, which follow the three standard ones. */
 enum { INPUT_FILE = 3, OUTPUT_FILE = 4, FILE_COUNT = 5 };
 
@@ -143,7 +144,7 @@ static enum fc_err collect_output(pid_t pid, int input, uint64_t deadline_ms, si
 /* Collects the program's output, kills it if it exceeds a limit, reaps it, and describes any
  * failure. */
 static enum fc_err supervise(pid_t pid, int input, struct limits limits, struct fc_buf *out,
-                             struct fc_error *fault)
+                             struct fc_error *error)
 {
     const uint64_t timeout_ms = limits.timeout_ms;
     const size_t bytes_max = limits.bytes_max;
@@ -156,15 +157,15 @@ static enum fc_err supervise(pid_t pid, int input, struct limits limits, struct 
         continue;
 
     if (err == FC_E_AGAIN)
-        fc_error_set(fault, err, "did not finish within %" PRIu64 " s", timeout_ms / 1000);
+        fc_error_set(error, err, "did not finish within %" PRIu64 " s", timeout_ms / 1000);
     else if (err == FC_E_BOUND)
-        fc_error_set(fault, err, "printed more than %zu bytes", bytes_max);
+        fc_error_set(error, err, "printed more than %zu bytes", bytes_max);
     else if (err != FC_OK)
-        fc_error_set(fault, err, "failed: %s", fc_err_text(err));
+        fc_error_set(error, err, "failed: %s", fc_err_text(err));
     else if (WIFSIGNALED(status))
-        err = fc_error_set(fault, FC_E_IO, "was ended by signal %d", WTERMSIG(status));
+        err = fc_error_set(error, FC_E_IO, "was ended by signal %d", WTERMSIG(status));
     else if (status != 0)
-        err = fc_error_set(fault, FC_E_IO, "exited with status %d", WEXITSTATUS(status));
+        err = fc_error_set(error, FC_E_IO, "exited with status %d", WEXITSTATUS(status));
     return err;
 }
 
@@ -204,11 +205,11 @@ out:
 }
 
 enum fc_err fc_program_run(const char *line, uint64_t timeout_ms, size_t bytes_max,
-                           struct fc_buf *out, struct fc_error *fault)
+                           struct fc_buf *out, struct fc_error *error)
 {
     struct setup setup = {.files = {-1, -1, -1, -1, -1}, .in_root = true, .terminal = -1};
     return run_line(line, &setup, STDOUT_FILENO, (struct limits){timeout_ms, bytes_max}, out,
-                    fault);
+                    error);
 }
 
 /* The controlling terminal and its modes, if this process is its foreground job; otherwise -1. */
@@ -265,7 +266,7 @@ static int make_input_file(struct fc_span input)
 }
 
 enum fc_err fc_program_run_interactive(const char *line, struct fc_span input, uint64_t timeout_ms,
-                                       size_t bytes_max, struct fc_buf *out, struct fc_error *fault)
+                                       size_t bytes_max, struct fc_buf *out, struct fc_error *error)
 {
     struct termios modes = {0};
     struct fc_buf expanded = {0};
@@ -273,7 +274,7 @@ enum fc_err fc_program_run_interactive(const char *line, struct fc_span input, u
     struct setup setup = {.files = {STDIN_FILENO, STDERR_FILENO, STDERR_FILENO, -1, -1}};
     const int file = make_input_file(input);
     if (file < 0)
-        return fc_error_set(fault, FC_E_MISSING, "cannot be started: %s", strerror(errno));
+        return fc_error_set(error, FC_E_MISSING, "cannot be started: %s", strerror(errno));
     setup.files[strstr(line, FC_PROGRAM_INPUT) ? INPUT_FILE : STDIN_FILENO] = file;
     setup.terminal = open_terminal(&modes);
 
@@ -282,7 +283,7 @@ enum fc_err fc_program_run_interactive(const char *line, struct fc_span input, u
     if (err == FC_OK)
         err = run_line((const char *)expanded.data, &setup,
                        strstr(line, FC_PROGRAM_OUTPUT) ? OUTPUT_FILE : STDOUT_FILENO,
-                       (struct limits){timeout_ms, bytes_max}, out, fault);
+                       (struct limits){timeout_ms, bytes_max}, out, error);
     if (setup.terminal >= 0)
         take_terminal_back(setup.terminal, &modes);
     fc_buf_finish(&expanded);

@@ -86,7 +86,7 @@ static enum fc_err read_output_file(int fd, size_t bytes_max, struct fc_buf *out
     return pread(fd, to, (size_t)size, 0) == size ? FC_OK : FC_E_IO;
 }
 
-enum fc_err fc_run_self(struct fc_self_run *run)
+enum fc_err fc_spawn_self_and_wait(struct fc_self_run *run)
 {
     int pipe_fds[2];
     if (run->input.len > PIPE_BUF)

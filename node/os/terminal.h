@@ -10,6 +10,7 @@
  * bidirectional controls are dropped. Prints up to `columns` characters, padded to that width if
  * `pad`. Truncated text ends in an ellipsis if `columns` is at least four. */
 void fc_terminal_put(FILE *out, struct fc_span text, unsigned columns, bool pad);
+
 /* The same for a whole text that may have several lines: each run of line breaks and tabs, with the
  * blanks after it, becomes one blank. */
 void fc_terminal_put_unwrapped(FILE *out, struct fc_span text);
@@ -18,6 +19,7 @@ void fc_terminal_put_unwrapped(FILE *out, struct fc_span text);
  * way, but keeps line feeds and tabs. Closing it closes `out`. Otherwise, or when out of memory,
  * returns `out`. */
 FILE *fc_terminal_filter(FILE *out);
+
 /* Filters stdout and stderr from now on. Returns whether stdout is a terminal, in which case its
  * filter turns the four bytes below into colours. They never occur in UTF-8, so unlike escape
  * sequences they cannot come from an entry. */

@@ -10,6 +10,7 @@ struct fc_sweep_options {
     uint64_t workers;
     bool csv, quiet, resume;
 };
+
 /* Runs a sweep that has passed fc_sweep_plan, and returns the exit status. `choice` holds the
  * arguments that selected its base scenario. Sets `*complete` if every run has a summary, even one
  * that failed a check. */

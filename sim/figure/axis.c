@@ -71,14 +71,14 @@ struct fc_axis fc_axis_over(enum fc_plot_scale scale, double min, double max)
     return scale == FC_PLOT_FIT ? linear_axis(min, max) : linear_axis(fmin(min, 0), fmax(max, 0));
 }
 
-double fc_axis_place(const struct fc_axis *axis, double value)
+double fc_axis_position(const struct fc_axis *axis, double value)
 {
     value = fmin(fmax(value, axis->min), axis->max);
     return axis->log ? log(value / axis->min) / log(axis->max / axis->min)
                      : (value - axis->min) / (axis->max - axis->min);
 }
 
-void fc_axis_number(double value, char out[FC_AXIS_TEXT_SIZE])
+void fc_axis_format_number(double value, char out[FC_AXIS_TEXT_SIZE])
 {
     _Static_assert((int)FC_AXIS_TEXT_SIZE >= (int)FC_WORDING_MAX, "a number fits");
     fc_wording_digits(value != 0 ? value : 0, 9, out); /* never "-0" */

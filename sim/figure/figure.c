@@ -23,6 +23,7 @@ struct entry { /* a point, in the base unit of its measure */
     const struct fc_sample *sample;
     struct fc_figure stats;
 };
+
 /* One panel of the figure: the measures that have the same unit. */
 struct panel {
     struct fc_figure_spec spec;

@@ -19,8 +19,10 @@ struct fc_figure_spec { /* what is NULL or empty is chosen to suit the data */
     const char *x_scale, *y_scale; /* "linear", "log" or "fit" */
     bool after_sweep;              /* the runs' warnings have been printed already */
 };
+
 /* Checks what can be checked without data. On failure, prints an error and returns false. */
 bool fc_figure_check(const struct fc_figure_spec *spec);
+
 /* Reads the summaries in `paths`, and writes both files. On failure, prints an error and returns
  * false. */
 bool fc_figure_write(const struct fc_figure_spec *spec, const char *const *paths, uint32_t count);

@@ -16,6 +16,7 @@ enum { WIDTH = 420, PLOT_HEIGHT = 240, FONT = 13, ROW = 18, INSET = 12, SWATCH =
 static const char *const colours[] = {"#0072b2", "#d55e00", "#009e73", "#cc79a7",
                                       "#e69f00", "#56b4e9", "#000000"};
 static const char *const dashes[] = {"none", "6 3", "2 2.5", "8 3 2 3"};
+
 /* Relative SVG paths: a circle, a square, a triangle, a diamond and an inverted triangle. */
 static const char *const markers[] = {"m-3.4 0a3.4 3.4 0 1 0 6.8 0a3.4 3.4 0 1 0-6.8 0z",
                                       "m-3-3h6v6h-6z", "m0-4.4 4 7.2h-8z",
@@ -78,12 +79,12 @@ static double x_of(const struct canvas *canvas, double value)
     double width = canvas->right - canvas->left;
     if (canvas->plot->categories)
         return canvas->left + width * (value + 0.5) / canvas->plot->category_count;
-    return canvas->left + INSET + (width - 2 * INSET) * fc_axis_place(&canvas->x, value);
+    return canvas->left + INSET + (width - 2 * INSET) * fc_axis_position(&canvas->x, value);
 }
 
 static double y_of(const struct canvas *canvas, double value)
 {
-    return canvas->bottom - (canvas->bottom - canvas->top) * fc_axis_place(&canvas->y, value);
+    return canvas->bottom - (canvas->bottom - canvas->top) * fc_axis_position(&canvas->y, value);
 }
 
 static void choose_axes(struct canvas *canvas)
@@ -126,8 +127,9 @@ static void tick_at_values(struct canvas *canvas)
     axis.max = axis.ticks[axis.tick_count - 1];
     for (uint32_t i = 1; i < axis.tick_count; i++) {
         char text[FC_AXIS_TEXT_SIZE];
-        fc_axis_number(axis.ticks[i], text);
-        double gap = fc_axis_place(&axis, axis.ticks[i]) - fc_axis_place(&axis, axis.ticks[i - 1]);
+        fc_axis_format_number(axis.ticks[i], text);
+        double gap =
+            fc_axis_position(&axis, axis.ticks[i]) - fc_axis_position(&axis, axis.ticks[i - 1]);
         if (gap * (canvas->right - canvas->left - 2 * INSET) < text_width(text) + 6)
             return;
     }
@@ -214,12 +216,12 @@ static void draw_y_axis(struct canvas *canvas)
 {
     char text[FC_AXIS_TEXT_SIZE];
     for (uint32_t i = 0; i < canvas->y.tick_count; i++) {
-        fc_axis_number(canvas->y.ticks[i], text);
+        fc_axis_format_number(canvas->y.ticks[i], text);
         canvas->left = fmax(canvas->left, 2 * ROW + text_width(text));
     }
     for (uint32_t i = 0; i < canvas->y.tick_count; i++) {
         double y = y_of(canvas, canvas->y.ticks[i]);
-        fc_axis_number(canvas->y.ticks[i], text);
+        fc_axis_format_number(canvas->y.ticks[i], text);
         put_segment(canvas->out, canvas->left, y, canvas->right - canvas->left, 0, true);
         put_segment(canvas->out, canvas->left, y, -4, 0, false);
         put_text(canvas->out, canvas->left - 7, y + 4.5, "end", 0, text);
@@ -244,7 +246,7 @@ static void draw_x_axis(struct canvas *canvas)
     for (uint32_t i = 0; i < count; i++) {
         char number[FC_AXIS_TEXT_SIZE];
         double value = plot->categories ? i : canvas->x.ticks[i], x = x_of(canvas, value);
-        fc_axis_number(value, number);
+        fc_axis_format_number(value, number);
         const char *text = plot->categories ? plot->categories[i] : number;
         put_segment(canvas->out, x, canvas->bottom, 0, 4, false);
         if (horizontal)

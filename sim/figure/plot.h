@@ -9,6 +9,7 @@ struct fc_plot_point {
     uint32_t line;
     double x, y, low, high; /* low and high are NAN without an interval */
 };
+
 struct fc_plot {
     const char *description, *x_label, *y_label;
     enum fc_plot_scale x_scale, y_scale;
@@ -19,6 +20,7 @@ struct fc_plot {
     const struct fc_plot_point *points; /* at least one; ordered by line, then by x */
     uint32_t point_count;
 };
+
 struct fc_plot_sheet { /* plots side by side, under one title and one legend; zero it first */
     const char *title, *legend_title, *note; /* may be NULL */
     const char *const *legend;               /* empty names are left out, and so is a single one */
@@ -29,6 +31,7 @@ struct fc_plot_sheet { /* plots side by side, under one title and one legend; ze
     struct fc_buf body, description;
     double width, height;
 };
+
 /* Draws a plot to the right of the sheet's earlier ones. Keeps no pointer into `plot`. */
 void fc_plot_add(struct fc_plot_sheet *sheet, const struct fc_plot *plot);
 void fc_plot_write_svg(const struct fc_plot_sheet *sheet, struct fc_buf *out);

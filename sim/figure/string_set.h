@@ -10,6 +10,7 @@ struct fc_strings {
     char **list;
     uint32_t count;
 };
+
 /* Returns the index of a name, which is added if it is new, or UINT32_MAX when out of memory. */
 uint32_t fc_strings_add(struct fc_strings *names, const char *name);
 uint32_t fc_strings_find(const struct fc_strings *names, const char *name); /* `count` if absent */

@@ -11,10 +11,12 @@
 static const struct fc_axis_unit durations[] = {
     {3.6e9, "h"}, {1e6, "s"}, {1e3, "ms"}, {1, "µs"}, {0}};
 static const struct fc_axis_unit offsets[] = {{3.6e6, "h"}, {1e3, "s"}, {1, "ms"}, {0}};
+
 static const struct fc_axis_unit sizes[] = {
     {1e9, "GB"}, {1e6, "MB"}, {1e3, "kB"}, {1, "bytes"}, {0}};
 static const struct fc_axis_unit binary_sizes[] = {{1 << 20, "MiB"}, {1 << 10, "KiB"}, {0}};
 static const struct fc_axis_unit rates[] = {{3600, "1/s"}, {60, "1/min"}, {1, "1/h"}, {0}};
+
 static const struct fc_axis_unit speeds[] = {
     {1e9, "Gbit/s"}, {1e6, "Mbit/s"}, {1e3, "kbit/s"}, {0}};
 static const struct fc_axis_unit shares[] = {{1e4, "%"}, {0}};

@@ -45,7 +45,7 @@ static double parse_speed_unit(const char *text)
     return is_in_list(rest, "bit bits bit/s bits/s bitps bps b/s bitpersec ") ? unit : 0;
 }
 
-double fc_parse_unit(enum fc_role role, const char *text)
+double fc_attribute_parse_unit(enum fc_role role, const char *text)
 {
     static const struct {
         enum fc_role role;
@@ -68,7 +68,7 @@ double fc_parse_unit(enum fc_role role, const char *text)
     return 0;
 }
 
-bool fc_is_gap(struct fc_span text)
+bool fc_attribute_is_missing(struct fc_span text)
 {
     return text.len == 0 ||
            is_in_list(text, "- -- ? * na n/a #n/a nan null none inf \u2013 \u2014 ");
@@ -92,7 +92,8 @@ static bool parse_carrier(const char *text, double *number, double *unit)
     return *number > 0;
 }
 
-bool fc_parse_measure(enum fc_role role, struct fc_span text, double *number, double *unit)
+bool fc_attribute_parse_measure(enum fc_role role, struct fc_span text, double *number,
+                                double *unit)
 {
     char copy[64], *end;
     text = fc_ascii_trim(text);
@@ -110,19 +111,19 @@ bool fc_parse_measure(enum fc_role role, struct fc_span text, double *number, do
     if (end == copy || !is_decimal || !isfinite(*number))
         return false;
     end += strspn(end, " ");
-    *unit = *end ? fc_parse_unit(role, end) : 0;
+    *unit = *end ? fc_attribute_parse_unit(role, end) : 0;
     return !*end || *unit > 0;
 }
 
-bool fc_parse_number(struct fc_span text, double *number)
+bool fc_attribute_parse_number(struct fc_span text, double *number)
 {
     double unit;
-    return fc_parse_measure(FC_ROLE_UNUSED, text, number, &unit);
+    return fc_attribute_parse_measure(FC_ROLE_UNUSED, text, number, &unit);
 }
 
 /* -- names ------------------------------------------------------------------------------------ */
 
-void fc_snake_case(struct fc_span text, char *out, size_t size)
+void fc_attribute_snake_case(struct fc_span text, char *out, size_t size)
 {
     size_t len = 0;
     bool after_separator = false, after_lower_case = false;
@@ -165,8 +166,8 @@ static double find_unit_in_words(enum fc_role role, const char *words)
         if (*words == '_')
             words++;
         /* A single letter is a unit only at the end: "delay_s". */
-        if ((len > 1 || !*words) && fc_parse_unit(role, word) > 0)
-            return fc_parse_unit(role, word);
+        if ((len > 1 || !*words) && fc_attribute_parse_unit(role, word) > 0)
+            return fc_attribute_parse_unit(role, word);
     }
     return 0;
 }
@@ -176,10 +177,10 @@ static bool mentions_round_trip(const char *words)
     return has_word(words, "rtt rtts ping pings roundtrip ") || strstr(words, "round_trip");
 }
 
-void fc_attribute_hint(struct fc_attribute *attribute, const char *text)
+void fc_attribute_infer_unit(struct fc_attribute *attribute, const char *text)
 {
     char words[WORDS_SIZE];
-    fc_snake_case(fc_span_str(text), words, sizeof words);
+    fc_attribute_snake_case(fc_span_str(text), words, sizeof words);
     if (attribute->unit == 0)
         attribute->unit = find_unit_in_words(attribute->role, words);
     attribute->round_trip |= mentions_round_trip(words);
@@ -235,7 +236,7 @@ static void classify_by_words(struct fc_attribute *attribute, const char *words)
 static bool is_chosen(const char *words, const char *choice)
 {
     char wanted[WORDS_SIZE];
-    fc_snake_case(fc_span_str(choice), wanted, sizeof wanted);
+    fc_attribute_snake_case(fc_span_str(choice), wanted, sizeof wanted);
     return strcmp(words, wanted) == 0 ||
            (strncmp(words, "column_", 7) == 0 && strcmp(words + 7, wanted) == 0);
 }
@@ -245,7 +246,7 @@ void fc_attribute_classify(struct fc_attribute *attribute,
 {
     char words[WORDS_SIZE];
     const struct known_names *row = known_names;
-    fc_snake_case(fc_span_str(attribute->name), words, sizeof words);
+    fc_attribute_snake_case(fc_span_str(attribute->name), words, sizeof words);
     attribute->role = FC_ROLE_UNUSED;
     while (row < known_names + COUNT(known_names) &&
            !(row->element == attribute->element && is_in_list(fc_span_str(words), row->names)))
@@ -274,5 +275,5 @@ void fc_attribute_classify(struct fc_attribute *attribute,
     }
 
     if (attribute->role <= FC_ROLE_LENGTH)
-        fc_attribute_hint(attribute, attribute->name);
+        fc_attribute_infer_unit(attribute, attribute->name);
 }

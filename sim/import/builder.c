@@ -33,7 +33,7 @@ static size_t utf8_sequence_len(uint8_t first_byte)
     return first_byte < 0xf0 ? 3 : 4;
 }
 
-void fc_make_printable(char *text)
+void fc_import_make_printable(char *text)
 {
     for (size_t at = 0, end = strlen(text); at < end;) {
         uint8_t c = (uint8_t)text[at];
@@ -65,7 +65,7 @@ void fc_builder_fail(struct fc_builder *builder, enum fc_err err, const char *fo
              builder->file + skip, line, message);
     builder->err = fc_topology_fail(builder->fault, err, "%s", full_message);
     if (builder->fault)
-        fc_make_printable(builder->fault->text);
+        fc_import_make_printable(builder->fault->text);
 }
 
 void fc_builder_note(struct fc_builder *builder, const char *kind, uint64_t count,
@@ -78,7 +78,7 @@ void fc_builder_note(struct fc_builder *builder, const char *kind, uint64_t coun
     for (uint32_t i = 0; i < out->note_count; i++)
         if (strcmp(out->notes[i].kind, kind) == 0)
             return;
-    if (!fc_builder_allocated(builder, fc_list_room_of(out->notes, out->note_count)))
+    if (!fc_builder_check_alloc(builder, fc_list_room_of(out->notes, out->note_count)))
         return;
 
     struct fc_topology_note *note = &out->notes[out->note_count++];
@@ -87,7 +87,7 @@ void fc_builder_note(struct fc_builder *builder, const char *kind, uint64_t coun
     va_start(arguments, format);
     vsnprintf(note->text, sizeof note->text, format, arguments);
     va_end(arguments);
-    fc_make_printable(note->text);
+    fc_import_make_printable(note->text);
 }
 
 const char *fc_builder_label(const struct fc_builder *builder, uint32_t node)
@@ -104,7 +104,7 @@ const char *fc_builder_label(const struct fc_builder *builder, uint32_t node)
 static const char *copy_string(struct fc_builder *builder, struct fc_span text)
 {
     char *copy = fc_arena_copy(&builder->strings, text);
-    fc_builder_allocated(builder, copy != NULL);
+    fc_builder_check_alloc(builder, copy != NULL);
     return copy;
 }
 
@@ -113,14 +113,14 @@ uint32_t fc_builder_add_node(struct fc_builder *builder)
     if (builder->node_count == FC_TOPOLOGY_NODES_MAX)
         fc_builder_fail(builder, FC_E_BOUND, "more than %d nodes", FC_TOPOLOGY_NODES_MAX);
     if (builder->err != FC_OK ||
-        !fc_builder_allocated(builder,
-                              fc_list_room(builder->nodes, builder->node_count, builder->node_cap)))
+        !fc_builder_check_alloc(
+            builder, fc_list_room(builder->nodes, builder->node_count, builder->node_cap)))
         return 0;
     builder->nodes[builder->node_count] = (struct fc_raw_node){.latitude = NAN, .longitude = NAN};
     return (uint32_t)builder->node_count++;
 }
 
-uint32_t fc_builder_node(struct fc_builder *builder, struct fc_span id)
+uint32_t fc_builder_find_or_add_node(struct fc_builder *builder, struct fc_span id)
 {
     if (id.len == 0) {
         fc_builder_fail(builder, FC_E_FORMAT, "the name of a node is empty");
@@ -134,18 +134,18 @@ uint32_t fc_builder_node(struct fc_builder *builder, struct fc_span id)
     if (builder->err != FC_OK)
         return 0;
     builder->nodes[node].text[FC_ROLE_ID - FC_ROLE_NAME] = copy_string(builder, id);
-    fc_builder_allocated(builder,
-                         fc_hash_map_add(&builder->node_ids, id, &node, sizeof node) == FC_OK);
+    fc_builder_check_alloc(builder,
+                           fc_hash_map_add(&builder->node_ids, id, &node, sizeof node) == FC_OK);
     return node;
 }
 
-uint32_t fc_builder_edge(struct fc_builder *builder, uint32_t from, uint32_t to)
+uint32_t fc_builder_add_edge(struct fc_builder *builder, uint32_t from, uint32_t to)
 {
     if (builder->edge_count == 2 * (size_t)FC_TOPOLOGY_EDGES_MAX) /* each in both directions */
         fc_builder_fail(builder, FC_E_BOUND, "more than %d edges", FC_TOPOLOGY_EDGES_MAX);
     if (builder->err != FC_OK ||
-        !fc_builder_allocated(builder,
-                              fc_list_room(builder->edges, builder->edge_count, builder->edge_cap)))
+        !fc_builder_check_alloc(
+            builder, fc_list_room(builder->edges, builder->edge_count, builder->edge_cap)))
         return 0;
     builder->edges[builder->edge_count] = (struct fc_raw_edge){from, to, {NAN, NAN, NAN}};
     return (uint32_t)builder->edge_count++;
@@ -167,16 +167,17 @@ uint16_t fc_builder_attribute(struct fc_builder *builder, enum fc_graph_element 
     if (builder->attribute_count == UINT16_MAX)
         fc_builder_fail(builder, FC_E_BOUND, "more than %d different attributes", UINT16_MAX);
     if (builder->err != FC_OK ||
-        !fc_builder_allocated(builder, fc_list_room(builder->attributes, builder->attribute_count,
-                                                    builder->attribute_cap)))
+        !fc_builder_check_alloc(builder, fc_list_room(builder->attributes, builder->attribute_count,
+                                                      builder->attribute_cap)))
         return 0;
 
     uint16_t attribute_id = (uint16_t)builder->attribute_count++;
     memcpy(attribute.name, key + 1, len);
     fc_attribute_classify(&attribute, &builder->settings);
     builder->attributes[attribute_id] = attribute;
-    fc_builder_allocated(builder, fc_hash_map_add(&builder->attribute_names, fc_span(key, 1 + len),
-                                                  &attribute_id, sizeof attribute_id) == FC_OK);
+    fc_builder_check_alloc(builder,
+                           fc_hash_map_add(&builder->attribute_names, fc_span(key, 1 + len),
+                                           &attribute_id, sizeof attribute_id) == FC_OK);
     return attribute_id;
 }
 
@@ -208,9 +209,9 @@ static void set_measure_text(struct fc_builder *builder, uint16_t attribute_id, 
     const struct fc_raw_edge *edge = &builder->edges[index];
     bool latency = attribute->role == FC_ROLE_LATENCY;
     double value, unit;
-    if (fc_parse_measure(attribute->role, text, &value, &unit))
+    if (fc_attribute_parse_measure(attribute->role, text, &value, &unit))
         set_measure(builder, attribute_id, index, value, unit);
-    else if (!attribute->lenient && !fc_is_gap(text))
+    else if (!attribute->lenient && !fc_attribute_is_missing(text))
         fc_builder_fail(builder, FC_E_FORMAT,
                         "the edge between '%.30s' and '%.30s': '%.*s' in %.30s is not a %s; "
                         "correct it, or use --%s-attribute with another name or none",
@@ -228,8 +229,8 @@ static void set_coordinate(struct fc_raw_node *node, enum fc_role role, double d
         node->longitude = degrees;
 }
 
-void fc_builder_text(struct fc_builder *builder, uint16_t attribute_id, uint32_t index,
-                     struct fc_span text)
+void fc_builder_set_text(struct fc_builder *builder, uint16_t attribute_id, uint32_t index,
+                         struct fc_span text)
 {
     text = fc_ascii_trim(text);
     if (builder->err != FC_OK || text.len == 0)
@@ -247,10 +248,10 @@ void fc_builder_text(struct fc_builder *builder, uint16_t attribute_id, uint32_t
             node->text[slot] = copy_string(builder, text);
             node->rank[slot] = attribute->rank;
         }
-    } else if (role <= FC_ROLE_LONGITUDE && !fc_is_gap(text)) {
+    } else if (role <= FC_ROLE_LONGITUDE && !fc_attribute_is_missing(text)) {
         /* Infinity is out of range, so that the node is reported. */
         set_coordinate(&builder->nodes[index], role,
-                       fc_parse_number(text, &value) ? value : INFINITY);
+                       fc_attribute_parse_number(text, &value) ? value : INFINITY);
     } else if (role == FC_ROLE_SPEED_PREFIX) {
         static const char prefixes[] = "kmgt"; /* 1000 to the power of 1, 2, 3 and 4 */
         const char *prefix = strchr(prefixes, text.data[0] | 0x20);
@@ -258,8 +259,8 @@ void fc_builder_text(struct fc_builder *builder, uint16_t attribute_id, uint32_t
     }
 }
 
-void fc_builder_number(struct fc_builder *builder, uint16_t attribute_id, uint32_t index,
-                       double value)
+void fc_builder_set_number(struct fc_builder *builder, uint16_t attribute_id, uint32_t index,
+                           double value)
 {
     if (builder->err != FC_OK || isnan(value))
         return;
@@ -267,7 +268,7 @@ void fc_builder_number(struct fc_builder *builder, uint16_t attribute_id, uint32
     if (attribute->role == FC_ROLE_NAME || attribute->role == FC_ROLE_ID) {
         char text[32];
         snprintf(text, sizeof text, "%.15g", value);
-        fc_builder_text(builder, attribute_id, index, fc_span_str(text));
+        fc_builder_set_text(builder, attribute_id, index, fc_span_str(text));
         return;
     }
     attribute->count++;
@@ -304,7 +305,7 @@ static void set_whole_number(struct fc_builder *builder, const char *name, const
                         "the graph's '%s' must be a whole number from 0 to %u", name, max);
 }
 
-void fc_builder_graph_text(struct fc_builder *builder, const char *name, const char *text)
+void fc_builder_set_graph_text(struct fc_builder *builder, const char *name, const char *text)
 {
     struct fc_latency *latency = &builder->out->latency;
     if (strcmp(name, "whole") == 0)
@@ -316,11 +317,11 @@ void fc_builder_graph_text(struct fc_builder *builder, const char *name, const c
     else if (strcmp(name, "latency_us") == 0)
         set_whole_number(builder, name, text, FC_TOPOLOGY_LATENCY_MAX_US, &latency->min_us);
     else if (strcmp(name, "delay_unit") == 0 || strcmp(name, "latency_unit") == 0)
-        builder->file_unit[FC_ROLE_LATENCY] = fc_parse_unit(FC_ROLE_LATENCY, text);
+        builder->file_unit[FC_ROLE_LATENCY] = fc_attribute_parse_unit(FC_ROLE_LATENCY, text);
     else if (strcmp(name, "capacity_unit") == 0 || strcmp(name, "bandwidth_unit") == 0)
-        builder->file_unit[FC_ROLE_BANDWIDTH] = fc_parse_unit(FC_ROLE_BANDWIDTH, text);
+        builder->file_unit[FC_ROLE_BANDWIDTH] = fc_attribute_parse_unit(FC_ROLE_BANDWIDTH, text);
     else if (strcmp(name, "distance_unit") == 0)
-        builder->file_unit[FC_ROLE_LENGTH] = fc_parse_unit(FC_ROLE_LENGTH, text);
+        builder->file_unit[FC_ROLE_LENGTH] = fc_attribute_parse_unit(FC_ROLE_LENGTH, text);
     else if (strncmp(name, "note_", 5) == 0)
         restore_note(builder, name + 5, text);
 

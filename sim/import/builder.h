@@ -24,6 +24,7 @@ enum fc_format {
     FC_FORMAT_MATRIX,
     FC_FORMATS
 };
+
 extern const char *const fc_format_names[FC_FORMATS + 1]; /* ends with NULL */
 
 /* What an attribute means. The order matters: the roles up to FC_ROLE_LENGTH are the "measures" of
@@ -42,12 +43,14 @@ enum fc_role {
     FC_ROLE_IGNORED,      /* bookkeeping of the format, not worth a note */
     FC_ROLE_UNUSED,
 };
+
 enum { FC_MEASURES = FC_ROLE_NAME, FC_NODE_TEXTS = FC_ROLE_LATITUDE - FC_ROLE_NAME };
 
 #define FC_FASTEST_BPS 9e14 /* GraphML is written with 15 digits */
 
 /* A yes or no that the user or the file may have left open. */
 enum fc_stated { FC_UNSTATED, FC_NO, FC_YES };
+
 /* struct fc_import_options, parsed. Its strings point into the options. */
 struct fc_import_settings {
     enum fc_format format;
@@ -58,10 +61,11 @@ struct fc_import_settings {
     bool latency_stated;
     struct fc_latency latency; /* for edges without one */
 };
+
 /* Parses the options, which may be NULL. Returns FC_E_FORMAT if one is invalid. */
 FC_MUST_USE enum fc_err fc_import_settings(const struct fc_import_options *options,
                                            struct fc_import_settings *out,
-                                           struct fc_topology_fault *fault);
+                                           struct fc_topology_fault *error);
 
 /* A named attribute of nodes or edges, such as a column of a table. */
 struct fc_attribute {
@@ -71,15 +75,17 @@ struct fc_attribute {
     uint8_t rank; /* of two attributes with one role, the lower rank wins */
     double unit;  /* of values without their own; 0: unknown */
     bool round_trip;
-    bool lenient;   /* free text: a value that is not understood is skipped */
-    bool whole_us;  /* whole numbers of unknown unit are microseconds */
-    uint64_t count; /* how many values the file has */
+    bool lenient;         /* free text: a value that is not understood is skipped */
+    bool integers_are_us; /* whole numbers of unknown unit are microseconds */
+    uint64_t count;       /* how many values the file has */
 };
+
 struct fc_raw_node {
     const char *text[FC_NODE_TEXTS]; /* indexed by role - FC_ROLE_NAME; NULL if absent */
     uint8_t rank[FC_NODE_TEXTS];     /* the rank of the attribute that each text came from */
     double latitude, longitude;      /* NAN: none */
 };
+
 struct fc_raw_edge {
     uint32_t from, to;
     double value[FC_MEASURES];       /* NAN: none */
@@ -113,16 +119,19 @@ struct fc_builder {
 
 /* Frees the raw data, but not `out`. */
 void fc_builder_finish(struct fc_builder *builder);
+
 /* Records the first error as "file:line: message". */
 void fc_builder_fail(struct fc_builder *builder, enum fc_err err, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
+
 /* Fails with FC_E_NOMEM unless `allocated`, and returns it. */
-static inline bool fc_builder_allocated(struct fc_builder *builder, bool allocated)
+static inline bool fc_builder_check_alloc(struct fc_builder *builder, bool allocated)
 {
     if (!allocated)
         fc_builder_fail(builder, FC_E_NOMEM, "out of memory");
     return allocated;
 }
+
 /* Adds a note, unless `count` is 0 or there is one of this kind. */
 void fc_builder_note(struct fc_builder *builder, const char *kind, uint64_t count,
                      const char *format, ...) __attribute__((format(printf, 4, 5)));
@@ -130,69 +139,86 @@ void fc_builder_note(struct fc_builder *builder, const char *kind, uint64_t coun
 /* Adds a node without an identifier, and returns its index. As with the next three functions, the
  * result is meaningless once the builder has failed. */
 uint32_t fc_builder_add_node(struct fc_builder *builder);
+
 /* The node with this identifier, which is added if it is new. */
-uint32_t fc_builder_node(struct fc_builder *builder, struct fc_span id);
+uint32_t fc_builder_find_or_add_node(struct fc_builder *builder, struct fc_span id);
+
 /* Adds an edge, and returns its index. */
-uint32_t fc_builder_edge(struct fc_builder *builder, uint32_t from, uint32_t to);
+uint32_t fc_builder_add_edge(struct fc_builder *builder, uint32_t from, uint32_t to);
+
 /* The number of the node or edge attribute with this name, which is added if it is new. */
 uint16_t fc_builder_attribute(struct fc_builder *builder, enum fc_graph_element element,
                               struct fc_span name);
+
 /* These set an attribute of the node or edge `index`. Empty text and NAN mean no value. */
-void fc_builder_text(struct fc_builder *builder, uint16_t attribute_id, uint32_t index,
-                     struct fc_span text);
-void fc_builder_number(struct fc_builder *builder, uint16_t attribute_id, uint32_t index,
-                       double value);
+void fc_builder_set_text(struct fc_builder *builder, uint16_t attribute_id, uint32_t index,
+                         struct fc_span text);
+void fc_builder_set_number(struct fc_builder *builder, uint16_t attribute_id, uint32_t index,
+                           double value);
+
 /* Sets an attribute of the whole graph. */
-void fc_builder_graph_text(struct fc_builder *builder, const char *name, const char *text);
+void fc_builder_set_graph_text(struct fc_builder *builder, const char *name, const char *text);
+
 /* The label or identifier of a node, for messages. */
 const char *fc_builder_label(const struct fc_builder *builder, uint32_t node);
+
 /* Replaces control characters with spaces, and invalid UTF-8 with question marks. */
-void fc_make_printable(char *text);
+void fc_import_make_printable(char *text);
 
 /* -- attribute.c ------------------------------------------------------------------------------ */
 
 /* Fills in the role, rank and unit that follow from the name and the settings. */
 void fc_attribute_classify(struct fc_attribute *attribute,
                            const struct fc_import_settings *settings);
+
 /* Takes the unit and "round trip" from the words of `text`, such as "azure-rtt-ms.csv". */
-void fc_attribute_hint(struct fc_attribute *attribute, const char *text);
+void fc_attribute_infer_unit(struct fc_attribute *attribute, const char *text);
+
 /* Lower-case words joined by "_": "LinkSpeedRaw" gives "link_speed_raw", "RTT (ms)" "rtt_ms". */
-void fc_snake_case(struct fc_span text, char *out, size_t size);
+void fc_attribute_snake_case(struct fc_span text, char *out, size_t size);
+
 /* Returns the size of a unit in the role's base unit, or 0 if the text is not a unit. */
-double fc_parse_unit(enum fc_role role, const char *text);
+double fc_attribute_parse_unit(enum fc_role role, const char *text);
+
 /* Whether the text stands for no value: empty, "-", "NA" and the like. */
-bool fc_is_gap(struct fc_span text);
+bool fc_attribute_is_missing(struct fc_span text);
+
 /* Parses "12.5" (`*unit` is then 0), "10 ms" or "1 Gbit". */
-bool fc_parse_measure(enum fc_role role, struct fc_span text, double *number, double *unit);
-bool fc_parse_number(struct fc_span text, double *number); /* without a unit */
+bool fc_attribute_parse_measure(enum fc_role role, struct fc_span text, double *number,
+                                double *unit);
+bool fc_attribute_parse_number(struct fc_span text, double *number); /* without a unit */
 
 /* -- the steps from raw data to `out`, in this order ------------------------------------------ */
 
-void fc_build_sites(struct fc_builder *builder); /* names, countries, coordinates, hubs */
-void fc_build_units(struct fc_builder *builder); /* converts all measures to base units */
-void fc_build_edges(struct fc_builder *builder); /* removes loops, merges duplicates */
-void fc_build_latencies(struct fc_builder *builder, uint64_t seed); /* for edges without one */
+void fc_import_build_sites(struct fc_builder *builder);   /* names, countries, coordinates, hubs */
+void fc_import_convert_units(struct fc_builder *builder); /* converts all measures to base units */
+void fc_import_build_edges(struct fc_builder *builder);   /* removes loops, merges duplicates */
+void fc_import_estimate_latencies(struct fc_builder *builder,
+                                  uint64_t seed); /* for edges without one */
 
 /* -- readers; the text is UTF-8, unless it is XML that declares another encoding -------------- */
 
-void fc_read_graph(struct fc_builder *builder, struct fc_span text); /* GraphML or GML */
-void fc_read_node_link(struct fc_builder *builder, struct fc_span text);
-void fc_read_sndlib_native(struct fc_builder *builder, struct fc_span text);
-void fc_read_sndlib_xml(struct fc_builder *builder, struct fc_span text);
-bool fc_is_rocketfuel(struct fc_span text);
-void fc_read_rocketfuel(struct fc_builder *builder, struct fc_span text);
-bool fc_is_matrix(struct fc_span text, const char *separator);
-void fc_read_matrix(struct fc_builder *builder, struct fc_span text, const char *separator);
+void fc_import_read_graph(struct fc_builder *builder, struct fc_span text); /* GraphML or GML */
+void fc_import_read_node_link(struct fc_builder *builder, struct fc_span text);
+void fc_import_read_sndlib_native(struct fc_builder *builder, struct fc_span text);
+void fc_import_read_sndlib_xml(struct fc_builder *builder, struct fc_span text);
+bool fc_import_is_rocketfuel(struct fc_span text);
+void fc_import_read_rocketfuel(struct fc_builder *builder, struct fc_span text);
+bool fc_import_is_matrix(struct fc_span text, const char *separator);
+void fc_import_read_matrix(struct fc_builder *builder, struct fc_span text, const char *separator);
+
 /* FC_FORMAT_CAIDA, FC_FORMAT_SNAP or FC_FORMAT_EDGES, which one reader handles. */
 enum fc_format fc_edge_list_format(struct fc_span text, const char *separator);
-void fc_read_edge_list(struct fc_builder *builder, struct fc_span text, const char *separator);
+void fc_import_read_edge_list(struct fc_builder *builder, struct fc_span text,
+                              const char *separator);
 
 /* -- input.c ----------------------------------------------------------------------------------- */
 
 /* Reads a file, or standard input for "-", into an empty buffer, and decompresses it. Returns
  * FC_E_MISSING, FC_E_IO, FC_E_FORMAT, FC_E_BOUND or FC_E_NOMEM on failure. */
 FC_MUST_USE enum fc_err fc_input_read(const char *path, struct fc_buf *out,
-                                      struct fc_topology_fault *fault);
+                                      struct fc_topology_fault *error);
+
 /* Returns the bytes as UTF-8, which may be stored in `scratch`; XML that declares a legacy encoding
  * is left to its parser. Fails the builder if the bytes are not text. */
 struct fc_span fc_input_text(struct fc_builder *builder, struct fc_span bytes,

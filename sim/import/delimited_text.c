@@ -4,7 +4,7 @@
 #include "store/util/ascii.h"
 #include "store/util/list.h"
 
-void fc_rows_finish(struct fc_rows *table)
+void fc_delimited_finish(struct fc_delimited_reader *table)
 {
     free(table->fields);
     fc_buf_finish(&table->unquoted);
@@ -16,7 +16,7 @@ static bool is_blank(uint8_t c)
 }
 
 /* The length of the separator at the start of `text`, or 0. */
-static size_t separator_at(const struct fc_rows *table, struct fc_span text)
+static size_t separator_at(const struct fc_delimited_reader *table, struct fc_span text)
 {
     const char *separator = table->separator;
     if (text.len == 0)
@@ -29,7 +29,7 @@ static size_t separator_at(const struct fc_rows *table, struct fc_span text)
 }
 
 /* The length of the quoted field at the start of `text`, with its quotes; 0: it is not quoted. */
-static size_t quoted_len(const struct fc_rows *table, struct fc_span text)
+static size_t quoted_len(const struct fc_delimited_reader *table, struct fc_span text)
 {
     for (size_t at = 1; at < text.len && text.data[0] == '"'; at++) {
         if (text.data[at] != '"')
@@ -47,7 +47,7 @@ static size_t quoted_len(const struct fc_rows *table, struct fc_span text)
 
 /* Removes the outer quotes and turns "" into ". The buffer has space for the whole line, so earlier
  * fields do not move. */
-static struct fc_span unquote(struct fc_rows *table, struct fc_span quoted)
+static struct fc_span unquote(struct fc_delimited_reader *table, struct fc_span quoted)
 {
     size_t start = table->unquoted.len;
     for (size_t at = 1; at + 1 < quoted.len; at += quoted.data[at] == '"' ? 2 : 1)
@@ -56,7 +56,7 @@ static struct fc_span unquote(struct fc_rows *table, struct fc_span quoted)
 }
 
 /* Removes one field from the start of `line`, up to the separator. */
-static struct fc_span take_field(struct fc_rows *table, struct fc_span *line)
+static struct fc_span take_field(struct fc_delimited_reader *table, struct fc_span *line)
 {
     size_t quoted = quoted_len(table, *line), len = quoted;
     if (table->count >= 2 && (fc_ascii_begins(*line, "{'") || fc_ascii_begins(*line, "{\"")))
@@ -76,7 +76,7 @@ static struct fc_span take_field(struct fc_rows *table, struct fc_span *line)
 }
 
 /* Fills `fields`. Returns false if all are empty, or when out of memory. */
-static bool split_line(struct fc_rows *table, struct fc_span line)
+static bool split_line(struct fc_delimited_reader *table, struct fc_span line)
 {
     bool split_at_blanks = strcmp(table->separator, " ") == 0, has_content = false;
     table->count = 0;
@@ -123,7 +123,7 @@ static struct fc_span take_line(struct fc_span *rest)
     return line;
 }
 
-bool fc_rows_next(struct fc_rows *table)
+bool fc_delimited_next_row(struct fc_delimited_reader *table)
 {
     while (table->rest.len > 0 && !table->failed) {
         table->raw = take_line(&table->rest);
@@ -139,7 +139,8 @@ bool fc_rows_next(struct fc_rows *table)
     return false;
 }
 
-struct fc_span fc_rows_decimal(const struct fc_rows *table, size_t column, char scratch[64])
+struct fc_span fc_delimited_decimal_field(const struct fc_delimited_reader *table, size_t column,
+                                          char scratch[64])
 {
     struct fc_span field = table->fields[column];
     if (strcmp(table->separator, ";") != 0 || field.len > 64 || !fc_span_contains(field, ","))
@@ -154,14 +155,14 @@ struct fc_span fc_rows_decimal(const struct fc_rows *table, size_t column, char 
 
 /* Whether the row, split at blanks, reads "a b 12" or "a b {...}" even though it may contain the
  * separator, as in "Lyon,France Bonn,Germany 12". */
-static bool is_plain_edge(const struct fc_rows *words, const char *separator)
+static bool is_plain_edge(const struct fc_delimited_reader *words, const char *separator)
 {
     double number;
     size_t len = strlen(separator);
     if (words->count < 3)
         return false;
     bool has_value = fc_ascii_begins(words->fields[2], "{") ||
-                     (words->count == 3 && fc_parse_number(words->fields[2], &number));
+                     (words->count == 3 && fc_attribute_parse_number(words->fields[2], &number));
     if (!has_value)
         return false;
 
@@ -180,10 +181,10 @@ static bool is_plain_edge(const struct fc_rows *words, const char *separator)
 static bool is_separator_of(struct fc_span text, const char *separator, bool rare)
 {
     /* Read each row twice: split at blanks, and split at the separator. */
-    struct fc_rows words = {text, " "}, fields = {text, separator};
+    struct fc_delimited_reader words = {text, " "}, fields = {text, separator};
     unsigned split_rows = 0, plain_rows = 0, other_rows = 0, rows_with_blanks = 0;
-    for (int row = 0; row < FC_SAMPLE_ROWS && fc_rows_next(&fields);) {
-        while (words.line < fields.line && fc_rows_next(&words))
+    for (int row = 0; row < FC_SAMPLE_ROWS && fc_delimited_next_row(&fields);) {
+        while (words.line < fields.line && fc_delimited_next_row(&words))
             continue;
         bool is_split = fields.count > 2 || (fields.count == 2 && fields.fields[1].len > 0);
         if (!is_split && words.count == 1 && !rare)
@@ -198,14 +199,14 @@ static bool is_separator_of(struct fc_span text, const char *separator, bool rar
         if (is_split && is_plain_edge(&words, separator))
             plain_rows++;
     }
-    fc_rows_finish(&words);
-    fc_rows_finish(&fields);
+    fc_delimited_finish(&words);
+    fc_delimited_finish(&fields);
     if (rare && (other_rows > 0 || rows_with_blanks > 0))
         return false;
     return split_rows > other_rows && plain_rows < split_rows;
 }
 
-const char *fc_rows_separator(struct fc_span text)
+const char *fc_delimited_detect_separator(struct fc_span text)
 {
     static const char *const usual[] = {"|", "\t", ";", ",", "<->", "->", " -- "};
     static const char *const rare[] = {"::", ":", "--", "=", ">", "/", "~", "^", "&", "!", "-"};

@@ -9,7 +9,7 @@
 enum { FC_SAMPLE_ROWS = 200 };
 
 /* Initialise `rest` and `separator`; everything else starts as zero. */
-struct fc_rows {
+struct fc_delimited_reader {
     struct fc_span rest;    /* the unread text, which is borrowed */
     const char *separator;  /* " ": any run of spaces and tabs */
     unsigned line;          /* the line number of the current row, from 1 */
@@ -20,12 +20,17 @@ struct fc_rows {
     struct fc_buf unquoted; /* storage for the fields that were quoted */
     bool failed;            /* out of memory */
 };
-void fc_rows_finish(struct fc_rows *table);
+
+void fc_delimited_finish(struct fc_delimited_reader *table);
+
 /* Moves to the next row with content. False at the end, or when out of memory. */
-bool fc_rows_next(struct fc_rows *table);
+bool fc_delimited_next_row(struct fc_delimited_reader *table);
+
 /* The separator that the text uses; a static string. */
-const char *fc_rows_separator(struct fc_span text);
+const char *fc_delimited_detect_separator(struct fc_span text);
+
 /* With the separator ";", "1,5" is 1.5: returns the field with a point, in `scratch` if needed. */
-struct fc_span fc_rows_decimal(const struct fc_rows *table, size_t column, char scratch[64]);
+struct fc_span fc_delimited_decimal_field(const struct fc_delimited_reader *table, size_t column,
+                                          char scratch[64]);
 
 #endif

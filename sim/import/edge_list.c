@@ -17,14 +17,14 @@ struct columns {
 static bool is_number(struct fc_span field)
 {
     double number, unit;
-    return fc_parse_measure(FC_ROLE_LATENCY, field, &number, &unit) ||
-           fc_parse_measure(FC_ROLE_BANDWIDTH, field, &number, &unit);
+    return fc_attribute_parse_measure(FC_ROLE_LATENCY, field, &number, &unit) ||
+           fc_attribute_parse_measure(FC_ROLE_BANDWIDTH, field, &number, &unit);
 }
 
-static bool is_numeric_column(const struct fc_rows *table, size_t column)
+static bool is_numeric_column(const struct fc_delimited_reader *table, size_t column)
 {
     char scratch[64];
-    return column < table->count && is_number(fc_rows_decimal(table, column, scratch));
+    return column < table->count && is_number(fc_delimited_decimal_field(table, column, scratch));
 }
 
 /* -- detection -------------------------------------------------------------------------------- */
@@ -32,10 +32,10 @@ static bool is_numeric_column(const struct fc_rows *table, size_t column)
 /* The comments before the first row. */
 static struct fc_span preamble(struct fc_span text)
 {
-    struct fc_rows table = {text, " "};
-    if (fc_rows_next(&table))
+    struct fc_delimited_reader table = {text, " "};
+    if (fc_delimited_next_row(&table))
         text.len = (size_t)(table.raw.data - text.data);
-    fc_rows_finish(&table);
+    fc_delimited_finish(&table);
     return text;
 }
 
@@ -43,17 +43,17 @@ static struct fc_span preamble(struct fc_span text)
  * 2. */
 static bool has_relationships(struct fc_span text, const char *separator)
 {
-    struct fc_rows table = {text, separator};
+    struct fc_delimited_reader table = {text, separator};
     bool fits = true, negative = false;
     unsigned rows = 0;
-    for (; fits && rows < FC_SAMPLE_ROWS && fc_rows_next(&table); rows++) {
+    for (; fits && rows < FC_SAMPLE_ROWS && fc_delimited_next_row(&table); rows++) {
         double as_number, kind = 0;
-        fits = table.count >= 3 && fc_parse_number(table.fields[0], &as_number) &&
-               fc_parse_number(table.fields[2], &kind) &&
+        fits = table.count >= 3 && fc_attribute_parse_number(table.fields[0], &as_number) &&
+               fc_attribute_parse_number(table.fields[2], &kind) &&
                (kind == -1 || kind == 0 || kind == 1 || kind == 2);
         negative |= kind < 0;
     }
-    fc_rows_finish(&table);
+    fc_delimited_finish(&table);
     return fits && rows > 0 && (negative || strcmp(separator, "|") == 0);
 }
 
@@ -69,7 +69,7 @@ enum fc_format fc_edge_list_format(struct fc_span text, const char *separator)
 /* -- the header ------------------------------------------------------------------------------- */
 
 /* Finds the ends of an edge by their usual column names. */
-static bool find_endpoint_columns(const struct fc_rows *row, struct columns *columns)
+static bool find_endpoint_columns(const struct fc_delimited_reader *row, struct columns *columns)
 {
     static const char *const pairs[][2] = {{"source", "target"}, {"source", "destination"},
                                            {"source", "dest"},   {"src", "dst"},
@@ -86,7 +86,7 @@ static bool find_endpoint_columns(const struct fc_rows *row, struct columns *col
         size_t from = SIZE_MAX, to = SIZE_MAX;
         for (size_t i = 0; i < row->count; i++) {
             char words[32];
-            fc_snake_case(row->fields[i], words, sizeof words);
+            fc_attribute_snake_case(row->fields[i], words, sizeof words);
             if (strcmp(words, pairs[pair][0]) == 0)
                 from = i;
             if (strcmp(words, pairs[pair][1]) == 0)
@@ -102,33 +102,33 @@ static bool find_endpoint_columns(const struct fc_rows *row, struct columns *col
 }
 
 /* Whether the first row has words in columns where the following rows have numbers. */
-static bool looks_like_header(const struct fc_rows *first)
+static bool looks_like_header(const struct fc_delimited_reader *first)
 {
-    struct fc_rows next = {first->rest, first->separator};
+    struct fc_delimited_reader next = {first->rest, first->separator};
     bool words_over_ids =
         first->count >= 2 && !is_number(first->fields[0]) && !is_number(first->fields[1]);
     bool words_over_values = false;
     unsigned rows = 0;
-    for (; rows < FC_SAMPLE_ROWS && fc_rows_next(&next); rows++) {
+    for (; rows < FC_SAMPLE_ROWS && fc_delimited_next_row(&next); rows++) {
         words_over_ids &= is_numeric_column(&next, 0) && is_numeric_column(&next, 1);
         for (size_t i = 2; rows == 0 && i < first->count; i++)
             words_over_values |= is_numeric_column(&next, i) && !is_numeric_column(first, i) &&
-                                 !fc_is_gap(first->fields[i]);
+                                 !fc_attribute_is_missing(first->fields[i]);
     }
-    fc_rows_finish(&next);
+    fc_delimited_finish(&next);
     return (words_over_values && !is_number(first->fields[0])) || (words_over_ids && rows > 0);
 }
 
 static void add_column(struct fc_builder *builder, struct columns *columns, struct fc_span name)
 {
     uint16_t attribute = fc_builder_attribute(builder, FC_GRAPH_EDGES, name);
-    if (fc_builder_allocated(builder,
-                             fc_list_room(columns->attributes, columns->count, columns->cap)))
+    if (fc_builder_check_alloc(builder,
+                               fc_list_room(columns->attributes, columns->count, columns->cap)))
         columns->attributes[columns->count++] = attribute;
 }
 
 /* A column is known by its name, unless the user chose it by its number. */
-static void name_columns(struct fc_builder *builder, const struct fc_rows *header,
+static void name_columns(struct fc_builder *builder, const struct fc_delimited_reader *header,
                          struct columns *columns)
 {
     columns->named = true;
@@ -138,17 +138,17 @@ static void name_columns(struct fc_builder *builder, const struct fc_rows *heade
             const char *choice = builder->settings.attribute[role];
             struct fc_attribute *attribute = &builder->attributes[columns->attributes[i]];
             double number;
-            if (choice && fc_parse_number(fc_span_str(choice), &number) &&
+            if (choice && fc_attribute_parse_number(fc_span_str(choice), &number) &&
                 number == (double)i + 1) {
                 attribute->role = (enum fc_role)role;
-                fc_attribute_hint(attribute, attribute->name);
+                fc_attribute_infer_unit(attribute, attribute->name);
             }
         }
     }
 }
 
 /* Whether a comment's first two words name the ends of an edge. */
-static bool is_comment_header(const struct fc_rows *header, size_t column_count)
+static bool is_comment_header(const struct fc_delimited_reader *header, size_t column_count)
 {
     struct columns ends = {0};
     if (header->count < 3)
@@ -160,31 +160,31 @@ static bool is_comment_header(const struct fc_rows *header, size_t column_count)
 }
 
 /* A header in a comment: "# source target delay_ms", or "# text: a b latency_us". */
-static void read_comment_header(struct fc_builder *builder, const struct fc_rows *first,
+static void read_comment_header(struct fc_builder *builder, const struct fc_delimited_reader *first,
                                 struct columns *columns)
 {
-    struct fc_rows header = {first->comment, first->separator};
+    struct fc_delimited_reader header = {first->comment, first->separator};
     const uint8_t *colon =
         header.rest.len > 0 ? memrchr(header.rest.data, ':', header.rest.len) : NULL;
     if (colon)
         header.rest = fc_span(colon + 1, header.rest.len - (size_t)(colon + 1 - header.rest.data));
-    if (fc_rows_next(&header) && is_comment_header(&header, first->count))
+    if (fc_delimited_next_row(&header) && is_comment_header(&header, first->count))
         name_columns(builder, &header, columns);
-    fc_rows_finish(&header);
+    fc_delimited_finish(&header);
 }
 
 /* Whether the first row holds the numbers of nodes and edges. Small files are left alone, since an
  * edge could match by chance. */
-static bool read_sizes(struct fc_builder *builder, const struct fc_rows *first)
+static bool read_sizes(struct fc_builder *builder, const struct fc_delimited_reader *first)
 {
-    struct fc_rows next = {first->rest, first->separator};
+    struct fc_delimited_reader next = {first->rest, first->separator};
     double nodes, edges, rows = 0;
-    if (first->count != 2 || !fc_parse_number(first->fields[0], &nodes) ||
-        !fc_parse_number(first->fields[1], &edges) || nodes < 10 || edges < 10)
+    if (first->count != 2 || !fc_attribute_parse_number(first->fields[0], &nodes) ||
+        !fc_attribute_parse_number(first->fields[1], &edges) || nodes < 10 || edges < 10)
         return false;
-    while (fc_rows_next(&next))
+    while (fc_delimited_next_row(&next))
         rows++;
-    fc_rows_finish(&next);
+    fc_delimited_finish(&next);
     if (rows == nodes + edges)
         fc_builder_fail(builder, FC_E_FORMAT,
                         "the Inet format is not supported; remove the first %g lines to get an "
@@ -197,7 +197,7 @@ static bool read_sizes(struct fc_builder *builder, const struct fc_rows *first)
 
 /* Names the columns after the first row or the comment above it. Returns true if the first row is a
  * header, not data. */
-static bool read_header(struct fc_builder *builder, const struct fc_rows *first,
+static bool read_header(struct fc_builder *builder, const struct fc_delimited_reader *first,
                         struct columns *columns)
 {
     if (fc_ascii_begins(first->raw, "node,name,country,latitude"))
@@ -237,7 +237,7 @@ static void add_unnamed_column(struct fc_builder *builder, struct columns *colum
         return;
 
     struct fc_attribute *third = &builder->attributes[columns->attributes[column]];
-    third->whole_us = true;
+    third->integers_are_us = true;
     /* SNAP's further columns are times, signs or ratings. */
     if (builder->format == FC_FORMAT_SNAP && !builder->settings.attribute[FC_ROLE_LATENCY] &&
         third->role == FC_ROLE_LATENCY)
@@ -261,12 +261,13 @@ static void read_dictionary(struct fc_builder *builder, uint32_t edge, struct fc
         if (!fc_span_contains(item, ":"))
             continue;
         struct fc_span name = strip_quotes_and_braces(fc_span_take(&item, ':'));
-        fc_builder_text(builder, fc_builder_attribute(builder, FC_GRAPH_EDGES, name), edge,
-                        strip_quotes_and_braces(item));
+        fc_builder_set_text(builder, fc_builder_attribute(builder, FC_GRAPH_EDGES, name), edge,
+                            strip_quotes_and_braces(item));
     }
 }
 
-static void read_row(struct fc_builder *builder, const struct fc_rows *row, struct columns *columns)
+static void read_row(struct fc_builder *builder, const struct fc_delimited_reader *row,
+                     struct columns *columns)
 {
     size_t count = row->count;
     /* A row always has a field that is not empty. */
@@ -278,7 +279,7 @@ static void read_row(struct fc_builder *builder, const struct fc_rows *row, stru
             fc_span_contains(row->fields[0], " "))
             fc_builder_fail(builder, FC_E_FORMAT, "the line lacks the separator '%s'",
                             row->separator);
-        fc_builder_node(builder, row->fields[0]);
+        fc_builder_find_or_add_node(builder, row->fields[0]);
         return;
     }
     if (count <= columns->from || count <= columns->to) {
@@ -286,9 +287,9 @@ static void read_row(struct fc_builder *builder, const struct fc_rows *row, stru
         return;
     }
 
-    uint32_t from = fc_builder_node(builder, row->fields[columns->from]);
-    uint32_t edge =
-        fc_builder_edge(builder, from, fc_builder_node(builder, row->fields[columns->to]));
+    uint32_t from = fc_builder_find_or_add_node(builder, row->fields[columns->from]);
+    uint32_t edge = fc_builder_add_edge(
+        builder, from, fc_builder_find_or_add_node(builder, row->fields[columns->to]));
     while (columns->count < count && builder->err == FC_OK)
         add_unnamed_column(builder, columns);
     for (size_t i = 0; i < count && builder->err == FC_OK; i++) {
@@ -298,24 +299,25 @@ static void read_row(struct fc_builder *builder, const struct fc_rows *row, stru
         if (fc_ascii_begins(row->fields[i], "{"))
             read_dictionary(builder, edge, row->fields[i]);
         else
-            fc_builder_text(builder, columns->attributes[i], edge,
-                            fc_rows_decimal(row, i, scratch));
+            fc_builder_set_text(builder, columns->attributes[i], edge,
+                                fc_delimited_decimal_field(row, i, scratch));
     }
 }
 
-void fc_read_edge_list(struct fc_builder *builder, struct fc_span text, const char *separator)
+void fc_import_read_edge_list(struct fc_builder *builder, struct fc_span text,
+                              const char *separator)
 {
-    struct fc_rows table = {text, separator};
+    struct fc_delimited_reader table = {text, separator};
     struct columns columns = {.from = 0, .to = 1};
     if (fc_span_contains(preamble(text), "# Directed graph"))
         builder->directed = FC_YES;
-    for (bool first = true; builder->err == FC_OK && fc_rows_next(&table); first = false) {
+    for (bool first = true; builder->err == FC_OK && fc_delimited_next_row(&table); first = false) {
         builder->line = table.line;
         if (!first || !read_header(builder, &table, &columns))
             read_row(builder, &table, &columns);
     }
     builder->line = 0;
-    fc_builder_allocated(builder, !table.failed);
+    fc_builder_check_alloc(builder, !table.failed);
 
     if (builder->node_count == 0)
         fc_builder_fail(builder, FC_E_FORMAT, "the file contains no edges");
@@ -324,5 +326,5 @@ void fc_read_edge_list(struct fc_builder *builder, struct fc_span text, const ch
                         "the file contains no edges: no line has two columns; state the separator "
                         "with --separator (separator in a scenario)");
     free(columns.attributes);
-    fc_rows_finish(&table);
+    fc_delimited_finish(&table);
 }

@@ -9,6 +9,7 @@
 struct edge_key {
     uint32_t low, high, index;
 };
+
 struct counts {
     uint64_t loops, parallel, two_way, one_way, asymmetric;
     double difference_us; /* the largest between two directions */
@@ -107,7 +108,7 @@ static void merge_all(struct fc_builder *builder)
     struct counts counts = {0};
     size_t count = 0;
     struct edge_key *keys = malloc((builder->edge_count + 1) * sizeof *keys);
-    if (!fc_builder_allocated(builder, keys != NULL))
+    if (!fc_builder_check_alloc(builder, keys != NULL))
         return;
     for (uint32_t i = 0; i < builder->edge_count; i++) {
         uint32_t from = builder->edges[i].from, to = builder->edges[i].to;
@@ -136,7 +137,7 @@ static void merge_all(struct fc_builder *builder)
 }
 
 /* The edges keep the order of the file, in which latencies are drawn from a range. */
-void fc_build_edges(struct fc_builder *builder)
+void fc_import_build_edges(struct fc_builder *builder)
 {
     struct fc_topology *out = builder->out;
     uint64_t raised = 0, no_speed = 0;
@@ -146,7 +147,7 @@ void fc_build_edges(struct fc_builder *builder)
         return;
 
     out->edges = calloc(builder->edge_count + 1, sizeof *out->edges);
-    if (!fc_builder_allocated(builder, out->edges != NULL))
+    if (!fc_builder_check_alloc(builder, out->edges != NULL))
         return;
     out->edge_count = builder->edge_count;
     for (size_t i = 0; i < builder->edge_count; i++) {

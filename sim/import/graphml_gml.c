@@ -47,7 +47,7 @@ static void add_nodes(void *ctx, uint64_t count, bool directed)
 
 static void add_edge(void *ctx, uint32_t from, uint32_t to)
 {
-    fc_builder_edge(((struct read_state *)ctx)->builder, from, to);
+    fc_builder_add_edge(((struct read_state *)ctx)->builder, from, to);
 }
 
 static void set_graph_value(struct fc_builder *builder, const struct fc_graph_value *value)
@@ -55,7 +55,7 @@ static void set_graph_value(struct fc_builder *builder, const struct fc_graph_va
     char number[32];
     snprintf(number, sizeof number, "%.15g", value->number);
     if (value->text || !isnan(value->number))
-        fc_builder_graph_text(builder, value->name, value->text ? value->text : number);
+        fc_builder_set_graph_text(builder, value->name, value->text ? value->text : number);
 }
 
 /* Values arrive attribute by attribute, so index 0 starts a new attribute. */
@@ -75,12 +75,12 @@ static void set_value(void *ctx, const struct fc_graph_value *value)
         builder->attributes[state->attribute].count++;
     } else if (value->text) {
         bool encoded = builder->format == FC_FORMAT_GML && strstr(value->text, "&#");
-        fc_builder_text(builder, state->attribute, value->index,
-                        encoded ? decode_references(value->text, &state->decoded)
-                                : fc_span_str(value->text));
-        fc_builder_allocated(builder, fc_buf_check(&state->decoded) == FC_OK);
+        fc_builder_set_text(builder, state->attribute, value->index,
+                            encoded ? decode_references(value->text, &state->decoded)
+                                    : fc_span_str(value->text));
+        fc_builder_check_alloc(builder, fc_buf_check(&state->decoded) == FC_OK);
     } else {
-        fc_builder_number(builder, state->attribute, value->index, value->number);
+        fc_builder_set_number(builder, state->attribute, value->index, value->number);
     }
 }
 
@@ -102,21 +102,21 @@ static struct fc_span correct_types(struct fc_span text, struct fc_buf *scratch)
     return fc_buf_span(scratch);
 }
 
-void fc_read_graph(struct fc_builder *builder, struct fc_span text)
+void fc_import_read_graph(struct fc_builder *builder, struct fc_span text)
 {
     struct read_state state = {builder};
     const struct fc_graph_reader reader = {&state, add_nodes, add_edge, set_value};
-    struct fc_topology_fault fault = {{0}};
+    struct fc_topology_fault error = {{0}};
     struct fc_buf scratch = {0};
     text = correct_types(text, &scratch);
     enum fc_err err = fc_buf_check(&scratch);
     if (err == FC_OK)
-        err = fc_graph_read(text, builder->format == FC_FORMAT_GML, &reader, &fault);
+        err = fc_graph_read(text, builder->format == FC_FORMAT_GML, &reader, &error);
     fc_buf_finish(&state.decoded);
     fc_buf_finish(&scratch);
 
     if (err != FC_OK) {
-        char *rest = fault.text; /* broken XML gives "Line 5: problem" */
+        char *rest = error.text; /* broken XML gives "Line 5: problem" */
         if (strncmp(rest, "Line ", 5) == 0 && fc_ascii_digit((uint8_t)rest[5])) {
             builder->line = (unsigned)strtoul(rest + 5, &rest, 10);
             rest += strspn(rest, ": ");

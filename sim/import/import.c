@@ -81,21 +81,22 @@ static enum fc_format detect_format(struct fc_span text)
         return FC_FORMAT_SNDLIB;
     if (is_gml(content))
         return FC_FORMAT_GML;
-    return fc_is_rocketfuel(text) ? FC_FORMAT_ROCKETFUEL : FC_FORMAT_AUTO;
+    return fc_import_is_rocketfuel(text) ? FC_FORMAT_ROCKETFUEL : FC_FORMAT_AUTO;
 }
 
 static void read_delimited(struct fc_builder *builder, struct fc_span text)
 {
     const char *separator = builder->settings.separator;
     if (!separator)
-        separator = fc_rows_separator(text);
+        separator = fc_delimited_detect_separator(text);
     if (builder->format == FC_FORMAT_AUTO)
-        builder->format =
-            fc_is_matrix(text, separator) ? FC_FORMAT_MATRIX : fc_edge_list_format(text, separator);
+        builder->format = fc_import_is_matrix(text, separator)
+                              ? FC_FORMAT_MATRIX
+                              : fc_edge_list_format(text, separator);
     if (builder->format == FC_FORMAT_MATRIX)
-        fc_read_matrix(builder, text, separator);
+        fc_import_read_matrix(builder, text, separator);
     else
-        fc_read_edge_list(builder, text, separator);
+        fc_import_read_edge_list(builder, text, separator);
 }
 
 static void read_text(struct fc_builder *builder, struct fc_span text)
@@ -127,15 +128,15 @@ static void read_text(struct fc_builder *builder, struct fc_span text)
         return;
 
     if (format == FC_FORMAT_GRAPHML || format == FC_FORMAT_GML)
-        fc_read_graph(builder, text);
+        fc_import_read_graph(builder, text);
     else if (format == FC_FORMAT_JSON)
-        fc_read_node_link(builder, text);
+        fc_import_read_node_link(builder, text);
     else if (format == FC_FORMAT_SNDLIB && xml)
-        fc_read_sndlib_xml(builder, text);
+        fc_import_read_sndlib_xml(builder, text);
     else if (format == FC_FORMAT_SNDLIB)
-        fc_read_sndlib_native(builder, text);
+        fc_import_read_sndlib_native(builder, text);
     else if (format == FC_FORMAT_ROCKETFUEL)
-        fc_read_rocketfuel(builder, text);
+        fc_import_read_rocketfuel(builder, text);
     else
         read_delimited(builder, text);
 }
@@ -145,16 +146,16 @@ static void read_text(struct fc_builder *builder, struct fc_span text)
 static void check_and_index(struct fc_builder *builder)
 {
     struct fc_topology *out = builder->out;
-    struct fc_topology_fault fault = {{0}};
+    struct fc_topology_fault error = {{0}};
     uint32_t components = 1, largest = 0;
     bool *in_largest = NULL;
-    enum fc_err err = fc_topology_index(out, &fault);
+    enum fc_err err = fc_topology_index(out, &error);
     if (err == FC_OK && !out->whole)
         err = fc_graph_parts(out->node_count, out->edges, out->edge_count, &components, &in_largest,
                              &largest);
     if (err != FC_OK)
         fc_builder_fail(builder, err == FC_E_ARG ? FC_E_FORMAT : err, "%s",
-                        fault.text[0] ? fault.text : fc_err_text(err));
+                        error.text[0] ? error.text : fc_err_text(err));
 
     for (uint32_t i = 0; err == FC_OK && components > 1 && i < out->node_count; i++)
         if (!in_largest[i]) {
@@ -169,12 +170,12 @@ static void check_and_index(struct fc_builder *builder)
 
 enum fc_err fc_import_bytes(struct fc_span bytes, const char *name,
                             const struct fc_import_options *options, uint64_t seed,
-                            struct fc_topology *out, struct fc_topology_fault *fault)
+                            struct fc_topology *out, struct fc_topology_fault *error)
 {
-    struct fc_builder builder = {.file = name, .out = out, .fault = fault};
+    struct fc_builder builder = {.file = name, .out = out, .fault = error};
     struct fc_buf scratch[2] = {{0}};
     *out = (struct fc_topology){0};
-    builder.err = fc_import_settings(options, &builder.settings, fault);
+    builder.err = fc_import_settings(options, &builder.settings, error);
 
     struct fc_span text = fc_input_text(&builder, bytes, scratch);
     if (builder.err == FC_OK)
@@ -182,10 +183,10 @@ enum fc_err fc_import_bytes(struct fc_span bytes, const char *name,
     fc_buf_finish(&scratch[0]);
     fc_buf_finish(&scratch[1]);
 
-    fc_build_sites(&builder);
-    fc_build_units(&builder);
-    fc_build_edges(&builder);
-    fc_build_latencies(&builder, seed);
+    fc_import_build_sites(&builder);
+    fc_import_convert_units(&builder);
+    fc_import_build_edges(&builder);
+    fc_import_estimate_latencies(&builder, seed);
     if (builder.err == FC_OK)
         check_and_index(&builder);
 
@@ -197,13 +198,13 @@ enum fc_err fc_import_bytes(struct fc_span bytes, const char *name,
 }
 
 enum fc_err fc_import_file(const char *path, const struct fc_import_options *options, uint64_t seed,
-                           struct fc_topology *out, struct fc_topology_fault *fault)
+                           struct fc_topology *out, struct fc_topology_fault *error)
 {
     struct fc_buf bytes = {0};
     *out = (struct fc_topology){0};
-    enum fc_err err = fc_input_read(path, &bytes, fault);
+    enum fc_err err = fc_input_read(path, &bytes, error);
     if (err == FC_OK)
-        err = fc_import_bytes(fc_buf_span(&bytes), path, options, seed, out, fault);
+        err = fc_import_bytes(fc_buf_span(&bytes), path, options, seed, out, error);
     fc_buf_finish(&bytes);
     return err;
 }

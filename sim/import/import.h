@@ -19,21 +19,24 @@ enum fc_import_option {
     FC_IMPORT_HOP,
     FC_IMPORT_OPTIONS
 };
+
 /* The names and help text of an option. */
 struct fc_import_param {
     const char *key, *option;    /* in a scenario; on the command line */
     const char *value, *summary; /* the placeholder for the value, and the description, in --help */
 };
+
 extern const struct fc_import_param fc_import_params[FC_IMPORT_OPTIONS];
 
 /* What the user states about a file, as text. Empty: not stated. Owns no memory. */
 struct fc_import_options {
     char values[FC_IMPORT_OPTIONS][64];
 };
+
 /* Sets an option. Returns FC_E_FORMAT, and changes nothing, if the value is invalid. */
 FC_MUST_USE enum fc_err fc_import_set(struct fc_import_options *options,
                                       enum fc_import_option option, const char *value,
-                                      struct fc_topology_fault *fault);
+                                      struct fc_topology_fault *error);
 
 /* Reads a file, which may be compressed; "-" is standard input. `options` may be NULL. `seed` is
  * for latencies drawn from a range. The caller frees `out` with fc_topology_finish; it is empty on
@@ -41,10 +44,11 @@ FC_MUST_USE enum fc_err fc_import_set(struct fc_import_options *options,
  * FC_E_IO or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_import_file(const char *path, const struct fc_import_options *options,
                                        uint64_t seed, struct fc_topology *out,
-                                       struct fc_topology_fault *fault);
+                                       struct fc_topology_fault *error);
+
 /* The same for uncompressed bytes. `name` appears in errors and may hint at units. */
 FC_MUST_USE enum fc_err fc_import_bytes(struct fc_span bytes, const char *name,
                                         const struct fc_import_options *options, uint64_t seed,
-                                        struct fc_topology *out, struct fc_topology_fault *fault);
+                                        struct fc_topology *out, struct fc_topology_fault *error);
 
 #endif

@@ -111,7 +111,7 @@ static struct fc_span from_windows_1252(struct fc_builder *builder, struct fc_sp
     } from = {text.data};
     size_t left = text.len, space = 3 * text.len; /* a byte becomes at most three */
     char *to = (char *)fc_buf_extend(out, space);
-    if (!fc_builder_allocated(builder, to != NULL))
+    if (!fc_builder_check_alloc(builder, to != NULL))
         return text;
     iconv_t converter = iconv_open("UTF-8", "WINDOWS-1252");
     if ((intptr_t)converter != -1) {
@@ -133,7 +133,7 @@ struct fc_span fc_input_text(struct fc_builder *builder, struct fc_span bytes,
     size_t bom_len;
     reject_archive(builder, bytes);
     if (builder->err != FC_OK ||
-        !fc_builder_allocated(builder, fc_decode(bytes, &scratch[0], &text) == FC_OK))
+        !fc_builder_check_alloc(builder, fc_decode(bytes, &scratch[0], &text) == FC_OK))
         return text;
     reject_binary(builder, text);
 

@@ -170,7 +170,7 @@ static void estimate_by_distance(struct fc_builder *builder)
         lay_out(&layout);
         estimate_all(builder, &layout);
     } else {
-        fc_builder_allocated(builder, false);
+        fc_builder_check_alloc(builder, false);
     }
     free(layout.order);
     free(layout.neighbours);
@@ -179,7 +179,7 @@ static void estimate_by_distance(struct fc_builder *builder)
     free(layout.places);
 }
 
-void fc_build_latencies(struct fc_builder *builder, uint64_t seed)
+void fc_import_estimate_latencies(struct fc_builder *builder, uint64_t seed)
 {
     struct fc_topology *out = builder->out;
     uint64_t missing = 0;

@@ -25,13 +25,14 @@ static size_t first_name_field(const struct shape *shape)
 }
 
 /* Returns false unless the cell is a latency or a missing value, for which `*value` is 0. */
-static bool parse_cell(const struct fc_rows *table, size_t column, double *value)
+static bool parse_cell(const struct fc_delimited_reader *table, size_t column, double *value)
 {
     char scratch[64];
     double unit;
     *value = 0;
-    return fc_is_gap(table->fields[column]) ||
-           fc_parse_measure(FC_ROLE_LATENCY, fc_rows_decimal(table, column, scratch), value, &unit);
+    return fc_attribute_is_missing(table->fields[column]) ||
+           fc_attribute_parse_measure(
+               FC_ROLE_LATENCY, fc_delimited_decimal_field(table, column, scratch), value, &unit);
 }
 
 /* Guesses the layout. A cell that is not a number shows a header if it is in the first row, and row
@@ -42,17 +43,17 @@ static bool parse_cell(const struct fc_rows *table, size_t column, double *value
  * Lyon,9,0 */
 static struct shape find_shape(struct fc_span text, const char *separator)
 {
-    struct fc_rows top = {text, separator}, table = {text, separator};
+    struct fc_delimited_reader top = {text, separator}, table = {text, separator};
     struct shape shape = {0};
     size_t top_count = 0, widest = 0; /* the fields of the first row, and of the longest other */
-    if (fc_rows_next(&top) && fc_rows_next(&table))
+    if (fc_delimited_next_row(&top) && fc_delimited_next_row(&table))
         top_count = top.count;
     double value, first_number = 0;
     for (size_t i = 1; i < top_count; i++)
         shape.header |= !parse_cell(&top, i, &value);
 
     bool repeats = top_count > 0; /* the first column repeats the first row */
-    while (top_count > 0 && fc_rows_next(&table)) {
+    while (top_count > 0 && fc_delimited_next_row(&table)) {
         shape.rows++;
         shape.row_names |= !parse_cell(&table, 0, &value);
         repeats &= shape.rows < top_count && fc_span_eq(table.fields[0], top.fields[shape.rows]);
@@ -79,12 +80,12 @@ static struct shape find_shape(struct fc_span text, const char *separator)
         if (top_count > 0)
             shape.rows++; /* the first row holds values too */
     }
-    fc_rows_finish(&top);
-    fc_rows_finish(&table);
+    fc_delimited_finish(&top);
+    fc_delimited_finish(&table);
     return shape;
 }
 
-static bool has_field(const struct fc_rows *row, size_t from, struct fc_span wanted)
+static bool has_field(const struct fc_delimited_reader *row, size_t from, struct fc_span wanted)
 {
     for (size_t i = from; i < row->count; i++)
         if (fc_span_eq(row->fields[i], wanted))
@@ -94,18 +95,18 @@ static bool has_field(const struct fc_rows *row, size_t from, struct fc_span wan
 
 /* Tells a matrix from an edge list. With names on both sides, at least half of them must match.
  * Otherwise it must be square, and too large to be so by chance. */
-bool fc_is_matrix(struct fc_span text, const char *separator)
+bool fc_import_is_matrix(struct fc_span text, const char *separator)
 {
     struct shape shape = find_shape(text, separator);
-    struct fc_rows header = {text, separator}, table = {text, separator};
+    struct fc_delimited_reader header = {text, separator}, table = {text, separator};
     size_t rows = 0, matches = 0;
     bool numeric = true, zero_diagonal = true;
     bool has_names = shape.header && shape.row_names;
     bool is_candidate = shape.columns >= 2;
     if (is_candidate && shape.header) /* read the header, and skip it in `table` */
-        is_candidate = fc_rows_next(&header) && fc_rows_next(&table);
+        is_candidate = fc_delimited_next_row(&header) && fc_delimited_next_row(&table);
 
-    for (; is_candidate && rows < FC_SAMPLE_ROWS && fc_rows_next(&table); rows++) {
+    for (; is_candidate && rows < FC_SAMPLE_ROWS && fc_delimited_next_row(&table); rows++) {
         if (has_field(&header, first_name_field(&shape), table.fields[0]))
             matches++;
         for (size_t i = first_value_field(&shape); i < table.count; i++) {
@@ -117,8 +118,8 @@ bool fc_is_matrix(struct fc_span text, const char *separator)
                 zero_diagonal = false;
         }
     }
-    fc_rows_finish(&header);
-    fc_rows_finish(&table);
+    fc_delimited_finish(&header);
+    fc_delimited_finish(&table);
 
     if (!is_candidate || !numeric)
         return false;
@@ -137,7 +138,7 @@ static uint32_t find_or_add_node(struct fc_builder *builder, struct fc_span name
 {
     if (name.len > 1 && name.data[0] == '\'' && strchr("=+-@'", name.data[1]))
         name = fc_span(name.data + 1, name.len - 1);
-    return fc_builder_node(builder, name);
+    return fc_builder_find_or_add_node(builder, name);
 }
 
 static const char *latency_unit_name(double unit_us)
@@ -163,12 +164,12 @@ static uint16_t add_latency_attribute(struct fc_builder *builder, struct fc_span
     attribute->role = FC_ROLE_LATENCY;
     snprintf(text, sizeof text, "%.*s", corner.len < 99 ? (int)corner.len : 99,
              (const char *)corner.data);
-    fc_attribute_hint(attribute, text);
+    fc_attribute_infer_unit(attribute, text);
     if (strcmp(text, "latency_us") == 0) /* written by this program */
         return attribute_id;
 
     bool had_unit = attribute->unit > 0;
-    fc_attribute_hint(attribute, slash ? slash + 1 : builder->file);
+    fc_attribute_infer_unit(attribute, slash ? slash + 1 : builder->file);
     if (!had_unit && attribute->unit > 0 && builder->settings.unit[FC_ROLE_LATENCY] == 0)
         fc_builder_note(builder, "latency-unit", 1,
                         "the unit of the matrix is assumed to be %s, as in the file's name; "
@@ -181,7 +182,7 @@ static uint16_t add_latency_attribute(struct fc_builder *builder, struct fc_span
     return attribute_id;
 }
 
-static void read_row(struct fc_builder *builder, const struct fc_rows *row,
+static void read_row(struct fc_builder *builder, const struct fc_delimited_reader *row,
                      const struct shape *shape, uint32_t from, uint16_t attribute)
 {
     for (size_t i = first_value_field(shape); i < row->count && builder->err == FC_OK; i++) {
@@ -195,13 +196,14 @@ static void read_row(struct fc_builder *builder, const struct fc_rows *row,
         else if (value > 0 && column >= shape->columns)
             fc_builder_fail(builder, FC_E_FORMAT, "the row has more columns than the header");
         else if (value > 0) /* 0 and -1 are common marks for a missing measurement */
-            fc_builder_text(builder, attribute, fc_builder_edge(builder, from, (uint32_t)column),
-                            fc_rows_decimal(row, i, scratch));
+            fc_builder_set_text(builder, attribute,
+                                fc_builder_add_edge(builder, from, (uint32_t)column),
+                                fc_delimited_decimal_field(row, i, scratch));
     }
 }
 
 /* Adds a node for each column, so that column i is node i. */
-static void add_columns(struct fc_builder *builder, const struct fc_rows *header,
+static void add_columns(struct fc_builder *builder, const struct fc_delimited_reader *header,
                         struct shape *shape)
 {
     size_t first = first_name_field(shape);
@@ -216,10 +218,10 @@ static void add_columns(struct fc_builder *builder, const struct fc_rows *header
                             first + i + 1);
 }
 
-void fc_read_matrix(struct fc_builder *builder, struct fc_span text, const char *separator)
+void fc_import_read_matrix(struct fc_builder *builder, struct fc_span text, const char *separator)
 {
     struct shape shape = find_shape(text, separator);
-    struct fc_rows table = {text, separator};
+    struct fc_delimited_reader table = {text, separator};
     bool by_name = shape.header && shape.row_names;
     builder->directed = FC_YES;
     if (!by_name && shape.rows != shape.columns)
@@ -227,8 +229,8 @@ void fc_read_matrix(struct fc_builder *builder, struct fc_span text, const char 
                         "a matrix without names for both rows and columns must be square, but "
                         "this has %zu rows and %zu columns",
                         shape.rows, shape.columns);
-    if (shape.header && !fc_builder_allocated(builder, fc_rows_next(&table))) {
-        fc_rows_finish(&table);
+    if (shape.header && !fc_builder_check_alloc(builder, fc_delimited_next_row(&table))) {
+        fc_delimited_finish(&table);
         return;
     }
 
@@ -238,16 +240,16 @@ void fc_read_matrix(struct fc_builder *builder, struct fc_span text, const char 
     uint16_t values = add_latency_attribute(builder, corner);
     uint16_t name = fc_builder_attribute(builder, FC_GRAPH_NODES, fc_span_str("name"));
 
-    for (uint32_t row = 0; builder->err == FC_OK && fc_rows_next(&table); row++) {
+    for (uint32_t row = 0; builder->err == FC_OK && fc_delimited_next_row(&table); row++) {
         builder->line = table.line;
         if (!by_name && row >= builder->node_count)
             fc_builder_fail(builder, FC_E_FORMAT, "the matrix has more rows than columns");
         if (shape.row_names && !by_name)
-            fc_builder_text(builder, name, row, table.fields[0]);
+            fc_builder_set_text(builder, name, row, table.fields[0]);
         read_row(builder, &table, &shape,
                  by_name ? find_or_add_node(builder, table.fields[0]) : row, values);
     }
     builder->line = 0;
-    fc_builder_allocated(builder, !table.failed);
-    fc_rows_finish(&table);
+    fc_builder_check_alloc(builder, !table.failed);
+    fc_delimited_finish(&table);
 }

@@ -13,11 +13,11 @@ static struct fc_span span_of(const json_t *string)
 static uint32_t find_or_add_node(struct fc_builder *builder, const json_t *id)
 {
     if (json_is_string(id))
-        return fc_builder_node(builder, span_of(id));
+        return fc_builder_find_or_add_node(builder, span_of(id));
     char text[256];
     size_t len = json_dumpb(id, text, sizeof text, JSON_ENCODE_ANY | JSON_COMPACT);
     if (len <= sizeof text)
-        return fc_builder_node(builder, fc_span(text, len));
+        return fc_builder_find_or_add_node(builder, fc_span(text, len));
     fc_builder_fail(builder, FC_E_FORMAT, "the id of a node is neither a string nor a number");
     return 0;
 }
@@ -27,9 +27,9 @@ static void set_attribute(struct fc_builder *builder, enum fc_graph_element elem
 {
     uint16_t attribute = fc_builder_attribute(builder, element, fc_span_str(name));
     if (json_is_string(value))
-        fc_builder_text(builder, attribute, index, span_of(value));
+        fc_builder_set_text(builder, attribute, index, span_of(value));
     else if (json_is_number(value))
-        fc_builder_number(builder, attribute, index, json_number_value(value));
+        fc_builder_set_number(builder, attribute, index, json_number_value(value));
     else if (!json_is_null(value) && builder->err == FC_OK)
         builder->attributes[attribute].count++; /* reported if it is unused */
 }
@@ -80,7 +80,8 @@ static void read_edge(struct fc_builder *builder, json_t *object, size_t positio
         return;
     }
     uint32_t from = resolve_endpoint(builder, source, positions);
-    uint32_t edge = fc_builder_edge(builder, from, resolve_endpoint(builder, target, positions));
+    uint32_t edge =
+        fc_builder_add_edge(builder, from, resolve_endpoint(builder, target, positions));
     json_object_foreach(object, key, value)
     {
         if (value != source && value != target)
@@ -109,7 +110,7 @@ static void read_document(struct fc_builder *builder, json_t *root)
     json_object_foreach(json_object_get(root, "graph"), key, value)
     {
         if (json_is_string(value))
-            fc_builder_graph_text(builder, key, json_string_value(value));
+            fc_builder_set_graph_text(builder, key, json_string_value(value));
     }
 
     for (size_t i = 0; i < json_array_size(nodes) && builder->err == FC_OK; i++) {
@@ -130,7 +131,7 @@ static void read_document(struct fc_builder *builder, json_t *root)
                     "nodes that only edges refer to, added: %zu", builder->node_count - listed);
 }
 
-void fc_read_node_link(struct fc_builder *builder, struct fc_span text)
+void fc_import_read_node_link(struct fc_builder *builder, struct fc_span text)
 {
     json_error_t error;
     json_t *root = json_loadb((const char *)text.data, text.len, 0, &error);

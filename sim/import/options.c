@@ -58,11 +58,11 @@ static const char *parse_option(enum fc_import_option option, const char *value,
         return index < 0 ? FORMATS : NULL;
     }
     if (option == FC_IMPORT_LATENCY_UNIT) {
-        out->unit[FC_ROLE_LATENCY] = fc_parse_unit(FC_ROLE_LATENCY, value);
+        out->unit[FC_ROLE_LATENCY] = fc_attribute_parse_unit(FC_ROLE_LATENCY, value);
         return out->unit[FC_ROLE_LATENCY] > 0 ? NULL : "ns, us, ms or s";
     }
     if (option == FC_IMPORT_BANDWIDTH_UNIT) {
-        out->unit[FC_ROLE_BANDWIDTH] = fc_parse_unit(FC_ROLE_BANDWIDTH, value);
+        out->unit[FC_ROLE_BANDWIDTH] = fc_attribute_parse_unit(FC_ROLE_BANDWIDTH, value);
         return out->unit[FC_ROLE_BANDWIDTH] > 0 ? NULL : "a unit like bit/s, Mbit/s or Gbit/s";
     }
     if (option == FC_IMPORT_ROUND_TRIP) {
@@ -80,7 +80,7 @@ static const char *parse_option(enum fc_import_option option, const char *value,
 }
 
 enum fc_err fc_import_settings(const struct fc_import_options *options,
-                               struct fc_import_settings *out, struct fc_topology_fault *fault)
+                               struct fc_import_settings *out, struct fc_topology_fault *error)
 {
     /* The last three options (latency, inflation and hop) share their parser and defaults with the
      * topology generators. */
@@ -92,14 +92,14 @@ enum fc_err fc_import_settings(const struct fc_import_options *options,
         if (!*value)
             continue;
         if (i >= FC_IMPORT_LATENCY) {
-            if (fc_topology_spec_set(&spec, key, value, fault) != FC_OK)
+            if (fc_topology_spec_set(&spec, key, value, error) != FC_OK)
                 return FC_E_FORMAT;
             out->latency_stated |= i == FC_IMPORT_LATENCY;
             continue;
         }
         const char *expected = parse_option((enum fc_import_option)i, value, out);
         if (expected)
-            return fc_topology_fail(fault, FC_E_FORMAT, "%s must be %s, not '%s'", key, expected,
+            return fc_topology_fail(error, FC_E_FORMAT, "%s must be %s, not '%s'", key, expected,
                                     value);
     }
     out->latency = spec.latency;
@@ -107,17 +107,17 @@ enum fc_err fc_import_settings(const struct fc_import_options *options,
 }
 
 enum fc_err fc_import_set(struct fc_import_options *options, enum fc_import_option option,
-                          const char *value, struct fc_topology_fault *fault)
+                          const char *value, struct fc_topology_fault *error)
 {
     struct fc_import_options changed = *options;
     struct fc_import_settings settings;
     size_t size = sizeof changed.values[option];
     if (!*value || strlen(value) >= size)
-        return fc_topology_fail(fault, FC_E_FORMAT, "%s must have 1 to %zu bytes",
+        return fc_topology_fail(error, FC_E_FORMAT, "%s must have 1 to %zu bytes",
                                 fc_import_params[option].key, size - 1);
     memset(changed.values[option], 0, size);
     snprintf(changed.values[option], size, "%s", value);
-    enum fc_err err = fc_import_settings(&changed, &settings, fault);
+    enum fc_err err = fc_import_settings(&changed, &settings, error);
     if (err == FC_OK)
         *options = changed;
     return err;

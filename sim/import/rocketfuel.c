@@ -12,27 +12,27 @@
 #include "sim/import/delimited_text.h"
 #include "store/util/ascii.h"
 
-static bool is_router(const struct fc_rows *row)
+static bool is_router(const struct fc_delimited_reader *row)
 {
     double uid;
-    if (row->count < 3 || !fc_parse_number(row->fields[0], &uid))
+    if (row->count < 3 || !fc_attribute_parse_number(row->fields[0], &uid))
         return false;
     if (uid < 0)
         return fc_ascii_begins(row->fields[1], "=");
     return fc_ascii_begins(row->fields[1], "@") && fc_span_contains(row->raw, "->");
 }
 
-static bool is_link(const struct fc_rows *row)
+static bool is_link(const struct fc_delimited_reader *row)
 {
     return row->count == 3 && fc_span_contains(row->fields[0], ",+") &&
            fc_span_contains(row->fields[1], ",+");
 }
 
-bool fc_is_rocketfuel(struct fc_span text)
+bool fc_import_is_rocketfuel(struct fc_span text)
 {
-    struct fc_rows table = {text, " "};
-    bool found = fc_rows_next(&table) && (is_router(&table) || is_link(&table));
-    fc_rows_finish(&table);
+    struct fc_delimited_reader table = {text, " "};
+    bool found = fc_delimited_next_row(&table) && (is_router(&table) || is_link(&table));
+    fc_delimited_finish(&table);
     return found;
 }
 
@@ -43,8 +43,8 @@ static void set_country(struct fc_builder *builder, uint32_t node, struct fc_spa
     char words[64];
     if (!comma)
         return;
-    fc_snake_case(fc_span(comma, location.len - (size_t)(comma - location.data)), words,
-                  sizeof words);
+    fc_attribute_snake_case(fc_span(comma, location.len - (size_t)(comma - location.data)), words,
+                            sizeof words);
     words[strcspn(words, "0123456789")] = 0;
     for (char *at = words; *at; at++)
         if (*at == '_')
@@ -54,27 +54,30 @@ static void set_country(struct fc_builder *builder, uint32_t node, struct fc_spa
     if (is_state)
         fc_builder_note(builder, "assumed-countries", 1,
                         "locations that end in two letters are assumed to be in the United States");
-    fc_builder_text(builder, fc_builder_attribute(builder, FC_GRAPH_NODES, fc_span_str("country")),
-                    node, fc_span_str(is_state ? "US" : words));
+    fc_builder_set_text(builder,
+                        fc_builder_attribute(builder, FC_GRAPH_NODES, fc_span_str("country")), node,
+                        fc_span_str(is_state ? "US" : words));
 }
 
-static void read_router(struct fc_builder *builder, const struct fc_rows *row)
+static void read_router(struct fc_builder *builder, const struct fc_delimited_reader *row)
 {
     struct fc_span uid = row->fields[0], location = row->fields[1];
-    uint32_t node = fc_builder_node(builder, uid);
+    uint32_t node = fc_builder_find_or_add_node(builder, uid);
     if (location.data[0] == '@' && fc_span_contains(location, ",")) {
         char name[2 * FC_TOPOLOGY_NAME_MAX]; /* as the .intra files name routers */
         snprintf(name, sizeof name, "%.*s%.*s", (int)location.len - 1,
                  (const char *)location.data + 1, (int)uid.len, (const char *)uid.data);
-        fc_builder_text(builder, fc_builder_attribute(builder, FC_GRAPH_NODES, fc_span_str("name")),
-                        node, fc_span_str(name));
+        fc_builder_set_text(builder,
+                            fc_builder_attribute(builder, FC_GRAPH_NODES, fc_span_str("name")),
+                            node, fc_span_str(name));
         set_country(builder, node, location);
     }
     for (size_t i = 2; i < row->count; i++) {
         struct fc_span field = row->fields[i];
         if (field.len > 2 && (field.data[0] == '<' || field.data[0] == '{'))
-            fc_builder_edge(builder, node,
-                            fc_builder_node(builder, fc_span(field.data + 1, field.len - 2)));
+            fc_builder_add_edge(
+                builder, node,
+                fc_builder_find_or_add_node(builder, fc_span(field.data + 1, field.len - 2)));
     }
 }
 
@@ -95,24 +98,26 @@ static uint16_t add_third_column(struct fc_builder *builder)
     return attribute_id;
 }
 
-static void read_link(struct fc_builder *builder, const struct fc_rows *row, uint16_t attribute)
+static void read_link(struct fc_builder *builder, const struct fc_delimited_reader *row,
+                      uint16_t attribute)
 {
     uint32_t ends[2];
     for (int i = 0; i < 2; i++) {
         size_t before = builder->node_count;
-        ends[i] = fc_builder_node(builder, row->fields[i]);
+        ends[i] = fc_builder_find_or_add_node(builder, row->fields[i]);
         if (builder->node_count > before)
             set_country(builder, ends[i], row->fields[i]);
     }
-    fc_builder_text(builder, attribute, fc_builder_edge(builder, ends[0], ends[1]), row->fields[2]);
+    fc_builder_set_text(builder, attribute, fc_builder_add_edge(builder, ends[0], ends[1]),
+                        row->fields[2]);
 }
 
-void fc_read_rocketfuel(struct fc_builder *builder, struct fc_span text)
+void fc_import_read_rocketfuel(struct fc_builder *builder, struct fc_span text)
 {
-    struct fc_rows table = {text, " "};
+    struct fc_delimited_reader table = {text, " "};
     uint16_t attribute = add_third_column(builder);
     uint64_t external = 0;
-    while (builder->err == FC_OK && fc_rows_next(&table)) {
+    while (builder->err == FC_OK && fc_delimited_next_row(&table)) {
         builder->line = table.line;
         if (is_router(&table)) {
             if (table.fields[0].data[0] == '-')
@@ -126,9 +131,9 @@ void fc_read_rocketfuel(struct fc_builder *builder, struct fc_span text)
         }
     }
     builder->line = 0;
-    fc_builder_allocated(builder, !table.failed);
+    fc_builder_check_alloc(builder, !table.failed);
     fc_builder_note(builder, "external-routers", external,
                     "routers of other networks (negative numbers), kept as nodes: %" PRIu64,
                     external);
-    fc_rows_finish(&table);
+    fc_delimited_finish(&table);
 }

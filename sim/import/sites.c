@@ -24,7 +24,7 @@ static void compose_name(char name[FC_TOPOLOGY_NAME_MAX], const char *label, con
     size_t len = fc_utf8_fit(fc_span_str(label), sizeof cut - 1 - strlen(suffix));
     memcpy(cut, label, len);
     cut[len] = 0;
-    fc_make_printable(cut);
+    fc_import_make_printable(cut);
     struct fc_span trimmed = fc_ascii_trim(fc_span_str(cut));
     if (trimmed.len == 0)
         trimmed = fc_span_str("n");
@@ -38,7 +38,7 @@ static bool claim_name(struct fc_builder *builder, struct fc_hash_map *names, ui
     struct fc_span name = fc_span_str(builder->out->sites[node].name);
     if (fc_hash_map_get(names, name))
         return false;
-    fc_builder_allocated(builder, fc_hash_map_add(names, name, &node, sizeof node) == FC_OK);
+    fc_builder_check_alloc(builder, fc_hash_map_add(names, name, &node, sizeof node) == FC_OK);
     return true;
 }
 
@@ -64,7 +64,7 @@ static void name_sites(struct fc_builder *builder, struct fc_hash_map *names)
     uint64_t changed = 0, renamed = 0;
     const char *changed_name = "", *new_name = "";
     uint32_t *suffixes_used = calloc(builder->node_count, sizeof *suffixes_used);
-    if (!fc_builder_allocated(builder, suffixes_used != NULL))
+    if (!fc_builder_check_alloc(builder, suffixes_used != NULL))
         return;
 
     for (uint32_t i = 0; i < builder->node_count; i++) {
@@ -178,8 +178,8 @@ static void find_countries(struct fc_builder *builder)
             memcpy(code, cached, 4);
         } else {
             find_country(text, code);
-            fc_builder_allocated(builder,
-                                 fc_hash_map_add(&codes, fc_span_str(text), code, 4) == FC_OK);
+            fc_builder_check_alloc(builder,
+                                   fc_hash_map_add(&codes, fc_span_str(text), code, 4) == FC_OK);
         }
         if (!code[0] && unknown++ == 0)
             example = text;
@@ -245,7 +245,7 @@ static void place_sites(struct fc_builder *builder)
     }
 }
 
-void fc_build_sites(struct fc_builder *builder)
+void fc_import_build_sites(struct fc_builder *builder)
 {
     struct fc_topology *out = builder->out;
     struct fc_hash_map names = {0};
@@ -254,7 +254,7 @@ void fc_build_sites(struct fc_builder *builder)
     if (builder->err != FC_OK)
         return;
     out->sites = calloc(builder->node_count, sizeof *out->sites);
-    if (!fc_builder_allocated(builder, out->sites != NULL))
+    if (!fc_builder_check_alloc(builder, out->sites != NULL))
         return;
     out->node_count = (uint32_t)builder->node_count;
 

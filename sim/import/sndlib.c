@@ -10,15 +10,15 @@
 static void set_attribute(struct fc_builder *builder, enum fc_graph_element element,
                           const char *name, uint32_t index, struct fc_span text)
 {
-    fc_builder_text(builder, fc_builder_attribute(builder, element, fc_span_str(name)), index,
-                    text);
+    fc_builder_set_text(builder, fc_builder_attribute(builder, element, fc_span_str(name)), index,
+                        text);
 }
 
 /* A capacity of 0 means that none is installed, so the speed stays unknown. */
 static void set_capacity(struct fc_builder *builder, uint32_t edge, struct fc_span text)
 {
     double capacity;
-    if (!fc_parse_number(text, &capacity) || capacity != 0)
+    if (!fc_attribute_parse_number(text, &capacity) || capacity != 0)
         set_attribute(builder, FC_GRAPH_EDGES, "capacity", edge, text);
 }
 
@@ -62,14 +62,15 @@ static void read_entry(struct fc_builder *builder, enum section section,
         fc_ascii_eq(words[2], "MBITPERSEC")) {
         builder->file_unit[FC_ROLE_BANDWIDTH] = 1e6;
     } else if (section == NODES && (count == 1 || count == 3)) {
-        uint32_t node = fc_builder_node(builder, words[0]);
+        uint32_t node = fc_builder_find_or_add_node(builder, words[0]);
         if (count == 3) {
             set_attribute(builder, FC_GRAPH_NODES, "longitude", node, words[1]);
             set_attribute(builder, FC_GRAPH_NODES, "latitude", node, words[2]);
         }
     } else if (section == LINKS && count >= 3) {
-        uint32_t from = fc_builder_node(builder, words[1]);
-        uint32_t edge = fc_builder_edge(builder, from, fc_builder_node(builder, words[2]));
+        uint32_t from = fc_builder_find_or_add_node(builder, words[1]);
+        uint32_t edge =
+            fc_builder_add_edge(builder, from, fc_builder_find_or_add_node(builder, words[2]));
         if (count > 3)
             set_capacity(builder, edge, words[3]);
     } else if (section == NODES || section == LINKS) {
@@ -79,13 +80,13 @@ static void read_entry(struct fc_builder *builder, enum section section,
     }
 }
 
-void fc_read_sndlib_native(struct fc_builder *builder, struct fc_span text)
+void fc_import_read_sndlib_native(struct fc_builder *builder, struct fc_span text)
 {
-    struct fc_rows table = {text, " "};
+    struct fc_delimited_reader table = {text, " "};
     enum section section = OUTSIDE;
     builder->directed = FC_NO;
     builder->maybe_drawing = true;
-    while (builder->err == FC_OK && fc_rows_next(&table)) {
+    while (builder->err == FC_OK && fc_delimited_next_row(&table)) {
         struct fc_span words[4];
         size_t count = split_words(table.raw, words);
         builder->line = table.line;
@@ -99,12 +100,12 @@ void fc_read_sndlib_native(struct fc_builder *builder, struct fc_span text)
             section = section_named(words[0]);
     }
 
-    fc_builder_allocated(builder, !table.failed);
+    fc_builder_check_alloc(builder, !table.failed);
     if (section == NODES || section == LINKS)
         fc_builder_fail(builder, FC_E_FORMAT, "the file ends inside a section: missing ')'");
     builder->line = 0;
     note_unused(builder);
-    fc_rows_finish(&table);
+    fc_delimited_finish(&table);
 }
 
 /* -- XML -------------------------------------------------------------------------------------- */
@@ -134,8 +135,8 @@ static void on_start(void *ctx, const char *name, const char **attributes)
         reader->pixels = strcmp(xml_attribute(attributes, "coordinatesType"), "pixel") == 0;
     } else if (strcmp(name, "node") == 0) {
         reader->in_node = true;
-        reader->node =
-            fc_builder_node(reader->builder, fc_span_str(xml_attribute(attributes, "id")));
+        reader->node = fc_builder_find_or_add_node(reader->builder,
+                                                   fc_span_str(xml_attribute(attributes, "id")));
     } else if (strcmp(name, "link") == 0) {
         reader->in_link = true;
         reader->ends[0] = reader->ends[1] = reader->edge = FC_TOPOLOGY_NONE;
@@ -150,12 +151,12 @@ static void on_end_in_link(struct reader *reader, const char *name, struct fc_sp
     struct fc_builder *builder = reader->builder;
     bool is_capacity = reader->in_installed && strcmp(name, "capacity") == 0;
     if (strcmp(name, "source") == 0)
-        reader->ends[0] = fc_builder_node(builder, text);
+        reader->ends[0] = fc_builder_find_or_add_node(builder, text);
     else if (strcmp(name, "target") == 0)
-        reader->ends[1] = fc_builder_node(builder, text);
+        reader->ends[1] = fc_builder_find_or_add_node(builder, text);
     if (reader->edge == FC_TOPOLOGY_NONE && reader->ends[0] != FC_TOPOLOGY_NONE &&
         reader->ends[1] != FC_TOPOLOGY_NONE)
-        reader->edge = fc_builder_edge(builder, reader->ends[0], reader->ends[1]);
+        reader->edge = fc_builder_add_edge(builder, reader->ends[0], reader->ends[1]);
 
     reader->in_link = strcmp(name, "link") != 0;
     if (strcmp(name, "preInstalledModule") == 0)
@@ -178,7 +179,7 @@ static void on_end(void *ctx, const char *name)
     struct reader *reader = ctx;
     struct fc_builder *builder = reader->builder;
     struct fc_span text = fc_ascii_trim(fc_buf_span(&reader->text));
-    fc_builder_allocated(builder, fc_buf_check(&reader->text) == FC_OK);
+    fc_builder_check_alloc(builder, fc_buf_check(&reader->text) == FC_OK);
     if (reader->in_link)
         on_end_in_link(reader, name, text);
     else if (reader->in_node && (strcmp(name, "x") == 0 || strcmp(name, "y") == 0))
@@ -197,10 +198,10 @@ static void on_text(void *ctx, const char *text, int len)
         fc_buf_append(&reader->text, fc_ascii_space((uint8_t)text[i]) ? " " : text + i, 1);
 }
 
-void fc_read_sndlib_xml(struct fc_builder *builder, struct fc_span text)
+void fc_import_read_sndlib_xml(struct fc_builder *builder, struct fc_span text)
 {
     struct reader reader = {builder, XML_ParserCreate(NULL)};
-    if (!fc_builder_allocated(builder, reader.parser != NULL))
+    if (!fc_builder_check_alloc(builder, reader.parser != NULL))
         return;
     builder->directed = FC_NO;
     XML_SetUserData(reader.parser, &reader);

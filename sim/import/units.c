@@ -125,7 +125,7 @@ static double guess_unit(struct fc_builder *builder, const struct fc_attribute *
         return in_bps ? 1 : 1e6;
     }
 
-    bool in_us = (attribute->whole_us && !stats->fractional) ||
+    bool in_us = (attribute->integers_are_us && !stats->fractional) ||
                  stats->max * 1e3 > FC_TOPOLOGY_LATENCY_MAX_US;
     fc_builder_note(
         builder, "latency-unit", stats->count,
@@ -194,14 +194,14 @@ static void note_unused(struct fc_builder *builder)
                     names);
 }
 
-void fc_build_units(struct fc_builder *builder)
+void fc_import_convert_units(struct fc_builder *builder)
 {
     check_choice(builder, FC_ROLE_LATENCY);
     check_choice(builder, FC_ROLE_BANDWIDTH);
     if (builder->err != FC_OK)
         return;
     struct unitless_stats *all_stats = calloc(builder->attribute_count + 1, sizeof *all_stats);
-    if (!fc_builder_allocated(builder, all_stats != NULL))
+    if (!fc_builder_check_alloc(builder, all_stats != NULL))
         return;
 
     choose_latency(builder);

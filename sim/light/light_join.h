@@ -24,6 +24,7 @@ struct fc_light_joining {
     unsigned (*reveals)(void *ctx, uint32_t from, uint32_t to, unsigned knowledge);
     void (*got_head)(void *ctx, uint32_t node); /* called at the node's first honest head */
 };
+
 /* Call once, before any node starts. Copies `joining`. May fail with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_light_allow_joining(struct fc_light *light,
                                                const struct fc_light_joining *joining);
@@ -32,6 +33,7 @@ FC_MUST_USE enum fc_err fc_light_allow_joining(struct fc_light *light,
  * that fc_light_start is given. */
 void fc_light_bootstrap(struct fc_light *light, uint32_t node, const uint32_t *peers,
                         uint32_t count);
+
 /* Adds to the knowledge of a node that is up, which passes it on. */
 void fc_light_learn(struct fc_light *light, uint32_t node, unsigned knowledge);
 unsigned fc_light_knowledge(const struct fc_light *light, uint32_t node);

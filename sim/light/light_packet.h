@@ -17,10 +17,13 @@ struct fc_light_packet {
 /* Copies and sends a packet. Returns false if the peer has no open link, or the link is full. */
 bool fc_light_send_packet(struct fc_light_node *node, uint32_t peer,
                           const struct fc_light_packet *header, struct fc_span data);
+
 /* Counts a packet that has arrived, and passes it to the node's module if the link is active. */
 void fc_light_receive_packet(struct fc_light_node *node, const struct fc_network_news *news);
+
 /* When a packet of this size can leave for the peer without waiting in the network. */
 uint64_t fc_light_ready_us(const struct fc_light_node *node, uint32_t peer, uint32_t size);
+
 /* Accepts a delta that the node has put together from parts, unless it has it already. */
 void fc_light_assemble(struct fc_light_node *node, uint32_t delta, uint32_t from, uint32_t hops);
 

@@ -161,7 +161,7 @@ static bool call_send(struct fedcat_node *public, uint32_t peer, const struct fe
                    .part = packet->part,
                    .size = whole ? node->light->light->deltas[packet->message].size : packet->size,
                    .hops = next_hop_count(node, packet->message)},
-        .whole = whole,
+        .is_whole_message = whole,
         .peer = peer,
         .data = packet->data,
         .data_size = whole ? 0 : packet->data_size};

@@ -11,6 +11,7 @@ static const struct {
     {SIGSEGV, "SIGSEGV: invalid memory access"}, {SIGBUS, "SIGBUS: invalid memory access"},
     {SIGFPE, "SIGFPE: arithmetic error"},        {SIGILL, "SIGILL: illegal instruction"},
     {SIGTRAP, "SIGTRAP: trap instruction"},      {SIGABRT, "SIGABRT: aborted"}};
+
 enum { SIGNALS = sizeof signals / sizeof signals[0] };
 
 static struct sigaction previous_actions[SIGNALS];

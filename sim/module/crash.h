@@ -9,6 +9,7 @@ struct fc_module_call {
     const char *callback;
     uint32_t node; /* FEDCAT_NONE: unknown */
 };
+
 /* Marks the start of a call, which is borrowed until its end. Calls may nest: pass the result to
  * fc_module_call_end. The first call installs the signal handlers. For one thread only. */
 const struct fc_module_call *fc_module_call_begin(const struct fc_module_call *call);

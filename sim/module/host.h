@@ -15,6 +15,7 @@ struct fc_module_host_config {
     /* Called when the module fails, after which it gets no more events. */
     void (*fail)(void *ctx, const char *module, const char *text);
 };
+
 struct fc_module_host { /* shared by the module's nodes; must not move while they exist */
     struct fc_spread_ops ops;
     struct fc_module module;
@@ -23,6 +24,7 @@ struct fc_module_host { /* shared by the module's nodes; must not move while the
     uint32_t protocol_hash; /* of its name; packets with another hash are ignored */
     bool failed;
 };
+
 /* Copies `module` and `config`. The host owns no memory, and needs no cleanup. */
 void fc_module_host_init(struct fc_module_host *host, const struct fc_module *module,
                          const struct fc_module_host_config *config);

@@ -10,6 +10,7 @@ struct fc_module_timer {
     uint64_t at_us, tag; /* for a delivery, `tag` is the message */
     uint32_t from;       /* who sent a delivery's last part; FEDCAT_NONE for the module's timers */
 };
+
 struct fc_module_node {
     struct fedcat_node public; /* what the module sees; first, so that it can be cast back */
     struct fc_module_host *host;
@@ -32,6 +33,7 @@ struct fc_module_node {
 };
 
 extern const struct fedcat_calls fc_module_calls;
+
 /* Ends the run; only the first failure of a module is reported. */
 void fc_module_fail(struct fc_module_node *node, const char *format, ...)
     __attribute__((format(printf, 2, 3)));

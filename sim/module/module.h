@@ -23,21 +23,28 @@ struct fc_module {
     uint64_t param[FC_MODULE_PARAMS_MAX];
     uint32_t param_count, counter_count;
 };
+
 /* Whether the name has only letters, digits, '_' and '-', and is short enough. */
 bool fc_module_name_is_valid(const char *name);
+
 /* Whether a text is a path (it has a '/' or ends in .so) rather than a module's name. */
 bool fc_module_is_path(const char *text);
+
 /* Derives a module's name from a path or a name: "mine" for "build/mine.so". Returns false if the
  * name is invalid. */
 bool fc_module_name_of(const char *text, char name[FC_MODULE_NAME_BYTES]);
+
 /* Returns the compiled-in module with this name, or NULL. */
 const struct fedcat_protocol *fc_module_shipped(const char *name);
+
 /* Loads a shared object, which stays loaded until the process ends. On failure, sets `error` and
  * returns NULL. */
 const struct fedcat_protocol *fc_module_open(const char *path, struct fc_error *error);
+
 /* Restricts fc_module_open in this process to files below `folder`, a real path that is borrowed.
  * "" allows none, and NULL all. */
 void fc_module_confine(const char *folder);
+
 /* Validates and counts the protocol's parameters and counters, and leaves all values 0. Returns
  * FC_E_FORMAT if a declaration is invalid. */
 FC_MUST_USE enum fc_err fc_module_init(struct fc_module *module, const char *name,

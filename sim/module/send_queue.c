@@ -9,7 +9,7 @@
 bool fc_send_queue_bypass(struct fc_send_queue *queue, const struct fc_queued_packet *packet)
 {
     struct fc_light_node *node = queue->node;
-    if (!packet->whole)
+    if (!packet->is_whole_message)
         return fc_light_send_packet(node, packet->peer, &packet->header,
                                     fc_span(packet->data, packet->data_size));
     const struct fc_key key = fc_light_key(packet->peer);
@@ -111,10 +111,11 @@ uint32_t fc_send_queue_cancel(struct fc_send_queue *queue, uint32_t peer, uint32
     uint32_t kept = queue->first, before = queue->count;
     for (uint32_t i = queue->first; i < queue->count; i++) {
         const struct fc_queued_packet *packet = &queue->items[i];
-        bool control = !packet->whole && packet->header.kind == FC_LIGHT_SAYS_CONTROL;
+        bool control = !packet->is_whole_message && packet->header.kind == FC_LIGHT_SAYS_CONTROL;
         bool peer_matches = peer == ANY || packet->peer == peer;
         bool message_matches = message == ANY || packet->header.message == message;
-        bool part_matches = part == ANY || (!packet->whole && packet->header.part == part);
+        bool part_matches =
+            part == ANY || (!packet->is_whole_message && packet->header.part == part);
         if (peer_matches && message_matches && part_matches && (with_control || !control))
             free_data(packet);
         else

@@ -7,10 +7,11 @@
 
 struct fc_queued_packet {
     struct fc_light_packet header;
-    bool whole; /* FEDCAT_WHOLE: send the delta `header.message` itself */
+    bool is_whole_message; /* FEDCAT_WHOLE: send the delta `header.message` itself */
     uint32_t peer, data_size;
     const void *data;
 };
+
 struct fc_send_queue { /* set `node`, and zero the rest */
     struct fc_light_node *node;
     /* valid from `first` up to `count`; the queue owns their data */
@@ -21,12 +22,15 @@ struct fc_send_queue { /* set `node`, and zero the rest */
 
 /* Hands a packet to the network, ahead of the queue. Returns false if the link refused it. */
 bool fc_send_queue_bypass(struct fc_send_queue *queue, const struct fc_queued_packet *packet);
+
 /* Sends the packet now if nothing is in its way, or else queues a copy. Returns false if the link
  * refused it. */
 bool fc_send_queue_add(struct fc_send_queue *queue, const struct fc_queued_packet *packet);
+
 /* Sends what can leave now. */
 void fc_send_queue_run(struct fc_send_queue *queue);
 uint64_t fc_send_queue_deadline_us(const struct fc_send_queue *queue); /* UINT64_MAX: empty */
+
 /* Removes matching packets and returns how many; UINT32_MAX matches anything. Control packets are
  * removed only if `with_control` is set, and whole deltas only if `part` is UINT32_MAX. */
 uint32_t fc_send_queue_cancel(struct fc_send_queue *queue, uint32_t peer, uint32_t message,

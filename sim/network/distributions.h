@@ -12,10 +12,13 @@ double fc_sample_exp(double x); /* x is clamped to -700..700 */
 
 /* These have mean 1: multiply them by the mean you need. */
 double fc_sample_exponential(struct fc_rng *rng);
+
 /* `sigma` is the standard deviation of the logarithm. */
 double fc_sample_lognormal(struct fc_rng *rng, double sigma);
+
 /* Pareto type I with tail index `shape` > 1. The minimum is (shape - 1) / shape. */
 double fc_sample_pareto(struct fc_rng *rng, double shape);
+
 /* `shape` > 0. The scale is 1 / Gamma(1 + 1 / shape). */
 double fc_sample_weibull(struct fc_rng *rng, double shape);
 
@@ -34,6 +37,7 @@ enum fc_jitter_kind {
     FC_JITTER_LOGNORMAL,
     FC_JITTER_PARETO,
 };
+
 struct fc_jitter {
     uint64_t us; /* 0: no jitter */
     enum fc_jitter_kind kind;

@@ -17,6 +17,7 @@ struct victim {
     bool open, neighbour;
     uint64_t ask_at_us, until_us; /* until_us ends the attack; it is 0 if the victim dialled us */
 };
+
 struct fc_view {
     struct fc_view_eclipse_config config;
     struct fc_view_host host;

@@ -43,7 +43,7 @@ struct fc_archive *fc_archive_create(const char *path)
 
     const char *slash = strrchr(path, '/'), *name = slash ? slash + 1 : path;
     archive->path = path;
-    fc_portable_name(name, archive->folder, sizeof archive->folder);
+    fc_archive_portable_name(name, archive->folder, sizeof archive->folder);
     char *ending = strstr(archive->folder, ".tar.gz");
     if (!ending)
         ending = strstr(archive->folder, ".tgz");
@@ -189,7 +189,7 @@ static bool unpack_entry(struct unpacker *unpacker, struct archive_entry *entry)
     else if (strncmp(name, "./", 2) == 0 && name[2] != 0)
         name += 2;
 
-    if (!fc_path_stays_inside(name) || strlen(name) > NAME_LEN)
+    if (!fc_archive_path_is_safe(name) || strlen(name) > NAME_LEN)
         return fc_fail("%s: refused: the path '%s' leaves the archive's folder or is too long",
                        unpacker->path, name);
     if (archive_entry_hardlink(entry) || (type != AE_IFREG && type != AE_IFDIR))
@@ -242,7 +242,7 @@ bool fc_archive_unpack(const char *path, const char *into, uint64_t bytes_max)
 
 /* -- names ------------------------------------------------------------------------------------ */
 
-void fc_portable_name(const char *name, char *out, size_t size)
+void fc_archive_portable_name(const char *name, char *out, size_t size)
 {
     size_t len = strlen(name);
     snprintf(out, size, "%s", len >= size ? name + len - size + 1 : name); /* keep the ending */
@@ -252,7 +252,7 @@ void fc_portable_name(const char *name, char *out, size_t size)
             *at = '_';
 }
 
-bool fc_path_stays_inside(const char *path)
+bool fc_archive_path_is_safe(const char *path)
 {
     if (path[0] == '/' || path[0] == 0)
         return false;

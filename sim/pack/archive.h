@@ -8,10 +8,13 @@ enum { FC_ARCHIVE_FORMAT = 1, FC_ARCHIVE_FILES_MAX = 200000 };
 
 /* An archive being written. The fc_archive_ functions print a message when they fail. */
 struct fc_archive;
+
 /* Returns NULL on failure. `path` is borrowed until the archive is closed. */
 struct fc_archive *fc_archive_create(const char *path);
+
 /* Adds a file, unless there is one with this name and content. */
 bool fc_archive_add(struct fc_archive *archive, const char *name, struct fc_span bytes);
+
 /* Frees the writer, and puts the archive in place if it is `complete`. Returns whether that
  * succeeded. */
 bool fc_archive_close(struct fc_archive *archive, bool complete);
@@ -21,8 +24,9 @@ bool fc_archive_close(struct fc_archive *archive, bool complete);
 bool fc_archive_unpack(const char *path, const char *into, uint64_t bytes_max);
 
 /* Copies a file name with '_' for each character that some system or tool would mishandle. */
-void fc_portable_name(const char *name, char *out, size_t size);
+void fc_archive_portable_name(const char *name, char *out, size_t size);
+
 /* Whether a path is relative and has no "..". */
-bool fc_path_stays_inside(const char *path);
+bool fc_archive_path_is_safe(const char *path);
 
 #endif

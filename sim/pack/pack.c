@@ -65,7 +65,7 @@ static bool pack_file(struct fc_archive *archive, const char *folder, const char
 {
     char base[100], name[200];
     struct fc_buf bytes = {0};
-    fc_portable_name(base_name(path), base, sizeof base);
+    fc_archive_portable_name(base_name(path), base, sizeof base);
     snprintf(name, sizeof name, "%s/%s", folder, base);
     enum fc_err err = fc_file_read(path, FC_STUDY_FILE_BYTES_MAX, &bytes);
     bool ok;

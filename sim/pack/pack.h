@@ -13,6 +13,7 @@ struct fc_pack_spec {
     uint32_t result_count, extra_count;
     bool partial; /* accept a sweep with missing runs */
 };
+
 /* Writes the archive and prints what was packed. On failure, prints an error, writes nothing and
  * returns false. */
 bool fc_pack(const struct fc_pack_spec *spec);

@@ -46,7 +46,7 @@ static bool verify_line(const struct fc_unpacked_results *unpacked, const char *
     char *inside = name_inside(unpacked, path);
     struct fc_checksum sum;
     bool ok = false;
-    if (!name || !fc_path_stays_inside(name))
+    if (!name || !fc_archive_path_is_safe(name))
         (void)fc_fail("the archive is damaged: SHA256SUMS has an invalid line");
     else if (!inside || fc_checksum_file(path, &sum) != FC_OK)
         (void)fc_fail("the archive is damaged: %s is missing or cannot be read", name);

@@ -14,14 +14,18 @@ struct fc_unpacked_results {
     char **rows; /* the archived summaries */
     uint32_t row_count;
 };
+
 /* Verifies all files, and reads the manifest and the summaries. The caller finishes `out` even on
  * failure. */
 bool fc_unpacked_open(const char *folder, struct fc_unpacked_results *out);
+
 /* Reads a file that the checksums cover. */
 bool fc_unpacked_read(const struct fc_unpacked_results *unpacked, const char *name,
                       struct fc_buf *out);
+
 /* The name of a row's scenario file within the folder. */
 const char *fc_unpacked_scenario_name(const struct fc_unpacked_results *unpacked, uint32_t row);
+
 /* Loads a row's scenario, and refuses it if it reads a file that the checksums do not cover. This
  * loads its modules, unless fc_module_confine forbids it. */
 bool fc_unpacked_scenario(const struct fc_unpacked_results *unpacked, uint32_t row,

@@ -8,6 +8,7 @@
 struct label_rule {
     const char *pattern, *text;
 };
+
 /* Measures whose description in the measure table does not suit an axis. */
 static const struct label_rule measures[] = {
     {"nodes", "Nodes"},
@@ -75,6 +76,7 @@ static const struct label_rule measures[] = {
     {"age_domestic_max_us", "Age within a country, maximum"},
     {"rows_growth", "Growth factor of replicas"},
     {0}};
+
 /* Keys that do not read well by themselves. The first match counts. */
 static const struct label_rule keys[] = {
     {"federation.nodes", "Number of nodes"},

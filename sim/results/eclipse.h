@@ -11,6 +11,7 @@
 /* Whether a newcomer was eclipsed. It is unknown if the newcomer was not observed for long
  * enough. */
 enum fc_eclipse_verdict { FC_ECLIPSE_UNKNOWN, FC_ECLIPSE_NO, FC_ECLIPSE_YES };
+
 struct fc_eclipse_row {
     uint32_t node;
     uint32_t *peers; /* its bootstrap list */
@@ -25,6 +26,7 @@ struct fc_eclipse_row {
  * their measures to the summary. */
 void fc_results_eclipse(struct fc_results *results, const struct fc_eclipse_row *rows,
                         uint32_t count, struct fc_summary *summary);
+
 /* Appends the row at `*next`, if there is one, and advances. */
 void fc_eclipse_write_row(const struct fc_results *results, uint32_t *next, struct fc_buf *out);
 

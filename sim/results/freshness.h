@@ -15,11 +15,13 @@
 struct fc_freshness_counts {
     uint64_t copies, stale, age_sum_us, age_max_us;
 };
+
 struct fc_freshness_row {
     uint64_t at_us;
     uint32_t origin, receiver;                /* classes; 0 if there are none */
     struct fc_freshness_counts all, domestic; /* domestic: host and node are in one country */
 };
+
 struct fc_freshness { /* all zero at first */
     struct fc_freshness_row *rows;
     uint32_t row_count, row_cap;
@@ -28,8 +30,10 @@ struct fc_freshness { /* all zero at first */
 /* Counts the copies; call it at the end of each interval. With many classes, only every nth
  * interval is sampled. */
 void fc_freshness_sample(struct fc_results *results, uint64_t at_us);
+
 /* Fills the run's measures and those of its classes, which must be in the summary already. */
 void fc_freshness_summarize(const struct fc_results *results, struct fc_summary *summary);
+
 /* Appends rows of freshness.csv, from `*next` on. */
 void fc_freshness_write_rows(const struct fc_results *results, uint32_t *next, struct fc_buf *out);
 

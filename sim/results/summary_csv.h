@@ -14,6 +14,7 @@ struct fc_summary_columns {
         uint32_t count;
     } keys, measures;
 };
+
 /* These two skip names that have a column already. If they run out of memory,
  * fc_summary_write_csv_header later marks its buffer as failed. */
 void fc_summary_columns_add_key(struct fc_summary_columns *columns, struct fc_span key);
@@ -22,6 +23,7 @@ void fc_summary_columns_add_measures(struct fc_summary_columns *columns,
 void fc_summary_columns_finish(struct fc_summary_columns *columns);
 
 void fc_summary_write_csv_header(const struct fc_summary_columns *columns, struct fc_buf *out);
+
 /* Appends the row of one run. */
 void fc_summary_write_csv(const struct fc_summary_columns *columns,
                           const struct fc_summary *summary, struct fc_buf *out);

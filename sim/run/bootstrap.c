@@ -45,17 +45,17 @@ enum fc_err fc_bootstrap_begin(struct fc_run *run)
 
     state->pools[DISHONEST].nodes = calloc(run->fleet.nodes, sizeof(uint32_t));
     state->pools[HONEST].nodes = calloc(run->fleet.nodes, sizeof(uint32_t));
-    state->pool_place = malloc(run->fleet.nodes * sizeof(uint32_t));
+    state->pool_index = malloc(run->fleet.nodes * sizeof(uint32_t));
     state->colluders = calloc(run->fleet.nodes, sizeof(uint32_t));
     state->newcomer_of = malloc(run->total * sizeof(uint32_t));
     state->rows = calloc(run->total, sizeof *state->rows);
     state->newcomers = calloc(run->total, sizeof *state->newcomers);
-    if (!state->pools[DISHONEST].nodes || !state->pools[HONEST].nodes || !state->pool_place ||
+    if (!state->pools[DISHONEST].nodes || !state->pools[HONEST].nodes || !state->pool_index ||
         !state->colluders || !state->newcomer_of || !state->rows || !state->newcomers)
         return FC_E_NOMEM;
 
     /* Fill both with FC_NUMBERS_NONE. */
-    memset(state->pool_place, 0xff, run->fleet.nodes * sizeof(uint32_t));
+    memset(state->pool_index, 0xff, run->fleet.nodes * sizeof(uint32_t));
     memset(state->newcomer_of, 0xff, run->total * sizeof(uint32_t));
 
     for (uint32_t i = 0; i < run->fleet.nodes; i++)
@@ -84,7 +84,7 @@ void fc_bootstrap_finish(struct fc_run *run)
     }
     free(state->pools[DISHONEST].nodes);
     free(state->pools[HONEST].nodes);
-    free(state->pool_place);
+    free(state->pool_index);
     free(state->colluders);
     free(state->newcomer_of);
     free(state->rows);
@@ -101,8 +101,8 @@ static void swap_in_pool(struct fc_bootstrap_run *state, struct fc_peer_pool *po
     uint32_t first = pool->nodes[a], second = pool->nodes[b];
     pool->nodes[a] = second;
     pool->nodes[b] = first;
-    state->pool_place[second] = a;
-    state->pool_place[first] = b;
+    state->pool_index[second] = a;
+    state->pool_index[first] = b;
 }
 
 void fc_bootstrap_life(struct fc_run *run, uint32_t node, bool up)
@@ -117,12 +117,12 @@ void fc_bootstrap_life(struct fc_run *run, uint32_t node, bool up)
     if (node >= run->fleet.nodes || fc_fleet_dials_only(&run->fleet, node))
         return;
     struct fc_peer_pool *pool = &state->pools[run->honest[node] ? HONEST : DISHONEST];
-    if (up && state->pool_place[node] == FC_NUMBERS_NONE) {
-        state->pool_place[node] = pool->count;
+    if (up && state->pool_index[node] == FC_NUMBERS_NONE) {
+        state->pool_index[node] = pool->count;
         pool->nodes[pool->count++] = node;
-    } else if (!up && state->pool_place[node] != FC_NUMBERS_NONE) {
-        swap_in_pool(state, pool, state->pool_place[node], --pool->count);
-        state->pool_place[node] = FC_NUMBERS_NONE;
+    } else if (!up && state->pool_index[node] != FC_NUMBERS_NONE) {
+        swap_in_pool(state, pool, state->pool_index[node], --pool->count);
+        state->pool_index[node] = FC_NUMBERS_NONE;
     }
 }
 

@@ -10,6 +10,7 @@ struct fc_peer_pool { /* initial nodes that are up and can be dialled, in no ord
     uint32_t *nodes;
     uint32_t count;
 };
+
 struct fc_newcomer {
     bool exposed;     /* a listed peer was dishonest or cut off */
     bool informed;    /* it is known to have the honest nodes' registry records */
@@ -20,10 +21,11 @@ struct fc_newcomer {
     fc_version *wanted;
     uint32_t wanted_count; /* the feeds in `wanted` that are not 0 */
 };
+
 struct fc_bootstrap_run {
     struct fc_rng rng;            /* separate, so that protocols are compared on the same lists */
     struct fc_peer_pool pools[2]; /* dishonest, honest */
-    uint32_t *pool_place;         /* each node's index in its pool, or FC_NUMBERS_NONE */
+    uint32_t *pool_index;         /* each node's index in its pool, or FC_NUMBERS_NONE */
     uint32_t irregular_lists;     /* how many lists could not be drawn as the scenario says */
 
     uint32_t *newcomer_of; /* each node's index in `rows` and `newcomers`, or FC_NUMBERS_NONE */
@@ -47,8 +49,10 @@ struct fc_bootstrap_run {
  * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_bootstrap_begin(struct fc_run *run);
 void fc_bootstrap_finish(struct fc_run *run);
+
 /* Call whenever a node starts or stops. */
 void fc_bootstrap_life(struct fc_run *run, uint32_t node, bool up);
+
 /* Before the first start of a node: gives it a list if it is an honest newcomer. */
 void fc_bootstrap_assign(struct fc_run *run, uint32_t node);
 
@@ -57,8 +61,10 @@ void fc_bootstrap_assign(struct fc_run *run, uint32_t node);
 /* Whether `colluder` attacks `node`, which it does if the node is a newcomer that joined after the
  * attack began. */
 bool fc_collude_is_victim(const struct fc_run *run, uint32_t colluder, uint32_t node);
+
 /* Call right before each start of a node: gives a colluder the attacker's view. */
 void fc_collude_prepare(struct fc_run *run, uint32_t node);
+
 /* Censors a message between a colluding full node and its victim. Returns false to drop it. */
 bool fc_collude_tamper(struct fc_run *run, uint32_t from, uint32_t to, struct fc_buf *message);
 
@@ -66,16 +72,21 @@ bool fc_collude_tamper(struct fc_run *run, uint32_t from, uint32_t to, struct fc
 
 /* Begins to watch the newcomer at this index of `rows`, once its list has been drawn. */
 void fc_eclipse_watch(struct fc_run *run, uint32_t index);
+
 /* Call whenever a node accepts a head, including its own. */
 void fc_eclipse_accepted(struct fc_run *run, uint32_t node, uint32_t feed, fc_version version);
+
 /* Records when a newcomer got its first honest head. `ctx` is the run. */
 void fc_eclipse_got_head(void *ctx, uint32_t node);
+
 /* Whether the node is a newcomer that was exposed to dishonest peers and has not learned of the
  * honest nodes. This is a result of the run, so the invariants do not apply to it. */
 bool fc_eclipse_is_cut_off(struct fc_run *run, uint32_t node);
+
 /* For a run that did not converge: makes newcomers whose links colluders took over later count as
  * cut off too, with a warning. Returns whether there are any. */
 bool fc_eclipse_find_captured(struct fc_run *run);
+
 /* Judges each newcomer, and adds the measures and warnings. */
 void fc_eclipse_conclude(struct fc_run *run, struct fc_summary *summary);
 

@@ -35,14 +35,15 @@ static bool is_dishonest(const struct fc_scenario *scenario, const struct fc_cla
 static bool assign_node_zero(struct fc_classes *classes, const struct fc_scenario *scenario,
                              uint32_t *vacancies)
 {
-    for (uint32_t i = 0; classes->of[0] == FC_CLASS_NONE && i < classes->count; i++) {
+    for (uint32_t i = 0; classes->class_of[0] == FC_CLASS_NONE && i < classes->count; i++) {
         const struct fc_class *class = &classes->list[i];
         if (vacancies[i] > 0 && !class->spec.dials_only && !is_dishonest(scenario, class)) {
-            classes->of[0] = (uint16_t)i;
+            classes->class_of[0] = (uint16_t)i;
             vacancies[i]--;
         }
     }
-    return classes->of[0] != FC_CLASS_NONE && !classes->list[classes->of[0]].spec.dials_only;
+    return classes->class_of[0] != FC_CLASS_NONE &&
+           !classes->list[classes->class_of[0]].spec.dials_only;
 }
 
 /* Draws a class for each unassigned node below `end`, without replacement. */
@@ -55,14 +56,14 @@ static void assign_below(struct fc_classes *classes, uint32_t *vacancies, uint32
             places += vacancies[i];
 
     for (uint32_t node = 0; node < end && places > 0; node++) {
-        if (classes->of[node] != FC_CLASS_NONE)
+        if (classes->class_of[node] != FC_CLASS_NONE)
             continue;
         uint64_t place = draw(classes, DRAW_ORDER, node, 0, --places);
-        for (uint32_t i = 0; classes->of[node] == FC_CLASS_NONE; i++) {
+        for (uint32_t i = 0; classes->class_of[node] == FC_CLASS_NONE; i++) {
             if (only_publishers && !classes->list[i].spec.publishes)
                 continue;
             if (place < vacancies[i]) {
-                classes->of[node] = (uint16_t)i;
+                classes->class_of[node] = (uint16_t)i;
                 vacancies[i]--;
             } else {
                 place -= vacancies[i];
@@ -79,7 +80,7 @@ static void list_members(struct fc_classes *classes)
         start += classes->list[i].size;
     }
     for (uint32_t node = 0; node < classes->nodes; node++) {
-        const uint16_t class = classes->of[node];
+        const uint16_t class = classes->class_of[node];
         classes->list[class].members[listed[class]++] = node;
     }
 }
@@ -91,7 +92,7 @@ static bool assign_nodes(struct fc_classes *classes, const struct fc_scenario *s
         const struct fc_class *class = &classes->list[i];
         vacancies[i] = lists_its_nodes(class) ? 0 : class->size;
         for (uint32_t j = 0; lists_its_nodes(class) && j < class->size; j++)
-            classes->of[class->spec.pick.list[j]] = (uint16_t)i;
+            classes->class_of[class->spec.pick.list[j]] = (uint16_t)i;
     }
     if (!assign_node_zero(classes, scenario, vacancies))
         return false;
@@ -114,11 +115,11 @@ enum fc_err fc_classes_init(struct fc_classes *classes, const struct fc_scenario
                                    .total = total,
                                    .seed = scenario->seed};
     classes->list = calloc(classes->count + 1u, sizeof *classes->list);
-    classes->of = malloc((total + 1u) * sizeof *classes->of);
+    classes->class_of = malloc((total + 1u) * sizeof *classes->class_of);
     classes->members = calloc(classes->nodes + 1u, sizeof *classes->members);
-    if (!classes->list || !classes->of || !classes->members)
+    if (!classes->list || !classes->class_of || !classes->members)
         return FC_E_NOMEM;
-    memset(classes->of, 0xff, (total + 1u) * sizeof *classes->of); /* FC_CLASS_NONE */
+    memset(classes->class_of, 0xff, (total + 1u) * sizeof *classes->class_of); /* FC_CLASS_NONE */
 
     if (fits && sizes[classes->count] > 0)
         classes->count++; /* the class "other" has nodes */
@@ -137,7 +138,7 @@ enum fc_err fc_classes_init(struct fc_classes *classes, const struct fc_scenario
 void fc_classes_finish(struct fc_classes *classes)
 {
     free(classes->list);
-    free(classes->of);
+    free(classes->class_of);
     free(classes->members);
     *classes = (struct fc_classes){0};
 }
@@ -166,7 +167,7 @@ void fc_classes_join(struct fc_classes *classes, uint32_t node, const char *name
         for (index = 0; place >= classes->list[index].size; index++)
             place -= classes->list[index].size;
     }
-    classes->of[node] = (uint16_t)index;
+    classes->class_of[node] = (uint16_t)index;
 }
 
 struct fc_class_draw fc_classes_draw(const struct fc_classes *classes, uint32_t node)

@@ -15,13 +15,14 @@ struct fc_class {
     uint32_t size;             /* initial nodes */
     uint32_t *members;         /* their numbers, ascending */
 };
+
 struct fc_classes {
     struct fc_class *list;
     uint32_t count;
     bool declared;         /* the scenario has `classes:` */
-    uint16_t *of;          /* the class of each node, or FC_CLASS_NONE */
+    uint16_t *class_of;    /* the class of each node, or FC_CLASS_NONE */
     uint32_t *members;     /* the initial nodes by class; each class points to its part */
-    uint32_t nodes, total; /* the initial nodes, and the length of `of` */
+    uint32_t nodes, total; /* the initial nodes, and the length of `class_of` */
     uint64_t seed;
 };
 
@@ -35,12 +36,14 @@ void fc_classes_finish(struct fc_classes *classes); /* all zero is fine */
 
 /* Returns the index of the class with this name, or FC_CLASS_NONE. */
 uint32_t fc_classes_find(const struct fc_classes *classes, const char *name);
+
 /* Returns a node's class. That is FC_CLASS_NONE for a participant without a node, and for a node
  * that has not joined yet. */
 static inline uint32_t fc_classes_of(const struct fc_classes *classes, uint32_t node)
 {
-    return node < classes->total ? classes->of[node] : FC_CLASS_NONE;
+    return node < classes->total ? classes->class_of[node] : FC_CLASS_NONE;
 }
+
 /* The settings of a node's class; NULL for FC_CLASS_NONE. */
 static inline const struct fc_class_spec *fc_classes_spec(const struct fc_classes *classes,
                                                           uint32_t node)
@@ -48,6 +51,7 @@ static inline const struct fc_class_spec *fc_classes_spec(const struct fc_classe
     uint32_t index = fc_classes_of(classes, node);
     return index == FC_CLASS_NONE ? NULL : &classes->list[index].spec;
 }
+
 /* Whether a node is in the class with this name. The empty name matches every node. */
 bool fc_classes_match(const struct fc_classes *classes, uint32_t node, const char *name);
 
@@ -59,6 +63,7 @@ void fc_classes_join(struct fc_classes *classes, uint32_t node, const char *name
 struct fc_class_draw {
     uint64_t up_bps, down_bps, verify_us;
 };
+
 struct fc_class_draw fc_classes_draw(const struct fc_classes *classes, uint32_t node);
 
 #endif

@@ -266,6 +266,6 @@ void fc_fault_warn_of_transit(struct fc_run *run, const struct fc_active_fault *
                 "still passes through '%s'; use the fault site-down or edge-down to take sites out "
                 "of the topology",
                 fc_fault_name(fault->spec.kind), sites[transit.from].name, sites[transit.to].name,
-                sites[transit.through].name);
+                sites[transit.via].name);
     free(separated);
 }

@@ -67,7 +67,7 @@ enum fc_err fc_run_modules_begin(struct fc_run *run)
         struct fc_scenario_clash clash;
         if (!fc_scenario_uses_module(scenario, name))
             continue;
-        if (fc_scenario_module(scenario, name, &module, &clash) != FC_OK)
+        if (fc_scenario_load_module(scenario, name, &module, &clash) != FC_OK)
             return fc_error_set(run->error, FC_E_ARG, "%s %s", clash.key, clash.text);
         fc_module_host_init(&modules->hosts[modules->count++], &module, &config);
     }

@@ -9,9 +9,11 @@
 /* Class `index` with the values that it inherits from `federation` and `links`; a bandwidth of 0
  * is unlimited. Index `class_count` is FC_CLASS_OTHER. Pointers are borrowed from the scenario. */
 struct fc_class_spec fc_scenario_class(const struct fc_scenario *scenario, uint32_t index);
+
 /* Writes the number of initial nodes of each class, including FC_CLASS_OTHER, so `sizes` needs
  * `class_count` + 1 elements. Returns false if the classes ask for more nodes than there are. */
 bool fc_scenario_class_sizes(const struct fc_scenario *scenario, uint32_t *sizes);
+
 /* Checks the classes and every reference to one. Returns false and fills `clash` on an error. */
 bool fc_scenario_classes_fit(const struct fc_scenario *scenario, struct fc_scenario_clash *clash);
 

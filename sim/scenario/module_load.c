@@ -235,8 +235,8 @@ static enum fc_err read_params(const struct fc_scenario *scenario, struct fc_mod
     return FC_E_FORMAT;
 }
 
-enum fc_err fc_scenario_module(const struct fc_scenario *scenario, const char *name,
-                               struct fc_module *out, struct fc_scenario_clash *clash)
+enum fc_err fc_scenario_load_module(const struct fc_scenario *scenario, const char *name,
+                                    struct fc_module *out, struct fc_scenario_clash *clash)
 {
     char path[FC_MODULE_PATH_BYTES];
     struct fc_error error;
@@ -272,7 +272,7 @@ bool fc_scenario_modules_fit(const struct fc_scenario *scenario, struct fc_scena
     struct fc_module module = {0};
     const char *name;
     for (uint32_t i = 0; (name = fc_scenario_module_name(scenario, i)); i++) {
-        if (fc_scenario_module(scenario, name, &module, clash) != FC_OK)
+        if (fc_scenario_load_module(scenario, name, &module, clash) != FC_OK)
             return false;
         assert(module.protocol);
         if (i == FC_SCENARIO_MODULES_MAX) {
@@ -302,7 +302,7 @@ static void write_module(const struct fc_scenario *scenario, const char *name, s
     struct fc_scenario_clash clash;
     fc_buf_format(out, "  %s:\n    file: ", name);
     fc_buf_quoted(out, find_file(scenario, name, path) ? path : origin_of(scenario, name));
-    bool loaded = fc_scenario_module(scenario, name, &module, &clash) == FC_OK;
+    bool loaded = fc_scenario_load_module(scenario, name, &module, &clash) == FC_OK;
     for (uint32_t i = 0; loaded && i < module.param_count; i++) {
         fc_buf_text(out, "\n    ");
         fc_module_write_param(&module, i, out);
@@ -354,7 +354,7 @@ enum fc_err fc_module_describe(const char *origin, struct fc_buf *out, struct fc
         return fc_scenario_fail(&source, FC_E_FORMAT, NULL,
                                 "expected a module's name, or a path such as ./mine.so");
     snprintf(spec->file, sizeof spec->file, "%s", origin);
-    if (fc_scenario_module(&scenario, spec->name, &module, &clash) != FC_OK)
+    if (fc_scenario_load_module(&scenario, spec->name, &module, &clash) != FC_OK)
         return fc_scenario_fail(&source, FC_E_FORMAT, NULL, "%s %s", clash.key, clash.text);
     assert(module.protocol);
     describe_module(&module, out);

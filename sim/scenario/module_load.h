@@ -11,19 +11,26 @@
  * that only the federation or a class names. Returns NULL past the last. The scenario owns the
  * name. */
 const char *fc_scenario_module_name(const struct fc_scenario *scenario, uint32_t index);
+
 /* Whether the federation or a class runs the module. */
 bool fc_scenario_uses_module(const struct fc_scenario *scenario, const char *name);
+
 /* Loads a module and reads its parameters. On failure, returns FC_E_FORMAT with the offending key
  * and the reason in `clash`. */
-FC_MUST_USE enum fc_err fc_scenario_module(const struct fc_scenario *scenario, const char *name,
-                                           struct fc_module *out, struct fc_scenario_clash *clash);
+FC_MUST_USE enum fc_err fc_scenario_load_module(const struct fc_scenario *scenario,
+                                                const char *name, struct fc_module *out,
+                                                struct fc_scenario_clash *clash);
+
 /* Whether every protocol that the scenario names exists, loads and can run on its nodes. */
 bool fc_scenario_modules_fit(const struct fc_scenario *scenario, struct fc_scenario_clash *clash);
+
 /* Appends "name: value" of one parameter, as in a scenario. */
 void fc_module_write_param(const struct fc_module *module, uint32_t index, struct fc_buf *out);
+
 /* Appends the `modules:` section with all parameters and the paths found; nothing without modules.
  */
 void fc_scenario_write_modules(const struct fc_scenario *scenario, struct fc_buf *out);
+
 /* Appends the description, parameters and counters of the module with this name or path, for a
  * terminal. A name is searched as for a scenario in the current directory. Returns FC_E_FORMAT if
  * the module cannot be loaded. */
@@ -36,10 +43,12 @@ struct fc_module_files {
     char source[FC_MODULE_PATH_BYTES]; /* beside it, as .c, .cc or .cpp; "": not found */
     bool stale;                        /* the source was changed after the object was built */
 };
+
 /* Gets the files of the module at `index`, among those that are not compiled into the program.
  * Returns false past the last. */
 bool fc_scenario_module_files(const struct fc_scenario *scenario, uint32_t index,
                               struct fc_module_files *out);
+
 /* Points a module to a copy of its file. The copy need not be loadable from here, because the
  * defaults of its parameters are made explicit first. May fail with FC_E_FORMAT, FC_E_BOUND or
  * FC_E_NOMEM. */

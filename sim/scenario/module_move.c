@@ -9,7 +9,7 @@ enum fc_err fc_scenario_move_module(struct fc_scenario *scenario, const char *na
     struct fc_scenario_clash clash;
     struct fc_error error;
     struct fc_buf assignment = {0};
-    enum fc_err err = fc_scenario_module(scenario, name, &module, &clash);
+    enum fc_err err = fc_scenario_load_module(scenario, name, &module, &clash);
 
     fc_buf_format(&assignment, "modules.%s={file: ", name);
     fc_buf_quoted(&assignment, path);

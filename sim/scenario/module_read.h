@@ -13,10 +13,12 @@ const struct fc_module_spec *fc_module_spec_find(const struct fc_modules_spec *m
 FC_MUST_USE enum fc_err fc_modules_read(const struct fc_scenario_source *source,
                                         const struct fc_yaml_node *map,
                                         struct fc_modules_spec *modules);
+
 /* If `spread` is a path, makes it the `file` of the module it names. `spread` may be NULL. */
 FC_MUST_USE enum fc_err fc_modules_read_spread(const struct fc_scenario_source *source,
                                                const struct fc_yaml_node *spread,
                                                struct fc_modules_spec *modules);
+
 /* Resolves relative paths against the scenario's directory, which is the first `len` bytes of the
  * source's name. Returns FC_E_BOUND if a path becomes too long. */
 FC_MUST_USE enum fc_err fc_modules_anchor(const struct fc_scenario_source *source, size_t len,

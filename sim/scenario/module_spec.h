@@ -9,15 +9,18 @@ enum {
     FC_SCENARIO_MODULES_MAX = 8,
     FC_MODULE_PATH_BYTES = 512,
 };
+
 struct fc_module_setting {
     char key[FC_MODULE_NAME_BYTES], value[40];
 };
+
 struct fc_module_spec {
     char name[FC_MODULE_NAME_BYTES];
     char file[FC_MODULE_PATH_BYTES]; /* a path, or a name to search for; "": search for `name` */
     struct fc_module_setting settings[FC_MODULE_PARAMS_MAX];
     uint32_t setting_count;
 };
+
 struct fc_modules_spec {
     struct fc_module_spec items[FC_SCENARIO_MODULES_MAX];
     uint32_t count;

@@ -5,10 +5,13 @@
 #include "store/util/bytes.h"
 
 enum { FC_STUDY_FILE_BYTES_MAX = 1 << 30 }; /* of an input file, or any file in an archive */
+
 struct fc_checksum {
     char hex[65];
 };
+
 struct fc_checksum fc_checksum_of(struct fc_span bytes);
+
 /* Returns the errors of fc_file_read. */
 FC_MUST_USE enum fc_err fc_checksum_file(const char *path, struct fc_checksum *out);
 

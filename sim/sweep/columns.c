@@ -13,7 +13,7 @@ static void name_counters(const struct fc_scenario *scenario, struct fc_summary 
         struct fc_module module;
         struct fc_scenario_clash clash;
         if (!fc_scenario_uses_module(scenario, name) ||
-            fc_scenario_module(scenario, name, &module, &clash) != FC_OK)
+            fc_scenario_load_module(scenario, name, &module, &clash) != FC_OK)
             continue;
         for (uint32_t j = 0;
              j < module.counter_count && summary->counter_count < FC_SUMMARY_COUNTERS_MAX; j++) {

@@ -12,10 +12,12 @@ struct fc_input {
     bool stale;         /* the source is newer than the module */
     char *new_path;     /* `visit` may set an allocated string, which replaces the path */
 };
+
 /* Calls `visit` for each file. Stops and returns false if `visit` does, or if a new path cannot be
  * set. Takes ownership of each `new_path`. */
 bool fc_inputs_each(struct fc_scenario *scenario, bool (*visit)(void *ctx, struct fc_input *input),
                     void *ctx);
+
 /* Sets the file of a module. On failure, prints an error and returns false. */
 bool fc_inputs_set_module(struct fc_scenario *scenario, const char *name, const char *path);
 

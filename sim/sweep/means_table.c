@@ -18,6 +18,7 @@ static const struct column {
     {"bytes ratio", FC_MEASURE_BYTES_RATIO, 1},
     {"eclipsed %", FC_MEASURE_ECLIPSED_SHARE, 100}, /* only where newcomers were judged */
 };
+
 enum {
     COLUMNS = sizeof columns / sizeof columns[0],
     CELL_SIZE = FC_LABEL_SIZE + FC_SUMMARY_SET_MAX
@@ -29,6 +30,7 @@ struct setting {
     uint32_t runs;
     double *values[COLUMNS];
 };
+
 struct fc_means {
     struct setting *settings;
     uint32_t setting_count, seeds, runs, set_count; /* `set_count` counts the overridden keys */

@@ -6,17 +6,22 @@
 #include "sim/report/join.h"
 
 struct fc_means;
+
 /* A setting is one combination of the varied values. Returns NULL when out of memory. */
 struct fc_means *fc_means_create(uint32_t settings, uint32_t seeds);
 void fc_means_destroy(struct fc_means *table);
+
 /* Adds run `number`, counted from 1. Returns false when out of memory. */
 bool fc_means_add(struct fc_means *table, uint32_t number, const struct fc_summary *summary);
+
 /* A column that is the same in all of several rows is given once, below the table. */
 void fc_means_print(const struct fc_means *table, FILE *out);
+
 /* Each kind of warning once, with the number of runs that had it. */
 void fc_means_print_warnings(const struct fc_means *table, FILE *out);
 
 enum { FC_MEANS_CELL_SIZE = 64 };
+
 /* Formats a mean and its interval as "183 +-277" or "99.960 +-0.012": never with an exponent, and
  * with enough decimals for two digits of the interval. */
 void fc_means_cell(const struct fc_figure *figure, char out[FC_MEANS_CELL_SIZE]);

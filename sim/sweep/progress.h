@@ -16,9 +16,11 @@ struct fc_eta {
     uint32_t shown_tenth; /* the tenths of the runs that were done at the last output */
     bool line_open;       /* the terminal shows a line that must be erased */
 };
+
 /* Shows the progress if an update is due. `done` runs have ended in `elapsed_s`, not counting the
  * resumed ones. */
 void fc_eta_show(struct fc_eta *progress, uint32_t done, double elapsed_s);
+
 /* Erases the terminal's line, before other output. */
 void fc_eta_clear(struct fc_eta *progress);
 

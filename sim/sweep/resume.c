@@ -14,6 +14,7 @@
 struct range { /* of bytes in a file */
     uint64_t offset, len;
 };
+
 enum { ROWS, PER_NODE, FILES };
 struct record { /* a run that has a row */
     uint32_t run;
@@ -21,6 +22,7 @@ struct record { /* a run that has a row */
     struct fc_checksum per_node; /* what its per-node rows must hash to */
     bool complete;
 };
+
 struct recovery {
     const struct fc_sweep *sweep;
     struct record *records;

@@ -9,8 +9,10 @@
 struct fc_sweep_paths {
     const char *rows, *per_node, *results;
 };
+
 /* The folder of a run within `results`, which the caller frees; NULL when out of memory. */
 char *fc_sweep_folder(const struct fc_sweep *sweep, const char *results, uint32_t number);
+
 /* Creates `results` and marks it as this sweep's. If it is another's, prints an error and returns
  * false. */
 bool fc_sweep_claim_folder(const struct fc_sweep *sweep, const char *results);

@@ -14,6 +14,7 @@ struct fc_run_row { /* valid during the call of `visit` */
     const char *sweep_id;              /* "" without `sweep` */
     uint32_t run, runs; /* its number from 1, and the sweep's total; 0 without `sweep` */
 };
+
 enum { FC_SWEEP_RUNS_MAX = 10000000 };
 
 /* Calls `visit` for each row of a file, or for the summary of a results folder. With `skip_torn`, a
@@ -31,10 +32,12 @@ struct fc_sweep_coverage {
     } *sweeps;
     uint32_t count;
 };
+
 /* Counts a row that has `sweep`, and gives the index of its sweep. If the run has been counted
  * before, prints an error and returns false. */
 bool fc_coverage_add(struct fc_sweep_coverage *coverage, const struct fc_run_row *row,
                      uint32_t *index);
+
 /* Describes what is missing: "3 of 8 runs are missing (2, 5, 8)". False if nothing is. */
 bool fc_coverage_missing(const struct fc_sweep_coverage *coverage, char *out, size_t size);
 void fc_coverage_finish(struct fc_sweep_coverage *coverage);

@@ -10,11 +10,13 @@
 #include "sim/sweep/inputs.h"
 
 enum { FC_SWEEP_KEYS_MAX = 8, FC_SWEEP_VALUES_MAX = 1000 };
+
 struct fc_sweep_key {
     char *name;
     char *values[FC_SWEEP_VALUES_MAX];
     uint32_t count;
 };
+
 struct fc_sweep { /* owns all that it points to */
     struct fc_scenario base;
     struct fc_sweep_key keys[FC_SWEEP_KEYS_MAX];
@@ -26,6 +28,7 @@ struct fc_sweep { /* owns all that it points to */
     uint32_t runs;
     struct fc_checksum id; /* of all that determines the results, except the build */
 };
+
 struct fc_sweep_run {
     uint32_t number;
     uint64_t seed;
@@ -37,15 +40,19 @@ struct fc_sweep_run {
 /* Checks every combination of values, and sets `runs` and `id`. */
 bool fc_sweep_plan(struct fc_sweep *sweep);
 bool fc_sweep_in_shard(const struct fc_sweep *sweep, uint32_t number);
+
 /* Gets the seed and the values of run `number`. */
 void fc_sweep_run(const struct fc_sweep *sweep, uint32_t number, struct fc_sweep_run *out);
+
 /* Builds and checks the scenario of a run. The caller finishes `out` on success only. */
 bool fc_sweep_scenario(const struct fc_sweep *sweep, const struct fc_sweep_run *run,
                        struct fc_scenario *out);
+
 /* Appends the row's member `sweep` as a JSON object. `per_node` are the run's rows in the per-node
  * table, or empty. */
 bool fc_sweep_describe(const struct fc_sweep *sweep, const struct fc_sweep_run *run,
                        struct fc_scenario *scenario, struct fc_span per_node, struct fc_buf *out);
+
 /* Turns a run's nodes.csv into its part of the per-node table: the run's number, seed and varied
  * values go in front of each row. */
 void fc_sweep_per_node(const struct fc_sweep_run *run, struct fc_span nodes_csv,

@@ -5,8 +5,8 @@
 #include "net/wire/rng.h"
 #include "sim/topology/topology.h"
 
-/* Formats a message into `fault`, unless that is NULL, and returns `err`. */
-enum fc_err fc_topology_fail(struct fc_topology_fault *fault, enum fc_err err, const char *format,
+/* Formats a message into `error`, unless that is NULL, and returns `err`. */
+enum fc_err fc_topology_fail(struct fc_topology_fault *error, enum fc_err err, const char *format,
                              ...) __attribute__((format(printf, 3, 4)));
 
 /* Returns a random number generator that depends only on the seed and the label. */
@@ -19,7 +19,7 @@ uint32_t fc_topology_distance_us(const struct fc_latency *latency, uint32_t dist
  * come from the map and a site has no coordinates. */
 FC_MUST_USE enum fc_err fc_topology_time(struct fc_topology *topology,
                                          const struct fc_latency *latency, struct fc_rng *rng,
-                                         struct fc_topology_fault *fault);
+                                         struct fc_topology_fault *error);
 
 /* The first line of the edge lists that this program writes, by which a reader recognises them. */
 #define FC_EDGE_LIST_START "# The nodes in their order"

@@ -52,13 +52,17 @@ struct fc_underlay {
 /* Finds or adds the cache entry of two different, connected sites of a graph. It is valid until the
  * next call. */
 struct fc_site_pair *fc_underlay_pair(struct fc_underlay *underlay, uint32_t a, uint32_t b);
+
 /* Returns the counter that collects the traffic between two connected sites of a graph until the
  * next flush. */
 struct fc_volume *fc_underlay_pending(struct fc_underlay *underlay, uint32_t from, uint32_t to);
+
 /* Returns the pair's route, whose edges are valid until the next query. */
 struct fc_route fc_underlay_route(struct fc_underlay *underlay, const struct fc_site_pair *pair);
+
 /* Adds the pending traffic of all pairs to edges and borders. */
 void fc_underlay_flush(struct fc_underlay *underlay);
+
 /* Flushes and empties the cache. */
 void fc_underlay_clear_pairs(struct fc_underlay *underlay);
 

@@ -17,6 +17,7 @@ struct fc_underlay_config {
     uint32_t nodes;
     uint32_t site_latency_us; /* between two nodes at one site; 0: fc_underlay_site_latency_us */
 };
+
 struct fc_underlay;
 
 /* Creates an underlay, which the caller destroys. May fail with FC_E_NOMEM. */
@@ -29,30 +30,37 @@ void fc_underlay_destroy(struct fc_underlay *underlay); /* NULL is fine */
 uint32_t fc_underlay_site_latency_us(const struct fc_topology *topology);
 const struct fc_routes *fc_underlay_routes(const struct fc_underlay *underlay);
 uint32_t fc_underlay_site(const struct fc_underlay *underlay, uint32_t node);
+
 /* Sets the site of a node that has no connections yet. */
 void fc_underlay_place(struct fc_underlay *underlay, uint32_t node, uint32_t site);
 
 /* -- routes between nodes --------------------------------------------------------------------- */
 
 bool fc_underlay_connected(const struct fc_underlay *underlay, uint32_t a, uint32_t b);
+
 /* The one-way latency between two nodes, or FC_TOPOLOGY_NONE if there is no route. */
 uint32_t fc_underlay_latency_us(struct fc_underlay *underlay, uint32_t from, uint32_t to);
+
 /* The same without filling the cache, for a caller that asks about all destinations of one node. */
 uint32_t fc_underlay_scan_latency_us(struct fc_underlay *underlay, uint32_t from, uint32_t to);
+
 /* Whether any edge has a speed. */
 bool fc_underlay_has_speeds(const struct fc_underlay *underlay);
+
 /* Queues a message at the slowest edge of its route. Returns when its last bit has passed that
  * edge, or `now_us` if no edge of the route has a speed. */
 uint64_t fc_underlay_transmit(struct fc_underlay *underlay, uint32_t from, uint32_t to,
                               uint64_t bytes, uint64_t now_us);
+
 /* Begins or ends an outage. Routes are recomputed. */
 void fc_underlay_set_outage(struct fc_underlay *underlay, const struct fc_outage *outage,
                             bool down);
 
 /* The sites at the ends of a route, and one in between. */
 struct fc_transit {
-    uint32_t from, through, to;
+    uint32_t from, via, to;
 };
+
 /* Looks for a route in use that passes through a flagged site and joins two unflagged ones. */
 bool fc_underlay_find_transit(struct fc_underlay *underlay, const bool *flagged,
                               struct fc_transit *transit);
@@ -61,9 +69,11 @@ bool fc_underlay_find_transit(struct fc_underlay *underlay, const bool *flagged,
 
 /* Counts a message on the current route. A message without a route is not counted. */
 void fc_underlay_count(struct fc_underlay *underlay, uint32_t from, uint32_t to, uint64_t bytes);
+
 /* Completes the counts, which cover `period_us`, and adds measures and warnings to a summary. */
 void fc_underlay_summarize(struct fc_underlay *underlay, uint64_t period_us,
                            struct fc_summary *summary);
+
 /* Writes edges.csv and borders.csv, if they have rows. Call fc_underlay_summarize first. May fail
  * with FC_E_IO (see errno), FC_E_FULL or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_underlay_write(const struct fc_underlay *underlay, const char *dir);

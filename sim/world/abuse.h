@@ -8,17 +8,22 @@
 
 /* A stranger submits an unsigned carry list for the next charter. */
 void fc_world_stray_list(struct fc_world *world, uint32_t via);
+
 /* The governors that the last undisputed rotation retired sign a certificate for `owner`, with the
  * highest governors' sequence number (`g`) and incarnation. Does nothing before the first
  * rotation. */
 void fc_world_exhaust_numbers(struct fc_world *world, uint32_t owner, uint32_t via);
+
 /* Every running node that has the charter of that rotation pins it. The retired governors then sign
  * a rival of it, and a few successors. Nothing happens before the first rotation. */
 void fc_world_late_rival(struct fc_world *world, uint32_t via);
+
 /* Governors certify a feed key of their own for `owner`. */
 void fc_world_impose_key(struct fc_world *world, uint32_t owner, uint32_t via);
+
 /* Whether this is the key that fc_world_impose_key certifies. */
 bool fc_world_is_imposed_key(const struct fc_world *world, const struct fc_key *key);
+
 /* The operator of `via` claims the node key of `owner`, and gives no endpoint. */
 void fc_world_claim_node(struct fc_world *world, uint32_t owner, uint32_t via);
 

@@ -13,6 +13,7 @@ enum fc_verify_part {
     FC_VERIFY_ARRIVALS,
     FC_VERIFY_INDEX, /* a check found it damaged: rebuild it */
 };
+
 enum { FC_VERIFY_PARTS = FC_VERIFY_INDEX + 1 };
 
 /* The findings for a wrong index, and for a damaged page structure, which must not be repaired. */

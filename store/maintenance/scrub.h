@@ -17,6 +17,7 @@ bool fc_scrub_needed(const struct fc_replica *replica);
  * space for a second copy of the rows, FC_E_ARG if the store is in memory or its data file is a
  * symbolic link, FC_E_CORRUPT, FC_E_IO or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_scrub_run(struct fc_replica *replica);
+
 /* The cause of such an error and its remedy, as part of a sentence. */
 const char *fc_scrub_error_text(enum fc_err err);
 
@@ -30,6 +31,7 @@ enum fc_scrub_state {
     FC_SCRUB_WAITING, /* only the switch to the new file is left; keep stepping */
     FC_SCRUB_DONE,
 };
+
 /* Copies about `bytes`, or does as much other work. The switch to the new file waits for readers,
  * so `long_reader` postpones it. After an error the pass can only be destroyed. */
 FC_MUST_USE enum fc_err fc_scrub_step(struct fc_scrub *scrub, size_t bytes, bool long_reader,

@@ -26,35 +26,36 @@ static void allocate_from(struct fc_arena *arena, struct fc_arena_block *block)
 static struct fc_arena_block *add_block(struct fc_arena *arena, size_t size)
 {
     const struct fc_arena_source *source = arena->source;
-    size_t capacity = arena->held > FIRST_BLOCK_BYTES ? arena->held : FIRST_BLOCK_BYTES;
+    size_t capacity =
+        arena->total_bytes > FIRST_BLOCK_BYTES ? arena->total_bytes : FIRST_BLOCK_BYTES;
     capacity = capacity < LARGEST_BLOCK_BYTES ? capacity : LARGEST_BLOCK_BYTES;
     if (capacity < size)
         capacity = size;
-    if (arena->bound > 0 && capacity > arena->bound - arena->held)
+    if (arena->bytes_max > 0 && capacity > arena->bytes_max - arena->total_bytes)
         capacity = size; /* near the limit, a block is only as large as needed */
-    if (arena->bound > 0 && capacity > arena->bound - arena->held) {
-        arena->full = true;
+    if (arena->bytes_max > 0 && capacity > arena->bytes_max - arena->total_bytes) {
+        arena->over_limit = true;
         return NULL;
     }
 
     struct fc_arena_block *block =
-        source ? source->take(sizeof *block + capacity) : malloc(sizeof *block + capacity);
+        source ? source->allocate(sizeof *block + capacity) : malloc(sizeof *block + capacity);
     if (!block)
         return NULL;
     if (source && arena->blocks)
-        source->rest(arena->blocks, sizeof *block + arena->blocks->size);
+        source->advise_idle(arena->blocks, sizeof *block + arena->blocks->size);
 
     block->next = arena->blocks;
     block->size = capacity;
     arena->blocks = block;
-    arena->held += capacity;
+    arena->total_bytes += capacity;
     allocate_from(arena, block);
     return block;
 }
 
-void *fc_arena_take_more(struct fc_arena *arena, size_t size)
+void *fc_arena_grow(struct fc_arena *arena, size_t size)
 {
-    return add_block(arena, size) ? fc_arena_take(arena, size) : NULL;
+    return add_block(arena, size) ? fc_arena_alloc(arena, size) : NULL;
 }
 
 static void free_blocks(const struct fc_arena *arena, struct fc_arena_block *block)
@@ -62,7 +63,7 @@ static void free_blocks(const struct fc_arena *arena, struct fc_arena_block *blo
     while (block) {
         struct fc_arena_block *next = block->next;
         if (arena->source)
-            arena->source->give(block, sizeof *block + block->size);
+            arena->source->release(block, sizeof *block + block->size);
         else
             free(block);
         block = next;
@@ -71,7 +72,7 @@ static void free_blocks(const struct fc_arena *arena, struct fc_arena_block *blo
 
 char *fc_arena_copy(struct fc_arena *arena, struct fc_span text)
 {
-    char *copy = fc_arena_take(arena, text.len + 1);
+    char *copy = fc_arena_alloc(arena, text.len + 1);
     if (!copy)
         return NULL;
     if (text.len > 0)
@@ -83,13 +84,13 @@ char *fc_arena_copy(struct fc_arena *arena, struct fc_span text)
 void fc_arena_clear(struct fc_arena *arena)
 {
     struct fc_arena_block *kept = arena->blocks;
-    arena->full = false;
+    arena->over_limit = false;
     if (!kept)
         return;
     free_blocks(arena, kept->next);
     kept->next = NULL;
     allocate_from(arena, kept);
-    arena->held = kept->size;
+    arena->total_bytes = kept->size;
     if (kept->size > KEPT_BYTES)
         fc_arena_finish(arena);
 }
@@ -99,6 +100,6 @@ void fc_arena_finish(struct fc_arena *arena)
     free_blocks(arena, arena->blocks);
     arena->blocks = NULL;
     arena->at = arena->end = NULL;
-    arena->held = 0;
-    arena->full = false;
+    arena->total_bytes = 0;
+    arena->over_limit = false;
 }

@@ -12,26 +12,32 @@ static inline bool fc_ascii_letter(uint32_t c)
 {
     return (c | 0x20) >= 'a' && (c | 0x20) <= 'z';
 }
+
 static inline bool fc_ascii_upper(uint32_t c)
 {
     return c >= 'A' && c <= 'Z';
 }
+
 static inline bool fc_ascii_digit(uint32_t c)
 {
     return c >= '0' && c <= '9';
 }
+
 static inline bool fc_ascii_alnum(uint32_t c)
 {
     return fc_ascii_letter(c) || fc_ascii_digit(c);
 }
+
 /* The same as sets, for strspn and fc_span_is_made_of. */
 #define FC_ASCII_UPPER "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
 #define FC_ASCII_ALNUM "abcdefghijklmnopqrstuvwxyz" FC_ASCII_UPPER "0123456789"
+
 /* White space as JSON, XML and Turtle define it. */
 static inline bool fc_ascii_space(uint32_t c)
 {
     return c == ' ' || c == '\t' || c == '\r' || c == '\n';
 }
+
 /* The value of a hexadecimal digit, or -1. */
 static inline int fc_ascii_hex(uint32_t c)
 {
@@ -46,10 +52,12 @@ static inline bool fc_ascii_begins(struct fc_span text, const char *prefix)
     size_t len = strlen(prefix);
     return text.len >= len && (len == 0 || strncasecmp((const char *)text.data, prefix, len) == 0);
 }
+
 static inline bool fc_ascii_eq(struct fc_span text, const char *word)
 {
     return text.len == strlen(word) && fc_ascii_begins(text, word);
 }
+
 /* `words` ends with NULL. */
 static inline bool fc_ascii_is_one_of(struct fc_span text, const char *const *words)
 {
@@ -80,6 +88,7 @@ static inline struct fc_span fc_ascii_trim(struct fc_span text)
         text.len--;
     return text;
 }
+
 /* Removes spaces, tabs and line breaks from both ends. */
 static inline struct fc_span fc_ascii_strip(struct fc_span text)
 {

@@ -14,6 +14,7 @@ struct fc_cache_entry {
     bool referenced;           /* looked up since it was queued, which earns it a second chance */
     _Alignas(8) uint8_t key[]; /* the value follows it */
 };
+
 struct fc_cache_set {
     struct way { /* the most recently used first, and empty ones last */
         struct fc_cache_entry *entry;
@@ -36,7 +37,7 @@ bool fc_cache_claim_fits(const struct fc_cache_claim *claim, size_t more, size_t
     size_t bytes = claim->bytes + more;
     if (bytes > bytes_max)
         return false;
-    if (!budget || bytes <= bytes_max / FC_CACHE_FLOOR_PARTS)
+    if (!budget || bytes <= bytes_max / FC_CACHE_FLOOR_DIVISOR)
         return true;
     return atomic_load_explicit(&budget->bytes, memory_order_relaxed) + more <= budget->bytes_max;
 }

@@ -17,7 +17,7 @@ enum {
     FC_CACHE_BUDGET_BYTES_MAX = 256 * 1024 * 1024, /* for all caches of a node */
     /* A cache may always use its own limit divided by this number, even if the budget is spent.
      * Otherwise idle caches, which free nothing, could leave none of the budget to a busy one. */
-    FC_CACHE_FLOOR_PARTS = 16,
+    FC_CACHE_FLOOR_DIVISOR = 16,
 };
 
 struct fc_cache_budget { /* thread-safe; it must outlive its claims */
@@ -30,8 +30,10 @@ struct fc_cache_claim {
     struct fc_cache_budget *budget; /* may be NULL */
     size_t bytes;
 };
+
 /* Records how much memory the owner uses now. Set it to 0 before the owner is freed. */
 void fc_cache_claim_set(struct fc_cache_claim *claim, size_t bytes);
+
 /* Whether `more` bytes fit both the owner's own limit and the budget. */
 bool fc_cache_claim_fits(const struct fc_cache_claim *claim, size_t more, size_t bytes_max);
 
@@ -41,6 +43,7 @@ struct fc_cache_kind {
     uint32_t sets;               /* a power of two; each holds four entries */
     void (*finish)(void *value); /* frees what a value owns; may be NULL */
 };
+
 struct fc_cache {
     const struct fc_cache_kind *kind;
     struct fc_cache_claim claim;
@@ -48,18 +51,22 @@ struct fc_cache {
     struct fc_cache_set *sets;              /* NULL until the first entry */
     struct fc_cache_entry *oldest, *newest; /* the ends of the eviction queue */
 };
+
 /* Borrows `kind` and `budget` for the life of the cache. `budget` may be NULL. */
 void fc_cache_init(struct fc_cache *cache, const struct fc_cache_kind *kind,
                    struct fc_cache_budget *budget);
 void fc_cache_finish(struct fc_cache *cache);
+
 /* Empties the cache if `version`, usually a commit's number, differs from the last one or is 0. */
 void fc_cache_enter(struct fc_cache *cache, uint64_t version);
 
 /* The value of `key`, or NULL. Values are 8-byte aligned, and valid until an entry is added or
  * removed. */
 void *fc_cache_find(struct fc_cache *cache, struct fc_span key);
+
 /* Starts loading the value of `key` into the CPU cache. */
 void fc_cache_prefetch(const struct fc_cache *cache, struct fc_span key);
+
 /* Adds or replaces an entry, and returns its value for the caller to fill, or NULL if memory runs
  * out. `owned_bytes` is other memory that the value will own. An entry that exceeds the limits by
  * itself is kept until the next one is added. */
@@ -68,6 +75,7 @@ void *fc_cache_add(struct fc_cache *cache, struct fc_span key, size_t value_byte
 
 /* Returns the value that is next in line for eviction, or NULL if the cache is empty. */
 void *fc_cache_oldest(const struct fc_cache *cache);
+
 /* The cache must not be empty. */
 void fc_cache_remove_oldest(struct fc_cache *cache);
 

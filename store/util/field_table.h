@@ -22,6 +22,7 @@ struct fc_member {
     void (*put)(struct fc_buf *out, const void *member); /* the custom encoder */
     void (*get)(struct fc_unpack *in, void *member);     /* the custom decoder */
 };
+
 #define FC_MEMBER_OF(kind, type, member, max)                                                      \
     {kind, sizeof(((type *)0)->member), offsetof(type, member), max, NULL, NULL}
 
@@ -31,11 +32,14 @@ void fc_member_set_number(void *at, size_t size, uint64_t value);
 
 /* Returns the number of MessagePack values that the table encodes to. */
 uint32_t fc_fields_count(const struct fc_member *members);
+
 /* Encodes the members as consecutive values, without an array header. */
 void fc_fields_put(struct fc_buf *out, const struct fc_member *members, const void *object);
+
 /* Decodes them, and leaves the rest of `object` as it is. Spans point into the input, and errors
  * are recorded in `in`. */
 void fc_fields_get(struct fc_unpack *in, const struct fc_member *members, void *object);
+
 /* As fc_fields_put and fc_fields_get, but with the values wrapped in an array. */
 void fc_fields_pack(struct fc_buf *out, const struct fc_member *members, const void *object);
 void fc_fields_unpack(struct fc_unpack *in, const struct fc_member *members, void *object);

@@ -16,21 +16,26 @@ struct fc_hash_slot {
     uint32_t hash;
     uint32_t stored; /* the value plus 1, or 0 if the slot is free */
 };
+
 struct fc_hash_table { /* all zero is empty */
     struct fc_hash_slot *slots;
     uint32_t count, cap; /* cap is 0 or a power of two */
 };
+
 /* frees the memory and leaves the table empty */
 void fc_hash_table_finish(struct fc_hash_table *table);
 void fc_hash_table_clear(struct fc_hash_table *table); /* keeps the memory */
+
 /* Copies `from` into `to`, which must be all zero. Can fail with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_hash_table_copy(struct fc_hash_table *to,
                                            const struct fc_hash_table *from);
 
 /* Reserves capacity for `more` entries. FC_E_NOMEM leaves the table as it was. */
 FC_MUST_USE enum fc_err fc_hash_table_reserve(struct fc_hash_table *table, uint32_t more);
+
 /* Adds an entry, for which capacity must have been reserved. `value` is below UINT32_MAX. */
 void fc_hash_table_add(struct fc_hash_table *table, uint32_t hash, uint32_t value);
+
 /* Removes an entry, which must exist. Its capacity stays reserved. */
 void fc_hash_table_remove(struct fc_hash_table *table, uint32_t hash, uint32_t value);
 
@@ -40,11 +45,13 @@ struct fc_hash_probe {
     uint32_t hash, at;
     uint32_t value; /* set when fc_hash_probe_next returns true */
 };
+
 static inline struct fc_hash_probe fc_hash_table_probe(const struct fc_hash_table *table,
                                                        uint32_t hash)
 {
     return (struct fc_hash_probe){.table = table, .hash = hash, .at = hash};
 }
+
 static inline bool fc_hash_probe_next(struct fc_hash_probe *probe)
 {
     const struct fc_hash_table *table = probe->table;

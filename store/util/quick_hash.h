@@ -52,10 +52,12 @@ static inline uint64_t fc_quick_hash(uint64_t seed, struct fc_span bytes)
 /* 64-bit FNV-1a. Only for values that are stored and so must never change: the thesaurus table and
  * the fingerprint of the search index. */
 #define FC_FNV_BASIS 0xcbf29ce484222325U
+
 static inline uint64_t fc_fnv_byte(uint64_t hash, uint8_t byte)
 {
     return (hash ^ byte) * 0x100000001b3U;
 }
+
 static inline uint64_t fc_fnv(uint64_t hash, struct fc_span bytes)
 {
     for (size_t i = 0; i < bytes.len; i++)

@@ -50,18 +50,22 @@ static inline int fc_compare_u32(const void *a, const void *b)
     uint32_t left = *(const uint32_t *)a, right = *(const uint32_t *)b;
     return (left > right) - (left < right);
 }
+
 static inline int fc_compare_spans(const void *a, const void *b)
 {
     return fc_span_cmp(*(const struct fc_span *)a, *(const struct fc_span *)b);
 }
+
 static inline int fc_compare_hashes(const void *a, const void *b)
 {
     return fc_hash_cmp(a, b);
 }
+
 static inline int fc_compare_keys(const void *a, const void *b)
 {
     return fc_key_cmp(a, b);
 }
+
 static inline int fc_compare_strings(const void *a, const void *b) /* items are pointers */
 {
     return strcmp(*(const char *const *)a, *(const char *const *)b);

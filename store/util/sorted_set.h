@@ -5,9 +5,11 @@
 #include "store/util/bytes.h"
 
 bool fc_sorted_set_has(const struct fc_buf *set, const void *item, size_t size);
+
 /* Adds the item, and returns whether it is new. If memory runs out, the buffer is marked as
  * failed. */
 bool fc_sorted_set_add(struct fc_buf *set, const void *item, size_t size);
+
 /* Does nothing if the item is not there. */
 void fc_sorted_set_remove(struct fc_buf *set, const void *item, size_t size);
 

@@ -7,13 +7,17 @@
 /* Whether `endpoint` is "tcp://host:port". The host is a DNS name, an IPv4 address or an IPv6
  * address in brackets, and the port is 1 to 65535. */
 bool fc_endpoint_valid(struct fc_span endpoint);
+
 /* Whether `text` is `len_min` to `len_max` bytes of UTF-8 without control characters, as text in
  * records must be. */
 bool fc_text_valid(struct fc_span text, size_t len_min, size_t len_max);
+
 /* The number of code points in UTF-8 text. */
 size_t fc_utf8_length(struct fc_span text);
+
 /* The length of the longest prefix of at most `bytes_max` bytes that splits no character. */
 size_t fc_utf8_fit(struct fc_span text, size_t bytes_max);
+
 /* Writes a code point as UTF-8, and returns its length of 1 to 4 bytes. */
 static inline size_t fc_utf8_put(uint8_t *out, uint32_t code)
 {
@@ -33,6 +37,7 @@ static inline size_t fc_utf8_put(uint8_t *out, uint32_t code)
     out[0] = (uint8_t)(lead_bits[len] | code);
     return len;
 }
+
 /* Whether `text` begins with a control that changes the direction of writing: U+202A to U+202E, or
  * U+2066 to U+2069. Each takes three bytes. */
 static inline bool fc_utf8_begins_bidi_control(struct fc_span text)

@@ -14,7 +14,7 @@ struct start_args {
 
 static _Thread_local enum fc_thread_role current_role;
 
-void fc_thread_become(const char *name, enum fc_thread_role role)
+void fc_thread_set_role(const char *name, enum fc_thread_role role)
 {
     current_role = role;
     (void)pthread_setname_np(pthread_self(), name);
@@ -29,7 +29,7 @@ static void *thread_main(void *arg)
 {
     const struct start_args start = *(struct start_args *)arg;
     free(arg);
-    fc_thread_become(start.name, start.role);
+    fc_thread_set_role(start.name, start.role);
     return start.run(start.arg);
 }
 

@@ -28,7 +28,7 @@ bool fc_thread_start(struct fc_thread *thread, const char *name, enum fc_thread_
 void fc_thread_join(struct fc_thread *thread); /* does nothing unless it was started */
 
 /* Changes the name and role of the calling thread, for threads that run calls of several kinds. */
-void fc_thread_become(const char *name, enum fc_thread_role role);
+void fc_thread_set_role(const char *name, enum fc_thread_role role);
 enum fc_thread_role fc_thread_role(void);
 
 #endif

@@ -17,11 +17,13 @@ struct slot {
     size_t bytes; /* of its result */
     bool done;
 };
+
 struct worker {
     struct fc_thread_pool *pool;
     void *thread_state;
     struct fc_thread thread;
 };
+
 /* Jobs are numbered in submission order and kept in a ring. The three counters only grow, and
  * next_to_take <= next_to_run <= next_to_put. */
 struct fc_thread_pool {

@@ -18,21 +18,27 @@ struct fc_thread_pool_plan {
     /* Runs a job and returns the size of its result in bytes. */
     size_t (*work)(void *ctx, void *thread_state, void *job);
 };
+
 struct fc_thread_pool;
+
 /* Creates a pool with a copy of `plan`. Can fail with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_thread_pool_create(const struct fc_thread_pool_plan *plan,
                                               struct fc_thread_pool **pool);
+
 /* Waits for running jobs and frees the pool. The caller frees the jobs that it did not take.
  * Accepts NULL. */
 void fc_thread_pool_destroy(struct fc_thread_pool *pool);
+
 /* Starts one more worker now, for jobs so large that the pool would start it too late. Returns
  * false if all workers are running or no more can be started; the jobs then only take longer. */
 bool fc_thread_pool_add_thread(struct fc_thread_pool *pool);
 
 /* Whether a job must be taken before the next one can be put. */
 bool fc_thread_pool_full(const struct fc_thread_pool *pool);
+
 /* Queues a job, which the pool borrows until it is taken. */
 void fc_thread_pool_put(struct fc_thread_pool *pool, void *job);
+
 /* Waits for the oldest job to finish and returns it. Returns NULL if the pool is empty. */
 void *fc_thread_pool_take(struct fc_thread_pool *pool);
 

@@ -107,7 +107,7 @@ struct fc_span fc_url_host(struct fc_span iri)
     return fc_span(url.host.data, url.scheme.len > 0 ? url.host.len : 0);
 }
 
-bool fc_domain_has(struct fc_span domain_iri, struct fc_span iri)
+bool fc_url_domain_contains(struct fc_span domain_iri, struct fc_span iri)
 {
     struct fc_span domain = fc_url_host(domain_iri), host = fc_url_host(iri);
     if (domain.len == 0 || host.len < domain.len)

@@ -85,7 +85,7 @@ static struct fc_rdf *read_text(enum fc_rdf_syntax syntax, struct fc_span text)
     struct fc_rdf_diagnostics odds = {0};
     bench_check(fc_rdf_create(&rdf), "a graph");
     enum fc_err err = fc_rdf_read(rdf, syntax, text, NULL, &odds, &fault);
-    if (err != FC_OK || fc_rdf_diagnostics_values(&odds) > 0)
+    if (err != FC_OK || fc_rdf_diagnostics_count_lossy(&odds) > 0)
         bench_die("line %u: %s", fault.line, fault.text);
     fc_rdf_diagnostics_finish(&odds);
     return rdf;

@@ -104,7 +104,7 @@ static void compare_terms(struct bench *bench)
         require(fc_hash_table_reserve(&table, 1) == FC_OK);
         fc_hash_table_add(&table, terms->list[id]->hash, id);
         special_bytes +=
-            (double)(terms->slot_cap * (sizeof *terms->marks + sizeof *terms->slots)) / count;
+            (double)(terms->slot_cap * (sizeof *terms->tags + sizeof *terms->slots)) / count;
         common_bytes += (double)(table.cap * sizeof *table.slots) / count;
     }
     bench_figure(bench, name, special_bytes / ADDS, "B", BENCH_LOWER, common_bytes / ADDS, common);

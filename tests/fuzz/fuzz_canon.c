@@ -14,7 +14,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct fc_error fault;
     if (size == 0)
         return 0;
-    struct fc_rdf_diagnostics odds = {.lines_alone = data[0] & 4};
+    struct fc_rdf_diagnostics odds = {.skip_bad_lines = data[0] & 4};
     if (fc_rdf_create(&rdf) != FC_OK)
         abort();
     enum fc_err err =

@@ -28,14 +28,15 @@ static void harvest(const struct fc_harvester *kind, const char *url, struct fc_
 {
     struct fc_error fault = {0};
     struct fc_catalogue catalogue = {0};
-    const struct fc_source_leads leads = {.add = check_link};
-    struct fc_source_page page = {.url = url, .from = url, .type = "", .next = "", .body = bytes};
-    (void)kind->is(&page);
+    const struct fc_source_link_sink leads = {.add = check_link};
+    struct fc_source_page page = {
+        .url = url, .final_url = url, .media_type = "", .next_link = "", .body = bytes};
+    (void)kind->recognises(&page);
     enum fc_err err = kind->read(&catalogue, &page, &fault);
     assert(err == FC_OK || err == FC_E_NOMEM || (err == FC_E_FORMAT && fault.text[0]));
-    page.leads = &leads;
-    if (err == FC_OK && kind->next)
-        kind->next(&catalogue, &page, &leads);
+    page.link_sink = &leads;
+    if (err == FC_OK && kind->find_next_pages)
+        kind->find_next_pages(&catalogue, &page, &leads);
     else if (err == FC_OK)
         (void)kind->read(&catalogue, &page, &fault);
     fc_catalogue_finish(&catalogue);
@@ -49,7 +50,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     convert(&fc_ckan_converter, bytes);
     convert(&fc_data_json_converter, bytes);
     convert(&fc_ogc_records_converter, bytes);
-    if (fc_ckan_harvester.changes("https://p.example/api/3/action/package_search", 0, url))
+    if (fc_ckan_harvester.changes_url("https://p.example/api/3/action/package_search", 0, url))
         harvest(&fc_ckan_harvester, url, bytes);
     harvest(&fc_ogc_records_harvester, "https://p.example/collections/c/items", bytes);
     return 0;

@@ -108,7 +108,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct fc_ld_options options = {
         .base = fc_span_str(data[0] & 1 ? "https://b.example/a/b" : ""),
         .mode_1_0 = data[0] & 2,
-        .direction = (enum fc_ld_direction_as)((data[0] >> 2) % 3),
+        .direction = (enum fc_ld_direction_mode)((data[0] >> 2) % 3),
         .ctx = &told,
         .load = load,
     };

@@ -16,7 +16,7 @@ static void read_credential(const struct fc_signed_credential *credential, struc
     if (fc_list_credential_read(credential, &list) && !list.encoded)
         abort();
     if (fc_label_read(credential, arena, &label) == FC_OK && label.item_count > 0 &&
-        !fc_label_lists(&label, &label.items[label.item_count - 1].digest))
+        !fc_label_lists_digest(&label, &label.items[label.item_count - 1].digest))
         abort();
     if (credential->is_token &&
         fc_signed_credentials_read(credential->bytes, arena, &alone) == FC_OK && alone.count == 1 &&

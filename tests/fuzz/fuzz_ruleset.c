@@ -13,15 +13,15 @@ static void use(struct fc_ruleset *rules)
         .content = fc_span_str("{\"@context\": \"https://terms.example/v1\", \"@id\": \"urn:a\","
                                "\"@type\": \"http://www.w3.org/ns/dcat#Dataset\", \"name\": 1}")};
     struct fc_buf text = {0};
-    struct fc_judge *judge;
-    struct fc_judgement judgement;
+    struct fc_document_validator *judge;
+    struct fc_conformance judgement;
     fc_ruleset_change_text(NULL, rules, &text);
     fc_buf_finish(&text);
-    if (fc_judge_create(rules, &judge) != FC_OK ||
-        fc_judge_document(judge, &input, &judgement) != FC_OK ||
-        (judgement.outcome == FC_JUDGED_CONFORMS && judgement.violations > 0))
+    if (fc_document_validator_create(rules, &judge) != FC_OK ||
+        fc_document_validator_run(judge, &input, &judgement) != FC_OK ||
+        (judgement.outcome == FC_CONFORMANCE_CONFORMS && judgement.violations > 0))
         abort();
-    fc_judge_destroy(judge);
+    fc_document_validator_destroy(judge);
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)

@@ -36,7 +36,7 @@ static void read_jwt(struct fc_span input)
                                   "\"11qYAYKxCrfVS_7TyWQHOg7hcvPapiMlrwIaaPcHURo\"}]}";
     struct fc_jwks keys = {0};
     struct fc_jws jws;
-    if (fc_jws_open(input, &jws) == FC_OK) {
+    if (fc_jws_parse(input, &jws) == FC_OK) {
         read_claims(jws.claims);
         if (fc_jwks_read(fc_span_str(key_set), &keys) != FC_OK ||
             fc_jws_verify(&jws, &keys) == FC_OK)

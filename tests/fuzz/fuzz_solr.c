@@ -40,10 +40,10 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     int64_t time_ms;
     require(text != NULL);
     if (fc_solr_parse(&solr, text)) {
-        require(!solr.fault[0] && solr.terms <= FC_SOLR_TERMS_MAX);
+        require(!solr.error[0] && solr.terms <= FC_SOLR_TERMS_MAX);
         require(count_terms(&solr, solr.root) == solr.terms);
     } else {
-        require(solr.fault[0] != '\0');
+        require(solr.error[0] != '\0');
     }
     (void)fc_solr_time(text, 0, &time_ms);
     free(text);

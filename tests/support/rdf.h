@@ -17,13 +17,13 @@ static inline enum fc_err fc_canon(const struct fc_rdf *rdf, enum fc_canon_hash 
                                    uint64_t work_max, struct fc_buf *out, uint32_t **labels)
 {
     struct fc_error fault = {0};
-    return fc_canon_explained(rdf, hash, work_max, out, labels, &fault);
+    return fc_canon_write_nquads(rdf, hash, work_max, out, labels, &fault);
 }
 
 /* As the specification writes it. */
 static inline const char *fc_ld_code_text(enum fc_ld_code code)
 {
-    static const char *const texts[] = {[FC_LD_NO_FAULT] = "",
+    static const char *const texts[] = {[FC_LD_NO_CODE] = "",
 #define FC_LD_CODE_ROW(name, text) [FC_LD_##name] = (text),
                                         FC_LD_CODE_TABLE(FC_LD_CODE_ROW)
 #undef FC_LD_CODE_ROW

@@ -42,7 +42,7 @@ static enum fc_err write_xml(FILE *out, struct fc_rdf *rdf)
     size_t named;
     enum fc_err err = fc_rdf_write_xml(out, rdf, &odds);
     (void)fc_rdf_named(rdf, &named);
-    if (err == FC_OK && (named > 0 || fc_rdf_diagnostics_values(&odds) > 0))
+    if (err == FC_OK && (named > 0 || fc_rdf_diagnostics_count_lossy(&odds) > 0))
         err = FC_E_MISSING;
     fc_rdf_diagnostics_finish(&odds);
     return err;

@@ -7,7 +7,8 @@
 int main(int argc, char **argv)
 {
     struct fc_buf text = {0};
-    bool printed = argc == 2 && fc_context_published(fc_span_str(argv[1]), false, &text) == FC_OK &&
+    bool printed = argc == 2 &&
+                   fc_contexts_find_built_in(fc_span_str(argv[1]), false, &text) == FC_OK &&
                    fwrite(text.data, 1, text.len, stdout) == text.len;
     fc_buf_finish(&text);
     return printed ? 0 : 1;

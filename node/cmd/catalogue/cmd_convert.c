@@ -26,6 +26,7 @@
 enum { CANON_STEPS_MAX = 5500 * 1000, CANON_STATEMENT_STEPS_MAX = 16 };
 
 enum output_format { TURTLE = 1, NTRIPLES, NQUADS, TRIG, JSON_LD, RDF_XML, CANONICAL };
+
 static const struct {
     const char *name;
     bool has_graphs; /* supports named graphs */
@@ -91,7 +92,7 @@ struct conversion {
     /* Used for input that is not plain RDF. The diagnostics borrow its file names. */
     struct fc_catalogue catalogue;
     struct fc_rdf_diagnostics diagnostics;
-    struct fc_error fault;
+    struct fc_error error;
     bool wrote_statements;
     bool write_failed; /* the error occurred while writing */
 };
@@ -113,15 +114,15 @@ static enum fc_err write_canonical(struct conversion *conversion, const struct f
                                    size_t statements)
 {
     struct fc_buf out = {0};
-    struct fc_error fault = {0};
+    struct fc_error error = {0};
     uint64_t steps = conversion->input->max_steps;
     if (steps == 0)
         steps = CANON_STEPS_MAX + (uint64_t)CANON_STATEMENT_STEPS_MAX * statements;
-    enum fc_err err = fc_canon_explained(rdf, FC_CANON_SHA256, steps, &out, NULL, &fault);
+    enum fc_err err = fc_canon_write_nquads(rdf, FC_CANON_SHA256, steps, &out, NULL, &error);
     conversion->wrote_statements = conversion->wrote_statements && err == FC_OK;
     if (err == FC_E_BOUND)
-        fc_rdf_say(&conversion->fault, 0, 0, "%s; give them IRIs%s", fault.text,
-                   strstr(fault.text, "steps") ? ", or allow more with --max-steps" : "");
+        fc_rdf_say(&conversion->error, 0, 0, "%s; give them IRIs%s", error.text,
+                   strstr(error.text, "steps") ? ", or allow more with --max-steps" : "");
     if (err == FC_OK && fwrite(out.data, 1, out.len, conversion->out) != out.len)
         err = FC_E_IO;
     fc_buf_finish(&out);
@@ -137,7 +138,7 @@ static enum fc_err write_rdf(struct conversion *conversion, struct fc_rdf *rdf)
         output_format = named_count > 0 ? TRIG : TURTLE;
     fc_rdf_all(rdf, &default_count);
     if (default_count + named_count == 0 &&
-        (conversion->fault.text[0] || fc_rdf_diagnostics_values(&conversion->diagnostics) > 0))
+        (conversion->error.text[0] || fc_rdf_diagnostics_count_lossy(&conversion->diagnostics) > 0))
         return FC_OK; /* nothing was parsed: write nothing, not even a header */
     conversion->wrote_statements = conversion->wrote_statements || default_count + named_count > 0;
 
@@ -187,10 +188,10 @@ static const char unknown_format_message[] =
 
 static enum fc_err read_prefix(struct conversion *conversion)
 {
-    uint8_t *space = fc_buf_extend(&conversion->prefix, FC_RDF_PIECE_BYTES);
+    uint8_t *space = fc_buf_extend(&conversion->prefix, FC_RDF_CHUNK_BYTES);
     if (!space)
         return FC_E_NOMEM;
-    conversion->prefix.len = fread(space, 1, FC_RDF_PIECE_BYTES, conversion->in);
+    conversion->prefix.len = fread(space, 1, FC_RDF_CHUNK_BYTES, conversion->in);
     return ferror(conversion->in) ? FC_E_IO : FC_OK;
 }
 
@@ -209,10 +210,10 @@ static enum fc_err convert_in_memory(struct conversion *conversion, enum fc_rdf_
         const struct fc_span bytes = fc_spill_text_span(&text);
         if (conversion->input->strict)
             err = fc_rdf_read_strictly(rdf, syntax, bytes, &from, &conversion->diagnostics,
-                                       &conversion->fault);
+                                       &conversion->error);
         else
             err = fc_rdf_read_from(rdf, syntax, bytes, &from, &conversion->diagnostics,
-                                   &conversion->fault);
+                                   &conversion->error);
     }
     fc_spill_text_finish(&text); /* free it before writing allocates more */
 
@@ -223,7 +224,7 @@ static enum fc_err convert_in_memory(struct conversion *conversion, enum fc_rdf_
     }
     /* If the input is not RDF at all, report what it appears to be. */
     if (err == FC_E_FORMAT && !conversion->wrote_statements && !conversion->input->format.syntax)
-        (void)fc_cause_not_rdf(fc_buf_span(&conversion->prefix), &conversion->fault);
+        (void)fc_cause_not_rdf(fc_buf_span(&conversion->prefix), &conversion->error);
     fc_rdf_destroy(rdf);
     return err;
 }
@@ -240,13 +241,13 @@ static enum fc_err convert_catalogue(struct conversion *conversion)
         err = fc_spill_text_read(&text, conversion->in);
     const struct fc_catalogue_file file = {input->path, input->base, fc_spill_text_span(&text)};
     if (err == FC_OK)
-        err = fc_catalogue_file_add(catalogue, &file, &input->format, &conversion->fault);
+        err = fc_catalogue_file_add(catalogue, &file, &input->format, &conversion->error);
     fc_spill_text_finish(&text);
 
     conversion->diagnostics = catalogue->odds;
     catalogue->odds = (struct fc_rdf_diagnostics){0};
     if (err == FC_E_ARG)
-        fc_rdf_say(&conversion->fault, 0, 0, "%s", unknown_format_message);
+        fc_rdf_say(&conversion->error, 0, 0, "%s", unknown_format_message);
     if (err == FC_OK && catalogue->rdf)
         return write_piece(conversion, catalogue->rdf);
     return err;
@@ -256,7 +257,7 @@ static enum fc_err convert_catalogue(struct conversion *conversion)
  * already JSON-LD. */
 static bool is_catalogue_file(const struct input *input, struct fc_span prefix)
 {
-    if (input->format.converter || fc_packed_is(prefix))
+    if (input->format.converter || fc_archive_detect(prefix))
         return true;
     return !input->format.syntax && fc_catalogue_file_is_converted(prefix) &&
            !fc_croissant_converter.is(prefix);
@@ -273,21 +274,21 @@ static enum fc_err convert(struct conversion *conversion)
     enum fc_rdf_syntax syntax =
         input->format.syntax ? input->format.syntax : fc_rdf_guess(input->path, prefix);
     if (err == FC_OK && !syntax) {
-        fc_rdf_say(&conversion->fault, 0, 0, "%s", unknown_format_message);
+        fc_rdf_say(&conversion->error, 0, 0, "%s", unknown_format_message);
         return FC_E_FORMAT;
     }
     if (err != FC_OK)
         return err;
 
-    const bool reads_lines =
-        (syntax == FC_RDF_NTRIPLES || syntax == FC_RDF_NQUADS) && fc_rdf_is_lines(prefix);
+    const bool reads_lines = (syntax == FC_RDF_NTRIPLES || syntax == FC_RDF_NQUADS) &&
+                             fc_rdf_stream_is_line_based(prefix);
     const bool writes_lines = input->output_format == NTRIPLES || input->output_format == NQUADS;
     if (!reads_lines || !writes_lines)
         return convert_in_memory(conversion, syntax);
     struct fc_rdf_stream stream = {
         conversion->in, syntax,     input->base, &conversion->diagnostics,
         input->strict,  conversion, write_piece};
-    return fc_rdf_stream_read(&stream, &conversion->prefix, &conversion->fault);
+    return fc_rdf_stream_read(&stream, &conversion->prefix, &conversion->error);
 }
 
 /* Copies the buffered output to standard output, once the input is known to be valid. */
@@ -329,22 +330,22 @@ static enum fc_exit report_result(struct conversion *conversion, enum fc_err err
     else if (conversion->write_failed)
         path = "standard output";
 
-    const struct fc_error *fault = &conversion->fault;
+    const struct fc_error *error = &conversion->error;
     bool refused = conversion->input->strict && fc_rdf_diagnostics_any(&conversion->diagnostics);
     fc_rdf_diagnostics_print(&conversion->diagnostics, refused || !conversion->cli->quiet);
-    if (conversion->write_failed || (err != FC_OK && !fault->text[0] && !refused))
+    if (conversion->write_failed || (err != FC_OK && !error->text[0] && !refused))
         return fc_cli_fail(conversion->cli, err, "%s", path);
-    if (err != FC_OK && fault->line > 0)
-        fc_cli_warn(conversion->cli, "%s:%u: %s", path, fault->line, fault->text);
-    else if (err != FC_OK && fault->text[0])
-        fc_cli_warn(conversion->cli, "%s: %s", path, fault->text);
+    if (err != FC_OK && error->line > 0)
+        fc_cli_warn(conversion->cli, "%s:%u: %s", path, error->line, error->text);
+    else if (err != FC_OK && error->text[0])
+        fc_cli_warn(conversion->cli, "%s: %s", path, error->text);
 
     if (conversion->input->strict && (refused || err != FC_OK)) {
         fc_cli_warn(conversion->cli, "%s: nothing was written; fix the input or omit --strict",
                     path);
         return FC_EXIT_FAILED;
     }
-    if (err == FC_OK && fc_rdf_diagnostics_values(&conversion->diagnostics) == 0)
+    if (err == FC_OK && fc_rdf_diagnostics_count_lossy(&conversion->diagnostics) == 0)
         return FC_EXIT_OK;
     return conversion->wrote_statements ? FC_EXIT_PARTLY : FC_EXIT_FAILED;
 }

@@ -73,9 +73,9 @@ static enum fc_exit find_source(struct fc_cli *cli, const char *text, struct fc_
 
 static const char *source_state_name(const struct fc_source *source)
 {
-    if (source->reading)
+    if (source->is_harvesting)
         return "reading";
-    return source->paused ? "paused" : fc_source_end_name(source->end);
+    return source->paused ? "paused" : fc_source_outcome_name(source->outcome);
 }
 
 static void print_source(struct fc_cli *cli, const struct fc_source *source)
@@ -93,11 +93,11 @@ static void print_source(struct fc_cli *cli, const struct fc_source *source)
     printf("%-24s  %-9s  %6" PRIu64 " entries  %s  %s\n", source->name, source_state_name(source),
            source->counts.entries,
            source->ended_ms ? fc_date_text(source->ended_ms, last) : "not yet harvested   ",
-           fc_source_url(source->catalogue, url));
+           fc_source_display_url(source->catalogue, url));
 
     if (strcmp(source->url, source->catalogue) != 0)
-        printf("  found from %s\n", fc_source_url(source->url, url));
-    if (source->reading)
+        printf("  found from %s\n", fc_source_display_url(source->url, url));
+    if (source->is_harvesting)
         printf("  being read since %s\n", fc_date_text(source->started_ms, last));
     if (fc_source_warning(source, text))
         printf("  %swarning: %s%s\n", fc_cli_red(cli), text, fc_cli_plain(cli));
@@ -108,13 +108,13 @@ static void print_source(struct fc_cli *cli, const struct fc_source *source)
     if (fc_source_group(source))
         printf("  %" PRIu64 " restricted to the group %s\n", source->counts.restricted,
                source->group);
-    if (fc_source_held_back(source, text))
+    if (fc_source_held_back_text(source, text))
         printf("  %s\n", text);
     if (source->text[0] && (!source->restored.pause_reason[0] || source->restored.resumes_itself))
         printf("  %s%s%s\n", fc_cli_red(cli), source->text, fc_cli_plain(cli));
     fc_source_missing_print(&cli->home, source, "  ", stdout);
 
-    if (source->paused || source->reading || source->failures == 0 || source->next_ms == 0)
+    if (source->paused || source->is_harvesting || source->failures == 0 || source->next_ms == 0)
         return;
     if (source->started_ms > source->ended_ms)
         printf("  the harvest of %s was interrupted, next attempt %s\n",
@@ -258,9 +258,9 @@ static void choose_access(const struct input *input, struct fc_source *source)
 static enum fc_exit set_access(struct fc_cli *cli, const struct input *input,
                                struct fc_source *source)
 {
-    enum fc_err err = fc_login_take(source->catalogue, source->login);
+    enum fc_err err = fc_url_credentials_extract(source->catalogue, source->login);
     if (err == FC_OK)
-        err = fc_login_take(source->url, source->login);
+        err = fc_url_credentials_extract(source->url, source->login);
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "cannot store the password");
     enum fc_exit status = fc_token_options_apply(cli, &input->token, source);
@@ -274,7 +274,8 @@ static enum fc_exit set_access(struct fc_cli *cli, const struct input *input,
 static enum fc_exit change_access(struct fc_cli *cli, const struct input *input,
                                   struct fc_source *source)
 {
-    if (fc_login_in(input->target).data) { /* it replaces the credential that the source had */
+    if (fc_url_credentials_find(input->target)
+            .data) { /* it replaces the credential that the source had */
         snprintf(source->url, sizeof source->url, "%s", input->target);
         source->token_file[0] = 0;
         source->token = (struct fc_token_supply){.command = ""};
@@ -308,7 +309,7 @@ static enum fc_exit change_access(struct fc_cli *cli, const struct input *input,
 static enum fc_exit add_new(struct fc_cli *cli, const struct input *input)
 {
     struct fc_source source = {.every_ms = input->every_ms, .any_address = input->any_address};
-    struct fc_find find = {.url = source.url, .any_address = input->any_address};
+    struct fc_discovery find = {.url = source.url, .any_address = input->any_address};
     if (strlen(input->target) >= sizeof source.url)
         return refuse_too_long(cli, input->target);
     if ((input->name && strlen(input->name) >= sizeof source.name) ||
@@ -330,21 +331,22 @@ static enum fc_exit add_new(struct fc_cli *cli, const struct input *input)
     enum fc_err err = fc_discover_catalogue(&find);
     fc_credential_destroy(find.credential);
     if (err != FC_OK)
-        return fc_source_refuse(cli, source.url, err, find.fault.text);
-    if (strlen(find.found) >= sizeof source.catalogue)
-        return refuse_too_long(cli, find.found);
-    status = refuse_duplicate(cli, find.found);
+        return fc_source_refuse(cli, source.url, err, find.error.text);
+    if (strlen(find.found_url) >= sizeof source.catalogue)
+        return refuse_too_long(cli, find.found_url);
+    status = refuse_duplicate(cli, find.found_url);
     if (status != FC_EXIT_OK)
         return status;
 
-    (void)fc_source_url(find.found, source.catalogue);
-    snprintf(source.kind, sizeof source.kind, "%s", find.kind->name);
+    (void)fc_source_display_url(find.found_url, source.catalogue);
+    snprintf(source.kind, sizeof source.kind, "%s", find.harvester->name);
     snprintf(source.as, sizeof source.as, "%s", input->as ? input->as : "");
     if (input->name) {
         snprintf(source.name, sizeof source.name, "%s", input->name);
     } else {
-        const char *basis = source.access == FC_SOURCE_RESTRICTED ? FC_SOURCE_UNNAMED : find.found;
-        err = fc_source_name(&cli->home, basis, source.name);
+        const char *basis =
+            source.access == FC_SOURCE_RESTRICTED ? FC_SOURCE_UNNAMED : find.found_url;
+        err = fc_source_choose_name(&cli->home, basis, source.name);
         if (err == FC_E_BOUND)
             return refuse_too_many(cli);
         if (err != FC_OK)
@@ -360,7 +362,7 @@ static enum fc_exit run_add(struct fc_cli *cli, const struct input *input)
     if (status != FC_EXIT_OK)
         return status;
     bool changes = fc_token_options_given(&input->token) || input->public || input->not_public ||
-                   input->group || fc_login_in(input->target).data;
+                   input->group || fc_url_credentials_find(input->target).data;
     if (changes && fc_source_find(&cli->home, input->target, &known) == FC_OK)
         return change_access(cli, input, &known);
     return add_new(cli, input);
@@ -381,11 +383,11 @@ static enum fc_exit run_check(struct fc_cli *cli, const struct input *input)
 
 static enum fc_exit run_one(struct fc_cli *cli, const struct input *input, struct fc_source *source)
 {
-    struct fc_harvest_order order = {.dry_run = input->dry_run,
-                                     .anew = input->anew || input->max_delete,
-                                     .scheduled = input->scheduled,
-                                     .takes_over = input->take_over,
-                                     .limited = input->max_delete != NULL};
+    struct fc_harvest_options order = {.dry_run = input->dry_run,
+                                       .ignore_cache = input->anew || input->max_delete,
+                                       .scheduled = input->scheduled,
+                                       .takes_over = input->take_over,
+                                       .limited = input->max_delete != NULL};
     if (input->max_delete &&
         fc_number_share(input->max_delete, &order.deletes_max, &order.percent) != FC_OK) {
         fc_cli_warn(cli, "--max-delete must be a number of entries or a percentage such as 20%%");
@@ -447,7 +449,7 @@ static enum fc_exit run_report(struct fc_cli *cli, const struct fc_source *sourc
 {
     struct fc_buf text = {0};
     struct fc_json *json = fc_json_create();
-    enum fc_err err = fc_source_report(&cli->home, source->name, &text);
+    enum fc_err err = fc_source_read_report(&cli->home, source->name, &text);
     if (err == FC_E_MISSING)
         fc_cli_note(cli, "%s has not been harvested yet", source->name);
     else if (err != FC_OK)

@@ -21,7 +21,7 @@ static void check_token_endpoint(struct argp_state *state, const struct fc_token
 {
     if (strncmp(options->url, "https://", 8) != 0 && strncmp(options->url, "http://", 7) != 0)
         argp_error(state, "--token-url must be an http or https URL");
-    if (fc_login_in(options->url).data || strstr(options->url, "client_secret="))
+    if (fc_url_credentials_find(options->url).data || strstr(options->url, "client_secret="))
         argp_error(state, "--token-url must not contain a secret: use --client-secret-file");
     if (!has_text(options->client_id) || !has_text(options->client_secret_file))
         argp_error(state, "--token-url requires --client-id and --client-secret-file");
@@ -80,11 +80,11 @@ static bool is_relative(const char *command)
 enum fc_exit fc_token_options_open(struct fc_cli *cli, const struct fc_source *source,
                                    struct fc_crawl_credential **credential)
 {
-    struct fc_error fault = {0};
-    enum fc_err err = fc_credential_create(source, credential, &fault);
+    struct fc_error error = {0};
+    enum fc_err err = fc_credential_create(source, credential, &error);
     if (err == FC_OK)
         return FC_EXIT_OK;
-    fc_cli_warn(cli, "%s", fault.text[0] ? fault.text : fc_err_text(err));
+    fc_cli_warn(cli, "%s", error.text[0] ? error.text : fc_err_text(err));
     return fc_cli_exit(err);
 }
 

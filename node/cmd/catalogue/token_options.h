@@ -12,6 +12,7 @@ struct fc_token_options {
     const char *file, *command, *url, *client_id, *client_secret_file;
     const char *audience, *scope, *bearer_access_scope;
 };
+
 /* Rows of an option table whose `struct input` has these options as `token`. */
 /* clang-format off */
 #define FC_TOKEN_OPTIONS                                                                           \
@@ -34,6 +35,7 @@ struct fc_token_options {
     {"bearer-access-scope", 0, "SCOPES",                                                           \
      "With --token-url, for DCP: which of your credentials the provider may read",                 \
      FC_TEXT(token.bearer_access_scope)}
+
 /* clang-format on */
 
 bool fc_token_options_given(const struct fc_token_options *options);

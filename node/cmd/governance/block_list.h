@@ -7,6 +7,7 @@
 /* Prints the blocks of the participants that this node hosts. It calls the node, so spans of
  * earlier answers become invalid. */
 void fc_status_blocks_print(struct fc_client *client);
+
 /* Adds the blocks of hosted participants to the open JSON object, as the member "blocked". */
 void fc_status_blocks_json(struct fc_json *json, struct fc_client *client);
 

@@ -153,7 +153,7 @@ static enum fc_exit read_table(struct fc_cli *cli, const char *path, const char 
 {
     struct fc_buf bytes = {0};
     const struct fc_workbook_options read_options = {.encoding = encoding,
-                                                     .is_heading = fc_heading_is};
+                                                     .is_heading = fc_heading_is_known};
     enum fc_err err = fc_file_read(path, FC_WORKBOOK_BYTES_MAX, &bytes);
     if (err == FC_OK)
         err = fc_workbook_read(fc_buf_span(&bytes), &read_options, table);

@@ -353,7 +353,7 @@ static enum fc_exit read_section(struct fc_cli *cli, const struct input *input, 
 {
     const char *path = input->arguments[1];
     struct fc_ruleset *rules = NULL;
-    struct fc_error fault;
+    struct fc_error error;
     enum fc_err err = fc_file_read(path, FC_SECTION_BYTES_MAX, data);
     if (err == FC_E_BOUND)
         return fc_cli_fail(cli, err, "%s: a section has at most %d MiB", path,
@@ -364,8 +364,8 @@ static enum fc_exit read_section(struct fc_cli *cli, const struct input *input, 
     if (strcmp(input->name, FC_ISSUERS_SECTION) == 0)
         return fc_issuers_check_file(cli, path, fc_buf_span(data));
     if (strcmp(input->name, FC_RULESET_SECTION) == 0 &&
-        fc_ruleset_create(fc_buf_span(data), &rules, &fault) != FC_OK) {
-        fc_cli_warn(cli, "%s: %s. To propose shapes, use fedcat rules add", path, fault.text);
+        fc_ruleset_create(fc_buf_span(data), &rules, &error) != FC_OK) {
+        fc_cli_warn(cli, "%s: %s. To propose shapes, use fedcat rules add", path, error.text);
         return FC_EXIT_USAGE;
     }
     fc_ruleset_release(rules);

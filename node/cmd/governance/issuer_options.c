@@ -121,7 +121,7 @@ static enum fc_exit read_schemes(const struct fc_issuer_edit *edit, struct fc_cl
 
 struct key_reader {
     struct fc_issuer *issuer;
-    struct fc_error fault;
+    struct fc_error error;
 };
 
 static enum fc_err add_key(void *ctx, const struct fc_json_view *jwk)
@@ -129,14 +129,14 @@ static enum fc_err add_key(void *ctx, const struct fc_json_view *jwk)
     struct key_reader *reader = ctx;
     struct fc_issuer *issuer = reader->issuer;
     struct fc_issuer_key key = {.jwk = jwk};
-    const enum fc_err err = fc_key_fingerprint(jwk, key.fingerprint);
+    const enum fc_err err = fc_issuer_key_fingerprint(jwk, key.fingerprint);
     if (err != FC_OK)
         return err;
     for (uint32_t i = 0; i < issuer->key_count; i++)
         if (strcmp(issuer->keys[i].fingerprint, key.fingerprint) == 0)
             return FC_OK;
     if (issuer->key_count == FC_ISSUER_KEYS_MAX)
-        return fc_error_set(&reader->fault, FC_E_FORMAT,
+        return fc_error_set(&reader->error, FC_E_FORMAT,
                             "an issuer has at most %d keys: give only those that sign labels",
                             FC_ISSUER_KEYS_MAX);
     issuer->keys[issuer->key_count++] = key;
@@ -162,7 +162,7 @@ static enum fc_exit read_keys(const struct fc_issuer_edit *edit, struct fc_cli *
                               struct fc_arena *arena, struct fc_issuer *issuer)
 {
     struct key_reader reader = {.issuer = issuer};
-    const struct fc_public_keys keys = {arena, add_key, &reader, &reader.fault};
+    const struct fc_public_keys keys = {arena, add_key, &reader, &reader.error};
     const char *source = issuer->id;
     enum fc_err err = FC_OK;
     if (edit->key_file_count == 0)
@@ -173,9 +173,9 @@ static enum fc_exit read_keys(const struct fc_issuer_edit *edit, struct fc_cli *
     }
     if (err == FC_OK)
         return FC_EXIT_OK;
-    if (!reader.fault.text[0])
+    if (!reader.error.text[0])
         return fc_cli_fail(cli, err, "%s", source);
-    fc_cli_warn(cli, "%s: %s", source, reader.fault.text);
+    fc_cli_warn(cli, "%s: %s", source, reader.error.text);
     return FC_EXIT_USAGE;
 }
 

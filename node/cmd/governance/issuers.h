@@ -23,6 +23,7 @@ struct fc_issuer_edit {
 /* Completes the edit from the words after "issuer". A usage error ends the process. */
 void fc_issuer_edit_check(struct fc_issuer_edit *edit, char *const *words, int count,
                           struct argp_state *state);
+
 /* The issuer that the options of `add` describe. It points into the edit and the arena. */
 enum fc_exit fc_issuer_edit_read(const struct fc_issuer_edit *edit, struct fc_cli *cli,
                                  const struct fc_ledger *ledger, struct fc_arena *arena,
@@ -32,12 +33,14 @@ enum fc_exit fc_issuer_edit_read(const struct fc_issuer_edit *edit, struct fc_cl
 /* Appends the new section, or nothing if there is nothing to propose. */
 enum fc_exit fc_issuers_draft(struct fc_cli *cli, struct fc_client *client,
                               const struct fc_issuer_edit *edit, struct fc_buf *data);
+
 /* Validates a whole section, which was read from `path`. */
 enum fc_exit fc_issuers_check_file(struct fc_cli *cli, const char *path, struct fc_span data);
 
 /* issuers_list.c */
 enum fc_exit fc_issuers_list(struct fc_cli *cli, struct fc_client *client);
+
 /* The exit status for a list that is needed and not ready. */
-enum fc_exit fc_issuers_exit(const struct fc_issuers *issuers);
+enum fc_exit fc_issuers_exit_status(const struct fc_issuers *issuers);
 
 #endif

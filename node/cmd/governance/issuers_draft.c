@@ -42,22 +42,22 @@ static enum fc_exit proposal_hash(struct fc_cli *cli, const char *path, struct f
 static enum fc_exit load_amended(struct draft *draft, struct fc_client *client)
 {
     struct fc_hash hash;
-    struct fc_error fault;
+    struct fc_error error;
     const enum fc_exit status = proposal_hash(draft->cli, draft->edit->amend, &hash);
     if (status != FC_EXIT_OK)
         return status;
-    if (fc_client_issuers(client, &hash, &draft->amended, &fault) == FC_OK &&
+    if (fc_client_issuers(client, &hash, &draft->amended, &error) == FC_OK &&
         draft->amended.state == FC_ISSUERS_READY)
         return FC_EXIT_OK;
-    fc_cli_warn(draft->cli, "%s: %s; nothing was proposed", draft->edit->amend, fault.text);
-    return fc_issuers_exit(&draft->amended);
+    fc_cli_warn(draft->cli, "%s: %s; nothing was proposed", draft->edit->amend, error.text);
+    return fc_issuers_exit_status(&draft->amended);
 }
 
 /* Copies `base` into the draft, with capacity for one more issuer. */
 static enum fc_exit copy_base_list(struct draft *draft, const struct fc_issuers *base)
 {
     struct fc_issuers *list = &draft->list;
-    list->items = fc_arena_take(&list->arena, (base->count + 1) * sizeof *list->items);
+    list->items = fc_arena_alloc(&list->arena, (base->count + 1) * sizeof *list->items);
     if (!list->items)
         return fc_cli_fail(draft->cli, FC_E_NOMEM, "the list of issuers");
     for (; list->count < base->count; list->count++)
@@ -67,9 +67,9 @@ static enum fc_exit copy_base_list(struct draft *draft, const struct fc_issuers 
 
 static enum fc_exit load_base_list(struct draft *draft, struct fc_client *client)
 {
-    struct fc_error fault;
+    struct fc_error error;
     const enum fc_err err =
-        fc_client_issuers_in_force(client, draft->ledger, &draft->in_force, &fault);
+        fc_client_issuers_in_force(client, draft->ledger, &draft->in_force, &error);
     const enum fc_issuers_state state = draft->in_force.state;
     if (draft->edit->fresh)
         return copy_base_list(draft, &(struct fc_issuers){0});
@@ -81,8 +81,8 @@ static enum fc_exit load_base_list(struct draft *draft, struct fc_client *client
     }
     if (err == FC_OK && (state == FC_ISSUERS_READY || state == FC_ISSUERS_NONE))
         return copy_base_list(draft, &draft->in_force);
-    fc_cli_warn(draft->cli, "%s. To replace the whole list in force, use --fresh", fault.text);
-    return fc_issuers_exit(&draft->in_force);
+    fc_cli_warn(draft->cli, "%s. To replace the whole list in force, use --fresh", error.text);
+    return fc_issuers_exit_status(&draft->in_force);
 }
 
 static enum fc_exit add_issuer(struct draft *draft)
@@ -221,12 +221,12 @@ enum fc_exit fc_issuers_draft(struct fc_cli *cli, struct fc_client *client,
     return status;
 }
 
-static enum fc_err check_keys(const struct fc_issuers *issuers, struct fc_error *fault)
+static enum fc_err check_keys(const struct fc_issuers *issuers, struct fc_error *error)
 {
     for (uint32_t i = 0; i < issuers->count; i++)
         for (uint32_t k = 0; k < issuers->items[i].key_count; k++)
             if (!fc_public_key_is_usable(issuers->items[i].keys[k].jwk))
-                return fc_error_set(fault, FC_E_FORMAT, "the key %s cannot verify signatures",
+                return fc_error_set(error, FC_E_FORMAT, "the key %s cannot verify signatures",
                                     issuers->items[i].keys[k].fingerprint);
     return FC_OK;
 }
@@ -245,15 +245,15 @@ static size_t bytes_to_read(const struct fc_issuers *issuers, struct fc_span dat
 enum fc_exit fc_issuers_check_file(struct fc_cli *cli, const char *path, struct fc_span data)
 {
     struct fc_issuers issuers;
-    struct fc_error fault = {.text = "out of memory"};
-    enum fc_err err = fc_issuers_parse(data, &issuers, &fault);
+    struct fc_error error = {.text = "out of memory"};
+    enum fc_err err = fc_issuers_parse(data, &issuers, &error);
     if (err == FC_OK)
-        err = check_keys(&issuers, &fault);
+        err = check_keys(&issuers, &error);
     if (err == FC_OK)
         warn_if_long(cli, data, bytes_to_read(&issuers, data));
     else
         fc_cli_warn(cli, "%s: %s. To propose an issuer, use fedcat rules issuer add", path,
-                    fault.text);
+                    error.text);
     fc_issuers_finish(&issuers);
     return err == FC_OK ? FC_EXIT_OK : FC_EXIT_USAGE;
 }

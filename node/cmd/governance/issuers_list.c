@@ -3,7 +3,7 @@
 #include "node/governance/governance.h"
 #include "node/governance/issuers_text.h"
 
-enum fc_exit fc_issuers_exit(const struct fc_issuers *issuers)
+enum fc_exit fc_issuers_exit_status(const struct fc_issuers *issuers)
 {
     return issuers->state == FC_ISSUERS_UNAVAILABLE ? FC_EXIT_BUSY : FC_EXIT_FAILED;
 }
@@ -43,38 +43,38 @@ static void print_text(const struct fc_issuers *issuers, const struct fc_ledger 
 }
 
 static enum fc_exit report(struct fc_cli *cli, const struct fc_issuers *issuers,
-                           const struct fc_ledger *ledger, const struct fc_error *fault)
+                           const struct fc_ledger *ledger, const struct fc_error *error)
 {
     const bool usable = issuers->state == FC_ISSUERS_READY || issuers->state == FC_ISSUERS_NONE;
     enum fc_exit status = FC_EXIT_OK;
     bool disputed = false;
     (void)fc_ledger_charter(ledger, &disputed);
     if (cli->json)
-        status = print_json(cli, issuers, disputed, usable ? NULL : fault->text);
+        status = print_json(cli, issuers, disputed, usable ? NULL : error->text);
     else if (usable)
         print_text(issuers, ledger, disputed);
     if (usable)
         return status;
-    fc_cli_warn(cli, "%s. Nothing is attested until %s", fault->text,
+    fc_cli_warn(cli, "%s. Nothing is attested until %s", error->text,
                 issuers->state == FC_ISSUERS_UNAVAILABLE
                     ? "it arrives"
                     : "the governors replace it, or a later release can read it");
-    return fc_issuers_exit(issuers);
+    return fc_issuers_exit_status(issuers);
 }
 
 enum fc_exit fc_issuers_list(struct fc_cli *cli, struct fc_client *client)
 {
     struct fc_ledger *ledger = NULL;
     struct fc_issuers issuers;
-    struct fc_error fault;
+    struct fc_error error;
     enum fc_exit status = fc_governance_from(cli, client, &ledger);
     if (status != FC_EXIT_OK)
         return status;
-    const enum fc_err err = fc_client_issuers_in_force(client, ledger, &issuers, &fault);
+    const enum fc_err err = fc_client_issuers_in_force(client, ledger, &issuers, &error);
     if (err == FC_OK) {
-        status = report(cli, &issuers, ledger, &fault);
+        status = report(cli, &issuers, ledger, &error);
     } else {
-        fc_cli_warn(cli, "%s", fault.text);
+        fc_cli_warn(cli, "%s", error.text);
         status = fc_cli_exit(err);
     }
     fc_issuers_finish(&issuers);

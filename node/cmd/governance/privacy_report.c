@@ -19,7 +19,7 @@ static const char *rule_state_name(const struct fc_privacy_state *state)
 {
     if (state->rule_on)
         return "on";
-    return state->waiting ? "unknown" : "off";
+    return state->awaiting_sync ? "unknown" : "off";
 }
 
 void fc_status_privacy_json(struct fc_json *json, const struct fc_home *home)
@@ -29,7 +29,8 @@ void fc_status_privacy_json(struct fc_json *json, const struct fc_home *home)
     const bool by_rule = state.setting == FC_PRIVACY_BY_RULE;
     fc_json_object(json, "privacy");
     fc_json_bool(json, "private",
-                 by_rule ? state.rule_on || state.waiting : state.setting == FC_PRIVACY_ALWAYS);
+                 by_rule ? state.rule_on || state.awaiting_sync
+                         : state.setting == FC_PRIVACY_ALWAYS);
     fc_json_text(json, "rule", rule_state_name(&state));
     fc_json_text(json, "setting", fc_config_privacy_words[state.setting]);
     fc_json_bool(json, "overridden", state.rule_on && state.setting == FC_PRIVACY_NEVER);

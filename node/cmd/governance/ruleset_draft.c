@@ -15,9 +15,9 @@ struct added_file {
     char name[FC_RULESET_NAME_BYTES_MAX + 1];
 };
 
-static enum fc_exit refuse(struct fc_cli *cli, enum fc_err err, const struct fc_error *fault)
+static enum fc_exit refuse(struct fc_cli *cli, enum fc_err err, const struct fc_error *error)
 {
-    fc_cli_warn(cli, "%s; nothing was proposed", fault->text);
+    fc_cli_warn(cli, "%s; nothing was proposed", error->text);
     if (err == FC_E_AGAIN)
         return FC_EXIT_BUSY;
     return err == FC_E_NOMEM ? FC_EXIT_FAILED : FC_EXIT_USAGE;
@@ -28,7 +28,7 @@ static enum fc_exit load_proposal(struct fc_cli *cli, struct fc_client *client, 
 {
     struct fc_record_file file = {0};
     struct fc_takedown takedown;
-    struct fc_error fault;
+    struct fc_error error;
     if (fc_cli_hash(path, &takedown.commitment) != FC_OK) {
         enum fc_err read_err = fc_record_file_read(path, &file);
         if (read_err != FC_OK)
@@ -43,10 +43,10 @@ static enum fc_exit load_proposal(struct fc_cli *cli, struct fc_client *client, 
             return FC_EXIT_USAGE;
         }
     }
-    enum fc_err err = fc_client_ruleset(client, &takedown.commitment, out, &fault);
+    enum fc_err err = fc_client_ruleset(client, &takedown.commitment, out, &error);
     if (err == FC_OK)
         return FC_EXIT_OK;
-    return refuse(cli, err, &fault);
+    return refuse(cli, err, &error);
 }
 
 /* The file's own name, with "-" for each run of characters that a name cannot have. */
@@ -131,7 +131,7 @@ static enum fc_exit check_replacement(struct fc_cli *cli, const struct fc_rulese
 static enum fc_exit add_file(struct fc_cli *cli, const struct fc_ruleset_edit *edit, int index,
                              struct added_file *added, struct fc_ruleset_files *files)
 {
-    struct fc_error fault = {.text = "out of memory"};
+    struct fc_error error = {.text = "out of memory"};
     struct fc_ruleset_file file = {.role = edit->role,
                                    .url = fc_span_str(edit->url ? edit->url : "")};
     const char *path = split_url(edit->paths[index], &file.url);
@@ -156,9 +156,9 @@ static enum fc_exit add_file(struct fc_cli *cli, const struct fc_ruleset_edit *e
         file.role = old->role;
     enum fc_err err = FC_OK;
     if (!file.role)
-        err = fc_ruleset_source_detect_role(&file, &fault);
+        err = fc_ruleset_file_detect_role(&file, &error);
     if (err != FC_OK)
-        return refuse(cli, err, &fault);
+        return refuse(cli, err, &error);
     file.kinds = edit->kinds;
     if (!file.kinds)
         file.kinds = old ? old->kinds : FC_RULESET_EVERY_KIND;
@@ -198,16 +198,16 @@ static enum fc_exit copy_remaining_files(struct fc_cli *cli, const struct fc_rul
 static enum fc_exit compile(struct fc_cli *cli, const struct fc_ruleset_files *files,
                             struct fc_ruleset_draft *draft)
 {
-    struct fc_error fault;
+    struct fc_error error;
     enum fc_err err = fc_ruleset_encode(files, &draft->data);
     if (err == FC_E_BOUND)
         return fc_cli_fail(cli, err, "a rule set has at most %d MiB", FC_SECTION_BYTES_MAX >> 20);
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "the rule set");
-    err = fc_ruleset_create(fc_buf_span(&draft->data), &draft->rules, &fault);
+    err = fc_ruleset_create(fc_buf_span(&draft->data), &draft->rules, &error);
     if (err == FC_OK)
         return FC_EXIT_OK;
-    return refuse(cli, err, &fault);
+    return refuse(cli, err, &error);
 }
 
 static enum fc_exit apply_edit(struct fc_cli *cli, const struct fc_ruleset *base,
@@ -236,12 +236,12 @@ enum fc_exit fc_ruleset_draft_init(struct fc_ruleset_draft *draft, struct fc_cli
                                    struct fc_client *client, const struct fc_ruleset_edit *edit)
 {
     struct fc_ruleset *amended = NULL;
-    struct fc_error fault;
+    struct fc_error error;
     *draft = (struct fc_ruleset_draft){0};
-    enum fc_err err = fc_client_ruleset(client, NULL, &draft->in_force, &fault);
+    enum fc_err err = fc_client_ruleset(client, NULL, &draft->in_force, &error);
     if (err != FC_OK && err != FC_E_MISSING && !edit->fresh && !edit->amend) {
         fc_cli_warn(cli, "cannot load the rule set in force: %s. To replace all of it, use --fresh",
-                    fault.text);
+                    error.text);
         return err == FC_E_AGAIN ? FC_EXIT_BUSY : FC_EXIT_FAILED;
     }
 

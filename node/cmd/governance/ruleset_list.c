@@ -76,7 +76,7 @@ static enum fc_exit report_ruleset(struct fc_cli *cli, const struct fc_ruleset_s
         fc_cli_note(cli, "the federation has no rule set; propose one with fedcat rules add");
     if (status->err == FC_OK || (status->err == FC_E_MISSING && !required))
         return result;
-    fc_cli_warn(cli, "%s", status->fault.text);
+    fc_cli_warn(cli, "%s", status->error.text);
     if (status->err == FC_E_AGAIN)
         return FC_EXIT_BUSY;
     return status->err == FC_E_MISSING ? FC_EXIT_MISSING : FC_EXIT_FAILED;
@@ -86,10 +86,10 @@ enum fc_exit fc_ruleset_list(struct fc_cli *cli, struct fc_client *client, const
 {
     struct fc_ledger *ledger = NULL;
     struct fc_ruleset_status status = {.err = FC_E_MISSING,
-                                       .fault = {.text = "the federation has no rule set"}};
+                                       .error = {.text = "the federation has no rule set"}};
     enum fc_exit result = fc_governance_from(cli, client, &ledger);
     if (result == FC_EXIT_OK && fc_ruleset_ruling(ledger, &status.ruling))
-        status.err = fc_client_ruleset(client, &status.ruling.hash, &status.rules, &status.fault);
+        status.err = fc_client_ruleset(client, &status.ruling.hash, &status.rules, &status.error);
     if (folder && status.rules)
         result = export_files(cli, fc_ruleset_files(status.rules), folder);
     if (result == FC_EXIT_OK)

@@ -14,7 +14,7 @@
 enum {
     CAUSES_SHOWN = 10,
     TOTAL = 0, /* the index in `counts` that no outcome uses */
-    OUTCOMES = FC_JUDGED_UNCHECKED + 1,
+    OUTCOMES = FC_CONFORMANCE_UNCHECKED + 1,
 };
 
 struct feed {
@@ -22,14 +22,16 @@ struct feed {
     char name[FC_TEXT_BYTES_MAX + 1];
     uint64_t counts[OUTCOMES]; /* entries by outcome, and their TOTAL */
 };
+
 struct cause { /* a violation, or a reason why entries cannot be checked */
     char *text, *example;
     /* `last_entry` is the number of the entry counted last, so that each entry counts only once. */
     uint64_t entries, last_entry;
 };
+
 struct trial {
     struct fc_client *client;
-    struct fc_judge *validator;
+    struct fc_document_validator *validator;
     struct fc_progress progress;
     struct feed *feeds, *feed; /* all feeds, and the one being validated */
     size_t feed_count, cause_count;
@@ -76,12 +78,12 @@ static enum fc_err count_cause(struct trial *trial, const char *text, struct fc_
     return FC_OK;
 }
 
-static enum fc_err count_causes(struct trial *trial, const struct fc_judgement *result,
+static enum fc_err count_causes(struct trial *trial, const struct fc_conformance *result,
                                 struct fc_span key)
 {
     char text[1024];
     enum fc_err err = FC_OK;
-    if (result->outcome == FC_JUDGED_UNCHECKED) {
+    if (result->outcome == FC_CONFORMANCE_UNCHECKED) {
         (void)snprintf(text, sizeof text, "cannot be checked: %s", result->detail);
         return count_cause(trial, text, key);
     }
@@ -112,13 +114,13 @@ static enum fc_err validate_entry(void *ctx, const struct fc_message_entry *entr
                                   enum fc_err content_err, struct fc_span content)
 {
     struct trial *trial = ctx;
-    struct fc_judgement result = {.outcome = FC_JUDGED_UNCHECKED,
-                                  .detail = "the document is not on this node"};
+    struct fc_conformance result = {.outcome = FC_CONFORMANCE_UNCHECKED,
+                                    .detail = "the document is not on this node"};
     const struct fc_judge_input input = {content, entry->entry.key, read_part, trial};
     enum fc_err err =
         content_err == FC_E_MISSING || content_err == FC_E_WITHHELD ? FC_OK : content_err;
     if (content_err == FC_OK)
-        err = fc_judge_document(trial->validator, &input, &result);
+        err = fc_document_validator_run(trial->validator, &input, &result);
     if (err != FC_OK)
         return err;
 
@@ -142,17 +144,18 @@ static int compare_causes(const void *left, const void *right)
 static void print_text(const struct trial *trial, const struct fc_ruleset_draft *draft)
 {
     const uint64_t *counts = trial->counts;
-    fc_proposal_print_change(draft->in_force, draft->rules, stdout);
+    fc_ruleset_proposal_print_change(draft->in_force, draft->rules, stdout);
     printf("%" PRIu64 " of %" PRIu64 " %s would not conform; %" PRIu64 " would conform, %" PRIu64
            " could not be checked, and no rule would apply to %" PRIu64 "\n",
-           counts[FC_JUDGED_VIOLATES], counts[TOTAL], fc_cli_entries(counts[TOTAL]),
-           counts[FC_JUDGED_CONFORMS], counts[FC_JUDGED_UNCHECKED], counts[FC_JUDGED_NO_RULE]);
+           counts[FC_CONFORMANCE_VIOLATES], counts[TOTAL], fc_cli_entries(counts[TOTAL]),
+           counts[FC_CONFORMANCE_CONFORMS], counts[FC_CONFORMANCE_UNCHECKED],
+           counts[FC_CONFORMANCE_NO_RULE]);
 
     for (size_t i = 0; i < trial->feed_count; i++) {
         const struct feed *feed = &trial->feeds[i];
-        if (feed->counts[FC_JUDGED_VIOLATES] == 0)
+        if (feed->counts[FC_CONFORMANCE_VIOLATES] == 0)
             continue;
-        printf("%8" PRIu64 " of %" PRIu64 " from ", feed->counts[FC_JUDGED_VIOLATES],
+        printf("%8" PRIu64 " of %" PRIu64 " from ", feed->counts[FC_CONFORMANCE_VIOLATES],
                feed->counts[TOTAL]);
         fc_terminal_put_unwrapped(stdout, fc_span_str(feed->name));
         putchar('\n');
@@ -173,8 +176,9 @@ static void print_text(const struct trial *trial, const struct fc_ruleset_draft 
 static void counts_json(struct fc_json *json, const uint64_t counts[OUTCOMES])
 {
     fc_json_uint(json, "entries", counts[TOTAL]);
-    for (enum fc_judged outcome = FC_JUDGED_CONFORMS; outcome <= FC_JUDGED_UNCHECKED; outcome++)
-        fc_json_uint(json, fc_judged_name(outcome), counts[outcome]);
+    for (enum fc_conformance_outcome outcome = FC_CONFORMANCE_CONFORMS;
+         outcome <= FC_CONFORMANCE_UNCHECKED; outcome++)
+        fc_json_uint(json, fc_conformance_outcome_name(outcome), counts[outcome]);
 }
 
 static enum fc_exit print_json(struct fc_cli *cli, const struct trial *trial,
@@ -227,7 +231,7 @@ enum fc_exit fc_ruleset_try(struct fc_cli *cli, struct fc_client *client,
     struct trial trial = {.client = client};
     enum fc_exit status = FC_EXIT_OK;
     fc_progress_start(&trial.progress, cli, "entries checked:");
-    enum fc_err err = fc_judge_create(draft->rules, &trial.validator);
+    enum fc_err err = fc_document_validator_create(draft->rules, &trial.validator);
     if (err == FC_OK)
         err = validate_all(&trial);
     fc_progress_end(&trial.progress);
@@ -246,6 +250,6 @@ enum fc_exit fc_ruleset_try(struct fc_cli *cli, struct fc_client *client,
     free(trial.causes);
     free(trial.feeds);
     fc_hash_map_finish(&trial.cause_index);
-    fc_judge_destroy(trial.validator);
+    fc_document_validator_destroy(trial.validator);
     return status;
 }

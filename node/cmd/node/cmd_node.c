@@ -46,7 +46,7 @@ static void check(struct argp_state *state)
     if (input->endpoint_count == 1 && fc_address_is_none(input->endpoints[0]))
         input->endpoint_count = 0;
     for (uint32_t i = 0; i < input->endpoint_count; i++)
-        if (!fc_endpoint_is_public(fc_span_str(input->endpoints[i])))
+        if (!fc_public_address_is_valid(fc_span_str(input->endpoints[i])))
             argp_error(state, "invalid endpoint \"%s\"; example: tcp://node.example:7400",
                        input->endpoints[i]);
 }

@@ -56,79 +56,79 @@ static void on_setting_problem(void *ctx, const char *text)
 
 /* -- files ------------------------------------------------------------------------------------- */
 
-static enum fc_err check_tls(struct check *check, struct fc_error *fault)
+static enum fc_err check_tls(struct check *check, struct fc_error *error)
 {
     const struct fc_config_http *http = &check->config->http;
     struct fc_tls_files files;
-    enum fc_err err = fc_tls_files_read(http, &files, fault);
+    enum fc_err err = fc_tls_files_read(http, &files, error);
     if (err == FC_OK)
-        err = fc_tls_files_check(&files, http, fault);
+        err = fc_tls_files_check(&files, http, error);
     const uint64_t end_ms = fc_tls_files_expiry_ms(&files), now_ms = fc_clock_wall_ms();
     char text[FC_EXPIRY_TEXT_BYTES];
     if (err == FC_OK && end_ms > 0 && end_ms <= now_ms)
-        err = fc_error_set(fault, FC_E_ARG, "http.tls_certificate: %s %s; renew it",
+        err = fc_error_set(error, FC_E_ARG, "http.tls_certificate: %s %s; renew it",
                            http->tls_certificate, fc_expiry_text(end_ms, now_ms, text));
     fc_tls_files_finish(&files);
     return err;
 }
 
-static enum fc_err check_policy(struct check *check, struct fc_error *fault)
+static enum fc_err check_policy(struct check *check, struct fc_error *error)
 {
     const char *path = check->config->http.dsp_default_policy;
     struct fc_buf policy = {0};
     enum fc_err err = FC_OK;
     if (path[0])
-        err = fc_dsp_policy_load(path, &policy, fault);
+        err = fc_dsp_policy_load(path, &policy, error);
     fc_buf_finish(&policy);
     return err;
 }
 
-static enum fc_err check_logo(struct check *check, struct fc_error *fault)
+static enum fc_err check_logo(struct check *check, struct fc_error *error)
 {
     struct fc_logo logo = {0};
     const enum fc_err err =
-        fc_logo_load(&check->cli->home, check->config->http.site.logo, &logo, fault);
+        fc_logo_load(&check->cli->home, check->config->http.site.logo, &logo, error);
     fc_buf_finish(&logo.bytes);
     return err;
 }
 
-static enum fc_err check_roots(struct check *check, struct fc_error *fault)
+static enum fc_err check_roots(struct check *check, struct fc_error *error)
 {
     struct fc_roots *roots = NULL;
-    const enum fc_err err = fc_roots_load(check->config->credential_roots, &roots, fault);
+    const enum fc_err err = fc_roots_load(check->config->credential_roots, &roots, error);
     fc_roots_destroy(roots);
     return err;
 }
 
-static enum fc_err check_client_secret(struct check *check, struct fc_error *fault)
+static enum fc_err check_client_secret(struct check *check, struct fc_error *error)
 {
     struct fc_oidc *oidc = NULL;
     const enum fc_err err =
-        fc_oidc_create(&check->config->http.sign_in.oidc, &check->cli->home, NULL, &oidc, fault);
+        fc_oidc_create(&check->config->http.sign_in.oidc, &check->cli->home, NULL, &oidc, error);
     fc_oidc_destroy(oidc);
     return err;
 }
 
-static enum fc_err check_contexts_size(struct check *check, struct fc_error *fault)
+static enum fc_err check_contexts_size(struct check *check, struct fc_error *error)
 {
     const enum fc_err err = fc_contexts_snapshot_take(check->config->contexts);
     if (err != FC_E_BOUND)
         return err;
-    return fc_error_set(fault, FC_E_FORMAT,
+    return fc_error_set(error, FC_E_FORMAT,
                         "contexts: %s has more than %d files or %d MiB; remove the files that are "
                         "not JSON-LD contexts",
                         check->config->contexts, FC_CONTEXT_FILES_MAX,
                         FC_CONTEXT_FOLDER_BYTES_MAX >> 20);
 }
 
-static enum fc_err check_thesauri(struct check *check, struct fc_error *fault)
+static enum fc_err check_thesauri(struct check *check, struct fc_error *error)
 {
     struct fc_thesaurus_files files;
     enum fc_err err = fc_thesaurus_files_list(&files, &check->cli->home, check->config);
     if (err == FC_OK)
         err = fc_thesaurus_files_load(&files);
     if (err != FC_OK)
-        *fault = files.error;
+        *error = files.error;
     else if (files.warning[0])
         fc_cli_warn(check->cli, "%s", files.warning);
     if (files.summary[0])
@@ -139,14 +139,14 @@ static enum fc_err check_thesauri(struct check *check, struct fc_error *fault)
 
 static void check_files(struct check *check)
 {
-    static enum fc_err (*const checks[])(struct check *check, struct fc_error *fault) = {
+    static enum fc_err (*const checks[])(struct check *check, struct fc_error *error) = {
         check_tls,           check_policy,        check_logo,    check_roots,
         check_client_secret, check_contexts_size, check_thesauri};
     for (size_t i = 0; i < sizeof checks / sizeof checks[0]; i++) {
-        struct fc_error fault = {0};
-        const enum fc_err err = checks[i](check, &fault);
+        struct fc_error error = {0};
+        const enum fc_err err = checks[i](check, &error);
         if (err != FC_OK)
-            report_problem(check, err, fault.text);
+            report_problem(check, err, error.text);
     }
 }
 
@@ -241,14 +241,14 @@ static bool claim_port(struct check *check, const char *address)
 
 static void check_address(struct check *check, const char *setting, const char *address)
 {
-    struct fc_error fault = {0};
+    struct fc_error error = {0};
     int fd = -1;
-    const enum fc_err err = fc_http_listen_at(address, &fd, &fault);
+    const enum fc_err err = fc_http_listen_at(address, &fd, &error);
     if (err == FC_OK) {
         check->sockets[check->socket_count++] = fd;
     } else if (err != FC_E_LOCKED || !claim_port(check, address)) {
-        fc_error_set(&fault, err, "%s: %s", setting, fault.text);
-        report_problem(check, FC_E_FORMAT, fault.text);
+        fc_error_set(&error, err, "%s: %s", setting, error.text);
+        report_problem(check, FC_E_FORMAT, error.text);
     }
 }
 

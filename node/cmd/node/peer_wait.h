@@ -14,6 +14,7 @@ struct fc_peer_wait {
 /* Waits until some peer is `connected`, or until none is, as happens when the peers learn that
  * this node is retired. */
 FC_MUST_USE enum fc_err fc_peer_wait_connection(const struct fc_peer_wait *wait, bool connected);
+
 /* Waits until a comparison that began after this call finds that a peer lacks nothing. */
 FC_MUST_USE enum fc_err fc_peer_wait_replicated(const struct fc_peer_wait *wait);
 

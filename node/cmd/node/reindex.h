@@ -7,6 +7,7 @@
 /* Rebuilds the index and shows the progress until it is done; a running node rebuilds in the
  * background. Returns FC_E_CLOSED if the node stopped; it resumes the rebuild when it restarts. */
 FC_MUST_USE enum fc_err fc_reindex(struct fc_cli *cli, struct fc_client *client, uint64_t *entries);
+
 /* For a command that searches: rebuilds the index of a stopped node if it is outdated, or finishes
  * a rebuild that was interrupted, and reports progress on standard error. Errors are the store's.
  */

@@ -12,14 +12,18 @@ struct fc_status_bootstrap {
     struct fc_buf reason;
     bool retired; /* the node was retired with its operator's feed key */
 };
+
 /* Asks the node for its report, which is empty if the node's release has none. Release it with
  * fc_status_bootstrap_finish. */
 void fc_status_bootstrap_fetch(struct fc_client *client, struct fc_status_bootstrap *out);
 void fc_status_bootstrap_finish(struct fc_status_bootstrap *bootstrap);
+
 /* Prints the revocation or retirement, if any. */
 void fc_status_revocation_print(const struct fc_status_bootstrap *bootstrap);
+
 /* Adds the members "revocation" and "bootstrap" to an open object. */
 void fc_status_bootstrap_json(struct fc_json *json, const struct fc_status_bootstrap *bootstrap);
+
 /* Prints the report's problem and failed seeds, if any. Returns true if no peer could be reached,
  * in which case the node cannot know whether it has been admitted. */
 bool fc_status_bootstrap_print(struct fc_span report);

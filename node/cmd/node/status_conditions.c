@@ -47,12 +47,13 @@ static void print_details(const struct fc_json_value *condition)
 
 static void print_condition(const struct fc_cli *cli, const struct fc_json_value *condition)
 {
-    const struct fc_condition_info *info = fc_condition_named(fc_json_get_text(condition, "name"));
+    const struct fc_condition_info *info =
+        fc_condition_find_by_name(fc_json_get_text(condition, "name"));
     if (!info)
         return;
     const bool is_critical = info->severity == FC_SEVERITY_CRITICAL;
     printf("to do       %s[%s]%s %s\n", is_critical ? fc_cli_red(cli) : "",
-           fc_severity_name(info->severity), is_critical ? fc_cli_plain(cli) : "", info->sentence);
+           fc_severity_name(info->severity), is_critical ? fc_cli_plain(cli) : "", info->problem);
     if (!info->has_status_lines)
         print_details(condition);
     printf("%*s%s (runbook %s)\n", INDENT, "", info->remedy, info->runbook);

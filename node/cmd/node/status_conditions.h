@@ -5,6 +5,7 @@
 #include "node/control/cli/client.h"
 
 void fc_status_conditions_print(const struct fc_cli *cli, struct fc_client *client);
+
 /* Adds the members "last_backup" and "conditions" to an open object. The latter is null if the
  * running node is of an earlier release. */
 void fc_status_conditions_json(const struct fc_cli *cli, struct fc_client *client,

@@ -41,8 +41,8 @@ static void print_alerts(struct fc_client *client, const struct fc_label_alerts 
         fc_terminal_put_unwrapped(stdout, fc_span_str(fc_label_alert_text(alert, now_ms, text)));
         (void)putchar('\n');
     }
-    if (alerts->others > 0)
-        printf("%12sand %" PRIu64 " others\n", "", alerts->others);
+    if (alerts->omitted > 0)
+        printf("%12sand %" PRIu64 " others\n", "", alerts->omitted);
     if (alerts->count > 0)
         printf("%12sask the issuers to renew them; see fedcat labels --problems\n", "");
 }

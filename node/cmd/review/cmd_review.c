@@ -97,7 +97,7 @@ static void check(struct argp_state *state)
         argp_error(state, "--decline requires a node, and --only ID or --hash HASH");
     if (input->decline && !fc_text_valid(fc_span_str(input->decline), 1, FC_TEXT_BYTES_MAX))
         argp_error(state, "--decline takes one line of at most %d bytes", FC_TEXT_BYTES_MAX);
-    if (input->terms.spent && files == 0)
+    if (input->terms.restart_after && files == 0)
         argp_error(state, "--restart-after requires FILE, the participant's application");
     if (input->drop_count > 0 && (files > 0 || input->yes || input->only_count > 0 || input->hash))
         argp_error(state, "--drop cannot be combined with FILE, --yes, --only or --hash");
@@ -258,7 +258,7 @@ static enum fc_exit sign_chosen(struct fc_cli *cli, const struct fc_own_keys *ow
     if (status == FC_EXIT_OK && signed_decision)
         fc_signed_decisions_add(cli, &signing, ledger, fc_buf_span(&signing.decisions));
     fc_signing_close(&signing);
-    fc_review_count(review, ledger, own_keys->keys, own_keys->count);
+    fc_review_count_signatures(review, ledger, own_keys->keys, own_keys->count);
     return status;
 }
 
@@ -270,13 +270,13 @@ static enum fc_exit save_and_submit(struct fc_cli *cli, const struct input *inpu
     size_t kept = 0, complete = 0, written = 0;
     /* Write the file first, so that no signature is lost if the node rejects a record. */
     enum fc_exit status =
-        fc_outcome_keep(cli, path, true, input->common.records ? ledger : NULL, review, &written);
+        fc_outcome_save(cli, path, true, input->common.records ? ledger : NULL, review, &written);
     kept = written;
     if (status == FC_EXIT_OK && !input->common.records)
-        status = fc_outcome_hand_in(cli, review, &complete);
+        status = fc_outcome_submit(cli, review, &complete);
     if (status == FC_EXIT_OK && !input->common.records) {
         fc_outcome_drop(cli, review);
-        status = fc_outcome_keep(cli, path, false, NULL, review, &kept);
+        status = fc_outcome_save(cli, path, false, NULL, review, &kept);
         if (status == FC_EXIT_OK && kept == 0 && written > 0)
             unlink(path);
         fc_contacts_prune(&cli->home, ledger);
@@ -317,15 +317,15 @@ static enum fc_exit collect_items(struct fc_cli *cli, const struct input *input,
                                   const struct fc_ledger *ledger, struct fc_review *review)
 {
     enum fc_exit status = FC_EXIT_OK;
-    review->naming = true;
+    review->reading_named_files = true;
     review->terms = input->terms;
     for (int i = 0; i < input->path_count && status == FC_EXIT_OK; i++) {
-        status = fc_review_file(cli, input->paths[i], ledger, review);
+        status = fc_review_add_file(cli, input->paths[i], ledger, review);
         if (status == FC_EXIT_MISSING)
             fc_cli_fail(cli, FC_E_MISSING, "%s", input->paths[i]);
     }
 
-    review->naming = false;
+    review->reading_named_files = false;
     review->terms = input->path_count > 0 ? default_terms : input->terms;
     for (size_t i = 0; i < review->count; i++)
         review->items[i].named = true;
@@ -333,18 +333,18 @@ static enum fc_exit collect_items(struct fc_cli *cli, const struct input *input,
         return status;
 
     size_t named = review->count;
-    status = fc_review_file(cli, path, ledger, review);
+    status = fc_review_add_file(cli, path, ledger, review);
     for (size_t i = named; i < review->count; i++)
-        review->items[i].saved = strcmp(review->items[i].what, "signature") == 0;
+        review->items[i].saved = strcmp(review->items[i].kind, "signature") == 0;
     if (status == FC_EXIT_OK || status == FC_EXIT_MISSING)
-        status = fc_review_applications(cli, ledger, review);
+        status = fc_review_add_applications(cli, ledger, review);
     if (status == FC_EXIT_OK)
-        status = fc_review_drafts(cli, ledger, review);
+        status = fc_review_add_drafts(cli, ledger, review);
     if (status == FC_EXIT_OK)
-        status = fc_review_blocked(cli, ledger, review);
+        status = fc_review_add_blocked(cli, ledger, review);
     if (status != FC_EXIT_OK)
         return status;
-    return fc_review_ending(cli, ledger, review);
+    return fc_review_add_renewals(cli, ledger, review);
 }
 
 static bool has_incomplete_item(const struct fc_review *review)
@@ -386,7 +386,7 @@ static enum fc_exit check_terms(const struct fc_cli *cli, const struct input *in
     for (size_t i = 0; has_terms && i < review->count; i++) {
         const struct fc_review_item *item = &review->items[i];
         bool takes_terms =
-            fc_is_one_of(item->what, (const char *[]){"application", "renewal", NULL});
+            fc_is_one_of(item->kind, (const char *[]){"application", "renewal", NULL});
         if (!item->chosen || (takes_terms && (item->named || input->path_count == 0)))
             continue;
         fc_cli_warn(
@@ -467,7 +467,7 @@ static enum fc_exit run_review(struct fc_cli *cli, const struct input *input, co
         fc_review_warn_unsubmitted(cli, ledger);
     enum fc_exit status = collect_items(cli, input, path, ledger, &review);
     if (status == FC_EXIT_OK)
-        status = fc_review_lapsed(cli, ledger, !input->common.records, &review);
+        status = fc_review_add_lapsed(cli, ledger, !input->common.records, &review);
     fc_review_assign_ids(&review);
     if (status == FC_EXIT_OK)
         status = fc_review_dismiss(cli, input->dismiss, input->dismiss_count, &review);
@@ -476,7 +476,7 @@ static enum fc_exit run_review(struct fc_cli *cli, const struct input *input, co
         status = fc_review_check_charters(cli, &guard, input->yes, &review, &refused);
     if (status == FC_EXIT_OK)
         status = fc_review_find_duplicates(cli, ledger, input->common.records, &review);
-    fc_review_count(&review, ledger, own_keys->keys, own_keys->count);
+    fc_review_count_signatures(&review, ledger, own_keys->keys, own_keys->count);
     fc_review_keep_one_certificate(&review);
     fc_review_assign_ids(&review); /* fewer items may share an id now */
     fc_review_find_declined(cli, own_keys, ledger, &review);
@@ -491,7 +491,7 @@ static enum fc_exit run_review(struct fc_cli *cli, const struct input *input, co
     if (status == FC_EXIT_OK)
         status = check_terms(cli, input, &review);
     if (status == FC_EXIT_OK &&
-        (skip_uncounted(cli, own_keys, ledger, &review) || review.named_void))
+        (skip_uncounted(cli, own_keys, ledger, &review) || review.named_has_no_effect))
         refused = true;
     if (status == FC_EXIT_OK && input->decline)
         status = fc_review_decline(cli, own_keys, ledger, input->decline, &review);
@@ -534,7 +534,7 @@ static enum fc_exit review_all(struct fc_cli *cli, struct input *input)
         status = fc_cli_fail(cli, FC_E_NOMEM, "cannot start");
 
     if (status == FC_EXIT_OK && !common->records)
-        status = fc_review_pass_on(cli, ledger, input->paths, &input->path_count);
+        status = fc_review_submit_finished_files(cli, ledger, input->paths, &input->path_count);
 
     const bool all_files_submitted = files > 0 && input->path_count == 0;
     const bool wants_review = cli->json || input->yes || input->hash || input->only_count > 0 ||
@@ -566,7 +566,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     if (input.drop_count > 0)
         return fc_review_drop(cli, input.drop, input.drop_count);
     if (input.path_count == 1 && fc_review_is_founding(input.paths[0]))
-        return fc_review_founding(cli, &input.common, input.paths[0], input.yes);
+        return fc_review_sign_founding(cli, &input.common, input.paths[0], input.yes);
     fc_passphrase_keep(cli, &passphrase);
     status = review_all(cli, &input);
     fc_passphrase_forget(cli);

@@ -11,6 +11,7 @@
 
 /* Discards the pending items with these id prefixes on this node. Prints the outcome. */
 enum fc_exit fc_applications_drop(struct fc_cli *cli, const char *const *ids, size_t count);
+
 /* Hands a file of signed records, or a signed delta, to this node. Prints the outcome. */
 enum fc_exit fc_submit_file(struct fc_cli *cli, const char *path, bool allow_rival);
 
@@ -18,13 +19,15 @@ enum fc_exit fc_submit_file(struct fc_cli *cli, const char *path, bool allow_riv
 
 /* Whether the file founds a federation, and still needs signatures. */
 bool fc_review_is_founding(const char *path);
+
 /* Shows such a file, asks unless `yes`, and signs it. It needs no node. */
-enum fc_exit fc_review_founding(struct fc_cli *cli, const struct fc_governance_input *input,
-                                const char *path, bool yes);
+enum fc_exit fc_review_sign_founding(struct fc_cli *cli, const struct fc_governance_input *input,
+                                     const char *path, bool yes);
+
 /* Submits the files that hold nothing for governors to sign, such as a signed delta, a recovery or
  * a node's announcement, and removes them from `paths`. */
-enum fc_exit fc_review_pass_on(struct fc_cli *cli, const struct fc_ledger *ledger, char **paths,
-                               int *count);
+enum fc_exit fc_review_submit_finished_files(struct fc_cli *cli, const struct fc_ledger *ledger,
+                                             char **paths, int *count);
 
 /* -- review_charters.c ------------------------------------------------------------------------- */
 
@@ -33,10 +36,12 @@ enum fc_exit fc_review_pass_on(struct fc_cli *cli, const struct fc_ledger *ledge
  * or is `signing` all items. Superseded drafts that were not named are removed silently. */
 enum fc_exit fc_review_check_charters(struct fc_cli *cli, const struct fc_rotation_guard *guard,
                                       bool signing, struct fc_review *review, bool *refused);
+
 /* Signs the chosen charters. Call it after the other items were signed. */
 enum fc_exit fc_review_sign_charters(struct fc_cli *cli, const struct fc_rotation_guard *guard,
                                      const struct fc_signing *signing, struct fc_review *review,
                                      bool *refused);
+
 /* Warns if a charter was completed in this home and has not been submitted. */
 void fc_review_warn_unsubmitted(struct fc_cli *cli, const struct fc_ledger *ledger);
 
@@ -46,9 +51,11 @@ void fc_review_warn_unsubmitted(struct fc_cli *cli, const struct fc_ledger *ledg
 enum fc_exit fc_review_decline(struct fc_cli *cli, const struct fc_own_keys *own,
                                const struct fc_ledger *ledger, const char *reason,
                                struct fc_review *review);
+
 /* Sets `declined_here` on the items that one of these keys has declined. */
 void fc_review_find_declined(const struct fc_cli *cli, const struct fc_own_keys *own,
                              const struct fc_ledger *ledger, struct fc_review *review);
+
 /* Deselects the items that are `declined_here`. */
 void fc_review_skip_declined(const struct fc_cli *cli, struct fc_review *review);
 void fc_review_declines_print(const struct fc_cli *cli, const struct fc_ledger *ledger,
@@ -61,10 +68,12 @@ void fc_review_declines_json(const struct fc_cli *cli, const struct fc_ledger *l
 /* Adds the decisions that lapsed in a charter rotation. Call it when all other items are in the
  * review. It holds back applications and renewals of the participants concerned, because a newer
  * certificate would end a lapsed revocation. */
-enum fc_exit fc_review_lapsed(struct fc_cli *cli, const struct fc_ledger *ledger, bool on_node,
-                              struct fc_review *review);
+enum fc_exit fc_review_add_lapsed(struct fc_cli *cli, const struct fc_ledger *ledger, bool on_node,
+                                  struct fc_review *review);
+
 /* Prints who had signed a lapsed item and whether to trust it; nothing for other items. */
 void fc_review_lapsed_print(const struct fc_review_item *item, const struct fc_ledger *ledger);
+
 /* Dismisses lapsed items in this home and removes them from the review. Each of `ids` is an id
  * prefix, or "unverified" for all the items that no current governor has signed. */
 enum fc_exit fc_review_dismiss(struct fc_cli *cli, const char *const *ids, uint32_t count,
@@ -75,8 +84,10 @@ enum fc_exit fc_review_dismiss(struct fc_cli *cli, const char *const *ids, uint3
 /* Finds the takedowns of parts that belong to a dataset's takedown, and moves them to the end of
  * the list. Only a node that has the entries can tell. Remove no item afterwards. */
 void fc_review_find_parts(const struct fc_cli *cli, struct fc_review *review);
+
 /* Applies the choice of each dataset's takedown to those of its parts. */
 void fc_review_choose_parts(struct fc_review *review);
+
 /* Like fc_applications_drop, but also drops the takedowns of a dataset's parts. */
 enum fc_exit fc_review_drop(struct fc_cli *cli, const char *const *ids, size_t count);
 
@@ -87,6 +98,7 @@ enum fc_exit fc_review_find_duplicates(struct fc_cli *cli, const struct fc_ledge
                                        const char *records, struct fc_review *review);
 void fc_review_duplicates_print(const struct fc_review_item *item);
 void fc_review_duplicates_json(struct fc_json *json, const struct fc_review_item *item);
+
 /* Deselects the possible duplicates after "all" was chosen, and says how to sign each. */
 void fc_review_skip_duplicates(const struct fc_cli *cli, struct fc_review *review);
 

@@ -75,7 +75,7 @@ enum fc_exit fc_review_check_charters(struct fc_cli *cli, const struct fc_rotati
     for (size_t i = review->count; i-- > 0 && status == FC_EXIT_OK;) {
         const struct fc_review_item *item = &review->items[i];
         struct fc_next_charter draft;
-        if (!fc_next_charter_read(&item->parsed, fc_buf_span(&item->before), &draft))
+        if (!fc_next_charter_read(&item->parsed, fc_buf_span(&item->carry_list), &draft))
             continue;
         bool superseded = !item->named && is_superseded(review, guard->ledger, item, &draft);
         status = superseded ? FC_EXIT_REFUSED : check_item(cli, &with_pending, item, &draft);
@@ -93,8 +93,8 @@ static enum fc_exit sign_item(struct fc_cli *cli, const struct fc_rotation_guard
                               const struct fc_signing *signing, struct fc_review_item *item)
 {
     struct fc_buf record = {0};
-    enum fc_exit status =
-        fc_rotation_sign(cli, guard, signing, &item->parsed, fc_buf_span(&item->before), &record);
+    enum fc_exit status = fc_rotation_sign(cli, guard, signing, &item->parsed,
+                                           fc_buf_span(&item->carry_list), &record);
     if (status != FC_EXIT_OK) {
         fc_buf_finish(&record);
         return status;

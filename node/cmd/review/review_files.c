@@ -33,8 +33,8 @@ bool fc_review_is_founding(const char *path)
     return lacks_signatures;
 }
 
-enum fc_exit fc_review_founding(struct fc_cli *cli, const struct fc_governance_input *input,
-                                const char *path, bool yes)
+enum fc_exit fc_review_sign_founding(struct fc_cli *cli, const struct fc_governance_input *input,
+                                     const char *path, bool yes)
 {
     struct fc_record_file file = {0};
     struct fc_ask ask;
@@ -86,8 +86,8 @@ static bool needs_no_governor(const char *path, const struct fc_ledger *ledger)
     return has_submittable && !needs_signature;
 }
 
-enum fc_exit fc_review_pass_on(struct fc_cli *cli, const struct fc_ledger *ledger, char **paths,
-                               int *count)
+enum fc_exit fc_review_submit_finished_files(struct fc_cli *cli, const struct fc_ledger *ledger,
+                                             char **paths, int *count)
 {
     const bool json = cli->json, quiet = cli->quiet;
     enum fc_exit status = FC_EXIT_OK;

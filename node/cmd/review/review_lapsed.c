@@ -42,8 +42,8 @@ static bool has_record(const struct fc_review *review, const struct fc_hash *has
 static enum fc_err add_reissued(struct reissue *reissue, const struct fc_record *old)
 {
     struct fc_review *review = reissue->review;
-    struct fc_review_item item = {.id = old->hash, .what = "lapsed"};
-    if (fc_carry_lists(fc_buf_span(&reissue->dismissed), &old->hash))
+    struct fc_review_item item = {.id = old->hash, .kind = "lapsed"};
+    if (fc_carry_contains(fc_buf_span(&reissue->dismissed), &old->hash))
         return FC_OK;
 
     fc_buf_append(&item.lapsed, old->bytes.data, old->bytes.len);
@@ -119,7 +119,7 @@ static void hold_back_certificates(struct fc_cli *cli, struct fc_review *review)
     for (size_t i = review->count; i-- > 0;) {
         const struct fc_review_item *item = &review->items[i];
         char line[FC_RECORD_LINE_BYTES];
-        if (!item->certifies || strcmp(item->what, "signature") == 0 ||
+        if (!item->is_certificate || strcmp(item->kind, "signature") == 0 ||
             !is_being_decided(review, &item->participant))
             continue;
         fc_cli_note(cli, "%s: not offered until the other decision on this participant is settled",
@@ -138,8 +138,8 @@ static enum fc_err save_unfinished(const char *path, const struct fc_buf *record
     return err;
 }
 
-enum fc_exit fc_review_lapsed(struct fc_cli *cli, const struct fc_ledger *ledger, bool on_node,
-                              struct fc_review *review)
+enum fc_exit fc_review_add_lapsed(struct fc_cli *cli, const struct fc_ledger *ledger, bool on_node,
+                                  struct fc_review *review)
 {
     bool disputed = false;
     struct reissue reissue = {
@@ -150,13 +150,13 @@ enum fc_exit fc_review_lapsed(struct fc_cli *cli, const struct fc_ledger *ledger
     char *path = fc_home_path(&cli->home, "lapsed.fcr");
     enum fc_exit status = FC_EXIT_OK;
     if (on_node && path)
-        status = fc_review_file(cli, path, ledger, review);
+        status = fc_review_add_file(cli, path, ledger, review);
     if (status != FC_EXIT_OK && status != FC_EXIT_MISSING) {
         free(path);
         return status;
     }
 
-    enum fc_err err = path ? fc_dismissed_read(&cli->home, &reissue.dismissed) : FC_E_NOMEM;
+    enum fc_err err = path ? fc_lapsed_read_dismissed(&cli->home, &reissue.dismissed) : FC_E_NOMEM;
     if (err == FC_OK)
         err = reissue_unfinished(&reissue);
     if (err == FC_OK)
@@ -240,7 +240,7 @@ enum fc_exit fc_review_dismiss(struct fc_cli *cli, const char *const *ids, uint3
 
     enum fc_err err = fc_buf_check(&hashes);
     if (err == FC_OK)
-        err = fc_dismissed_add(&cli->home, fc_buf_span(&hashes));
+        err = fc_lapsed_dismiss(&cli->home, fc_buf_span(&hashes));
     if (err == FC_OK)
         fc_cli_note(cli, "%zu dismissed, on this node only", hashes.len / sizeof(struct fc_hash));
     fc_buf_finish(&hashes);

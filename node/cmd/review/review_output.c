@@ -70,7 +70,7 @@ void fc_review_print(const struct fc_cli *cli, const struct fc_review *review,
         if (item->part_count > 0)
             printf("    with the %u parts in which the dataset continues\n", item->part_count);
         show_contact(cli, ledger, &item->parsed);
-        if (strcmp(item->what, "takedown") == 0)
+        if (strcmp(item->kind, "takedown") == 0)
             puts("    a new version of a blocked key: nodes of earlier releases still show it");
         if (item->readmits)
             puts("    READMISSION: it lifts a revocation; sign it only by its number or with "
@@ -147,7 +147,7 @@ static void put_item(const struct fc_cli *cli, struct fc_json *json, const struc
 {
     fc_json_object(json, NULL);
     fc_json_hash(json, "id", &item->id);
-    fc_json_text(json, "what", item->what);
+    fc_json_text(json, "what", item->kind);
     fc_json_uint(json, "signatures", item->tally.have);
     fc_json_uint(json, "needed", item->tally.need);
     fc_json_bool(json, "signed", item->chosen);

@@ -133,9 +133,9 @@ static enum fc_exit list_pending(struct fc_cli *cli, struct fc_review *review)
     else
         status = fc_cli_fail(cli, FC_E_NOMEM, "cannot start");
     if (status == FC_EXIT_OK)
-        status = fc_review_file(cli, path, ledger, review);
+        status = fc_review_add_file(cli, path, ledger, review);
     if (status == FC_EXIT_OK || status == FC_EXIT_MISSING)
-        status = fc_review_signed_records(cli, ledger, review);
+        status = fc_review_add_signed_records(cli, ledger, review);
     fc_review_assign_ids(review);
     fc_review_find_parts(cli, review);
     fc_ledger_destroy(ledger);

@@ -76,13 +76,13 @@ static void check_options(struct argp_state *state)
 static enum fc_exit fail_to_load(struct fc_cli *cli, const struct fc_shape_files *loaded,
                                  enum fc_err err)
 {
-    const char *name = loaded->failed ? loaded->failed : "shapes";
+    const char *name = loaded->failed_file ? loaded->failed_file : "shapes";
     struct stat status;
-    if (loaded->fault.line > 0)
-        fc_cli_warn(cli, "%s:%u: %s", name, loaded->fault.line, loaded->fault.text);
-    else if (loaded->fault.text[0])
-        fc_cli_warn(cli, "%s: %s", name, loaded->fault.text);
-    else if (loaded->failed && stat(name, &status) == 0 && S_ISDIR(status.st_mode))
+    if (loaded->error.line > 0)
+        fc_cli_warn(cli, "%s:%u: %s", name, loaded->error.line, loaded->error.text);
+    else if (loaded->error.text[0])
+        fc_cli_warn(cli, "%s: %s", name, loaded->error.text);
+    else if (loaded->failed_file && stat(name, &status) == 0 && S_ISDIR(status.st_mode))
         fc_cli_warn(cli, "%s is a folder: give each file of shapes with its own --shapes", name);
     else
         (void)fc_cli_fail(cli, err, "%s", name);
@@ -111,7 +111,7 @@ static enum fc_err report_shapes(const struct fc_shape_paths *paths,
                         file->name);
     }
 
-    fc_validate_diagnostics(&outcome, &paths->loaded.odds);
+    fc_validate_diagnostics(&outcome, &paths->loaded.diagnostics);
     for (size_t i = 0; i < paths->loaded.missing_count; i++) {
         const struct fc_missing_import *missing = &paths->loaded.missing[i];
         fc_validate_notice(&outcome, FC_VALIDATE_MISSING_IMPORT,
@@ -130,7 +130,7 @@ static enum fc_err report_shapes(const struct fc_shape_paths *paths,
     enum fc_err err = fc_shape_mistakes(paths->loaded.shapes, add_shape_mistake, &outcome);
     if (err == FC_OK)
         err = fc_shape_mistakes(paths->loaded.vocabulary, add_shape_mistake, &outcome);
-    const enum fc_err report_err = fc_validate_report_take(report, &outcome);
+    const enum fc_err report_err = fc_validate_report_add_outcome(report, &outcome);
     return err == FC_OK ? report_err : err;
 }
 
@@ -183,23 +183,23 @@ static enum fc_exit run_with_rules(struct fc_validate_plan *plan, struct fc_vali
 {
     struct fc_cli *cli = report->cli;
     struct fc_client *client = NULL;
-    struct fc_error fault = {0};
+    struct fc_error error = {0};
     struct fc_validate_outcome outcome = {0};
     if (fc_client_open(cli, &client) != FC_OK) {
         fc_cli_warn(cli, "to validate without a node, specify --shapes FILE");
         return cli->status;
     }
-    enum fc_err err = fc_client_ruleset(client, NULL, &plan->rules, &fault);
+    enum fc_err err = fc_client_ruleset(client, NULL, &plan->rules, &error);
     fc_client_close(client);
     if (err != FC_OK) {
-        fc_cli_warn(cli, "%s: specify --shapes FILE", fault.text);
+        fc_cli_warn(cli, "%s: specify --shapes FILE", error.text);
         return fc_cli_exit(err);
     }
 
     for (uint32_t i = 0; fc_ruleset_warning(plan->rules, i); i++)
         fc_validate_notice(&outcome, FC_VALIDATE_UNCHECKED, "%s",
                            fc_ruleset_warning(plan->rules, i));
-    err = fc_validate_report_take(report, &outcome);
+    err = fc_validate_report_add_outcome(report, &outcome);
     enum fc_exit status;
     if (err == FC_OK)
         status = fc_validate_run(plan, report);

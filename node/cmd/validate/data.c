@@ -13,7 +13,7 @@
 static const char *copy_file_name(struct fc_validate_data *data, const char *file, unsigned line)
 {
     const size_t size = strlen(file) + 16;
-    char *name = fc_arena_take(&data->catalogue.file_names, size);
+    char *name = fc_arena_alloc(&data->catalogue.file_names, size);
     if (name && line > 1)
         fc_rdf_format(name, size, "%s:%u", file, line);
     else if (name)
@@ -29,14 +29,14 @@ static enum fc_err add_json(struct fc_validate_data *data, const char *base, str
     const size_t first = data->lines.count;
     data->catalogue.odds.lines_before = line - 1;
     enum fc_err err =
-        fc_catalogue_add(&data->catalogue, data->file, FC_RDF_JSON_LD, text, base, &data->fault);
+        fc_catalogue_add(&data->catalogue, data->file, FC_RDF_JSON_LD, text, base, &data->error);
     data->catalogue.odds.lines_before = 0;
     for (size_t i = first; i < data->lines.count; i++)
         data->lines.items[i].line = encoded ? line : data->lines.items[i].line + line - 1;
     if (err != FC_OK) {
-        data->fault.line = encoded ? line : data->fault.line + line - 1;
+        data->error.line = encoded ? line : data->error.line + line - 1;
         if (encoded)
-            data->fault.column = 0;
+            data->error.column = 0;
     }
     return err;
 }
@@ -47,14 +47,14 @@ static enum fc_err add_document(struct fc_validate_data *data, const char *base,
     struct fc_arena arena = {0};
     struct fc_buf text = {0};
     struct fc_envelope envelope = {0};
-    struct fc_error fault = {0};
+    struct fc_error error = {0};
     if (unit->bytes.len > FC_CONTENT_BYTES_MAX) /* too large for an entry, so it is a catalogue */
         return add_json(data, base, unit->bytes, unit->line, false);
 
-    enum fc_err err = fc_envelope_open(unit->bytes, true, &arena, &envelope, &fault);
+    enum fc_err err = fc_envelope_open(unit->bytes, true, &arena, &envelope, &error);
     if (err != FC_OK)
-        fc_rdf_say(&data->fault, unit->line + (fault.line > 0 ? fault.line - 1 : 0), fault.column,
-                   "%s", fault.text);
+        fc_rdf_say(&data->error, unit->line + (error.line > 0 ? error.line - 1 : 0), error.column,
+                   "%s", error.text);
     for (const struct fc_envelope_part *part = envelope.texts.first; part && err == FC_OK;
          part = part->next) {
         const bool encoded = envelope.bare_jwt || part->json != envelope.root;
@@ -72,13 +72,13 @@ static enum fc_err add_document(struct fc_validate_data *data, const char *base,
 }
 
 enum fc_err fc_validate_data_add(struct fc_validate_data *data,
-                                 const struct fc_validate_reading *reading,
+                                 const struct fc_validate_read_options *reading,
                                  const struct fc_validate_unit *unit)
 {
     data->catalogue.contexts = reading->contexts;
     data->catalogue.lines = &data->lines;
     data->catalogue.audience_stated = true; /* nothing is published, so check every row */
-    fc_error_clear(&data->fault);
+    fc_error_clear(&data->error);
     data->file = copy_file_name(data, unit->file, 0);
     if (!data->name)
         data->name = copy_file_name(data, unit->file, unit->line);
@@ -90,36 +90,36 @@ enum fc_err fc_validate_data_add(struct fc_validate_data *data,
 
     const struct fc_catalogue_file file = {data->file, reading->base, unit->bytes};
     if (unit->bytes.len == 0) {
-        fc_rdf_say(&data->fault, 0, 0, "the file is empty");
+        fc_rdf_say(&data->error, 0, 0, "the file is empty");
         return FC_E_FORMAT;
     }
     if (unit->line > 0)
         err = add_document(data, reading->base, unit);
     else
-        err = fc_catalogue_file_add(&data->catalogue, &file, &reading->format, &data->fault);
+        err = fc_catalogue_file_add(&data->catalogue, &file, &reading->format, &data->error);
     if (err == FC_OK || err == FC_E_NOMEM)
         return err;
-    fc_rdf_say(&data->fault, 0, 0, "%s",
+    fc_rdf_say(&data->error, 0, 0, "%s",
                err == FC_E_ARG
                    ? "cannot detect the format from the file's name or content: specify --format"
                    : fc_err_text(err));
     return FC_E_FORMAT;
 }
 
-bool fc_validate_data_read(const struct fc_validate_data *data, enum fc_err err,
-                           struct fc_validate_outcome *outcome)
+bool fc_validate_data_check(const struct fc_validate_data *data, enum fc_err err,
+                            struct fc_validate_outcome *outcome)
 {
-    const struct fc_error *fault = &data->fault;
+    const struct fc_error *error = &data->error;
     char place[32] = "";
-    if (fault->line > 0 && fault->column > 0)
-        fc_rdf_format(place, sizeof place, ":%u:%u", fault->line, fault->column);
-    else if (fault->line > 0)
-        fc_rdf_format(place, sizeof place, ":%u", fault->line);
+    if (error->line > 0 && error->column > 0)
+        fc_rdf_format(place, sizeof place, ":%u:%u", error->line, error->column);
+    else if (error->line > 0)
+        fc_rdf_format(place, sizeof place, ":%u", error->line);
     if (err == FC_E_FORMAT)
         fc_validate_notice(outcome, FC_VALIDATE_UNREADABLE, "%s%s: %s", data->file, place,
-                           fault->text);
+                           error->text);
     else
-        fc_validate_fail(outcome, err);
+        fc_validate_record_error(outcome, err);
     return err == FC_OK;
 }
 
@@ -200,12 +200,12 @@ static void add_problem(void *ctx, const struct fc_data_model_problem *problem)
 {
     struct credential_check *check = ctx;
     struct fc_validate_outcome *outcome = check->outcome;
-    const char *pointer = fc_validate_keep(outcome, problem->pointer);
+    const char *pointer = fc_validate_copy_text(outcome, problem->pointer);
     const struct fc_validate_finding finding = {
         .violation = {.code = "credential",
                       .path = pointer,
                       .property = pointer,
-                      .problem = fc_validate_keep(outcome, problem->message),
+                      .problem = fc_validate_copy_text(outcome, problem->message),
                       .expected = "what the W3C data model for verifiable credentials allows",
                       .fix = "Correct the credential and have it signed again."},
         .entry = {.iri = check->id, .class_name = "credential"},
@@ -214,7 +214,7 @@ static void add_problem(void *ctx, const struct fc_data_model_problem *problem)
         .first = !check->has_problems,
     };
     check->has_problems = true;
-    fc_validate_add(outcome, &finding);
+    fc_validate_add_finding(outcome, &finding);
 }
 
 void fc_validate_credentials(const struct fc_validate_unit *unit,
@@ -228,6 +228,6 @@ void fc_validate_credentials(const struct fc_validate_unit *unit,
     if (fc_envelope_open(unit->bytes, false, &arena, &envelope, NULL) == FC_OK &&
         envelope.texts.first)
         check.id = fc_member_id(envelope.texts.first->json);
-    fc_validate_fail(outcome, fc_data_model_check(unit->bytes, add_problem, &check));
+    fc_validate_record_error(outcome, fc_data_model_check(unit->bytes, add_problem, &check));
     fc_arena_finish(&arena);
 }

@@ -11,26 +11,30 @@ struct fc_validate_data { /* all zero is empty; it must not move once it is used
     struct fc_rdf_lines lines;
     const char *name;      /* for messages: the first unit's file, perhaps with its line */
     const char *file;      /* of the last unit */
-    struct fc_error fault; /* why the last unit could not be read */
+    struct fc_error error; /* why the last unit could not be read */
 };
+
 /* How the inputs are parsed. */
-struct fc_validate_reading {
+struct fc_validate_read_options {
     struct fc_file_format format;
     struct fc_contexts contexts;
     const char *base; /* may be NULL */
 };
 
 /* Adds a unit's statements, including those in JWTs. Returns FC_E_NOMEM, or FC_E_FORMAT with the
- * reason in `fault`, after which the graph is of no use. */
+ * reason in `error`, after which the graph is of no use. */
 FC_MUST_USE enum fc_err fc_validate_data_add(struct fc_validate_data *data,
-                                             const struct fc_validate_reading *reading,
+                                             const struct fc_validate_read_options *reading,
                                              const struct fc_validate_unit *unit);
+
 /* Adds an error from fc_validate_data_add to the outcome. Returns true if `err` is FC_OK. */
-bool fc_validate_data_read(const struct fc_validate_data *data, enum fc_err err,
-                           struct fc_validate_outcome *outcome);
+bool fc_validate_data_check(const struct fc_validate_data *data, enum fc_err err,
+                            struct fc_validate_outcome *outcome);
+
 /* Adds notices for what the readers repaired or skipped. */
 void fc_validate_data_notices(const struct fc_validate_data *data,
                               struct fc_validate_outcome *outcome);
+
 /* Describes a node of the sorted graph as an entry, which borrows from the graph and from
  * `class_name`. Fails only with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_validate_data_entry(const struct fc_validate_data *data, fc_rdf_id node,

@@ -13,6 +13,7 @@ struct fc_validate_unit {
      * reads them. It is 0 for a whole file, which goes to the readers of `import`. */
     unsigned line;
 };
+
 struct fc_validate_inputs {
     void *ctx;
     bool detect; /* look for credentials and NDJSON; false if the format was named */
@@ -26,6 +27,7 @@ struct fc_validate_inputs {
  * callback's error. */
 FC_MUST_USE enum fc_err fc_validate_inputs_read(struct fc_validate_inputs *inputs,
                                                 const char *path);
+
 /* Passes on each JSON document or JWT in a file, as `publish` divides it. The same errors. */
 FC_MUST_USE enum fc_err fc_validate_inputs_split(struct fc_validate_inputs *inputs,
                                                  const struct fc_validate_unit *file);

@@ -14,6 +14,7 @@ const char *fc_validate_turtle_result(const struct fc_shacl_result *result,
                                       struct fc_validate_outcome *outcome);
 
 void fc_validate_turtle_begin(struct fc_buf *out);
+
 /* `place` is its file and line. */
 void fc_validate_turtle_finding(struct fc_buf *out, const struct fc_validate_finding *finding,
                                 struct fc_span place);
@@ -23,11 +24,13 @@ void fc_validate_turtle_end(struct fc_buf *out, bool conforms);
 /* -- with_rules.c ------------------------------------------------------------------------------ */
 
 /* Validates one unit against the federation's rules. `judge` belongs to the calling thread. */
-void fc_validate_unit_with_rules(struct fc_judge *judge, const struct fc_validate_reading *reading,
+void fc_validate_unit_with_rules(struct fc_document_validator *judge,
+                                 const struct fc_validate_read_options *reading,
                                  const struct fc_validate_unit *unit,
                                  struct fc_validate_outcome *outcome);
+
 /* The same for a catalogue that was read already. */
-void fc_validate_with_rules(struct fc_judge *judge, struct fc_validate_data *data,
+void fc_validate_with_rules(struct fc_document_validator *judge, struct fc_validate_data *data,
                             struct fc_validate_outcome *outcome);
 
 /* -- with_shapes.c ----------------------------------------------------------------------------- */
@@ -37,6 +40,7 @@ struct fc_validate_shapes {
     const struct fc_short_names *names;
     bool turtle; /* findings are for a SHACL report */
 };
+
 /* Validates the graph against the shapes. `validator` belongs to the calling thread. A large graph
  * is shared among all cores. */
 void fc_validate_with_shapes(const struct fc_validate_shapes *shapes,

@@ -7,26 +7,27 @@
 #include "store/rdf/graph/parse_error.h"
 #include "store/util/list.h"
 
-void fc_validate_fail(struct fc_validate_outcome *outcome, enum fc_err err)
+void fc_validate_record_error(struct fc_validate_outcome *outcome, enum fc_err err)
 {
     if (outcome->err == FC_OK)
         outcome->err = err;
 }
 
-const char *fc_validate_keep(struct fc_validate_outcome *outcome, const char *text)
+const char *fc_validate_copy_text(struct fc_validate_outcome *outcome, const char *text)
 {
     if (!text)
         return NULL;
     const size_t size = strlen(text) + 1;
-    char *copy = fc_arena_take(&outcome->arena, size);
+    char *copy = fc_arena_alloc(&outcome->arena, size);
     if (!copy) {
-        fc_validate_fail(outcome, FC_E_NOMEM);
+        fc_validate_record_error(outcome, FC_E_NOMEM);
         return NULL;
     }
     return memcpy(copy, text, size);
 }
 
-void fc_validate_add(struct fc_validate_outcome *outcome, const struct fc_validate_finding *finding)
+void fc_validate_add_finding(struct fc_validate_outcome *outcome,
+                             const struct fc_validate_finding *finding)
 {
     if (outcome->err != FC_OK)
         return;
@@ -36,12 +37,12 @@ void fc_validate_add(struct fc_validate_outcome *outcome, const struct fc_valida
     } else if (fc_list_room_of(outcome->findings, outcome->finding_count)) {
         struct fc_validate_finding *kept = &outcome->findings[outcome->finding_count++];
         *kept = *finding;
-        kept->location.file = fc_validate_keep(outcome, finding->location.file);
-        kept->entry.iri = fc_validate_keep(outcome, finding->entry.iri);
-        kept->entry.title = fc_validate_keep(outcome, finding->entry.title);
-        kept->entry.class_name = fc_validate_keep(outcome, finding->entry.class_name);
+        kept->location.file = fc_validate_copy_text(outcome, finding->location.file);
+        kept->entry.iri = fc_validate_copy_text(outcome, finding->entry.iri);
+        kept->entry.title = fc_validate_copy_text(outcome, finding->entry.title);
+        kept->entry.class_name = fc_validate_copy_text(outcome, finding->entry.class_name);
     } else {
-        fc_validate_fail(outcome, FC_E_NOMEM);
+        fc_validate_record_error(outcome, FC_E_NOMEM);
     }
 }
 
@@ -59,15 +60,15 @@ void fc_validate_notice(struct fc_validate_outcome *outcome, enum fc_validate_no
     }
     if (len >= 0)
         free(text);
-    fc_validate_fail(outcome, FC_E_NOMEM);
+    fc_validate_record_error(outcome, FC_E_NOMEM);
 }
 
 static void add_diagnostic(struct fc_validate_outcome *outcome, enum fc_rdf_diagnostic_kind kind,
                            const struct fc_rdf_diagnostic *diagnostic)
 {
     char text[600], line[16] = "", times[40] = "";
-    fc_rdf_diagnostic_say(kind, fc_span_str(diagnostic->text), fc_span_str(diagnostic->instead),
-                          text, sizeof text);
+    fc_rdf_diagnostic_format(kind, fc_span_str(diagnostic->text), fc_span_str(diagnostic->instead),
+                             text, sizeof text);
     if (diagnostic->line > 0)
         fc_rdf_format(line, sizeof line, ":%u", diagnostic->line);
     if (diagnostic->count > 1)
@@ -88,7 +89,7 @@ void fc_validate_diagnostics(struct fc_validate_outcome *outcome,
             continue;
         for (size_t i = 0; i < FC_RDF_DIAGNOSTIC_KEPT && diagnostics->kept[kind][i].count > 0; i++)
             add_diagnostic(outcome, kind, &diagnostics->kept[kind][i]);
-        more += diagnostics->more[kind];
+        more += diagnostics->omitted[kind];
     }
     if (more > 0)
         fc_validate_notice(outcome, FC_VALIDATE_INPUT,

@@ -9,6 +9,7 @@
 struct fc_validate_entry { /* each may be NULL */
     const char *iri, *title, *class_name;
 };
+
 struct fc_validate_finding {
     struct fc_violation violation;
     struct fc_validate_entry entry;
@@ -27,12 +28,14 @@ struct fc_validate_finding {
     X(MISSING_IMPORT, "missing_import", "missing imports")                                         \
     X(MALFORMED_SHAPE, "malformed_shape", "malformed shapes")                                      \
     X(UNCHECKED, "unchecked", "constraints that were not checked")
+
 enum fc_validate_notice_kind {
 #define FC_VALIDATE_NOTICE_ENUM(name, ...) FC_VALIDATE_##name,
     FC_VALIDATE_NOTICE_TABLE(FC_VALIDATE_NOTICE_ENUM)
 #undef FC_VALIDATE_NOTICE_ENUM
         FC_VALIDATE_NOTICE_KINDS
 };
+
 struct fc_validate_notice {
     enum fc_validate_notice_kind kind;
     char *text; /* owned */
@@ -54,16 +57,19 @@ struct fc_validate_outcome { /* all zero is empty */
 
 /* Copies `text` into the arena; NULL stays NULL. Like the functions below, it records a failure in
  * the outcome's `err`. */
-const char *fc_validate_keep(struct fc_validate_outcome *outcome, const char *text);
+const char *fc_validate_copy_text(struct fc_validate_outcome *outcome, const char *text);
+
 /* Adds a finding. Its entry and file are copied; its other strings must be constant or in the
  * arena. */
-void fc_validate_add(struct fc_validate_outcome *outcome,
-                     const struct fc_validate_finding *finding);
+void fc_validate_add_finding(struct fc_validate_outcome *outcome,
+                             const struct fc_validate_finding *finding);
 void fc_validate_notice(struct fc_validate_outcome *outcome, enum fc_validate_notice_kind kind,
                         const char *format, ...) __attribute__((format(printf, 3, 4)));
+
 /* Records `err` unless there is an earlier error. Passing FC_OK does nothing. */
-void fc_validate_fail(struct fc_validate_outcome *outcome, enum fc_err err);
+void fc_validate_record_error(struct fc_validate_outcome *outcome, enum fc_err err);
 struct fc_rdf_diagnostics;
+
 /* Adds a notice for each of a parser's diagnostics. */
 void fc_validate_diagnostics(struct fc_validate_outcome *outcome,
                              const struct fc_rdf_diagnostics *diagnostics);

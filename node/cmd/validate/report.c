@@ -174,8 +174,8 @@ static void show_notice(struct fc_validate_report *report, enum fc_validate_noti
     fc_validate_notice(&report->shown, kind, "%s", text);
 }
 
-enum fc_err fc_validate_report_take(struct fc_validate_report *report,
-                                    struct fc_validate_outcome *outcome)
+enum fc_err fc_validate_report_add_outcome(struct fc_validate_report *report,
+                                           struct fc_validate_outcome *outcome)
 {
     record_error(report, outcome->err);
     for (size_t i = 0; i < outcome->finding_count && report->err == FC_OK; i++)

@@ -33,9 +33,11 @@ struct fc_validate_report { /* set the first members, and zero the others */
 /* Prints one finding. It can serve as an outcome's `direct`; `report` is a struct
  * fc_validate_report. */
 void fc_validate_report_finding(void *report, const struct fc_validate_finding *finding);
+
 /* Adds an outcome and finishes it. Returns the report's first failure: FC_E_IO, FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_validate_report_take(struct fc_validate_report *report,
-                                                struct fc_validate_outcome *outcome);
+FC_MUST_USE enum fc_err fc_validate_report_add_outcome(struct fc_validate_report *report,
+                                                       struct fc_validate_outcome *outcome);
+
 /* Prints the end, and returns the command's exit status. */
 enum fc_exit fc_validate_report_end(struct fc_validate_report *report, uint64_t files);
 void fc_validate_report_finish(struct fc_validate_report *report);

@@ -87,8 +87,8 @@ const char *fc_validate_turtle_result(const struct fc_shacl_result *result,
         fc_nquads_put(&out, &shape->messages.items[i]);
     }
     fc_buf_append(&out, "", 1);
-    fc_validate_fail(outcome, fc_buf_check(&out));
-    const char *kept = out.failed ? NULL : fc_validate_keep(outcome, (const char *)out.data);
+    fc_validate_record_error(outcome, fc_buf_check(&out));
+    const char *kept = out.failed ? NULL : fc_validate_copy_text(outcome, (const char *)out.data);
     fc_buf_finish(&out);
     return kept;
 }

@@ -16,12 +16,14 @@ enum {
 /* One thread's validator. Exactly one member is set. */
 struct tools {
     struct fc_shacl_validator *validator;
-    struct fc_judge *judge;
+    struct fc_document_validator *judge;
 };
+
 struct job {
     struct fc_validate_unit unit; /* its file and bytes follow the struct */
     struct fc_validate_outcome outcome;
 };
+
 struct scheduler {
     const struct fc_validate_plan *plan;
     struct fc_validate_report *report;
@@ -40,7 +42,7 @@ static void destroy_tools(void *ctx, void *arg)
     if (!tools)
         return;
     fc_shacl_validator_destroy(tools->validator);
-    fc_judge_destroy(tools->judge);
+    fc_document_validator_destroy(tools->judge);
     free(tools);
 }
 
@@ -52,7 +54,7 @@ static void *create_tools(void *ctx)
         return NULL;
     enum fc_err err;
     if (plan->rules)
-        err = fc_judge_create(plan->rules, &tools->judge);
+        err = fc_document_validator_create(plan->rules, &tools->judge);
     else
         err = fc_shacl_validator_create(plan->shapes.shapes, &tools->validator);
     if (err == FC_OK)
@@ -70,7 +72,7 @@ static void validate_unit(const struct fc_validate_plan *plan, const struct tool
         return;
     }
     fc_validate_credentials(unit, outcome);
-    if (fc_validate_data_read(&data, fc_validate_data_add(&data, &plan->reading, unit), outcome))
+    if (fc_validate_data_check(&data, fc_validate_data_add(&data, &plan->reading, unit), outcome))
         fc_validate_with_shapes(&plan->shapes, tools->validator, &data, outcome);
     fc_validate_data_finish(&data);
 }
@@ -80,7 +82,7 @@ static size_t run_job(void *ctx, void *tools, void *arg)
 {
     struct job *job = arg;
     validate_unit(((const struct scheduler *)ctx)->plan, tools, &job->unit, &job->outcome);
-    return job->outcome.arena.held;
+    return job->outcome.arena.total_bytes;
 }
 
 /* Reports the oldest jobs: all of them, or until there is room for another. */
@@ -93,7 +95,7 @@ static enum fc_err report_finished_jobs(struct scheduler *scheduler, bool all)
         if (!job)
             break;
         scheduler->waiting_bytes -= job->unit.bytes.len;
-        err = fc_validate_report_take(scheduler->report, &job->outcome);
+        err = fc_validate_report_add_outcome(scheduler->report, &job->outcome);
         free(job);
     }
     return err;
@@ -117,18 +119,18 @@ static enum fc_err validate_on_this_thread(struct scheduler *scheduler,
     if (scheduler->plan->merge) {
         fc_validate_credentials(unit, &outcome);
         err = fc_validate_data_add(&scheduler->merged, &scheduler->plan->reading, unit);
-        if (!fc_validate_data_read(&scheduler->merged, err, &outcome))
+        if (!fc_validate_data_check(&scheduler->merged, err, &outcome))
             scheduler->merge_failed = true;
     } else {
         validate_unit(scheduler->plan, scheduler->tools, unit, &outcome);
     }
-    return fc_validate_report_take(scheduler->report, &outcome);
+    return fc_validate_report_add_outcome(scheduler->report, &outcome);
 }
 
 static enum fc_err schedule_unit(void *ctx, const struct fc_validate_unit *unit)
 {
     struct scheduler *scheduler = ctx;
-    if (scheduler->plan->merge || unit->bytes.len > SMALL_BYTES || fc_packed_is(unit->bytes))
+    if (scheduler->plan->merge || unit->bytes.len > SMALL_BYTES || fc_archive_detect(unit->bytes))
         return validate_on_this_thread(scheduler, unit);
     const size_t name_size = strlen(unit->file) + 1;
     enum fc_err err = report_finished_jobs(scheduler, false);
@@ -154,8 +156,8 @@ static enum fc_err report_unreadable(void *ctx, const char *place, const char *t
     struct scheduler *scheduler = ctx;
     struct fc_validate_outcome outcome = {0};
     fc_validate_notice(&outcome, FC_VALIDATE_UNREADABLE, "%s: %s", place, text);
-    fc_validate_fail(&outcome, report_finished_jobs(scheduler, true));
-    return fc_validate_report_take(scheduler->report, &outcome);
+    fc_validate_record_error(&outcome, report_finished_jobs(scheduler, true));
+    return fc_validate_report_add_outcome(scheduler->report, &outcome);
 }
 
 static enum fc_err validate_merged(struct scheduler *scheduler)
@@ -168,7 +170,7 @@ static enum fc_err validate_merged(struct scheduler *scheduler)
     else
         fc_validate_with_shapes(&scheduler->plan->shapes, scheduler->tools->validator,
                                 &scheduler->merged, &outcome);
-    return fc_validate_report_take(scheduler->report, &outcome);
+    return fc_validate_report_add_outcome(scheduler->report, &outcome);
 }
 
 enum fc_exit fc_validate_run(const struct fc_validate_plan *plan, struct fc_validate_report *report)

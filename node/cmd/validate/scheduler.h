@@ -11,7 +11,7 @@ struct fc_validate_plan {
     char *const *paths;
     size_t path_count;
     bool merge; /* all inputs form one graph */
-    struct fc_validate_reading reading;
+    struct fc_validate_read_options reading;
     struct fc_validate_shapes shapes;
     struct fc_ruleset *rules; /* used instead of the shapes, unless NULL */
 };

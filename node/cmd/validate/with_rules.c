@@ -1,6 +1,6 @@
 /* Validates against the federation's rules. The input is divided into the entries that `publish` or
  * `import` would make of it, and each is validated as a node would do it, with a struct
- * fc_judge. */
+ * fc_document_validator. */
 #include "node/cmd/validate/internal.h"
 
 #include <inttypes.h>
@@ -22,9 +22,10 @@ struct part {
     char *key;
     struct fc_buf content;
 };
+
 struct rule_check {
-    struct fc_judge *judge;
-    const struct fc_validate_reading *reading;
+    struct fc_document_validator *judge;
+    const struct fc_validate_read_options *reading;
     struct fc_validate_outcome *outcome;
     struct fc_validate_data *data;
     bool selected;      /* the data's lines are ready for lookups */
@@ -39,18 +40,19 @@ static struct fc_violation copy_violation(struct fc_validate_outcome *outcome,
     const char **texts[] = {&to.code,  &to.shape,   &to.path,       &to.property, &to.label,
                             &to.limit, &to.message, &to.expected,   &to.fix,      &to.focus,
                             &to.value, &to.problem, &to.focus_class};
-    const char **allowed = fc_arena_take(&outcome->arena, (to.allowed_count + 1) * sizeof *allowed);
+    const char **allowed =
+        fc_arena_alloc(&outcome->arena, (to.allowed_count + 1) * sizeof *allowed);
     for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++)
-        *texts[i] = fc_validate_keep(outcome, *texts[i]);
+        *texts[i] = fc_validate_copy_text(outcome, *texts[i]);
     for (size_t i = 0; allowed && i < to.allowed_count; i++)
-        allowed[i] = fc_validate_keep(outcome, from->allowed[i]);
+        allowed[i] = fc_validate_copy_text(outcome, from->allowed[i]);
     to.allowed = allowed;
-    fc_validate_fail(outcome, allowed ? FC_OK : FC_E_NOMEM);
+    fc_validate_record_error(outcome, allowed ? FC_OK : FC_E_NOMEM);
     return to;
 }
 
 /* `iri` is the entry's, or NULL; `line` is where its document begins, or 0. */
-static void add_findings(struct rule_check *check, const struct fc_judgement *judgement,
+static void add_findings(struct rule_check *check, const struct fc_conformance *judgement,
                          const char *iri, unsigned line)
 {
     struct fc_validate_outcome *outcome = check->outcome;
@@ -58,9 +60,10 @@ static void add_findings(struct rule_check *check, const struct fc_judgement *ju
     struct fc_buf class_name = {0};
     const fc_rdf_id node = iri ? fc_rdf_find_iri(check->data->catalogue.rdf, iri) : FC_RDF_NONE;
     if (!check->selected)
-        fc_validate_fail(outcome, fc_rdf_lines_select(&check->data->lines, NULL));
+        fc_validate_record_error(outcome, fc_rdf_lines_select(&check->data->lines, NULL));
     check->selected = true;
-    fc_validate_fail(outcome, fc_validate_data_entry(check->data, node, NULL, &class_name, &entry));
+    fc_validate_record_error(outcome,
+                             fc_validate_data_entry(check->data, node, NULL, &class_name, &entry));
     entry.iri = iri;
     if (!entry.class_name)
         entry.class_name = judgement->kind;
@@ -76,20 +79,20 @@ static void add_findings(struct rule_check *check, const struct fc_judgement *ju
         };
         if (!finding.location.file)
             finding.location = (struct fc_rdf_location){check->data->file, line, false};
-        fc_validate_add(outcome, &finding);
+        fc_validate_add_finding(outcome, &finding);
     }
     fc_buf_finish(&class_name);
 }
 
-static void add_notices(struct rule_check *check, const struct fc_judgement *judgement,
+static void add_notices(struct rule_check *check, const struct fc_conformance *judgement,
                         const char *name)
 {
     const uint32_t omitted = judgement->violations + judgement->warnings - judgement->result_count;
-    if (judgement->outcome == FC_JUDGED_NO_RULE)
+    if (judgement->outcome == FC_CONFORMANCE_NO_RULE)
         fc_validate_notice(check->outcome, FC_VALIDATE_NO_TARGET,
                            "%s: no rule applies to this entry (%s), so it was not checked", name,
                            judgement->kind);
-    else if (judgement->outcome == FC_JUDGED_UNCHECKED)
+    else if (judgement->outcome == FC_CONFORMANCE_UNCHECKED)
         fc_validate_notice(check->outcome,
                            strcmp(judgement->reason, "unreadable") == 0 ? FC_VALIDATE_UNREADABLE
                                                                         : FC_VALIDATE_INCOMPLETE,
@@ -121,11 +124,11 @@ static enum fc_err validate_document(void *ctx, const struct fc_validate_unit *u
     struct fc_validate_data data = {.name = NULL};
     struct rule_check check = {.judge = outer->judge, .outcome = outer->outcome, .data = &data};
     const struct fc_judge_input input = {.content = unit->bytes};
-    struct fc_judgement judgement;
+    struct fc_conformance judgement;
     struct fc_arena arena = {0};
     char name[1024];
     fc_validate_credentials(unit, check.outcome);
-    enum fc_err err = fc_judge_document(check.judge, &input, &judgement);
+    enum fc_err err = fc_document_validator_run(check.judge, &input, &judgement);
     if (err != FC_OK)
         return err;
     fc_rdf_format(name, sizeof name, "%s:%u", unit->file, unit->line);
@@ -194,10 +197,10 @@ static enum fc_err validate_entry(void *ctx, const char *iri, struct fc_span doc
 {
     struct rule_check *check = ctx;
     const struct fc_judge_input input = {document, fc_span_str(iri), find_part, check};
-    struct fc_judgement judgement;
+    struct fc_conformance judgement;
     if (fc_part_is(input.key))
         return save_part(check, iri, document);
-    enum fc_err err = fc_judge_document(check->judge, &input, &judgement);
+    enum fc_err err = fc_document_validator_run(check->judge, &input, &judgement);
     drop_parts(check);
     if (err != FC_OK)
         return err;
@@ -232,15 +235,15 @@ static void validate_catalogue(struct rule_check *check)
     if (fc_dcat_count(catalogue->rdf) == 0)
         fc_validate_notice(check->outcome, FC_VALIDATE_UNREADABLE, "%s: %s", check->data->name,
                            fc_cause_no_entries(catalogue, cause, sizeof cause));
-    fc_validate_fail(check->outcome, fc_dcat_split(catalogue->rdf, &split));
+    fc_validate_record_error(check->outcome, fc_dcat_split(catalogue->rdf, &split));
     drop_parts(check);
 }
 
-void fc_validate_with_rules(struct fc_judge *judge, struct fc_validate_data *data,
+void fc_validate_with_rules(struct fc_document_validator *judge, struct fc_validate_data *data,
                             struct fc_validate_outcome *outcome)
 {
     struct rule_check check = {.judge = judge, .outcome = outcome, .data = data};
-    fc_validate_fail(outcome, close_catalogue(data));
+    fc_validate_record_error(outcome, close_catalogue(data));
     if (outcome->err == FC_OK)
         validate_catalogue(&check);
 }
@@ -266,7 +269,8 @@ static bool is_for_import(const struct fc_validate_data *data, const struct fc_v
             fc_rdf_find_iri(rdf, FC_DCAT "Dataset") != FC_RDF_NONE);
 }
 
-void fc_validate_unit_with_rules(struct fc_judge *judge, const struct fc_validate_reading *reading,
+void fc_validate_unit_with_rules(struct fc_document_validator *judge,
+                                 const struct fc_validate_read_options *reading,
                                  const struct fc_validate_unit *unit,
                                  struct fc_validate_outcome *outcome)
 {
@@ -275,13 +279,13 @@ void fc_validate_unit_with_rules(struct fc_judge *judge, const struct fc_validat
     struct fc_validate_inputs inputs = {
         .ctx = &check, .each = validate_document, .fault = add_unreadable};
     if (unit->line > 0) {
-        fc_validate_fail(outcome, validate_document(&check, unit));
+        fc_validate_record_error(outcome, validate_document(&check, unit));
         return;
     }
     const enum fc_err err = fc_validate_data_add(&data, reading, unit);
     if (err != FC_E_NOMEM && !is_for_import(&data, unit))
-        fc_validate_fail(outcome, fc_validate_inputs_split(&inputs, unit));
-    else if (fc_validate_data_read(&data, err, outcome))
+        fc_validate_record_error(outcome, fc_validate_inputs_split(&inputs, unit));
+    else if (fc_validate_data_check(&data, err, outcome))
         fc_validate_with_rules(judge, &data, outcome);
     fc_validate_data_finish(&data);
 }

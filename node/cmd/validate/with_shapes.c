@@ -94,14 +94,16 @@ static void add_findings(const struct fc_validate_shapes *shapes, struct fc_vali
                                               .nested = list[i].entry != result->focus_id ||
                                                         list[i].entry == FC_RDF_NONE};
         if (finding.first)
-            fc_validate_fail(outcome, fc_validate_data_entry(data, list[i].entry, shapes->names,
-                                                             &class_name, &entry));
+            fc_validate_record_error(
+                outcome,
+                fc_validate_data_entry(data, list[i].entry, shapes->names, &class_name, &entry));
         finding.entry = entry;
-        fc_validate_fail(outcome, fc_violation_describe(result, data->catalogue.rdf, shapes->names,
-                                                        &outcome->arena, &finding.violation));
+        fc_validate_record_error(outcome,
+                                 fc_violation_describe(result, data->catalogue.rdf, shapes->names,
+                                                       &outcome->arena, &finding.violation));
         if (shapes->turtle)
             finding.turtle = fc_validate_turtle_result(result, outcome);
-        fc_validate_add(outcome, &finding);
+        fc_validate_add_finding(outcome, &finding);
     }
     fc_buf_finish(&class_name);
 }
@@ -120,7 +122,7 @@ static void report_results(const struct fc_validate_shapes *shapes, struct fc_va
         for (size_t k = 0; k < reports[i].result_count; k++, filled++)
             list[filled] =
                 (struct located_result){.result = &reports[i].results[k], .index = filled};
-    fc_validate_fail(outcome, list ? locate_results(data, list, count) : FC_E_NOMEM);
+    fc_validate_record_error(outcome, list ? locate_results(data, list, count) : FC_E_NOMEM);
     if (list)
         add_findings(shapes, data, list, count, outcome);
     fc_spill_free(list, count * sizeof *list);
@@ -192,7 +194,7 @@ static void report_no_target(const struct fc_validate_shapes *shapes,
         fc_phrase_term(&phrase, &term);
     }
     put_targets(&phrase, shapes->shapes, data->catalogue.rdf, classes, found);
-    fc_validate_fail(outcome, fc_buf_check(&phrase.text));
+    fc_validate_record_error(outcome, fc_buf_check(&phrase.text));
     fc_validate_notice(outcome,
                        fc_catalogue_lacks_context(&data->catalogue) ? FC_VALIDATE_UNREADABLE
                                                                     : FC_VALIDATE_NO_TARGET,
@@ -278,8 +280,9 @@ static void validate_large(const struct fc_validate_shapes *shapes, struct fc_va
         .ctx = &slices, .bytes_max = 1, .work = validate_slice};
     struct fc_thread_pool *pool = NULL;
     for (size_t i = 0; i < SLICES; i++)
-        fc_validate_fail(outcome, fc_shacl_validator_create(shapes->shapes, &slices.validators[i]));
-    fc_validate_fail(outcome, fc_thread_pool_create(&plan, &pool));
+        fc_validate_record_error(outcome,
+                                 fc_shacl_validator_create(shapes->shapes, &slices.validators[i]));
+    fc_validate_record_error(outcome, fc_thread_pool_create(&plan, &pool));
 
     for (size_t i = 0; i < SLICES && outcome->err == FC_OK; i++) {
         fc_thread_pool_put(pool, &slices.reports[i]);
@@ -290,7 +293,7 @@ static void validate_large(const struct fc_validate_shapes *shapes, struct fc_va
     fc_thread_pool_destroy(pool);
 
     for (size_t i = 0; i < SLICES; i++)
-        fc_validate_fail(outcome, slices.errors[i]);
+        fc_validate_record_error(outcome, slices.errors[i]);
     if (outcome->err == FC_OK)
         report_all(shapes, data, slices.reports, SLICES, outcome);
     for (size_t i = 0; i < SLICES; i++)
@@ -303,7 +306,7 @@ void fc_validate_with_shapes(const struct fc_validate_shapes *shapes,
 {
     struct fc_shacl_report report = {0};
     size_t statements;
-    fc_validate_fail(outcome, prepare_graph(shapes, data));
+    fc_validate_record_error(outcome, prepare_graph(shapes, data));
     fc_validate_data_notices(data, outcome);
     if (outcome->err != FC_OK)
         return;

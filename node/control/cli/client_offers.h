@@ -10,9 +10,11 @@
  * wait if its queue is long. If no node is running, the call itself does the pending work. Returns
  * whether nothing is pending. */
 bool fc_client_await_offers(struct fc_client *client, uint64_t timeout_us);
+
 /* Timeouts for fc_client_await_offers: one before a read, which a busy node must not delay much,
  * and one before a report on labels. */
 enum { FC_AWAIT_READ_US = 500 * 1000, FC_AWAIT_LABELS_US = 5 * 1000 * 1000 };
+
 /* Fetches an offer's supplement and attestations, replacing the contents of `out`. */
 FC_MUST_USE enum fc_err fc_client_extras(struct fc_client *client,
                                          const struct fc_hash *participant,

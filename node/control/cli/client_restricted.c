@@ -14,7 +14,7 @@ static enum fc_err visit_page(struct fc_span page, struct fc_hash *after, bool *
     for (uint32_t i = 0; i < count && err == FC_OK; i++) {
         struct fc_own_offer offer;
         fc_own_offer_get(&in, &offer);
-        *after = offer.stored;
+        *after = offer.encrypted_key_hash;
         err = in.err == FC_OK ? each(ctx, &offer) : in.err;
     }
     *more = fc_unpack_uint(&in, 1) == 1;

@@ -7,7 +7,7 @@
 #include "store/core/ledger/rules.h"
 
 /* The detail may quote the section, whose text anyone can choose. */
-static void set_malformed(const char *detail, struct fc_error *fault)
+static void set_malformed(const char *detail, struct fc_error *error)
 {
     char safe[FC_ERROR_TEXT_BYTES] = "";
     FILE *stream = fmemopen(safe, sizeof safe - 1, "w");
@@ -15,32 +15,32 @@ static void set_malformed(const char *detail, struct fc_error *fault)
         fc_terminal_put(stream, fc_span_str(detail), INT_MAX, false);
         (void)fclose(stream);
     }
-    fc_error_set(fault, FC_E_FORMAT, "the list of issuers is malformed: %s", safe);
+    fc_error_set(error, FC_E_FORMAT, "the list of issuers is malformed: %s", safe);
 }
 
 /* `detail` says what is malformed. */
 static void set_state(struct fc_issuers *issuers, enum fc_issuers_state state, const char *detail,
-                      struct fc_error *fault)
+                      struct fc_error *error)
 {
     issuers->state = state;
     if (state == FC_ISSUERS_NONE)
-        fc_error_set(fault, FC_E_MISSING, "the rules name no trusted issuers");
+        fc_error_set(error, FC_E_MISSING, "the rules name no trusted issuers");
     else if (state == FC_ISSUERS_UNAVAILABLE)
-        fc_error_set(fault, FC_E_AGAIN, "the list of issuers has not reached this node yet");
+        fc_error_set(error, FC_E_AGAIN, "the list of issuers has not reached this node yet");
     else if (state == FC_ISSUERS_MALFORMED)
-        set_malformed(detail, fault);
+        set_malformed(detail, error);
 }
 
 static enum fc_err call_failed(struct fc_client *client, enum fc_err err, struct fc_issuers *out,
-                               struct fc_error *fault)
+                               struct fc_error *error)
 {
     out->state = FC_ISSUERS_UNAVAILABLE;
-    return fc_error_set(fault, err, "cannot read the list of issuers: %s",
+    return fc_error_set(error, err, "cannot read the list of issuers: %s",
                         fc_client_explain(client, err));
 }
 
 enum fc_err fc_client_issuers(struct fc_client *client, const struct fc_hash *manifest,
-                              struct fc_issuers *out, struct fc_error *fault)
+                              struct fc_issuers *out, struct fc_error *error)
 {
     struct fc_buf data = {0};
     struct fc_error detail = {.text = "its pieces do not match its manifest"};
@@ -50,22 +50,22 @@ enum fc_err fc_client_issuers(struct fc_client *client, const struct fc_hash *ma
         err = fc_issuers_parse(fc_buf_span(&data), out, &detail);
     fc_buf_finish(&data);
     if (err == FC_E_MISSING)
-        set_state(out, FC_ISSUERS_UNAVAILABLE, NULL, fault);
+        set_state(out, FC_ISSUERS_UNAVAILABLE, NULL, error);
     else if (err == FC_E_FORMAT || err == FC_E_BOUND || err == FC_E_SIGNATURE)
-        set_state(out, FC_ISSUERS_MALFORMED, detail.text, fault);
+        set_state(out, FC_ISSUERS_MALFORMED, detail.text, error);
     else if (err != FC_OK)
-        return call_failed(client, err, out, fault);
+        return call_failed(client, err, out, error);
     return FC_OK;
 }
 
 /* The node compares the section with its later versions. */
 enum fc_err fc_client_counting_issuers(struct fc_client *client, struct fc_issuers *out,
-                                       struct fc_error *fault)
+                                       struct fc_error *error)
 {
     struct fc_unpack in;
     enum fc_err err = fc_client_call(client, FC_VERB_ISSUERS, NULL, &in);
     if (err != FC_OK)
-        return call_failed(client, err, out, fault);
+        return call_failed(client, err, out, error);
     fc_unpack_array(&in, 2, 2);
     const uint64_t state = fc_unpack_uint(&in, FC_ISSUERS_MALFORMED);
     const struct fc_span data = fc_unpack_bin(&in, FC_RESPONSE_BYTES_MAX);
@@ -73,14 +73,14 @@ enum fc_err fc_client_counting_issuers(struct fc_client *client, struct fc_issue
     if (err == FC_OK)
         err = fc_issuers_parse(data, out, NULL);
     if (err != FC_OK)
-        return call_failed(client, err, out, fault);
+        return call_failed(client, err, out, error);
     set_state(out, (enum fc_issuers_state)state,
-              "this release cannot read one of the versions that the dispute concerns", fault);
+              "this release cannot read one of the versions that the dispute concerns", error);
     return FC_OK;
 }
 
 enum fc_err fc_client_issuers_in_force(struct fc_client *client, const struct fc_ledger *ledger,
-                                       struct fc_issuers *out, struct fc_error *fault)
+                                       struct fc_issuers *out, struct fc_error *error)
 {
     const struct fc_hash name = fc_key_hash(fc_span_str(FC_ISSUERS_SECTION));
     struct fc_ruling ruling = {0};
@@ -90,10 +90,10 @@ enum fc_err fc_client_issuers_in_force(struct fc_client *client, const struct fc
         ruling =
             fc_ledger_ruling(ledger, &fc_ledger_charter_version(ledger, 1)->record.hash, &name);
     if (!ruling.held || ruling.rule.kind != FC_RULE_SECTION) {
-        set_state(out, FC_ISSUERS_NONE, NULL, fault);
+        set_state(out, FC_ISSUERS_NONE, NULL, error);
         return FC_OK;
     }
     if (disputed)
-        return fc_client_counting_issuers(client, out, fault);
-    return fc_client_issuers(client, &ruling.held->takedown.commitment, out, fault);
+        return fc_client_counting_issuers(client, out, error);
+    return fc_client_issuers(client, &ruling.held->takedown.commitment, out, error);
 }

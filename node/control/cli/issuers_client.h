@@ -1,7 +1,7 @@
 /* Asks a node for a list of trusted issuers (store/derived/offers/issuers.h).
  *
  * These functions fail only if the call fails or memory runs out. A list that is absent,
- * unavailable or malformed is not a failure: `out->state` says which it is, and `fault` gets a
+ * unavailable or malformed is not a failure: `out->state` says which it is, and `error` gets a
  * message. The caller finishes `out` in any case. */
 #ifndef FC_NODE_CONTROL_CLI_ISSUERS_CLIENT_H
 #define FC_NODE_CONTROL_CLI_ISSUERS_CLIENT_H
@@ -11,15 +11,17 @@
 
 /* Fetches the list whose manifest has this hash, whether or not it is in force. */
 FC_MUST_USE enum fc_err fc_client_issuers(struct fc_client *client, const struct fc_hash *manifest,
-                                          struct fc_issuers *out, struct fc_error *fault);
+                                          struct fc_issuers *out, struct fc_error *error);
+
 /* Fetches the result of fc_issuers_in_force on the node. A node of an earlier release refuses the
  * call. */
 FC_MUST_USE enum fc_err fc_client_counting_issuers(struct fc_client *client, struct fc_issuers *out,
-                                                   struct fc_error *fault);
+                                                   struct fc_error *error);
+
 /* Fetches the list in force. This also works with a node of an earlier release, unless the charter
  * is disputed. `ledger` holds the node's records. */
 FC_MUST_USE enum fc_err fc_client_issuers_in_force(struct fc_client *client,
                                                    const struct fc_ledger *ledger,
-                                                   struct fc_issuers *out, struct fc_error *fault);
+                                                   struct fc_issuers *out, struct fc_error *error);
 
 #endif

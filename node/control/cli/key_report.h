@@ -11,8 +11,10 @@
 /* Appends the node's report, or nothing if the daemon is too old to make one. */
 void fc_key_report_fetch(struct fc_client *client, struct fc_buf *report);
 void fc_key_report_print(struct fc_span report);
+
 /* Adds the member `unusable_keys` to an open object. */
 void fc_key_report_json(struct fc_json *json, struct fc_span report);
+
 /* Whether the participant's key has this problem. */
 bool fc_key_report_has(struct fc_span report, const struct fc_hash *participant,
                        enum fc_key_reason reason);

@@ -8,9 +8,11 @@
 /* Whether an argument has a dash of any kind in front, is the name of an option, or is a word about
  * the audience. It matters only if no file or entry has that name. */
 bool fc_mistyped_option_is(const struct fc_cli *cli, const char *argument);
+
 /* Prints the error; `expected` is "file" or "entry". Returns FC_EXIT_USAGE. */
 enum fc_exit fc_mistyped_option_refuse(const struct fc_cli *cli, const char *argument,
                                        const char *expected);
+
 /* Refuses the first of these paths that does not exist and looks like an option. */
 FC_MUST_USE enum fc_exit fc_mistyped_option_check_paths(const struct fc_cli *cli,
                                                         char *const *paths, int count);

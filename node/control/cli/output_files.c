@@ -60,7 +60,8 @@ enum fc_err fc_output_keep(const struct fc_cli *cli, const struct fc_ledger *led
                            const char *path, struct fc_span next)
 {
     struct fc_record_file old, replacement = {0};
-    enum fc_err err = fc_path_is_regular(path) ? fc_record_file_read(path, &old) : FC_E_MISSING;
+    enum fc_err err =
+        fc_overwrite_guard_is_regular_file(path) ? fc_record_file_read(path, &old) : FC_E_MISSING;
     if (err != FC_OK)
         return err == FC_E_NOMEM ? err : FC_OK;
 

@@ -11,9 +11,11 @@
  * copied to PATH.HASH.bak, with a warning. Returns the errors of fc_file_write. */
 FC_MUST_USE enum fc_err fc_output_keep(const struct fc_cli *cli, const struct fc_ledger *ledger,
                                        const char *path, struct fc_span next);
+
 /* Like fc_file_draft_open, but if the file is a terminal, the stream filters out control
  * characters. */
 FC_MUST_USE enum fc_err fc_output_open(const char *path, struct fc_file_draft *draft);
+
 /* Backs up signed records as above, then writes the file like fc_file_write. Control characters are
  * filtered out on a terminal. */
 FC_MUST_USE enum fc_err fc_output_write(const struct fc_cli *cli, const struct fc_ledger *ledger,

@@ -52,24 +52,24 @@ void fc_ask_text(struct fc_ask *ask, const struct fc_question *question, const c
     if (ask->status != FC_EXIT_OK)
         return;
     if (*value || !ask->terminal) {
-        if (!*value && !question->otherwise)
+        if (!*value && !question->default_answer)
             add_missing_option(ask, question->option);
         else if (!*value)
-            *value = question->otherwise;
+            *value = question->default_answer;
         if (*value && **value && check)
             ask->status = check(ask->cli, question->option, *value);
         return;
     }
 
     while (!*value) {
-        const char *text = read_answer(ask, question->words, question->otherwise);
+        const char *text = read_answer(ask, question->text, question->default_answer);
         if (!text)
             return;
-        if (!*text && question->otherwise)
-            text = question->otherwise;
+        if (!*text && question->default_answer)
+            text = question->default_answer;
         bool is_valid;
         if (!*text)
-            is_valid = question->otherwise != NULL;
+            is_valid = question->default_answer != NULL;
         else
             is_valid = !check || check(ask->cli, question->option, text) == FC_EXIT_OK;
         if (is_valid)

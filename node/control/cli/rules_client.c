@@ -150,7 +150,7 @@ static const char *ruleset_error_text(struct fc_client *client, enum fc_err err)
 }
 
 enum fc_err fc_client_ruleset(struct fc_client *client, const struct fc_hash *hash,
-                              struct fc_ruleset **out, struct fc_error *fault)
+                              struct fc_ruleset **out, struct fc_error *error)
 {
     struct fc_hash current;
     struct fc_buf data = {0};
@@ -164,9 +164,9 @@ enum fc_err fc_client_ruleset(struct fc_client *client, const struct fc_hash *ha
             err = FC_E_AGAIN;
     }
     if (err == FC_OK)
-        err = fc_ruleset_create(fc_buf_span(&data), out, fault);
+        err = fc_ruleset_create(fc_buf_span(&data), out, error);
     else
-        fc_error_set(fault, err, "%s", ruleset_error_text(client, err));
+        fc_error_set(error, err, "%s", ruleset_error_text(client, err));
     fc_buf_finish(&data);
     return err;
 }

@@ -16,6 +16,7 @@ struct fc_block {
     uint64_t serial;
     bool lifted;
 };
+
 typedef enum fc_err fc_block_each(void *ctx, const struct fc_block *block);
 
 /* Lists the blocks in order of participant and key hash. With `hosted`, lists only those of
@@ -26,6 +27,7 @@ FC_MUST_USE enum fc_err fc_client_blocks(struct fc_client *client,
                                          bool hosted, fc_block_each *each, void *ctx);
 
 enum fc_covered { FC_COVERED_ENTRY, FC_COVERED_PARTS, FC_COVERED_BLOCKED };
+
 /* Visits, depending on `which`, the entry with this key hash, that entry's parts, or all entries of
  * the feed that blocks cover (`key_hash` is then ignored). The callback must not use the client.
  * Returns FC_E_VERSION if the node is of an earlier release. */
@@ -47,8 +49,8 @@ FC_MUST_USE enum fc_err fc_client_section(struct fc_client *client, const struct
 
 /* Fetches the rule set with this hash, or the one in force if `hash` is NULL, and compiles it in
  * this process. The caller releases `*out`. Returns the errors of fc_ruleset_in_force and of the
- * call, and describes them in `fault`. A node of an earlier release has no rule set. */
+ * call, and describes them in `error`. A node of an earlier release has no rule set. */
 FC_MUST_USE enum fc_err fc_client_ruleset(struct fc_client *client, const struct fc_hash *hash,
-                                          struct fc_ruleset **out, struct fc_error *fault);
+                                          struct fc_ruleset **out, struct fc_error *error);
 
 #endif

@@ -9,14 +9,17 @@
  * is of an earlier release. */
 FC_MUST_USE enum fc_err fc_verdict_print_entry(struct fc_client *client,
                                                const struct fc_message_entry *entry);
+
 /* Adds the same information to an open JSON object, as "conforms" and "validation". */
 FC_MUST_USE enum fc_err fc_verdict_entry_json(struct fc_json *json, struct fc_client *client,
                                               const struct fc_message_entry *entry);
 
 /* Prints the "validation" lines of `fedcat status`, unless no rules are in force. */
 void fc_verdict_print_status(const struct fc_verdict_counts *counts, bool running);
+
 /* Prints "3 entries conform, 1 does not, ...", without a line break. */
 void fc_verdict_print_counts(const uint64_t entries[FC_VERDICTS]);
+
 /* Prints one violation, given as JSON. It starts on the current line; further lines are indented by
  * `indent`. */
 void fc_verdict_print_violation(const struct fc_json_value *violation, int indent);

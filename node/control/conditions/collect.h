@@ -17,6 +17,7 @@ struct fc_condition_inputs {
 /* Runs all checks and adds the conditions that hold to `out`. A check that fails is reported as
  * FC_CONDITION_TASK_FAILING, and the others still run. */
 void fc_conditions_collect(const struct fc_condition_inputs *inputs, struct fc_conditions *out);
+
 /* Like fc_conditions_collect, but gets the status from the service. Returns the errors of
  * FC_VERB_HEALTH. */
 FC_MUST_USE enum fc_err fc_conditions_of_service(struct fc_service *service, uint64_t now_ms,

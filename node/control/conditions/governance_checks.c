@@ -23,14 +23,14 @@ enum fc_err fc_conditions_check_membership(const struct fc_condition_check *chec
     for (uint32_t i = 0; i < status->ending_count; i++)
         add_expiring_certificate(check, FC_CONDITION_CERTIFICATE_ENDING, status->endings[i].name,
                                  status->endings[i].until_ms);
-    fc_conditions_count(check->out, FC_CONDITION_CERTIFICATE_ENDING,
-                        status->ending_total - status->ending_count);
+    fc_conditions_add_count(check->out, FC_CONDITION_CERTIFICATE_ENDING,
+                            status->ending_total - status->ending_count);
     if (status->certificate_ms > 0 && status->certificate_ms < check->now_ms + week_ms &&
         status->health.membership == FC_MEMBERSHIP_MEMBER)
         add_expiring_certificate(check, FC_CONDITION_OPERATOR_CERTIFICATE_ENDING,
                                  fc_span_str("the operator"), status->certificate_ms);
-    fc_conditions_count(check->out, FC_CONDITION_ENTRIES_BLOCKED,
-                        fc_blocked_entries(check->replica, check->home));
+    fc_conditions_add_count(check->out, FC_CONDITION_ENTRIES_BLOCKED,
+                            fc_blocked_entries(check->replica, check->home));
     return FC_OK;
 }
 
@@ -49,8 +49,9 @@ static void add_finding(void *ctx, const struct fc_finding *finding)
 
 enum fc_err fc_conditions_check_findings(const struct fc_condition_check *check)
 {
-    fc_conditions_count(check->out, FC_CONDITION_GOVERNANCE_HALTED, check->status->disputed);
-    fc_conditions_count(check->out, FC_CONDITION_DECISIONS_LAPSED, check->status->health.lapsed);
+    fc_conditions_add_count(check->out, FC_CONDITION_GOVERNANCE_HALTED, check->status->disputed);
+    fc_conditions_add_count(check->out, FC_CONDITION_DECISIONS_LAPSED,
+                            check->status->health.lapsed);
     return fc_findings_each(check->home, check->replica, check->now_ms, add_finding, check->out);
 }
 
@@ -76,8 +77,8 @@ enum fc_err fc_conditions_check_decisions(const struct fc_condition_check *check
     struct fc_pending_summary summary;
     fc_pending_summary_read(check->home, &summary);
     if (summary.decisions > summary.renewals)
-        fc_conditions_count(check->out, FC_CONDITION_DECISIONS_PENDING,
-                            summary.decisions - summary.renewals);
+        fc_conditions_add_count(check->out, FC_CONDITION_DECISIONS_PENDING,
+                                summary.decisions - summary.renewals);
     for (uint32_t i = 0; i < summary.destination_count; i++)
         if (summary.destinations[i].error[0])
             fc_conditions_add(check->out, FC_CONDITION_FORWARDING_FAILING, "%s: %s",

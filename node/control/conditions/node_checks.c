@@ -23,9 +23,9 @@ static void check_peers(const struct fc_condition_check *check)
     const struct fc_core_status *core = &status->core;
     const uint64_t synced_ms = core->synced_ms ? core->synced_ms : status->started_ms;
     if (core->open == 0 && status->health.expects_peers)
-        fc_conditions_count(check->out, FC_CONDITION_NO_PEERS, 1);
+        fc_conditions_add_count(check->out, FC_CONDITION_NO_PEERS, 1);
     if (core->open > 0 && core->current_with == 0 && check->now_ms > synced_ms + BEHIND_AFTER_MS)
-        fc_conditions_count(check->out, FC_CONDITION_BEHIND, 1);
+        fc_conditions_add_count(check->out, FC_CONDITION_BEHIND, 1);
 
     const char *unready = fc_show_unready(status);
     /* Scripts search the output of `status` for "in sync", so a warning must not contain it. */
@@ -41,18 +41,19 @@ enum fc_err fc_conditions_check_network(const struct fc_condition_check *check)
     struct fc_conditions *out = check->out;
     if (status->health.left || status->health.membership == FC_MEMBERSHIP_REVOKED ||
         fc_show_refused(status))
-        fc_conditions_count(out, FC_CONDITION_NOT_A_MEMBER, 1);
+        fc_conditions_add_count(out, FC_CONDITION_NOT_A_MEMBER, 1);
     else if (status->running)
         check_peers(check);
     if (status->unanswered > 0)
         fc_conditions_add(out, FC_CONDITION_NO_NAME_SERVER, "%.*s",
                           (int)status->unanswered_host.len,
                           (const char *)status->unanswered_host.data);
-    fc_conditions_count(out, FC_CONDITION_CLOCK_DOUBTFUL, status->clock.view != FC_CLOCK_GOOD);
-    fc_conditions_count(out, FC_CONDITION_FEED_HELD_BACK, status->held_back.feeds);
-    fc_conditions_count(out, FC_CONDITION_DOCUMENTS_MISSING, status->missing);
-    fc_conditions_count(out, FC_CONDITION_CHECKPOINTS_DIFFER, status->witness_count);
-    fc_conditions_count(out, FC_CONDITION_MIRROR_FAILING, fc_sparql_status_is_failing(check->home));
+    fc_conditions_add_count(out, FC_CONDITION_CLOCK_DOUBTFUL, status->clock.view != FC_CLOCK_GOOD);
+    fc_conditions_add_count(out, FC_CONDITION_FEED_HELD_BACK, status->held_back.feeds);
+    fc_conditions_add_count(out, FC_CONDITION_DOCUMENTS_MISSING, status->missing);
+    fc_conditions_add_count(out, FC_CONDITION_CHECKPOINTS_DIFFER, status->witness_count);
+    fc_conditions_add_count(out, FC_CONDITION_MIRROR_FAILING,
+                            fc_sparql_status_is_failing(check->home));
     return FC_OK;
 }
 
@@ -122,8 +123,8 @@ enum fc_err fc_conditions_check_waiting_feeds(const struct fc_condition_check *c
         qsort(feeds.list, feeds.count, sizeof *feeds.list, by_need_largest_first);
     for (size_t i = 0; i < feeds.count; i++)
         add_waiting_feed(check, &feeds.list[i]);
-    fc_conditions_count(check->out, FC_CONDITION_NO_ROOM_AT_ALL,
-                        feeds.count >= FC_SPACE_WAITING_MAX);
+    fc_conditions_add_count(check->out, FC_CONDITION_NO_ROOM_AT_ALL,
+                            feeds.count >= FC_SPACE_WAITING_MAX);
     free(feeds.list);
     return err;
 }

@@ -56,11 +56,13 @@ enum fc_decision_change {
 #undef FC_DECISION_CHANGE_ENUM
         FC_DECISION_CHANGES
 };
+
 enum fc_decision_kind {
 #define FC_DECISION_KIND_ENUM(ID, ...) FC_DECISION_KIND_##ID,
     FC_DECISION_KIND_TABLE(FC_DECISION_KIND_ENUM)
 #undef FC_DECISION_KIND_ENUM
 };
+
 enum fc_decision_status {
 #define FC_DECISION_STATUS_ENUM(ID, ...) FC_DECISION_STATUS_##ID,
     FC_DECISION_STATUS_TABLE(FC_DECISION_STATUS_ENUM)
@@ -95,6 +97,7 @@ struct fc_classifier {
     const struct fc_held **memberships;
     size_t membership_count;
 };
+
 void fc_classifier_finish(struct fc_classifier *classifier);
 
 /* Classifies a record of the classifier's ledger. Returns FC_E_ARG if that type of record is not a

@@ -13,6 +13,7 @@ struct fc_decision_details {
     /* which keys a certificate forces on its participant, or once did on this node */
     enum fc_imposed imposed;
 };
+
 /* Reads the details of the record `held`. `replica` must be the public one, not a private view.
  * `out->key` points into `key_buf`. Returns the store's errors. */
 FC_MUST_USE enum fc_err fc_decision_details_read(struct fc_replica *replica,

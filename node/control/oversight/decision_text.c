@@ -8,6 +8,7 @@
 struct wording {
     const char *name, *words;
 };
+
 #define WORDING(ID, name, words) {name, words},
 static const struct wording kinds[] = {FC_DECISION_KIND_TABLE(WORDING)};
 static const struct wording statuses[] = {FC_DECISION_STATUS_TABLE(WORDING)};

@@ -12,6 +12,7 @@
  * Alice reason: spam". */
 void fc_decision_print(const struct fc_decision *decision,
                        const struct fc_decision_details *details, FILE *out);
+
 /* Adds the member "decision" to an open object, following the schema Decision of openapi.json. */
 void fc_decision_json(struct fc_json *json, const struct fc_decision *decision,
                       const struct fc_decision_details *details);

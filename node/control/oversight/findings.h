@@ -14,7 +14,9 @@ enum fc_finding_kind {
     FC_FINDING_IMPOSED_KEYS,    /* the governors gave a member keys that it did not choose */
     FC_FINDING_CLAIMED_NODE,    /* several members claim the same node */
 };
+
 enum { FC_FINDING_KINDS = FC_FINDING_CLAIMED_NODE + 1 };
+
 /* The name in JSON and metrics, such as "rival_charter". */
 const char *fc_finding_name(enum fc_finding_kind kind);
 
@@ -23,11 +25,14 @@ struct fc_finding {
     struct fc_hash subject; /* a charter, a rule, a participant or a node key */
     const char *text;       /* what happened, and what to do */
 };
+
 /* The finding is valid only during the call. */
 typedef void fc_finding_visitor(void *ctx, const struct fc_finding *finding);
+
 /* Calls `visit` for each finding. `home` may be NULL. Returns the store's errors, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_findings_each(const struct fc_home *home, struct fc_replica *replica,
                                          uint64_t now_ms, fc_finding_visitor *visit, void *ctx);
+
 /* Appends the gauge fedcat_governance_warnings. */
 void fc_findings_metrics(const struct fc_home *home, struct fc_replica *replica, uint64_t now_ms,
                          struct fc_buf *out);

@@ -8,15 +8,19 @@
 /* Writes the members of an attestation into an open object. */
 void fc_attestation_members_json(struct fc_json *json, const struct fc_attestation *attestation,
                                  uint64_t now_ms);
+
 /* Writes the member "attestations", unless there are none. */
 void fc_attestations_json(struct fc_json *json, struct fc_attestations attestations,
                           uint64_t now_ms);
+
 /* Like fc_attestations_json, for packed attestations. If they cannot be unpacked, the JSON output
  * is marked as failed. */
 void fc_packed_attestations_json(struct fc_json *json, struct fc_span packed, uint64_t now_ms);
+
 /* Adds the attestations that count as certificates to an open "certifications" array. */
 void fc_attested_certifications_json(struct fc_json *json, struct fc_attestations attestations,
                                      uint64_t now_ms);
+
 /* Whether the attestation has no problem, and is about the offer rather than its provider. */
 static inline bool fc_attestation_is_certificate(const struct fc_attestation *attestation)
 {

@@ -8,6 +8,7 @@
 #include "store/util/limits.h"
 
 enum { YEAR_DIGITS = 4 };
+
 static const char *text_for(const struct fc_description *description, const char *language,
                             struct fc_desc_texts texts)
 {

@@ -135,7 +135,7 @@ enum fc_err fc_files_list(struct fc_files *files,
     if (files->at.part == 0)
         list_distributions(&listing, files->about);
 
-    enum fc_err err = fc_part_named(files->key, files->content, add_key, &part_keys);
+    enum fc_err err = fc_part_each_reference(files->key, files->content, add_key, &part_keys);
     struct fc_span *keys = (struct fc_span *)(void *)part_keys.data;
     size_t count = fc_sort_unique(keys, part_keys.len / sizeof *keys, sizeof(struct fc_span),
                                   fc_compare_spans);

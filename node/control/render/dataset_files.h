@@ -12,7 +12,9 @@ struct fc_files_position {
     uint32_t part;  /* 0 for the entry itself, n for its nth part */
     uint32_t index; /* of the file within that part */
 };
+
 enum { FC_FILES_CURSOR_BYTES = 24 };
+
 /* Formats a position as "PART.INDEX", for use in URLs. Returns `out`. */
 char *fc_files_cursor(struct fc_files_position position, char out[FC_FILES_CURSOR_BYTES]);
 bool fc_files_cursor_parse(struct fc_span text, struct fc_files_position *out);
@@ -37,6 +39,7 @@ struct fc_files {
     bool more;                   /* output: the listing stopped before the end */
     uint32_t missing; /* output: parts that are not stored here, taken down or unreadable */
 };
+
 /* Calls `each` for the files from `files->at` on. The file is valid during the callback; if it has
  * no licence of its own, it gets the dataset's. Returns FC_E_NOMEM or an error of `read`. */
 FC_MUST_USE enum fc_err fc_files_list(struct fc_files *files,
@@ -49,12 +52,14 @@ struct fc_files_feed {
     struct fc_replica *replica;
     const struct fc_hash *participant;
 };
+
 /* A `read` callback that reads from a replica. */
 enum fc_err fc_files_read_stored(void *ctx, const struct fc_hash *key_hash, struct fc_buf *out);
 
 /* Whether a URL is safe to link to or to pass to curl: http, https or ftp, without control
  * characters. `url` may be NULL. */
 bool fc_files_is_link(const char *url);
+
 /* Returns the first safe link among the file's download URLs, access URLs and IRI, or NULL. Sets
  * `*is_download` if it is a download URL, or the IRI of a file rather than of a service. */
 const char *fc_files_url(const struct fc_desc_distribution *file, bool *is_download);

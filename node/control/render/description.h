@@ -10,14 +10,17 @@
 /* Writes `files->about` as an object, with the files that `files` selects. */
 FC_MUST_USE enum fc_err fc_description_json(struct fc_json *json, const char *key,
                                             struct fc_files *files);
+
 /* Writes only the members "files", "files_next" and "missing_parts" into an open object. */
 FC_MUST_USE enum fc_err fc_description_files_json(struct fc_json *json, struct fc_files *files);
 
 /* Prints the lines of `get --about` for licences, time covered, files and the citation. */
 FC_MUST_USE enum fc_err fc_description_print(struct fc_files *files, FILE *out);
+
 struct fc_url_counts {
     uint32_t printed, without_url, withdrawn;
 };
+
 /* Prints the URL of each file, one per line, without services and withdrawn files. */
 FC_MUST_USE enum fc_err fc_description_print_urls(struct fc_files *files, FILE *out,
                                                   struct fc_url_counts *counts);

@@ -10,6 +10,7 @@
 /* Writes members of an open JSON object: "price": "49", "labels": ["..."], "free": true, "names":
  * {"de": "..."}. Facts of the same field must be adjacent. */
 void fc_facts_json(struct fc_json *json, const struct fc_document_fact *facts, uint32_t count);
+
 /* Prints the facts as lines of text, except for names and descriptions. */
 void fc_facts_print(const struct fc_document_fact *facts, uint32_t count, FILE *out);
 

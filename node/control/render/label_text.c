@@ -162,7 +162,7 @@ void fc_label_alerts_json(struct fc_json *json, const struct fc_label_alerts *al
         fc_json_end(json);
     }
     fc_json_end(json);
-    fc_json_uint(json, "more_label_alerts", alerts->others);
+    fc_json_uint(json, "more_label_alerts", alerts->omitted);
 }
 
 /* -- losses ------------------------------------------------------------------------------------ */
@@ -185,7 +185,7 @@ void fc_label_losses_json(struct fc_json *json, const char *name, struct fc_labe
         return;
     fc_json_object(json, name);
     fc_json_uint(json, "offers", fc_label_losses_count(losses));
-    fc_json_bool(json, "at_least", losses->cut);
+    fc_json_bool(json, "at_least", losses->is_truncated);
     fc_json_array(json, "labels");
     for (uint32_t i = 0; i < losses->named_count; i++) {
         const struct fc_label_loss *loss = &losses->named[i];

@@ -12,15 +12,18 @@ enum { FC_LABEL_TEXT_BYTES = 4096 };
  * count. */
 const char *fc_label_explanation(const struct fc_attestation *attestation, uint64_t now_ms,
                                  char out[FC_LABEL_TEXT_BYTES]);
+
 /* Describes an alert in one line. Returns `out`. */
 const char *fc_label_alert_text(const struct fc_label_alert *alert, uint64_t now_ms,
                                 char out[FC_LABEL_TEXT_BYTES]);
+
 /* Describes which label a change ends, or with `dry_run` would end. Returns `out`. */
 const char *fc_label_loss_text(const struct fc_label_loss *loss, bool dry_run,
                                char out[FC_LABEL_TEXT_BYTES]);
 
 /* Writes the members "label_alerts" and "more_label_alerts". */
 void fc_label_alerts_json(struct fc_json *json, const struct fc_label_alerts *alerts);
+
 /* Writes a member by the schema "LabelLosses" of openapi.json, unless there are none. */
 void fc_label_losses_json(struct fc_json *json, const char *name, struct fc_label_losses *losses);
 

@@ -52,8 +52,10 @@ struct fc_audience {
 /* Whether a group, "public" or a group action was specified. Only then is the audience sent, as the
  * write request's sixth argument. */
 bool fc_audience_is_set(const struct fc_audience *audience);
+
 /* Appends [group or nil, is public, action, members, reading key]. */
 void fc_audience_put(struct fc_buf *out, const struct fc_audience *audience);
+
 /* Reads what fc_audience_put wrote. `out` borrows from the request and from `name`; its member
  * `otherwise` is left unchanged. Errors are recorded in `in`. */
 void fc_audience_get(struct fc_unpack *in, char name[FC_TEXT_BYTES_MAX + 1],

@@ -167,7 +167,8 @@ static enum fc_err plan_single_part(const struct planner *planner)
     /* If the requester can see no such part, a deletion succeeds without effect: the part may have
      * gone with its dataset. */
     if (!is_put && !part->is_public && !(part->is_restricted && may_read(planner))) {
-        planner->plan->is_done = part->op->kind == FC_OP_DELETE && rewrite->owner.locked == FC_OK;
+        planner->plan->is_already_deleted =
+            part->op->kind == FC_OP_DELETE && rewrite->owner.index_err == FC_OK;
         return FC_OK;
     }
 
@@ -285,7 +286,7 @@ static enum fc_err add_move(struct planner *planner, struct related_entry *part,
     }
 
     *bytes += document.len;
-    if (err == FC_OK && *bytes > FC_REWRITE_BYTES)
+    if (err == FC_OK && *bytes > FC_REWRITE_BYTES_MAX)
         return refuse(planner, FC_E_BOUND, FC_DATASET_TOO_LARGE_TO_MOVE);
     if (err == FC_OK)
         err = fc_rewrite_retain(planner->rewrite, &key); /* for its terminating NUL */
@@ -451,9 +452,9 @@ static enum fc_err plan_dataset(struct planner *planner)
     if (err == FC_OK && target->is_withheld)
         err = probe_part_keys(planner);
     else if (err == FC_OK)
-        err = fc_part_named(planner->key, old, add_part_key, planner);
+        err = fc_part_each_reference(planner->key, old, add_part_key, planner);
     if (err == FC_OK && is_put)
-        err = fc_part_named(planner->key, target->content->bytes, add_part_key, planner);
+        err = fc_part_each_reference(planner->key, target->content->bytes, add_part_key, planner);
     if (err == FC_OK && planner->part_key_count > 0)
         err = plan_parts(planner);
     fc_buf_finish(&document_buf);

@@ -21,7 +21,7 @@ struct fc_planned_op {
 
 /* The operations that one requested operation expands to. */
 struct fc_part_plan {
-    bool is_done;                /* the operation deletes a part that has gone with its dataset */
+    bool is_already_deleted;     /* the operation deletes a part that has gone with its dataset */
     struct fc_planned_op entry;  /* the requested one; its document differs if it was split again */
     struct fc_planned_op *parts; /* the operations on its parts; the caller frees the array */
     size_t count;

@@ -2,8 +2,8 @@
 #include "node/control/restricted/rewrite.h"
 #include "store/util/list.h"
 
-enum fc_err fc_rewrite_keep(struct fc_group_rewrite *rewrite, const struct fc_op *op,
-                            const struct fc_content *content)
+enum fc_err fc_rewrite_add_op(struct fc_group_rewrite *rewrite, const struct fc_op *op,
+                              const struct fc_content *content)
 {
     struct fc_encrypted_batch *out = rewrite->out;
     if (!fc_list_room_of(out->ops, out->op_count) ||
@@ -61,7 +61,7 @@ enum fc_err fc_rewrite_put(struct fc_group_rewrite *rewrite, struct fc_span key,
     if (!is_owned || !set_key(rewrite->out, key, &op))
         return FC_E_NOMEM;
     content.key_hash = op.key_hash;
-    return fc_rewrite_keep(rewrite, &op, &content);
+    return fc_rewrite_add_op(rewrite, &op, &content);
 }
 
 enum fc_err fc_rewrite_delete(struct fc_group_rewrite *rewrite, struct fc_span key)
@@ -69,5 +69,5 @@ enum fc_err fc_rewrite_delete(struct fc_group_rewrite *rewrite, struct fc_span k
     struct fc_op op = {.kind = FC_OP_DELETE};
     if (!set_key(rewrite->out, key, &op))
         return FC_E_NOMEM;
-    return fc_rewrite_keep(rewrite, &op, NULL);
+    return fc_rewrite_add_op(rewrite, &op, NULL);
 }

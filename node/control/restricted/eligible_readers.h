@@ -20,6 +20,7 @@ enum fc_reader_state {
     /* this node lacks the disk space for its feed, which may have a new key */
     FC_READER_BEHIND = 8,
 };
+
 const char *fc_reader_state_name(enum fc_reader_state state);
 
 /* Reads a participant's published reading key. Returns FC_E_MISSING if it has none, FC_E_AGAIN if
@@ -27,6 +28,7 @@ const char *fc_reader_state_name(enum fc_reader_state state);
 FC_MUST_USE enum fc_err fc_roster_published_key(struct fc_replica *replica,
                                                 const struct fc_hash *participant,
                                                 struct fc_key *key);
+
 /* A hash that changes whenever the result of fc_roster_find may have changed for anybody. */
 FC_MUST_USE enum fc_err fc_roster_fingerprint(struct fc_replica *replica,
                                               const struct fc_home *home, uint64_t now_ms,
@@ -41,7 +43,9 @@ struct fc_roster {
     struct fc_roster_row *rows;
     size_t count;
 };
+
 void fc_roster_finish(struct fc_roster *roster);
+
 /* Finds out whether a participant can read a provider's group. `key` is zero unless the state is
  * FC_READER_READS. In a named group, a member whose keys the governors have set keeps the reading
  * key that it has there, and gets no other until the provider confirms. Returns the store's
@@ -50,6 +54,7 @@ FC_MUST_USE enum fc_err fc_roster_find(struct fc_roster *roster, const struct fc
                                        const struct fc_restricted_group *group,
                                        const struct fc_hash *participant,
                                        enum fc_reader_state *state, struct fc_key *key);
+
 /* Records that the provider accepts all keys imposed on the participant so far. Returns
  * FC_E_MISSING if there are none, or an error of the store or of writing files. */
 FC_MUST_USE enum fc_err fc_roster_confirm(const struct fc_roster *roster,
@@ -61,11 +66,13 @@ enum fc_roster_change {
     FC_ROSTER_GREW,   /* there are new readers */
     FC_ROSTER_SHRANK, /* a reading key lost its access, so the group needs a new key */
 };
+
 /* Brings the reading keys of a group's members up to date; for the built-in group, the members too.
  */
 FC_MUST_USE enum fc_err fc_roster_update(struct fc_roster *roster, const struct fc_hash *provider,
                                          struct fc_restricted_group *group,
                                          enum fc_roster_change *change);
+
 /* The member with this id, or NULL. Members are sorted by id. */
 struct fc_restricted_member *fc_roster_member(const struct fc_restricted_group *group,
                                               const struct fc_hash *participant);

@@ -130,7 +130,7 @@ static enum fc_err remove_members(struct fc_group_rewrite *rewrite, const char *
         group->member_count--;
         memmove(member, member + 1,
                 (group->member_count - (size_t)(member - group->members)) * sizeof *member);
-        err = fc_rewrite_rotate(draft);
+        err = fc_rewrite_rotate_key(draft);
     }
     return err;
 }
@@ -242,7 +242,7 @@ enum fc_err fc_rewrite_action(struct fc_group_rewrite *rewrite)
     if (audience->action == FC_GROUP_DISCARD)
         return discard_all(rewrite);
 
-    enum fc_err err = fc_group_owner_require(&rewrite->owner);
+    enum fc_err err = fc_group_owner_check_index(&rewrite->owner);
     if (err != FC_OK || audience->action == FC_GROUP_REFRESH)
         return err;
     if (audience->action == FC_GROUP_CONFIRM)

@@ -11,10 +11,12 @@ struct fc_group_check {
     struct fc_hash roster; /* fc_roster_fingerprint at the time */
     fc_version version;    /* of the participant's feed */
 };
+
 struct fc_group_checks { /* all zero is empty */
     struct fc_group_check *list;
     size_t count;
 };
+
 void fc_group_checks_finish(struct fc_group_checks *checks);
 
 /* Returns the check which records that a feed without a group index has no restricted offers at its
@@ -24,6 +26,7 @@ struct fc_group_check fc_group_check_unrestricted(struct fc_replica *replica,
 
 /* Whether exactly this check is cached. `checks` may be NULL. */
 bool fc_group_checks_has(const struct fc_group_checks *checks, const struct fc_group_check *check);
+
 /* Caches a check, replacing the participant's earlier one. Does nothing if `checks` is NULL or
  * memory runs out. */
 void fc_group_checks_add(struct fc_group_checks *checks, const struct fc_group_check *check);

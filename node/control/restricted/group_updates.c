@@ -20,7 +20,7 @@ enum fc_err fc_rewrite_publish_key(struct fc_group_rewrite *rewrite)
     return err;
 }
 
-enum fc_err fc_rewrite_need_key(struct fc_group_rewrite *rewrite)
+enum fc_err fc_rewrite_ensure_reading_key(struct fc_group_rewrite *rewrite)
 {
     struct fc_group_owner *owner = &rewrite->owner;
     if (owner->has_key)
@@ -73,7 +73,7 @@ static enum fc_err prepend_new_key(struct fc_restricted_group *group)
     return FC_OK;
 }
 
-enum fc_err fc_rewrite_rotate(struct fc_group_draft *draft)
+enum fc_err fc_rewrite_rotate_key(struct fc_group_draft *draft)
 {
     draft->is_changed = true;
     if (draft->has_new_key)
@@ -97,7 +97,7 @@ static enum fc_err add_draft(struct fc_group_rewrite *rewrite, struct fc_restric
     rewrite->drafts = draft;
     *out = draft;
     if (change == FC_ROSTER_SHRANK)
-        return fc_rewrite_rotate(draft);
+        return fc_rewrite_rotate_key(draft);
     return FC_OK;
 }
 
@@ -150,7 +150,7 @@ enum fc_err fc_rewrite_new_group(struct fc_group_rewrite *rewrite, const char *n
     struct fc_restricted_group group = {0};
     enum fc_roster_change change;
     snprintf(group.name, sizeof group.name, "%s", name);
-    enum fc_err err = fc_rewrite_need_key(rewrite);
+    enum fc_err err = fc_rewrite_ensure_reading_key(rewrite);
     if (err == FC_OK)
         err = add_to_index(rewrite, name);
     if (err == FC_OK) {
@@ -182,9 +182,9 @@ enum fc_err fc_rewrite_use_group(struct fc_group_rewrite *rewrite, const char *n
     }
 
     if (err == FC_OK)
-        err = fc_rewrite_need_key(rewrite);
+        err = fc_rewrite_ensure_reading_key(rewrite);
     if (err == FC_OK)
-        err = fc_group_owner_remember(&rewrite->owner, &group);
+        err = fc_group_owner_add_to_keyring(&rewrite->owner, &group);
     if (err == FC_OK)
         err = fc_roster_update(&rewrite->roster, &rewrite->owner.participant, &group, &change);
     if (err == FC_OK)
@@ -233,7 +233,7 @@ static enum fc_err refresh_group(struct fc_group_rewrite *rewrite, const struct 
         !find_draft(rewrite, group.name)) {
         usage->ops++;
         usage->bytes += entry_bytes_max(&group);
-        if (usage->ops <= rewrite->ops_max && usage->bytes <= FC_REWRITE_BYTES)
+        if (usage->ops <= rewrite->ops_max && usage->bytes <= FC_REWRITE_BYTES_MAX)
             err = add_draft(rewrite, &group, change, &draft);
         else
             usage->is_complete = false;
@@ -242,13 +242,13 @@ static enum fc_err refresh_group(struct fc_group_rewrite *rewrite, const struct 
     return err;
 }
 
-enum fc_err fc_rewrite_refresh(struct fc_group_rewrite *rewrite)
+enum fc_err fc_rewrite_refresh_groups(struct fc_group_rewrite *rewrite)
 {
     struct fc_group_owner *owner = &rewrite->owner;
     const struct fc_group_context *context = &owner->context;
     struct fc_group_check *check = &rewrite->out->check;
     struct fc_feed feed;
-    if (!owner->has_index || owner->locked != FC_OK || !owner->has_key)
+    if (!owner->has_index || owner->index_err != FC_OK || !owner->has_key)
         return FC_OK;
 
     check->participant = owner->participant;
@@ -290,24 +290,24 @@ static enum fc_err write_group(struct fc_group_rewrite *rewrite,
                                const struct fc_restricted_id *id)
 {
     struct fc_restricted_place place = {rewrite->owner.participant, fc_span_str(id->text)};
-    struct fc_error fault = {0};
+    struct fc_error error = {0};
     struct fc_restricted_seed seed;
     struct fc_buf document = {0};
-    enum fc_err err = fc_rewrite_need_key(rewrite);
+    enum fc_err err = fc_rewrite_ensure_reading_key(rewrite);
     if (err != FC_OK)
         return err;
 
     err = fc_entropy_fill(seed.b, sizeof seed.b);
     if (err == FC_OK) {
         err = fc_restricted_group_seal(group, &place, &rewrite->owner.key.secret, &seed, &document,
-                                       &fault);
+                                       &error);
     }
     if (err == FC_OK) {
         rewrite->out->extra_count++;
         err = fc_rewrite_put(rewrite, place.key, FC_RESTRICTED_MEDIA_TYPE, &document);
-    } else if (fault.text[0]) {
+    } else if (error.text[0]) {
         err =
-            fc_group_owner_fail(&rewrite->owner, err, "group \"%s\": %s", group->name, fault.text);
+            fc_group_owner_fail(&rewrite->owner, err, "group \"%s\": %s", group->name, error.text);
     }
     fc_wipe(&seed, sizeof seed);
     fc_buf_finish(&document);

@@ -32,19 +32,19 @@ static enum fc_err put_encrypted(struct fc_group_rewrite *rewrite,
                                  const struct fc_group_draft *draft)
 {
     struct fc_restricted_place place = {rewrite->owner.participant, fc_span_str(target->id.text)};
-    struct fc_error fault = {0};
+    struct fc_error error = {0};
     struct fc_restricted_seed seed;
     struct fc_buf document = {0};
     enum fc_err err = fc_entropy_fill(seed.b, sizeof seed.b);
     if (err == FC_OK) {
         err = fc_restricted_offer_seal(offer, &place, &draft->group.keys[0], &seed, &document,
-                                       &fault);
+                                       &error);
     }
     if (err == FC_OK)
         err = fc_rewrite_put(rewrite, place.key, FC_RESTRICTED_MEDIA_TYPE, &document);
     else
-        err = refuse(rewrite, err, fault.text);
-    if (err == FC_OK && rewrite->bytes > FC_REWRITE_BYTES) {
+        err = refuse(rewrite, err, error.text);
+    if (err == FC_OK && rewrite->bytes > FC_REWRITE_BYTES_MAX) {
         err = refuse(rewrite, FC_E_BOUND,
                      target->follows_dataset ? FC_DATASET_TOO_LARGE_TO_MOVE
                                              : "the encrypted documents exceed the limit of 6 MiB "
@@ -95,22 +95,22 @@ static enum fc_err put_public(struct fc_group_rewrite *rewrite,
     struct fc_op op = *target->op;
     bool is_explicitly_public = rewrite->request->audience.is_public;
     const struct fc_group_owner *owner = &rewrite->owner;
-    if (owner->locked != FC_OK && !target->is_public && !is_explicitly_public) {
+    if (owner->index_err != FC_OK && !target->is_public && !is_explicitly_public) {
         return fc_group_owner_fail(
-            owner, owner->locked == FC_E_AGAIN ? FC_E_AGAIN : FC_E_DENIED,
+            owner, owner->index_err == FC_E_AGAIN ? FC_E_AGAIN : FC_E_DENIED,
             "this node cannot open the participant's groups, so it cannot tell whether the offer "
             "is restricted: run fedcat reading-key %s, or say --public (over HTTP, public=true) to "
             "show it to everybody",
             owner->has_index ? "import" : "new --replace --discard-groups");
     }
     if (!target->is_restricted)
-        return fc_rewrite_keep(rewrite, &op, target->content);
+        return fc_rewrite_add_op(rewrite, &op, target->content);
     if (!is_explicitly_public)
         return refuse(rewrite, FC_E_DENIED, FC_OFFER_NEEDS_AUDIENCE);
 
     op.status = status_of_put(rewrite, target);
     rewrite->out->extra_count++;
-    enum fc_err err = fc_rewrite_keep(rewrite, &op, target->content);
+    enum fc_err err = fc_rewrite_add_op(rewrite, &op, target->content);
     if (err != FC_OK)
         return err;
     return fc_rewrite_delete(rewrite, fc_span_str(target->id.text));
@@ -143,7 +143,7 @@ static enum fc_err delete_or_set_status(struct fc_group_rewrite *rewrite,
     const struct fc_op *op = target->op;
     enum fc_err err = FC_OK;
     if (target->is_public)
-        err = fc_rewrite_keep(rewrite, op, NULL);
+        err = fc_rewrite_add_op(rewrite, op, NULL);
     if (err != FC_OK || !target->is_restricted)
         return err;
     if (op->kind == FC_OP_DELETE)
@@ -174,7 +174,7 @@ static enum fc_err check_group(struct fc_group_rewrite *rewrite, const char *nam
     struct fc_restricted_group group = {0};
     bool is_stale;
     if (strcmp(name, FC_GROUP_OF_MEMBERS) == 0)
-        return fc_group_owner_require(&rewrite->owner);
+        return fc_group_owner_check_index(&rewrite->owner);
     enum fc_err err = fc_group_owner_load_named(&rewrite->owner, name, &group, &is_stale);
     fc_restricted_group_finish(&group);
     return err;
@@ -185,14 +185,14 @@ static enum fc_err open_group(struct fc_group_rewrite *rewrite, const char *name
                               struct fc_group_draft **draft)
 {
     enum fc_err err = FC_OK;
-    if (rewrite->puts || rewrite->request->author->op_count == 0) {
+    if (rewrite->has_puts || rewrite->request->author->op_count == 0) {
         err = fc_restricted_check_allowed(&rewrite->owner.context);
         if (err == FC_OK)
             err = check_groups_confirmed(rewrite);
     }
     if (err != FC_OK)
         return err;
-    if (rewrite->puts)
+    if (rewrite->has_puts)
         return fc_rewrite_use_group(rewrite, name, draft);
     return check_group(rewrite, name);
 }
@@ -212,7 +212,7 @@ static enum fc_err change_entry(struct fc_group_rewrite *rewrite, struct fc_rewr
     if (!may_read && !is_put)
         target->is_restricted = false;
     if (needs_entry && !target->is_public && !(target->is_restricted && may_read)) {
-        enum fc_err err = fc_group_owner_require(&rewrite->owner);
+        enum fc_err err = fc_group_owner_check_index(&rewrite->owner);
         return err == FC_OK ? FC_E_MISSING : err;
     }
     if (!is_put)
@@ -243,7 +243,7 @@ static bool skips_status(const struct fc_group_rewrite *rewrite,
 {
     const size_t sealed_bytes_max = 2 * (size_t)FC_RESTRICTED_DOCUMENT_BYTES_MAX;
     return part->op->kind == FC_OP_STATUS && part->is_restricted &&
-           (!part->group || rewrite->bytes + sealed_bytes_max > FC_REWRITE_BYTES);
+           (!part->group || rewrite->bytes + sealed_bytes_max > FC_REWRITE_BYTES_MAX);
 }
 
 static enum fc_err change_parts(struct fc_group_rewrite *rewrite, const struct fc_part_plan *plan,
@@ -271,7 +271,7 @@ static enum fc_err change_with_parts(struct fc_group_rewrite *rewrite,
     enum fc_err err = fc_rewrite_look_up(rewrite, target);
     if (err == FC_OK)
         err = fc_part_plan_make(rewrite, target, &plan);
-    if (err == FC_OK && !plan.is_done) {
+    if (err == FC_OK && !plan.is_already_deleted) {
         struct fc_rewrite_target planned = *target;
         planned.op = &plan.entry.op;
         planned.content = target->content ? &plan.entry.content : NULL;

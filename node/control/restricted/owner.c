@@ -22,10 +22,10 @@ static struct fc_hash index_hash(void)
     return fc_key_hash(fc_span_str(id.text));
 }
 
-enum fc_err fc_group_indexes(struct fc_replica *replica,
-                             enum fc_err (*each)(void *ctx, const struct fc_hash *participant,
-                                                 const struct fc_entry *entry),
-                             void *ctx)
+enum fc_err fc_group_indexes_each(struct fc_replica *replica,
+                                  enum fc_err (*each)(void *ctx, const struct fc_hash *participant,
+                                                      const struct fc_entry *entry),
+                                  void *ctx)
 {
     struct fc_hash key_hash = index_hash();
     return fc_replica_holders(replica, &key_hash, each, ctx);
@@ -51,11 +51,11 @@ enum fc_err fc_group_owner_fail(const struct fc_group_owner *owner, enum fc_err 
     return err;
 }
 
-enum fc_err fc_group_owner_require(const struct fc_group_owner *owner)
+enum fc_err fc_group_owner_check_index(const struct fc_group_owner *owner)
 {
-    if (owner->locked == FC_OK)
+    if (owner->index_err == FC_OK)
         return FC_OK;
-    if (owner->locked == FC_E_AGAIN) {
+    if (owner->index_err == FC_E_AGAIN) {
         return fc_group_owner_fail(owner, FC_E_AGAIN,
                                    "the participant's groups have not arrived from peers yet");
     }
@@ -125,15 +125,15 @@ static enum fc_err decrypt_with_home_keys(struct fc_group_owner *owner,
                                           struct fc_restricted_group *out)
 {
     const struct fc_home *home = owner->context.home;
-    if (!owner->has_others && home) {
-        owner->has_others = true;
-        if (fc_reading_keys_load(home, &owner->participant, &owner->others) == FC_E_NOMEM)
+    if (!owner->has_home_keys && home) {
+        owner->has_home_keys = true;
+        if (fc_reading_keys_load(home, &owner->participant, &owner->home_keys) == FC_E_NOMEM)
             return FC_E_NOMEM;
     }
     enum fc_err err = FC_E_DENIED;
-    for (size_t i = 0; i < owner->others.count && err == FC_E_DENIED; i++) {
+    for (size_t i = 0; i < owner->home_keys.count && err == FC_E_DENIED; i++) {
         err = fc_restricted_group_recover(fc_buf_span(&stored->document), &stored->place,
-                                          &owner->others.list[i].secret, out, NULL);
+                                          &owner->home_keys.list[i].secret, out, NULL);
     }
     return err;
 }
@@ -171,7 +171,7 @@ enum fc_err fc_group_owner_load_named(struct fc_group_owner *owner, const char *
                                       struct fc_restricted_group *out, bool *is_stale)
 {
     *out = (struct fc_restricted_group){0};
-    enum fc_err err = fc_group_owner_require(owner);
+    enum fc_err err = fc_group_owner_check_index(owner);
     if (err != FC_OK)
         return err;
     struct fc_hash key_hash = fc_group_owner_group_hash(owner, name);
@@ -202,18 +202,18 @@ enum fc_err fc_group_owner_open(const struct fc_group_context *context,
     err = fc_group_owner_find_key(out);
     if (err == FC_OK)
         err = fc_group_owner_load(out, &key_hash, &out->index, &out->index_is_stale);
-    out->locked = err;
+    out->index_err = err;
     return fc_group_error_is_fatal(err) ? err : FC_OK;
 }
 
 void fc_group_owner_finish(struct fc_group_owner *owner)
 {
     fc_restricted_group_finish(&owner->index);
-    fc_reading_keys_finish(&owner->others);
-    if (owner->ring)
-        fc_wipe(owner->ring, owner->ring_count * sizeof *owner->ring);
-    free(owner->ring);
-    fc_home_names_free(owner->ring_names, owner->ring_count);
+    fc_reading_keys_finish(&owner->home_keys);
+    if (owner->keyring)
+        fc_wipe(owner->keyring, owner->keyring_count * sizeof *owner->keyring);
+    free(owner->keyring);
+    fc_home_names_free(owner->keyring_names, owner->keyring_count);
     fc_wipe(owner, sizeof *owner);
 }
 
@@ -231,18 +231,18 @@ struct fc_restricted_id fc_group_owner_offer_id(const struct fc_group_owner *own
                                   fc_span(real_key_hash->b, sizeof real_key_hash->b));
 }
 
-enum fc_err fc_group_owner_remember(struct fc_group_owner *owner,
-                                    const struct fc_restricted_group *group)
+enum fc_err fc_group_owner_add_to_keyring(struct fc_group_owner *owner,
+                                          const struct fc_restricted_group *group)
 {
     for (size_t i = 0; i < group->key_count; i++) {
         char *name = strdup(group->name);
-        if (!name || !fc_list_room_of(owner->ring, owner->ring_count) ||
-            !fc_list_room_of(owner->ring_names, owner->ring_count)) {
+        if (!name || !fc_list_room_of(owner->keyring, owner->keyring_count) ||
+            !fc_list_room_of(owner->keyring_names, owner->keyring_count)) {
             free(name);
             return FC_E_NOMEM;
         }
-        owner->ring[owner->ring_count] = group->keys[i];
-        owner->ring_names[owner->ring_count++] = name;
+        owner->keyring[owner->keyring_count] = group->keys[i];
+        owner->keyring_names[owner->keyring_count++] = name;
     }
     return FC_OK;
 }
@@ -250,13 +250,14 @@ enum fc_err fc_group_owner_remember(struct fc_group_owner *owner,
 /* Adds the keys of the next few groups of the index to the keyring. */
 static enum fc_err load_more_group_keys(struct fc_group_owner *owner)
 {
-    for (int i = 0; i < GROUPS_PER_ATTEMPT && owner->ring_groups < owner->index.member_count; i++) {
+    for (int i = 0; i < GROUPS_PER_ATTEMPT && owner->groups_loaded < owner->index.member_count;
+         i++) {
         struct fc_restricted_group group;
         bool is_stale;
-        const struct fc_hash *key_hash = &owner->index.members[owner->ring_groups++].participant;
+        const struct fc_hash *key_hash = &owner->index.members[owner->groups_loaded++].participant;
         enum fc_err err = fc_group_owner_load(owner, key_hash, &group, &is_stale);
         if (err == FC_OK)
-            err = fc_group_owner_remember(owner, &group);
+            err = fc_group_owner_add_to_keyring(owner, &group);
         fc_restricted_group_finish(&group);
         if (fc_group_error_is_fatal(err) || err == FC_E_AGAIN)
             return err;
@@ -274,15 +275,15 @@ enum fc_err fc_group_owner_open_offer(struct fc_group_owner *owner, const struct
     /* Try the keys not tried yet; if none fits, load more groups and repeat. */
     for (size_t tried = 0; err == FC_OK;) {
         err = FC_E_DENIED;
-        if (tried < owner->ring_count)
-            err =
-                fc_restricted_offer_open(fc_buf_span(&stored.document), &stored.place,
-                                         owner->ring + tried, owner->ring_count - tried, out, NULL);
+        if (tried < owner->keyring_count)
+            err = fc_restricted_offer_open(fc_buf_span(&stored.document), &stored.place,
+                                           owner->keyring + tried, owner->keyring_count - tried,
+                                           out, NULL);
         if (err == FC_OK)
-            *group = owner->ring_names[tried + out->key_index];
-        if (err != FC_E_DENIED || owner->ring_groups >= owner->index.member_count)
+            *group = owner->keyring_names[tried + out->key_index];
+        if (err != FC_E_DENIED || owner->groups_loaded >= owner->index.member_count)
             break;
-        tried = owner->ring_count;
+        tried = owner->keyring_count;
         err = load_more_group_keys(owner);
     }
     stored_finish(&stored);

@@ -19,29 +19,32 @@ struct fc_group_owner {
     struct fc_group_context context;
     struct fc_hash participant;
     bool has_index;
-    enum fc_err locked; /* why the index cannot be opened; FC_OK if it is open or there is none */
+    enum fc_err
+        index_err; /* why the index cannot be opened; FC_OK if it is open or there is none */
     struct fc_restricted_group index;
-    bool index_is_stale;           /* it was encrypted with a reading key that has been replaced */
-    bool has_published_key;        /* the feed has a reading key */
-    bool has_key;                  /* the home has its secret */
-    struct fc_reading_key key;     /* the published reading key, if `has_key` */
-    struct fc_reading_keys others; /* all of its keys in the home; loaded when `key` fails */
-    bool has_others;
+    bool index_is_stale;       /* it was encrypted with a reading key that has been replaced */
+    bool has_published_key;    /* the feed has a reading key */
+    bool has_key;              /* the home has its secret */
+    struct fc_reading_key key; /* the published reading key, if `has_key` */
+    struct fc_reading_keys home_keys; /* all of its keys in the home; loaded when `key` fails */
+    bool has_home_keys;
     /* The group keys loaded so far, and the name of the group of each. */
-    struct fc_group_key *ring;
-    char **ring_names;
-    size_t ring_count;
-    size_t ring_groups; /* how many of the index's groups have been searched for keys */
+    struct fc_group_key *keyring;
+    char **keyring_names;
+    size_t keyring_count;
+    size_t groups_loaded; /* how many of the index's groups have been searched for keys */
 };
 
 /* The key of the group index's entry. */
 struct fc_restricted_id fc_group_index_id(void);
+
 /* Calls back for the group index of each feed that has one. */
-FC_MUST_USE enum fc_err fc_group_indexes(struct fc_replica *replica,
-                                         enum fc_err (*each)(void *ctx,
-                                                             const struct fc_hash *participant,
-                                                             const struct fc_entry *entry),
-                                         void *ctx);
+FC_MUST_USE enum fc_err fc_group_indexes_each(struct fc_replica *replica,
+                                              enum fc_err (*each)(void *ctx,
+                                                                  const struct fc_hash *participant,
+                                                                  const struct fc_entry *entry),
+                                              void *ctx);
+
 /* Whether the error is the store's or a lack of memory, rather than a fact about one entry. */
 bool fc_group_error_is_fatal(enum fc_err err);
 
@@ -51,12 +54,15 @@ FC_MUST_USE enum fc_err fc_group_owner_open(const struct fc_group_context *conte
                                             const struct fc_hash *participant,
                                             struct fc_group_owner *out);
 void fc_group_owner_finish(struct fc_group_owner *owner);
+
 /* Sets the response's text and returns `err`. */
 __attribute__((format(printf, 3, 4))) enum fc_err fc_group_owner_fail(
     const struct fc_group_owner *owner, enum fc_err err, const char *format, ...);
+
 /* Returns FC_OK if the index is open or there is none. Otherwise returns FC_E_AGAIN or FC_E_DENIED,
  * with a message in the context. */
-FC_MUST_USE enum fc_err fc_group_owner_require(const struct fc_group_owner *owner);
+FC_MUST_USE enum fc_err fc_group_owner_check_index(const struct fc_group_owner *owner);
+
 /* Loads the published reading key into `key`, if it is in the home. Returns the store's errors. */
 FC_MUST_USE enum fc_err fc_group_owner_find_key(struct fc_group_owner *owner);
 
@@ -64,8 +70,10 @@ FC_MUST_USE enum fc_err fc_group_owner_find_key(struct fc_group_owner *owner);
  * there is none. */
 FC_MUST_USE enum fc_err fc_group_owner_entry(const struct fc_group_owner *owner,
                                              const struct fc_hash *key_hash, struct fc_entry *out);
+
 /* Returns the key hash of a group's entry. The index must be open. */
 struct fc_hash fc_group_owner_group_hash(const struct fc_group_owner *owner, const char *name);
+
 /* Returns the key of the encrypted entry that holds an offer. The index must be open. */
 struct fc_restricted_id fc_group_owner_offer_id(const struct fc_group_owner *owner,
                                                 const struct fc_hash *real_key_hash);
@@ -76,13 +84,16 @@ struct fc_restricted_id fc_group_owner_offer_id(const struct fc_group_owner *own
 FC_MUST_USE enum fc_err fc_group_owner_load(struct fc_group_owner *owner,
                                             const struct fc_hash *key_hash,
                                             struct fc_restricted_group *out, bool *is_stale);
+
 /* Like fc_group_owner_load, but by name, and with an error message in the context. Returns FC_E_ARG
  * if there is no such group. */
 FC_MUST_USE enum fc_err fc_group_owner_load_named(struct fc_group_owner *owner, const char *name,
                                                   struct fc_restricted_group *out, bool *is_stale);
+
 /* Makes fc_group_owner_open_offer try this group's keys before it opens other groups. */
-FC_MUST_USE enum fc_err fc_group_owner_remember(struct fc_group_owner *owner,
-                                                const struct fc_restricted_group *group);
+FC_MUST_USE enum fc_err fc_group_owner_add_to_keyring(struct fc_group_owner *owner,
+                                                      const struct fc_restricted_group *group);
+
 /* Decrypts the offer whose encrypted entry has this key hash. `*group` is its group's name, valid
  * until the owner is finished. Returns the same errors as fc_group_owner_load. */
 FC_MUST_USE enum fc_err fc_group_owner_open_offer(struct fc_group_owner *owner,

@@ -13,7 +13,7 @@ enum {
     /* The group index lists a provider's groups in place of members. */
     FC_PROVIDER_GROUPS_MAX = FC_RESTRICTED_MEMBERS_MAX - 1,
     /* The documents of a delta, which must fit the response to PREPARE beside its operations. */
-    FC_REWRITE_BYTES = 6 * 1024 * 1024,
+    FC_REWRITE_BYTES_MAX = 6 * 1024 * 1024,
 };
 
 /* A decrypted group that this delta uses or changes. */
@@ -29,8 +29,8 @@ struct fc_group_rewrite {
     struct fc_encrypted_batch *out;
     struct fc_group_owner owner;
     struct fc_roster roster;
-    bool puts;        /* the request has a put */
-    bool forces;      /* the request deletes encrypted entries directly, without decrypting them */
+    bool has_puts;    /* the request has a put */
+    bool is_forced;   /* the request deletes encrypted entries directly, without decrypting them */
     uint32_t ops_max; /* the most operations that the delta may have */
     size_t bytes;     /* of the documents in `out` */
     struct fc_group_draft *drafts;
@@ -54,6 +54,7 @@ struct fc_rewrite_target {
     struct fc_restricted_opened opened; /* the decrypted offer */
     const char *group;                  /* the name of its group; NULL unless it was decrypted */
 };
+
 /* Fills in the members from `is_public` on (target.c). The caller finishes `opened` in any case.
  * Returns FC_E_AGAIN, with a message, if the offer has not arrived yet, or the store's errors. */
 FC_MUST_USE enum fc_err fc_rewrite_look_up(struct fc_group_rewrite *rewrite,
@@ -62,11 +63,13 @@ FC_MUST_USE enum fc_err fc_rewrite_look_up(struct fc_group_rewrite *rewrite,
 /* The operations of the delta (delta_ops.c). All return FC_OK or FC_E_NOMEM. */
 
 /* Adds an operation of the request as it is; `content` may be NULL. */
-FC_MUST_USE enum fc_err fc_rewrite_keep(struct fc_group_rewrite *rewrite, const struct fc_op *op,
-                                        const struct fc_content *content);
+FC_MUST_USE enum fc_err fc_rewrite_add_op(struct fc_group_rewrite *rewrite, const struct fc_op *op,
+                                          const struct fc_content *content);
+
 /* Adds a put. Takes ownership of `document`, even on failure. */
 FC_MUST_USE enum fc_err fc_rewrite_put(struct fc_group_rewrite *rewrite, struct fc_span key,
                                        const char *media_type, struct fc_buf *document);
+
 /* Replaces `*bytes` with a copy that lasts as long as the batch. */
 FC_MUST_USE enum fc_err fc_rewrite_retain(struct fc_group_rewrite *rewrite, struct fc_span *bytes);
 FC_MUST_USE enum fc_err fc_rewrite_delete(struct fc_group_rewrite *rewrite, struct fc_span key);
@@ -74,20 +77,26 @@ FC_MUST_USE enum fc_err fc_rewrite_delete(struct fc_group_rewrite *rewrite, stru
 /* Groups (group_updates.c). */
 
 /* Makes sure that the owner has a published reading key in the home, generating one if needed. */
-FC_MUST_USE enum fc_err fc_rewrite_need_key(struct fc_group_rewrite *rewrite);
+FC_MUST_USE enum fc_err fc_rewrite_ensure_reading_key(struct fc_group_rewrite *rewrite);
+
 /* Publishes the reading key in `owner.key` with this delta. */
 FC_MUST_USE enum fc_err fc_rewrite_publish_key(struct fc_group_rewrite *rewrite);
+
 /* Gets the draft of an existing group, with its members checked against the roster. The built-in
  * group is created when first used. The rewrite owns the draft. */
 FC_MUST_USE enum fc_err fc_rewrite_use_group(struct fc_group_rewrite *rewrite, const char *name,
                                              struct fc_group_draft **out);
+
 /* Creates the draft of a new group without members. */
 FC_MUST_USE enum fc_err fc_rewrite_new_group(struct fc_group_rewrite *rewrite, const char *name,
                                              struct fc_group_draft **out);
+
 /* Gives the group a new key, once per delta. */
-FC_MUST_USE enum fc_err fc_rewrite_rotate(struct fc_group_draft *draft);
+FC_MUST_USE enum fc_err fc_rewrite_rotate_key(struct fc_group_draft *draft);
+
 /* Adds drafts for all other groups that are out of date, as far as they fit the delta. */
-FC_MUST_USE enum fc_err fc_rewrite_refresh(struct fc_group_rewrite *rewrite);
+FC_MUST_USE enum fc_err fc_rewrite_refresh_groups(struct fc_group_rewrite *rewrite);
+
 /* Adds the entries of changed groups and of the index to the delta. */
 FC_MUST_USE enum fc_err fc_rewrite_write_groups(struct fc_group_rewrite *rewrite);
 
@@ -95,6 +104,7 @@ FC_MUST_USE enum fc_err fc_rewrite_write_groups(struct fc_group_rewrite *rewrite
 
 /* Drops the older keys that no offer uses from the changed drafts. */
 FC_MUST_USE enum fc_err fc_rewrite_drop_unused_keys(struct fc_group_rewrite *rewrite);
+
 /* Sets `*has_offers` if an offer uses one of the group's keys, or if that cannot be ruled out. */
 FC_MUST_USE enum fc_err fc_rewrite_group_has_offers(struct fc_group_rewrite *rewrite,
                                                     const struct fc_restricted_group *group,
@@ -102,6 +112,7 @@ FC_MUST_USE enum fc_err fc_rewrite_group_has_offers(struct fc_group_rewrite *rew
 
 /* Carries out an action other than FC_GROUP_PUBLISH (group_actions.c). */
 FC_MUST_USE enum fc_err fc_rewrite_action(struct fc_group_rewrite *rewrite);
+
 /* Rewrites the request's operations (offers.c). */
 FC_MUST_USE enum fc_err fc_rewrite_offers(struct fc_group_rewrite *rewrite);
 

@@ -11,10 +11,10 @@ enum fc_err fc_rewrite_look_up(struct fc_group_rewrite *rewrite, struct fc_rewri
     target->is_withheld = target->is_public && entry.state == FC_CONTENT_REFUSED;
     if (err != FC_OK && err != FC_E_MISSING)
         return err;
-    if (!owner->has_index || owner->locked != FC_OK)
+    if (!owner->has_index || owner->index_err != FC_OK)
         return FC_OK;
 
-    if (fc_restricted_kind(target->op->key) == FC_RESTRICTED_OFFER && !rewrite->forces) {
+    if (fc_restricted_kind(target->op->key) == FC_RESTRICTED_OFFER && !rewrite->is_forced) {
         target->is_public = false; /* it is named by the key of its encrypted entry */
         memcpy(target->id.text, target->op->key.data, target->op->key.len);
     } else {

@@ -77,13 +77,13 @@ static enum fc_err check_request(struct fc_group_rewrite *rewrite)
     enum fc_err err = FC_OK;
     for (uint32_t i = 0; i < request->author->op_count && err == FC_OK; i++) {
         const struct fc_op *op = &request->author->ops[i];
-        rewrite->puts = rewrite->puts || op->kind == FC_OP_PUT;
-        rewrite->forces =
-            rewrite->forces || (request->asker == FC_ASKER_FORCING && fc_restricted_is(op->key));
+        rewrite->has_puts = rewrite->has_puts || op->kind == FC_OP_PUT;
+        rewrite->is_forced =
+            rewrite->is_forced || (request->asker == FC_ASKER_FORCING && fc_restricted_is(op->key));
         err = check_reserved(rewrite, op);
     }
 
-    if (err == FC_OK && rewrite->puts && !fc_audience_is_set(audience) &&
+    if (err == FC_OK && rewrite->has_puts && !fc_audience_is_set(audience) &&
         audience->otherwise == FC_AUDIENCE_NOT_STATED) {
         return fc_group_owner_fail(&rewrite->owner, FC_E_ARG, "the request names no audience");
     }
@@ -107,14 +107,14 @@ static enum fc_err lock_if_index_is_lost(struct fc_group_rewrite *rewrite)
     struct fc_encrypted_batch *out = rewrite->out;
     out->check = fc_group_check_unrestricted(owner->context.replica, &owner->participant);
     out->is_checked = fc_group_checks_has(owner->context.checks, &out->check);
-    const bool needs_index = audience->group || (rewrite->puts && !audience->is_public);
+    const bool needs_index = audience->group || (rewrite->has_puts && !audience->is_public);
     if (out->is_checked || !needs_index)
         return FC_OK;
 
     enum fc_err err = fc_replica_entries_all(owner->context.replica, &owner->participant, NULL,
                                              stop_at_offer, NULL);
     out->is_checked = err == FC_OK;
-    owner->locked = err == FC_E_KNOWN ? FC_E_MISSING : FC_OK;
+    owner->index_err = err == FC_E_KNOWN ? FC_E_MISSING : FC_OK;
     return err == FC_E_KNOWN || err == FC_E_MISSING ? FC_OK : err;
 }
 
@@ -140,8 +140,8 @@ static enum fc_err rewrite_request(struct fc_group_rewrite *rewrite)
 
     /* A change of one group writes that group alone. */
     bool changes_one_group = action >= FC_GROUP_NEW && action <= FC_GROUP_DELETE;
-    if (!rewrite->forces && !changes_one_group)
-        err = fc_rewrite_refresh(rewrite);
+    if (!rewrite->is_forced && !changes_one_group)
+        err = fc_rewrite_refresh_groups(rewrite);
     if (err == FC_OK)
         err = fc_rewrite_write_groups(rewrite);
     if (err == FC_OK && rewrite->out->op_count > rewrite->ops_max) {
@@ -171,7 +171,7 @@ enum fc_err fc_write_decide(const struct fc_group_context *context,
         err = check_request(&rewrite);
     if (err == FC_OK && !rewrite.owner.has_index)
         err = lock_if_index_is_lost(&rewrite);
-    out->uses_groups = rewrite.owner.has_index || rewrite.owner.locked != FC_OK ||
+    out->uses_groups = rewrite.owner.has_index || rewrite.owner.index_err != FC_OK ||
                        fc_audience_is_set(&request->audience) ||
                        request->audience.otherwise == FC_AUDIENCE_UNCHANGED;
     if (err == FC_OK)
@@ -197,7 +197,7 @@ enum fc_err fc_encrypted_entry(const struct fc_group_context *context,
     struct fc_restricted_opened opened = {0};
     const char *group;
     enum fc_err err = fc_group_owner_open(context, participant, &owner);
-    if (err == FC_OK && (!owner.has_index || owner.locked != FC_OK))
+    if (err == FC_OK && (!owner.has_index || owner.index_err != FC_OK))
         err = FC_E_MISSING;
     if (err == FC_OK) {
         struct fc_restricted_id id = fc_group_owner_offer_id(&owner, key_hash);

@@ -30,7 +30,9 @@ struct fc_encrypted_batch {
     bool is_checked;        /* `check` may be cached once this delta is stored */
     struct fc_group_check check;
 };
+
 void fc_encrypted_batch_finish(struct fc_encrypted_batch *batch);
+
 /* Call it if the delta was certainly not signed: deletes the reading key that was made for it. */
 void fc_encrypted_batch_abandon(const struct fc_encrypted_batch *batch, const struct fc_home *home,
                                 const struct fc_hash *participant);
@@ -43,6 +45,7 @@ void fc_encrypted_batch_abandon(const struct fc_encrypted_batch *batch, const st
 FC_MUST_USE enum fc_err fc_write_decide(const struct fc_group_context *context,
                                         const struct fc_publish_request *request,
                                         struct fc_encrypted_batch *out);
+
 /* Finds the encrypted entry of a restricted offer by the hash of its real key. The entry gets the
  * offer's own status, and its spans are empty. Returns FC_E_MISSING if there is none. */
 FC_MUST_USE enum fc_err fc_encrypted_entry(const struct fc_group_context *context,

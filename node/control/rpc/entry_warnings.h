@@ -38,6 +38,7 @@ enum fc_warning {
     FC_WARNING_TABLE(FC_WARNING_ID)
 #undef FC_WARNING_ID
 };
+
 enum { FC_WARNINGS = FC_WARNING_IMPOSED_KEYS_EARLIER + 1 };
 
 struct fc_warning_definition {
@@ -45,19 +46,23 @@ struct fc_warning_definition {
     bool grave;
     const char *explanation; /* may be NULL */
 };
+
 extern const struct fc_warning_definition fc_warnings[FC_WARNINGS];
 
 /* Each fc_warnings_of_* function returns a bit mask, indexed by enum fc_warning. */
 
 /* Warnings about keys that the governors have set for the member. */
 uint32_t fc_warnings_of_keys(struct fc_replica *replica, const struct fc_participant *member);
+
 /* Warnings from the feed and the ledger, including those of fc_warnings_of_keys. */
 uint32_t fc_warnings_of_entry(struct fc_replica *replica, const struct fc_hash *participant,
                               enum fc_status status, enum fc_content_state content, bool hidden);
+
 /* Warnings from the document's own lifecycle and period of validity. Each string may be NULL. */
 uint32_t fc_warnings_of_document(const char *lifecycle, const char *valid_from,
                                  const char *valid_until, uint64_t now_ms);
 uint32_t fc_warnings_of_description(const struct fc_description *about, uint64_t now_ms);
+
 /* Warnings from the check of the document's signature and status lists. */
 uint32_t fc_warnings_of_credential(const struct fc_credential *credential);
 

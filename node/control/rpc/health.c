@@ -68,8 +68,8 @@ enum fc_err fc_service_basic_health(struct fc_call *call)
     fc_pack_uint(&call->body, home && fc_restored_pending(home));
     fc_pack_uint(&call->body, fc_lapsed_count(home, fc_replica_ledger(call->replica)));
     fc_pack_uint(&call->body, core_status(call->service).refusing);
-    fc_pack_uint(&call->body,
-                 fc_operator_has_left(fc_replica_ledger(call->replica), &call->service->node_key));
+    fc_pack_uint(&call->body, fc_revocation_operator_has_left(fc_replica_ledger(call->replica),
+                                                              &call->service->node_key));
     enum fc_err err = put_verdicts(call);
     if (err != FC_OK)
         return err;

@@ -24,16 +24,20 @@ struct fc_health { /* all zero if the daemon is too old to report it */
 };
 
 struct fc_service;
+
 /* Fills in only `membership` and `expects_peers`. */
 struct fc_health fc_health_of(const struct fc_service *service);
+
 /* Whether a running node has all the records that it can know of. It must be in sync with a peer
  * (apart from feeds that wait for disk space) or expect no peers, and must not be catching up after
  * a restore. Call this only on the event loop. */
 bool fc_service_is_in_sync(const struct fc_service *service);
 
 struct fc_message_status;
+
 /* Reads the response to FC_VERB_HEALTH: a status with its `health`. Errors are recorded in `in`. */
 void fc_health_get_status(struct fc_unpack *in, struct fc_message_status *out);
+
 /* Reads the response to FC_VERB_BASIC_HEALTH, which a node of release 0.4 also answers. */
 void fc_health_get_basic_status(struct fc_unpack *in, struct fc_message_status *out);
 

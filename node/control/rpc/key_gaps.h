@@ -22,6 +22,7 @@ enum fc_key_gap {
 
 typedef void fc_key_gap_visitor(void *ctx, enum fc_key_gap gap, const uint8_t id[32],
                                 struct fc_span name);
+
 /* Calls `visit` for each gap. Fails with FC_E_IO or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_key_gaps_each(const struct fc_home *home, struct fc_replica *replica,
                                          fc_key_gap_visitor *visit, void *ctx);

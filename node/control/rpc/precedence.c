@@ -13,8 +13,8 @@ struct fc_precedence fc_precedence_of(const struct fc_ledger *ledger,
     if (fc_ledger_participant(ledger, participant, &holder) == FC_OK && !holder.revocation) {
         const struct fc_certificate *certificate = &holder.certificate->certificate;
         precedence.member = true;
-        precedence.owner =
-            fc_domain_has(certificate->url, id) || (id.len > 0 && fc_span_eq(certificate->url, id));
+        precedence.owner = fc_url_domain_contains(certificate->url, id) ||
+                           (id.len > 0 && fc_span_eq(certificate->url, id));
         precedence.since_ms = certificate->not_before_ms;
     }
     return precedence;

@@ -13,8 +13,10 @@ struct fc_precedence {
     bool owner;        /* a member whose certificate has the id's domain, or the id itself */
     uint64_t since_ms; /* start of its certificate */
 };
+
 struct fc_precedence fc_precedence_of(const struct fc_ledger *ledger,
                                       const struct fc_hash *participant, struct fc_span id);
+
 /* Negative if `a` comes first; 0 only for the same participant. */
 int fc_precedence_compare(const struct fc_precedence *a, const struct fc_precedence *b);
 
@@ -24,6 +26,7 @@ struct fc_holders {
     struct fc_precedence *list; /* in order of precedence; the caller frees it */
     size_t count, cap;
 };
+
 /* Adds the participants that have this key in `replica`. Returns FC_E_NOMEM or the store's
  * errors. */
 FC_MUST_USE enum fc_err fc_holders_add(struct fc_holders *holders, struct fc_replica *replica,

@@ -38,7 +38,7 @@ enum fc_err fc_service_keep_piece(struct fc_call *call)
     if (err == FC_OK && piece.len == 0)
         err = FC_E_ARG;
     if (err == FC_OK)
-        err = fc_piece_keep(call->replica, piece);
+        err = fc_piece_store_copy(call->replica, piece);
     if (err == FC_OK)
         fc_pack_array(&call->body, 0);
     return err;

@@ -14,6 +14,7 @@ enum fc_ask_level {
 
 void fc_reasons_pack(struct fc_buf *out, const struct fc_query_reason *reasons, uint32_t count);
 void fc_filters_pack(struct fc_buf *out, const struct fc_query_filter *filters, uint32_t count);
+
 /* The two unpack functions return the count, or 0 after an error. The texts are borrowed from the
  * message. */
 uint32_t fc_reasons_unpack(struct fc_unpack *in, struct fc_query_reason reasons[FC_QUERY_REASONS]);

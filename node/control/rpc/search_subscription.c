@@ -91,7 +91,7 @@ static bool will_be_validated(const struct subscription *subscription,
                               const struct fc_news *arrival)
 {
     struct fc_query query;
-    struct fc_query_fault fault;
+    struct fc_query_fault error;
     struct fc_query_result *result = NULL;
     char text[192];
     (void)snprintf(text, sizeof text, "conforms:pending key:%s participant:%s",
@@ -99,7 +99,7 @@ static bool will_be_validated(const struct subscription *subscription,
     fc_query_init(&query);
     query.limit = 1;
     query.snippets = false;
-    const bool listed = fc_query_parse(&query, fc_span_str(text), &fault) == FC_OK &&
+    const bool listed = fc_query_parse(&query, fc_span_str(text), &error) == FC_OK &&
                         fc_query_run(subscription->call->replica, &query, &result) == FC_OK &&
                         is_found(result, &arrival->participant, &arrival->entry.key_hash);
     fc_query_result_destroy(result);
@@ -201,7 +201,7 @@ static enum fc_err examine_arrivals(struct subscription *subscription)
 static enum fc_err read_request(struct subscription *subscription, uint64_t *epoch)
 {
     struct fc_call *call = subscription->call;
-    struct fc_query_fault fault;
+    struct fc_query_fault error;
     fc_query_init(&subscription->query);
     subscription->query.limit = FC_QUERY_LIMIT_MAX;
     subscription->query.now_ms = call->now_ms;
@@ -219,8 +219,8 @@ static enum fc_err read_request(struct subscription *subscription, uint64_t *epo
     }
 
     enum fc_err err = fc_call_ready(call);
-    if (err == FC_OK && fc_query_parse(&subscription->query, text, &fault) != FC_OK) {
-        fc_call_say(call, "%s", fault.text);
+    if (err == FC_OK && fc_query_parse(&subscription->query, text, &error) != FC_OK) {
+        fc_call_say(call, "%s", error.text);
         err = FC_E_ARG;
     }
     if (err == FC_OK && asks_for_pending(&subscription->query)) {

@@ -118,8 +118,9 @@ static enum fc_err copy_snapshot(const struct fc_snapshot *from, struct fc_snaps
     return err;
 }
 
-enum fc_err fc_snapshots_take(struct fc_snapshots *snapshots, uint64_t now_us, uint64_t age_us_max,
-                              struct fc_service *service, struct fc_snapshot *snapshot)
+enum fc_err fc_snapshots_copy_latest(struct fc_snapshots *snapshots, uint64_t now_us,
+                                     uint64_t age_us_max, struct fc_service *service,
+                                     struct fc_snapshot *snapshot)
 {
     *snapshot = (struct fc_snapshot){0};
     pthread_mutex_lock(&snapshots->mutex);

@@ -18,6 +18,7 @@ struct fc_snapshot {
     char unanswered_host[FC_TRANSPORT_HOST_BYTES]; /* one of those hosts */
     struct fc_kv_stat store;
 };
+
 /* Captures the node's state, replacing the contents of `snapshot`. For a stopped node it covers
  * only the store. Call this on the loop's thread, with no transaction open. Returns the store's
  * errors or FC_E_NOMEM. */
@@ -29,16 +30,19 @@ void fc_snapshot_finish(struct fc_snapshot *snapshot);
 struct fc_snapshots;
 FC_MUST_USE enum fc_err fc_snapshots_create(struct fc_snapshots **snapshots);
 void fc_snapshots_destroy(struct fc_snapshots *snapshots); /* accepts NULL */
+
 /* Publishes a new snapshot, on the loop's thread. On failure the previous one remains. */
 void fc_snapshots_leave(struct fc_snapshots *snapshots, const struct fc_service *service,
                         uint64_t now_us);
+
 /* The latest snapshot, on the loop's thread; all zero before the first. */
 const struct fc_snapshot *fc_snapshots_last(const struct fc_snapshots *snapshots);
+
 /* On any thread: copies the latest snapshot to `snapshot`, which the caller must finish, and sets
  * up `service` to answer STATUS and PEERS from it once given a reader's replica. Errors: FC_E_AGAIN
  * if there is none or it is older than `age_us_max`; FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_snapshots_take(struct fc_snapshots *snapshots, uint64_t now_us,
-                                          uint64_t age_us_max, struct fc_service *service,
-                                          struct fc_snapshot *snapshot);
+FC_MUST_USE enum fc_err fc_snapshots_copy_latest(struct fc_snapshots *snapshots, uint64_t now_us,
+                                                 uint64_t age_us_max, struct fc_service *service,
+                                                 struct fc_snapshot *snapshot);
 
 #endif

@@ -31,7 +31,7 @@ static struct fc_strays_cursor get_cursor(struct fc_unpack *in)
         return cursor;
     fc_unpack_array(in, 3, 3);
     cursor.order = (enum fc_strays_order)fc_unpack_uint(in, FC_STRAYS_BY_ENTRY);
-    cursor.whole = fc_message_get_hash(in);
+    cursor.main_entry = fc_message_get_hash(in);
     cursor.part = fc_message_get_hash(in);
     return cursor;
 }
@@ -40,7 +40,7 @@ static void put_cursor(struct fc_buf *out, const struct fc_strays_cursor *cursor
 {
     fc_pack_array(out, 3);
     fc_pack_uint(out, cursor->order);
-    fc_message_put_hash(out, &cursor->whole);
+    fc_message_put_hash(out, &cursor->main_entry);
     fc_message_put_hash(out, &cursor->part);
 }
 

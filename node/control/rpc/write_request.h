@@ -24,12 +24,15 @@ struct fc_write {
 /* Appends the request's arguments, and returns its verb. A group or "public" has verbs of its own,
  * so that a release without groups refuses the request instead of publishing it to everyone. */
 enum fc_verb fc_write_pack(const struct fc_write *write, struct fc_buf *arguments);
+
 /* Reads the options argument, which follows the condition. If `in` is NULL, sets the defaults. */
 void fc_write_get_options(struct fc_unpack *in, struct fc_write *write);
+
 /* Runs a task's request on the daemon's thread. Returns an error of the store; `*code` is the
  * request's own result. */
 FC_MUST_USE enum fc_err fc_write_run(struct fc_service *service, const struct fc_write *write,
                                      uint64_t now_ms, enum fc_err *code);
+
 /* Returns the number of changed entries from the body of the response. */
 uint32_t fc_write_changed(struct fc_span body);
 

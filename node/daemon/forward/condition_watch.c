@@ -73,8 +73,8 @@ static enum fc_err collect_conditions(struct fc_condition_watch *watch,
 {
     struct fc_service service;
     struct fc_snapshot snapshot;
-    enum fc_err err = fc_snapshots_take(watch->snapshots, fc_clock_mono_us(), SNAPSHOT_AGE_US,
-                                        &service, &snapshot);
+    enum fc_err err = fc_snapshots_copy_latest(watch->snapshots, fc_clock_mono_us(),
+                                               SNAPSHOT_AGE_US, &service, &snapshot);
     if (err == FC_OK)
         err = fc_reader_begin(watch->reader, &service.replica);
     if (err == FC_OK) {
@@ -91,11 +91,11 @@ static void log_changes(struct fc_condition_watch *watch, const struct fc_condit
 {
     for (enum fc_condition i = 0; i < FC_CONDITION_COUNT; i++) {
         const struct fc_condition_info *info = fc_condition_info(i);
-        const bool is_due = watch->history.of[i].due > 0 && conditions->of[i].count > 0;
+        const bool is_due = watch->history.records[i].due_count > 0 && conditions->of[i].count > 0;
         if (is_due && !watch->is_logged[i])
             fc_log_say(watch->log,
                        info->severity == FC_SEVERITY_INFO ? FC_LOG_INFO : FC_LOG_WARNING,
-                       "needs attention: %s: %s See fedcat status.", info->name, info->sentence);
+                       "needs attention: %s: %s See fedcat status.", info->name, info->problem);
         else if (!is_due && watch->is_logged[i])
             fc_log_say(watch->log, FC_LOG_INFO, "resolved: %s", info->name);
         watch->is_logged[i] = is_due;
@@ -111,9 +111,9 @@ static void write_text(const struct fc_condition_watch *watch, struct fc_json *j
     fc_buf_format(&text, "fedcat node %.12s:", fc_hex_of(&watch->node_key));
     for (enum fc_condition i = 0; i < FC_CONDITION_COUNT; i++) {
         const struct fc_condition_info *info = fc_condition_info(i);
-        if (watch->history.of[i].due > 0)
-            fc_buf_format(&text, "\n%s: %s", fc_severity_name(info->severity), info->sentence);
-        else if (watch->history.of[i].sent > 0)
+        if (watch->history.records[i].due_count > 0)
+            fc_buf_format(&text, "\n%s: %s", fc_severity_name(info->severity), info->problem);
+        else if (watch->history.records[i].sent_count > 0)
             fc_buf_format(&text, "\nresolved: %s", info->name);
     }
     fc_json_span(json, "text", fc_buf_span(&text));
@@ -137,12 +137,12 @@ static enum fc_err build_notice(const struct fc_condition_watch *watch,
     fc_json_end(json);
     fc_json_array(json, "conditions");
     for (enum fc_condition i = 0; i < FC_CONDITION_COUNT; i++)
-        if (watch->history.of[i].due > 0 && conditions->of[i].count > 0)
+        if (watch->history.records[i].due_count > 0 && conditions->of[i].count > 0)
             fc_condition_json(json, conditions, i);
     fc_json_end(json);
     fc_json_array(json, "resolved");
     for (enum fc_condition i = 0; i < FC_CONDITION_COUNT; i++)
-        if (watch->history.of[i].due == 0 && watch->history.of[i].sent > 0)
+        if (watch->history.records[i].due_count == 0 && watch->history.records[i].sent_count > 0)
             fc_json_text(json, NULL, fc_condition_info(i)->name);
     fc_json_end(json);
     fc_json_end(json);
@@ -161,7 +161,7 @@ static void handle_delivery_result(struct fc_condition_watch *watch)
 {
     if (watch->delivery.requests[0].result == FC_DELIVERY_ACCEPTED) {
         for (size_t i = 0; i < FC_CONDITION_COUNT; i++)
-            watch->history.of[i].sent = watch->in_flight.of[i].due;
+            watch->history.records[i].sent_count = watch->in_flight.records[i].due_count;
         clear_webhook_failure(watch);
         return;
     }
@@ -186,8 +186,8 @@ static void notify_webhook(struct fc_condition_watch *watch, const struct fc_con
 
     if (!watch->webhook) /* a webhook that is configured later receives every condition */
         for (size_t i = 0; i < FC_CONDITION_COUNT; i++)
-            watch->history.of[i].sent = 0;
-    if (!watch->webhook || !fc_condition_history_has_news(&watch->history)) {
+            watch->history.records[i].sent_count = 0;
+    if (!watch->webhook || !fc_condition_history_has_unsent(&watch->history)) {
         clear_webhook_failure(watch);
         return;
     }

@@ -8,6 +8,7 @@
 #include "store/core/replica/reader.h"
 
 struct fc_condition_watch;
+
 /* The arguments must outlive the watch. Destroy it even if this fails, with FC_E_NOMEM or
  * FC_E_IO. */
 FC_MUST_USE enum fc_err fc_condition_watch_create(const struct fc_home *home,
@@ -18,6 +19,7 @@ FC_MUST_USE enum fc_err fc_condition_watch_create(const struct fc_home *home,
 void fc_condition_watch_destroy(struct fc_condition_watch *watch); /* accepts NULL */
 
 bool fc_condition_watch_is_due(const struct fc_condition_watch *watch, uint64_t now_us);
+
 /* Starts a check. Call it only when one is due, and after publishing a fresh status snapshot. */
 void fc_condition_watch_start(struct fc_condition_watch *watch, const struct fc_config *config);
 

@@ -56,7 +56,7 @@ static void send_record(struct fc_delivery *delivery, struct fc_fetch *fetch,
 {
     struct fc_buf body = {0};
     struct fc_json_value *answer = NULL;
-    struct fc_error fault = {0};
+    struct fc_error error = {0};
     unsigned status = 0;
     struct fc_fetch_head head;
     const struct fc_fetch_request post = {.url = request->url,
@@ -64,8 +64,8 @@ static void send_record(struct fc_delivery *delivery, struct fc_fetch *fetch,
                                           .secret_header = FC_CONTACT_HEADER,
                                           .type = "application/vnd.fedcat.record",
                                           .body = fc_buf_span(&request->body)};
-    enum fc_err err = fc_fetch_ask(fetch, &post, &body, &head, &status, &fault);
-    fc_error_copy_text(&fault, delivery->failure, sizeof delivery->failure);
+    enum fc_err err = fc_fetch_ask(fetch, &post, &body, &head, &status, &error);
+    fc_error_copy_text(&error, delivery->failure, sizeof delivery->failure);
     if (err == FC_OK) {
         bool is_json = fc_json_parse(fc_buf_span(&body), &answer, NULL) == FC_OK;
         request->result = classify_response(delivery, request, status, is_json ? answer : NULL);

@@ -16,6 +16,7 @@ enum fc_delivery_result {
     FC_DELIVERY_ACCEPTED,
     FC_DELIVERY_REFUSED, /* the node works, but does not take this item now */
 };
+
 /* A zeroed delivery is empty and idle. */
 struct fc_delivery {
     struct fc_background_call call;
@@ -38,6 +39,7 @@ struct fc_delivery {
 
 /* The results are valid once `call` has been awaited. */
 void fc_delivery_start(struct fc_delivery *delivery);
+
 /* Waits for the thread and empties the batch. */
 void fc_delivery_finish(struct fc_delivery *delivery);
 

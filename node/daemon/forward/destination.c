@@ -206,7 +206,7 @@ void fc_destination_update(struct fc_destination *destination, const struct fc_w
     destination->item_count = kept;
 }
 
-void fc_destination_note_recoveries(struct fc_destination *destination, uint64_t recoveries)
+void fc_destination_reset_after_recovery(struct fc_destination *destination, uint64_t recoveries)
 {
     if (destination->role != FC_DESTINATION_GOVERNOR || destination->recoveries == recoveries ||
         destination->delivery.count > 0)
@@ -217,7 +217,7 @@ void fc_destination_note_recoveries(struct fc_destination *destination, uint64_t
     destination->unsaved = true;
 }
 
-bool fc_destination_lacks(const struct fc_destination *destination, const struct fc_work_item *item)
+bool fc_destination_needs(const struct fc_destination *destination, const struct fc_work_item *item)
 {
     if (destination->role == FC_DESTINATION_SPONSOR && item->kind != FC_WORK_FINISHED)
         return false;
@@ -231,7 +231,7 @@ bool fc_destination_is_due(const struct fc_destination *destination,
                            const struct fc_work_item *item, uint64_t now_ms)
 {
     const struct fc_destination_item *known = find_item(destination, &item->version);
-    return fc_destination_lacks(destination, item) && is_retry_due(&destination->retry, now_ms) &&
+    return fc_destination_needs(destination, item) && is_retry_due(&destination->retry, now_ms) &&
            (!known || is_retry_due(&known->retry, now_ms));
 }
 
@@ -240,7 +240,7 @@ void fc_destination_summarise(const struct fc_destination *destination, const st
 {
     bool refused = false;
     for (size_t i = 0; i < work->count; i++)
-        if (fc_destination_lacks(destination, &work->items[i]))
+        if (fc_destination_needs(destination, &work->items[i]))
             out->undelivered++;
     for (size_t i = 0; i < destination->item_count; i++)
         refused = refused || destination->items[i].retry.failures > 0;

@@ -12,10 +12,12 @@ enum fc_destination_role {
     FC_DESTINATION_SPONSOR,  /* receives finished records (fc_outbox_sponsor) */
     FC_DESTINATION_WEBHOOK,  /* is notified of pending decisions */
 };
+
 /* Exponential back-off: the failures in a row, and the wall-clock time of the next attempt. */
 struct fc_retry {
     uint64_t failures, at_ms;
 };
+
 struct fc_destination {
     enum fc_destination_role role;
     char *url;
@@ -37,21 +39,25 @@ struct fc_destination {
 /* Restores the saved state, if any. Returns NULL when out of memory. */
 struct fc_destination *fc_destination_create(const struct fc_home *home,
                                              enum fc_destination_role role, const char *url);
+
 /* Cancels a delivery in progress. */
 void fc_destination_destroy(struct fc_destination *destination);
 FC_MUST_USE enum fc_err fc_destination_save(struct fc_destination *destination,
                                             const struct fc_home *home);
+
 /* Applies the results of a delivery that has ended, and forgets items that are no longer
  * pending. */
 void fc_destination_update(struct fc_destination *destination, const struct fc_work *work,
                            const struct fc_log *log, uint64_t now_ms);
+
 /* Forgets what a governor's node has received if the federation's number of recoveries has changed.
  * Replacing a dead machine takes a recovery, and its successor starts with empty queues. */
-void fc_destination_note_recoveries(struct fc_destination *destination, uint64_t recoveries);
+void fc_destination_reset_after_recovery(struct fc_destination *destination, uint64_t recoveries);
 
 /* Whether the item is meant for this destination and has not been delivered. */
-bool fc_destination_lacks(const struct fc_destination *destination,
+bool fc_destination_needs(const struct fc_destination *destination,
                           const struct fc_work_item *item);
+
 /* Whether the item is undelivered and no back-off forbids sending it now. */
 bool fc_destination_is_due(const struct fc_destination *destination,
                            const struct fc_work_item *item, uint64_t now_ms);

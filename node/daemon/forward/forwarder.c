@@ -22,7 +22,7 @@ struct fc_forwarder {
     struct fc_forwarder_setup setup;
     struct fc_background_call call;
     struct fc_forward_round round;
-    struct fc_follower *poller;
+    struct fc_progress_poller *poller;
     struct fc_ledger *ledger;    /* the snapshot of a round in progress, or NULL */
     struct fc_hash inputs;       /* fingerprint at the start of the last round */
     uint64_t arrivals;           /* the arrival log's length at that time */
@@ -40,7 +40,7 @@ enum fc_err fc_forwarder_create(const struct fc_forwarder_setup *setup, struct f
     forwarder->round.log = setup->log;
     forwarder->round.source.home = setup->service->home;
     fc_pending_summary_read(setup->service->home, &forwarder->round.summary);
-    forwarder->poller = fc_follower_create(setup->service, setup->log);
+    forwarder->poller = fc_progress_poller_create(setup->service, setup->log);
     return forwarder->poller ? FC_OK : FC_E_NOMEM;
 }
 
@@ -48,7 +48,7 @@ void fc_forwarder_destroy(struct fc_forwarder *forwarder)
 {
     if (!forwarder)
         return;
-    fc_follower_destroy(forwarder->poller);
+    fc_progress_poller_destroy(forwarder->poller);
     fc_call_wait(&forwarder->call);
     fc_forward_round_finish(&forwarder->round);
     fc_ledger_destroy(forwarder->ledger);
@@ -175,11 +175,11 @@ void fc_forwarder_run(struct fc_forwarder *forwarder, const struct fc_config *co
         return;
 
     struct fc_hash inputs = fingerprint(&forwarder->round);
-    fc_follower_run(forwarder->poller, config, &inputs, now_us);
+    fc_progress_poller_run(forwarder->poller, config, &inputs, now_us);
     uint64_t arrivals = fc_replica_arrival_mark(forwarder->setup.service->replica).index;
     bool has_updates = forwarder->round.waiting && arrivals != forwarder->arrivals;
-    has_updates |= fc_members_changed(fc_replica_ledger(forwarder->setup.service->replica),
-                                      &forwarder->members);
+    has_updates |= fc_feed_owners_ledger_changed(
+        fc_replica_ledger(forwarder->setup.service->replica), &forwarder->members);
     if (forwarder->round.busy || has_updates || now_us >= forwarder->idle_until_us ||
         !fc_hash_eq(&inputs, &forwarder->inputs)) {
         forwarder->inputs = inputs;

@@ -14,10 +14,13 @@ struct fc_forwarder_setup { /* all borrowed */
     void (*answer)(void *ctx, struct fc_span request, struct fc_buf *response);
     void *ctx;
 };
+
 FC_MUST_USE enum fc_err fc_forwarder_create(const struct fc_forwarder_setup *setup,
                                             struct fc_forwarder **out);
+
 /* Cancels the deliveries in progress, which are repeated after a restart. Accepts NULL. */
 void fc_forwarder_destroy(struct fc_forwarder *forwarder);
+
 /* Call at every turn of the loop, outside a transaction. */
 void fc_forwarder_run(struct fc_forwarder *forwarder, const struct fc_config *config,
                       uint64_t now_us);

@@ -18,7 +18,7 @@ enum {
     RESPONSE_BYTES = 8 * 1024 * 1024,
 };
 
-struct fc_follower {
+struct fc_progress_poller {
     const struct fc_service *service;
     const struct fc_log *log;
     struct fc_background_call call;
@@ -33,9 +33,10 @@ struct fc_follower {
     enum fc_err err;
 };
 
-struct fc_follower *fc_follower_create(const struct fc_service *service, const struct fc_log *log)
+struct fc_progress_poller *fc_progress_poller_create(const struct fc_service *service,
+                                                     const struct fc_log *log)
 {
-    struct fc_follower *poller = calloc(1, sizeof *poller);
+    struct fc_progress_poller *poller = calloc(1, sizeof *poller);
     if (poller) {
         poller->service = service;
         poller->log = log;
@@ -43,7 +44,7 @@ struct fc_follower *fc_follower_create(const struct fc_service *service, const s
     return poller;
 }
 
-static void end_round(struct fc_follower *poller)
+static void end_round(struct fc_progress_poller *poller)
 {
     fc_call_wait(&poller->call);
     fc_ledger_destroy(poller->ledger);
@@ -52,7 +53,7 @@ static void end_round(struct fc_follower *poller)
         free(poller->urls[--poller->url_count]);
 }
 
-void fc_follower_destroy(struct fc_follower *poller)
+void fc_progress_poller_destroy(struct fc_progress_poller *poller)
 {
     if (!poller)
         return;
@@ -62,7 +63,7 @@ void fc_follower_destroy(struct fc_follower *poller)
 }
 
 /* Hosted applicants come first, and other decisions fill the rest of the request. */
-static enum fc_err write_request(struct fc_follower *poller,
+static enum fc_err write_request(struct fc_progress_poller *poller,
                                  const struct fc_hosting_waiting *hosted, struct fc_buf *out)
 {
     struct fc_pending_records records = {0};
@@ -88,7 +89,7 @@ static enum fc_err write_request(struct fc_follower *poller,
 
 /* Failures are ignored: the forwarder already reports unreachable nodes, and earlier releases do
  * not answer this request. */
-static void poll_node(struct fc_follower *poller, struct fc_fetch *fetch, const char *url,
+static void poll_node(struct fc_progress_poller *poller, struct fc_fetch *fetch, const char *url,
                       struct fc_span request)
 {
     struct fc_buf body = {0};
@@ -96,12 +97,12 @@ static void poll_node(struct fc_follower *poller, struct fc_fetch *fetch, const 
     unsigned status = 0;
     if (fc_fetch_post(fetch, url, "application/json", request, &body, &status, NULL) == FC_OK &&
         status == 200 && fc_json_parse(fc_buf_span(&body), &answer, NULL) == FC_OK)
-        fc_progress_keep(poller->service->home, poller->ledger, answer, fc_clock_wall_ms());
+        fc_progress_import(poller->service->home, poller->ledger, answer, fc_clock_wall_ms());
     fc_json_free(answer);
     fc_buf_finish(&body);
 }
 
-static enum fc_err poll_all_nodes(struct fc_follower *poller, struct fc_span request)
+static enum fc_err poll_all_nodes(struct fc_progress_poller *poller, struct fc_span request)
 {
     const struct fc_fetch_setup setup = {.timeout_ms = TIMEOUT_MS,
                                          .bytes_max = RESPONSE_BYTES,
@@ -121,11 +122,12 @@ static enum fc_err poll_all_nodes(struct fc_follower *poller, struct fc_span req
 
 static void run_round(void *ctx)
 {
-    struct fc_follower *poller = ctx;
+    struct fc_progress_poller *poller = ctx;
     const struct fc_home *home = poller->service->home;
     struct fc_hosting_waiting hosted;
     struct fc_buf request = {0};
-    enum fc_err settle_err = fc_hosting_settle(home, poller->ledger, fc_clock_wall_ms(), &hosted);
+    enum fc_err settle_err =
+        fc_hosting_update_all(home, poller->ledger, fc_clock_wall_ms(), &hosted);
     enum fc_err err = write_request(poller, &hosted, &request);
     if (err == FC_OK && poller->has_subjects)
         err = poll_all_nodes(poller, fc_buf_span(&request));
@@ -140,7 +142,7 @@ static void run_round(void *ctx)
     fc_buf_finish(&request);
 }
 
-static void start_round(struct fc_follower *poller, const struct fc_config *config)
+static void start_round(struct fc_progress_poller *poller, const struct fc_config *config)
 {
     if (fc_ledger_share(fc_replica_ledger(poller->service->replica), &poller->ledger) != FC_OK) {
         poller->ledger = NULL;
@@ -160,8 +162,8 @@ static void start_round(struct fc_follower *poller, const struct fc_config *conf
     fc_call_start(&poller->call, &kind, run_round, poller);
 }
 
-void fc_follower_run(struct fc_follower *poller, const struct fc_config *config,
-                     const struct fc_hash *queues, uint64_t now_us)
+void fc_progress_poller_run(struct fc_progress_poller *poller, const struct fc_config *config,
+                            const struct fc_hash *queues, uint64_t now_us)
 {
     if (!fc_call_is_done(&poller->call))
         return;

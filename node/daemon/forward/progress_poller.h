@@ -8,12 +8,15 @@
 #include "node/state/config/config.h"
 #include "node/state/config/log.h"
 
-struct fc_follower;
+struct fc_progress_poller;
+
 /* Borrows both arguments. NULL when out of memory. */
-struct fc_follower *fc_follower_create(const struct fc_service *service, const struct fc_log *log);
-void fc_follower_destroy(struct fc_follower *poller); /* accepts NULL */
+struct fc_progress_poller *fc_progress_poller_create(const struct fc_service *service,
+                                                     const struct fc_log *log);
+void fc_progress_poller_destroy(struct fc_progress_poller *poller); /* accepts NULL */
+
 /* Call outside a transaction. `queues` changes whenever pending work does. */
-void fc_follower_run(struct fc_follower *poller, const struct fc_config *config,
-                     const struct fc_hash *queues, uint64_t now_us);
+void fc_progress_poller_run(struct fc_progress_poller *poller, const struct fc_config *config,
+                            const struct fc_hash *queues, uint64_t now_us);
 
 #endif

@@ -105,7 +105,7 @@ static bool is_delivered(const struct fc_forward_round *round, const struct fc_w
     for (size_t i = index; i < work->count && work->items[i].since_ms == item->since_ms; i++)
         for (uint32_t j = 0; j < round->destination_count; j++)
             if (work->items[i].kind == FC_WORK_FINISHED &&
-                fc_destination_lacks(round->destinations[j], &work->items[i]))
+                fc_destination_needs(round->destinations[j], &work->items[i]))
                 return false;
     return true;
 }
@@ -223,7 +223,7 @@ static enum fc_err forward_work(struct fc_forward_round *round, const struct fc_
     for (uint32_t i = 0; i < round->destination_count; i++) {
         struct fc_destination *destination = round->destinations[i];
         fc_destination_update(destination, work, round->log, now_ms);
-        fc_destination_note_recoveries(destination, recoveries);
+        fc_destination_reset_after_recovery(destination, recoveries);
         enum fc_err saved = fc_destination_save(destination, round->source.home);
         enum fc_err sent = fc_forward_send_due(&round->source, destination, work, now_ms);
         if (first_err == FC_OK)

@@ -19,6 +19,7 @@
 
 /* The same reservation that the service makes for a request's writes. */
 enum { RESERVE_FACTOR = 4, RESERVE_BYTES = 4 * 1024 * 1024 };
+
 /* Latency matters less for larger deltas, so they take the normal path. */
 enum { REQUEST_BYTES_MAX = 64 * 1024 };
 

@@ -7,13 +7,13 @@
 #include "node/http/interop/scanner.h"
 
 static enum fc_err open_interop(struct fc_daemon *d, const struct fc_config *config,
-                                struct fc_interop **interop, struct fc_error *fault)
+                                struct fc_interop **interop, struct fc_error *error)
 {
     const char *policy_path = config->http.dsp_default_policy;
     struct fc_buf policy = {0};
     enum fc_err err = FC_OK;
     if (policy_path[0])
-        err = fc_dsp_policy_load(policy_path, &policy, fault);
+        err = fc_dsp_policy_load(policy_path, &policy, error);
     struct fc_interop_setup setup = {.home = &d->cli->home,
                                      .node_key = d->service.node_key,
                                      .default_policy = fc_buf_span(&policy),
@@ -26,14 +26,14 @@ static enum fc_err open_interop(struct fc_daemon *d, const struct fc_config *con
 }
 
 enum fc_err fc_front_open(struct fc_daemon *d, const struct fc_config *config,
-                          struct fc_http *before, struct fc_front *front, struct fc_error *fault)
+                          struct fc_http *before, struct fc_front *front, struct fc_error *error)
 {
     *front = (struct fc_front){0};
     if (!config->http.listen[0])
         return FC_OK;
-    enum fc_err err = open_interop(d, config, &front->interop, fault);
+    enum fc_err err = open_interop(d, config, &front->interop, error);
     if (err == FC_OK)
-        err = fc_roots_load(config->credential_roots, &front->roots, fault);
+        err = fc_roots_load(config->credential_roots, &front->roots, error);
     if (err == FC_OK)
         err = fc_scanner_create(d->readers, &front->scanner);
     const struct fc_http_setup setup = {.config = &config->http,
@@ -51,7 +51,7 @@ enum fc_err fc_front_open(struct fc_daemon *d, const struct fc_config *config,
                                         .privacy = &d->privacy.shared,
                                         .before = before};
     if (err == FC_OK)
-        err = fc_http_create(&setup, &front->http, fault);
+        err = fc_http_create(&setup, &front->http, error);
     if (err != FC_OK)
         fc_front_close(front);
     return err;

@@ -131,10 +131,10 @@ static void replace_front(struct fc_daemon *d, const struct fc_front *next)
     fc_tls_watch_reset(&d->tls_watch);
 }
 
-enum fc_err fc_daemon_reopen_front(struct fc_daemon *d, struct fc_error *fault)
+enum fc_err fc_daemon_reopen_front(struct fc_daemon *d, struct fc_error *error)
 {
     struct fc_front next;
-    const enum fc_err err = fc_front_open(d, d->config, d->front.http, &next, fault);
+    const enum fc_err err = fc_front_open(d, d->config, d->front.http, &next, error);
     if (err != FC_OK)
         return err;
     next.config = d->front.config;
@@ -169,21 +169,21 @@ static void apply_config(struct fc_daemon *d, struct fc_front *next)
 
 /* The thesauri change first, so that the new front end caches no response made without them. */
 static enum fc_err open_next_front(struct fc_daemon *d, const struct fc_config *config,
-                                   struct fc_front *next, struct fc_error *fault)
+                                   struct fc_front *next, struct fc_error *error)
 {
-    enum fc_err err = fc_thesaurus_loader_apply(&d->thesauri, fault);
+    enum fc_err err = fc_thesaurus_loader_apply(&d->thesauri, error);
     if (err == FC_OK) {
-        err = fc_front_open(d, config, d->front.http, next, fault);
+        err = fc_front_open(d, config, d->front.http, next, error);
         fc_thesaurus_loader_end(&d->thesauri, err == FC_OK, &d->log);
     }
     return err;
 }
 
-static enum fc_err begin_reload(struct fc_daemon *d, struct fc_error *fault)
+static enum fc_err begin_reload(struct fc_daemon *d, struct fc_error *error)
 {
     d->reread = false;
     fc_notify("RELOADING=1\nMONOTONIC_USEC=%" PRIu64, fc_clock_mono_us());
-    enum fc_err err = fc_config_load(&d->cli->home, &d->next_config, fault);
+    enum fc_err err = fc_config_load(&d->cli->home, &d->next_config, error);
     if (err == FC_OK)
         fc_thesaurus_loader_start(&d->thesauri, &d->cli->home, d->next_config);
     return err;
@@ -194,17 +194,17 @@ static enum fc_err begin_reload(struct fc_daemon *d, struct fc_error *fault)
 void fc_daemon_reread(struct fc_daemon *d)
 {
     struct fc_front next = {0};
-    struct fc_error fault = {0};
+    struct fc_error error = {0};
     enum fc_err err = FC_OK;
     if (!d->next_config)
-        err = begin_reload(d, &fault);
+        err = begin_reload(d, &error);
     if (fc_thesaurus_loader_busy(&d->thesauri))
         return;
 
     struct fc_config *config = d->next_config;
     d->next_config = NULL;
     if (err == FC_OK)
-        err = open_next_front(d, config, &next, &fault);
+        err = open_next_front(d, config, &next, &error);
     if (err == FC_OK) {
         next.config = config;
         apply_config(d, &next);
@@ -215,7 +215,7 @@ void fc_daemon_reread(struct fc_daemon *d)
         fc_config_free(config);
         fc_log_condition(&d->log, FC_LOG_ERROR, FC_CONDITION_CONFIG_RELOAD_FAILED, "",
                          "fedcat.yaml: %s; keeping the previous configuration",
-                         fault.text[0] ? fault.text : fc_err_text(err));
+                         error.text[0] ? error.text : fc_err_text(err));
     }
     fc_notify("READY=1");
 }

@@ -12,7 +12,7 @@ void fc_daemon_note_failure(struct fc_daemon *d, enum fc_err err)
 {
     if (err == FC_E_MAP_FULL)
         return; /* the map has grown; the batch will be received again */
-    fc_alerts_store(&d->troubles, err);
+    fc_alerts_store_failed(&d->troubles, err);
     fc_scrubbing_fail(&d->scrubbing, err);
     d->backoff_ms = d->backoff_ms ? 2 * d->backoff_ms : BACKOFF_FIRST_MS;
     d->backoff_ms = d->backoff_ms < BACKOFF_MAX_MS ? d->backoff_ms : BACKOFF_MAX_MS;
@@ -22,7 +22,7 @@ void fc_daemon_note_failure(struct fc_daemon *d, enum fc_err err)
 void fc_daemon_note_success(struct fc_daemon *d)
 {
     d->backoff_ms = 0;
-    fc_alerts_store_over(&d->troubles);
+    fc_alerts_store_recovered(&d->troubles);
 }
 
 /* Extends systemd's timeouts to an hour when a long blocking operation begins, and restores the
@@ -67,7 +67,7 @@ void fc_daemon_answer(void *ctx, struct fc_span request, struct fc_buf *response
      * while its clock is in doubt. */
     enum fc_err refusal = signs && !d->settled ? FC_E_AGAIN : FC_OK;
     if (signs && d->settled)
-        refusal = fc_timekeeping_allows(&d->service, fc_clock_mono_us(), reason);
+        refusal = fc_timekeeping_check_signing(&d->service, fc_clock_mono_us(), reason);
     /* A background job's request gets here only if no slot has taken it. */
     if (fc_background_job_is_for(request)) {
         snprintf(reason, sizeof reason, "other backups or checks of the store are in progress");

@@ -36,14 +36,14 @@ static void schedule_purge(struct fc_daemon *d)
 }
 
 /* What the node is busy with, so that the changelog writer can yield to more urgent work. */
-static enum fc_changelog_writer_beside current_load(const struct fc_daemon *d, uint64_t now_us)
+static enum fc_changelog_load current_load(const struct fc_daemon *d, uint64_t now_us)
 {
     if (fc_background_job_busy(d->aside))
-        return FC_CHANGELOG_WRITER_BESIDE_READ;
+        return FC_CHANGELOG_LOAD_LONG_READ;
     if (now_us < d->bulk_us)
-        return FC_CHANGELOG_WRITER_BESIDE_BULK;
-    return now_us < d->news_us + ARRIVAL_BURST_MS * 1000ull ? FC_CHANGELOG_WRITER_BESIDE_NEWS
-                                                            : FC_CHANGELOG_WRITER_ALONE;
+        return FC_CHANGELOG_LOAD_BULK;
+    return now_us < d->news_us + ARRIVAL_BURST_MS * 1000ull ? FC_CHANGELOG_LOAD_WRITES
+                                                            : FC_CHANGELOG_LOAD_IDLE;
 }
 
 /* Sets `settled`, which allows signing, and checks the clock and the alerts. A key that was
@@ -309,13 +309,13 @@ static enum fc_err watch_tls_files(struct fc_daemon *d, uint64_t now_us)
         !fc_tls_watch_run(&d->tls_watch, &d->config->http, fc_http_tls_files(d->front.http),
                           now_us))
         return FC_OK;
-    struct fc_error fault = {0};
-    const enum fc_err err = fc_daemon_reopen_front(d, &fault);
+    struct fc_error error = {0};
+    const enum fc_err err = fc_daemon_reopen_front(d, &error);
     if (err == FC_OK)
         fc_log_say(&d->log, FC_LOG_INFO, "serving the new TLS certificate in %s",
                    d->config->http.tls_certificate);
     else
-        fc_tls_watch_fail(&d->tls_watch, fault.text[0] ? fault.text : fc_err_text(err));
+        fc_tls_watch_fail(&d->tls_watch, error.text[0] ? error.text : fc_err_text(err));
     return FC_OK;
 }
 
@@ -363,6 +363,7 @@ static const struct task {
     {recheck_members},
     {notify_systemd},
 };
+
 enum { TASKS = sizeof tasks / sizeof tasks[0] };
 _Static_assert((int)TASKS <= (int)FC_DAEMON_TASK_SLOTS, "struct fc_daemon has a slot for each");
 

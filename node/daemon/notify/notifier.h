@@ -8,11 +8,13 @@
 #include "store/core/replica/reader.h"
 
 struct fc_notifier;
+
 /* The arguments must outlive the notifier. Its thread starts when it is first needed. Fails only
  * with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_notifier_create(const struct fc_home *home, struct fc_readers *readers,
                                            const struct fc_log *log, struct fc_notifier **out);
 void fc_notifier_destroy(struct fc_notifier *notifier); /* NULL is fine */
+
 /* Applies the settings. Call it on every turn before the changelog writer runs: then nothing that
  * is logged after the node became private is sent without consent. */
 void fc_notifier_run(struct fc_notifier *notifier, const struct fc_config_notify *config,

@@ -8,6 +8,7 @@
 enum { FC_STREAM_WATCHED_MAX = 2048 }; /* participants whose own heartbeats are subscribed to */
 
 struct fc_change_stream;
+
 struct fc_change_sink {
     void (*send)(void *ctx, const char *topic, struct fc_span body);
     void *ctx;
@@ -28,6 +29,7 @@ void fc_change_stream_send(struct fc_change_stream *stream, struct fc_change_sin
 
 /* Sends the general heartbeat, and one for each participant that is subscribed to. */
 void fc_change_stream_heartbeat(struct fc_change_stream *stream, struct fc_change_sink sink);
+
 /* Records that a topic prefix has a subscriber, or none any more. Returns FC_E_BOUND beyond
  * FC_STREAM_WATCHED_MAX participants, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_change_stream_subscribe(struct fc_change_stream *stream,

@@ -19,7 +19,7 @@ enum {
 
 /* Appends a file's one line and a NUL, without a byte order mark or the line's end. */
 static enum fc_err read_secret(const struct fc_home *home, const char *name, struct fc_buf *out,
-                               struct fc_error *fault)
+                               struct fc_error *error)
 {
     struct fc_buf file = {0};
     char *path = fc_home_resolve(home, name);
@@ -34,7 +34,7 @@ static enum fc_err read_secret(const struct fc_home *home, const char *name, str
         fc_buf_put(out, text);
         fc_buf_append(out, "", 1);
     } else {
-        fc_error_set(fault, FC_E_IO, "cannot use %.200s: %s", name,
+        fc_error_set(error, FC_E_IO, "cannot use %.200s: %s", name,
                      err == FC_OK ? "it must contain one line of UTF-8 text"
                                   : fc_file_err_text(err));
     }
@@ -46,11 +46,11 @@ static enum fc_err read_secret(const struct fc_home *home, const char *name, str
 }
 
 enum fc_err fc_sparql_check_credentials(const struct fc_config_sparql *config,
-                                        const struct fc_home *home, struct fc_error *fault)
+                                        const struct fc_home *home, struct fc_error *error)
 {
     const char *name = config->token_file ? config->token_file : config->password_file;
     struct fc_buf secret = {0};
-    const enum fc_err err = name ? read_secret(home, name, &secret, fault) : FC_OK;
+    const enum fc_err err = name ? read_secret(home, name, &secret, error) : FC_OK;
     fc_buf_finish(&secret);
     return err;
 }
@@ -64,9 +64,9 @@ enum fc_err fc_sparql_open(struct fc_sparql_endpoint *endpoint,
     *endpoint = (struct fc_sparql_endpoint){.config = config};
     if (config->token_file) {
         fc_buf_text(&endpoint->authorization, "Bearer ");
-        err = read_secret(home, config->token_file, &endpoint->authorization, &endpoint->fault);
+        err = read_secret(home, config->token_file, &endpoint->authorization, &endpoint->error);
     } else if (config->password_file) {
-        err = read_secret(home, config->password_file, &password, &endpoint->fault);
+        err = read_secret(home, config->password_file, &password, &endpoint->error);
     }
     const struct fc_fetch_setup setup = {
         .timeout_ms = TIMEOUT_MS,
@@ -108,7 +108,7 @@ static enum fc_err explain_status(struct fc_sparql_endpoint *endpoint, unsigned 
     else if (status / 100 == 3 || status == 404 || status == 405 || status == 415)
         reason = "check the URLs under sparql in fedcat.yaml";
     bool refused = status == 400 || status == 413 || status == 422 || status == 500;
-    return fc_error_set(&endpoint->fault, refused ? FC_E_FORMAT : FC_E_IO,
+    return fc_error_set(&endpoint->error, refused ? FC_E_FORMAT : FC_E_IO,
                         "the store answered with status %u%s%s", status, reason[0] ? ": " : "",
                         reason);
 }
@@ -124,7 +124,7 @@ static enum fc_err send_request(struct fc_sparql_endpoint *endpoint,
     request.authorization = (const char *)endpoint->authorization.data;
     fc_buf_clear(&endpoint->response);
     enum fc_err err = fc_fetch_ask(endpoint->fetch, &request, &endpoint->response, &head, &status,
-                                   &endpoint->fault);
+                                   &endpoint->error);
     if (err != FC_OK)
         return err == FC_E_NOMEM ? err : FC_E_IO;
     if (may_be_absent && status == 404) {

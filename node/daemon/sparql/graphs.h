@@ -17,10 +17,12 @@ struct fc_sparql_item {
 /* Appends a sorted item for each takedown that withholds something. It names the main entry, and
  * its stamp identifies the entry or part. May fail with a store error or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_sparql_takedowns(struct fc_replica *replica, struct fc_buf *items);
+
 /* Appends the sorted items of a shard's public entries. `takedowns` comes from fc_sparql_takedowns,
  * on the same snapshot. Fails in the same ways. */
 FC_MUST_USE enum fc_err fc_sparql_list(struct fc_replica *replica, struct fc_span takedowns,
                                        unsigned shard, struct fc_buf *items);
+
 /* Writes the IRI of the item's graph. */
 void fc_sparql_name(const char *prefix, const struct fc_sparql_item *item,
                     char name[FC_SPARQL_NAME_BYTES]);
@@ -30,6 +32,7 @@ struct fc_sparql_rendered { /* all zero at first; the caller frees the buffers *
     size_t triple_count;
     bool provisional; /* not what the item's stamp says: the entry changed, or a part is missing */
 };
+
 /* Renders an entry's graph as N-Triples; it is empty if the entry is no longer public. `contexts`
  * is the operator's folder of JSON-LD contexts. May fail with a store error or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_sparql_render(struct fc_replica *replica, struct fc_span takedowns,

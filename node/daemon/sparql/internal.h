@@ -19,7 +19,7 @@ struct fc_sparql_endpoint {
     const struct fc_config_sparql *config; /* borrowed */
     struct fc_fetch *fetch;                /* NULL: closed */
     struct fc_buf authorization, url, body, response;
-    struct fc_error fault; /* why the last call failed */
+    struct fc_error error; /* why the last call failed */
 };
 
 /* Reads the credentials, but sends nothing. Close the endpoint even if this fails, with FC_E_IO or
@@ -33,11 +33,13 @@ struct fc_sparql_graph {
     const char *name;       /* a valid IRI */
     struct fc_span triples; /* N-Triples without blank nodes; empty: drop the graph */
 };
+
 /* Replaces the graphs. After a failure, any of them may have changed. Returns FC_E_FORMAT if the
  * store answered with an error that the data may have caused, and otherwise FC_E_IO or
  * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_sparql_write(struct fc_sparql_endpoint *endpoint,
                                         const struct fc_sparql_graph *graphs, size_t count);
+
 /* A text that contains the graph's literals, in the store's choice of format; valid until the next
  * call. Errors as above. */
 FC_MUST_USE enum fc_err fc_sparql_read(struct fc_sparql_endpoint *endpoint, const char *name,
@@ -62,6 +64,7 @@ struct fc_sparql_shard_job {
     uint64_t written; /* graphs replaced or dropped */
     bool unfinished;  /* some graphs were refused or are provisional: try again later */
 };
+
 /* Brings the store's graphs of one shard in line with `wanted`. Returns the errors of the endpoint
  * and of `render`. */
 FC_MUST_USE enum fc_err fc_sparql_reconcile(struct fc_sparql_shard_job *job);
@@ -81,6 +84,6 @@ struct fc_sparql_setup {
 };
 
 /* Takes a struct fc_sparql_setup, and returns when its `stop` is set. */
-void fc_sparql_work(void *setup);
+void fc_sparql_worker_main(void *setup);
 
 #endif

@@ -48,7 +48,7 @@ void fc_sparql_mirror_destroy(struct fc_sparql_mirror *mirror)
 static void *run_worker(void *arg)
 {
     struct fc_sparql_mirror *mirror = arg;
-    fc_sparql_work(&mirror->setup);
+    fc_sparql_worker_main(&mirror->setup);
     mirror->done = true;
     return NULL;
 }
@@ -71,7 +71,7 @@ void fc_sparql_mirror_run(struct fc_sparql_mirror *mirror, const struct fc_confi
     setup->privacy = *privacy;
     setup->privacy.setting = config->http.privacy;
     pthread_mutex_unlock(&setup->mutex);
-    if (mirror->thread.started && (!fc_config_sparql_same(&setup->config, &config->sparql) ||
+    if (mirror->thread.started && (!fc_config_sparql_equal(&setup->config, &config->sparql) ||
                                    strcmp(setup->contexts, config->contexts) != 0))
         setup->stop = true;
     if (mirror->thread.started && mirror->done)

@@ -8,12 +8,14 @@
 #include "store/core/replica/reader.h"
 
 struct fc_sparql_mirror;
+
 /* The arguments are borrowed. Fails only with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_sparql_mirror_create(const struct fc_home *home,
                                                 const struct fc_log *log,
                                                 struct fc_readers *readers,
                                                 struct fc_sparql_mirror **mirror);
 void fc_sparql_mirror_destroy(struct fc_sparql_mirror *mirror); /* NULL is fine */
+
 /* Call it on every turn, between a reload and the next commit. It never waits for the store. */
 void fc_sparql_mirror_run(struct fc_sparql_mirror *mirror, const struct fc_config *config,
                           const struct fc_privacy_state *privacy);
@@ -22,6 +24,6 @@ void fc_sparql_mirror_run(struct fc_sparql_mirror *mirror, const struct fc_confi
  * cannot, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_sparql_check_credentials(const struct fc_config_sparql *config,
                                                     const struct fc_home *home,
-                                                    struct fc_error *fault);
+                                                    struct fc_error *error);
 
 #endif

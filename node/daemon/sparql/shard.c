@@ -142,7 +142,7 @@ static enum fc_err send_one_graph(struct fc_sparql_shard_job *job, struct batch 
         mark_written(job, batch, i);
     if (err != FC_E_FORMAT || batch->graphs[i].triples.len == 0)
         return err;
-    fc_error_copy_text(&job->endpoint->fault, reason, sizeof reason);
+    fc_error_copy_text(&job->endpoint->error, reason, sizeof reason);
     err = fc_sparql_write(job->endpoint, &drop, 1);
     if (err == FC_OK)
         job->refused(job->ctx, drop.name, (const char *)batch->rendered[i].key.data, reason);

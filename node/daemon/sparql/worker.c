@@ -281,7 +281,7 @@ static enum fc_err check_position(struct worker *worker)
     if (err != FC_OK || matches)
         return err;
     return fc_error_set(
-        &worker->endpoint.fault, FC_E_IO,
+        &worker->endpoint.error, FC_E_IO,
         "the store does not return what was written to it; check the URLs under sparql in "
         "fedcat.yaml");
 }
@@ -314,13 +314,13 @@ static void record_refusal(void *ctx, const char *graph, const char *key, const 
     bool known = false;
     snprintf(refusal.key, sizeof refusal.key, "%s", key);
     snprintf(refusal.reason, sizeof refusal.reason, "%s", reason);
-    for (unsigned i = 0; i < worker->before.listed; i++)
+    for (unsigned i = 0; i < worker->before.refusal_count; i++)
         known = known || strcmp(worker->before.refusals[i].key, refusal.key) == 0;
     if (!known)
         fc_log_say(worker->setup->log, FC_LOG_WARNING, "sparql: graph %s was refused: %s", graph,
                    reason);
-    if (worker->status.listed < FC_SPARQL_REFUSALS_LISTED)
-        worker->status.refusals[worker->status.listed++] = refusal;
+    if (worker->status.refusal_count < FC_SPARQL_REFUSALS_LISTED)
+        worker->status.refusals[worker->status.refusal_count++] = refusal;
     worker->shards[worker->current].refused++;
 }
 
@@ -337,10 +337,10 @@ static enum fc_err reconcile(struct worker *worker, struct fc_span wanted)
 
     /* Drop this shard's refusals from the status; the job reports those that remain. */
     worker->before = worker->status;
-    worker->status.listed = 0;
-    for (unsigned i = 0; i < worker->before.listed; i++)
+    worker->status.refusal_count = 0;
+    for (unsigned i = 0; i < worker->before.refusal_count; i++)
         if (worker->before.refusals[i].shard != worker->current)
-            worker->status.refusals[worker->status.listed++] = worker->before.refusals[i];
+            worker->status.refusals[worker->status.refusal_count++] = worker->before.refusals[i];
     shard->refused = 0;
 
     enum fc_err err = fc_sparql_reconcile(&job);
@@ -436,7 +436,7 @@ static enum fc_err run_slice(struct worker *worker, bool *more)
     const struct fc_sparql_setup *setup = worker->setup;
     const uint64_t until_ms = now_ms() + SLICE_MS;
     worker->position_checked = worker->graphs_changed = false;
-    fc_error_clear(&worker->endpoint.fault);
+    fc_error_clear(&worker->endpoint.error);
     enum fc_err err = FC_OK;
     if (!worker->reader)
         err = fc_reader_open(setup->readers, &worker->reader);
@@ -469,9 +469,9 @@ static void handle_failure(struct worker *worker, enum fc_err err)
 {
     char *error = worker->status.error;
     const bool first = !error[0];
-    if (!worker->endpoint.fault.text[0])
-        fc_error_set(&worker->endpoint.fault, err, "%s", fc_err_text(err));
-    fc_error_copy_text(&worker->endpoint.fault, error, sizeof worker->status.error);
+    if (!worker->endpoint.error.text[0])
+        fc_error_set(&worker->endpoint.error, err, "%s", fc_err_text(err));
+    fc_error_copy_text(&worker->endpoint.error, error, sizeof worker->status.error);
     if (first)
         fc_log_say(worker->setup->log, FC_LOG_WARNING, "sparql: %s; will retry", error);
     worker->status.failures++;
@@ -516,14 +516,14 @@ static void save_status(struct worker *worker)
              worker->refusal ? worker->refusal : "");
     memcpy(status->prefix, worker->prefix, sizeof status->prefix);
 
-    if (now_ms() < worker->next_report_ms || fc_sparql_status_same(status, &worker->reported))
+    if (now_ms() < worker->next_report_ms || fc_sparql_status_equal(status, &worker->reported))
         return;
     worker->next_report_ms = now_ms() + SLICE_MS;
     if (fc_sparql_status_save(worker->setup->home, status) == FC_OK)
         worker->reported = *status;
 }
 
-void fc_sparql_work(void *arg)
+void fc_sparql_worker_main(void *arg)
 {
     struct fc_sparql_setup *setup = arg;
     struct worker *worker = calloc(1, sizeof *worker);
@@ -531,7 +531,7 @@ void fc_sparql_work(void *arg)
         return;
     worker->setup = setup;
     if (setup->config.graph_prefix)
-        (void)fc_config_sparql_prefix(setup->config.graph_prefix, worker->prefix);
+        (void)fc_config_sparql_normalise_prefix(setup->config.graph_prefix, worker->prefix);
     while (!setup->stop) {
         bool more = false;
         if (now_ms() >= worker->resume_ms)

@@ -25,7 +25,7 @@ static uint64_t free_bytes(const struct fc_alerts *alerts)
     return bytes;
 }
 
-void fc_alerts_store(struct fc_alerts *alerts, enum fc_err err)
+void fc_alerts_store_failed(struct fc_alerts *alerts, enum fc_err err)
 {
     if (alerts->service->store_fault == FC_OK) {
         fc_log_say(alerts->log, FC_LOG_ERROR, "cannot write to the store: %s%s", fc_err_text(err),
@@ -35,7 +35,7 @@ void fc_alerts_store(struct fc_alerts *alerts, enum fc_err err)
     alerts->free_bytes = free_bytes(alerts);
 }
 
-void fc_alerts_store_over(struct fc_alerts *alerts)
+void fc_alerts_store_recovered(struct fc_alerts *alerts)
 {
     if (alerts->service->store_fault != FC_OK)
         fc_log_say(alerts->log, FC_LOG_INFO, "the store is writable again");
@@ -46,15 +46,15 @@ static void check_name_servers(struct fc_alerts *alerts)
 {
     char host[FC_TRANSPORT_HOST_BYTES] = "";
     uint32_t count = fc_transport_unanswered(alerts->service->transport, host);
-    if (count > 0 && !alerts->nameless) {
+    if (count > 0 && !alerts->dns_failing) {
         fc_log_say(alerts->log, FC_LOG_WARNING,
                    "no name server responds to the lookup of %s%s: cannot dial peers by name; "
                    "check /etc/resolv.conf",
                    host, count > 1 ? " and others" : "");
-    } else if (count == 0 && alerts->nameless) {
+    } else if (count == 0 && alerts->dns_failing) {
         fc_log_say(alerts->log, FC_LOG_INFO, "name servers are responding again");
     }
-    alerts->nameless = count > 0;
+    alerts->dns_failing = count > 0;
 }
 
 static void warn_behind(void *ctx, const struct fc_feed_behind *feed)

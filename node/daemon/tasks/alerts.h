@@ -20,15 +20,20 @@ struct fc_alerts {
     uint32_t revoked_hubs;    /* one bit for each named hub */
     /* Which alerts are active: no name server responds, a feed is behind its key, the operator is
      * revoked. */
-    bool nameless, behind, revoked;
+    bool dns_failing, behind, revoked;
 };
+
 void fc_alerts_finish(struct fc_alerts *alerts);
+
 /* Reports a failed store write. */
-void fc_alerts_store(struct fc_alerts *alerts, enum fc_err err);
+void fc_alerts_store_failed(struct fc_alerts *alerts, enum fc_err err);
+
 /* Reports that writes succeed again. */
-void fc_alerts_store_over(struct fc_alerts *alerts);
+void fc_alerts_store_recovered(struct fc_alerts *alerts);
+
 /* Logs that this node's operator was revoked or admitted again. Also part of fc_alerts_run. */
 void fc_alerts_revocation(struct fc_alerts *alerts);
+
 /* Call once a second. Returns true if disk space was freed, so that a write is worth retrying now.
  */
 bool fc_alerts_run(struct fc_alerts *alerts, uint64_t now_us);

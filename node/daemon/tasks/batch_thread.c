@@ -53,7 +53,7 @@ enum fc_err fc_batch_thread_begin(struct fc_batch_thread *thread, uint64_t budge
     return FC_OK;
 }
 
-bool fc_batch_thread_has_enough(void *thread)
+bool fc_batch_thread_should_stop(void *thread)
 {
     const struct fc_batch_thread *self = thread;
     return self->stop || fc_clock_mono_us() >= self->until_us;

@@ -12,6 +12,7 @@ enum {
 struct problem {
     const char *name, *text, *remedy;
 };
+
 static const struct problem
     no_addresses = {"no addresses", "this node knows no peer and no DNS seed",
                     "unless it is the federation's first node, run fedcat join with a member's "
@@ -58,7 +59,8 @@ static const struct problem *diagnose(const struct fc_bootstrapper *boot, uint64
     bool admitted = !fc_hash_is_zero(&boot->service->operator_id), failed = false, pending = false;
     struct fc_core_status status;
     fc_core_get_status(core, &status);
-    if (fc_operator_has_left(fc_replica_ledger(boot->service->replica), &boot->service->node_key))
+    if (fc_revocation_operator_has_left(fc_replica_ledger(boot->service->replica),
+                                        &boot->service->node_key))
         return &operator_left;
     if (fc_revocation_of_node(fc_replica_ledger(boot->service->replica), &boot->service->node_key))
         return &operator_revoked;

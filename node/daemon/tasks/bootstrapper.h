@@ -29,15 +29,20 @@ struct fc_bootstrapper { /* set `service` and `log`, and leave the rest zero */
  * fc_bootfile_load. Finish it either way. */
 FC_MUST_USE enum fc_err fc_bootstrapper_start(struct fc_bootstrapper *boot,
                                               const struct fc_config *config);
+
 /* Adopts a reloaded configuration, and looks up all seeds again. */
 void fc_bootstrapper_reload(struct fc_bootstrapper *boot, const struct fc_config *config);
+
 /* Call between the core's steps, at least once a second. Notices a changed bootstrap.json. */
 void fc_bootstrapper_run(struct fc_bootstrapper *boot, uint64_t now_us);
+
 /* Whether there is neither a peer to dial nor a seed to ask. */
 bool fc_bootstrapper_is_empty(const struct fc_bootstrapper *boot);
+
 /* Whether another node runs or has run, as far as this one can tell. Nodes that were only admitted
  * do not count: a founder must stay ready for its first member to join through it. */
 bool fc_bootstrapper_expects_peers(const struct fc_bootstrapper *boot);
+
 /* The sources of peers and their names, in the order of the list; NULL after the last. */
 const struct fc_bootfile *fc_bootstrapper_source(const struct fc_bootstrapper *boot, uint32_t index,
                                                  const char **name);
@@ -45,6 +50,7 @@ void fc_bootstrapper_finish(struct fc_bootstrapper *boot);
 
 /* Writes the object that monitoring.md describes. `ctx` is a struct fc_bootstrapper. */
 void fc_bootstrap_report_json(const void *ctx, struct fc_json *json);
+
 /* Logs a new problem, and changes to it at most once a minute. */
 void fc_bootstrap_report_log(struct fc_bootstrapper *boot, uint64_t now_us);
 

@@ -26,7 +26,7 @@ static bool has_work(const struct fc_changelog_writer *writer)
 
 uint64_t fc_changelog_writer_due_us(const struct fc_changelog_writer *writer)
 {
-    return has_work(writer) ? writer->next_us : writer->look_us;
+    return has_work(writer) ? writer->next_us : writer->recheck_us;
 }
 
 /* *took_us excludes the commit, whose cost hardly depends on the batch size. */
@@ -38,8 +38,8 @@ static enum fc_err write_batch(struct fc_changelog_writer *writer, uint32_t entr
     if (err != FC_OK)
         return err;
     uint64_t start_us = fc_clock_mono_us();
-    err = fc_activity_follow(replica, &writer->place, fc_clock_wall_ms() * 1000, entries,
-                             &writer->more);
+    err = fc_activity_write_batch(replica, &writer->position, fc_clock_wall_ms() * 1000, entries,
+                                  &writer->more);
     *took_us = fc_clock_mono_us() - start_us;
     return fc_service_end(replica, err);
 }
@@ -55,22 +55,21 @@ static uint32_t next_batch_size(uint32_t entries, uint64_t target_us, uint64_t t
 }
 
 enum fc_err fc_changelog_writer_run(struct fc_changelog_writer *writer, uint64_t now_us,
-                                    enum fc_changelog_writer_beside load)
+                                    enum fc_changelog_load load)
 {
     if (now_us < fc_changelog_writer_due_us(writer))
         return FC_OK;
-    if (load == FC_CHANGELOG_WRITER_BESIDE_READ ||
-        (load == FC_CHANGELOG_WRITER_BESIDE_BULK && now_us < writer->ended_us + BULK_US)) {
-        writer->next_us = writer->look_us = now_us + WAIT_US;
+    if (load == FC_CHANGELOG_LOAD_LONG_READ ||
+        (load == FC_CHANGELOG_LOAD_BULK && now_us < writer->ended_us + BULK_US)) {
+        writer->next_us = writer->recheck_us = now_us + WAIT_US;
         return FC_OK;
     }
 
     struct fc_arrival_mark mark = fc_replica_arrival_mark(writer->replica);
     if (!writer->more)
         writer->behind_us = now_us;
-    bool is_short =
-        load == FC_CHANGELOG_WRITER_BESIDE_NEWS && now_us < writer->behind_us + BEHIND_US;
-    uint32_t *entries = is_short ? &writer->entries_beside : &writer->entries;
+    bool is_short = load == FC_CHANGELOG_LOAD_WRITES && now_us < writer->behind_us + BEHIND_US;
+    uint32_t *entries = is_short ? &writer->entries_busy : &writer->entries;
     *entries = *entries ? *entries : ENTRIES_FIRST;
 
     uint64_t took_us = 0;
@@ -82,9 +81,9 @@ enum fc_err fc_changelog_writer_run(struct fc_changelog_writer *writer, uint64_t
 
     uint64_t end_us = fc_clock_mono_us();
     writer->ended_us = end_us;
-    writer->look_us = end_us + RECHECK_US;
+    writer->recheck_us = end_us + RECHECK_US;
     if (err != FC_OK) {
-        writer->place = (struct fc_activity_place){0}; /* it may be ahead of the store */
+        writer->position = (struct fc_activity_position){0}; /* it may be ahead of the store */
         writer->more = true;
         return err;
     }

@@ -9,30 +9,33 @@
 struct fc_changelog_writer {
     struct fc_replica *replica;
     struct fc_interop *interop; /* is told when a batch runs; may be NULL */
-    struct fc_activity_place place;
+    struct fc_activity_position position;
     struct fc_arrival_mark seen; /* arrivals up to here are fully logged */
     uint64_t next_us;            /* earliest time of the next batch */
-    uint64_t look_us;            /* when to check again even if nothing arrived */
+    uint64_t recheck_us;         /* when to check again even if nothing arrived */
     uint64_t ended_us;           /* when the last batch ended */
     uint64_t behind_us;          /* since when there has been a backlog */
     uint32_t entries;            /* size of the next batch on an idle node */
-    uint32_t entries_beside;     /* the same, while others are writing */
+    uint32_t entries_busy;       /* the same, while others are writing */
     bool more;                   /* a backlog remains */
 };
+
 /* When the next batch is due. */
 uint64_t fc_changelog_writer_due_us(const struct fc_changelog_writer *writer);
+
 /* What else the node is doing. */
-enum fc_changelog_writer_beside {
-    FC_CHANGELOG_WRITER_ALONE,
+enum fc_changelog_load {
+    FC_CHANGELOG_LOAD_IDLE,
     /* Single writes, each of which would wait for the batch. */
-    FC_CHANGELOG_WRITER_BESIDE_NEWS,
+    FC_CHANGELOG_LOAD_WRITES,
     /* Bulk writes. They have priority, and the log catches up later. */
-    FC_CHANGELOG_WRITER_BESIDE_BULK,
+    FC_CHANGELOG_LOAD_BULK,
     /* A read of the whole store, which pins every changed page. The writer pauses. */
-    FC_CHANGELOG_WRITER_BESIDE_READ,
+    FC_CHANGELOG_LOAD_LONG_READ,
 };
+
 /* Runs a batch if one is due, in its own transaction. */
 FC_MUST_USE enum fc_err fc_changelog_writer_run(struct fc_changelog_writer *writer, uint64_t now_us,
-                                                enum fc_changelog_writer_beside load);
+                                                enum fc_changelog_load load);
 
 #endif

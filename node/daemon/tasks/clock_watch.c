@@ -87,8 +87,8 @@ void fc_timekeeping_run(struct fc_timekeeping *watch, uint64_t now_us)
     check_held_feeds(watch, now_us, wall_ms);
 }
 
-enum fc_err fc_timekeeping_allows(const struct fc_service *service, uint64_t now_us,
-                                  char text[FC_TIMEKEEPING_TEXT_BYTES])
+enum fc_err fc_timekeeping_check_signing(const struct fc_service *service, uint64_t now_us,
+                                         char text[FC_TIMEKEEPING_TEXT_BYTES])
 {
     const struct fc_core_clock *clock = &service->clock;
     char own[FC_DATE_TEXT_BYTES], others[FC_DATE_TEXT_BYTES], wait[64] = "";

@@ -16,14 +16,18 @@ struct fc_timekeeping {
     uint64_t last_wall_ms;
     bool none_held; /* no feed was dated ahead, and the clock has not gone back since */
 };
+
 /* Call in every turn of the loop. It works once a second, or after `next_us` was set to 0. */
 void fc_timekeeping_run(struct fc_timekeeping *watch, uint64_t now_us);
 
 enum { FC_TIMEKEEPING_TEXT_BYTES = 256 };
+
 /* Returns FC_OK if heads may be signed now, FC_E_AGAIN if they may be shortly, and otherwise
  * FC_E_FUTURE. `text` receives the reason for a refusal. */
-FC_MUST_USE enum fc_err fc_timekeeping_allows(const struct fc_service *service, uint64_t now_us,
-                                              char text[FC_TIMEKEEPING_TEXT_BYTES]);
+FC_MUST_USE enum fc_err fc_timekeeping_check_signing(const struct fc_service *service,
+                                                     uint64_t now_us,
+                                                     char text[FC_TIMEKEEPING_TEXT_BYTES]);
+
 /* Whether a checkpoint may be signed. Checkpoints resolve the doubt after a whole federation was
  * idle, so they are allowed sooner than heads. */
 bool fc_timekeeping_may_witness(const struct fc_service *service, uint64_t now_us);

@@ -54,9 +54,9 @@ static void announce_set_aside(const struct fc_erasure_schedule *schedule)
     if (fc_directory_list(schedule->home->path, "store.*", &files) != FC_OK)
         return;
     for (size_t i = 0; i < files.count; i++)
-        if (fc_set_aside_time_ms(files.entries[i].name) > 0)
+        if (fc_erasure_old_store_time_ms(files.entries[i].name) > 0)
             fc_log_say(schedule->log, FC_LOG_WARNING, "%s is a previous store. %s",
-                       files.entries[i].path, fc_old_store_warning);
+                       files.entries[i].path, fc_erasure_old_store_warning);
     fc_directory_finish(&files);
 }
 

@@ -17,9 +17,11 @@ struct fc_erasure_schedule { /* set `home` and `log`; the rest starts as zero */
     uint64_t backoff_ms; /* 0: the last pass was complete */
     bool announced;      /* the set-aside stores were logged */
 };
+
 /* Call it on every turn of the event loop; it never waits for the child. */
 void fc_erasure_schedule_run(struct fc_erasure_schedule *schedule, uint64_t within_ms,
                              uint64_t now_us);
+
 /* Kills a running pass, which is safe at any point. */
 void fc_erasure_schedule_finish(struct fc_erasure_schedule *schedule);
 

@@ -20,6 +20,7 @@ struct fc_first_sync {
     uint64_t until_us; /* the index waits until then; 0: it does not */
     uint64_t bytes_in; /* received from peers when that was set */
 };
+
 /* Call after each batch of events, with no transaction open. */
 void fc_first_sync_run(struct fc_first_sync *sync, uint64_t now_us);
 

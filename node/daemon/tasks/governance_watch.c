@@ -82,7 +82,7 @@ static void remember_operator(const struct fc_governance_watch *watch)
     if (fc_ledger_node(fc_replica_ledger(service->replica), &service->node_key, &self) != FC_OK ||
         self.claims > 1)
         return;
-    const enum fc_err err = fc_own_operator_remember(service->home, &self.participant);
+    const enum fc_err err = fc_node_operator_remember(service->home, &self.participant);
     if (err != FC_OK)
         fc_log_say(watch->log, FC_LOG_WARNING, "cannot write the file \"operator\": %s",
                    fc_err_text(err));
@@ -120,7 +120,7 @@ static enum fc_err record_changes(struct fc_governance_watch *watch, uint64_t no
 {
     const struct fc_service *service = watch->service;
     struct fc_ledger_id seen = watch->remembered;
-    const bool changed = fc_members_changed(fc_replica_ledger(service->replica), &seen);
+    const bool changed = fc_feed_owners_ledger_changed(fc_replica_ledger(service->replica), &seen);
     const bool settling_due =
         service->clock.view == FC_CLOCK_GOOD &&
         fc_settling_is_due(service->replica, now_ms, service->settle_after_ms);
@@ -145,7 +145,8 @@ enum fc_err fc_governance_watch_run(struct fc_governance_watch *watch, uint64_t 
     watch->next_us = now_us + RUN_US;
     const uint64_t now_ms = fc_clock_wall_ms();
     const enum fc_err err = record_changes(watch, now_ms);
-    if (fc_members_changed(fc_replica_ledger(watch->service->replica), &watch->reported) ||
+    if (fc_feed_owners_ledger_changed(fc_replica_ledger(watch->service->replica),
+                                      &watch->reported) ||
         now_us >= watch->report_us) {
         watch->report_us = now_us + REPORT_US;
         log_findings(watch, now_ms);

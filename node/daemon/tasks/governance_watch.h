@@ -15,7 +15,9 @@ struct fc_governance_watch { /* set the first two members; the rest starts as ze
     uint64_t next_us, report_us;
     struct fc_buf logged; /* hashes of the findings' texts, ascending */
 };
+
 void fc_governance_watch_finish(struct fc_governance_watch *watch);
+
 /* Call it in every turn of the loop. Returns the store's errors. */
 FC_MUST_USE enum fc_err fc_governance_watch_run(struct fc_governance_watch *watch, uint64_t now_us);
 

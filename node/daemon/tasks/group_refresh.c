@@ -69,7 +69,7 @@ static enum fc_err refresh_provider(struct fc_group_keeper *keeper, struct fc_gr
     const char *id = fc_hex_of(&check->participant);
     const struct fc_name_suffix name =
         fc_name_suffix(fc_record_name(fc_replica_ledger(replica), &check->participant));
-    keeper->waits = keeper->waits || code == FC_E_AGAIN;
+    keeper->awaits_document = keeper->awaits_document || code == FC_E_AGAIN;
     if (err == FC_OK && version_of(replica, &check->participant) != check->version) {
         ++*deltas;
         fc_log_say(keeper->log, FC_LOG_INFO, "updated the groups of participant %.12s%s", id,
@@ -148,9 +148,9 @@ static enum fc_err make_missing_reading_keys(struct fc_group_keeper *keeper, uin
     struct fc_grant *grants = NULL;
     size_t count = 0;
     enum fc_err err = FC_OK;
-    if (!keeper->has_providers || !has_passed(keeper->granted_ms, RECHECK_MS, now_ms))
+    if (!keeper->has_providers || !has_passed(keeper->grants_read_ms, RECHECK_MS, now_ms))
         return FC_OK;
-    keeper->granted_ms = now_ms;
+    keeper->grants_read_ms = now_ms;
     if (fc_grant_list(keeper->service->home, &grants, &count) != FC_OK)
         return FC_OK;
     for (size_t i = 0, made = 0; i < count && made < DELTAS_PER_RUN && err == FC_OK; i++) {
@@ -189,15 +189,16 @@ enum fc_err fc_group_keeper_run(struct fc_group_keeper *keeper, uint64_t changes
                                 uint64_t now_ms)
 {
     struct fc_replica *replica = keeper->service->replica;
-    const uint64_t interval_ms = keeper->waits || pause_ms < RECHECK_MS ? RECHECK_MS : pause_ms;
+    const uint64_t interval_ms =
+        keeper->awaits_document || pause_ms < RECHECK_MS ? RECHECK_MS : pause_ms;
     if (changes == keeper->changes &&
-        (!keeper->has_providers || !has_passed(keeper->looked_ms, interval_ms, now_ms))) {
+        (!keeper->has_providers || !has_passed(keeper->checked_ms, interval_ms, now_ms))) {
         return make_missing_reading_keys(keeper, now_ms);
     }
 
     keeper->changes = changes;
-    keeper->waits = false;
-    keeper->looked_ms = now_ms;
+    keeper->awaits_document = false;
+    keeper->checked_ms = now_ms;
     if (has_passed(keeper->cleared_ms, RETRY_MS, now_ms)) {
         fc_group_checks_finish(&keeper->refused);
         keeper->cleared_ms = now_ms;

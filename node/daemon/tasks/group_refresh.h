@@ -18,11 +18,13 @@ struct fc_group_keeper {
     struct fc_holder_list providers; /* the feeds that have groups */
     /* The caller's change count at the last check, and when the groups were last checked, `refused`
      * was cleared, and the grants were read. */
-    uint64_t changes, looked_ms, cleared_ms, granted_ms;
-    bool has_providers; /* some feed had groups at the last check */
-    bool waits;         /* the last check had to wait for a document */
+    uint64_t changes, checked_ms, cleared_ms, grants_read_ms;
+    bool has_providers;   /* some feed had groups at the last check */
+    bool awaits_document; /* the last check had to wait for a document */
 };
+
 void fc_group_keeper_finish(struct fc_group_keeper *keeper);
+
 /* Call it about once a second. It checks the groups when `changes` has grown, and while any feed
  * has groups, also every few seconds or every `pause_ms`, whichever is longer. Errors of the store.
  */

@@ -30,11 +30,13 @@ struct running {
     uint32_t host; /* hash of the host name */
     uint64_t started_us;
 };
+
 struct due {
     char name[FC_HOME_NAME_BYTES_MAX + 1]; /* empty: already handled */
     uint32_t host;                         /* hash of the host name */
     uint64_t next_ms;
 };
+
 struct fc_harvests {
     const struct fc_home *home;
     const struct fc_log *log;
@@ -56,7 +58,7 @@ static void warn_of_access(const struct fc_harvests *harvests, const struct fc_s
     char text[FC_SOURCE_TEXT_BYTES];
     if (fc_source_warning(source, text))
         fc_log_say(harvests->log, FC_LOG_WARNING, "source %s: %s", source->name, text);
-    else if (source->end != FC_SOURCE_UNCHANGED && fc_source_held_back(source, text))
+    else if (source->outcome != FC_SOURCE_UNCHANGED && fc_source_held_back_text(source, text))
         fc_log_say(harvests->log, FC_LOG_INFO, "source %s: %s", source->name, text);
 }
 
@@ -86,9 +88,9 @@ static void log_outcome(const struct fc_harvests *harvests, const char *name, in
         return;
     const struct fc_source_counts *counts = &source.counts;
     warn_of_access(harvests, &source);
-    if (source.end == FC_SOURCE_FAILED)
+    if (source.outcome == FC_SOURCE_FAILED)
         fc_log_say(harvests->log, FC_LOG_WARNING, "source %s: %s", name, source.text);
-    else if (source.end != FC_SOURCE_UNCHANGED)
+    else if (source.outcome != FC_SOURCE_UNCHANGED)
         fc_log_say(harvests->log, source.text[0] ? FC_LOG_WARNING : FC_LOG_INFO,
                    "source %s: %" PRIu64 " new, %" PRIu64 " changed, %" PRIu64 " deleted, %" PRIu64
                    " failed%s%s",
@@ -158,7 +160,7 @@ static void start_harvest(struct fc_harvests *harvests, const struct due *source
 static bool is_due(const struct fc_source *source)
 {
     uint64_t now_ms = fc_clock_wall_ms();
-    return (!source->paused || source->restored.resumes_itself) && !source->reading &&
+    return (!source->paused || source->restored.resumes_itself) && !source->is_harvesting &&
            (source->next_ms <= now_ms || source->ended_ms > now_ms);
 }
 

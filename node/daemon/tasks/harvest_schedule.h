@@ -11,9 +11,11 @@
 #include "node/state/home/home.h"
 
 struct fc_harvests;
+
 /* `home` and `log` are borrowed. Errors: FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_harvests_create(const struct fc_home *home, const struct fc_log *log,
                                            struct fc_harvests **harvests);
+
 /* Stops running harvests; they resume later. Accepts NULL. */
 void fc_harvests_destroy(struct fc_harvests *harvests);
 
@@ -22,11 +24,13 @@ enum {
     FC_HARVESTS_MAX = 10, /* with the slow ones */
     FC_HARVEST_SLOW_MS = 20 * 1000,
 };
+
 /* A running harvest. */
 struct fc_harvest_turn {
     uint32_t host; /* hash of the host name */
     uint64_t age_ms;
 };
+
 /* Whether a harvest of `host` may start beside the running ones. Few run at once, and one per host,
  * but a slow harvest stops counting after a while, so that it does not hold up the others. */
 bool fc_harvest_may_start(const struct fc_harvest_turn *running, size_t count, uint32_t host);

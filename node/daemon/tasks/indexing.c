@@ -44,7 +44,7 @@ uint64_t fc_indexing_due_us(const struct fc_indexing *indexing)
 static void log_progress(struct fc_indexing *indexing, uint64_t now_us, const char *prefix)
 {
     struct fc_index_progress progress;
-    indexing->told_us = now_us;
+    indexing->logged_us = now_us;
     if (fc_replica_renewal_progress(indexing->replica, &progress) == FC_OK) {
         fc_log_say(indexing->log, FC_LOG_INFO, "%ssearch index: %" PRIu64 " of %" PRIu64 " entries",
                    prefix, progress.done, progress.total);
@@ -57,9 +57,9 @@ static void log_start(struct fc_indexing *indexing, uint64_t now_us)
     if (!is_building(indexing))
         return;
     const bool searches_wait = !is_searchable(indexing);
-    if (indexing->told_us > 0 && indexing->waited == searches_wait)
+    if (indexing->logged_us > 0 && indexing->searches_wait == searches_wait)
         return;
-    indexing->waited = searches_wait;
+    indexing->searches_wait = searches_wait;
 
     const char *prefix;
     if (!searches_wait)
@@ -73,12 +73,12 @@ static void log_start(struct fc_indexing *indexing, uint64_t now_us)
 
 static void log_after_batch(struct fc_indexing *indexing, uint64_t now_us)
 {
-    if (indexing->told_us > 0 && !is_building(indexing)) {
+    if (indexing->logged_us > 0 && !is_building(indexing)) {
         log_progress(indexing, now_us,
-                     indexing->waited ? "searches are available again; "
-                                      : "switched to the new index; ");
-        indexing->told_us = 0;
-    } else if (indexing->told_us > 0 && now_us - indexing->told_us >= LOG_INTERVAL_US) {
+                     indexing->searches_wait ? "searches are available again; "
+                                             : "switched to the new index; ");
+        indexing->logged_us = 0;
+    } else if (indexing->logged_us > 0 && now_us - indexing->logged_us >= LOG_INTERVAL_US) {
         log_progress(indexing, now_us, "");
     }
 }
@@ -94,9 +94,9 @@ static bool is_quiet(struct fc_indexing *indexing, uint64_t now_us)
     uint64_t arrivals = fc_replica_arrival_mark(indexing->replica).index;
     if (arrivals != indexing->arrivals) {
         indexing->arrivals = arrivals;
-        indexing->news_us = now_us;
+        indexing->arrival_us = now_us;
     }
-    return now_us - indexing->news_us >= QUIET_US;
+    return now_us - indexing->arrival_us >= QUIET_US;
 }
 
 enum fc_err fc_indexing_run(struct fc_indexing *indexing, uint64_t now_us, bool long_reader)

@@ -39,9 +39,9 @@ static void log_alerts(const struct fc_label_alerts *alerts, const struct fc_led
         fc_log_say(log, FC_LOG_WARNING, "labels of %.*s: %s; see fedcat labels", (int)name.len,
                    (const char *)name.data, fc_label_alert_text(&alerts->items[i], now_ms, text));
     }
-    if (alerts->others > 0)
+    if (alerts->omitted > 0)
         fc_log_say(log, FC_LOG_WARNING, "%" PRIu64 " other labels need renewal; see fedcat labels",
-                   alerts->others);
+                   alerts->omitted);
 }
 
 void fc_label_reminder_run(struct fc_label_reminder *reminder, const struct fc_service *service,

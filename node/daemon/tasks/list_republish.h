@@ -12,6 +12,7 @@ struct fc_list_republisher { /* all zero: no list waits */
     uint64_t due_us;   /* when to publish it */
     uint64_t check_us; /* when to look at it again */
 };
+
 /* Publishes `list` when this node's turn has come. `list` is a status list that no feed carries
  * now, or empty. Returns the store's errors. */
 FC_MUST_USE enum fc_err fc_list_republisher_run(struct fc_list_republisher *republisher,

@@ -46,7 +46,7 @@ static enum fc_err compute_batch(void *ctx)
     if (err != FC_OK)
         return err;
     err = fc_offer_batch_compute(&worker->batch, replica, &fc_issuer_checks,
-                                 fc_batch_thread_has_enough, &worker->thread);
+                                 fc_batch_thread_should_stop, &worker->thread);
     fc_reader_end(worker->thread.reader);
     return err;
 }
@@ -106,12 +106,12 @@ static void handle_failure(struct fc_offer_worker *worker, enum fc_err err, uint
 static uint64_t pause_after_batch(const struct fc_offer_worker *worker, uint64_t now_us)
 {
     const struct fc_offer_batch *batch = &worker->batch;
-    if (batch->fruitless && now_us < worker->arrival_us + WRITING_US &&
+    if (batch->changed_nothing && now_us < worker->arrival_us + WRITING_US &&
         worker->settled >= worker->awaited_batch)
         return QUIET_PAUSE_US;
     if (!batch->settled)
         return 0;
-    return batch->watchful ? PAUSE_US : QUIET_PAUSE_US;
+    return batch->has_dependencies ? PAUSE_US : QUIET_PAUSE_US;
 }
 
 static void store_batch(struct fc_offer_worker *worker, enum fc_err err, uint64_t now_us)

@@ -7,6 +7,7 @@
 #include "store/core/replica/reader.h"
 
 struct fc_offer_worker;
+
 /* The arguments are borrowed. Fails only with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_offer_worker_create(struct fc_replica *replica,
                                                struct fc_readers *readers, const struct fc_log *log,
@@ -16,8 +17,10 @@ void fc_offer_worker_destroy(struct fc_offer_worker *worker); /* NULL is fine */
 /* Returns a descriptor that becomes readable when a batch is computed, or -1 if none is under
  * way. */
 int fc_offer_worker_fd(const struct fc_offer_worker *worker);
+
 /* When the next batch is due; UINT64_MAX: there is nothing to do. */
 uint64_t fc_offer_worker_due_us(const struct fc_offer_worker *worker);
+
 /* Stores a finished batch and starts the next if one is due. A failure is logged and retried. */
 void fc_offer_worker_run(struct fc_offer_worker *worker, uint64_t now_us);
 
@@ -25,6 +28,7 @@ void fc_offer_worker_run(struct fc_offer_worker *worker, uint64_t now_us);
  * FC_E_AGAIN. If others' changes keep it busy for a minute, the rest is done in this call, so that
  * nobody can put an erasure off. Store errors. `worker` is a struct fc_offer_worker. */
 FC_MUST_USE enum fc_err fc_offer_worker_settle(void *worker, uint64_t request);
+
 /* Returns a status list that no feed carries any more, or an empty span. It is valid until the next
  * run. */
 struct fc_span fc_offer_worker_uncarried_list(const struct fc_offer_worker *worker);

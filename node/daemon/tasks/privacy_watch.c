@@ -36,8 +36,8 @@ void fc_privacy_watch_init(struct fc_privacy_watch *watch, const struct fc_servi
     watch->shared.node_key = service->node_key;
     const bool has_run = fc_privacy_state_load(service->home, state);
     if (!has_run || state->epoch != epoch) {
-        state->waiting =
-            state->waiting || fc_restored_pending(service->home) || is_new_store(service, has_run);
+        state->awaiting_sync = state->awaiting_sync || fc_restored_pending(service->home) ||
+                               is_new_store(service, has_run);
         state->epoch = epoch;
         watch->unsaved = true;
     }
@@ -64,7 +64,7 @@ static void remember_public_charter(const struct fc_service *service,
     const uint64_t version = fc_ledger_settled_version(ledger);
     if (state->rule_on) {
         state->public_charter = (struct fc_hash){{0}};
-    } else if (version > 1 && !state->waiting) {
+    } else if (version > 1 && !state->awaiting_sync) {
         const struct fc_hash *settled = &fc_ledger_charter_version(ledger, version)->record.hash;
         if (!fc_hash_eq(settled, &state->public_charter) && fc_service_is_in_sync(service))
             state->public_charter = *settled;
@@ -75,7 +75,7 @@ static bool differs(const struct fc_privacy_state *a, const struct fc_privacy_st
 {
     return memcmp(&a->last_on, &b->last_on, sizeof a->last_on) != 0 ||
            !fc_hash_eq(&a->public_charter, &b->public_charter) || a->rule_on != b->rule_on ||
-           a->waiting != b->waiting || a->setting != b->setting;
+           a->awaiting_sync != b->awaiting_sync || a->setting != b->setting;
 }
 
 static void log_change(struct fc_privacy_watch *watch)
@@ -102,13 +102,13 @@ void fc_privacy_watch_run(struct fc_privacy_watch *watch, enum fc_config_privacy
     struct fc_privacy_state *state = &watch->state;
     state->last_on = rule.last;
     state->rule_on = rule.on;
-    state->waiting = before.waiting && !has_the_rules(service);
+    state->awaiting_sync = before.awaiting_sync && !has_the_rules(service);
     state->setting = setting;
     remember_public_charter(service, state);
 
     watch->shared.on_by_memory = rule.by_memory;
     watch->shared.public_version = fc_privacy_state_memory(state, ledger).public_version;
-    watch->shared.waiting = state->waiting;
+    watch->shared.waiting = state->awaiting_sync;
     watch->unsaved = watch->unsaved || differs(state, &before);
     if (now_us > 0) /* 0 comes from init, which precedes the node's first log line */
         log_change(watch);

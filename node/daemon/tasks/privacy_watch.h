@@ -20,6 +20,7 @@ struct fc_privacy_watch {
 /* Call it before the HTTP server starts, with service->expects_peers set. */
 void fc_privacy_watch_init(struct fc_privacy_watch *watch, const struct fc_service *service,
                            const struct fc_log *log, enum fc_config_privacy setting);
+
 /* Call it after every commit. */
 void fc_privacy_watch_run(struct fc_privacy_watch *watch, enum fc_config_privacy setting,
                           uint64_t now_us);

@@ -7,6 +7,7 @@
 /* How many seconds this node waits first. Nodes take turns in the ledger's order, so that they do
  * not all publish the same. */
 uint32_t fc_republish_delay_seconds(const struct fc_service *service);
+
 /* Publishes `bytes` as a public entry. Returns the store's errors, and puts any other error in
  * `*refusal`. */
 FC_MUST_USE enum fc_err fc_republish(struct fc_service *service, struct fc_span key,

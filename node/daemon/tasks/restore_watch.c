@@ -92,7 +92,7 @@ static void check_keys(struct fc_restore_watch *watch)
 {
     const struct fc_ledger *ledger = fc_replica_ledger(watch->service->replica);
     struct fc_ledger_id seen = watch->seen;
-    if (!fc_members_changed(ledger, &seen))
+    if (!fc_feed_owners_ledger_changed(ledger, &seen))
         return;
     const uint64_t incarnations = fc_restore_watch_recoveries(ledger);
     char **names = NULL;

@@ -22,6 +22,7 @@ struct fc_restore_watch {
 void fc_restore_watch_init(struct fc_restore_watch *watch, const struct fc_service *service,
                            const struct fc_log *log);
 void fc_restore_watch_run(struct fc_restore_watch *watch, uint64_t now_us);
+
 /* How often participants have replaced a feed key. */
 uint64_t fc_restore_watch_recoveries(const struct fc_ledger *ledger);
 

@@ -45,8 +45,8 @@ static enum fc_err check_piece(const struct run *run, const struct fc_hash *hash
 {
     struct fc_rules_carrier *carrier = run->carrier;
     struct fc_buf stored = {0}, carried = {0};
-    bool is_stored = fc_piece_kept(run->service->replica, hash, &stored) == FC_OK;
-    bool is_carried = fc_piece_carried(run->service->replica, hash, &carried) == FC_OK;
+    bool is_stored = fc_piece_read_copy(run->service->replica, hash, &stored) == FC_OK;
+    bool is_carried = fc_piece_read_from_feeds(run->service->replica, hash, &carried) == FC_OK;
     enum fc_err err = FC_OK;
     carrier->unsettled = carrier->unsettled || !is_stored || !is_carried;
     if (!is_stored && is_carried) {

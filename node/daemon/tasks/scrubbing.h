@@ -27,20 +27,24 @@ struct fc_scrubbing { /* set the first two members, and zero the others */
     struct fc_background_call check;
     enum fc_err check_result;
 };
+
 void fc_scrubbing_finish(struct fc_scrubbing *scrubbing); /* abandons a running pass */
 
 /* Asks for everything that has been removed so far to be erased, and returns a ticket (never 0).
  * Costs nothing if nothing was removed. */
 uint64_t fc_scrubbing_request(struct fc_scrubbing *scrubbing);
+
 /* Returns FC_OK once the content is erased, FC_E_AGAIN until then, and FC_E_MISSING for an unknown
  * ticket. Any other error (see fc_scrub_error_text) means that the pass failed; that was logged,
  * and it is not repeated without a new request. */
 FC_MUST_USE enum fc_err fc_scrubbing_result(const struct fc_scrubbing *scrubbing, uint64_t ticket);
+
 /* The store refused a write: fails all open requests, and frees the disk space of their copy. */
 void fc_scrubbing_fail(struct fc_scrubbing *scrubbing, enum fc_err err);
 
 /* When the next step is due; UINT64_MAX: there is nothing to do. */
 uint64_t fc_scrubbing_due_us(const struct fc_scrubbing *scrubbing);
+
 /* Runs a step if one is due. `long_reader`: a backup or a verification is running. */
 void fc_scrubbing_run(struct fc_scrubbing *scrubbing, uint64_t now_us, bool long_reader);
 

@@ -10,6 +10,7 @@ enum {
     REFRESH_LONGEST_SECONDS = 3600,
     ABANDON_SECONDS = 600, /* long, because an abandoned lookup keeps its thread */
 };
+
 static const uint64_t second_us = 1000000;
 
 static uint64_t interval_seconds(const struct fc_seed_poller *seed, bool isolated)

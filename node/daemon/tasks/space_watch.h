@@ -9,6 +9,7 @@
 #include "node/state/home/key_set.h"
 
 enum { FC_DISK_RESERVE_BYTES_MAX = 64 * 1024 * 1024 };
+
 /* The disk space to keep in reserve: FC_DISK_RESERVE_BYTES_MAX, or a third of the disk if that is
  * less. */
 uint64_t fc_disk_reserve_bytes(uint64_t disk_bytes);
@@ -28,8 +29,10 @@ struct fc_space_watch {
 void fc_space_watch_init(struct fc_space_watch *watch, const struct fc_service *service,
                          const struct fc_log *log);
 void fc_space_watch_finish(struct fc_space_watch *watch);
+
 /* Call before each batch. It measures once a second, and every time when space is short. */
 void fc_space_watch_measure(struct fc_space_watch *watch, uint64_t now_us);
+
 /* Call after each batch, before anything is encrypted. */
 void fc_space_watch_save(struct fc_space_watch *watch, uint64_t now_us);
 

@@ -15,7 +15,7 @@ void fc_thesaurus_loader_finish(struct fc_thesaurus_loader *loader)
 
 static bool has_changed(const struct fc_thesaurus_loader *loader)
 {
-    return memcmp(&loader->stamp, &loader->next.stamp, sizeof loader->stamp) != 0;
+    return memcmp(&loader->stamp, &loader->next.fingerprint, sizeof loader->stamp) != 0;
 }
 
 static void load(void *arg)
@@ -44,11 +44,11 @@ static void swap(struct fc_thesaurus_loader *loader)
     loader->next.thesaurus = fc_thesaurus_slot_swap(loader->slot, loader->next.thesaurus);
 }
 
-enum fc_err fc_thesaurus_loader_apply(struct fc_thesaurus_loader *loader, struct fc_error *fault)
+enum fc_err fc_thesaurus_loader_apply(struct fc_thesaurus_loader *loader, struct fc_error *error)
 {
     fc_call_wait(&loader->loading);
     if (loader->err != FC_OK) {
-        fc_error_set(fault, loader->err, "%s", loader->next.error.text);
+        fc_error_set(error, loader->err, "%s", loader->next.error.text);
         fc_thesaurus_files_finish(&loader->next);
     } else if (has_changed(loader)) {
         swap(loader);
@@ -66,7 +66,7 @@ void fc_thesaurus_loader_end(struct fc_thesaurus_loader *loader, bool keep,
         if (next->warning[0])
             fc_log_say(log, FC_LOG_WARNING, "%s", next->warning);
         fc_log_say(log, FC_LOG_INFO, "%s", next->count ? next->summary : "thesauri: none in use");
-        loader->stamp = next->stamp;
+        loader->stamp = next->fingerprint;
     }
     fc_thesaurus_files_finish(&loader->next);
 }

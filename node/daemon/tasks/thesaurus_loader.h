@@ -16,6 +16,7 @@ struct fc_thesaurus_loader {
     enum fc_err err;                /* of loading them */
     struct fc_background_call loading;
 };
+
 /* Call it before any reader of the replica is opened. Fails only with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_thesaurus_loader_init(struct fc_thesaurus_loader *loader,
                                                  struct fc_replica *replica);
@@ -25,10 +26,12 @@ void fc_thesaurus_loader_finish(struct fc_thesaurus_loader *loader);
 void fc_thesaurus_loader_start(struct fc_thesaurus_loader *loader, const struct fc_home *home,
                                const struct fc_config *config);
 bool fc_thesaurus_loader_busy(const struct fc_thesaurus_loader *loader);
-/* Waits for the files and puts them in use. On an error, which `fault` describes, the previous
+
+/* Waits for the files and puts them in use. On an error, which `error` describes, the previous
  * thesaurus stays. After FC_OK, call fc_thesaurus_loader_end. */
 FC_MUST_USE enum fc_err fc_thesaurus_loader_apply(struct fc_thesaurus_loader *loader,
-                                                  struct fc_error *fault);
+                                                  struct fc_error *error);
+
 /* Keeps the new thesaurus and logs it, or returns to the previous one. */
 void fc_thesaurus_loader_end(struct fc_thesaurus_loader *loader, bool keep,
                              const struct fc_log *log);

@@ -29,20 +29,20 @@ bool fc_tls_watch_run(struct fc_tls_watch *watch, const struct fc_config_http *c
     post_expiry(watch, config, served);
 
     struct fc_tls_files files;
-    struct fc_error fault = {0};
-    enum fc_err err = fc_tls_files_read(config, &files, &fault);
+    struct fc_error error = {0};
+    enum fc_err err = fc_tls_files_read(config, &files, &error);
     const bool is_steady = fc_hash_eq(&files.hash, &watch->last_seen);
     const bool is_served = fc_hash_eq(&files.hash, &served->hash);
     watch->last_seen = files.hash;
     watch->has_warned = watch->has_warned && is_steady;
     if (err == FC_OK && is_steady && !is_served)
-        err = fc_tls_files_check(&files, config, &fault);
+        err = fc_tls_files_check(&files, config, &error);
     fc_tls_files_finish(&files);
 
     if (is_served)
         fc_board_withdraw(watch->log->board, FC_CONDITION_TLS_FILES_UNUSABLE, NULL);
     else if (is_steady && err != FC_OK)
-        fc_tls_watch_fail(watch, fault.text[0] ? fault.text : fc_err_text(err));
+        fc_tls_watch_fail(watch, error.text[0] ? error.text : fc_err_text(err));
     return is_steady && !is_served && err == FC_OK;
 }
 

@@ -16,8 +16,10 @@ struct fc_tls_watch { /* set `log`, and zero the rest */
  * serves them, and calls one of the functions below. */
 bool fc_tls_watch_run(struct fc_tls_watch *watch, const struct fc_config_http *config,
                       const struct fc_tls_files *served, uint64_t now_us);
+
 /* The server has read its files again. */
 void fc_tls_watch_reset(struct fc_tls_watch *watch);
+
 /* The server could not use the new files. */
 void fc_tls_watch_fail(struct fc_tls_watch *watch, const char *problem);
 

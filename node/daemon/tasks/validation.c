@@ -27,17 +27,17 @@ struct fc_judging {
     /* These belong to the thread while it is busy. */
     struct fc_assessor assessor;
     struct fc_verdict_batch batch;
-    struct fc_error fault;
+    struct fc_error error;
 };
 
 static enum fc_err validate_batch(void *ctx)
 {
     struct fc_judging *validator = ctx;
     validator->assessor.reader = validator->thread.reader;
-    validator->fault.text[0] = '\0';
-    return fc_verdict_batch_judge(&validator->batch, &validator->assessor,
-                                  fc_batch_thread_has_enough, &validator->thread,
-                                  &validator->fault);
+    validator->error.text[0] = '\0';
+    return fc_verdict_batch_validate(&validator->batch, &validator->assessor,
+                                     fc_batch_thread_should_stop, &validator->thread,
+                                     &validator->error);
 }
 
 static void stop_thread(struct fc_judging *validator)
@@ -96,7 +96,7 @@ static void handle_failure(struct fc_judging *validator, enum fc_err err, uint64
     validator->failure = err;
     fc_log_condition(validator->log, FC_LOG_ERROR, FC_CONDITION_TASK_FAILING, "validation",
                      "cannot check entries against the federation's rules: %s; they stay pending",
-                     validator->fault.text[0] ? validator->fault.text : fc_err_text(err));
+                     validator->error.text[0] ? validator->error.text : fc_err_text(err));
 }
 
 static void clear_failure(struct fc_judging *validator)

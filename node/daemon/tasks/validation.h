@@ -8,6 +8,7 @@
 #include "store/core/replica/reader.h"
 
 struct fc_judging;
+
 /* The arguments are borrowed. Fails only with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_judging_create(struct fc_replica *replica, struct fc_readers *readers,
                                           const struct fc_log *log, struct fc_judging **out);
@@ -16,8 +17,10 @@ void fc_judging_destroy(struct fc_judging *validator); /* NULL is fine */
 /* Returns a descriptor that becomes readable when a batch is finished, or -1 if none is under
  * way. */
 int fc_judging_fd(const struct fc_judging *validator);
+
 /* When the next batch is due; UINT64_MAX: there is nothing to do. */
 uint64_t fc_judging_due_us(const struct fc_judging *validator);
+
 /* Stores a finished batch and starts the next if one is due. A failure is logged and retried. */
 void fc_judging_run(struct fc_judging *validator, uint64_t now_us);
 

@@ -67,7 +67,7 @@ static enum fc_err begin_view(struct fc_view_scrubbing *scrubbing, uint64_t now_
     struct fc_private_view *view = views->list[at];
     if (now_us < view->retry_us)
         return view->failure;
-    if (view->gone || view->damaged || !view->ready || view->followed < scrubbing->round) {
+    if (view->gone || view->damaged || !view->ready || view->followed_round < scrubbing->round) {
         scrubbing->next_us = now_us + WAIT_US;
         return FC_E_AGAIN;
     }

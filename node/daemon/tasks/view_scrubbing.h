@@ -20,11 +20,13 @@ struct fc_view_scrubbing { /* set the first two members, and zero the others */
     struct fc_private_view *view;         /* that is being scrubbed, or NULL */
     struct fc_scrubbing pass;
 };
+
 void fc_view_scrubbing_finish(struct fc_view_scrubbing *scrubbing);
 
 /* `scrub` in struct fc_service: as fc_scrubbing_result, but done only when the views are. A ticket
  * of 0 makes a new request. */
 FC_MUST_USE enum fc_err fc_view_scrubbing_answer(void *scrubbing, uint64_t *ticket);
+
 /* When the next step is due; UINT64_MAX if there is nothing to do. */
 uint64_t fc_view_scrubbing_due_us(const struct fc_view_scrubbing *scrubbing);
 void fc_view_scrubbing_run(struct fc_view_scrubbing *scrubbing, uint64_t now_us);

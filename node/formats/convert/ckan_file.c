@@ -16,7 +16,7 @@ static bool has_member(struct fc_span object, const char *name)
 static struct fc_span first_item(struct fc_span text)
 {
     struct fc_json_skim skim;
-    if (fc_json_skim_open(&skim, text) && !skim.object && !fc_json_skim_next(&skim, NULL, &text))
+    if (fc_json_skim_open(&skim, text) && !skim.is_object && !fc_json_skim_next(&skim, NULL, &text))
         return fc_span(NULL, 0);
     return text;
 }
@@ -84,7 +84,7 @@ static void add_package(struct fc_json_map *map, struct fc_json_sequence *sequen
         fc_ckan_package_add(map, site, package);
     /* Reports are public, so this one does not name the package. */
     if (map->catalogue->inventory.deleted.count > deleted_before)
-        fc_catalogue_leave_out(map->catalogue, "a package that is not a public dataset");
+        fc_catalogue_report_omission(map->catalogue, "a package that is not a public dataset");
 }
 
 static void add_value(struct fc_json_map *map, const struct fc_catalogue_file *file,
@@ -96,25 +96,25 @@ static void add_value(struct fc_json_map *map, const struct fc_catalogue_file *f
     struct fc_json_skim skim;
     fc_json_skim_text(fc_json_skim_member(value, "help"), help, sizeof help);
     const struct fc_span site = site_of(file->base, help), packages = packages_in(value);
-    bool is_list = fc_json_skim_open(&skim, packages) && !skim.object;
+    bool is_list = fc_json_skim_open(&skim, packages) && !skim.is_object;
     if (is_list)
         while (fc_json_skim_next(&skim, NULL, &text))
             add_package(map, sequence, site, text);
     else
         add_package(map, sequence, site, packages);
 
-    sequence->broken = is_list && skim.broken ? skim.at : NULL;
+    sequence->malformed_at = is_list && skim.broken ? skim.at : NULL;
     if (fc_json_skim_count(fc_json_skim_member(fc_json_skim_member(value, "result"), "count"),
                            &count)) {
         size_t left_out = map->catalogue->inventory.deleted.count;
-        fc_json_sequence_total(map, count > left_out ? count - left_out : 0);
+        fc_json_sequence_add_total(map, count > left_out ? count - left_out : 0);
     }
 }
 
 static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
-                           struct fc_error *fault)
+                           struct fc_error *error)
 {
-    return fc_json_sequence_convert(catalogue, file, add_value, fault);
+    return fc_json_sequence_convert(catalogue, file, add_value, error);
 }
 
 const struct fc_converter fc_ckan_converter = {"ckan", detect, convert};

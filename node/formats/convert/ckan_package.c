@@ -291,7 +291,7 @@ static void add_bounding_box(struct fc_json_map *map, fc_rdf_id subject, const c
         sides = fc_json_map_format(map, "%s %s", sides, side);
     }
     if (!fc_json_map_find(map, package, "spatial") &&
-        !fc_coverage_sides(map, subject, property, sides)) {
+        !fc_coverage_add_coordinates(map, subject, property, sides)) {
         fc_json_map_report(map, "the bounding box is not in degrees: skipped");
     }
 }
@@ -421,7 +421,7 @@ void fc_ckan_package_add(struct fc_json_map *map, struct fc_span site,
     }
     name = name ? name : id; /* it may be an object */
     if (!is_public_dataset(fields)) {
-        fc_inventory_deleted(inventory, id);
+        fc_inventory_report_deletion(inventory, id);
         return;
     }
 

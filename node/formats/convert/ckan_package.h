@@ -11,8 +11,10 @@
  * URN. Packages that are not public datasets, and repetitions, are left out. */
 void fc_ckan_package_add(struct fc_json_map *map, struct fc_span site,
                          const struct fc_json_view *package);
+
 /* The part of an action's URL before "/api/"; empty if it is not the URL of an action. */
 struct fc_span fc_ckan_site(const char *url);
+
 /* Whether a response has packages as DKAN writes them. */
 bool fc_ckan_is_dkan(struct fc_span response);
 

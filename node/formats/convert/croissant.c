@@ -13,7 +13,7 @@ static bool detect(struct fc_span text)
 
 /* Names such as "train.csv" get a base of their own, so that two datasets share no node. */
 static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
-                           struct fc_error *fault)
+                           struct fc_error *error)
 {
     enum { HASH_BYTES = 16 };
     char hex[(2 * HASH_BYTES) + 1], base[80];
@@ -24,7 +24,7 @@ static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_catal
     const struct fc_hash hash = fc_hasher_end(&hasher);
     fc_hex(hash.b, HASH_BYTES, hex);
     fc_rdf_format(base, sizeof base, "urn:fedcat:croissant:%s/", hex);
-    return fc_catalogue_add(catalogue, file->name, FC_RDF_JSON_LD, file->bytes, base, fault);
+    return fc_catalogue_add(catalogue, file->name, FC_RDF_JSON_LD, file->bytes, base, error);
 }
 
 const struct fc_converter fc_croissant_converter = {"croissant", detect, convert};

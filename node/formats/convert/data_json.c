@@ -31,6 +31,7 @@ static const struct list {
              {"datasetSeries", "DatasetSeries", FC_DCAT "dataset"},
              {"catalog", "Catalog", FC_DCAT "catalog"},
              {"hasPart", "Catalog", FC_DCAT "catalog"}};
+
 /* Indexes into `lists`. Those before CATALOGUES hold plain records. */
 enum { DATASETS, SERVICES, SERIES, CATALOGUES, LIST_COUNT = sizeof lists / sizeof lists[0] };
 
@@ -89,7 +90,7 @@ static bool detect(struct fc_span text)
     struct fc_span context = fc_json_skim_member(text, "@context");
     if (context.len > 0)
         return names_standard(context) && has_member(text, "dataset");
-    if (!fc_json_skim_open(&skim, text) || !skim.object)
+    if (!fc_json_skim_open(&skim, text) || !skim.is_object)
         return has_records(text);
     for (size_t i = 0; i < LIST_COUNT; i++)
         if (has_records(fc_json_skim_member(text, lists[i].name)))
@@ -317,7 +318,7 @@ static void add_nested(struct conversion *conv, struct fc_span text, unsigned de
     struct fc_span name, value;
     struct fc_buf description = {0};
     const fc_rdf_id outer = conv->catalogue;
-    bool has_lists = false, open = fc_json_skim_open(&skim, text) && skim.object;
+    bool has_lists = false, open = fc_json_skim_open(&skim, text) && skim.is_object;
     while (open && fc_json_skim_next(&skim, &name, &value)) {
         has_lists = has_lists || list_named(name);
         if (!list_named(name) && !fc_span_eq(name, fc_span_str("record"))) {
@@ -345,8 +346,8 @@ static void add_nested(struct conversion *conv, struct fc_span text, unsigned de
         fc_json_map_report(&conv->map, "its records are skipped: catalogues are nested too deeply");
         conv->map.catalogue->inventory.unidentified++;
     } else {
-        fc_catalogue_leave_out(conv->map.catalogue,
-                               "the records of a nested catalogue that are not in this file");
+        fc_catalogue_report_omission(conv->map.catalogue,
+                                     "the records of a nested catalogue that are not in this file");
     }
     conv->catalogue = outer;
 }
@@ -370,7 +371,7 @@ static void add_items(struct conversion *conv, struct fc_span items, const struc
     bool open = fc_json_skim_open(&skim, items);
     while (open && conv->map.err == FC_OK && fc_json_skim_next(&skim, NULL, &item)) {
         add_item(conv, item, list, depth);
-        fc_page_out(&resident, item.data);
+        fc_memory_page_out(&resident, item.data);
     }
     if (open && skim.broken)
         conv->malformed_at = skim.at;
@@ -402,14 +403,14 @@ static bool add_top_level(struct conversion *conv, struct fc_span text)
     if (!fc_json_skim_open(&skim, text))
         return false;
     const struct list *list = list_for_object(text);
-    if (!skim.object) {
+    if (!skim.is_object) {
         add_items(conv, text, &lists[DATASETS], 0);
     } else if (list ? holds_plain_records(list) : has_member(text, "accessLevel")) {
         (void)add_record(conv, text, list ? list : &lists[DATASETS], false);
     } else if (!has_member(text, "dataset") && results_of(text).len > 0) {
         add_items(conv, results_of(text), &lists[DATASETS], 0);
         if (fc_json_skim_count(fc_json_skim_member(text, "total"), &total))
-            fc_json_sequence_total(&conv->map, total);
+            fc_json_sequence_add_total(&conv->map, total);
     } else {
         add_lists(conv, text, 0);
         return conv->records > 0 ||
@@ -441,9 +442,9 @@ static void find_url(struct conversion *conv, const struct fc_catalogue_file *fi
                       "urn:fedcat:data-json:%.*s:", (int)conv->host.len, host);
     } else if (is_dkan_default) {
         conv->host = fc_span_str("dkan");
-        fc_catalogue_leave_out(catalogue,
-                               "the portal's address, since DKAN does not state it. Give it with "
-                               "--base, or another portal's entries may replace these");
+        fc_catalogue_report_omission(
+            catalogue, "the portal's address, since DKAN does not state it. Give it with "
+                       "--base, or another portal's entries may replace these");
     }
 }
 
@@ -460,12 +461,12 @@ static bool has_installed_context(const struct fc_catalogue *catalogue, struct f
 }
 
 static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
-                           struct fc_error *fault)
+                           struct fc_error *error)
 {
     struct conversion conv = {.map = {.catalogue = catalogue, .base = file->base}};
     if (has_installed_context(catalogue, file->bytes)) {
         return fc_catalogue_add(catalogue, file->name, FC_RDF_JSON_LD, file->bytes, file->base,
-                                fault);
+                                error);
     }
 
     find_url(&conv, file);
@@ -477,15 +478,15 @@ static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_catal
 
     enum fc_err err = fc_json_map_finish(&conv.map);
     if (err == FC_OK && !found) {
-        fc_rdf_say(fault, 0, 0, "not a data.json catalogue: it has no list named \"dataset\"");
+        fc_rdf_say(error, 0, 0, "not a data.json catalogue: it has no list named \"dataset\"");
         return FC_E_FORMAT;
     }
-    if (err == FC_OK && (conv.malformed_at || !fc_json_skim_is_whole(file->bytes))) {
+    if (err == FC_OK && (conv.malformed_at || !fc_json_skim_is_complete(file->bytes))) {
         unsigned line, column;
         fc_json_view_place(
             file->bytes, conv.malformed_at ? conv.malformed_at : file->bytes.data + file->bytes.len,
             &line, &column);
-        fc_rdf_say(fault, line, column, "the JSON is cut off or malformed: download it again");
+        fc_rdf_say(error, line, column, "the JSON is cut off or malformed: download it again");
         return FC_E_FORMAT;
     }
     return err;

@@ -58,10 +58,10 @@ static const char *text_of(struct fc_json_map *map, const struct fc_json_view *v
 static const char *without_html(struct fc_json_map *map, const char *text)
 {
     const struct fc_span html = fc_span_str(text);
-    char *copy = fc_html_may_be(html) ? fc_arena_copy(&map->arena, html) : NULL;
+    char *copy = fc_html_may_have_markup(html) ? fc_arena_copy(&map->arena, html) : NULL;
     if (!copy)
         return text;
-    copy[fc_html_read(copy, html.len)] = 0;
+    copy[fc_html_to_text(copy, html.len)] = 0;
     return copy;
 }
 
@@ -121,7 +121,7 @@ static void add_temporal(struct fc_json_map *map, fc_rdf_id subject, const char 
     if (fc_json_view_is_object(value))
         fc_json_map_nest(map, subject, property, &period, value);
     else
-        fc_coverage_period(map, subject, text_of(map, value));
+        fc_coverage_add_period(map, subject, text_of(map, value));
 }
 
 /* Where 1.1 has a URL or a name, version 3 may have a document, a standard or a concept. */
@@ -149,7 +149,7 @@ static void add_record_link(struct fc_json_map *map, fc_rdf_id subject, const ch
                             const struct fc_json_view *value)
 {
     const struct fc_data_json_record *record = map->ctx;
-    record->refer(record->ctx, subject, property, value);
+    record->link_record(record->ctx, subject, property, value);
 }
 
 static void add_identifier(struct fc_json_map *map, fc_rdf_id subject, const char *property,
@@ -200,7 +200,7 @@ static void add_spatial(struct fc_json_map *map, fc_rdf_id subject, const char *
     const char *text = spatial_text(map, value);
     if (!text[0] || fc_ascii_begins(fc_span_str(text), "http")) {
         fc_json_map_add(map, subject, property, FC_JSON_AS_RESOURCE, text);
-    } else if (!fc_coverage_sides(map, subject, property, text)) {
+    } else if (!fc_coverage_add_coordinates(map, subject, property, text)) {
         fc_rdf_id node = fc_json_map_node(map, NULL);
         bool is_geometry = strchr("{<", text[0]) || fc_bbox_parse(fc_span_str(text), &box);
         fc_json_map_link(map, subject, property, node);
@@ -218,17 +218,20 @@ static void add_name(struct fc_json_map *map, fc_rdf_id subject, const char *pro
 }
 
 static const struct fc_json_shape publisher;
+
 static const struct fc_json_rule publisher_rules[] = {
     FC_JSON_CUSTOM("name|prefLabel|", FC_FOAF "name", add_name, ONE),
     FC_JSON_NODE("subOrganizationOf", FC_ORG "subOrganizationOf", &publisher, ONE),
     FC_JSON_END,
 };
+
 static const struct fc_json_shape publisher = {FC_FOAF "Agent", publisher_rules};
 
 FC_JSON_SHAPE(contact, FC_VCARD "Kind",
               FC_JSON_CUSTOM("fn|organization-name", FC_VCARD "fn", add_name, ONE),
               FC_JSON_RULE("hasEmail", FC_VCARD "hasEmail", MAILTO, 0));
 FC_JSON_SHAPE(contacts, NULL, FC_JSON_NODE("contactPoint", FC_DCAT "contactPoint", &contact, 0));
+
 /* Version 1.0 has the name in contactPoint, and the address beside it. */
 FC_JSON_SHAPE(flat_contact, FC_VCARD "Kind",
               FC_JSON_CUSTOM("contactPoint.fn|contactPoint|person", FC_VCARD "fn", add_name, ONE),
@@ -268,7 +271,7 @@ static void add_distribution(struct fc_json_map *map, fc_rdf_id subject, const c
                          ACCESS_URL "|license|accessRestriction|useRestriction|accessService"))
         fc_json_map_nest(map, subject, property, &distribution, value);
     else
-        fc_catalogue_leave_out(map->catalogue, "a distribution without a URL");
+        fc_catalogue_report_omission(map->catalogue, "a distribution without a URL");
 }
 
 /* Version 1.0 has a single file, and an API, in the record itself. */

@@ -12,10 +12,11 @@ struct fc_data_json_record {
     const struct fc_json_view *fields;
     const char *type; /* its class, a full IRI */
     /* Adds a statement whose value is another record, or the identifier of one. */
-    void (*refer)(void *ctx, fc_rdf_id subject, const char *property,
-                  const struct fc_json_view *other);
+    void (*link_record)(void *ctx, fc_rdf_id subject, const char *property,
+                        const struct fc_json_view *other);
     void *ctx;
 };
+
 /* Adds the record's fields as statements about `node`. */
 void fc_data_json_describe(struct fc_json_map *map, fc_rdf_id node,
                            const struct fc_data_json_record *record);

@@ -70,7 +70,7 @@ static void add_rights(struct fc_xml_map *map, struct fc_xml_subject *subject,
     struct fc_xml_subject statement =
         fc_xml_child(subject, rule->property, FC_DCT "RightsStatement");
     if (access) {
-        if (!fc_xml_has(subject, FC_DCT "accessRights"))
+        if (!fc_xml_has_property(subject, FC_DCT "accessRights"))
             fc_xml_add_iri(map, subject, FC_DCT "accessRights", access->iri);
     } else if (fc_xml_is_url(url)) {
         bool is_license =
@@ -190,13 +190,17 @@ static const struct fc_xml_rule agent[] = {
     FC_XML_RULE("familyName", FC_FOAF "name", FC_XML_PLAIN, .once = true),
     FC_XML_RULE("nameIdentifier", FC_DCT "identifier", FC_XML_PLAIN, .once = true),
     FC_XML_RULE("affiliation", FC_ORG "memberOf", FC_XML_AGENT), FC_XML_END};
+
 static const struct fc_xml_rule contact[] = {
     FC_XML_RULE("contributorName", FC_VCARD "fn", FC_XML_PLAIN), FC_XML_END};
+
 static const struct fc_xml_rule other_identifier[] = {
     FC_XML_RULE(".", SKOS "notation", FC_XML_PLAIN), FC_XML_END};
+
 static const struct fc_xml_rule location[] = {
     FC_XML_RULE("geoLocationPlace", SKOS "prefLabel", FC_XML_TEXT),
     CALL("geoLocationBox|geoLocationPoint", NULL, add_box), FC_XML_END};
+
 static const struct fc_xml_rule attached_file[] = {
     FC_XML_RULE(".", FC_DCAT "accessURL", FC_XML_IRI),
     FC_XML_RULE(".", FC_DCAT "downloadURL", FC_XML_IRI),
@@ -207,7 +211,7 @@ static const struct fc_xml_rule resource[] = {
     CALL("identifier", FC_DCAT "landingPage", add_link),
     NODE("alternateIdentifiers/*", ADMS "identifier", ADMS "Identifier", other_identifier),
     FC_XML_RULE(
-        ".", NULL, FC_XML_CALL, .call = fc_xml_titles,
+        ".", NULL, FC_XML_CALL, .call = fc_xml_map_titles,
         .type = "titles/title[!titleType=AlternativeTitle|Subtitle|Other|TranslatedTitle],titles/"
                 "title[titleType=TranslatedTitle]"),
     FC_XML_RULE("titles/title", FC_DCT "title", FC_XML_TEXT, .once = true),
@@ -215,7 +219,8 @@ static const struct fc_xml_rule resource[] = {
                 FC_XML_TEXT),
     FC_XML_RULE("descriptions/description,description", FC_DCT "description", FC_XML_TEXT),
     NODE("creators/creator", FC_DCT "creator", FC_FOAF "Agent", agent),
-    FC_XML_RULE(".", NULL, FC_XML_CALL, .call = fc_xml_credit, .type = "creators/*/creatorName"),
+    FC_XML_RULE(".", NULL, FC_XML_CALL, .call = fc_xml_map_credit,
+                .type = "creators/*/creatorName"),
     NODE("contributors/*[!contributorType=ContactPerson]", FC_DCT "contributor", FC_FOAF "Agent",
          agent),
     NODE("contributors/*[contributorType=ContactPerson]", FC_DCAT "contactPoint", FC_VCARD "Kind",
@@ -274,7 +279,8 @@ static bool is_record(void *ctx, const char *name, const char **attributes, unsi
 static enum fc_err add_record(void *ctx, const struct fc_xml_node *record)
 {
     struct reader *reader = ctx;
-    struct fc_xml_map map = {.rdf = reader->catalogue->rdf, .odds = &reader->catalogue->odds};
+    struct fc_xml_map map = {.rdf = reader->catalogue->rdf,
+                             .diagnostics = &reader->catalogue->odds};
     struct fc_xml_subject subject = {
         .iri = reader->key ? reader->key : identifier_url(&map, fc_xml_first(record, "identifier")),
         .type = is_dataset(record) ? FC_DCAT "Dataset" : FC_DCAT "Resource"};
@@ -287,14 +293,14 @@ static enum fc_err add_record(void *ctx, const struct fc_xml_node *record)
 }
 
 enum fc_err fc_datacite_add(struct fc_catalogue *catalogue, const char *key, struct fc_span bytes,
-                            struct fc_error *fault)
+                            struct fc_error *error)
 {
     struct reader reader = {catalogue, key, 0};
     struct fc_xml_records records = {.ctx = &reader, .is_record = is_record, .each = add_record};
-    enum fc_err err = fc_xml_records_read(bytes, &records, &catalogue->odds, fault);
+    enum fc_err err = fc_xml_records_read(bytes, &records, &catalogue->odds, error);
     catalogue->inventory.unidentified += records.skipped;
     if (err == FC_OK && reader.records == 0) {
-        fc_rdf_say(fault, 0, 0, "it has no DataCite <resource> element with content");
+        fc_rdf_say(error, 0, 0, "it has no DataCite <resource> element with content");
         err = FC_E_FORMAT;
     }
     return err;
@@ -311,9 +317,9 @@ static bool detect(struct fc_span text)
 }
 
 static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
-                           struct fc_error *fault)
+                           struct fc_error *error)
 {
-    return fc_datacite_add(catalogue, NULL, file->bytes, fault);
+    return fc_datacite_add(catalogue, NULL, file->bytes, error);
 }
 
 const struct fc_converter fc_datacite_converter = {"datacite", detect, convert};

@@ -22,6 +22,7 @@ struct scope {
     const struct fc_json_value *node, *participant;
     struct fc_span connector; /* empty if it is unknown */
 };
+
 struct reader {
     struct fc_catalogue *catalogue;
     const struct scope *scope; /* current catalogue */
@@ -37,7 +38,7 @@ static void keep_first_error(struct reader *reader, enum fc_err err)
         reader->err = err;
 }
 
-const char *fc_offered_endpoint(const struct fc_json_value *service)
+const char *fc_dsp_to_dcat_endpoint(const struct fc_json_value *service)
 {
     static const char *const names[] = {"endpointURL", "endpointUrl"};
     for (size_t i = 0; i < 2; i++) {
@@ -97,7 +98,7 @@ static bool is_legacy_endpoint(const char *property)
 static void put_members(struct reader *reader, struct fc_json *json,
                         const struct fc_json_value *node)
 {
-    const char *endpoint = fc_offered_endpoint(node);
+    const char *endpoint = fc_dsp_to_dcat_endpoint(node);
     const struct fc_json_value *value;
     void *cursor = NULL;
     for (const char *key; (key = fc_json_next(node, &cursor, &value));)
@@ -234,10 +235,10 @@ static void put_participant(struct reader *reader, struct fc_json *json,
 /* A service's URL without its protocol version; empty if it has none. */
 static struct fc_span connector_at(const struct fc_json_value *service)
 {
-    const char *address = fc_offered_endpoint(service);
+    const char *address = fc_dsp_to_dcat_endpoint(service);
     if (!address || !fc_iri_ok(address))
         return fc_span("", 0);
-    return fc_span(address, fc_offered_connector(address));
+    return fc_span(address, fc_dsp_to_dcat_connector_len(address));
 }
 
 /* Appends nothing if the id is no IRI and the connector is unknown. */
@@ -310,7 +311,7 @@ static void put_dataset(struct reader *reader, const struct fc_json_value *node)
 
 /* -- catalogues -------------------------------------------------------------------------------- */
 
-size_t fc_offered_connector(const char *address)
+size_t fc_dsp_to_dcat_connector_len(const char *address)
 {
     size_t len = strlen(address);
     while (len > 0 && address[len - 1] == '/')
@@ -376,7 +377,7 @@ static enum fc_err report_diagnostic(void *ctx, const struct fc_ld_odd *odd)
 
 /* Expands the response as JSON-LD. */
 static enum fc_err expand(struct fc_catalogue *catalogue, struct fc_span response,
-                          struct fc_json_value **value, struct fc_error *fault)
+                          struct fc_json_value **value, struct fc_error *error)
 {
     const struct fc_ld_options options = {
         .ctx = catalogue, .load = load_context, .odd = report_diagnostic};
@@ -389,8 +390,8 @@ static enum fc_err expand(struct fc_catalogue *catalogue, struct fc_span respons
     if (err == FC_OK)
         err = fc_ld_compact(ld, items, fc_span_str("{}"), &text);
     if (err == FC_E_FORMAT || err == FC_E_BOUND) {
-        fc_error_set(fault, err, "%s", fc_ld_fault(ld)->text);
-        fault->line = fc_ld_fault(ld)->line;
+        fc_error_set(error, err, "%s", fc_ld_fault(ld)->text);
+        error->line = fc_ld_fault(ld)->line;
     }
     if (err == FC_OK)
         err = fc_json_parse(fc_buf_span(&text), value, NULL);
@@ -400,7 +401,7 @@ static enum fc_err expand(struct fc_catalogue *catalogue, struct fc_span respons
 }
 
 static enum fc_err add_datasets(struct fc_catalogue *catalogue, const char *name,
-                                struct fc_span datasets, struct fc_error *fault)
+                                struct fc_span datasets, struct fc_error *error)
 {
     static const char before[] = "{\"@graph\":[", after[] = "]}";
     struct fc_error found = {0};
@@ -412,24 +413,24 @@ static enum fc_err add_datasets(struct fc_catalogue *catalogue, const char *name
     if (err == FC_OK)
         err = fc_catalogue_add(catalogue, name, FC_RDF_JSON_LD, fc_buf_span(&text), NULL, &found);
     if (err != FC_OK && found.text[0])
-        fc_error_set(fault, err, "%s", found.text);
+        fc_error_set(error, err, "%s", found.text);
     fc_buf_finish(&text);
     return err;
 }
 
 /* `reader` has only its catalogue, `saved` and `base` set. */
 static enum fc_err read_response(struct reader reader, const char *name, struct fc_span connector,
-                                 struct fc_span response, struct fc_error *fault)
+                                 struct fc_span response, struct fc_error *error)
 {
     struct fc_catalogue *catalogue = reader.catalogue;
     struct fc_json_value *value = NULL;
     reader.err = catalogue->rdf ? FC_OK : fc_rdf_create(&catalogue->rdf);
     catalogue->odds.file = name;
     if (reader.err == FC_OK)
-        reader.err = expand(catalogue, response, &value, fault);
+        reader.err = expand(catalogue, response, &value, error);
     if (reader.err == FC_OK && !fc_dsp_has_type(value, "Catalog")) {
         reader.err =
-            fc_error_set(fault, FC_E_FORMAT, "the response is not a Dataspace Protocol catalogue");
+            fc_error_set(error, FC_E_FORMAT, "the response is not a Dataspace Protocol catalogue");
     }
     if (reader.err == FC_OK) {
         const struct scope scope = {NULL, value, fc_dsp_member(value, "participantId"),
@@ -437,17 +438,18 @@ static enum fc_err read_response(struct reader reader, const char *name, struct 
         read_catalogue(&reader, &scope);
     }
     if (reader.err == FC_OK)
-        reader.err = add_datasets(catalogue, name, fc_buf_span(&reader.datasets), fault);
+        reader.err = add_datasets(catalogue, name, fc_buf_span(&reader.datasets), error);
     fc_buf_finish(&reader.datasets);
     fc_json_free(value);
     return reader.err;
 }
 
-enum fc_err fc_offered_read(struct fc_catalogue *catalogue, const char *name, const char *connector,
-                            struct fc_span response, struct fc_error *fault)
+enum fc_err fc_dsp_to_dcat_read(struct fc_catalogue *catalogue, const char *name,
+                                const char *connector, struct fc_span response,
+                                struct fc_error *error)
 {
     const struct reader reader = {.catalogue = catalogue};
-    return read_response(reader, name, fc_span_str(connector), response, fault);
+    return read_response(reader, name, fc_span_str(connector), response, error);
 }
 
 /* -- saved responses --------------------------------------------------------------------------- */
@@ -460,12 +462,12 @@ static bool names_protocol_context(struct fc_span context)
            fc_span_contains(context, "w3id.org/dspace/v0.8/context.json");
 }
 
-bool fc_offered_is(struct fc_span text)
+bool fc_dsp_to_dcat_detect(struct fc_span text)
 {
     struct fc_json_skim skim;
     struct fc_span name, value;
     bool catalogue = false, protocol = false;
-    if (!fc_json_skim_open(&skim, text) || !skim.object)
+    if (!fc_json_skim_open(&skim, text) || !skim.is_object)
         return false;
     while (fc_json_skim_next(&skim, &name, &value))
         if (fc_span_eq(name, fc_span_str("@type")))
@@ -478,11 +480,11 @@ bool fc_offered_is(struct fc_span text)
     return catalogue && protocol && !skim.broken;
 }
 
-enum fc_err fc_offered_read_saved(struct fc_catalogue *catalogue,
-                                  const struct fc_catalogue_file *file, struct fc_error *fault)
+enum fc_err fc_dsp_to_dcat_read_saved(struct fc_catalogue *catalogue,
+                                      const struct fc_catalogue_file *file, struct fc_error *error)
 {
     const struct reader reader = {.catalogue = catalogue, .saved = true, .base = file->base};
-    const enum fc_err err = read_response(reader, file->name, fc_span_str(""), file->bytes, fault);
+    const enum fc_err err = read_response(reader, file->name, fc_span_str(""), file->bytes, error);
     if (err == FC_OK && catalogue->strict && fc_rdf_diagnostics_any(&catalogue->odds))
         return FC_E_FORMAT;
     return err;

@@ -58,7 +58,7 @@ const struct fc_code *fc_oai_license_in(const char *text)
     struct fc_license_mentions found = {0};
     if (code)
         return code;
-    fc_licenses_in(fc_span_str(text), &found);
+    fc_license_mentions_add(fc_span_str(text), &found);
     return found.count == 1 && !found.restriction ? found.codes[0] : NULL;
 }
 
@@ -95,7 +95,8 @@ static void add_dates(struct fc_xml_map *map, struct fc_xml_subject *subject,
         }
     }
     fc_xml_add_text(map, subject,
-                    fc_xml_has(subject, FC_DCT "issued") ? rule->property : FC_DCT "issued",
+                    fc_xml_has_property(subject, FC_DCT "issued") ? rule->property
+                                                                  : FC_DCT "issued",
                     earliest, NULL);
 }
 
@@ -202,14 +203,15 @@ static void add_coverage(struct fc_xml_map *map, struct fc_xml_subject *subject,
 }
 
 #define CALL(path, property, function) FC_XML_RULE(path, property, FC_XML_CALL, .call = (function))
+
 /* Some servers wrap the elements in others, and many add terms of qualified Dublin Core. */
 static const struct fc_xml_rule rules[] = {
-    FC_XML_RULE(".", NULL, FC_XML_CALL, .call = fc_xml_titles, .type = "**/title"),
+    FC_XML_RULE(".", NULL, FC_XML_CALL, .call = fc_xml_map_titles, .type = "**/title"),
     FC_XML_RULE("**/alternative", FC_DCT "alternative", FC_XML_TEXT),
     FC_XML_RULE("**/description|abstract", FC_DCT "description", FC_XML_TEXT),
     FC_XML_RULE("**/subject", FC_DCAT "keyword", FC_XML_TEXT),
     FC_XML_RULE("**/creator", FC_DCT "creator", FC_XML_AGENT),
-    FC_XML_RULE(".", NULL, FC_XML_CALL, .call = fc_xml_credit, .type = "**/creator"),
+    FC_XML_RULE(".", NULL, FC_XML_CALL, .call = fc_xml_map_credit, .type = "**/creator"),
     FC_XML_RULE("**/publisher", FC_DCT "publisher", FC_XML_AGENT, .once = true),
     FC_XML_RULE("**/contributor", FC_DCT "contributor", FC_XML_AGENT),
     FC_XML_RULE("**/type", FC_DCT "type", FC_XML_TEXT),
@@ -239,8 +241,9 @@ static void describe_record(struct fc_xml_map *map, const char *key,
     fc_xml_map(map, &subject, record, rules);
     fc_xml_add_iri(map, &subject, FC_DCAT "landingPage", landing_page_of(map, record));
     for (at = fc_xml_select(map, record, "**/spatial"); *at; at++)
-        if (is_bare_numbers(*at) && !fc_xml_has(&subject, FC_DCT "spatial"))
-            fc_catalogue_leave_out(map->ctx, "coordinates that do not say which is the latitude");
+        if (is_bare_numbers(*at) && !fc_xml_has_property(&subject, FC_DCT "spatial"))
+            fc_catalogue_report_omission(map->ctx,
+                                         "coordinates that do not say which is the latitude");
 
     /* DCAT-AP allows only one publisher, so the others become contributors. */
     bool has_publisher = false;
@@ -283,11 +286,11 @@ static void add_saved_record(struct fc_xml_map *map, struct reader *reader,
     const struct fc_xml_node *content =
         fc_xml_first(record, "header") ? fc_xml_first(record, "metadata") : record;
     if (fc_xml_first(record, "header[status=deleted]")) {
-        fc_catalogue_leave_out(reader->catalogue, "a record that is marked as deleted");
+        fc_catalogue_report_omission(reader->catalogue, "a record that is marked as deleted");
         return;
     }
     if (!fc_xml_text(content, "**/title|identifier|description")[0]) {
-        (void)fc_rdf_diagnostics_add(map->odds, FC_RDF_DIAGNOSTIC_PLACE,
+        (void)fc_rdf_diagnostics_add(map->diagnostics, FC_RDF_DIAGNOSTIC_PLACE,
                                      fc_span_str(id[0] ? id : "a record"),
                                      fc_span_str("the record is skipped: it has no Dublin Core"));
         reader->catalogue->inventory.unidentified++;
@@ -300,7 +303,8 @@ static void add_saved_record(struct fc_xml_map *map, struct reader *reader,
     if (key.failed)
         map->err = FC_E_NOMEM;
     else if (iri && fc_xml_is_repeated(map, iri))
-        fc_catalogue_leave_out(reader->catalogue, "a record with the identifier of an earlier one");
+        fc_catalogue_report_omission(reader->catalogue,
+                                     "a record with the identifier of an earlier one");
     else
         describe_record(map, iri, content);
     fc_buf_finish(&key);
@@ -309,8 +313,9 @@ static void add_saved_record(struct fc_xml_map *map, struct reader *reader,
 static enum fc_err add_record(void *ctx, const struct fc_xml_node *record)
 {
     struct reader *reader = ctx;
-    struct fc_xml_map map = {
-        .rdf = reader->catalogue->rdf, .odds = &reader->catalogue->odds, .ctx = reader->catalogue};
+    struct fc_xml_map map = {.rdf = reader->catalogue->rdf,
+                             .diagnostics = &reader->catalogue->odds,
+                             .ctx = reader->catalogue};
     if (reader->key) {
         describe_record(&map, reader->key, record);
     } else if (strcmp(record->name, "request") == 0) {
@@ -319,7 +324,7 @@ static enum fc_err add_record(void *ctx, const struct fc_xml_node *record)
     } else if (strcmp(record->name, "resumptionToken") != 0) {
         add_saved_record(&map, reader, record);
     } else if (record->text[0]) {
-        fc_catalogue_leave_out(
+        fc_catalogue_report_omission(
             reader->catalogue,
             "the list's next page, unless you saved it too. fedcat source add reads all pages");
     }
@@ -327,11 +332,11 @@ static enum fc_err add_record(void *ctx, const struct fc_xml_node *record)
 }
 
 enum fc_err fc_oai_dc_add(struct fc_catalogue *catalogue, const char *key, struct fc_span bytes,
-                          struct fc_error *fault)
+                          struct fc_error *error)
 {
     struct reader reader = {.catalogue = catalogue, .key = key};
     struct fc_xml_records records = {.ctx = &reader, .each = add_record};
-    enum fc_err err = fc_xml_records_read(bytes, &records, &catalogue->odds, fault);
+    enum fc_err err = fc_xml_records_read(bytes, &records, &catalogue->odds, error);
     return err == FC_OK && records.skipped > 0 ? FC_E_FORMAT : err;
 }
 
@@ -355,12 +360,12 @@ static bool detect(struct fc_span text)
 }
 
 static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
-                           struct fc_error *fault)
+                           struct fc_error *error)
 {
     struct reader reader = {.catalogue = catalogue};
     struct fc_xml_records records = {.ctx = &reader, .is_record = is_record, .each = add_record};
     fc_rdf_format(reader.repository, sizeof reader.repository, "%s", file->base ? file->base : "");
-    enum fc_err err = fc_xml_records_read(file->bytes, &records, &catalogue->odds, fault);
+    enum fc_err err = fc_xml_records_read(file->bytes, &records, &catalogue->odds, error);
     catalogue->inventory.unidentified += records.skipped;
     return err;
 }

@@ -7,9 +7,10 @@
 #include "store/model/codes/codes.h"
 
 /* Adds the record of a document to the catalogue's graph, which must exist, as the entry `key`. May
- * return FC_E_FORMAT (with details in `fault`), FC_E_BOUND or FC_E_NOMEM. */
+ * return FC_E_FORMAT (with details in `error`), FC_E_BOUND or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_oai_dc_add(struct fc_catalogue *catalogue, const char *key,
-                                      struct fc_span bytes, struct fc_error *fault);
+                                      struct fc_span bytes, struct fc_error *error);
+
 /* For saved records, alone or in OAI-PMH responses. */
 extern const struct fc_converter fc_oai_dc_converter;
 
@@ -18,8 +19,10 @@ void fc_oai_key(struct fc_buf *key, const char *url, const char *id);
 
 /* Whether a dc:type value denotes a dataset. */
 bool fc_oai_is_dataset_type(const char *type);
+
 /* Whether a URL in dc:rights looks like that of a licence. */
 bool fc_oai_is_license_url(const char *url);
+
 /* Returns the licence in a dc:rights text if it names just one and does not restrict it, else
  * NULL. */
 const struct fc_code *fc_oai_license_in(const char *text);

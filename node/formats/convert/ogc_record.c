@@ -328,15 +328,15 @@ static void add_value(struct fc_json_map *map, const struct fc_catalogue_file *f
         add_feature(map, sequence, value);
     }
 
-    sequence->broken = is_list && skim.broken ? skim.at : NULL;
+    sequence->malformed_at = is_list && skim.broken ? skim.at : NULL;
     if (fc_json_skim_count(fc_json_skim_member(value, "numberMatched"), &total))
-        fc_json_sequence_total(map, total);
+        fc_json_sequence_add_total(map, total);
 }
 
 static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
-                           struct fc_error *fault)
+                           struct fc_error *error)
 {
-    return fc_json_sequence_convert(catalogue, file, add_value, fault);
+    return fc_json_sequence_convert(catalogue, file, add_value, error);
 }
 
 const struct fc_converter fc_ogc_records_converter = {"ogc-records", detect, convert};

@@ -19,6 +19,7 @@ enum {
     CITED = 64,       /* the value of any other property */
     IS_DATASET = 128, /* its class is a schema.org dataset */
 };
+
 enum { CREDIT_BYTES_MAX = 1024 };
 
 /* An original statement. Adding to the graph unsorts it, so these are read from a copy. */
@@ -28,6 +29,7 @@ struct statement {
     uint8_t meaning; /* enum fc_property; OTHER if it is not schema.org's */
     bool converted;
 };
+
 struct conversion {
     struct fc_json_map map;
     struct fc_rdf *rdf;
@@ -37,6 +39,7 @@ struct conversion {
     uint8_t *marks;   /* for each original term */
     const char *page; /* the landing page of the current dataset; may be NULL */
 };
+
 /* The original statements about one node. */
 struct run {
     struct statement *at, *end;
@@ -53,6 +56,7 @@ struct row {
     bool only_best;
     const struct shape *shape; /* of a NODE */
 };
+
 /* How one kind of node is converted. */
 struct shape {
     uint8_t bit; /* distinct for each shape */
@@ -72,6 +76,7 @@ static const struct row agent_rows[] = {
     ALL(EMAIL, FC_FOAF "mbox", MAILTO),
     {0},
 };
+
 static const struct shape agent = {1, FC_FOAF "Agent", agent_rows};
 
 static const struct row contact_rows[] = {
@@ -81,6 +86,7 @@ static const struct row contact_rows[] = {
     ALL(URL, FC_VCARD "hasURL", IRI),
     {0},
 };
+
 static const struct shape contact = {2, FC_VCARD "Kind", contact_rows};
 
 static const struct row location_rows[] = {
@@ -88,6 +94,7 @@ static const struct row location_rows[] = {
     ONE(GEOMETRY, FC_DCAT "bbox", CUSTOM),
     {0},
 };
+
 static const struct shape schema_location = {4, FC_DCT "Location", location_rows};
 
 static const struct row distribution_rows[] = {
@@ -103,6 +110,7 @@ static const struct row distribution_rows[] = {
     ONE(MODIFIED, FC_DCT "modified", DATE),
     {0},
 };
+
 static const struct shape schema_distribution = {8, FC_DCAT "Distribution", distribution_rows};
 
 static const struct row dataset_rows[] = {
@@ -135,6 +143,7 @@ static const struct row dataset_rows[] = {
     ONE(MODIFIED, FC_DCT "modified", DATE),
     {0},
 };
+
 static const struct shape schema_dataset = {16, FC_DCAT "Dataset", dataset_rows};
 
 static const char *text_of(const struct fc_rdf *rdf, fc_rdf_id id)
@@ -223,7 +232,7 @@ static bool add_geometry(struct conversion *conv, fc_rdf_id location, fc_rdf_id 
         text = fc_json_map_format(&conv->map, "POINT(%s %s)", longitude, latitude);
     if (!text || !fc_bbox_parse(fc_span_str(text), &box))
         return false;
-    fc_coverage_box(&conv->map, location, &box);
+    fc_coverage_add_box(&conv->map, location, &box);
     return true;
 }
 
@@ -246,7 +255,7 @@ static bool add_text(struct conversion *conv, fc_rdf_id subject, const struct ro
 {
     struct fc_json_map *map = &conv->map;
     if (row->meaning == FC_PROP_PERIOD) {
-        fc_coverage_period(map, subject, text);
+        fc_coverage_add_period(map, subject, text);
     } else if (row->meaning == FC_PROP_KEYWORD_LIST) {
         add_keywords(map, subject, row->property, text);
     } else if (row->meaning == FC_PROP_SIZE) {

@@ -7,6 +7,7 @@
 
 /* HTML with <script type="application/ld+json">. */
 extern const struct fc_converter fc_web_page_converter;
+
 /* Croissant, in which "@id" is a name that is local to the dataset. */
 extern const struct fc_converter fc_croissant_converter;
 

@@ -5,7 +5,7 @@
 
 struct conversion {
     struct fc_catalogue *catalogue;
-    struct fc_error *fault;
+    struct fc_error *error;
     /* the latest problem, which becomes the error if the file is refused */
     struct fc_error last_error;
 };
@@ -20,7 +20,7 @@ static enum fc_err add_offer(void *ctx, const struct fc_sheet_offer *offer)
     }
     fc_rdf_lines_mark(catalogue->lines, catalogue->rdf, offer->row);
     return fc_rdf_read(catalogue->rdf, FC_RDF_JSON_LD, offer->document, NULL, NULL,
-                       conversion->fault);
+                       conversion->error);
 }
 
 static void add_problem(void *ctx, const struct fc_sheet_problem *problem)
@@ -35,9 +35,9 @@ static void add_problem(void *ctx, const struct fc_sheet_problem *problem)
 }
 
 static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
-                           struct fc_error *fault)
+                           struct fc_error *error)
 {
-    struct conversion conversion = {.catalogue = catalogue, .fault = fault};
+    struct conversion conversion = {.catalogue = catalogue, .error = error};
     const struct fc_sheet_sink sink = {
         .ctx = &conversion, .offer = add_offer, .problem = add_problem};
 
@@ -50,8 +50,8 @@ static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_catal
 
     enum fc_err err = fc_sheet_read(file->bytes, &options, &sink);
     fc_rdf_lines_mark(catalogue->lines, catalogue->rdf, 0);
-    if (err != FC_OK && err != FC_E_NOMEM && !fault->text[0])
-        *fault = conversion.last_error;
+    if (err != FC_OK && err != FC_E_NOMEM && !error->text[0])
+        *error = conversion.last_error;
     return err;
 }
 

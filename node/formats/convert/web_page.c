@@ -103,7 +103,7 @@ static void extract_json(struct fc_span script, struct fc_buf *out)
 
 /* An invalid script must not leave statements behind, so it is tried on its own first. */
 static enum fc_err add_script(struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
-                              struct fc_span script, struct fc_error *fault)
+                              struct fc_span script, struct fc_error *error)
 {
     struct fc_catalogue trial = {.contexts = catalogue->contexts};
     struct fc_buf json = {0};
@@ -111,11 +111,11 @@ static enum fc_err add_script(struct fc_catalogue *catalogue, const struct fc_ca
     enum fc_err err = fc_buf_check(&json);
     if (err == FC_OK && json.len > 0) {
         err = fc_catalogue_add(&trial, file->name, FC_RDF_JSON_LD, fc_buf_span(&json), file->base,
-                               fault);
+                               error);
     }
     if (err == FC_OK && json.len > 0) {
         err = fc_catalogue_add(catalogue, file->name, FC_RDF_JSON_LD, fc_buf_span(&json),
-                               file->base, fault);
+                               file->base, error);
     }
     fc_catalogue_finish(&trial);
     fc_buf_finish(&json);
@@ -139,7 +139,7 @@ static enum fc_err link_to_page(struct fc_catalogue *catalogue, size_t first, co
 }
 
 static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
-                           struct fc_error *fault)
+                           struct fc_error *error)
 {
     struct fc_span rest = file->bytes, script;
     struct fc_error script_error;
@@ -158,13 +158,13 @@ static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_catal
             valid_scripts++;
         if (wanted && err != FC_OK) {
             fc_rdf_format(place, sizeof place, "JSON-LD script %u is skipped", number);
-            fc_rdf_say(fault, 0, 0, "JSON-LD script %u is invalid: %s", number, script_error.text);
+            fc_rdf_say(error, 0, 0, "JSON-LD script %u is invalid: %s", number, script_error.text);
             (void)fc_rdf_diagnostics_add(&catalogue->odds, FC_RDF_DIAGNOSTIC_PLACE,
                                          fc_span_str(place), fc_span_str(script_error.text));
         }
     }
     if (valid_scripts == 0) {
-        fc_rdf_say(fault, 0, 0, "the web page has no JSON-LD script with a schema.org Dataset");
+        fc_rdf_say(error, 0, 0, "the web page has no JSON-LD script with a schema.org Dataset");
         return FC_E_FORMAT;
     }
     return link_to_page(catalogue, first, file->base);

@@ -12,11 +12,14 @@
 struct iri_digest {
     uint64_t parts[2];
 };
+
 struct source {
     uint64_t feed;     /* the start of the describing participant's id, or RESERVED */
     uint64_t checksum; /* checksum of its latest description */
 };
+
 #define RESERVED UINT64_MAX
+
 struct fc_dcat_described {
     const struct fc_dcat_others *others;
     bool once;
@@ -125,7 +128,7 @@ static enum fc_err check_foreign(const struct fc_dcat_described *described, cons
 {
     const struct fc_dcat_others *others = described->others;
     const struct fc_dcat_member *member =
-        others->members ? fc_dcat_members_named(others->members, iri) : NULL;
+        others->members ? fc_dcat_members_find_by_url(others->members, iri) : NULL;
     struct fc_hash holder = {{0}};
     *is_foreign = false;
     enum fc_err err = find_holder(others, iri, &holder);

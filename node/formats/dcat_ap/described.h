@@ -9,8 +9,9 @@
 #include "store/rdf/graph/rdf.h"
 
 /* Visits an entry, which is given by its participant and key. */
-typedef enum fc_err fc_dcat_other_entry(void *ctx, const struct fc_hash *participant,
-                                        struct fc_span key);
+typedef enum fc_err fc_dcat_entry_visitor(void *ctx, const struct fc_hash *participant,
+                                          struct fc_span key);
+
 /* Access to participants and other entries. */
 struct fc_dcat_others {
     struct fc_dcat_members *members; /* NULL if no participants are known */
@@ -20,10 +21,11 @@ struct fc_dcat_others {
     void *ctx;
     /* Calls `each` with the entries whose subject has this IRI although their key differs, such as
      * credentials. A result other than FC_OK stops it and is returned. May be NULL. */
-    enum fc_err (*about)(void *ctx, const char *iri, fc_dcat_other_entry *each, void *each_ctx);
+    enum fc_err (*about)(void *ctx, const char *iri, fc_dcat_entry_visitor *each, void *each_ctx);
 };
 
 struct fc_dcat_described;
+
 /* Creates an empty set. `others` must outlive it. With `once`, only one entry may describe each
  * node, even within a feed. Fails only with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_dcat_described_create(const struct fc_dcat_others *others, bool once,
@@ -33,12 +35,15 @@ void fc_dcat_described_destroy(struct fc_dcat_described *described); /* NULL is 
 /* Prevents any later description of the node. Fails only with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_dcat_described_reserve(struct fc_dcat_described *described,
                                                   const char *iri);
+
 /* Adds `iri` to the set named `list`, and sets `*first` if it was not in it yet. These sets are
  * independent of the described nodes. Fails only with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_dcat_described_first(struct fc_dcat_described *described,
                                                 const char *list, const char *iri, bool *first);
+
 /* Whether the node has been described. */
 bool fc_dcat_described_has(const struct fc_dcat_described *described, const char *iri);
+
 /* Filters a participant's sorted graph: removes the statements that it has no authority over or
  * that were already exported, and records the remaining nodes as described. Returns the store's
  * errors, or FC_E_NOMEM. */

@@ -50,7 +50,8 @@ static int by_url(const void *left, const void *right)
     return order ? order : by_age(a, b);
 }
 
-const struct fc_dcat_member *fc_dcat_members_named(struct fc_dcat_members *members, const char *iri)
+const struct fc_dcat_member *fc_dcat_members_find_by_url(struct fc_dcat_members *members,
+                                                         const char *iri)
 {
     if (!members->sorted && members->count > 0)
         qsort(members->list, members->count, sizeof *members->list, by_url);
@@ -78,8 +79,8 @@ bool fc_dcat_members_before(const struct fc_dcat_members *members, const char *i
     if (!first || !second)
         return first != NULL; /* a known participant comes first */
 
-    bool first_owns = fc_domain_has(fc_span_str(first->url), fc_span_str(iri));
-    bool second_owns = fc_domain_has(fc_span_str(second->url), fc_span_str(iri));
+    bool first_owns = fc_url_domain_contains(fc_span_str(first->url), fc_span_str(iri));
+    bool second_owns = fc_url_domain_contains(fc_span_str(second->url), fc_span_str(iri));
     if (first_owns != second_owns)
         return first_owns;
     return by_age(first, second) < 0;

@@ -11,21 +11,25 @@ struct fc_dcat_member {
     char *name, *url;  /* url: a URL, a DID or "" */
     uint64_t since_ms; /* start of its certificate's validity */
 };
+
 /* A zeroed list is empty. It owns its members' strings. */
 struct fc_dcat_members {
     struct fc_dcat_member *list;
     size_t count;
     bool sorted; /* by URL */
 };
+
 void fc_dcat_members_finish(struct fc_dcat_members *members);
+
 /* Adds a copy of a certificate's details. Fails only with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_dcat_members_add(struct fc_dcat_members *members,
                                             const struct fc_certificate *certificate);
 
 /* Returns the participant whose certificate has exactly this URL or DID, or NULL. It sorts the list
  * if necessary. The result is valid until a member is added. */
-const struct fc_dcat_member *fc_dcat_members_named(struct fc_dcat_members *members,
-                                                   const char *iri);
+const struct fc_dcat_member *fc_dcat_members_find_by_url(struct fc_dcat_members *members,
+                                                         const char *iri);
+
 /* Whether `a`'s description of an IRI takes precedence over `b`'s. */
 bool fc_dcat_members_before(const struct fc_dcat_members *members, const char *iri,
                             const struct fc_hash *a, const struct fc_hash *b);

@@ -149,6 +149,7 @@ static const struct {
     {"wmts", "WMTS_SRVC", NULL},
     {"wcs", "WCS_SRVC", NULL},
 };
+
 enum { TYPES = sizeof types / sizeof types[0] };
 
 /* Whether the text starts with a media type such as "text/csv" that can be part of an IRI.
@@ -258,7 +259,7 @@ static const char *normalise_literal(enum fc_dcat_value kind, struct fc_span tex
 static bool repair_iri(struct fc_span text, char buffer[FC_DCAT_ROOM_BYTES])
 {
     struct fc_buf iri = {0};
-    fc_iri_mend(text, &iri);
+    fc_iri_repair(text, &iri);
     bool fits = !iri.failed && iri.len > 0 && iri.len < FC_DCAT_ROOM_BYTES;
     if (fits)
         fc_rdf_format(buffer, FC_DCAT_ROOM_BYTES, "%.*s", (int)iri.len, (const char *)iri.data);

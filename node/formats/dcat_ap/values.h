@@ -11,7 +11,9 @@ enum fc_dcat_verdict {
     FC_DCAT_SHORTENED, /* lossy: a media type without its parameters */
     FC_DCAT_UNFIT,     /* it is invalid and cannot be converted */
 };
+
 enum { FC_DCAT_ROOM_BYTES = 2048 }; /* the size of the buffer for a replacement's text */
+
 /* Checks a value against a rule of this kind and provides a replacement if needed, whose strings
  * point into `term` or `buffer`. FC_DCAT_ANY and FC_DCAT_RESOURCE need the graph and are left to
  * the caller. */

@@ -115,7 +115,7 @@ static bool is_better(const struct credential_search *search, const struct fc_ha
 {
     struct fc_dcat_members *members = search->adder->others->members;
     const struct fc_dcat_member *owner =
-        members ? fc_dcat_members_named(members, search->iri) : NULL;
+        members ? fc_dcat_members_find_by_url(members, search->iri) : NULL;
     const struct fc_hash *referrer = &search->adder->contexts->publisher;
     if (owner && !fc_hash_eq(&owner->id, participant))
         return false;
@@ -175,7 +175,7 @@ static enum fc_err read_certificate(const struct agent_adder *adder, const char 
                                     struct fc_rdf *agent, struct fc_hash *participant)
 {
     const struct fc_dcat_member *member =
-        adder->others->members ? fc_dcat_members_named(adder->others->members, iri) : NULL;
+        adder->others->members ? fc_dcat_members_find_by_url(adder->others->members, iri) : NULL;
     if (!member)
         return FC_OK;
     *participant = member->id;

@@ -252,7 +252,7 @@ static bool read_nodes(struct fast_reader *in, struct fc_span key)
     while (consume(in, ","))
         if (!read_node(in))
             return false;
-    return consume(in, "]}\n") && in->parser.at == in->parser.end && !in->reader.nameless &&
+    return consume(in, "]}\n") && in->parser.at == in->parser.end && !in->reader.has_unresolved &&
            !has_described_class(in);
 }
 
@@ -267,7 +267,7 @@ enum fc_err fc_dcat_written_read(struct fc_rdf *rdf, struct fc_span key, struct 
                                  bool *read)
 {
     struct fc_rdf_diagnostics diagnostics = {0}; /* an invalid value loses only that value */
-    struct fc_error fault;
+    struct fc_error error;
     struct fc_arena arena = {0};
     struct fast_reader in = {.parser = {.end = document.data + document.len, .arena = &arena}};
     size_t header_len;
@@ -276,10 +276,10 @@ enum fc_err fc_dcat_written_read(struct fc_rdf *rdf, struct fc_span key, struct 
         !fc_utf8_valid(document))
         return FC_OK;
 
-    fc_error_clear(&fault);
+    fc_error_clear(&error);
     in.parser.at = document.data + header_len;
     in.reader = (struct fc_rdf_reader){.rdf = rdf,
-                                       .fault = &fault,
+                                       .fault = &error,
                                        .odds = &diagnostics,
                                        .graph = FC_RDF_NONE,
                                        .line_of = no_line};

@@ -33,6 +33,7 @@ struct blank {
 struct value_rule {
     const char *property, *type, *label;
 };
+
 static const struct value_rule license = {FC_DCT "license", FC_DCT "LicenseDocument", RDFS_LABEL},
                                format = {FC_DCT "format", FC_DCT "MediaTypeOrExtent", RDFS_LABEL},
                                rights = {FC_DCT "rights", FC_DCT "RightsStatement", RDFS_LABEL};

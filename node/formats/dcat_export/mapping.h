@@ -9,6 +9,7 @@
  * express. Fails only with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_dcat_map(struct fc_rdf *rdf, const char *key,
                                     const struct fc_description *about);
+
 /* Like fc_dcat_map, but adds only the name and description that the entry's own sorted graph,
  * `own`, lacks because no context defines their properties. */
 FC_MUST_USE enum fc_err fc_dcat_map_missing(struct fc_rdf *rdf, const char *key,

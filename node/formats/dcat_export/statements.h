@@ -9,6 +9,7 @@
  * `s` or `o` is NULL, or a term is empty or invalid. Fails only with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_dcat_say_iri(struct fc_rdf *rdf, const char *s, const char *p,
                                         const char *o);
+
 /* Like fc_dcat_say_iri, with a literal as the object. `datatype` and `language` may be NULL. */
 FC_MUST_USE enum fc_err fc_dcat_say_text(struct fc_rdf *rdf, const char *s, const char *p,
                                          struct fc_span text, const char *datatype,

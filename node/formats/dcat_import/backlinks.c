@@ -11,6 +11,7 @@ enum {
     /* How many of a member's statements are searched for its reference to the listing node. */
     SEARCHED_STATEMENTS_MAX = 1000,
 };
+
 enum {
     MEMBER = 1,   /* an entry or a distribution */
     REFERRED = 2, /* the object of a statement */

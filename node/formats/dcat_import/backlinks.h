@@ -11,11 +11,13 @@ struct fc_dcat_backlink_run { /* adjacent statements with one subject and one pr
     const struct fc_rdf_triple *first;
     size_t count;
 };
+
 struct fc_dcat_backlinks { /* all zero is empty; valid until the graph changes */
     struct fc_dcat_backlink_run *runs;
     size_t count, cap;
     uint8_t *flags; /* per term */
 };
+
 /* Finds the back links in a sorted graph. In a short list, these are the statements whose objects
  * refer to the node; a long list counts as a whole. `kinds` comes from fc_dcat_kinds. May return
  * FC_E_NOMEM. */
@@ -26,6 +28,7 @@ void fc_dcat_backlinks_finish(struct fc_dcat_backlinks *links);
 /* Returns the length of the run that starts at this statement of the graph, or 0 if none does. */
 size_t fc_dcat_backlinks_at(const struct fc_dcat_backlinks *links,
                             const struct fc_rdf_triple *triple);
+
 /* Returns the statement of a run that points to this entry or distribution, or NULL. */
 const struct fc_rdf_triple *fc_dcat_backlink_to(const struct fc_dcat_backlinks *links,
                                                 const struct fc_rdf *rdf,

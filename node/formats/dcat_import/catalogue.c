@@ -7,7 +7,7 @@
 
 enum fc_err fc_catalogue_add(struct fc_catalogue *catalogue, const char *name,
                              enum fc_rdf_syntax syntax, struct fc_span bytes, const char *base,
-                             struct fc_error *fault)
+                             struct fc_error *error)
 {
     const struct fc_rdf_from from = {base, &catalogue->contexts, catalogue->lines};
     enum fc_err err = catalogue->rdf ? FC_OK : fc_rdf_create(&catalogue->rdf);
@@ -21,11 +21,11 @@ enum fc_err fc_catalogue_add(struct fc_catalogue *catalogue, const char *name,
 
     fc_rdf_lines_begin(catalogue->lines, catalogue->rdf, name);
     if (catalogue->strict)
-        return fc_rdf_read_strictly(catalogue->rdf, syntax, bytes, &from, &catalogue->odds, fault);
-    return fc_rdf_read_from(catalogue->rdf, syntax, bytes, &from, &catalogue->odds, fault);
+        return fc_rdf_read_strictly(catalogue->rdf, syntax, bytes, &from, &catalogue->odds, error);
+    return fc_rdf_read_from(catalogue->rdf, syntax, bytes, &from, &catalogue->odds, error);
 }
 
-void fc_catalogue_leave_out(struct fc_catalogue *catalogue, const char *what)
+void fc_catalogue_report_omission(struct fc_catalogue *catalogue, const char *what)
 {
     (void)fc_rdf_diagnostics_add(&catalogue->odds, FC_RDF_DIAGNOSTIC_LEFT_OUT, fc_span_str(what),
                                  fc_span_str(""));
@@ -45,7 +45,7 @@ enum fc_err fc_catalogue_close(struct fc_catalogue *catalogue)
     if (err == FC_OK)
         err = fc_dcat_listed_names(catalogue->rdf);
     if (err == FC_OK)
-        err = fc_dcat_unnamed(catalogue->rdf, &catalogue->generated);
+        err = fc_dcat_generate_iris(catalogue->rdf, &catalogue->generated);
     fc_dcat_pages_read(catalogue->rdf, &catalogue->pages);
     if (err != FC_OK)
         return err;

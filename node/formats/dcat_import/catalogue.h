@@ -28,20 +28,25 @@ struct fc_catalogue {
     char dkan_prefix[300];
     bool converted; /* from a format other than DCAT, which may hold just a few records */
 };
+
 /* Parses a page into the graph, like fc_rdf_read. If `syntax` is 0, it is detected from the name or
  * content, and FC_E_ARG means that this failed. `name` and `base`, which may be NULL, are borrowed
  * for the catalogue's lifetime. */
 FC_MUST_USE enum fc_err fc_catalogue_add(struct fc_catalogue *catalogue, const char *name,
                                          enum fc_rdf_syntax syntax, struct fc_span bytes,
-                                         const char *base, struct fc_error *fault);
+                                         const char *base, struct fc_error *error);
+
 /* Notes that a converter omits something on purpose, such as "a deleted record". */
-void fc_catalogue_leave_out(struct fc_catalogue *catalogue, const char *what);
+void fc_catalogue_report_omission(struct fc_catalogue *catalogue, const char *what);
+
 /* Prepares the graph for node/ingest/import/import.h; call it after the last page. May return
  * FC_E_BOUND or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_catalogue_close(struct fc_catalogue *catalogue);
+
 /* Whether a context was unavailable, so that entries may seem absent only because they were not
  * understood. */
 bool fc_catalogue_lacks_context(const struct fc_catalogue *catalogue);
+
 /* Whether entries may seem absent because of a missing context or an invalid file in an archive. */
 bool fc_catalogue_has_gaps(const struct fc_catalogue *catalogue);
 void fc_catalogue_finish(struct fc_catalogue *catalogue);

@@ -17,6 +17,7 @@ struct pending { /* a node that needs a name */
     bool has_hash;
     struct fc_hash hash;
 };
+
 struct naming {
     struct fc_rdf *rdf;
     fc_rdf_id *names;      /* new id by old id; FC_RDF_NONE: unchanged */
@@ -180,7 +181,7 @@ static void find_referrers(struct naming *naming)
             naming->owned[triples[i].o] = 1;
 }
 
-enum fc_err fc_dcat_unnamed(struct fc_rdf *rdf, struct fc_dcat_generated *generated)
+enum fc_err fc_dcat_generate_iris(struct fc_rdf *rdf, struct fc_dcat_generated *generated)
 {
     uint32_t terms = fc_rdf_term_count(rdf);
     size_t bytes = ((size_t)terms + 1) * sizeof(fc_rdf_id);

@@ -16,9 +16,12 @@ struct fc_dcat_generated { /* the generated IRIs, which are consecutive terms */
  * several of them share is not used. Nodes that belong to another entry need none. The graph is
  * sorted before and after; fc_dcat_listed_names (node/formats/dcat_import/listed.h) must have run.
  * May return FC_E_NOMEM or FC_E_BOUND. */
-FC_MUST_USE enum fc_err fc_dcat_unnamed(struct fc_rdf *rdf, struct fc_dcat_generated *generated);
+FC_MUST_USE enum fc_err fc_dcat_generate_iris(struct fc_rdf *rdf,
+                                              struct fc_dcat_generated *generated);
+
 /* Writes FC_DCAT_UNNAMED followed by the first 16 bytes of the hash in hex. */
 void fc_dcat_unnamed_iri(const struct fc_hash *hash, char out[FC_DCAT_UNNAMED_BYTES]);
+
 /* An order-independent hash of the statements of a node and of its blank nodes. */
 struct fc_hash fc_dcat_content_hash(const struct fc_rdf *rdf, fc_rdf_id node);
 

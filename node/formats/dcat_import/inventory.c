@@ -5,7 +5,7 @@
 #include "store/core/record/record.h"
 #include "store/util/list.h"
 
-void fc_inventory_total(struct fc_inventory *inventory, uint64_t total)
+void fc_inventory_report_total(struct fc_inventory *inventory, uint64_t total)
 {
     if (!inventory->has_total || total < inventory->total_min)
         inventory->total_min = total;
@@ -14,7 +14,7 @@ void fc_inventory_total(struct fc_inventory *inventory, uint64_t total)
     inventory->has_total = true;
 }
 
-void fc_inventory_size(struct fc_inventory *inventory, uint64_t size)
+void fc_inventory_report_size(struct fc_inventory *inventory, uint64_t size)
 {
     inventory->has_size = true;
     inventory->size = size;
@@ -37,13 +37,13 @@ void fc_inventory_record(struct fc_inventory *inventory, const char *id, const c
         inventory->failed = true;
 }
 
-void fc_inventory_deleted(struct fc_inventory *inventory, const char *id)
+void fc_inventory_report_deletion(struct fc_inventory *inventory, const char *id)
 {
     if (!add_record(&inventory->deleted, id, NULL))
         inventory->failed = true;
 }
 
-void fc_inventory_time(struct fc_inventory *inventory, uint64_t time_ms)
+void fc_inventory_report_time(struct fc_inventory *inventory, uint64_t time_ms)
 {
     if (time_ms > inventory->time_ms)
         inventory->time_ms = time_ms;

@@ -9,15 +9,17 @@
 struct fc_inventory_record {
     struct fc_hash id, key; /* both by fc_key_hash; `key` is all zero if there is none */
 };
+
 struct fc_inventory_records {
     struct fc_inventory_record *list;
     size_t count, cap;
 };
+
 struct fc_inventory { /* all zero is empty */
     /* Set directly by the harvester. */
     bool reports_deletions; /* a list of changes names every record that was deleted */
     bool complete_only;     /* this server cannot list changes: do not call `changes` */
-    bool broke_off;         /* an error came in place of the list's next page */
+    bool interrupted;       /* an error came in place of the list's next page */
     uint64_t unidentified;  /* skipped records that cannot be matched to their entries */
     /* Set through the functions below. */
     struct fc_inventory_records records, deleted;
@@ -29,21 +31,25 @@ struct fc_inventory { /* all zero is empty */
 
 /* The number of records in the list that is being read, as a page announces it. Call it for every
  * page: a total that changes shows that the list has shifted. */
-void fc_inventory_total(struct fc_inventory *inventory, uint64_t total);
+void fc_inventory_report_total(struct fc_inventory *inventory, uint64_t total);
+
 /* In a harvest of changes: the number of records in the whole source. If that is not the number of
  * known records, some were withdrawn, and a complete harvest follows at once. */
-void fc_inventory_size(struct fc_inventory *inventory, uint64_t size);
+void fc_inventory_report_size(struct fc_inventory *inventory, uint64_t size);
+
 /* A record of the list, by its identifier at the source, and the key of an entry made from it; call
  * it once for each such entry. Report records that are invalid or skipped too, with a NULL key:
  * they count towards the total, and the entries made from them earlier stay. If a harvester reports
  * no records, its datasets are counted instead. */
 void fc_inventory_record(struct fc_inventory *inventory, const char *id, const char *key);
+
 /* An explicit deletion, by the record's identifier or the entry's key. It counts towards the total.
  * An entry that is in the catalogue nevertheless stays. */
-void fc_inventory_deleted(struct fc_inventory *inventory, const char *id);
+void fc_inventory_report_deletion(struct fc_inventory *inventory, const char *id);
+
 /* A time by the server's clock: that of a response, or of a record's last change. The next harvest
  * of changes starts from the latest one, but no later than the start of this harvest. */
-void fc_inventory_time(struct fc_inventory *inventory, uint64_t time_ms);
+void fc_inventory_report_time(struct fc_inventory *inventory, uint64_t time_ms);
 void fc_inventory_finish(struct fc_inventory *inventory);
 
 #endif

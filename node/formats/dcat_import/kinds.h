@@ -6,7 +6,7 @@
 #include "store/rdf/graph/rdf.h"
 
 /* What a node is, as bit flags. */
-enum fc_dcat_harvester {
+enum fc_dcat_kind_flags {
     FC_DCAT_IS_DESCRIBED = 1, /* it is the subject of a statement */
     FC_DCAT_IS_ENTRY = 2,     /* see fc_dcat_is_entry (listed.h) */
     FC_DCAT_IS_CATALOGUE = 4,
@@ -20,11 +20,13 @@ enum fc_dcat_harvester {
 struct fc_dcat_names {
     fc_rdf_id type, in_catalogue, catalogue, record, entries[4], concepts[2], lists[5];
 };
+
 void fc_dcat_names_find(const struct fc_rdf *rdf, struct fc_dcat_names *names);
 
 /* Classifies a node from all its statements. */
 uint8_t fc_dcat_kind_of(const struct fc_rdf *rdf, const struct fc_dcat_names *names,
                         const struct fc_rdf_triple *triples, size_t count);
+
 /* Classifies every term of a sorted graph, one byte each. Free the result with fc_spill_free.
  * Returns NULL if out of memory. */
 uint8_t *fc_dcat_kinds(const struct fc_rdf *rdf);

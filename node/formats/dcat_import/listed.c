@@ -57,6 +57,7 @@ struct triple_list {
     struct fc_rdf_triple *triples; /* owned */
     size_t count;
 };
+
 static enum fc_err append_triple(struct triple_list *list, struct fc_rdf_triple triple)
 {
     if (!fc_list_room_of(list->triples, list->count))
@@ -140,8 +141,8 @@ static int by_iri(const void *a, const void *b, void *ctx)
     return fc_rdf_term_cmp(&left, &right);
 }
 
-enum fc_err fc_dcat_listed_bare(const struct fc_rdf *rdf, void (*each)(void *ctx, const char *iri),
-                                void *ctx)
+enum fc_err fc_dcat_listed_each_undescribed(const struct fc_rdf *rdf,
+                                            void (*each)(void *ctx, const char *iri), void *ctx)
 {
     struct triple_list undescribed = {0};
     const struct fc_dcat_lists lists = fc_dcat_lists_in(rdf);

@@ -84,8 +84,7 @@ static bool is_kept(void *ctx, const struct fc_rdf_triple *triple)
            !(is_own(filter, triple->o) && fc_dcat_listed_as(filter->rdf, triple));
 }
 
-enum fc_err fc_dcat_origins_settle(struct fc_rdf *rdf, const struct fc_hash *federation,
-                                   size_t *own)
+enum fc_err fc_dcat_origins_apply(struct fc_rdf *rdf, const struct fc_hash *federation, size_t *own)
 {
     char name[FC_DCAT_ORIGIN_BYTES];
     size_t count;

@@ -18,16 +18,18 @@
 #include "store/util/crypto.h"
 
 enum { FC_DCAT_ORIGIN_BYTES = 96 };
+
 /* Writes the federation's IRI, "urn:fedcat:federation:...", and returns `out`. */
 char *fc_dcat_origin(const struct fc_hash *federation, char out[FC_DCAT_ORIGIN_BYTES]);
+
 /* Whether a statement records an origin of its subject. */
 bool fc_dcat_is_origin(const struct fc_rdf *rdf, const struct fc_rdf_triple *triple);
 
 /* Copies origins from the catalogue's records to their entries, and removes the entries that have
  * passed through this federation; `*own` is their count. The graph is sorted. May return
  * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_dcat_origins_settle(struct fc_rdf *rdf, const struct fc_hash *federation,
-                                               size_t *own);
+FC_MUST_USE enum fc_err fc_dcat_origins_apply(struct fc_rdf *rdf, const struct fc_hash *federation,
+                                              size_t *own);
 
 /* Whether the document stored under an entry's key has all of the entry's origins. If not, it was
  * published independently and must not be replaced. */

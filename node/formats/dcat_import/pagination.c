@@ -13,6 +13,7 @@ static const char *const links[] = {
     FC_HYDRA "next",     FC_HYDRA "nextPage",     TREE "node",
     FC_HYDRA "previous", FC_HYDRA "previousPage", FC_HYDRA "last",
     FC_HYDRA "lastPage", FC_HYDRA "first",        FC_HYDRA "firstPage"};
+
 enum {
     LINK_COUNT = sizeof links / sizeof links[0],
     LINK_TREE_NODE = 2, /* index of tree:node */
@@ -83,8 +84,8 @@ static void record_link(struct page_scan *scan, const struct fc_rdf_triple *trip
         scan->missing[link] = triple->o;
 }
 
-void fc_dcat_pages_next(const struct fc_rdf *rdf, void *ctx,
-                        void (*each)(void *ctx, const char *address))
+void fc_dcat_pages_each_next(const struct fc_rdf *rdf, void *ctx,
+                             void (*each)(void *ctx, const char *address))
 {
     size_t count;
     const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);

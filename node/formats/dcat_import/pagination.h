@@ -12,10 +12,12 @@ struct fc_dcat_pages {
     uint64_t entries, total; /* in the file, and overall; total 0: unknown */
     const char *next;        /* URL of a missing page, owned by the graph; or NULL */
 };
+
 /* Works out which pages a sorted graph contains. */
 void fc_dcat_pages_read(const struct fc_rdf *rdf, struct fc_dcat_pages *pages);
+
 /* Calls back with the URLs that follow a page: the next page, or all children in a tree. */
-void fc_dcat_pages_next(const struct fc_rdf *rdf, void *ctx,
-                        void (*each)(void *ctx, const char *address));
+void fc_dcat_pages_each_next(const struct fc_rdf *rdf, void *ctx,
+                             void (*each)(void *ctx, const char *address));
 
 #endif

@@ -9,6 +9,7 @@
 struct fc_part_word {
     struct fc_span language, text; /* original spelling */
 };
+
 /* The words collected for one dataset. Set `left`; the rest starts as zero. */
 struct fc_part_words {
     struct fc_part_word *list; /* words of the current graph */

@@ -52,20 +52,21 @@ struct fc_dcat_traits fc_dcat_traits_of(const struct fc_rdf *rdf, fc_rdf_id entr
     struct fc_dcat_traits traits = {.partner = FC_TRAITS_UNPAIRED};
     size_t count;
     const struct fc_rdf_triple *of = fc_rdf_of(rdf, entry, &count);
-    traits.of[FC_TRAIT_KEY] = hash_of(fc_rdf_term(rdf, entry).text);
-    traits.of[FC_TRAIT_CONTENT] = fc_get_be64(fc_dcat_content_hash(rdf, entry).b) | 1;
-    add_files(rdf, entry, traits.of);
+    traits.hashes[FC_TRAIT_KEY] = hash_of(fc_rdf_term(rdf, entry).text);
+    traits.hashes[FC_TRAIT_CONTENT] = fc_get_be64(fc_dcat_content_hash(rdf, entry).b) | 1;
+    add_files(rdf, entry, traits.hashes);
     for (size_t i = 0; i < count; i++) {
         if (fc_rdf_is(rdf, of[i].p, FC_DCAT "distribution"))
-            add_files(rdf, of[i].o, traits.of);
+            add_files(rdf, of[i].o, traits.hashes);
         for (size_t trait = 0; trait < FC_TRAITS; trait++)
             if (properties[trait] && fc_rdf_is(rdf, of[i].p, properties[trait]))
-                add_value(rdf, of[i].o, &traits.of[trait]);
+                add_value(rdf, of[i].o, &traits.hashes[trait]);
     }
     return traits;
 }
 
 #define HAS(trait) (1u << FC_TRAIT_##trait)
+
 /* How much it means that two entries agree in a rule's traits, and so what else a pair must
  * satisfy. */
 enum evidence {
@@ -77,6 +78,7 @@ enum evidence {
     /* As FAIR; the publishers must not differ either, and the catalogue must be complete. */
     WEAK,
 };
+
 /* The best evidence first. */
 static const struct rule {
     unsigned traits;
@@ -111,6 +113,7 @@ struct candidate {
     uint64_t signature; /* the combined hash of the rule's traits */
     size_t index;
 };
+
 struct side {
     struct fc_dcat_traits_list entries;
     struct candidate *candidates;
@@ -135,8 +138,8 @@ static void list_candidates(struct side *side, const struct rule *rule)
         uint64_t signature = 0;
         for (unsigned trait = 0; trait < FC_TRAITS; trait++) {
             if (rule->traits & (1u << trait)) {
-                eligible = eligible && entry->of[trait] != 0;
-                signature = signature * 0x9e3779b97f4a7c15u + entry->of[trait];
+                eligible = eligible && entry->hashes[trait] != 0;
+                signature = signature * 0x9e3779b97f4a7c15u + entry->hashes[trait];
             }
         }
         if (eligible)
@@ -155,14 +158,14 @@ static bool is_unique(const struct side *side, size_t at)
 static bool conflict(const struct fc_dcat_traits *a, const struct fc_dcat_traits *b,
                      enum fc_dcat_trait trait)
 {
-    uint64_t one = a->of[trait], other = b->of[trait];
+    uint64_t one = a->hashes[trait], other = b->hashes[trait];
     return one != 0 && other != 0 && one != other;
 }
 
 static bool gained_identifier(const struct fc_dcat_traits *older,
                               const struct fc_dcat_traits *newer)
 {
-    return !older->of[FC_TRAIT_IDENTIFIER] && newer->of[FC_TRAIT_IDENTIFIER] &&
+    return !older->hashes[FC_TRAIT_IDENTIFIER] && newer->hashes[FC_TRAIT_IDENTIFIER] &&
            !conflict(older, newer, FC_TRAIT_FILES);
 }
 

@@ -18,11 +18,14 @@ enum fc_dcat_trait {
     FC_TRAIT_LAST_FILE,
     FC_TRAITS,
 };
+
 #define FC_TRAITS_UNPAIRED SIZE_MAX
+
 struct fc_dcat_traits {
-    uint64_t of[FC_TRAITS]; /* a hash of each trait; 0 if the entry does not have it */
-    size_t partner;         /* index in the other list, or FC_TRAITS_UNPAIRED */
+    uint64_t hashes[FC_TRAITS]; /* a hash of each trait; 0 if the entry does not have it */
+    size_t partner;             /* index in the other list, or FC_TRAITS_UNPAIRED */
 };
+
 struct fc_dcat_traits_list {
     struct fc_dcat_traits *list;
     size_t count;
@@ -30,6 +33,7 @@ struct fc_dcat_traits_list {
 
 /* Reads the traits of an entry in a sorted graph. */
 struct fc_dcat_traits fc_dcat_traits_of(const struct fc_rdf *rdf, fc_rdf_id entry);
+
 /* Sets the partners in both lists. Traits that several entries share pair none of them. Unless
  * `now` is the complete catalogue (`is_complete`), an entry that is missing from it may still
  * exist, so a title alone is not enough. Identical entries are paired in the order of the lists.

@@ -12,6 +12,7 @@ enum {
     NODES_MAX = 65536,    /* per document */
     STATEMENT_BYTES = 24, /* overhead beyond its strings */
 };
+
 enum {
     WORK_BASE = 8 * 1024 * 1024,
     WORK_PER_STATEMENT = 256, /* extra budget per statement in the graph */

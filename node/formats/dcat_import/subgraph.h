@@ -13,6 +13,7 @@ struct fc_dcat_step {
     fc_rdf_id node;
     unsigned steps; /* depth, for nodes with an IRI */
 };
+
 /* The extractor, which "cuts" one document after another out of the graph `from` by breadth-first
  * search. */
 struct fc_dcat_cut {
@@ -29,6 +30,7 @@ struct fc_dcat_cut {
     uint64_t work, work_max;    /* effort so far and its limit, in statements */
     uint64_t bytes;             /* estimated size of this document */
 };
+
 /* `from` is sorted; it, `kinds` and `backlinks` are borrowed. The total work for all documents is
  * limited, because a large node is copied into every entry that refers to it, which could take
  * quadratic time. May return FC_E_NOMEM. */
@@ -36,6 +38,7 @@ FC_MUST_USE enum fc_err fc_dcat_cut_init(struct fc_dcat_cut *cut, const struct f
                                          const uint8_t *kinds,
                                          const struct fc_dcat_backlinks *backlinks);
 void fc_dcat_cut_finish(struct fc_dcat_cut *cut);
+
 /* Whether the work limit has been reached. */
 static inline bool fc_dcat_cut_spent(const struct fc_dcat_cut *cut)
 {
@@ -53,6 +56,7 @@ static inline void fc_dcat_cut_hold(struct fc_dcat_cut *cut, fc_rdf_id node)
 FC_MUST_USE enum fc_err fc_dcat_cut_node(struct fc_dcat_cut *cut, fc_rdf_id node);
 FC_MUST_USE enum fc_err fc_dcat_cut_statement(struct fc_dcat_cut *cut,
                                               const struct fc_rdf_triple *triple);
+
 /* Starts the next document; the caller owns `to`. */
 void fc_dcat_cut_next(struct fc_dcat_cut *cut);
 

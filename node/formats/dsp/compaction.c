@@ -15,6 +15,7 @@ static const char odrl_terms[] =
     " Prohibition RightOperand Rule Set action and andSequence assignee assigner constraint duty eq"
     " gt gteq hasPart hasPolicy isA isAllOf isAnyOf isNoneOf isPartOf leftOperand lt lteq neq"
     " obligation operator or permission profile prohibit prohibition rightOperand target use xone ";
+
 /* The other terms that https://w3id.org/dspace/2025/1/context.jsonld defines in a dataset, and the
  * prefixes known to it and to connectors, which always expand one of these before a colon. */
 static const char other_terms[] =
@@ -35,7 +36,7 @@ const char *fc_dsp_form_word(const char *iri)
     if (strncmp(iri, FC_ODRL, len) != 0)
         return iri;
     const char *local = iri + len;
-    return fc_dsp_vocabulary_lists(odrl_terms, local, strlen(local)) ? local : iri;
+    return fc_dsp_vocabulary_contains(odrl_terms, local, strlen(local)) ? local : iri;
 }
 
 const char *fc_dsp_form_name(struct fc_dsp_scratch *scratch, const char *iri)
@@ -54,14 +55,14 @@ const char *fc_dsp_form_name(struct fc_dsp_scratch *scratch, const char *iri)
 bool fc_dsp_form_id_ok(const char *id)
 {
     return id[0] && id[0] != '@' && strncmp(id, "_:", 2) != 0 &&
-           !fc_dsp_vocabulary_lists(prefixes, id, strcspn(id, ":"));
+           !fc_dsp_vocabulary_contains(prefixes, id, strcspn(id, ":"));
 }
 
 bool fc_dsp_form_is_taken(const char *text)
 {
     return !fc_dsp_form_id_ok(text) || (strchr(text, ':') && !fc_dsp_vocabulary_is_iri(text)) ||
-           fc_dsp_vocabulary_lists(odrl_terms, text, strlen(text)) ||
-           fc_dsp_vocabulary_lists(other_terms, text, strlen(text));
+           fc_dsp_vocabulary_contains(odrl_terms, text, strlen(text)) ||
+           fc_dsp_vocabulary_contains(other_terms, text, strlen(text));
 }
 
 /* Whether java.net.URI accepts the datatype: connectors reject a whole page over an invalid one. */

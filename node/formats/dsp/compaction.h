@@ -9,21 +9,26 @@
 
 /* The protocol's term for an ODRL IRI; any other IRI is returned unchanged. */
 const char *fc_dsp_form_word(const char *iri);
+
 /* The name of a dataset property: prefixed for DCAT and Dublin Core, else the full IRI. */
 const char *fc_dsp_form_name(struct fc_dsp_scratch *scratch, const char *iri);
+
 /* Whether a string used as a term would be read as one of the protocol's terms or as a prefixed
  * name. */
 bool fc_dsp_form_is_taken(const char *text);
+
 /* Whether a string is a valid identifier that expands to itself. */
 bool fc_dsp_form_id_ok(const char *id);
 
 /* Returns a message that says why a value cannot be written, or NULL if it can. The message lasts
  * as long as the scratch. */
 const char *fc_dsp_form_fault(struct fc_dsp_scratch *scratch, const struct fc_dsp_value *value);
+
 /* Writes a list of values that fc_dsp_form_fault has accepted. `key` is a full IRI or a term
  * without type coercion. With `as_array`, even a single value is written as an array. */
 void fc_dsp_form_write(struct fc_json *json, const char *key, const struct fc_dsp_value *values,
                        bool as_array);
+
 /* Writes one value as an object, so that type coercion of `key` does not affect it. */
 void fc_dsp_form_object(struct fc_json *json, const char *key, const struct fc_dsp_value *value);
 

@@ -7,7 +7,7 @@
 enum { FILE_BYTES_MAX = 64 * 1024 };
 
 /* Reads the file as the only policy of a dummy entry. `compact` is its JSON on one line. */
-static enum fc_err read_default(struct fc_span compact, struct fc_buf *out, struct fc_error *fault)
+static enum fc_err read_default(struct fc_span compact, struct fc_buf *out, struct fc_error *error)
 {
     const struct fc_statements_options options = {.strict = false};
     /* All datasets share the policy, so its offer gets an identifier derived from its text. */
@@ -31,7 +31,7 @@ static enum fc_err read_default(struct fc_span compact, struct fc_buf *out, stru
 
     if (err == FC_OK && (policies.count != 1 || policies.written != 1)) {
         err = fc_error_set(
-            fault, FC_E_FORMAT,
+            error, FC_E_FORMAT,
             "not a valid ODRL offer (%s): it needs a permission or prohibition with an "
             "action, no target, and constraints with leftOperand, operator and rightOperand",
             policies.why ? policies.why : "exactly one policy is required");
@@ -45,25 +45,25 @@ static enum fc_err read_default(struct fc_span compact, struct fc_buf *out, stru
     return err;
 }
 
-enum fc_err fc_dsp_policy_default(struct fc_span file, struct fc_buf *out, struct fc_error *fault)
+enum fc_err fc_dsp_policy_default(struct fc_span file, struct fc_buf *out, struct fc_error *error)
 {
     struct fc_json_value *value = NULL;
     struct fc_error parse_error = {0};
     struct fc_buf compact = {0};
     enum fc_err err = fc_json_parse(file, &value, &parse_error);
     if (err != FC_OK)
-        return fc_error_set(fault, err, "line %u, column %u: %s", parse_error.line,
+        return fc_error_set(error, err, "line %u, column %u: %s", parse_error.line,
                             parse_error.column, parse_error.text);
     /* An array of one policy is accepted too. */
     err = fc_json_dump(fc_json_count(value) == 1 ? fc_json_at(value, 0) : value, &compact);
     if (err == FC_OK)
-        err = read_default(fc_buf_span(&compact), out, fault);
+        err = read_default(fc_buf_span(&compact), out, error);
     fc_json_free(value);
     fc_buf_finish(&compact);
     return err;
 }
 
-enum fc_err fc_dsp_policy_load(const char *path, struct fc_buf *out, struct fc_error *fault)
+enum fc_err fc_dsp_policy_load(const char *path, struct fc_buf *out, struct fc_error *error)
 {
     struct fc_buf file = {0};
     struct fc_error cause = {0};
@@ -71,7 +71,7 @@ enum fc_err fc_dsp_policy_load(const char *path, struct fc_buf *out, struct fc_e
     if (err == FC_OK)
         err = fc_dsp_policy_default(fc_buf_span(&file), out, &cause);
     if (err != FC_OK) {
-        fc_error_set(fault, err, "dsp_default_policy: %s: %s", path,
+        fc_error_set(error, err, "dsp_default_policy: %s: %s", path,
                      cause.text[0] ? cause.text : fc_file_err_text(err));
     }
     fc_buf_finish(&file);

@@ -14,6 +14,7 @@ enum {
     FC_DSP_PROPERTIES_MAX = 512, /* per node */
     FC_DSP_NESTING_MAX = 24,
 };
+
 enum fc_dsp_framing {
     FC_DSP_FRAME_ONCE,   /* for writing: other named nodes are embedded at their first reference */
     FC_DSP_FRAME_ALWAYS, /* for following paths: named nodes are embedded at every reference */

@@ -14,7 +14,7 @@ void *fc_dsp_scratch_take(struct fc_dsp_scratch *scratch, size_t size)
 {
     if (scratch->failed)
         return NULL;
-    void *memory = fc_arena_take(&scratch->arena, size);
+    void *memory = fc_arena_alloc(&scratch->arena, size);
     if (!memory) {
         scratch->failed = true;
         return NULL;

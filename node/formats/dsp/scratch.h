@@ -10,11 +10,15 @@ struct fc_dsp_scratch {
     struct fc_arena arena;
     bool failed; /* out of memory: all later calls return NULL */
 };
+
 void fc_dsp_scratch_finish(struct fc_dsp_scratch *scratch);
+
 /* Allocates zeroed memory. */
 void *fc_dsp_scratch_take(struct fc_dsp_scratch *scratch, size_t size);
+
 /* Concatenates two strings. */
 const char *fc_dsp_scratch_join(struct fc_dsp_scratch *scratch, const char *a, const char *b);
+
 /* Copies the span to a string. Returns NULL if it contains a NUL, or memory ran out. */
 const char *fc_dsp_scratch_span(struct fc_dsp_scratch *scratch, struct fc_span span);
 

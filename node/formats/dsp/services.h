@@ -11,12 +11,14 @@ struct fc_dsp_service {
     const struct fc_dsp_service *next;
     const char *id, *endpoint;
 };
+
 /* A zeroed list is empty. */
 struct fc_dsp_services {
     struct fc_buf list;   /* JSON objects, separated by commas */
     struct fc_hash *seen; /* a hash of each one's identifier and endpoint */
     size_t count, cap;
 };
+
 /* Copies the services of a linked list, except duplicates and those beyond the limit. Fails only
  * with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_dsp_services_add(struct fc_dsp_services *services,

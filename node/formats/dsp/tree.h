@@ -25,6 +25,7 @@ struct fc_dsp_value {
     /* Lists. */
     struct fc_dsp_value *items;
 };
+
 struct fc_dsp_property {
     struct fc_dsp_property *next;
     const char *name;  /* its IRI, or NULL if no context defines it */
@@ -35,21 +36,29 @@ struct fc_dsp_property {
 /* Returns the list of a property's values, or NULL. The property is matched by its local name,
  * because namespaces vary. `node` may be NULL. */
 const struct fc_dsp_value *fc_dsp_values(const struct fc_dsp_value *node, const char *local);
+
 /* Whether a word is in a NULL-terminated list. */
 bool fc_dsp_is_any(const char *word, const char *const *list);
+
 /* Whether the property with this local name links to policies. */
 bool fc_dsp_is_policy(const char *local);
+
 /* The only value; NULL if there are none or several. */
 const struct fc_dsp_value *fc_dsp_only(const struct fc_dsp_value *values);
 size_t fc_dsp_count(const struct fc_dsp_value *values);
+
 /* The identifier of a node or the string of a literal, or NULL. */
 const char *fc_dsp_name(const struct fc_dsp_value *value);
+
 /* Whether a node has only an identifier. */
 bool fc_dsp_is_reference(const struct fc_dsp_value *value);
+
 /* Total bytes of the names and strings in the values, including nested ones. */
 size_t fc_dsp_weight(const struct fc_dsp_value *values);
+
 /* Upper limit on the JSON nesting depth of a value. */
 unsigned fc_dsp_levels(const struct fc_dsp_value *value);
+
 /* A hash of what a value states. Order counts only inside lists. */
 struct fc_hash fc_dsp_digest(const struct fc_dsp_value *value);
 

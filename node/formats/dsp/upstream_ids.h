@@ -18,8 +18,10 @@
 
 /* Whether an id is globally unique and can be used as a key unchanged. */
 bool fc_dsp_upstream_is_key(const char *id);
+
 /* Appends an id, encoded as a URL fragment. */
 void fc_dsp_upstream_part(const char *id, struct fc_buf *out);
+
 /* The id of the entry at its connector, borrowed from `subject`; NULL if that is the key. */
 const char *fc_dsp_upstream_id(const struct fc_stmt_node *subject, struct fc_span key);
 

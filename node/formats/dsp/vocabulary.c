@@ -27,7 +27,7 @@ static const char odrl_others[] =
     " textToSpeech timeInterval transfer transform translate uninstall unit unitOfCount use"
     " version virtualLocation watermark xone ";
 
-bool fc_dsp_vocabulary_lists(const char *list, const char *word, size_t len)
+bool fc_dsp_vocabulary_contains(const char *list, const char *word, size_t len)
 {
     if (len == 0 || memchr(word, ' ', len))
         return false;
@@ -39,13 +39,13 @@ bool fc_dsp_vocabulary_lists(const char *list, const char *word, size_t len)
 
 bool fc_dsp_vocabulary_is_link(const char *word)
 {
-    return fc_dsp_vocabulary_lists(odrl_links, word, strlen(word));
+    return fc_dsp_vocabulary_contains(odrl_links, word, strlen(word));
 }
 
 bool fc_dsp_vocabulary_is_odrl(const char *word)
 {
     return fc_dsp_vocabulary_is_link(word) ||
-           fc_dsp_vocabulary_lists(odrl_others, word, strlen(word));
+           fc_dsp_vocabulary_contains(odrl_others, word, strlen(word));
 }
 
 const char *fc_dsp_vocabulary_prefix(const char *prefix, size_t len)
@@ -68,5 +68,5 @@ bool fc_dsp_vocabulary_is_iri(const char *text)
     const char *colon = strchr(text, ':');
     return colon && colon > text &&
            (strncmp(colon, "://", 3) == 0 ||
-            fc_dsp_vocabulary_lists(schemes, text, (size_t)(colon - text)));
+            fc_dsp_vocabulary_contains(schemes, text, (size_t)(colon - text)));
 }

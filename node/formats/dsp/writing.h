@@ -22,16 +22,20 @@ struct fc_dsp_writing {
 
 /* Records in `left_out` that a property is missing or incomplete, and why. */
 void fc_dsp_leave_out(struct fc_dsp_writing *writer, const char *name, const char *why);
+
 /* Ends the array `left_out`, with the number of omissions that it does not name. */
 void fc_dsp_end_left_out(struct fc_dsp_writing *writer);
+
 /* Writes a property under `key`, or under its own name if `key` is NULL. Returns false if it cannot
  * be written, and records why in `left_out`. */
 bool fc_dsp_write_property(struct fc_dsp_writing *writer, const char *key,
                            const struct fc_dsp_property *property);
+
 /* Copies a node's remaining properties. `written` is a NULL-terminated list of the local names or
  * IRIs of those already written in the protocol's form. */
 void fc_dsp_write_rest(struct fc_dsp_writing *writer, const struct fc_dsp_value *node,
                        const char *const *written);
+
 /* Writes the node's types other than `main_type` as rdf:type statements, because "@type" is a
  * single string in the protocol. */
 void fc_dsp_write_types(struct fc_dsp_writing *writer, const struct fc_dsp_value *node,

@@ -16,9 +16,10 @@
 struct unpacker {
     enum fc_err (*each)(void *ctx, const struct fc_unpacked *file);
     void *ctx;
-    struct fc_error *fault;
+    struct fc_error *error;
     uint64_t bytes, bytes_max, files;
 };
+
 struct output {
     struct unpacker *unpacker;
     struct fc_spill_text text;
@@ -46,7 +47,7 @@ static bool is_tar(struct fc_span bytes)
            memchr(bytes.data, 0, MAGIC_OFFSET) && !fc_span_begins(bytes, fc_span("\xff\xfe", 2));
 }
 
-bool fc_packed_is(struct fc_span bytes)
+bool fc_archive_detect(struct fc_span bytes)
 {
     return is_gzip(bytes) || is_zip(bytes) || is_tar(bytes);
 }
@@ -58,7 +59,7 @@ static enum fc_err append_output(void *ctx, struct fc_span bytes)
     unpacker->bytes += bytes.len;
     if (unpacker->bytes <= unpacker->bytes_max)
         return fc_spill_text_add(&output->text, bytes);
-    fc_rdf_say(unpacker->fault, 0, 0,
+    fc_rdf_say(unpacker->error, 0, 0,
                "it unpacks to more than the limit of %d MiB plus %d times its size: if that is "
                "intended, unpack it and import the result",
                FC_UNPACKED_BYTES_MAX >> 20, FC_UNPACKED_FACTOR_MAX);
@@ -77,9 +78,9 @@ static enum fc_err read_gzip(struct unpacker *unpacker, const struct fc_unpacked
     char *name = strndup(file->name, suffix ? len - 3 : len);
     enum fc_err err = name ? fc_gzip_stream(file->bytes, append_output, &output) : FC_E_NOMEM;
     if (err == FC_E_FORMAT)
-        fc_rdf_say(unpacker->fault, 0, 0,
+        fc_rdf_say(unpacker->error, 0, 0,
                    "the gzip data is damaged or incomplete: download the file again");
-    const struct fc_unpacked plain = {name, fc_spill_text_span(&output.text), file->member};
+    const struct fc_unpacked plain = {name, fc_spill_text_span(&output.text), file->is_member};
     if (err == FC_OK)
         err = unpack(unpacker, &plain, depth + 1);
     fc_spill_text_finish(&output.text);
@@ -94,10 +95,10 @@ static enum fc_err report_archive_error(struct unpacker *unpacker, struct archiv
         reason = "no data";
     /* The second call crashes if no format was recognised. */
     if (archive_format(archive) != 0 && archive_read_has_encrypted_entries(archive) > 0)
-        fc_rdf_say(unpacker->fault, 0, 0,
+        fc_rdf_say(unpacker->error, 0, 0,
                    "the archive is encrypted: unpack it with its password and import the result");
     else
-        fc_rdf_say(unpacker->fault, 0, 0,
+        fc_rdf_say(unpacker->error, 0, 0,
                    "the archive is damaged or incomplete (%.*s): download it again, or unpack it "
                    "and import the result",
                    (int)strcspn(reason, "\n"), reason);
@@ -155,7 +156,7 @@ static enum fc_err read_members(struct unpacker *unpacker, struct archive *archi
         if (status != ARCHIVE_OK && status != ARCHIVE_WARN) /* a warning is about the name */
             return report_archive_error(unpacker, archive);
         if (++unpacker->files > FC_UNPACKED_FILES_MAX) {
-            fc_rdf_say(unpacker->fault, 0, 0, "it has more than the limit of %d files: split it",
+            fc_rdf_say(unpacker->error, 0, 0, "it has more than the limit of %d files: split it",
                        FC_UNPACKED_FILES_MAX);
             return FC_E_BOUND;
         }
@@ -193,10 +194,10 @@ static enum fc_err read_archive(struct unpacker *unpacker, const struct fc_unpac
 
 static enum fc_err unpack(struct unpacker *unpacker, const struct fc_unpacked *file, unsigned depth)
 {
-    if (!fc_packed_is(file->bytes))
+    if (!fc_archive_detect(file->bytes))
         return unpacker->each(unpacker->ctx, file);
     if (depth == FC_UNPACKED_DEPTH_MAX) {
-        fc_rdf_say(unpacker->fault, 0, 0,
+        fc_rdf_say(unpacker->error, 0, 0,
                    "it has archives inside archives, beyond the limit of %d levels: unpack it and "
                    "import the result",
                    FC_UNPACKED_DEPTH_MAX);
@@ -207,16 +208,16 @@ static enum fc_err unpack(struct unpacker *unpacker, const struct fc_unpacked *f
     return read_archive(unpacker, file, depth);
 }
 
-enum fc_err fc_packed_read(const char *name, struct fc_span bytes,
-                           enum fc_err (*each)(void *ctx, const struct fc_unpacked *file),
-                           void *ctx, struct fc_error *fault)
+enum fc_err fc_archive_read(const char *name, struct fc_span bytes,
+                            enum fc_err (*each)(void *ctx, const struct fc_unpacked *file),
+                            void *ctx, struct fc_error *error)
 {
     struct unpacker unpacker = {.each = each,
                                 .ctx = ctx,
-                                .fault = fault,
+                                .error = error,
                                 .bytes_max = FC_UNPACKED_BYTES_MAX +
                                              (uint64_t)FC_UNPACKED_FACTOR_MAX * bytes.len};
     const struct fc_unpacked file = {name, bytes, false};
-    fc_error_clear(fault);
+    fc_error_clear(error);
     return unpack(&unpacker, &file, 0);
 }

@@ -18,15 +18,17 @@ enum {
 struct fc_unpacked {
     const char *name; /* "all.zip/folder/file.xml"; for "file.ttl.gz", "file.ttl" */
     struct fc_span bytes;
-    bool member; /* of a zip or tar file; else it is all that a gzip file has */
+    bool is_member; /* of a zip or tar file; else it is all that a gzip file has */
 };
+
 /* Whether the bytes start like a zip, tar or gzip file. */
-bool fc_packed_is(struct fc_span bytes);
+bool fc_archive_detect(struct fc_span bytes);
+
 /* Calls back with each regular file; an error from `each` stops it and is returned. May return
- * FC_E_FORMAT (damaged or encrypted) or FC_E_BOUND, with details in `fault`, or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_packed_read(const char *name, struct fc_span bytes,
-                                       enum fc_err (*each)(void *ctx,
-                                                           const struct fc_unpacked *file),
-                                       void *ctx, struct fc_error *fault);
+ * FC_E_FORMAT (damaged or encrypted) or FC_E_BOUND, with details in `error`, or FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_archive_read(const char *name, struct fc_span bytes,
+                                        enum fc_err (*each)(void *ctx,
+                                                            const struct fc_unpacked *file),
+                                        void *ctx, struct fc_error *error);
 
 #endif

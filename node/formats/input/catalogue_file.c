@@ -43,23 +43,23 @@ bool fc_catalogue_file_is_converted(struct fc_span bytes)
 {
     struct fc_buf decode_buffer = {0};
     struct fc_span text;
-    bool is_converted = fc_packed_is(bytes) ||
+    bool is_converted = fc_archive_detect(bytes) ||
                         (fc_decode(bytes, &decode_buffer, &text) == FC_OK && converter_of(text));
     fc_buf_finish(&decode_buffer);
     return is_converted;
 }
 
 static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_converter *converter,
-                           const struct fc_catalogue_file *file, struct fc_error *fault)
+                           const struct fc_catalogue_file *file, struct fc_error *error)
 {
     enum fc_err err = catalogue->rdf ? FC_OK : fc_rdf_create(&catalogue->rdf);
-    fc_error_clear(fault);
+    fc_error_clear(error);
     catalogue->odds.file = file->name;
     catalogue->converted = true;
     if (err != FC_OK)
         return err;
     fc_rdf_lines_begin(catalogue->lines, catalogue->rdf, file->name);
-    err = converter->convert(catalogue, file, fault);
+    err = converter->convert(catalogue, file, error);
     fc_rdf_lines_mark(catalogue->lines, catalogue->rdf, 0);
     if (err == FC_OK && catalogue->strict && fc_rdf_diagnostics_any(&catalogue->odds))
         return FC_E_FORMAT;
@@ -68,25 +68,26 @@ static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_conve
 
 static enum fc_err read_rdf(struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
                             struct fc_span text, const struct fc_file_format *format,
-                            struct fc_error *fault)
+                            struct fc_error *error)
 {
     const enum fc_rdf_syntax syntax = format->syntax ? format->syntax : format->otherwise;
-    if (fc_cause_not_rdf(text, fault))
+    if (fc_cause_not_rdf(text, error))
         return FC_E_FORMAT;
-    if (format->connectors && (!syntax || syntax == FC_RDF_JSON_LD) && fc_offered_is(text)) {
+    if (format->connectors && (!syntax || syntax == FC_RDF_JSON_LD) &&
+        fc_dsp_to_dcat_detect(text)) {
         const struct fc_catalogue_file decoded = {file->name, file->base, text};
-        return fc_offered_read_saved(catalogue, &decoded, fault);
+        return fc_dsp_to_dcat_read_saved(catalogue, &decoded, error);
     }
     enum fc_err err =
-        fc_catalogue_add(catalogue, file->name, syntax, file->bytes, file->base, fault);
-    bool at_start = err == FC_E_ARG || (err == FC_E_FORMAT && fault->line <= 1);
-    if (at_start && fc_cause_unparsed(text, fault))
+        fc_catalogue_add(catalogue, file->name, syntax, file->bytes, file->base, error);
+    bool at_start = err == FC_E_ARG || (err == FC_E_FORMAT && error->line <= 1);
+    if (at_start && fc_cause_unparsed(text, error))
         return FC_E_FORMAT;
     return err;
 }
 
 static enum fc_err add_plain(struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
-                             const struct fc_file_format *format, struct fc_error *fault)
+                             const struct fc_file_format *format, struct fc_error *error)
 {
     struct fc_buf decode_buffer = {0};
     struct fc_catalogue_file decoded = *file;
@@ -95,9 +96,9 @@ static enum fc_err add_plain(struct fc_catalogue *catalogue, const struct fc_cat
     if (err == FC_OK && !format->syntax && !converter)
         converter = converter_of(decoded.bytes);
     if (err == FC_OK && converter)
-        err = convert(catalogue, converter, &decoded, fault);
+        err = convert(catalogue, converter, &decoded, error);
     else if (err == FC_OK)
-        err = read_rdf(catalogue, file, decoded.bytes, format, fault);
+        err = read_rdf(catalogue, file, decoded.bytes, format, error);
     fc_buf_finish(&decode_buffer);
     return err;
 }
@@ -106,7 +107,7 @@ struct archive_import {
     struct fc_catalogue *catalogue;
     const struct fc_catalogue_file *archive;
     struct fc_file_format format;
-    struct fc_error *fault;
+    struct fc_error *error;
     uint64_t files_read;
     struct fc_error first_problem; /* why a member was not read */
     bool first_is_error;
@@ -115,7 +116,7 @@ struct archive_import {
 /* Reports a member of the archive that was not read, either because it is invalid (`is_error`) or
  * because it is not a catalogue. */
 static void report_unread(struct archive_import *import, const char *name,
-                          const struct fc_error *fault, bool is_error)
+                          const struct fc_error *error, bool is_error)
 {
     struct fc_rdf_diagnostics *diagnostics = &import->catalogue->odds;
     size_t archive_name_len = strlen(import->archive->name);
@@ -123,11 +124,11 @@ static void report_unread(struct archive_import *import, const char *name,
     if (*member == '/')
         member++;
 
-    char reason[sizeof fault->text + 32], line[24] = "";
-    if (fault->line)
-        fc_rdf_format(line, sizeof line, "line %u: ", fault->line);
+    char reason[sizeof error->text + 32], line[24] = "";
+    if (error->line)
+        fc_rdf_format(line, sizeof line, "line %u: ", error->line);
     fc_rdf_format(reason, sizeof reason, "%s%s", line,
-                  fault->text[0] ? fault->text : "unknown format");
+                  error->text[0] ? error->text : "unknown format");
     if (!import->first_problem.text[0] || (is_error && !import->first_is_error)) {
         fc_error_set(&import->first_problem, FC_E_FORMAT,
                      "none of its files is a readable catalogue. %.40s: %s", member, reason);
@@ -171,7 +172,7 @@ static enum fc_err try_member(struct archive_import *import, const struct fc_cat
                               bool *usable)
 {
     struct fc_catalogue trial = {.contexts = import->catalogue->contexts};
-    struct fc_error fault = {0};
+    struct fc_error error = {0};
     struct fc_buf decode_buffer = {0};
     struct fc_span text;
     enum fc_err err = fc_decode(file->bytes, &decode_buffer, &text);
@@ -181,16 +182,16 @@ static enum fc_err try_member(struct archive_import *import, const struct fc_cat
     *usable = err == FC_OK && ((converter && converter != &fc_sheet_converter) ||
                                member_is_catalogue(file->name, text));
     if (*usable) {
-        err = add_plain(&trial, file, &import->format, &fault);
+        err = add_plain(&trial, file, &import->format, &error);
         if (err == FC_OK && text.len == 0)
-            fc_rdf_say(&fault, 0, 0, "it is empty");
+            fc_rdf_say(&error, 0, 0, "it is empty");
         *usable = err == FC_OK && text.len > 0;
         if (!*usable && err != FC_E_NOMEM)
-            report_unread(import, file->name, &fault, true);
+            report_unread(import, file->name, &error, true);
     } else if (err == FC_OK) {
-        if (!fc_cause_not_rdf(text, &fault))
-            (void)fc_cause_unparsed(text, &fault);
-        report_unread(import, file->name, &fault, false);
+        if (!fc_cause_not_rdf(text, &error))
+            (void)fc_cause_unparsed(text, &error);
+        report_unread(import, file->name, &error, false);
     }
     fc_buf_finish(&decode_buffer);
     fc_catalogue_finish(&trial);
@@ -204,7 +205,7 @@ static enum fc_err add_unpacked(void *ctx, const struct fc_unpacked *unpacked)
     if (!name)
         return FC_E_NOMEM;
     const struct fc_catalogue_file file = {name, import->archive->base, unpacked->bytes};
-    if (unpacked->member) {
+    if (unpacked->is_member) {
         if (member_is_hidden(name))
             return FC_OK;
         bool usable;
@@ -213,27 +214,27 @@ static enum fc_err add_unpacked(void *ctx, const struct fc_unpacked *unpacked)
             return err;
     }
     import->files_read++;
-    return add_plain(import->catalogue, &file, &import->format, import->fault);
+    return add_plain(import->catalogue, &file, &import->format, import->error);
 }
 
 enum fc_err fc_catalogue_file_add(struct fc_catalogue *catalogue,
                                   const struct fc_catalogue_file *file,
-                                  const struct fc_file_format *format, struct fc_error *fault)
+                                  const struct fc_file_format *format, struct fc_error *error)
 {
-    if (fc_workbook_is(file->bytes))
-        return convert(catalogue, &fc_sheet_converter, file, fault);
-    if (!fc_packed_is(file->bytes))
-        return add_plain(catalogue, file, format, fault);
+    if (fc_workbook_detect(file->bytes))
+        return convert(catalogue, &fc_sheet_converter, file, error);
+    if (!fc_archive_detect(file->bytes))
+        return add_plain(catalogue, file, format, error);
 
     struct archive_import import = {.catalogue = catalogue,
                                     .archive = file,
                                     .format = {.syntax = format->syntax,
                                                .converter = format->converter,
                                                .connectors = format->connectors},
-                                    .fault = fault};
-    enum fc_err err = fc_packed_read(file->name, file->bytes, add_unpacked, &import, fault);
+                                    .error = error};
+    enum fc_err err = fc_archive_read(file->name, file->bytes, add_unpacked, &import, error);
     if (err == FC_OK && import.files_read == 0) {
-        fc_rdf_say(fault, 0, 0, "%s",
+        fc_rdf_say(error, 0, 0, "%s",
                    import.first_problem.text[0] ? import.first_problem.text
                                                 : "the archive is empty");
         return FC_E_FORMAT;

@@ -13,19 +13,22 @@ struct fc_file_format {
     enum fc_rdf_syntax otherwise;
     bool connectors; /* read a connector's saved catalogue as its harvester does */
 };
+
 /* Looks up an RDF syntax or a converter by name. Returns false if there is none. */
 bool fc_file_format_named(const char *name, struct fc_file_format *format);
+
 /* Writes all names, as "a, b or c"; returns `out`. */
 char *fc_file_format_names(char *out, size_t size);
 
 /* Whether the bytes, which may be only the start of a file, are compressed or have a converter. */
 bool fc_catalogue_file_is_converted(struct fc_span bytes);
+
 /* Adds the file's statements. An invalid file in an archive is skipped, reported and counted in
  * `unread_files`. Returns FC_E_ARG if its format cannot be detected. Otherwise like
  * fc_catalogue_add. */
 FC_MUST_USE enum fc_err fc_catalogue_file_add(struct fc_catalogue *catalogue,
                                               const struct fc_catalogue_file *file,
                                               const struct fc_file_format *format,
-                                              struct fc_error *fault);
+                                              struct fc_error *error);
 
 #endif

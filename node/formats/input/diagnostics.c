@@ -85,10 +85,10 @@ static const char *make_excerpt(struct fc_span text, bool strip_tags, char out[Q
     return out;
 }
 
-static bool explain_error_response(struct fc_span text, bool strip_tags, struct fc_error *fault)
+static bool explain_error_response(struct fc_span text, bool strip_tags, struct fc_error *error)
 {
     char excerpt[QUOTE_BYTES];
-    fc_rdf_say(fault, 0, 0,
+    fc_rdf_say(error, 0, 0,
                "it is a server's error response (%s), not a catalogue: check the URL and download "
                "it again",
                make_excerpt(text, strip_tags, excerpt));
@@ -147,17 +147,17 @@ const char *fc_cause_bot_check(struct fc_span text)
 }
 
 /* Sets the explanation and returns true if the text is HTML, or XML that is not RDF. */
-static bool explain_other_xml(struct fc_span head, struct fc_error *fault)
+static bool explain_other_xml(struct fc_span head, struct fc_error *error)
 {
     char excerpt[QUOTE_BYTES];
     struct fc_span root = root_of(head);
     if (is_web_page(head) && fc_cause_bot_check(head)) {
-        fc_rdf_say(fault, 0, 0, "%s", fc_cause_bot_check(head));
+        fc_rdf_say(error, 0, 0, "%s", fc_cause_bot_check(head));
         return true;
     }
     if (is_web_page(head)) {
         make_excerpt(text_until(text_after(head, "<title>"), "<"), false, excerpt);
-        fc_rdf_say(fault, 0, 0, "it is a web page%s%.60s%s, not a catalogue: " HINT_EXPORT,
+        fc_rdf_say(error, 0, 0, "it is a web page%s%.60s%s, not a catalogue: " HINT_EXPORT,
                    excerpt[0] ? " (\"" : "", excerpt, excerpt[0] ? "\")" : "");
         return true;
     }
@@ -169,14 +169,14 @@ static bool explain_other_xml(struct fc_span head, struct fc_error *fault)
     if (!xml || root.len == 0 || (rdf && !fc_ascii_eq(root, "OAI-PMH")))
         return false;
     if (is_xml_error(head))
-        return explain_error_response(head, true, fault);
+        return explain_error_response(head, true, error);
 
     /* The first message that is set stays, so the general one below is only a fallback. */
     for (size_t i = 0; i < sizeof services / sizeof services[0]; i++)
         if (fc_ascii_eq(root, services[i].root))
-            fc_rdf_say(fault, 0, 0, "it is %s: give the service's address to fedcat source add",
+            fc_rdf_say(error, 0, 0, "it is %s: give the service's address to fedcat source add",
                        services[i].text);
-    fc_rdf_say(fault, 0, 0,
+    fc_rdf_say(error, 0, 0,
                "it is XML with the root element <%.40s>, which is neither RDF nor a supported "
                "metadata format: " HINT_EXPORT,
                make_excerpt(root, false, excerpt));
@@ -185,7 +185,7 @@ static bool explain_other_xml(struct fc_span head, struct fc_error *fault)
 
 /* Sets the explanation and returns true if the text is JSON but not JSON-LD, which has keywords or
  * IRIs as keys. An empty list is a valid page. */
-static bool explain_other_json(struct fc_span text, struct fc_error *fault)
+static bool explain_other_json(struct fc_span text, struct fc_error *error)
 {
     struct fc_span first = fc_ascii_begins(text, "[") ? skip_space(fc_span_from(text, 1)) : text;
     if (!fc_ascii_begins(first, "{") || !fc_ascii_begins(skip_space(fc_span_from(first, 1)), "\""))
@@ -194,26 +194,26 @@ static bool explain_other_json(struct fc_span text, struct fc_error *fault)
         fc_span_contains(text, "ns/dcat#"))
         return false;
     if (is_json_error(text))
-        return explain_error_response(text, false, fault);
-    fc_rdf_say(fault, 0, 0,
+        return explain_error_response(text, false, error);
+    fc_rdf_say(error, 0, 0,
                "it is JSON without an @context, and not a supported catalogue format: use the "
                "portal's DCAT export, or fedcat publish for a single description");
     return true;
 }
 
-bool fc_cause_not_rdf(struct fc_span text, struct fc_error *fault)
+bool fc_cause_not_rdf(struct fc_span text, struct fc_error *error)
 {
     struct fc_error found = {0};
     for (size_t i = 0; i < sizeof signatures / sizeof signatures[0]; i++)
         if (fc_span_begins(text, signatures[i].start))
             fc_rdf_say(&found, 0, 0, "%s", signatures[i].text);
     text = skip_space(text);
-    if (fc_yaml_is(text))
+    if (fc_yaml_detect(text))
         fc_rdf_say(&found, 0, 0, FC_YAML_REFUSAL);
     if (!found.text[0] && !explain_other_xml(fc_span_head(text, HEAD_BYTES), &found) &&
         !explain_other_json(text, &found))
         return false;
-    *fault = found;
+    *error = found;
     return true;
 }
 
@@ -233,7 +233,7 @@ static size_t count_of(struct fc_span line, char separator)
     return count;
 }
 
-bool fc_cause_unparsed(struct fc_span text, struct fc_error *fault)
+bool fc_cause_unparsed(struct fc_span text, struct fc_error *error)
 {
     struct fc_span head = fc_span_head(skip_space(text), HEAD_BYTES);
     struct fc_span line = text_until(head, "\r\n"), rest = skip_space(fc_span_from(head, line.len));
@@ -246,15 +246,15 @@ bool fc_cause_unparsed(struct fc_span text, struct fc_error *fault)
 
     for (const char *separator = ",;\t|"; *separator; separator++) {
         if (count_of(line, *separator) > 0 && count_of(rest, *separator) > 0) {
-            fc_error_clear(fault);
-            fc_rdf_say(fault, 0, 0, "it is a table (CSV), not a catalogue: " HINT_TEMPLATE);
+            fc_error_clear(error);
+            fc_rdf_say(error, 0, 0, "it is a table (CSV), not a catalogue: " HINT_TEMPLATE);
             return true;
         }
     }
 
     char excerpt[QUOTE_BYTES];
-    fc_error_clear(fault);
-    fc_rdf_say(fault, 0, 0,
+    fc_error_clear(error);
+    fc_rdf_say(error, 0, 0,
                "it is plain text (\"%s\"), not a catalogue: if that is an error message, download "
                "the file again",
                make_excerpt(head, false, excerpt));
@@ -322,7 +322,7 @@ char *fc_cause_no_entries(const struct fc_catalogue *catalogue, char *out, size_
         fc_rdf_format(out, size,
                       "%s: it only lists the addresses of %zu, which fedcat source add fetches",
                       none, listed);
-    else if (fc_rdf_diagnostics_values(&catalogue->odds) > 0 && class == FC_RDF_NONE)
+    else if (fc_rdf_diagnostics_count_lossy(&catalogue->odds) > 0 && class == FC_RDF_NONE)
         fc_rdf_format(out, size, "%s that could be read: it has invalid values or records", none);
     else if (fc_rdf_find_iri(rdf, FC_DCAT "Catalog") != FC_RDF_NONE)
         fc_rdf_format(out, size, "%s: its dcat:Catalog is empty", none);

@@ -30,7 +30,7 @@ struct fc_span fc_elements_trim(struct fc_span text)
 static size_t string_end(struct fc_span text, size_t pos)
 {
     for (pos++; pos < text.len; pos++) {
-        pos = (size_t)(fc_json_mark(text.data + pos, text.data + text.len) - text.data);
+        pos = (size_t)(fc_json_find_special(text.data + pos, text.data + text.len) - text.data);
         if (pos == text.len || text.data[pos] == '\n')
             return pos;
         if (text.data[pos] == '"')

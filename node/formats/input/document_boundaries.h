@@ -7,8 +7,10 @@
 
 /* Skips white space and the byte order marks between concatenated files. */
 size_t fc_elements_skip_blanks(struct fc_span text, size_t pos);
+
 /* Removes trailing white space. */
 struct fc_span fc_elements_trim(struct fc_span text);
+
 /* Skips the object or array that begins at `pos`. A missing inner bracket is implied when an outer
  * one closes. */
 size_t fc_elements_value_end(struct fc_span text, size_t pos);
@@ -19,7 +21,9 @@ struct fc_elements {
     size_t pos; /* of the "[" or "," before the next element */
     bool ended; /* its closing bracket was found */
 };
+
 struct fc_elements fc_elements_of(struct fc_span array);
+
 /* Finds the next element, which points into the text. Returns false at the end. An extra comma
  * yields an empty element. */
 bool fc_elements_next(struct fc_elements *elements, struct fc_span *element);

@@ -41,7 +41,7 @@ static enum fc_err add_file(struct fc_shape_paths *out, struct fc_shape_file fil
         else
             err = FC_E_NOMEM;
     }
-    out->loaded.failed = err == FC_OK ? NULL : file.name;
+    out->loaded.failed_file = err == FC_OK ? NULL : file.name;
     fc_buf_finish(&bytes);
     return err;
 }
@@ -51,8 +51,8 @@ static enum fc_err add_mapped(struct fc_shape_paths *out, const char *mapping)
 {
     const char *equals = strrchr(mapping, '=');
     if (!equals || equals == mapping || !equals[1]) {
-        out->loaded.failed = mapping;
-        fc_rdf_say(&out->loaded.fault, 0, 0, "expected IRI=FILE");
+        out->loaded.failed_file = mapping;
+        fc_rdf_say(&out->loaded.error, 0, 0, "expected IRI=FILE");
         return FC_E_ARG;
     }
     const char *iri = fc_arena_copy(&out->memory, fc_span(mapping, (size_t)(equals - mapping)));

@@ -19,6 +19,7 @@ struct fc_shape_request {
     const char *base; /* of the named files; NULL: their file: URLs */
     const struct fc_contexts *contexts;
 };
+
 struct fc_shape_paths {          /* all zero is empty */
     struct fc_shape_file *files; /* all that were read; `used` marks those that were loaded */
     size_t count;

@@ -79,6 +79,7 @@ struct node {
     uint32_t mark;          /* number of the last subject that reached it */
     bool referred, emitted; /* referenced by another node; already emitted */
 };
+
 /* Expanded JSON-LD is an array of nodes that refer to one another. Each unreferenced node is the
  * subject of a document that includes the nodes it reaches. */
 struct graph {

@@ -13,6 +13,7 @@ struct fc_split {
     /* Receives a syntax problem between documents; the split continues. */
     void (*fault)(void *ctx, unsigned line, unsigned column, const char *text);
 };
+
 /* Passes each document in a UTF-8 text to `each`. Returns its error, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_split_text(const struct fc_split *split, struct fc_span text);
 

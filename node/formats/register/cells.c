@@ -103,7 +103,8 @@ struct parsed_days {
 
 static void parse_day(const char *text, bool month_first, char out[FC_LOCAL_BYTES])
 {
-    const bool is_day = fc_local_date(text, month_first, "", out) && strlen(out) >= DAY_LENGTH;
+    const bool is_day =
+        fc_local_parse_date(text, month_first, "", out) && strlen(out) >= DAY_LENGTH;
     out[is_day ? DAY_LENGTH : 0] = '\0';
 }
 
@@ -114,7 +115,7 @@ static struct parsed_days parse_days(const struct fc_workbook *book, const struc
     char converted[FC_SERIAL_DATE_BYTES];
     struct parsed_days days;
     if (serial >= FIRST_SERIAL && serial < LAST_SERIAL &&
-        fc_serial_date(serial, book->epoch_1904, converted))
+        fc_table_format_serial_date(serial, book->epoch_1904, converted))
         text = converted;
     parse_day(text, false, days.day_first);
     parse_day(text, true, days.month_first);
@@ -184,7 +185,7 @@ static void read_period(struct fc_register_sheet *sheet, struct fc_register_line
 
 static const char *web_address(struct fc_register_sheet *sheet, const char *text)
 {
-    const char *url = fc_sheet_url(&sheet->memory, text);
+    const char *url = fc_sheet_parse_url(&sheet->memory, text);
     if (!url || strlen(url) > FC_REGISTER_TEXT_BYTES_MAX)
         return NULL;
     return fc_url_is_web(fc_span_str(url)) ? url : NULL;

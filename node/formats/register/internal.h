@@ -6,8 +6,10 @@
 
 /* Returns the column that a heading names, or FC_REGISTER_COLUMNS if it is unknown. */
 enum fc_register_column fc_register_words_column(const char *heading);
+
 /* Returns the heading that an export uses for a column. */
 struct fc_span fc_register_words_heading(enum fc_register_column column);
+
 /* Parses a certificate's status. Returns false if it is unknown. */
 bool fc_register_words_status(const char *text, bool *withdrawn);
 
@@ -22,6 +24,7 @@ void fc_register_report_row(const struct fc_register_sheet *sheet, size_t row,
 enum fc_sheet_dates fc_register_cells_date_order(const struct fc_workbook *book,
                                                  const struct fc_register_layout *layout,
                                                  size_t end);
+
 /* Fills a line from its row's cells. Its `layout` and `index` must be set. */
 void fc_register_cells_read(struct fc_register_sheet *sheet, struct fc_register_line *line);
 

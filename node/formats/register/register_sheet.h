@@ -67,10 +67,12 @@ FC_MUST_USE enum fc_err fc_register_sheet_read(struct fc_register_sheet *sheet,
 void fc_register_sheet_finish(struct fc_register_sheet *sheet);
 
 enum fc_register_severity { FC_REGISTER_ERROR, FC_REGISTER_WARNING, FC_REGISTER_NOTE };
+
 struct fc_register_place {
     struct fc_register_line *line; /* NULL for the whole file */
     enum fc_register_column column;
 };
+
 /* Passes a problem to the options' callback. An error fails the line. */
 void fc_register_sheet_report(const struct fc_register_sheet *sheet, struct fc_register_place place,
                               enum fc_register_severity severity, const char *code,
@@ -82,6 +84,7 @@ bool fc_register_sheet_covers(const struct fc_code *wanted, const struct fc_code
 
 /* Starts a sheet that fc_register_sheet_read reads back unchanged. */
 void fc_register_sheet_write_headings(struct fc_table_writer *writer);
+
 /* Appends a row, with `holder` as the text of the holder's cell. Fails only with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_register_sheet_write_row(struct fc_table_writer *writer,
                                                     const struct fc_register_row *row,

@@ -22,7 +22,7 @@ static void deliver(const struct fc_register_sheet *sheet, struct place place,
         (void)snprintf(worksheet, sizeof worksheet, "%s",
                        fc_workbook_text(book, book->worksheets[place.row->worksheet].name));
     if (in_column)
-        fc_column_name(in_column->column, letters);
+        fc_table_column_name(in_column->column, letters);
     if (place.heading)
         (void)snprintf(heading, sizeof heading, "%s", fc_workbook_text(book, place.heading->text));
     if (place.cell)

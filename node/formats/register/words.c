@@ -3,6 +3,7 @@
 #include "node/formats/register/internal.h"
 
 enum { PHRASE_BYTES = 128 };
+
 /* The indexes of `rows`: first the columns, and then the two statuses. */
 enum { VALID = FC_REGISTER_COLUMNS, WITHDRAWN, MEANINGS };
 
@@ -12,6 +13,7 @@ static const struct {
 } rows[] = {
 #include "register_words.inc"
 };
+
 _Static_assert(sizeof rows / sizeof rows[0] == MEANINGS,
                "register_words.txt must list every column, and then both statuses");
 

@@ -23,6 +23,7 @@ enum {
     LARGEST_BYTES = 2 * FIELD_BYTES + FC_RESTRICTED_KEYS_MAX * KEY_BYTES +
                     FC_RESTRICTED_MEMBERS_MAX * MEMBER_BYTES,
 };
+
 _Static_assert(KEY_BYTES == 48 && MEMBER_BYTES == 64, "both are stored as they are in memory");
 _Static_assert(LARGEST_BYTES / 3 * 4 + FC_RESTRICTED_MEMBERS_MAX * RECIPIENT_BYTES + 1024 <=
                    FC_CONTENT_BYTES_MAX,
@@ -105,7 +106,7 @@ static enum fc_err read_provider_fields(struct fc_span plain, struct fc_restrict
     struct fc_span name = fc_unpack_str(&in, FC_RESTRICTED_NAME_BYTES_MAX);
     fc_unpack_fixed(&in, group->naming_secret.b, sizeof group->naming_secret.b);
     struct fc_span members = fc_unpack_bin(&in, (size_t)FC_RESTRICTED_MEMBERS_MAX * MEMBER_BYTES);
-    if (fc_plaintext_leave(&in) != FC_OK || members.len % MEMBER_BYTES != 0 ||
+    if (fc_plaintext_check_end(&in) != FC_OK || members.len % MEMBER_BYTES != 0 ||
         !fc_text_valid(name, 1, FC_RESTRICTED_NAME_BYTES_MAX))
         return FC_E_FORMAT;
 
@@ -151,7 +152,7 @@ static enum fc_err write_plaintext(const struct sealing *sealing, struct fc_buf 
     enum fc_err err = write_provider_part(sealing, &part);
     if (err == FC_OK) {
         fc_plaintext_reserve(plain, len);
-        fc_plaintext_begin(plain, sealing->place, FIELDS);
+        fc_plaintext_write_header(plain, sealing->place, FIELDS);
         fc_pack_bin(plain, keys_of(sealing->group));
         fc_pack_bin(plain, fc_buf_span(&part));
         err = fc_plaintext_pad(plain, len);
@@ -165,10 +166,10 @@ static enum fc_err read_plaintext(struct fc_span plain, const struct fc_restrict
                                   struct fc_restricted_group *group, struct fc_span *part)
 {
     struct fc_unpack in;
-    fc_plaintext_enter(&in, plain, place, FIELDS);
+    fc_plaintext_read_header(&in, plain, place, FIELDS);
     struct fc_span keys = fc_unpack_bin(&in, (size_t)FC_RESTRICTED_KEYS_MAX * KEY_BYTES);
     *part = fc_unpack_bin(&in, LARGEST_BYTES);
-    enum fc_err err = fc_plaintext_leave(&in);
+    enum fc_err err = fc_plaintext_check_end(&in);
     if (err != FC_OK)
         return err;
     if (keys.len == 0 || keys.len % KEY_BYTES != 0)
@@ -200,29 +201,29 @@ static size_t count_members(const struct sealing *sealing)
 }
 
 static enum fc_err check_group(const struct fc_restricted_group *group, size_t members,
-                               struct fc_error *fault)
+                               struct fc_error *error)
 {
     if (members > FC_RESTRICTED_MEMBERS_MAX)
-        return fc_error_set(fault, FC_E_BOUND,
+        return fc_error_set(error, FC_E_BOUND,
                             "the group has %zu members, including its provider; the limit is %d",
                             members, FC_RESTRICTED_MEMBERS_MAX);
     if (group->key_count > FC_RESTRICTED_KEYS_MAX)
         return fc_error_set(
-            fault, FC_E_BOUND,
+            error, FC_E_BOUND,
             "the group has %zu keys in use; the limit is %d: publish its older offers again",
             group->key_count, FC_RESTRICTED_KEYS_MAX);
     if (group->key_count == 0)
-        return fc_error_set(fault, FC_E_ARG, "the group has no key");
+        return fc_error_set(error, FC_E_ARG, "the group has no key");
     if (!fc_text_valid(fc_span(group->name, strnlen(group->name, sizeof group->name)), 1,
                        FC_RESTRICTED_NAME_BYTES_MAX))
         return fc_error_set(
-            fault, FC_E_ARG,
+            error, FC_E_ARG,
             "a group's name must be 1 to %d bytes of UTF-8 without control characters",
             FC_RESTRICTED_NAME_BYTES_MAX);
     for (size_t i = 0; i < group->member_count; i++) {
         const struct fc_key *key = &group->members[i].reading_key;
         if (!fc_key_is_zero(key) && !fc_jwa_point_valid(key))
-            return fc_error_set(fault, FC_E_ARG,
+            return fc_error_set(error, FC_E_ARG,
                                 "the reading key of member %zu is not a valid X25519 key", i + 1);
     }
     return FC_OK;
@@ -256,14 +257,14 @@ enum fc_err fc_restricted_group_seal(const struct fc_restricted_group *group,
                                      const struct fc_restricted_place *place,
                                      const struct fc_box_key *provider,
                                      const struct fc_restricted_seed *seed, struct fc_buf *out,
-                                     struct fc_error *fault)
+                                     struct fc_error *error)
 {
     struct sealing sealing = {group, place, provider, seed, fc_box_key_public(provider), 0};
     struct fc_buf plain = {0};
     if (fc_restricted_kind(place->key) != FC_RESTRICTED_GROUP)
-        return fc_error_set(fault, FC_E_ARG, "the entry's key is not a group's");
+        return fc_error_set(error, FC_E_ARG, "the entry's key is not a group's");
     size_t members = count_members(&sealing);
-    enum fc_err err = check_group(group, members, fault);
+    enum fc_err err = check_group(group, members, error);
     if (err != FC_OK)
         return err;
 
@@ -272,7 +273,7 @@ enum fc_err fc_restricted_group_seal(const struct fc_restricted_group *group,
     if (err == FC_OK)
         err = write_jwe(&sealing, &plain, out);
     fc_jwe_plain_finish(&plain);
-    return fc_plaintext_explain(fault, err);
+    return fc_plaintext_set_error(error, err);
 }
 
 static enum fc_err open_group(struct fc_span document, const struct fc_restricted_place *place,
@@ -305,17 +306,17 @@ static enum fc_err open_group(struct fc_span document, const struct fc_restricte
 enum fc_err fc_restricted_group_open(struct fc_span document,
                                      const struct fc_restricted_place *place,
                                      const struct fc_box_key *reader,
-                                     struct fc_restricted_group *group, struct fc_error *fault)
+                                     struct fc_restricted_group *group, struct fc_error *error)
 {
-    return fc_plaintext_explain(fault, open_group(document, place, reader, false, group));
+    return fc_plaintext_set_error(error, open_group(document, place, reader, false, group));
 }
 
 enum fc_err fc_restricted_group_recover(struct fc_span document,
                                         const struct fc_restricted_place *place,
                                         const struct fc_box_key *provider,
-                                        struct fc_restricted_group *group, struct fc_error *fault)
+                                        struct fc_restricted_group *group, struct fc_error *error)
 {
-    return fc_plaintext_explain(fault, open_group(document, place, provider, true, group));
+    return fc_plaintext_set_error(error, open_group(document, place, provider, true, group));
 }
 
 void fc_restricted_group_finish(struct fc_restricted_group *group)

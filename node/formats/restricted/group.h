@@ -28,20 +28,22 @@ FC_MUST_USE enum fc_err fc_restricted_group_seal(const struct fc_restricted_grou
                                                  const struct fc_restricted_place *place,
                                                  const struct fc_box_key *provider,
                                                  const struct fc_restricted_seed *seed,
-                                                 struct fc_buf *out, struct fc_error *fault);
+                                                 struct fc_buf *out, struct fc_error *error);
 
 /* For any reader: fills in the keys alone. `group` is zero after an error. */
 FC_MUST_USE enum fc_err fc_restricted_group_open(struct fc_span document,
                                                  const struct fc_restricted_place *place,
                                                  const struct fc_box_key *reader,
                                                  struct fc_restricted_group *group,
-                                                 struct fc_error *fault);
+                                                 struct fc_error *error);
+
 /* For the provider: fills in everything. FC_E_DENIED for all but the key that sealed it. */
 FC_MUST_USE enum fc_err fc_restricted_group_recover(struct fc_span document,
                                                     const struct fc_restricted_place *place,
                                                     const struct fc_box_key *provider,
                                                     struct fc_restricted_group *group,
-                                                    struct fc_error *fault);
+                                                    struct fc_error *error);
+
 /* Wipes the group and frees `keys` and `members`, which are from malloc or NULL. */
 void fc_restricted_group_finish(struct fc_restricted_group *group);
 

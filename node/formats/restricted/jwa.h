@@ -10,12 +10,14 @@ enum { FC_JWA_KEY_BYTES = 32, FC_JWA_IV_BYTES = 12, FC_JWA_TAG_BYTES = 16 };
 struct fc_jwa_key { /* an AES-256 key or a shared secret */
     uint8_t b[FC_JWA_KEY_BYTES];
 };
+
 struct fc_jwa_wrapped {
     uint8_t b[FC_JWA_KEY_BYTES + 8];
 };
 
 /* Whether an X25519 public key is in canonical form and not of low order. */
 bool fc_jwa_point_valid(const struct fc_key *point);
+
 /* X25519 (RFC 7748). FC_E_ARG for a point that is not valid. */
 FC_MUST_USE enum fc_err fc_jwa_agree(const struct fc_box_key *secret, const struct fc_key *point,
                                      struct fc_jwa_key *shared);
@@ -25,12 +27,14 @@ struct fc_jwa_kdf {
     const char *algorithm, *party_u, *party_v;
     uint32_t bits; /* at most 256: use that many of the result */
 };
+
 void fc_jwa_derive(const struct fc_jwa_key *shared, const struct fc_jwa_kdf *kdf,
                    struct fc_jwa_key *key);
 
 /* AES Key Wrap (RFC 3394). */
 FC_MUST_USE enum fc_err fc_jwa_wrap(const uint8_t kek[FC_JWA_KEY_BYTES],
                                     const struct fc_jwa_key *key, struct fc_jwa_wrapped *wrapped);
+
 /* Unwraps the first of `wrapped` that was made with `kek`. Returns FC_E_DENIED if none was. */
 FC_MUST_USE enum fc_err fc_jwa_unwrap(const uint8_t kek[FC_JWA_KEY_BYTES],
                                       const struct fc_jwa_wrapped *wrapped, size_t count,
@@ -42,8 +46,10 @@ struct fc_jwa_gcm {
     uint8_t tag[FC_JWA_TAG_BYTES]; /* set by encryption */
     struct fc_span aad;
 };
+
 FC_MUST_USE enum fc_err fc_jwa_encrypt(const struct fc_jwa_key *key, struct fc_jwa_gcm *gcm,
                                        uint8_t *data, size_t len);
+
 /* FC_E_SIGNATURE if the tag is wrong. `data` is wiped after an error. */
 FC_MUST_USE enum fc_err fc_jwa_decrypt(const struct fc_jwa_key *key, const struct fc_jwa_gcm *gcm,
                                        uint8_t *data, size_t len);

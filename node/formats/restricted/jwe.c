@@ -239,7 +239,7 @@ static enum fc_err read_recipients(const struct fc_json_view *list, size_t count
 {
     if (!list || list->kind != FC_JSON_ARRAY || list->count == 0 || list->count > count_max)
         return FC_E_FORMAT;
-    jwe->recipients = fc_arena_take(&jwe->arena, list->count * sizeof *jwe->recipients);
+    jwe->recipients = fc_arena_alloc(&jwe->arena, list->count * sizeof *jwe->recipients);
     if (!jwe->recipients)
         return FC_E_NOMEM;
     for (const struct fc_json_view *item = list->first; item; item = item->next) {

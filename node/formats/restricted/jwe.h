@@ -19,6 +19,7 @@ struct fc_jwe_secrets {
     struct fc_box_key ephemeral;
     struct fc_hash filler; /* the seed of the dummy recipients */
 };
+
 /* Derives the secrets from the seed and the plaintext, so that a repeated seed does not repeat a
  * key and its IV. */
 void fc_jwe_secrets_derive(const uint8_t seed[32], struct fc_span plain,
@@ -29,12 +30,14 @@ struct fc_jwe_message {
     const struct fc_jwe_secrets *secrets;
     struct fc_buf *plain; /* overwritten by the ciphertext */
 };
+
 /* Appends a JWE for one recipient with the key-encryption key `kek`. After FC_E_NOMEM, nothing has
  * been appended. */
 FC_MUST_USE enum fc_err fc_jwe_write_a256kw(const struct fc_jwe_message *message,
                                             const uint8_t kek[FC_JWA_KEY_BYTES],
                                             const uint8_t kid[FC_JWE_KID_BYTES],
                                             struct fc_buf *out);
+
 /* Like fc_jwe_write_a256kw, for `count` public keys. Dummy recipients fill the list up to `slots`,
  * and its order reveals nothing. Returns FC_E_ARG for a key that is not valid. */
 FC_MUST_USE enum fc_err fc_jwe_write_ecdh(const struct fc_jwe_message *message,
@@ -53,6 +56,7 @@ struct fc_jwe {
     struct fc_span ciphertext; /* still in base64url */
     struct fc_arena arena;
 };
+
 /* May return FC_E_FORMAT or FC_E_NOMEM. Call fc_jwe_finish in any case. */
 FC_MUST_USE enum fc_err fc_jwe_parse(struct fc_span text, enum fc_jwe_alg alg,
                                      size_t recipients_max, struct fc_jwe *jwe);
@@ -62,10 +66,12 @@ void fc_jwe_finish(struct fc_jwe *jwe);
  * FC_E_ARG for a point that is not valid. */
 FC_MUST_USE enum fc_err fc_jwe_agree(const struct fc_box_key *secret, const struct fc_key *point,
                                      struct fc_jwa_key *kek);
+
 /* Decrypts into the empty `plain`, which stays empty after an error. FC_E_DENIED: `kek` is no
  * recipient's; FC_E_SIGNATURE: a wrong tag or content key; FC_E_FORMAT; FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_jwe_decrypt(const struct fc_jwe *jwe,
                                        const uint8_t kek[FC_JWA_KEY_BYTES], struct fc_buf *plain);
+
 /* Wipes and frees a buffer. */
 void fc_jwe_plain_finish(struct fc_buf *plain);
 

@@ -11,6 +11,7 @@ enum {
     FIELD_BYTES = 2048,
     LARGEST_BYTES = FC_RESTRICTED_DOCUMENT_BYTES_MAX + FIELD_BYTES,
 };
+
 _Static_assert(FC_KEY_BYTES_MAX + FC_MEDIA_TYPE_BYTES_MAX + 128 <= FIELD_BYTES, "the fields fit");
 _Static_assert(LARGEST_BYTES / 3 * 4 + 1024 <= FC_CONTENT_BYTES_MAX, "an offer fits an entry");
 _Static_assert(sizeof(struct fc_sip128) == FC_JWE_KID_BYTES, "a kid is a SipHash");
@@ -36,27 +37,27 @@ static struct fc_sip128 kid_of(const struct fc_group_key *key,
     return kid;
 }
 
-static enum fc_err check_offer(const struct fc_restricted_offer *offer, struct fc_error *fault)
+static enum fc_err check_offer(const struct fc_restricted_offer *offer, struct fc_error *error)
 {
     if (offer->document.len > FC_RESTRICTED_DOCUMENT_BYTES_MAX)
         return fc_error_set(
-            fault, FC_E_BOUND,
+            error, FC_E_BOUND,
             "the document has %zu bytes; the limit for a restricted offer is %d KiB",
             offer->document.len, FC_RESTRICTED_DOCUMENT_BYTES_MAX / 1024);
     if (!fc_text_valid(offer->key, 1, FC_KEY_BYTES_MAX))
-        return fc_error_set(fault, FC_E_ARG,
+        return fc_error_set(error, FC_E_ARG,
                             "a key must be 1 to %d bytes of UTF-8 without control characters",
                             FC_KEY_BYTES_MAX);
     if (fc_restricted_is(offer->key))
-        return fc_error_set(fault, FC_E_ARG,
+        return fc_error_set(error, FC_E_ARG,
                             "the key is reserved for encrypted entries and reading keys");
     if (!fc_text_valid(offer->media_type, 1, FC_MEDIA_TYPE_BYTES_MAX))
         return fc_error_set(
-            fault, FC_E_ARG,
+            error, FC_E_ARG,
             "a media type must be 1 to %d bytes of UTF-8 without control characters",
             FC_MEDIA_TYPE_BYTES_MAX);
     if (!fc_status_name(offer->status))
-        return fc_error_set(fault, FC_E_ARG, "the offer has no valid status");
+        return fc_error_set(error, FC_E_ARG, "the offer has no valid status");
     return FC_OK;
 }
 
@@ -64,7 +65,7 @@ static enum fc_err write_plaintext(const struct fc_restricted_offer *offer,
                                    const struct fc_restricted_place *place, struct fc_buf *plain)
 {
     fc_plaintext_reserve(plain, padded_size(offer->document.len + FIELD_BYTES));
-    fc_plaintext_begin(plain, place, FIELDS);
+    fc_plaintext_write_header(plain, place, FIELDS);
     fc_pack_str(plain, offer->key);
     fc_pack_str(plain, offer->media_type);
     fc_pack_uint(plain, offer->status);
@@ -76,12 +77,12 @@ static enum fc_err read_plaintext(struct fc_span plain, const struct fc_restrict
                                   struct fc_restricted_offer *offer)
 {
     struct fc_unpack in;
-    fc_plaintext_enter(&in, plain, place, FIELDS);
+    fc_plaintext_read_header(&in, plain, place, FIELDS);
     offer->key = fc_unpack_str(&in, FC_KEY_BYTES_MAX);
     offer->media_type = fc_unpack_str(&in, FC_MEDIA_TYPE_BYTES_MAX);
     offer->status = (enum fc_status)fc_unpack_uint(&in, FC_STATUS_REVOKED);
     offer->document = fc_unpack_bin(&in, FC_RESTRICTED_DOCUMENT_BYTES_MAX);
-    enum fc_err err = fc_plaintext_leave(&in);
+    enum fc_err err = fc_plaintext_check_end(&in);
     return err == FC_OK && check_offer(offer, NULL) != FC_OK ? FC_E_FORMAT : err;
 }
 
@@ -89,12 +90,12 @@ enum fc_err fc_restricted_offer_seal(const struct fc_restricted_offer *offer,
                                      const struct fc_restricted_place *place,
                                      const struct fc_group_key *key,
                                      const struct fc_restricted_seed *seed, struct fc_buf *out,
-                                     struct fc_error *fault)
+                                     struct fc_error *error)
 {
     struct fc_buf plain = {0};
     if (fc_restricted_kind(place->key) != FC_RESTRICTED_OFFER)
-        return fc_error_set(fault, FC_E_ARG, "the entry's key is not a restricted offer's");
-    enum fc_err err = check_offer(offer, fault);
+        return fc_error_set(error, FC_E_ARG, "the entry's key is not a restricted offer's");
+    enum fc_err err = check_offer(offer, error);
     if (err != FC_OK)
         return err;
     err = write_plaintext(offer, place, &plain);
@@ -107,7 +108,7 @@ enum fc_err fc_restricted_offer_seal(const struct fc_restricted_offer *offer,
         fc_wipe(&secrets, sizeof secrets);
     }
     fc_jwe_plain_finish(&plain);
-    return fc_plaintext_explain(fault, err);
+    return fc_plaintext_set_error(error, err);
 }
 
 /* Parses the JWE and finds the key that its `kid` names. */
@@ -143,7 +144,7 @@ enum fc_err fc_restricted_offer_find_key(struct fc_span document,
 enum fc_err fc_restricted_offer_open(struct fc_span document,
                                      const struct fc_restricted_place *place,
                                      const struct fc_group_key *keys, size_t key_count,
-                                     struct fc_restricted_opened *opened, struct fc_error *fault)
+                                     struct fc_restricted_opened *opened, struct fc_error *error)
 {
     struct fc_jwe jwe;
     *opened = (struct fc_restricted_opened){0};
@@ -159,7 +160,7 @@ enum fc_err fc_restricted_offer_open(struct fc_span document,
     fc_jwe_finish(&jwe);
     if (err != FC_OK)
         fc_restricted_opened_finish(opened);
-    return fc_plaintext_explain(fault, err);
+    return fc_plaintext_set_error(error, err);
 }
 
 void fc_restricted_opened_finish(struct fc_restricted_opened *opened)

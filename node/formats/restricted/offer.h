@@ -19,20 +19,22 @@ FC_MUST_USE enum fc_err fc_restricted_offer_seal(const struct fc_restricted_offe
                                                  const struct fc_restricted_place *place,
                                                  const struct fc_group_key *key,
                                                  const struct fc_restricted_seed *seed,
-                                                 struct fc_buf *out, struct fc_error *fault);
+                                                 struct fc_buf *out, struct fc_error *error);
 
 struct fc_restricted_opened {
     struct fc_restricted_offer offer; /* borrows from `plain` */
     size_t key_index;                 /* the key that opened it */
     struct fc_buf plain;
 };
+
 /* `keys` are those of all groups of the entry's participant that the reader has opened; ruling one
  * out costs one SipHash. `opened` is zero after an error. */
 FC_MUST_USE enum fc_err fc_restricted_offer_open(struct fc_span document,
                                                  const struct fc_restricted_place *place,
                                                  const struct fc_group_key *keys, size_t key_count,
                                                  struct fc_restricted_opened *opened,
-                                                 struct fc_error *fault);
+                                                 struct fc_error *error);
+
 /* Wipes and frees the text. */
 void fc_restricted_opened_finish(struct fc_restricted_opened *opened);
 

@@ -12,8 +12,8 @@ void fc_plaintext_reserve(struct fc_buf *plain, size_t bytes)
         plain->len = 0;
 }
 
-void fc_plaintext_begin(struct fc_buf *plain, const struct fc_restricted_place *place,
-                        uint32_t fields)
+void fc_plaintext_write_header(struct fc_buf *plain, const struct fc_restricted_place *place,
+                               uint32_t fields)
 {
     fc_pack_array(plain, PLACE_FIELDS + fields);
     fc_pack_uint(plain, VERSION);
@@ -45,8 +45,8 @@ enum fc_err fc_plaintext_parse_jwe(struct fc_span document, const struct fc_rest
     return err;
 }
 
-void fc_plaintext_enter(struct fc_unpack *in, struct fc_span plain,
-                        const struct fc_restricted_place *place, uint32_t fields)
+void fc_plaintext_read_header(struct fc_unpack *in, struct fc_span plain,
+                              const struct fc_restricted_place *place, uint32_t fields)
 {
     struct fc_hash participant;
     fc_unpack_init(in, plain);
@@ -59,7 +59,7 @@ void fc_plaintext_enter(struct fc_unpack *in, struct fc_span plain,
         fc_unpack_fail(in, FC_E_SIGNATURE);
 }
 
-enum fc_err fc_plaintext_leave(const struct fc_unpack *in)
+enum fc_err fc_plaintext_check_end(const struct fc_unpack *in)
 {
     uint8_t padding = 0;
     if (in->err != FC_OK)
@@ -69,7 +69,7 @@ enum fc_err fc_plaintext_leave(const struct fc_unpack *in)
     return padding == 0 ? FC_OK : FC_E_FORMAT;
 }
 
-enum fc_err fc_plaintext_explain(struct fc_error *fault, enum fc_err err)
+enum fc_err fc_plaintext_set_error(struct fc_error *error, enum fc_err err)
 {
     const char *text = err == FC_OK ? "" : fc_err_text(err);
     if (err == FC_E_DENIED)
@@ -78,5 +78,5 @@ enum fc_err fc_plaintext_explain(struct fc_error *fault, enum fc_err err)
         text = "the encrypted entry is malformed, or in a format that this release does not read";
     else if (err == FC_E_SIGNATURE)
         text = "the encrypted entry is damaged, or was copied from another participant or entry";
-    return fc_error_set(fault, err, "%s", text);
+    return fc_error_set(error, err, "%s", text);
 }

@@ -9,9 +9,11 @@
 
 /* Reserves capacity in the empty `plain`, so that no reallocation leaves a copy of it behind. */
 void fc_plaintext_reserve(struct fc_buf *plain, size_t bytes);
+
 /* Writes the start of an array of the format's version, the place and `fields` further values. */
-void fc_plaintext_begin(struct fc_buf *plain, const struct fc_restricted_place *place,
-                        uint32_t fields);
+void fc_plaintext_write_header(struct fc_buf *plain, const struct fc_restricted_place *place,
+                               uint32_t fields);
+
 /* Appends zeros up to `bytes`. FC_E_NOMEM, also for earlier appends. */
 FC_MUST_USE enum fc_err fc_plaintext_pad(struct fc_buf *plain, size_t bytes);
 
@@ -19,15 +21,17 @@ FC_MUST_USE enum fc_err fc_plaintext_pad(struct fc_buf *plain, size_t bytes);
 FC_MUST_USE enum fc_err fc_plaintext_parse_jwe(struct fc_span document,
                                                const struct fc_restricted_place *place,
                                                enum fc_restricted_kind kind, struct fc_jwe *jwe);
+
 /* Initialises `in` and reads the version and the place. A different place makes `in` fail with
  * FC_E_SIGNATURE. */
-void fc_plaintext_enter(struct fc_unpack *in, struct fc_span plain,
-                        const struct fc_restricted_place *place, uint32_t fields);
+void fc_plaintext_read_header(struct fc_unpack *in, struct fc_span plain,
+                              const struct fc_restricted_place *place, uint32_t fields);
+
 /* Returns FC_OK if `in` has not failed and only zeros follow, else FC_E_SIGNATURE or
  * FC_E_FORMAT. */
-FC_MUST_USE enum fc_err fc_plaintext_leave(const struct fc_unpack *in);
+FC_MUST_USE enum fc_err fc_plaintext_check_end(const struct fc_unpack *in);
 
-/* Sets `fault` to the message for `err`, and returns `err`. */
-enum fc_err fc_plaintext_explain(struct fc_error *fault, enum fc_err err);
+/* Sets `error` to the message for `err`, and returns `err`. */
+enum fc_err fc_plaintext_set_error(struct fc_error *error, enum fc_err err);
 
 #endif

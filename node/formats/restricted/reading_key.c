@@ -21,7 +21,7 @@ static bool read_key(const struct fc_json_view *jwk, struct fc_key *key)
 }
 
 enum fc_err fc_reading_key_entry_parse(struct fc_span document, struct fc_key *key,
-                                       struct fc_error *fault)
+                                       struct fc_error *error)
 {
     struct fc_arena arena = {0};
     const struct fc_json_view *jwk = NULL;
@@ -33,7 +33,7 @@ enum fc_err fc_reading_key_entry_parse(struct fc_span document, struct fc_key *k
     if (!valid)
         *key = (struct fc_key){0};
     if (valid || err == FC_E_NOMEM)
-        return fc_plaintext_explain(fault, err);
-    return fc_error_set(fault, FC_E_FORMAT,
+        return fc_plaintext_set_error(error, err);
+    return fc_error_set(error, FC_E_FORMAT,
                         "the reading key is not a valid X25519 public key in JWK form");
 }

@@ -25,9 +25,11 @@ enum {
 struct fc_restricted_seed {
     uint8_t b[32];
 };
+
 struct fc_naming_secret { /* a provider's secret from which its entry keys are derived */
     uint8_t b[32];
 };
+
 struct fc_group_key {
     uint8_t wrap[32]; /* for A256KW */
     uint8_t hint[16]; /* for `kid` */
@@ -43,6 +45,7 @@ struct fc_restricted_place {
 struct fc_restricted_id {
     char text[sizeof FC_RESTRICTED_OFFER_PREFIX + FC_RESTRICTED_ID_CHARS];
 };
+
 /* Derives an entry's key, which is stable but looks random to anybody without the secret. A
  * provider that uses one secret for all its groups replaces an offer when it publishes it again for
  * another group. `key_hash` is the 32 bytes of fc_key_hash(real key). */

@@ -30,7 +30,7 @@ static const char *normalised(struct fc_sheet_model *model, struct fc_span text)
 {
     struct fc_buf normal = {0};
     fc_cell_normalise(text, &normal);
-    return fc_sheet_keep(model, &normal);
+    return fc_sheet_adopt_buf(model, &normal);
 }
 
 /* Returns the name that the field's code list has for an IRI or a text, or NULL. */
@@ -50,12 +50,12 @@ static const char *listed_name(const struct fc_sheet_field *field, const char *t
     return NULL;
 }
 
-const char *fc_sheet_shown_value(struct fc_sheet_model *model, enum fc_sheet_field_id id,
-                                 const struct fc_sheet_statement *value)
+const char *fc_sheet_render_value(struct fc_sheet_model *model, enum fc_sheet_field_id id,
+                                  const struct fc_sheet_statement *value)
 {
     const struct fc_sheet_field *field = &fc_sheet_fields[id];
     if (fc_sheet_is_service_value(id)) {
-        const char *shown = fc_sheet_show_service_value(model, id, value);
+        const char *shown = fc_sheet_render_service_value(model, id, value);
         return normalised(model, fc_span_str(fc_sheet_plain_spaces(model, shown)));
     }
 
@@ -75,8 +75,8 @@ const char *fc_sheet_shown_value(struct fc_sheet_model *model, enum fc_sheet_fie
     return name ? name : normalised(model, fc_span_str(text));
 }
 
-bool fc_sheet_in_language(enum fc_sheet_field_id field, const struct fc_sheet_statement *value,
-                          const char *language)
+bool fc_sheet_is_in_language(enum fc_sheet_field_id field, const struct fc_sheet_statement *value,
+                             const char *language)
 {
     return fc_sheet_fields[field].type != FC_VALUE_TEXT ||
            strcasecmp(value->language, language) == 0;
@@ -144,7 +144,7 @@ static const char *next_quoted(struct fc_sheet_model *model, struct fc_sheet_ite
     at++; /* the closing quotation mark */
     items->at = *at ? at + 1 : at;
     const char *item = normalised(model, fc_buf_span(&text));
-    (void)fc_sheet_keep(model, &text); /* frees the buffer, and records a failed allocation */
+    (void)fc_sheet_adopt_buf(model, &text); /* frees the buffer, and records a failed allocation */
     return item;
 }
 
@@ -202,8 +202,8 @@ void fc_sheet_append_item(struct fc_sheet_model *model, enum fc_sheet_field_id f
         fc_buf_append(text, "\"", 1);
 }
 
-const char *fc_sheet_shown(struct fc_sheet_model *model, const struct fc_sheet_node *node,
-                           enum fc_sheet_field_id id, const char *language)
+const char *fc_sheet_render_cell(struct fc_sheet_model *model, const struct fc_sheet_node *node,
+                                 enum fc_sheet_field_id id, const char *language)
 {
     const struct fc_sheet_field *field = &fc_sheet_fields[id];
     struct fc_buf text = {0};
@@ -212,9 +212,9 @@ const char *fc_sheet_shown(struct fc_sheet_model *model, const struct fc_sheet_n
     const char *predicate = fc_sheet_predicate(node, &field->property);
     for (struct fc_sheet_statement *each = fc_sheet_find(node->first, predicate); each;
          each = fc_sheet_find(each->next, predicate)) {
-        if (!fc_sheet_in_language(id, each, language))
+        if (!fc_sheet_is_in_language(id, each, language))
             continue;
-        const char *item = fc_sheet_shown_value(model, id, each);
+        const char *item = fc_sheet_render_value(model, id, each);
         if (item[0])
             fc_sheet_append_item(model, id, item, &text);
         if (!field->list && text.len > 0)
@@ -224,7 +224,7 @@ const char *fc_sheet_shown(struct fc_sheet_model *model, const struct fc_sheet_n
         text.len = fc_utf8_fit(fc_buf_span(&text), FC_SHEET_SHOWN_BYTES);
         fc_buf_append(&text, FC_SHEET_CUT_MARK, strlen(FC_SHEET_CUT_MARK));
     }
-    return fc_sheet_keep(model, &text);
+    return fc_sheet_adopt_buf(model, &text);
 }
 
 struct renderer {
@@ -258,7 +258,8 @@ static void render_field(struct renderer *renderer, const struct fc_sheet_node *
         return;
     if (field->via == fc_sheet_fields[FC_COL_PRICE].via)
         link = fc_sheet_main_plan(node);
-    add_cell(renderer, id, "", fc_sheet_shown(renderer->model, link ? link->node : node, id, ""));
+    add_cell(renderer, id, "",
+             fc_sheet_render_cell(renderer->model, link ? link->node : node, id, ""));
     if (field->type != FC_VALUE_TEXT)
         return;
 
@@ -272,11 +273,11 @@ static void render_field(struct renderer *renderer, const struct fc_sheet_node *
             first_in_language = fc_sheet_find(first_in_language->next, predicate);
         if (first_in_language == each && each->language[0])
             add_cell(renderer, id, each->language,
-                     fc_sheet_shown(renderer->model, node, id, each->language));
+                     fc_sheet_render_cell(renderer->model, node, id, each->language));
     }
 }
 
-const struct fc_sheet_text *fc_sheet_show_entry(struct fc_sheet_model *model)
+const struct fc_sheet_text *fc_sheet_render_entry(struct fc_sheet_model *model)
 {
     static const char *const kinds[] = {"Dataset", "API", "Service"};
     const struct fc_sheet_text *cells = NULL;
@@ -297,7 +298,7 @@ const struct fc_sheet_text *fc_sheet_show_entry(struct fc_sheet_model *model)
         render_field(&renderer, model->subject, FC_COL_FORMAT);
 
     /* Each file that shows anything gets a row, with its own licence or else the offer's. */
-    const char *licence = fc_sheet_shown(model, model->subject, FC_COL_LICENCE, "");
+    const char *licence = fc_sheet_render_cell(model, model->subject, FC_COL_LICENCE, "");
     for (; file; file = fc_sheet_find_link(file->next, file->predicate)) {
         const size_t filled_before = renderer.filled;
         for (enum fc_sheet_field_id field = 0; field < FC_COLS; field++)
@@ -305,7 +306,7 @@ const struct fc_sheet_text *fc_sheet_show_entry(struct fc_sheet_model *model)
                 render_field(&renderer, file->node, field);
         if (renderer.filled == filled_before)
             continue;
-        const char *file_licence = fc_sheet_shown(model, file->node, FC_COL_LICENCE, "");
+        const char *file_licence = fc_sheet_render_cell(model, file->node, FC_COL_LICENCE, "");
         add_cell(&renderer, FC_COL_LICENCE, "", file_licence[0] ? file_licence : licence);
         renderer.row++;
     }

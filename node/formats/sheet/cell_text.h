@@ -8,6 +8,7 @@
 
 #define FC_SHEET_THEMES    "http://publications.europa.eu/resource/authority/data-theme/"
 #define FC_SHEET_COUNTRIES "http://publications.europa.eu/resource/authority/country/"
+
 /* Excel holds 32,767 characters in a cell. Longer text is cut and ends with the mark. */
 #define FC_SHEET_CUT_MARK " […]"
 enum { FC_SHEET_SHOWN_BYTES = 32000 };
@@ -17,15 +18,17 @@ enum fc_sheet_kind fc_sheet_kind_of(const struct fc_sheet_node *subject);
 
 /* Renders one value. Returns "" if a cell cannot show it, as with a place that has only
  * coordinates. */
-const char *fc_sheet_shown_value(struct fc_sheet_model *model, enum fc_sheet_field_id field,
-                                 const struct fc_sheet_statement *value);
+const char *fc_sheet_render_value(struct fc_sheet_model *model, enum fc_sheet_field_id field,
+                                  const struct fc_sheet_statement *value);
+
 /* Whether the value belongs in a column for this language, which is "" for untagged text. */
-bool fc_sheet_in_language(enum fc_sheet_field_id field, const struct fc_sheet_statement *value,
-                          const char *language);
+bool fc_sheet_is_in_language(enum fc_sheet_field_id field, const struct fc_sheet_statement *value,
+                             const char *language);
+
 /* Renders the cell for a property of `node`: all values if the field is a list, and otherwise the
  * first. Returns "" if `node` is NULL. */
-const char *fc_sheet_shown(struct fc_sheet_model *model, const struct fc_sheet_node *node,
-                           enum fc_sheet_field_id field, const char *language);
+const char *fc_sheet_render_cell(struct fc_sheet_model *model, const struct fc_sheet_node *node,
+                                 enum fc_sheet_field_id field, const char *language);
 
 /* One cell of a rendered entry. Row 0 holds the offer and its first file, and each further file has
  * a row of its own. */
@@ -35,8 +38,9 @@ struct fc_sheet_text {
     const char *language, *text; /* either may be "" */
     size_t row;                  /* from 0 */
 };
+
 /* Returns a list of all the entry's cells except the ID and the token, ordered by row. */
-const struct fc_sheet_text *fc_sheet_show_entry(struct fc_sheet_model *model);
+const struct fc_sheet_text *fc_sheet_render_entry(struct fc_sheet_model *model);
 
 /* Iterates over the items of a list in a cell. They are separated by semicolons, bars or line
  * breaks, or else by commas; an item in quotation marks may contain these. */
@@ -48,10 +52,13 @@ struct fc_sheet_items {
     /* the items before this point have been recognised as values of `type` */
     const char *known_end;
 };
+
 /* Starts iterating over `text`, which is borrowed. */
 struct fc_sheet_items fc_sheet_items(enum fc_sheet_field_id field, const char *text);
+
 /* Returns the next non-empty item, or NULL at the end. */
 const char *fc_sheet_next_item(struct fc_sheet_model *model, struct fc_sheet_items *items);
+
 /* Appends an item to the list in `text`, in quotation marks if it would otherwise be read back
  * differently. */
 void fc_sheet_append_item(struct fc_sheet_model *model, enum fc_sheet_field_id field,

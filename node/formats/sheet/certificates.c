@@ -6,6 +6,7 @@
 
 enum { KEYWORD_BYTES = 48 };
 enum detail { AUDITOR, FROM, UNTIL, LINK, DETAILS };
+
 /* The words that introduce each detail, as named in service_words.txt. A link has none. */
 static const char *const keywords[LINK] = {"auditor", "from", "until"};
 
@@ -42,7 +43,7 @@ static const char *after_keyword(const char *text, enum detail *detail)
 static bool is_date(const char *text)
 {
     char date[FC_LOCAL_BYTES];
-    return fc_local_date(text, false, "", date) || fc_local_date(text, true, "", date);
+    return fc_local_parse_date(text, false, "", date) || fc_local_parse_date(text, true, "", date);
 }
 
 static void set_detail(struct certificate *certificate, enum detail detail, const char *value)
@@ -88,7 +89,7 @@ static void read_detail(struct fc_sheet_model *model, const char *text,
     const char *value = after_keyword(text, &detail);
     if (detail != AUDITOR && value && !strpbrk(value, "0123456789"))
         value = NULL; /* not a date, as in "to be confirmed" */
-    const char *url = strchr(text, ' ') ? NULL : fc_sheet_url(model, text);
+    const char *url = strchr(text, ' ') ? NULL : fc_sheet_parse_url(model, text);
     if (detail == FROM && read_period(model, value ? value : text, certificate))
         return;
     if (value) {
@@ -155,8 +156,8 @@ static bool add_dates(const struct fc_sheet_item *item, const struct certificate
                                       certificate->values[i]);
         if (!dates[i])
             return false;
-        fc_sheet_add(&item->reading->model, node, predicates[i],
-                     fc_sheet_literal(dates[i], fc_local_date_type(dates[i]), ""));
+        fc_sheet_add_statement(&item->reading->model, node, predicates[i],
+                               fc_sheet_literal(dates[i], fc_local_date_type(dates[i]), ""));
     }
 
     if (!dates[FROM] || !dates[UNTIL] ||
@@ -172,13 +173,14 @@ static void add_auditor_and_link(struct fc_sheet_model *model,
                                  const struct certificate *certificate, struct fc_sheet_node *node)
 {
     if (certificate->values[LINK])
-        fc_sheet_add(model, node, FC_SERVICE_SCHEMA "url",
-                     fc_sheet_link(fc_sheet_node(model, certificate->values[LINK], NULL)));
+        fc_sheet_add_statement(
+            model, node, FC_SERVICE_SCHEMA "url",
+            fc_sheet_link(fc_sheet_node(model, certificate->values[LINK], NULL)));
     if (!certificate->values[AUDITOR])
         return;
     struct fc_sheet_node *auditor = fc_sheet_node(model, NULL, FC_SERVICE_SCHEMA "Organization");
     fc_sheet_add_text(model, auditor, FC_SERVICE_SCHEMA "name", certificate->values[AUDITOR]);
-    fc_sheet_add(model, node, FC_SERVICE_SCHEMA "issuedBy", fc_sheet_link(auditor));
+    fc_sheet_add_statement(model, node, FC_SERVICE_SCHEMA "issuedBy", fc_sheet_link(auditor));
 }
 
 /* Brackets without any detail are part of the name, so "ISO 27001 (planned)" claims no scheme. */
@@ -211,7 +213,7 @@ bool fc_sheet_parse_certificate(const struct fc_sheet_item *item, struct fc_shee
     /* The cell's hyperlink belongs to the certificate if the cell lists no other. */
     if (!certificate.values[LINK] && item->cell->link[0] &&
         strcmp(item->text, item->cell->text) == 0)
-        certificate.values[LINK] = fc_sheet_url(model, item->cell->link);
+        certificate.values[LINK] = fc_sheet_parse_url(model, item->cell->link);
 
     struct fc_sheet_node *node = fc_sheet_node(model, NULL, FC_SERVICE_SCHEMA "Certification");
     fc_sheet_add_text(model, node, FC_SERVICE_SCHEMA "name", named.text);

@@ -5,10 +5,10 @@
 #include "node/formats/sheet/service.h"
 #include "store/util/date.h"
 
-enum { BOTH_CONVENTIONS = FC_FIRST_READING | FC_SECOND_READING };
+enum { BOTH_CONVENTIONS = FC_FIRST_CONVENTION | FC_SECOND_CONVENTION };
 
-unsigned fc_sheet_readings(const struct fc_heading *column, const char *language, const char *text,
-                           char out[2][FC_LOCAL_BYTES])
+unsigned fc_sheet_parse_both_ways(const struct fc_heading *column, const char *language,
+                                  const char *text, char out[2][FC_LOCAL_BYTES])
 {
     enum fc_sheet_value_type type = fc_sheet_fields[column->field].type;
     unsigned valid = 0;
@@ -20,28 +20,30 @@ unsigned fc_sheet_readings(const struct fc_heading *column, const char *language
         char currency[4];
         bool parsed = false;
         if (type == FC_VALUE_DATE)
-            parsed = fc_local_date(text, is_second, language, out[i]);
+            parsed = fc_local_parse_date(text, is_second, language, out[i]);
         else if (type == FC_VALUE_BYTES)
-            parsed = fc_local_bytes(text, is_second, column->note, out[i]);
+            parsed = fc_local_parse_size(text, is_second, column->note, out[i]);
         else if (type == FC_VALUE_PRICE)
-            parsed = fc_local_price(text, is_second, out[i], currency);
+            parsed = fc_local_parse_price(text, is_second, out[i], currency);
         if (parsed)
-            valid |= is_second ? FC_SECOND_READING : FC_FIRST_READING;
+            valid |= is_second ? FC_SECOND_CONVENTION : FC_FIRST_CONVENTION;
     }
     return valid;
 }
 
-const char *fc_sheet_normal(enum fc_sheet_field_id field, const struct fc_sheet_column *column,
-                            const char *item, char out[FC_LOCAL_BYTES])
+const char *fc_sheet_normalise_item(enum fc_sheet_field_id field,
+                                    const struct fc_sheet_column *column, const char *item,
+                                    char out[FC_LOCAL_BYTES])
 {
     const struct fc_heading bare = {.field = field};
     char values[2][FC_LOCAL_BYTES];
-    const unsigned valid = fc_sheet_readings(column ? &column->about : &bare, "", item, values);
+    const unsigned valid =
+        fc_sheet_parse_both_ways(column ? &column->meaning : &bare, "", item, values);
     if (!valid)
-        return fc_local_plain(item, out);
-    const bool prefers_second = column && column->reading == FC_SECOND_READING;
+        return fc_local_canonical(item, out);
+    const bool prefers_second = column && column->convention == FC_SECOND_CONVENTION;
     const bool is_second =
-        valid == FC_SECOND_READING || (valid == BOTH_CONVENTIONS && prefers_second);
+        valid == FC_SECOND_CONVENTION || (valid == BOTH_CONVENTIONS && prefers_second);
     const char *value = is_second ? values[1] : values[0];
 
     /* A time without a zone may pass through a date cell, which rounds it and drops midnight. */
@@ -63,7 +65,7 @@ static bool read_serial(const struct fc_sheet_reading *reading, const struct fc_
 {
     double serial = strtod(cell->text, NULL);
     return cell->kind == FC_CELL_NUMBER && serial >= 10000 && serial < 80000 &&
-           fc_serial_date(serial, reading->book.epoch_1904, out);
+           fc_table_format_serial_date(serial, reading->book.epoch_1904, out);
 }
 
 /* Returns the convention that a date or number in the cell must follow, or 0 if either will do.
@@ -71,10 +73,11 @@ static bool read_serial(const struct fc_sheet_reading *reading, const struct fc_
 static unsigned required_convention(const struct fc_sheet_reading *reading,
                                     const struct fc_sheet_cell *cell, bool is_date)
 {
-    const bool is_date_column = fc_sheet_fields[cell->column->about.field].type == FC_VALUE_DATE;
+    const bool is_date_column = fc_sheet_fields[cell->column->meaning.field].type == FC_VALUE_DATE;
     if (is_date && !is_date_column)
         return (unsigned)reading->options->dates;
-    return cell->kind == FC_CELL_NUMBER && !is_date ? FC_FIRST_READING : cell->column->reading;
+    return cell->kind == FC_CELL_NUMBER && !is_date ? FC_FIRST_CONVENTION
+                                                    : cell->column->convention;
 }
 
 const char *fc_sheet_read_part(struct fc_sheet_reading *reading, const struct fc_sheet_cell *cell,
@@ -84,12 +87,13 @@ const char *fc_sheet_read_part(struct fc_sheet_reading *reading, const struct fc
     char values[2][FC_LOCAL_BYTES], unpadded[32];
     const struct fc_sheet_column *column = cell->column;
     (void)snprintf(unpadded, sizeof unpadded, "%.15g", strtod(cell->text, NULL));
-    struct fc_heading heading = column->about;
+    struct fc_heading heading = column->meaning;
     heading.field = field;
     if (fc_local_is_size_unit(fc_sheet_unit_of(reading, cell)))
         (void)snprintf(heading.note, sizeof heading.note, "%s", fc_sheet_unit_of(reading, cell));
-    unsigned valid = fc_sheet_readings(&heading, fc_sheet_layout_of(reading, cell->row)->language,
-                                       cell->kind == FC_CELL_NUMBER ? unpadded : text, values);
+    unsigned valid =
+        fc_sheet_parse_both_ways(&heading, fc_sheet_layout_of(reading, cell->row)->language,
+                                 cell->kind == FC_CELL_NUMBER ? unpadded : text, values);
     if (is_date && !valid && read_serial(reading, cell, values[0]))
         return fc_sheet_copy(&reading->model, fc_span_str(values[0]));
 
@@ -114,6 +118,6 @@ const char *fc_sheet_read_part(struct fc_sheet_reading *reading, const struct fc
                                   "--decimal comma");
     else
         return fc_sheet_copy(&reading->model,
-                             fc_span_str(valid == FC_SECOND_READING ? values[1] : values[0]));
+                             fc_span_str(valid == FC_SECOND_CONVENTION ? values[1] : values[0]));
     return NULL;
 }

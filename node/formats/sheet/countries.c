@@ -7,7 +7,7 @@ bool fc_sheet_parse_country(const struct fc_sheet_item *item, struct fc_sheet_st
 {
     struct fc_sheet_model *model = &item->reading->model;
     const struct fc_sheet_field *field = &fc_sheet_fields[item->field];
-    const char *code = fc_sheet_country(fc_span_str(item->text));
+    const char *code = fc_sheet_find_country(fc_span_str(item->text));
     if (!code)
         fc_sheet_report_unclear(item, "is not a country",
                                 "write a country's name or two-letter code, EU or EEA");
@@ -39,7 +39,7 @@ static void add_country(const struct fc_sheet_item *item, struct fc_sheet_node *
     struct fc_sheet_model *model = &item->reading->model;
     if (item->field == FC_COL_PARENTS) {
         struct fc_sheet_node *address = fc_sheet_node(model, NULL, FC_SERVICE_GX "Address");
-        fc_sheet_add(model, node, FC_SERVICE_GX "legalAddress", fc_sheet_link(address));
+        fc_sheet_add_statement(model, node, FC_SERVICE_GX "legalAddress", fc_sheet_link(address));
         node = address;
     }
     fc_sheet_add_text(model, node, fc_sheet_fields[item->field].country, code);
@@ -61,12 +61,13 @@ bool fc_sheet_parse_company(const struct fc_sheet_item *item, struct fc_sheet_st
     struct fc_sheet_node *node =
         fc_sheet_node(model, NULL, fc_sheet_fields[item->field].property.range);
     fc_sheet_add_text(model, node, FC_SERVICE_GX "legalName", fc_sheet_copy(model, company.name));
-    if (fc_sheet_country(company.countries)) /* one name with a comma: "Korea, Republic of" */
-        add_country(item, node, fc_sheet_country(company.countries));
+    if (fc_sheet_find_country(company.countries)) /* one name with a comma: "Korea, Republic of" */
+        add_country(item, node, fc_sheet_find_country(company.countries));
     else
         while (company.countries.len > 0)
-            add_country(item, node,
-                        fc_sheet_country(fc_ascii_trim(fc_span_take(&company.countries, ','))));
+            add_country(
+                item, node,
+                fc_sheet_find_country(fc_ascii_trim(fc_span_take(&company.countries, ','))));
     *value = fc_sheet_link(node);
     return true;
 }

@@ -13,7 +13,7 @@ enum fc_err fc_sheet_differences_json(struct fc_json *json, const char *key,
     char heading[FC_HEADING_BYTES];
     for (size_t i = 0; i < 2; i++) {
         fc_sheet_model_load(&models[i], key, &versions[i]);
-        texts[i] = fc_sheet_show_entry(&models[i]);
+        texts[i] = fc_sheet_render_entry(&models[i]);
         fc_sheet_digest_entry(&models[i], texts[i], &digests[i]);
     }
 

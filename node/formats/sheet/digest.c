@@ -64,9 +64,10 @@ static uint32_t hash_cell(struct fc_sheet_model *model, enum fc_sheet_field_id f
     for (const char *item = fc_sheet_next_item(model, &items); item;
          item = fc_sheet_next_item(model, &items)) {
         if (translate)
-            item = fc_sheet_normal(field, NULL, fc_sheet_from_local(model, field, item), normal);
+            item = fc_sheet_normalise_item(field, NULL, fc_sheet_from_local(model, field, item),
+                                           normal);
         else
-            item = fc_sheet_normal(field, column, item, normal);
+            item = fc_sheet_normalise_item(field, column, item, normal);
         sum += fc_sheet_short_hash(fc_span_str(item));
     }
     return sum;
@@ -140,5 +141,5 @@ const char *fc_sheet_column_text(struct fc_sheet_model *model, const struct fc_s
             fc_buf_text(&text, "; ");
         fc_buf_text(&text, fc_sheet_to_local(model, locale, cell->field, cell->text));
     }
-    return fc_sheet_keep(model, &text);
+    return fc_sheet_adopt_buf(model, &text);
 }

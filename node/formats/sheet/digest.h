@@ -12,6 +12,7 @@ enum {
      * values. It uses the number of the ID, which is not hashed. */
     FC_SHEET_FILES_COLUMN = FC_COL_ID,
 };
+
 _Static_assert((int)FC_COLS <= (int)FC_SHEET_FIELD_NUMBERS,
                "a token has no number for every field");
 

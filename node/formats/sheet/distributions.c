@@ -17,6 +17,7 @@ struct file {
     struct fc_sheet_node *node;
     bool matched, is_new;
 };
+
 struct files {
     struct file *old, *rows;
     size_t old_count, row_count;
@@ -38,7 +39,7 @@ static void add_to_fingerprints(struct file *file, const struct fc_sheet_slot *s
 
 static const char *shown_licence(struct fc_sheet_model *model, const struct fc_sheet_node *node)
 {
-    return fc_sheet_shown(model, node, FC_COL_LICENCE, "");
+    return fc_sheet_render_cell(model, node, FC_COL_LICENCE, "");
 }
 
 /* Returns false if the sheet's columns show nothing of the file. */
@@ -56,8 +57,8 @@ static bool compute_fingerprints(struct fc_sheet_reading *reading, struct file *
         else
             add_to_fingerprints(
                 file, slot, i,
-                fc_sheet_shown(model, file->node, slot->field,
-                               fc_sheet_slot_language(reading, file->node, slot, true)));
+                fc_sheet_render_cell(model, file->node, slot->field,
+                                     fc_sheet_slot_language(reading, file->node, slot, true)));
     }
 
     if (licence >= 0 && file->row && file->row->cells[licence]) {
@@ -132,19 +133,20 @@ static void mirror_download_url(struct fc_sheet_model *model, struct fc_sheet_no
     const char *download = fc_sheet_fields[FC_COL_DOWNLOAD_URL].property.iri;
     struct fc_sheet_statement *each;
     for (each = fc_sheet_find(node->first, access); each; each = fc_sheet_find(node->first, access))
-        fc_sheet_remove(node, each);
+        fc_sheet_remove_statement(node, each);
     for (each = fc_sheet_find(node->first, download); each;
          each = fc_sheet_find(each->next, download))
-        fc_sheet_add(model, node, access, *each);
+        fc_sheet_add_statement(model, node, access, *each);
 }
 
 static void patch_file(struct fc_sheet_reading *reading, const struct file *file)
 {
     struct fc_sheet_model *model = &reading->model;
-    const char *access = fc_sheet_shown(model, file->node, FC_COL_ACCESS_URL, "");
+    const char *access = fc_sheet_render_cell(model, file->node, FC_COL_ACCESS_URL, "");
     /* An access URL that merely repeats the download URL follows changes to it. */
-    bool mirrors = !fc_sheet_cells_of(reading, file->row, FC_COL_ACCESS_URL) &&
-                   strcmp(access, fc_sheet_shown(model, file->node, FC_COL_DOWNLOAD_URL, "")) == 0;
+    bool mirrors =
+        !fc_sheet_cells_of(reading, file->row, FC_COL_ACCESS_URL) &&
+        strcmp(access, fc_sheet_render_cell(model, file->node, FC_COL_DOWNLOAD_URL, "")) == 0;
     for (size_t i = 0; i < reading->slot_count; i++) {
         const struct fc_sheet_slot *slot = &reading->slots[i];
         if (!fc_sheet_is_file_field(slot->field) || !file->row->present[i] ||
@@ -234,8 +236,8 @@ static void patch_listed_files(struct fc_sheet_reading *reading, struct files fi
     const char *predicate = fc_sheet_predicate(model->subject, &fc_sheet_distribution);
     for (size_t i = 0; i < files.old_count; i++) {
         if (!files.old[i].matched) {
-            fc_sheet_remove(model->subject, files.old[i].link);
-            fc_sheet_note_change(reading, "files");
+            fc_sheet_remove_statement(model->subject, files.old[i].link);
+            fc_sheet_record_change(reading, "files");
         }
     }
 
@@ -243,7 +245,7 @@ static void patch_listed_files(struct fc_sheet_reading *reading, struct files fi
         file->is_new = !file->matched;
         if (file->is_new) {
             file->node = fc_sheet_node(model, NULL, fc_sheet_distribution.range);
-            fc_sheet_add(model, model->subject, predicate, fc_sheet_link(file->node));
+            fc_sheet_add_statement(model, model->subject, predicate, fc_sheet_link(file->node));
         }
         patch_file(reading, file);
     }

@@ -102,7 +102,7 @@ enum fc_err fc_sheet_export_add(struct fc_sheet_export *export, const struct fc_
         return FC_E_NOMEM;
 
     export->entries[export->entry_count++] = export->cells.len;
-    const struct fc_sheet_text *texts = fc_sheet_show_entry(model);
+    const struct fc_sheet_text *texts = fc_sheet_render_entry(model);
     size_t row = 0;
     export->has_service |= fc_sheet_kind_of(model->subject) == FC_SHEET_SERVICE;
     if (version > export->version)
@@ -127,7 +127,7 @@ enum fc_err fc_sheet_export_add(struct fc_sheet_export *export, const struct fc_
         buffer_rendered_cell(export, cell);
     }
     if (model->has_parts) {
-        const char *licence = fc_sheet_shown(model, model->subject, FC_COL_LICENCE, "");
+        const char *licence = fc_sheet_render_cell(model, model->subject, FC_COL_LICENCE, "");
         buffer_rendered_cell(export, &(struct fc_sheet_text){NULL, FC_COL_LICENCE, "", licence, 0});
     }
     buffer_cell(export, END_OF_ROW, "");

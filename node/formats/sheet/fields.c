@@ -14,6 +14,7 @@ static const struct fc_sheet_property contact = {FC_DCAT "contactPoint", " conta
                                                  FC_VCARD "Kind"};
 static const struct fc_sheet_property period = {FC_DCT "temporal", NULL, FC_DCT "PeriodOfTime"};
 static const struct fc_sheet_property offer = {SCHEMA "offers", " offers ", SCHEMA "Offer"};
+
 static const struct fc_sheet_property provider = {
     FC_DCT "publisher", " publisher provider providedBy ", FC_FOAF "Agent"};
 static const struct fc_sheet_property portability = {GX "dataPortability", " dataPortability ",

@@ -99,6 +99,7 @@ struct fc_sheet_property {
     const char *aliases; /* local names in other vocabularies, such as " title name ", or NULL */
     const char *range;   /* the class of new values, or NULL */
 };
+
 struct fc_sheet_field {
     struct fc_sheet_property property;
     enum fc_sheet_value_type type;
@@ -110,6 +111,7 @@ struct fc_sheet_field {
     const struct fc_sheet_property *via;
     const char *country; /* the property with which a new value gives its country; or NULL */
 };
+
 extern const struct fc_sheet_field fc_sheet_fields[FC_COLS];
 extern const struct fc_sheet_property fc_sheet_distribution;
 

@@ -18,6 +18,7 @@ static const struct {
 } headings[] = {
 #include "headings.inc"
 };
+
 _Static_assert(sizeof headings / sizeof headings[0] == FC_HEADING_LANGUAGES * FC_COLS,
                "headings.txt must list every field in every language");
 
@@ -33,6 +34,7 @@ static struct slot {
     uint8_t field;
     bool synonym;
 } slots[SLOTS];
+
 static pthread_once_t once = PTHREAD_ONCE_INIT;
 
 /* Folded words that only say "of the dataset". */
@@ -206,7 +208,7 @@ bool fc_heading_find(const char *text, struct fc_heading *heading)
            find_wordy_name(fc_span_str(text), heading);
 }
 
-bool fc_heading_is(const char *text)
+bool fc_heading_is_known(const char *text)
 {
     struct fc_heading heading;
     return fc_heading_find(text, &heading);

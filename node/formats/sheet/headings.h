@@ -13,13 +13,15 @@ struct fc_heading {
     char tag[FC_HEADING_NOTE_BYTES];  /* the language of its text: "de" in "Title (de)"; or "" */
     char note[FC_HEADING_NOTE_BYTES]; /* anything else in brackets, such as a unit */
 };
+
 /* Parses a column heading. Returns false if it is not recognised. */
 bool fc_heading_find(const char *text, struct fc_heading *heading);
-bool fc_heading_is(const char *text);
+bool fc_heading_is_known(const char *text);
 
 /* Returns the index of a language such as "pl" or "pt-BR", or -1 if there are no headings in it. */
 int fc_heading_language(const char *tag);
 const char *fc_heading_language_tag(size_t language);
+
 /* Writes a field's heading in the language with index `language`. Unless `tag` is "", it is
  * appended as the language of the column's text. Returns `out`. */
 char *fc_heading_write(enum fc_sheet_field_id field, int language, const char *tag,

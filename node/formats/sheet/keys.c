@@ -102,7 +102,7 @@ static const char *next_text(struct fc_sheet_reading *reading, size_t row,
     const struct fc_sheet_column *columns = fc_sheet_layout_of(reading, row)->columns;
     while (*at < book->rows[row].count) {
         const struct fc_cell *cell = &book->cells[book->rows[row].first + (*at)++];
-        if (columns[cell->column].used && columns[cell->column].about.field == field)
+        if (columns[cell->column].used && columns[cell->column].meaning.field == field)
             return fc_workbook_text(book, cell->text);
     }
     return NULL;
@@ -205,11 +205,11 @@ static enum fc_err add_entry_candidates(void *arg, const char *key, struct fc_sp
     if (map_get(grouping, "named", key))
         return FC_OK;
     struct candidate candidate = {.key = store_key(grouping, key)};
-    if (!fc_local_number(id_of_key(grouping, key), &candidate.number, NULL))
+    if (!fc_local_parse_number(id_of_key(grouping, key), &candidate.number, NULL))
         candidate.number = -1;
 
     fc_sheet_model_load(model, key, &document);
-    const struct fc_sheet_text *texts = fc_sheet_show_entry(model);
+    const struct fc_sheet_text *texts = fc_sheet_render_entry(model);
     /* Put the wildcard in front of the cells, so that both loops visit it first. */
     const struct fc_sheet_text wildcard = {.next = texts, .text = ""};
     for (const struct fc_sheet_text *title = &wildcard; title; title = title->next) {
@@ -271,7 +271,8 @@ static uint32_t find_original(struct grouping *grouping, size_t row, const char 
     const char *title = text_of(grouping->reading, row, FC_COL_TITLE);
     const char *url = text_of(grouping->reading, row, FC_COL_DOWNLOAD_URL);
     double value, range[2];
-    if (!fc_local_number(id, &value, range) || entry_exists(grouping, key_of_id(grouping, id)))
+    if (!fc_local_parse_number(id, &value, range) ||
+        entry_exists(grouping, key_of_id(grouping, id)))
         return 0;
 
     uint32_t key = 0;
@@ -326,10 +327,10 @@ static void check_new_offer(struct grouping *grouping, const struct fc_sheet_gro
     struct fc_sheet_reading *reading = grouping->reading;
     const char *title = text_of(reading, group->first, FC_COL_TITLE);
     const char *url = text_of(reading, group->first, FC_COL_DOWNLOAD_URL);
-    struct fc_sheet_cell place = fc_sheet_cell_at(reading, group->first, FC_COL_ID);
+    struct fc_sheet_cell place = fc_sheet_place_of_field(reading, group->first, FC_COL_ID);
     double value, range[2];
     place.text = text_of(reading, group->first, FC_COL_ID);
-    const bool numeric = place.text && fc_local_number(place.text, &value, range);
+    const bool numeric = place.text && fc_local_parse_number(place.text, &value, range);
     if (!group->key || entry_exists(grouping, stored_key(grouping, group->key)))
         return;
 
@@ -372,13 +373,13 @@ static enum row_type type_of_row(struct fc_sheet_reading *reading, size_t row)
     for (size_t i = 0; i < book->rows[row].count; i++) {
         const struct fc_cell *cell = &book->cells[book->rows[row].first + i];
         const struct fc_sheet_column *column = &columns[cell->column];
-        if (!column->used || column->about.field == FC_COL_TOKEN)
+        if (!column->used || column->meaning.field == FC_COL_TOKEN)
             continue;
         repeats_headings = repeats_headings &&
                            strcasecmp(column->heading, fc_workbook_text(book, cell->text)) == 0;
-        bool continues_offer = fc_sheet_is_file_field(column->about.field) ||
-                               column->about.field == FC_COL_LICENCE ||
-                               fc_sheet_is_buyers_field(column->about.field);
+        bool continues_offer = fc_sheet_is_file_field(column->meaning.field) ||
+                               column->meaning.field == FC_COL_LICENCE ||
+                               fc_sheet_is_buyers_field(column->meaning.field);
         if (!continues_offer)
             type = ROW_OFFER;
         else if (type == ROW_IGNORED)
@@ -443,7 +444,7 @@ static void index_old_values(struct grouping *grouping, const struct fc_sheet_no
     for (struct fc_sheet_statement *each = fc_sheet_find(node->first, predicate); each;
          each = fc_sheet_find(each->next, predicate))
         map_put(grouping, field == FC_COL_TITLE ? "old title" : "old url",
-                fc_sheet_shown_value(&grouping->reading->model, field, each), key);
+                fc_sheet_render_value(&grouping->reading->model, field, each), key);
 }
 
 static enum fc_err index_old_entry(void *arg, const char *key, struct fc_span document)

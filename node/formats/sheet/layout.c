@@ -57,13 +57,13 @@ static bool is_same_slot(const struct fc_heading *a, enum fc_sheet_field_id fiel
 static bool assign_slot(struct fc_sheet_reading *reading, struct fc_sheet_column *column)
 {
     struct fc_sheet_slot *slot = reading->slots, *end = slot + reading->slot_count;
-    while (slot < end && !is_same_slot(&column->about, slot->field, slot->language))
+    while (slot < end && !is_same_slot(&column->meaning, slot->field, slot->language))
         slot++;
     if (slot == reading->slots + FC_SHEET_SLOTS_MAX)
         return false;
     if (slot == end) {
-        *slot = (struct fc_sheet_slot){.field = column->about.field, .heading = column->heading};
-        memcpy(slot->language, column->about.tag, sizeof slot->language);
+        *slot = (struct fc_sheet_slot){.field = column->meaning.field, .heading = column->heading};
+        memcpy(slot->language, column->meaning.tag, sizeof slot->language);
         reading->slot_count++;
     }
     column->slot = (uint16_t)(slot - reading->slots);
@@ -80,13 +80,13 @@ static void drop_duplicates(struct fc_sheet_reading *reading, struct fc_sheet_la
         if (!column->used)
             continue;
         const struct fc_sheet_column *earlier = chosen[column->slot];
-        if (!earlier || (earlier->about.synonym && !column->about.synonym))
+        if (!earlier || (earlier->meaning.synonym && !column->meaning.synonym))
             chosen[column->slot] = column;
     }
 
     for (struct fc_sheet_column *column = layout->columns; column < end; column++) {
         const struct fc_sheet_column *other = column->used ? chosen[column->slot] : NULL;
-        if (!other || fc_sheet_fields[column->about.field].list ||
+        if (!other || fc_sheet_fields[column->meaning.field].list ||
             strcmp(other->heading, column->heading) == 0)
             continue;
         const struct fc_sheet_cell place = {.column = column, .row = layout->heading_row};
@@ -115,8 +115,8 @@ static enum fc_err read_headings(struct fc_sheet_reading *reading, struct fc_she
         struct fc_sheet_column *column = &layout->columns[book->cells[i].column];
         const struct fc_sheet_cell place = {.column = column, .row = layout->heading_row};
         column->heading = fc_workbook_text(book, book->cells[i].text);
-        column->used = fc_heading_find(column->heading, &column->about);
-        if (!column->used || fc_sheet_is_buyers_field(column->about.field))
+        column->used = fc_heading_find(column->heading, &column->meaning);
+        if (!column->used || fc_sheet_is_buyers_field(column->meaning.field))
             column->label = fc_audience_label_of(fc_span_str(column->heading));
         if (!column->used) {
             fc_sheet_report(reading, &place, "unknown_column", true,
@@ -179,7 +179,7 @@ static enum fc_err check_rows_above(struct fc_sheet_reading *reading,
 
 static bool is_date(const struct fc_sheet_column *column)
 {
-    return fc_sheet_fields[column->about.field].type == FC_VALUE_DATE;
+    return fc_sheet_fields[column->meaning.field].type == FC_VALUE_DATE;
 }
 
 /* Records in the column if the cell is valid under only one convention, as 31/01/2026 is. Also
@@ -197,8 +197,8 @@ static void survey_cell(struct fc_sheet_reading *reading, struct fc_sheet_layout
                         "this column has no heading, so it is not imported: add one");
     }
     if (column->used && cell->kind == FC_CELL_TEXT) {
-        unsigned valid = fc_sheet_readings(&column->about, layout->language, text, values);
-        if (valid == FC_FIRST_READING || valid == FC_SECOND_READING)
+        unsigned valid = fc_sheet_parse_both_ways(&column->meaning, layout->language, text, values);
+        if (valid == FC_FIRST_CONVENTION || valid == FC_SECOND_CONVENTION)
             column->evidence |= valid;
     }
 }
@@ -217,7 +217,7 @@ static void choose_conventions(struct fc_sheet_reading *reading, struct fc_sheet
     for (size_t i = 0; i < layout->column_count; i++) {
         const struct fc_sheet_column *column = &layout->columns[i];
         all[is_date(column)] |= column->evidence;
-        if (!fc_sheet_is_buyers_field(column->about.field))
+        if (!fc_sheet_is_buyers_field(column->meaning.field))
             general[is_date(column)] |= column->evidence;
     }
 
@@ -226,13 +226,13 @@ static void choose_conventions(struct fc_sheet_reading *reading, struct fc_sheet
         unsigned option = is_date(column) ? (unsigned)reading->options->dates
                                           : (unsigned)reading->options->decimal;
         unsigned found = column->evidence;
-        if (!found && !fc_sheet_is_buyers_field(column->about.field))
+        if (!found && !fc_sheet_is_buyers_field(column->meaning.field))
             found = general[is_date(column)];
         if (!found)
             found = all[is_date(column)];
-        if (found == (FC_FIRST_READING | FC_SECOND_READING))
+        if (found == (FC_FIRST_CONVENTION | FC_SECOND_CONVENTION))
             found = 0; /* the evidence is contradictory */
-        column->reading = (uint8_t)(option ? option : found);
+        column->convention = (uint8_t)(option ? option : found);
     }
 }
 
@@ -272,7 +272,7 @@ static void report_no_headings(struct fc_sheet_reading *reading)
                         "language of the EU). Start from the template");
 }
 
-enum fc_err fc_sheet_lay_out(struct fc_sheet_reading *reading)
+enum fc_err fc_sheet_find_layouts(struct fc_sheet_reading *reading)
 {
     const struct fc_workbook *book = &reading->book;
     size_t counts[FC_WORKSHEETS_MAX] = {0}, max_count = 0;

@@ -46,12 +46,14 @@ static const char *const months[MONTHS] = {
     " dec december decembra decembre decembrie decembris dets detsember dez dezember dezembro dic "
     "dicembre dicembru diciembre gru grudnia grudzien gruodis gruodzio joulu joulukuu joulukuuta "
     "noll nollaig pro prosince prosinec δεκ δεκεμβριου декември "};
+
 /* Some of these are other months in Polish and Czech. */
 static const char *const croatian_months[MONTHS] = {
     " sij sijecanj sijecnja ",  " velj veljaca veljace ",  " ozu ozujak ozujka ",
     " tra travanj travnja ",    " svi svibanj svibnja ",   " lip lipanj lipnja ",
     " srp srpanj srpnja ",      " kol kolovoz kolovoza ",  " ruj rujan rujna ",
     " lis listopad listopada ", " stu studeni studenoga ", " pro prosinac prosinca "};
+
 /* Words that may appear in a date, and are ignored. */
 static const char fillers[] =
     " de del of the st nd rd th er r roku g gada m d г година godine ta t den uhr kl ";
@@ -200,8 +202,8 @@ static bool normalise_iso(const char *text, char out[FC_LOCAL_BYTES])
     return true;
 }
 
-bool fc_local_date(const char *text, bool month_first, const char *language,
-                   char out[FC_LOCAL_BYTES])
+bool fc_local_parse_date(const char *text, bool month_first, const char *language,
+                         char out[FC_LOCAL_BYTES])
 {
     struct date_parts parts = {0};
     unsigned date[3];

@@ -18,6 +18,7 @@ static const char no_value[] =
     "|-|--|---|–|—|/|?|n/a|n.a.|n. a.|n/d|n.d.|n.c.|k.a.|k. a.|keine angabe|entfallt|n.v.t.|"
     "b/d|b.d.|brak|brak danych|neant|sans objet|no aplica|";
 static const char euro[] = "|€|e|eur.|euro|euros|euroa|eurot|eura|euru|ευρω|евро|";
+
 /* ISO 4217. */
 static const char currencies[] =
     " AED AFN ALL AMD ANG AOA ARS AUD AWG AZN BAM BBD BDT BGN BHD BIF BMD BND BOB BRL BSD BTN "
@@ -44,7 +45,7 @@ bool fc_local_is_nothing(const char *text)
     return is_one_of(no_value, fc_span_str(text));
 }
 
-size_t fc_local_space(struct fc_span text)
+size_t fc_local_space_length(struct fc_span text)
 {
     static const char *const spaces[] = {" ", "\u00a0", "\u202f", "\u2009"};
     for (size_t i = 0; i < sizeof spaces / sizeof spaces[0]; i++)
@@ -82,7 +83,7 @@ static bool read_scientific(const char *text, struct number *number)
 {
     const char *mark = strpbrk(text, "eE");
     double value;
-    if (!mark || !fc_local_number(text, &value, NULL) || value >= 1e18 ||
+    if (!mark || !fc_local_parse_number(text, &value, NULL) || value >= 1e18 ||
         (value > 0 && value < 1e-18))
         return false;
     const int decimals = value > 0 ? FC_LOCAL_PRECISION - 1 - (int)floor(log10(value)) : 0;
@@ -150,8 +151,8 @@ bool fc_local_is_size_unit(const char *text)
     return bytes_per_unit(fc_span_str(text)) > 0;
 }
 
-bool fc_local_bytes(const char *text, bool decimal_comma, const char *unit,
-                    char out[FC_LOCAL_BYTES])
+bool fc_local_parse_size(const char *text, bool decimal_comma, const char *unit,
+                         char out[FC_LOCAL_BYTES])
 {
     struct number number;
     if (!read_number(text, decimal_comma, &number))
@@ -168,7 +169,7 @@ bool fc_local_bytes(const char *text, bool decimal_comma, const char *unit,
     return true;
 }
 
-bool fc_local_currency(struct fc_span text, char out[4])
+bool fc_local_parse_currency(struct fc_span text, char out[4])
 {
     static const char *const symbols[][2] = {
         {"$", "USD"},   {"£", "GBP"},   {"zl", "PLN"},  {"zł", "PLN"},
@@ -197,8 +198,8 @@ bool fc_local_currency(struct fc_span text, char out[4])
     return true;
 }
 
-bool fc_local_price(const char *text, bool decimal_comma, char out[FC_LOCAL_BYTES],
-                    char currency[4])
+bool fc_local_parse_price(const char *text, bool decimal_comma, char out[FC_LOCAL_BYTES],
+                          char currency[4])
 {
     struct number number;
     const char *dash = strchr(text, '-');
@@ -211,7 +212,7 @@ bool fc_local_price(const char *text, bool decimal_comma, char out[FC_LOCAL_BYTE
         text = out;
     }
     if (!read_number(text, decimal_comma, &number) ||
-        (number.unit.len > 0 && !fc_local_currency(number.unit, currency)))
+        (number.unit.len > 0 && !fc_local_parse_currency(number.unit, currency)))
         return false;
 
     /* Drop the fraction's trailing zeros, and then a trailing point. */

@@ -22,7 +22,7 @@ static size_t significant_digits(const char *text, size_t len)
     return count;
 }
 
-bool fc_local_number(const char *text, double *value, double range[2])
+bool fc_local_parse_number(const char *text, double *value, double range[2])
 {
     char copy[FC_LOCAL_BYTES];
     const size_t integer_len = strspn(text, digits);
@@ -56,11 +56,11 @@ bool fc_local_number(const char *text, double *value, double range[2])
     return true;
 }
 
-const char *fc_local_plain(const char *text, char out[FC_LOCAL_BYTES])
+const char *fc_local_canonical(const char *text, char out[FC_LOCAL_BYTES])
 {
     double value, range[2];
     unsigned long parts[3];
-    if (fc_local_number(text, &value, range) && range[0] <= range[1]) {
+    if (fc_local_parse_number(text, &value, range) && range[0] <= range[1]) {
         (void)snprintf(out, FC_LOCAL_BYTES, "%.*g", FC_LOCAL_PRECISION, value);
         return out;
     }
@@ -89,15 +89,15 @@ bool fc_local_is_reformatted(const char *original, const char *text)
     char plain[2][FC_LOCAL_BYTES];
     double value, range[2];
     const size_t len = strlen(text), integer_len = strspn(original, digits);
-    if (!fc_local_number(text, &value, range))
-        return len >= strlen("01.02.03") &&
-               strcmp(fc_local_plain(original, plain[0]), fc_local_plain(text, plain[1])) == 0;
+    if (!fc_local_parse_number(text, &value, range))
+        return len >= strlen("01.02.03") && strcmp(fc_local_canonical(original, plain[0]),
+                                                   fc_local_canonical(text, plain[1])) == 0;
 
     /* A spreadsheet program would have dropped these zeros. */
     const bool has_leading_zero = text[0] == '0' && fc_ascii_digit((uint8_t)text[1]);
     const bool has_trailing_zero =
         strpbrk(text, ".,") && !strpbrk(text, "eE") && text[len - 1] == '0';
-    if (has_leading_zero || has_trailing_zero || !fc_local_number(original, &value, NULL))
+    if (has_leading_zero || has_trailing_zero || !fc_local_parse_number(original, &value, NULL))
         return false;
     /* Another locale takes the point of 1.125 for a thousands separator. */
     const bool regrouped = len == integer_len + 3 && strncmp(original, text, integer_len) == 0 &&

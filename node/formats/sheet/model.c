@@ -17,7 +17,7 @@
 #define SHEET_START   CONTEXT_START "\"sheet\":\"urn:fedcat:sheet:\","
 #define EDITED_START  CONTEXT_START "\"@version\":1.1,"
 
-bool fc_sheet_made(struct fc_span document)
+bool fc_sheet_is_origin_of(struct fc_span document)
 {
     return fc_span_begins(document, fc_span_str(SHEET_START));
 }
@@ -31,7 +31,7 @@ void fc_sheet_model_finish(struct fc_sheet_model *model)
 
 void *fc_sheet_alloc(struct fc_sheet_model *model, size_t size)
 {
-    void *memory = fc_arena_take(&model->arena, size > 0 ? size : 1);
+    void *memory = fc_arena_alloc(&model->arena, size > 0 ? size : 1);
     if (!memory) {
         model->err = FC_E_NOMEM;
         return NULL;
@@ -60,8 +60,8 @@ struct fc_sheet_statement fc_sheet_link(struct fc_sheet_node *node)
     return (struct fc_sheet_statement){.node = node, .text = "", .datatype = "", .language = ""};
 }
 
-void fc_sheet_add(struct fc_sheet_model *model, struct fc_sheet_node *node, const char *predicate,
-                  struct fc_sheet_statement value)
+void fc_sheet_add_statement(struct fc_sheet_model *model, struct fc_sheet_node *node,
+                            const char *predicate, struct fc_sheet_statement value)
 {
     struct fc_sheet_statement *statement = fc_sheet_alloc(model, sizeof *statement);
     if (!statement || node == &model->spare)
@@ -72,7 +72,8 @@ void fc_sheet_add(struct fc_sheet_model *model, struct fc_sheet_node *node, cons
     node->first = statement;
 }
 
-void fc_sheet_remove(struct fc_sheet_node *node, const struct fc_sheet_statement *statement)
+void fc_sheet_remove_statement(struct fc_sheet_node *node,
+                               const struct fc_sheet_statement *statement)
 {
     struct fc_sheet_statement **link = &node->first;
     while (*link && *link != statement)
@@ -95,7 +96,7 @@ struct fc_sheet_node *fc_sheet_node(struct fc_sheet_model *model, const char *ir
 {
     struct fc_sheet_node *node = new_node(model, iri);
     if (type)
-        fc_sheet_add(model, node, FC_RDF_TYPE, fc_sheet_link(new_node(model, type)));
+        fc_sheet_add_statement(model, node, FC_RDF_TYPE, fc_sheet_link(new_node(model, type)));
     return node;
 }
 
@@ -143,7 +144,7 @@ struct fc_sheet_statement *fc_sheet_label(const struct fc_sheet_node *node)
     return found && !found->node ? found : NULL;
 }
 
-const char *fc_sheet_keep(struct fc_sheet_model *model, struct fc_buf *text)
+const char *fc_sheet_adopt_buf(struct fc_sheet_model *model, struct fc_buf *text)
 {
     const char *kept = fc_sheet_copy(model, fc_buf_span(text));
     if (text->failed)
@@ -188,10 +189,10 @@ static enum fc_err reset_graph(struct fc_rdf **rdf)
 static bool read_losslessly(struct fc_sheet_model *model, const char *key, struct fc_span document)
 {
     struct fc_rdf_diagnostics diagnostics = {0};
-    struct fc_error fault = {0};
+    struct fc_error error = {0};
     size_t count, named_count;
     enum fc_err err = fc_rdf_read_strictly(model->loaded, FC_RDF_JSON_LD, document,
-                                           &(struct fc_rdf_from){0}, &diagnostics, &fault);
+                                           &(struct fc_rdf_from){0}, &diagnostics, &error);
     fc_rdf_diagnostics_finish(&diagnostics);
     if (err == FC_E_NOMEM)
         model->err = err;
@@ -215,7 +216,7 @@ static bool read_losslessly(struct fc_sheet_model *model, const char *key, struc
 static void read_statements(struct fc_sheet_model *model, const char *key, struct fc_span document)
 {
     bool is_read = false;
-    if (fc_sheet_made(document))
+    if (fc_sheet_is_origin_of(document))
         model->origin = FC_ORIGIN_SHEET;
     else if (fc_dcat_is_split(document))
         model->origin = FC_ORIGIN_IMPORT;
@@ -276,8 +277,8 @@ static void build_nodes(struct fc_sheet_model *model, const char *key)
             value = fc_sheet_link(node_of(model, nodes, triple->o));
             value.node->references++;
         }
-        fc_sheet_add(model, node_of(model, nodes, triple->s),
-                     string_of(fc_rdf_term(model->loaded, triple->p).text), value);
+        fc_sheet_add_statement(model, node_of(model, nodes, triple->s),
+                               string_of(fc_rdf_term(model->loaded, triple->p).text), value);
     }
 
     mark_reached(model);

@@ -15,6 +15,7 @@ struct fc_sheet_statement {
     struct fc_sheet_node *node;             /* the object, or NULL if that is a literal */
     const char *text, *datatype, *language; /* of a literal; "" if it has none */
 };
+
 struct fc_sheet_node {
     const char *iri;                  /* NULL for a blank node */
     struct fc_sheet_statement *first; /* the statements that it is the subject of */
@@ -25,6 +26,7 @@ struct fc_sheet_node {
     bool reached;                     /* the last traversal found it, so it is written */
     bool detached;                    /* it was unreachable when loaded, and is kept regardless */
 };
+
 /* What produced the entry's document. */
 enum fc_sheet_origin {
     FC_ORIGIN_SHEET,
@@ -32,6 +34,7 @@ enum fc_sheet_origin {
     FC_ORIGIN_OTHER,
     FC_ORIGIN_READ_ONLY, /* signed, or not fully understood: only its description was loaded */
 };
+
 /* A zeroed model is empty and ready to use. */
 struct fc_sheet_model {
     struct fc_arena arena;
@@ -46,47 +49,60 @@ struct fc_sheet_model {
     bool has_parts; /* the dataset is split into parts, so the graph lacks some of its files */
     enum fc_err err;
 };
+
 void fc_sheet_model_finish(struct fc_sheet_model *model);
+
 /* Starts the next entry, which is new if `document` is NULL. Frees all memory of the previous one.
  */
 void fc_sheet_model_load(struct fc_sheet_model *model, const char *key,
                          const struct fc_span *document);
+
 /* Replaces `out` with the entry as JSON-LD. Returns FC_E_FORMAT or FC_E_BOUND if a value is not
  * valid RDF. */
 FC_MUST_USE enum fc_err fc_sheet_model_write(struct fc_sheet_model *model, struct fc_buf *out);
 
 /* Returns zeroed memory that the model owns, or NULL if memory ran out. */
 void *fc_sheet_alloc(struct fc_sheet_model *model, size_t size);
+
 /* Returns a NUL-terminated copy that the model owns, or "" if memory ran out. */
 const char *fc_sheet_copy(struct fc_sheet_model *model, struct fc_span text);
+
 /* Creates a node. `iri` and `type` may be NULL. */
 struct fc_sheet_node *fc_sheet_node(struct fc_sheet_model *model, const char *iri,
                                     const char *type);
-/* These two make the object of a statement, to be passed to fc_sheet_add. */
+
+/* These two make the object of a statement, to be passed to fc_sheet_add_statement. */
 struct fc_sheet_statement fc_sheet_literal(const char *text, const char *datatype,
                                            const char *language);
 struct fc_sheet_statement fc_sheet_link(struct fc_sheet_node *node);
-void fc_sheet_add(struct fc_sheet_model *model, struct fc_sheet_node *node, const char *predicate,
-                  struct fc_sheet_statement value);
+void fc_sheet_add_statement(struct fc_sheet_model *model, struct fc_sheet_node *node,
+                            const char *predicate, struct fc_sheet_statement value);
+
 /* Unlinks a statement. Its `next` stays valid, so a loop may remove its current statement. */
-void fc_sheet_remove(struct fc_sheet_node *node, const struct fc_sheet_statement *statement);
+void fc_sheet_remove_statement(struct fc_sheet_node *node,
+                               const struct fc_sheet_statement *statement);
 
 /* Returns the predicate under which the node has a property, which may be an alias. Defaults to the
  * property's own IRI. */
 const char *fc_sheet_predicate(const struct fc_sheet_node *node,
                                const struct fc_sheet_property *property);
+
 /* Returns the first statement with the predicate, starting at `from`, or NULL. */
 struct fc_sheet_statement *fc_sheet_find(struct fc_sheet_statement *from, const char *predicate);
+
 /* Like fc_sheet_find, but skips literals. */
 struct fc_sheet_statement *fc_sheet_find_link(struct fc_sheet_statement *from,
                                               const char *predicate);
+
 /* Returns the first statement that links `node` to another node by the property or an alias, or
  * NULL. */
 struct fc_sheet_statement *fc_sheet_first_link(const struct fc_sheet_node *node,
                                                const struct fc_sheet_property *property);
+
 /* Returns the literal that names a node, such as its foaf:name, or NULL. */
 struct fc_sheet_statement *fc_sheet_label(const struct fc_sheet_node *node);
+
 /* Copies a buffer into the model as a string, and frees the buffer. */
-const char *fc_sheet_keep(struct fc_sheet_model *model, struct fc_buf *text);
+const char *fc_sheet_adopt_buf(struct fc_sheet_model *model, struct fc_buf *text);
 
 #endif

@@ -13,14 +13,15 @@ static const char *first_value(struct fc_sheet_model *model, enum fc_sheet_field
     const struct fc_sheet_statement *found =
         fc_sheet_find(model->subject->first,
                       fc_sheet_predicate(model->subject, &fc_sheet_fields[field].property));
-    return found ? fc_sheet_shown_value(model, field, found) : NULL;
+    return found ? fc_sheet_render_value(model, field, found) : NULL;
 }
 
 /* A missing title is an error, and any other missing field a warning. */
 static void report_missing(struct fc_sheet_reading *reading, enum fc_sheet_field_id field,
                            const char *message)
 {
-    const struct fc_sheet_cell place = fc_sheet_cell_at(reading, reading->merged.index, field);
+    const struct fc_sheet_cell place =
+        fc_sheet_place_of_field(reading, reading->merged.index, field);
     fc_sheet_report(reading, &place, "missing_value", field != FC_COL_TITLE, "%s", message);
 }
 

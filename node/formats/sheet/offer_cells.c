@@ -59,11 +59,11 @@ static void collect_row(struct fc_sheet_reading *reading, struct fc_sheet_row *r
                             "column \"Service status\"",
                             cell.text);
 
-        if (column->used && fc_sheet_is_service_value(column->about.field))
+        if (column->used && fc_sheet_is_service_value(column->meaning.field))
             cell.text = fc_sheet_plain_spaces(&reading->model, cell.text);
         if (column->used)
             append_cell(&reading->model, &row->cells[column->slot], cell);
-        if (column->used && !fc_sheet_is_file_field(column->about.field))
+        if (column->used && !fc_sheet_is_file_field(column->meaning.field))
             append_cell(&reading->model, &reading->merged.cells[column->slot], cell);
     }
 }

@@ -30,8 +30,8 @@ static int kind_named(const char *text)
 
 static void add_class(struct fc_sheet_model *model, const char *iri)
 {
-    fc_sheet_add(model, model->subject, FC_RDF_TYPE,
-                 fc_sheet_link(fc_sheet_node(model, iri, NULL)));
+    fc_sheet_add_statement(model, model->subject, FC_RDF_TYPE,
+                           fc_sheet_link(fc_sheet_node(model, iri, NULL)));
 }
 
 /* Replaces the classes that state the offer's kind, and keeps any others. */
@@ -48,7 +48,7 @@ static void set_kind(struct fc_sheet_model *model, int kind)
         (void)snprintf(word, sizeof word, " %s ",
                        each->node->iri ? fc_iri_local(each->node->iri) : "");
         if (strstr(replaced, word))
-            fc_sheet_remove(model->subject, each);
+            fc_sheet_remove_statement(model->subject, each);
     }
     add_class(model, classes[kind]);
     if (kind == FC_SHEET_SERVICE)
@@ -88,7 +88,7 @@ static void patch_kind(struct fc_sheet_reading *reading)
         return;
     set_kind(&reading->model, kind);
     if (cells)
-        fc_sheet_note_change(reading, cells->column->heading);
+        fc_sheet_record_change(reading, cells->column->heading);
 }
 
 /* For an API or a service without files, applies the format to the offer itself, and uses the
@@ -153,7 +153,7 @@ static struct fc_sheet_statement *find_closest_link(struct fc_sheet_reading *rea
             enum fc_sheet_field_id field = reading->slots[i].field;
             if (fc_sheet_fields[field].via != via || !reading->merged.present[i])
                 continue;
-            const char *shown = fc_sheet_shown(&reading->model, each->node, field, "");
+            const char *shown = fc_sheet_render_cell(&reading->model, each->node, field, "");
             if (strcmp(cell ? cell->text : "", shown) == 0)
                 score += 2;
         }
@@ -172,8 +172,8 @@ static void absorb_name(struct fc_sheet_model *model, const char *predicate,
     const struct fc_sheet_statement *name = fc_sheet_find(model->subject->first, predicate);
     if (!name)
         return;
-    fc_sheet_add(model, provider, FC_FOAF "name", *name);
-    fc_sheet_remove(model->subject, name);
+    fc_sheet_add_statement(model, provider, FC_FOAF "name", *name);
+    fc_sheet_remove_statement(model->subject, name);
 }
 
 static bool has_only_types(const struct fc_sheet_node *node)
@@ -204,10 +204,10 @@ static void patch_nested(struct fc_sheet_reading *reading, const struct fc_sheet
     if (!link) {
         if (via == fc_sheet_fields[FC_COL_SEAT].via)
             absorb_name(model, fc_sheet_predicate(model->subject, via), node);
-        fc_sheet_add(model, model->subject, fc_sheet_predicate(model->subject, via),
-                     fc_sheet_link(node));
+        fc_sheet_add_statement(model, model->subject, fc_sheet_predicate(model->subject, via),
+                               fc_sheet_link(node));
     } else if (!node->iri && has_only_types(node)) {
-        fc_sheet_remove(model->subject, link);
+        fc_sheet_remove_statement(model->subject, link);
     }
 }
 
@@ -249,8 +249,8 @@ static void check_currency(struct fc_sheet_reading *reading)
     const struct fc_sheet_cell *price = fc_sheet_cells_of(reading, &reading->merged, FC_COL_PRICE);
     const bool has_nonzero_price = price && strpbrk(price->text, "123456789");
     if (has_nonzero_price && reading->change_count > 0 &&
-        fc_sheet_text_named(plan, " unitText ")[0] &&
-        !fc_sheet_text_named(plan, " priceCurrency ")[0])
+        fc_sheet_property_text(plan, " unitText ")[0] &&
+        !fc_sheet_property_text(plan, " priceCurrency ")[0])
         fc_sheet_report(reading, price, "unclear_value", true,
                         "the price has no currency, so no price filter finds it: write it like "
                         "250 EUR/month");
@@ -290,7 +290,7 @@ static bool takes_default_publisher(struct fc_sheet_reading *reading)
     const int slot = fc_sheet_slot_of(reading, FC_COL_PUBLISHER);
     const bool has_column = slot >= 0 && reading->merged.present[slot];
     return model->origin == FC_ORIGIN_SHEET && has_column &&
-           fc_sheet_shown(model, model->subject, FC_COL_PUBLISHER, "")[0];
+           fc_sheet_render_cell(model, model->subject, FC_COL_PUBLISHER, "")[0];
 }
 
 /* Whether a field is a property of the offer itself, and no other step handles it. */

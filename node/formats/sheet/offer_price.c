@@ -12,7 +12,7 @@ static const char *read_format(const struct fc_sheet_reading *reading,
     char amount[FC_LOCAL_BYTES], digits[FC_LOCAL_BYTES];
     (void)snprintf(text, FC_LOCAL_BYTES, "1 %s", fc_sheet_unit_of(reading, cell));
     const char *unit = fc_sheet_split_price(text, amount);
-    if (!fc_local_price(amount, false, digits, currency))
+    if (!fc_local_parse_price(amount, false, digits, currency))
         currency[0] = '\0';
     return unit;
 }
@@ -44,17 +44,17 @@ static void supply_currency(struct fc_sheet_reading *reading, struct fc_sheet_no
 
     (void)fc_sheet_split_price(price->text, text);
     const bool is_edited =
-        strcmp(price->text, fc_sheet_shown(&reading->model, node, field, "")) != 0;
-    const bool is_parsed = is_edited && (fc_local_price(text, false, amount, currency) ||
-                                         fc_local_price(text, true, amount, currency));
+        strcmp(price->text, fc_sheet_render_cell(&reading->model, node, field, "")) != 0;
+    const bool is_parsed = is_edited && (fc_local_parse_price(text, false, amount, currency) ||
+                                         fc_local_parse_price(text, true, amount, currency));
     if (!is_parsed)
         currency[0] = '\0';
     if (!currency_cell && !currency[0])
         (void)read_format(reading, price, text, currency);
-    struct fc_span note = fc_span_str(price->column->about.note);
+    struct fc_span note = fc_span_str(price->column->meaning.note);
     if (reading->is_new) /* "EUR/month" counts only for new offers; see supply_unit */
         note = fc_span_take(&note, '/');
-    if (!currency[0] && !fc_local_currency(note, currency)) {
+    if (!currency[0] && !fc_local_parse_currency(note, currency)) {
         if (!currency_cell)
             check_format(reading, price);
         return;
@@ -64,7 +64,7 @@ static void supply_currency(struct fc_sheet_reading *reading, struct fc_sheet_no
         fc_sheet_report(reading, price, "conflict", false, "the price is in %s: make them equal",
                         supplied);
     memcpy(supplied, currency, sizeof currency);
-    if (currency_cell && fc_local_currency(fc_span_str(currency_cell->text), cell_currency) &&
+    if (currency_cell && fc_local_parse_currency(fc_span_str(currency_cell->text), cell_currency) &&
         strcmp(cell_currency, currency) != 0)
         fc_sheet_report(reading, currency_cell, "conflict", false,
                         "the price is in %s: make them equal", currency);
@@ -87,11 +87,11 @@ static void supply_unit(struct fc_sheet_reading *reading, struct fc_sheet_node *
         fc_sheet_cells_of(reading, &reading->merged, FC_COL_PRICE_UNIT);
     char amount[FC_LOCAL_BYTES], listed[FC_LOCAL_BYTES], cell_listed[FC_LOCAL_BYTES];
     if (!price || fc_local_is_nothing(price->text) ||
-        strcmp(price->text, fc_sheet_shown(&reading->model, node, FC_COL_PRICE, "")) == 0)
+        strcmp(price->text, fc_sheet_render_cell(&reading->model, node, FC_COL_PRICE, "")) == 0)
         return;
 
     const char *unit = fc_sheet_split_price(price->text, amount);
-    const char *note = price->column->about.note;
+    const char *note = price->column->meaning.note;
     char format[FC_LOCAL_BYTES], currency[4];
     if (!unit[0] && !unit_cell)
         unit = read_format(reading, price, format, currency);

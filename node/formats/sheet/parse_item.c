@@ -15,7 +15,7 @@ static const char *read_address(struct fc_sheet_reading *reading, const struct f
                                 const char *item, bool is_email)
 {
     const char *(*convert)(struct fc_sheet_model *, const char *) =
-        is_email ? fc_sheet_parse_email : fc_sheet_url;
+        is_email ? fc_sheet_parse_email : fc_sheet_parse_url;
     const char *iri = convert(&reading->model, item);
     if (!iri && cell->link[0])
         iri = convert(&reading->model, cell->link);
@@ -36,10 +36,10 @@ static struct fc_sheet_node *read_named_node(struct fc_sheet_reading *reading,
     struct fc_sheet_model *model = &reading->model;
     const char *name = NULL, *iri = fc_sheet_listed_iri(model, field, item, &name);
     if (!iri && !strchr(item, ' '))
-        iri = fc_sheet_url(model, item);
+        iri = fc_sheet_parse_url(model, item);
     bool is_identified = iri != NULL; /* the item itself gave the IRI */
     if (!iri && cell->link[0] && strcmp(item, cell->text) == 0)
-        iri = fc_sheet_url(model, cell->link);
+        iri = fc_sheet_parse_url(model, cell->link);
     if (!iri && !name && field->examples)
         fc_sheet_report(reading, cell, "unknown_value", true,
                         "\"%.80s\" is not in the list for this column and is kept as text: use a "
@@ -63,8 +63,8 @@ static struct fc_sheet_node *read_named_node(struct fc_sheet_reading *reading,
         predicate = FC_FOAF "name";
     else if (is_concept || field->type == FC_VALUE_PLACE)
         predicate = PREFERRED_LABEL;
-    fc_sheet_add(model, node, predicate,
-                 fc_sheet_literal(name ? name : item, "", name ? "en" : ""));
+    fc_sheet_add_statement(model, node, predicate,
+                           fc_sheet_literal(name ? name : item, "", name ? "en" : ""));
     return node;
 }
 
@@ -94,7 +94,8 @@ bool fc_sheet_parse(struct fc_sheet_reading *reading, enum fc_sheet_field_id id,
     } else if (field->type == FC_VALUE_BYTES || field->type == FC_VALUE_PRICE) {
         text = fc_sheet_read_part(reading, cell, id, cell->text);
         datatype = field->type == FC_VALUE_BYTES ? FC_XSD "nonNegativeInteger" : FC_XSD "decimal";
-    } else if (field->type == FC_VALUE_CURRENCY && fc_local_currency(fc_span_str(item), currency)) {
+    } else if (field->type == FC_VALUE_CURRENCY &&
+               fc_local_parse_currency(fc_span_str(item), currency)) {
         text = fc_sheet_copy(model, fc_span_str(currency));
     } else if (field->type == FC_VALUE_CURRENCY) {
         fc_sheet_report(reading, cell, "unknown_value", false,

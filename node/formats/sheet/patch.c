@@ -11,6 +11,7 @@ struct value {
     const char *shown; /* as a cell would show it */
     bool is_new, is_kept;
 };
+
 struct patch {
     struct fc_sheet_reading *reading;
     struct fc_sheet_node *node;
@@ -39,7 +40,7 @@ struct fc_sheet_cell *fc_sheet_cells_of(const struct fc_sheet_reading *reading,
     return NULL;
 }
 
-void fc_sheet_note_change(struct fc_sheet_reading *reading, const char *heading)
+void fc_sheet_record_change(struct fc_sheet_reading *reading, const char *heading)
 {
     for (size_t i = 0; i < reading->change_count; i++)
         if (strcmp(reading->changes[i], heading) == 0)
@@ -125,8 +126,8 @@ static struct value *keep_reformatted(const struct patch *patch, const struct fc
     char normal[2][FC_LOCAL_BYTES];
     for (const struct value *old = patch->values; old && !old->is_new; old = old->next) {
         if (type >= FC_VALUE_DATE && type <= FC_VALUE_PRICE &&
-            strcmp(fc_sheet_normal(patch->field, NULL, old->shown, normal[0]),
-                   fc_sheet_normal(patch->field, NULL, parsed, normal[1])) == 0)
+            strcmp(fc_sheet_normalise_item(patch->field, NULL, old->shown, normal[0]),
+                   fc_sheet_normalise_item(patch->field, NULL, parsed, normal[1])) == 0)
             return keep_matching(patch, old->shown);
         if (type == FC_VALUE_DATE || !fc_local_is_reformatted(old->shown, item))
             continue;
@@ -168,7 +169,7 @@ static struct value *read_item(struct patch *patch, const struct fc_sheet_cell *
     if (!parsed || !parse_item(patch, cell, item, parsed))
         return NULL;
     parsed->language = patch->language;
-    const char *shown = fc_sheet_shown_value(model, patch->field, parsed);
+    const char *shown = fc_sheet_render_value(model, patch->field, parsed);
     value = keep_matching(patch, parsed->node && parsed->node->iri ? parsed->node->iri : shown);
     if (!value)
         value = keep_matching(patch, shown);
@@ -308,10 +309,11 @@ static bool apply_patch(const struct patch *patch)
         if (value->is_new) {
             if (fc_sheet_is_service_value(patch->field))
                 keep_details(patch, value);
-            fc_sheet_add(&patch->reading->model, patch->node, patch->predicate, *value->statement);
+            fc_sheet_add_statement(&patch->reading->model, patch->node, patch->predicate,
+                                   *value->statement);
             changed = true;
         } else if (!value->is_kept && (replaces_all || is_replaced_first)) {
-            fc_sheet_remove(patch->node, value->statement);
+            fc_sheet_remove_statement(patch->node, value->statement);
             changed = true;
         }
     }
@@ -330,19 +332,19 @@ bool fc_sheet_patch(struct fc_sheet_reading *reading, struct fc_sheet_node *node
     patch.language = fc_sheet_slot_language(reading, node, slot, cells != NULL);
     for (struct fc_sheet_statement *each = fc_sheet_find(node->first, patch.predicate); each;
          each = fc_sheet_find(each->next, patch.predicate)) {
-        if (!fc_sheet_in_language(slot->field, each, patch.language))
+        if (!fc_sheet_is_in_language(slot->field, each, patch.language))
             continue;
-        const char *shown = fc_sheet_shown_value(model, slot->field, each);
+        const char *shown = fc_sheet_render_value(model, slot->field, each);
         if (shown[0])
             append_value(&patch, each, shown);
     }
 
     /* A cell that is exactly what an export would write has not been edited. */
     if (patch.values && cells && !cells->next &&
-        strcmp(cells->text, fc_sheet_shown(model, node, slot->field, patch.language)) == 0)
+        strcmp(cells->text, fc_sheet_render_cell(model, node, slot->field, patch.language)) == 0)
         return false;
     if (!read_cells(&patch, cells) || !apply_patch(&patch))
         return false;
-    fc_sheet_note_change(reading, slot->heading);
+    fc_sheet_record_change(reading, slot->heading);
     return true;
 }

@@ -26,7 +26,7 @@ bool fc_sheet_may_be_main_plan(struct fc_sheet_model *model, const struct fc_she
     const struct fc_span name = fc_span_str(label->text);
     size_t unlisted = 0;
     for (const struct fc_sheet_statement *each = model->subject->first; each; each = each->next)
-        if (each->node && fc_sheet_has_name(each, " offers ") &&
+        if (each->node && fc_sheet_has_predicate(each, " offers ") &&
             strcmp(fc_sheet_text_of(each), label->text) == 0)
             unlisted++;
     for (; others; others = others->next) {
@@ -66,8 +66,8 @@ static bool read_charge(const struct fc_sheet_item *item, const char *text, stru
     if (fc_sheet_is_on_request(text))
         return true;
     out->unit = fc_sheet_split_price(text, amount);
-    if (!fc_local_price(amount, false, digits, out->currency))
-        (void)fc_local_price(amount, true, digits, out->currency);
+    if (!fc_local_parse_price(amount, false, digits, out->currency))
+        (void)fc_local_parse_price(amount, true, digits, out->currency);
     out->amount.datatype = FC_XSD "decimal";
     out->amount.text = fc_sheet_read_part(item->reading, item->cell, FC_COL_PRICE, text);
     return out->amount.text != NULL;
@@ -77,7 +77,7 @@ static struct fc_sheet_statement new_fee(struct fc_sheet_model *model, const str
 {
     struct fc_sheet_node *node =
         fc_sheet_node(model, NULL, fc_sheet_fields[FC_COL_SETUP_FEE].property.range);
-    fc_sheet_add(model, node, FC_SERVICE_SCHEMA "price", charge->amount);
+    fc_sheet_add_statement(model, node, FC_SERVICE_SCHEMA "price", charge->amount);
     fc_sheet_add_text(model, node, FC_SERVICE_SCHEMA "unitText", FC_SERVICE_ONCE);
     return fc_sheet_link(node);
 }
@@ -115,7 +115,7 @@ static const char *currency_of(const struct fc_sheet_item *item, const struct ch
     if (!currency[0] && !is_nonzero_amount(&charges[0]) && !is_nonzero_amount(&charges[1]))
         return "";
     if (!currency[0])
-        currency = fc_sheet_text_named(model->main_plan, " priceCurrency ");
+        currency = fc_sheet_property_text(model->main_plan, " priceCurrency ");
     if (currency[0] && (!second[0] || strcmp(currency, second) == 0))
         return fc_sheet_copy(model, fc_span_str(currency));
     fc_sheet_report(item->reading, item->cell, "unclear_value", false,
@@ -169,13 +169,13 @@ bool fc_sheet_parse_plan(const struct fc_sheet_item *item, struct fc_sheet_state
     const struct fc_span name = fc_span(item->text, (size_t)(colon - item->text));
     fc_sheet_add_text(model, node, FC_SERVICE_SCHEMA "name",
                       fc_sheet_copy(model, fc_ascii_trim(name)));
-    fc_sheet_add(model, node, FC_SERVICE_SCHEMA "price", charges[0].amount);
+    fc_sheet_add_statement(model, node, FC_SERVICE_SCHEMA "price", charges[0].amount);
     fc_sheet_add_text(model, node, FC_SERVICE_SCHEMA "priceCurrency", currency);
     if (unit.text[0])
         fc_sheet_add_text(model, node, FC_SERVICE_SCHEMA "unitText", fc_sheet_read_unit(&unit));
     if (charges[1].amount.text)
-        fc_sheet_add(model, node, FC_SERVICE_SCHEMA "priceSpecification",
-                     new_fee(model, &charges[1]));
+        fc_sheet_add_statement(model, node, FC_SERVICE_SCHEMA "priceSpecification",
+                               new_fee(model, &charges[1]));
     *value = fc_sheet_link(node);
     return true;
 }

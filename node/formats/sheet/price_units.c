@@ -32,7 +32,7 @@ static bool is_period(const struct fc_code *term)
 
 static size_t separator_length(struct fc_span text)
 {
-    return text.len > 0 && strchr("/-*", text.data[0]) ? 1 : fc_local_space(text);
+    return text.len > 0 && strchr("/-*", text.data[0]) ? 1 : fc_local_space_length(text);
 }
 
 /* Removes the first word from `*text` and returns it. The word is empty at the end of the text. */
@@ -58,8 +58,8 @@ static bool is_filler(struct fc_span word)
     char phrase[FC_LOCAL_BYTES], currency[4];
     (void)snprintf(phrase, sizeof phrase, "%.*s month", (int)word.len, word.data);
     return is_period(fc_code_find(FC_CODES_PRICE_TERM, fc_span_str(phrase))) ||
-           fc_service_word_joins(word) || fc_ascii_eq(word, "im") ||
-           fc_local_currency(word, currency);
+           fc_service_word_is_and(word) || fc_ascii_eq(word, "im") ||
+           fc_local_parse_currency(word, currency);
 }
 
 bool fc_sheet_price_unit(struct fc_span text, char out[FC_LOCAL_BYTES])
@@ -94,8 +94,8 @@ bool fc_sheet_price_unit(struct fc_span text, char out[FC_LOCAL_BYTES])
 static bool is_amount(const char *text)
 {
     char digits[FC_LOCAL_BYTES], currency[4];
-    return fc_local_price(text, false, digits, currency) ||
-           fc_local_price(text, true, digits, currency);
+    return fc_local_parse_price(text, false, digits, currency) ||
+           fc_local_parse_price(text, true, digits, currency);
 }
 
 const char *fc_sheet_split_price(const char *text, char amount[FC_LOCAL_BYTES])
@@ -105,7 +105,8 @@ const char *fc_sheet_split_price(const char *text, char amount[FC_LOCAL_BYTES])
     const bool may_have_unit = len > 0 && len < FC_LOCAL_BYTES && !is_amount(text);
     /* Try to split at each slash or space, from the right. */
     for (size_t at = len - 1; may_have_unit && at > 0; at--) {
-        const size_t separator_len = text[at] == '/' ? 1 : fc_local_space(fc_span_str(text + at));
+        const size_t separator_len =
+            text[at] == '/' ? 1 : fc_local_space_length(fc_span_str(text + at));
         const char *rest = text + at + separator_len + strspn(text + at + separator_len, " ");
         if (separator_len == 0)
             continue;

@@ -31,7 +31,7 @@ bool fc_sheet_is(struct fc_span bytes)
     struct fc_workbook book;
     const char *language;
     size_t row = 0, fields = 0;
-    if (fc_workbook_is(bytes))
+    if (fc_workbook_detect(bytes))
         return true;
     if (bytes.len > SAMPLE_BYTES)
         bytes.len = SAMPLE_BYTES;
@@ -40,8 +40,8 @@ bool fc_sheet_is(struct fc_span bytes)
         return false;
 
     /* The sample may be cut anywhere, so use the rows that were read before any error. */
-    enum fc_err err =
-        fc_workbook_read(bytes, &(struct fc_workbook_options){.is_heading = fc_heading_is}, &book);
+    enum fc_err err = fc_workbook_read(
+        bytes, &(struct fc_workbook_options){.is_heading = fc_heading_is_known}, &book);
     if (err != FC_E_NOMEM && book.is_csv && book.row_count > 0 &&
         !begins_like_a_document(fc_span_str(fc_workbook_text(&book, book.cells[0].text))))
         fields = fc_sheet_find_headings(&book, 0, &row, &language);
@@ -74,7 +74,7 @@ static enum fc_err read_workbook(struct fc_sheet_reading *reading, struct fc_spa
 {
     struct fc_workbook *book = &reading->book;
     struct fc_workbook_options options = {reading->options->encoding, reading->options->language,
-                                          fc_heading_is};
+                                          fc_heading_is_known};
     size_t row;
     enum fc_err err = fc_workbook_read(bytes, &options, book);
     if (err == FC_OK && book->guessed_encoding && !options.language &&
@@ -106,7 +106,7 @@ enum fc_err fc_sheet_read(struct fc_span bytes, const struct fc_sheet_options *o
     reading->sink = sink;
     enum fc_err err = read_workbook(reading, bytes);
     if (err == FC_OK)
-        err = fc_sheet_lay_out(reading);
+        err = fc_sheet_find_layouts(reading);
     if (err == FC_OK)
         err = fc_sheet_group_rows(reading);
     for (size_t i = 0; i < reading->group_count && err == FC_OK; i++) {

@@ -27,20 +27,23 @@ struct fc_sheet_slot {
     char language[FC_HEADING_NOTE_BYTES];
     const char *heading; /* of its first column */
 };
+
 /* The two conventions for a date or a number. The first is day first or a decimal point, and the
  * second is month first or a decimal comma. The values equal those of enum fc_sheet_dates and enum
  * fc_sheet_decimal, and also serve as bits. */
-enum { FC_FIRST_READING = 1, FC_SECOND_READING = 2 };
+enum { FC_FIRST_CONVENTION = 1, FC_SECOND_CONVENTION = 2 };
+
 struct fc_sheet_column {
     const char *heading;          /* NULL if it has none */
     bool used;                    /* the column is imported */
     bool reported;                /* its missing heading has been reported */
     enum fc_audience_label label; /* whether the heading is about who may see an offer */
     uint16_t slot;
-    struct fc_heading about; /* the parsed heading */
-    uint8_t evidence; /* a bit for each convention that is the only valid one for some cell */
-    uint8_t reading;  /* the chosen convention, or 0 if undecided */
+    struct fc_heading meaning; /* the parsed heading */
+    uint8_t evidence;   /* a bit for each convention that is the only valid one for some cell */
+    uint8_t convention; /* the chosen convention, or 0 if undecided */
 };
+
 /* The columns of a worksheet. */
 struct fc_sheet_layout {
     struct fc_sheet_column *columns; /* NULL if the worksheet is not imported */
@@ -61,6 +64,7 @@ struct fc_sheet_cell {
     const char *published;        /* in a report: the entry's value, to compare with; or NULL */
     enum fc_sheet_field_id field; /* in a report: what it is about if the column is missing */
 };
+
 struct fc_sheet_row {
     size_t index;
     const bool *present;          /* by slot: whether the row's worksheet has a column for it */
@@ -107,8 +111,10 @@ struct fc_sheet_reading {
 void fc_sheet_report(struct fc_sheet_reading *reading, const struct fc_sheet_cell *cell,
                      const char *code, bool warning, const char *format, ...)
     __attribute__((format(printf, 5, 6)));
+
 /* Passes on the warnings about rows, which are held back so that each is given only once. */
 void fc_sheet_report_warnings(struct fc_sheet_reading *reading);
+
 static inline struct fc_sheet_layout *fc_sheet_layout_of(struct fc_sheet_reading *reading,
                                                          size_t row)
 {
@@ -117,13 +123,13 @@ static inline struct fc_sheet_layout *fc_sheet_layout_of(struct fc_sheet_reading
 
 /* Returns the place for a report about a field: the row, and its first column for that field if
  * there is one. */
-static inline struct fc_sheet_cell fc_sheet_cell_at(struct fc_sheet_reading *reading, size_t row,
-                                                    enum fc_sheet_field_id field)
+static inline struct fc_sheet_cell fc_sheet_place_of_field(struct fc_sheet_reading *reading,
+                                                           size_t row, enum fc_sheet_field_id field)
 {
     const struct fc_sheet_layout *layout = fc_sheet_layout_of(reading, row);
     struct fc_sheet_cell place = {.row = row, .field = field};
     for (size_t i = 0; i < layout->column_count && !place.column; i++)
-        if (layout->columns[i].used && layout->columns[i].about.field == field)
+        if (layout->columns[i].used && layout->columns[i].meaning.field == field)
             place.column = &layout->columns[i];
     return place;
 }
@@ -138,71 +144,90 @@ static inline const char *fc_sheet_unit_of(const struct fc_sheet_reading *readin
 /* Finds a worksheet's row of headings and their language; returns how many fields it names. */
 size_t fc_sheet_find_headings(const struct fc_workbook *book, size_t worksheet, size_t *row,
                               const char **language);
+
 /* Fills `layouts` and `slots`. Returns FC_E_FORMAT or FC_E_BOUND after reporting the problem, or
  * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_sheet_lay_out(struct fc_sheet_reading *reading);
+FC_MUST_USE enum fc_err fc_sheet_find_layouts(struct fc_sheet_reading *reading);
+
 /* Fills `groups` and gives each its key. Returns the sink's errors, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_sheet_group_rows(struct fc_sheet_reading *reading);
+
 /* Whether an ID is an HTTP(S) URL, a URN or a DID, and so serves as a key unchanged. */
 bool fc_sheet_is_iri(const char *text);
+
 /* Applies an offer's rows to its entry and calls the sink. Returns the sink's errors, or
  * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_sheet_read_offer(struct fc_sheet_reading *reading,
                                             const struct fc_sheet_group *group);
+
 /* Applies the offer's rows without reporting their problems. Returns whether there was no error. */
 typedef bool fc_sheet_trial(struct fc_sheet_reading *reading);
+
 /* Fails or skips an offer whose rows would undo a change made after their export. Returns true if
  * it called `try_rows`, after which the cells and the model must be loaded again. */
 bool fc_sheet_check_token(struct fc_sheet_reading *reading, fc_sheet_trial *try_rows);
+
 /* Appends a token in two steps, because the version is known only at the end of an export. */
 void fc_sheet_token_begin(struct fc_sheet_model *model, const struct fc_sheet_text *texts,
                           const struct fc_hash *participant, struct fc_buf *token);
 void fc_sheet_token_end(uint64_t version, struct fc_buf *token);
+
 /* Applies the columns for files and the licence. */
 void fc_sheet_patch_files(struct fc_sheet_reading *reading);
 
 /* Returns the index of a field's first slot, or -1 if no column has the field. */
 int fc_sheet_slot_of(const struct fc_sheet_reading *reading, enum fc_sheet_field_id field);
+
 /* Returns a row's cells for a field, in the first language that has any, or NULL. */
 struct fc_sheet_cell *fc_sheet_cells_of(const struct fc_sheet_reading *reading,
                                         const struct fc_sheet_row *row,
                                         enum fc_sheet_field_id field);
+
 /* Returns the language tag of the node's values that a slot stands for, or "" for untagged ones.
  * `filled` says whether the slot has a cell. */
 const char *fc_sheet_slot_language(const struct fc_sheet_reading *reading,
                                    const struct fc_sheet_node *node,
                                    const struct fc_sheet_slot *slot, bool filled);
+
 /* Makes a node's property agree with the cells, keeping the values that they still show. Returns
  * whether that changed it. */
 bool fc_sheet_patch(struct fc_sheet_reading *reading, struct fc_sheet_node *node,
                     const struct fc_sheet_slot *slot, const struct fc_sheet_cell *cells);
+
 /* Adds a heading to `changes`, unless it is there already. */
-void fc_sheet_note_change(struct fc_sheet_reading *reading, const char *heading);
+void fc_sheet_record_change(struct fc_sheet_reading *reading, const char *heading);
 
 /* Converts one item of a cell to an RDF value. Returns false after reporting an error. */
 bool fc_sheet_parse(struct fc_sheet_reading *reading, enum fc_sheet_field_id field,
                     const struct fc_sheet_cell *cell, const char *item,
                     struct fc_sheet_statement *value);
+
 /* Parses a part of a cell as the kind of date or number that `field` holds. Returns NULL after
  * reporting an error. */
 const char *fc_sheet_read_part(struct fc_sheet_reading *reading, const struct fc_sheet_cell *cell,
                                enum fc_sheet_field_id field, const char *text);
+
 /* Returns the text as a valid URL, or NULL if it is not one. */
-const char *fc_sheet_url(struct fc_sheet_model *model, const char *text);
+const char *fc_sheet_parse_url(struct fc_sheet_model *model, const char *text);
+
 /* Translates an exported cell into the locale's language, unless it would then be read back
  * differently. */
 const char *fc_sheet_to_local(struct fc_sheet_model *model, const struct fc_sheet_locale *locale,
                               enum fc_sheet_field_id field, const char *text);
+
 /* Translates one item from any language back into the form that an English export has. */
 const char *fc_sheet_from_local(struct fc_sheet_model *model, enum fc_sheet_field_id field,
                                 const char *item);
+
 /* Parses a date or number under both conventions, into out[0] and out[1]. Returns a bit for each
  * convention under which it is valid. */
-unsigned fc_sheet_readings(const struct fc_heading *column, const char *language, const char *text,
-                           char out[2][FC_LOCAL_BYTES]);
+unsigned fc_sheet_parse_both_ways(const struct fc_heading *column, const char *language,
+                                  const char *text, char out[2][FC_LOCAL_BYTES]);
+
 /* Returns a form of an item that stays the same when a spreadsheet program reformats it: `out`, or
  * `item` itself. `column` is NULL for a value of an entry. */
-const char *fc_sheet_normal(enum fc_sheet_field_id field, const struct fc_sheet_column *column,
-                            const char *item, char out[FC_LOCAL_BYTES]);
+const char *fc_sheet_normalise_item(enum fc_sheet_field_id field,
+                                    const struct fc_sheet_column *column, const char *item,
+                                    char out[FC_LOCAL_BYTES]);
 
 #endif

@@ -84,14 +84,15 @@ static void deliver(struct fc_sheet_reading *reading, const struct report *repor
 
     if (cell) {
         const struct fc_workbook_row *row = &book->rows[cell->row];
-        const enum fc_sheet_field_id field = cell->column ? cell->column->about.field : cell->field;
+        const enum fc_sheet_field_id field =
+            cell->column ? cell->column->meaning.field : cell->field;
         problem.row = row->number;
         problem.property = field == FC_COL_ID ? NULL : fc_sheet_fields[field].property.iri;
         excerpt(fc_workbook_text(book, book->worksheets[row->worksheet].name), worksheet);
     }
     if (cell && cell->column) {
-        fc_column_name((size_t)(cell->column - fc_sheet_layout_of(reading, cell->row)->columns),
-                       letters);
+        fc_table_column_name(
+            (size_t)(cell->column - fc_sheet_layout_of(reading, cell->row)->columns), letters);
         excerpt(cell->column->heading, heading);
     }
     if (reading->sink->problem)

@@ -139,7 +139,7 @@ static void report_conflict(struct fc_sheet_reading *reading, const struct compa
             fc_sheet_column_text(&reading->model, locale, comparison->current_texts, column)};
     for (size_t i = 0; i < layout->column_count && column != FC_SHEET_FILES_COLUMN; i++) {
         const struct fc_sheet_column *each = &layout->columns[i];
-        if (each->used && fc_sheet_column_number(each->about.field, each->about.tag) == column)
+        if (each->used && fc_sheet_column_number(each->meaning.field, each->meaning.tag) == column)
             place.column = each;
     }
 
@@ -240,7 +240,7 @@ static bool check_conflicts(struct fc_sheet_reading *reading, struct comparison 
     else if (sink->would_expose && sink->would_expose(sink->ctx, key))
         removal = "restricted";
 
-    comparison->current_texts = fc_sheet_show_entry(model);
+    comparison->current_texts = fc_sheet_render_entry(model);
     fc_sheet_digest_entry(model, comparison->current_texts, &comparison->current);
     if (!removal && is_unchanged(comparison))
         return false;
@@ -250,7 +250,7 @@ static bool check_conflicts(struct fc_sheet_reading *reading, struct comparison 
     const struct fc_sheet_cell place = {.row = reading->merged.index,
                                         .text = title ? title->text : key};
     const bool valid = try_rows(reading);
-    comparison->result_texts = fc_sheet_show_entry(model);
+    comparison->result_texts = fc_sheet_render_entry(model);
     fc_sheet_digest_entry(model, comparison->result_texts, &comparison->result);
 
     const bool edited = is_edited(comparison, valid && !removal);
@@ -280,13 +280,13 @@ bool fc_sheet_check_token(struct fc_sheet_reading *reading, fc_sheet_trial *try_
     struct comparison comparison = {0};
     const enum token_status status = find_token(reading, &comparison.exported);
     const struct fc_sheet_cell place =
-        fc_sheet_cell_at(reading, reading->merged.index, FC_COL_TOKEN);
+        fc_sheet_place_of_field(reading, reading->merged.index, FC_COL_TOKEN);
     if (status == TOKEN_NONE || reading->options->force)
         return false;
     if (status == TOKEN_VALID)
         return !reading->withheld && check_conflicts(reading, &comparison, try_rows);
     if (status == TOKEN_OF_ANOTHER_KEY) { /* a copy of a row, which is another offer */
-        if (reading->is_new && !fc_sheet_cell_at(reading, place.row, FC_COL_ID).column)
+        if (reading->is_new && !fc_sheet_place_of_field(reading, place.row, FC_COL_ID).column)
             fc_sheet_report(reading, &place, "invalid_offer", false,
                             "the ID column of this export is missing, so the offer would be "
                             "duplicated: restore it, or remove this column too");

@@ -24,17 +24,22 @@ struct fc_sheet_item {
 /* -- service_nodes.c --------------------------------------------------------------------------- */
 
 /* Whether the predicate's local name is in `names`, a list such as " name title ". */
-bool fc_sheet_has_name(const struct fc_sheet_statement *statement, const char *names);
+bool fc_sheet_has_predicate(const struct fc_sheet_statement *statement, const char *names);
+
 /* The text of a literal, else a node's name or IRI, else "". */
 const char *fc_sheet_text_of(const struct fc_sheet_statement *value);
+
 /* Returns fc_sheet_text_of the node's first statement whose predicate is in `names`, or "". `node`
  * may be NULL. */
-const char *fc_sheet_text_named(const struct fc_sheet_node *node, const char *names);
+const char *fc_sheet_property_text(const struct fc_sheet_node *node, const char *names);
+
 /* The text with ordinary spaces in place of no-break spaces. */
 const char *fc_sheet_plain_spaces(struct fc_sheet_model *model, const char *text);
+
 /* Adds a plain literal, unless the text is NULL or empty. */
 void fc_sheet_add_text(struct fc_sheet_model *model, struct fc_sheet_node *node,
                        const char *predicate, const char *text);
+
 /* Warns that an item is published as it was typed, and says what to write instead. */
 void fc_sheet_report_unclear(const struct fc_sheet_item *item, const char *cause,
                              const char *remedy);
@@ -44,10 +49,13 @@ void fc_sheet_report_unclear(const struct fc_sheet_item *item, const char *cause
 /* Writes a unit's standard form: "month" for "pro Monat", or "GB-month" for "€/GB/mois". Returns
  * false if a word is unknown. */
 bool fc_sheet_price_unit(struct fc_span text, char out[FC_LOCAL_BYTES]);
+
 /* Writes the part of "250 €/month" before its unit, and returns the unit; "" if there is none. */
 const char *fc_sheet_split_price(const char *text, char amount[FC_LOCAL_BYTES]);
+
 /* Whether the text means "on request", in any language. */
 bool fc_sheet_is_on_request(const char *text);
+
 /* Whether a unit means that the price is due only once. */
 bool fc_sheet_is_once(const char *text);
 
@@ -57,16 +65,21 @@ bool fc_sheet_is_once(const char *text);
  * after it. Separators in brackets do not count. A comma, a slash or "and" counts only between
  * recognised values. */
 size_t fc_sheet_item_length(struct fc_sheet_items *items, size_t *separator);
+
 /* Splits "NAME (DETAILS)". Returns false if the text does not end with brackets. */
 bool fc_sheet_split_brackets(struct fc_span text, struct fc_span *name, struct fc_span *details);
+
 /* Returns the code of the country that the text names, or "EU" or "EEA". Returns NULL if it names
  * none. */
-const char *fc_sheet_country(struct fc_span text);
+const char *fc_sheet_find_country(struct fc_span text);
+
 /* Whether the text is like "Inc." or "GmbH", which may follow a comma within a name. */
 bool fc_sheet_is_legal_form(struct fc_span text);
+
 struct fc_sheet_company {
     struct fc_span name, countries; /* either may be empty */
 };
+
 /* Splits "Acme (US, DE)" or "Acme, Germany" into spans of `text`. */
 struct fc_sheet_company fc_sheet_split_company(struct fc_span text);
 
@@ -74,26 +87,33 @@ struct fc_sheet_company fc_sheet_split_company(struct fc_span text);
 
 /* Whether the field takes "none", and the text says that. */
 bool fc_sheet_is_none(enum fc_sheet_field_id field, const char *text);
+
 /* Whether an item says that the field has no value: "n/a", or "active" as a status. */
 bool fc_sheet_service_value_is_empty(enum fc_sheet_field_id field, const char *item);
+
 /* These find a status or a usage rule by its name in any language, or return NULL. */
 const struct fc_code *fc_sheet_find_status(const char *text);
 const struct fc_service_rule *fc_sheet_find_rule(const char *text);
+
 /* Translates one item into the locale's language. Returns NULL if it has no translation. */
 const char *fc_sheet_service_value_to_local(struct fc_sheet_model *model,
                                             const struct fc_sheet_locale *locale,
                                             enum fc_sheet_field_id field, const char *item);
+
 /* Translates one item back into English. Returns `item` if it has no translation. */
 const char *fc_sheet_service_value_from_local(struct fc_sheet_model *model,
                                               enum fc_sheet_field_id field, const char *item);
 
 /* -- service_text.c ---------------------------------------------------------------------------- */
 
-/* As fc_sheet_shown_value, for the fields of fc_sheet_is_service_value. */
-const char *fc_sheet_show_service_value(struct fc_sheet_model *model, enum fc_sheet_field_id field,
-                                        const struct fc_sheet_statement *value);
+/* As fc_sheet_render_value, for the fields of fc_sheet_is_service_value. */
+const char *fc_sheet_render_service_value(struct fc_sheet_model *model,
+                                          enum fc_sheet_field_id field,
+                                          const struct fc_sheet_statement *value);
+
 /* The amount of a price specification that is due once; otherwise "". `node` may be NULL. */
-const char *fc_sheet_show_fee(const struct fc_sheet_node *node);
+const char *fc_sheet_render_fee(const struct fc_sheet_node *node);
+
 /* Returns the link to the plan that an export shows under "Price": the first without a name, or
  * else the first. Returns NULL if there is no plan. */
 struct fc_sheet_statement *fc_sheet_main_plan(const struct fc_sheet_node *subject);
@@ -105,9 +125,11 @@ bool fc_sheet_parse_country(const struct fc_sheet_item *item, struct fc_sheet_st
 bool fc_sheet_parse_company(const struct fc_sheet_item *item, struct fc_sheet_statement *value);
 bool fc_sheet_parse_fee(const struct fc_sheet_item *item, struct fc_sheet_statement *value);
 bool fc_sheet_parse_plan(const struct fc_sheet_item *item, struct fc_sheet_statement *value);
+
 /* Returns the standard form of a price unit. For an unknown one, it warns and returns the item's
  * text. */
 const char *fc_sheet_read_unit(const struct fc_sheet_item *item);
+
 /* Whether the columns for the price may stand for this plan, given the cells of "Other plans". */
 bool fc_sheet_may_be_main_plan(struct fc_sheet_model *model, const struct fc_sheet_cell *others,
                                const struct fc_sheet_node *plan);
@@ -117,6 +139,7 @@ bool fc_sheet_may_be_main_plan(struct fc_sheet_model *model, const struct fc_she
 /* As fc_sheet_parse, for the fields of fc_sheet_is_service_value. */
 bool fc_sheet_parse_service_value(const struct fc_sheet_item *item,
                                   struct fc_sheet_statement *value);
+
 /* If `added` is an edit of `old`, gives it the statements of `old` that no cell shows. */
 void fc_sheet_keep_details(struct fc_sheet_model *model, enum fc_sheet_field_id field,
                            const struct fc_sheet_node *old, struct fc_sheet_node *added);

@@ -51,7 +51,7 @@ static bool is_certificate(struct fc_span text)
            (fc_sheet_split_brackets(text, &name, &inside) && fc_code_find(FC_CODES_SCHEME, name));
 }
 
-const char *fc_sheet_country(struct fc_span text)
+const char *fc_sheet_find_country(struct fc_span text)
 {
     if (text.len == 0)
         return NULL;
@@ -87,7 +87,7 @@ bool fc_sheet_is_legal_form(struct fc_span text)
 static bool are_countries(struct fc_span text)
 {
     for (struct fc_span rest = text; rest.len > 0;)
-        if (!fc_sheet_country(fc_ascii_trim(fc_span_take(&rest, ','))))
+        if (!fc_sheet_find_country(fc_ascii_trim(fc_span_take(&rest, ','))))
             return false;
     return text.len > 0;
 }
@@ -97,7 +97,7 @@ static bool are_countries(struct fc_span text)
 struct fc_sheet_company fc_sheet_split_company(struct fc_span text)
 {
     struct fc_sheet_company company = {0};
-    if (fc_sheet_country(text))
+    if (fc_sheet_find_country(text))
         return (struct fc_sheet_company){.countries = text};
     if (fc_sheet_split_brackets(text, &company.name, &company.countries) &&
         are_countries(company.countries))
@@ -107,7 +107,7 @@ struct fc_sheet_company fc_sheet_split_company(struct fc_span text)
         company.name = fc_ascii_trim(fc_span(text.data, (size_t)(comma - text.data)));
         company.countries = fc_ascii_trim(fc_span_from(text, (size_t)(comma - text.data) + 1));
         if (company.countries.len > 2 && !fc_sheet_is_legal_form(company.countries) &&
-            fc_sheet_country(company.countries))
+            fc_sheet_find_country(company.countries))
             return company;
     }
     return (struct fc_sheet_company){.name = text};
@@ -122,7 +122,7 @@ static size_t weak_separator_length(struct fc_span text)
         return 0;
     struct fc_span rest = fc_span_from(text, 1);
     const struct fc_span word = fc_span_take(&rest, ' ');
-    return rest.len > 0 && fc_service_word_joins(word) ? word.len + 2 : 0; /* with both spaces */
+    return rest.len > 0 && fc_service_word_is_and(word) ? word.len + 2 : 0; /* with both spaces */
 }
 
 static bool is_known(enum fc_sheet_value_type type, struct fc_span item)
@@ -132,7 +132,7 @@ static bool is_known(enum fc_sheet_value_type type, struct fc_span item)
         return is_certificate(item);
     if (type == FC_VALUE_COMPANY)
         return fc_sheet_split_company(item).countries.len > 0;
-    return type == FC_VALUE_COUNTRY && fc_sheet_country(item);
+    return type == FC_VALUE_COUNTRY && fc_sheet_find_country(item);
 }
 
 /* Returns the length of the known item that the text starts with, or 0, and sets `*separator` to

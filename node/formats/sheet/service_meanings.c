@@ -80,6 +80,7 @@ const char *fc_sheet_service_value_from_local(struct fc_sheet_model *model,
         return fc_sheet_copy(model, fc_service_word("en", meaning));
     if (meaning)
         return meaning;
-    const char *country = type == FC_VALUE_COUNTRY ? fc_sheet_country(fc_span_str(item)) : NULL;
+    const char *country =
+        type == FC_VALUE_COUNTRY ? fc_sheet_find_country(fc_span_str(item)) : NULL;
     return country ? country : item;
 }

@@ -2,7 +2,7 @@
 #include "node/formats/sheet/service.h"
 #include "store/model/document/text.h"
 
-bool fc_sheet_has_name(const struct fc_sheet_statement *statement, const char *names)
+bool fc_sheet_has_predicate(const struct fc_sheet_statement *statement, const char *names)
 {
     const char *local = fc_iri_local(statement->predicate);
     const size_t len = strlen(local);
@@ -24,10 +24,10 @@ const char *fc_sheet_text_of(const struct fc_sheet_statement *value)
     return value->node->iri ? value->node->iri : "";
 }
 
-const char *fc_sheet_text_named(const struct fc_sheet_node *node, const char *names)
+const char *fc_sheet_property_text(const struct fc_sheet_node *node, const char *names)
 {
     const struct fc_sheet_statement *each = node ? node->first : NULL;
-    while (each && !fc_sheet_has_name(each, names))
+    while (each && !fc_sheet_has_predicate(each, names))
         each = each->next;
     return each ? fc_sheet_text_of(each) : "";
 }
@@ -36,18 +36,18 @@ const char *fc_sheet_plain_spaces(struct fc_sheet_model *model, const char *text
 {
     struct fc_buf plain = {0};
     for (struct fc_span rest = fc_span_str(text); rest.len > 0;) {
-        const size_t len = fc_local_space(rest);
+        const size_t len = fc_local_space_length(rest);
         fc_buf_append(&plain, len > 0 ? " " : (const char *)rest.data, 1);
         rest = fc_span_from(rest, len > 0 ? len : 1);
     }
-    return fc_sheet_keep(model, &plain);
+    return fc_sheet_adopt_buf(model, &plain);
 }
 
 void fc_sheet_add_text(struct fc_sheet_model *model, struct fc_sheet_node *node,
                        const char *predicate, const char *text)
 {
     if (text && text[0])
-        fc_sheet_add(model, node, predicate, fc_sheet_literal(text, "", ""));
+        fc_sheet_add_statement(model, node, predicate, fc_sheet_literal(text, "", ""));
 }
 
 void fc_sheet_report_unclear(const struct fc_sheet_item *item, const char *cause,

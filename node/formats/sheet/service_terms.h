@@ -8,6 +8,7 @@
 #define FC_SERVICE_GX     "https://w3id.org/gaia-x/development#"
 #define FC_SERVICE_SCHEMA "http://schema.org/"
 #define FC_SERVICE_ODRL   "http://www.w3.org/ns/odrl/2/"
+
 /* For the periods of the Data Act, article 25, which Gaia-X has no terms for. */
 #define FC_SERVICE_OWN   "urn:fedcat:service#"
 #define FC_SERVICE_CLASS FC_SERVICE_GX "ServiceOffering"
@@ -22,6 +23,7 @@
 struct fc_service_rule {
     const char *kind, *action; /* local names in ODRL */
 };
+
 /* Returns an element of the static list of known rules, or NULL past its end. */
 const struct fc_service_rule *fc_service_rule_at(size_t number);
 

@@ -22,7 +22,7 @@ static const char *render_certificate(struct fc_sheet_model *model,
         return node->iri ? node->iri : "";
     fc_buf_text(&text, label->text);
     for (size_t i = 0; i < sizeof details / sizeof details[0]; i++) {
-        const char *value = fc_sheet_text_named(node, details[i].names);
+        const char *value = fc_sheet_property_text(node, details[i].names);
         if (!value[0])
             continue;
         fc_buf_format(&text, "%s%s%s", has_details ? ", " : " (", details[i].prefix, value);
@@ -30,7 +30,7 @@ static const char *render_certificate(struct fc_sheet_model *model,
     }
     if (has_details)
         fc_buf_text(&text, ")");
-    return fc_sheet_keep(model, &text);
+    return fc_sheet_adopt_buf(model, &text);
 }
 
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by the levels */
@@ -39,10 +39,10 @@ static void append_countries(const struct fc_sheet_node *node, unsigned levels, 
     for (const struct fc_sheet_statement *each = node->first;
          each && out->len < FC_SHEET_SHOWN_BYTES; each = each->next) {
         const char *text =
-            fc_sheet_has_name(each, FC_SHEET_COUNTRY_NAMES) ? fc_sheet_text_of(each) : "";
+            fc_sheet_has_predicate(each, FC_SHEET_COUNTRY_NAMES) ? fc_sheet_text_of(each) : "";
         if (text[0])
             fc_buf_format(out, "%s%s", out->len > 0 ? ", " : "", text);
-        else if (each->node && levels > 0 && fc_sheet_has_name(each, FC_SHEET_ADDRESS_NAMES))
+        else if (each->node && levels > 0 && fc_sheet_has_predicate(each, FC_SHEET_ADDRESS_NAMES))
             append_countries(each->node, levels - 1, out);
     }
 }
@@ -51,7 +51,7 @@ static const char *render_country(struct fc_sheet_model *model, const struct fc_
 {
     struct fc_buf text = {0};
     append_countries(node, ADDRESS_LEVELS, &text);
-    return fc_sheet_keep(model, &text);
+    return fc_sheet_adopt_buf(model, &text);
 }
 
 static const char *render_company(struct fc_sheet_model *model, const struct fc_sheet_node *node)
@@ -63,7 +63,7 @@ static const char *render_company(struct fc_sheet_model *model, const struct fc_
     if (!name || !countries[0])
         return name ? name : countries;
     fc_buf_format(&text, "%s (%s)", name, countries);
-    return fc_sheet_keep(model, &text);
+    return fc_sheet_adopt_buf(model, &text);
 }
 
 struct fc_sheet_statement *fc_sheet_main_plan(const struct fc_sheet_node *subject)
@@ -77,10 +77,10 @@ struct fc_sheet_statement *fc_sheet_main_plan(const struct fc_sheet_node *subjec
     return first;
 }
 
-const char *fc_sheet_show_fee(const struct fc_sheet_node *node)
+const char *fc_sheet_render_fee(const struct fc_sheet_node *node)
 {
-    return fc_sheet_is_once(fc_sheet_text_named(node, " unitText "))
-               ? fc_sheet_text_named(node, " price ")
+    return fc_sheet_is_once(fc_sheet_property_text(node, " unitText "))
+               ? fc_sheet_property_text(node, " price ")
                : "";
 }
 
@@ -96,9 +96,9 @@ static void append_amount(struct fc_buf *text, const char *amount, const char *c
 static const char *render_plan(struct fc_sheet_model *model, const struct fc_sheet_node *node)
 {
     const struct fc_sheet_statement *label = fc_sheet_label(node);
-    const char *amount = fc_sheet_text_named(node, " price "),
-               *unit = fc_sheet_text_named(node, " unitText ");
-    const char *currency = fc_sheet_text_named(node, " priceCurrency ");
+    const char *amount = fc_sheet_property_text(node, " price "),
+               *unit = fc_sheet_property_text(node, " unitText ");
+    const char *currency = fc_sheet_property_text(node, " priceCurrency ");
     struct fc_buf text = {0};
     if (node == model->main_plan || !amount[0])
         return "";
@@ -111,15 +111,15 @@ static const char *render_plan(struct fc_sheet_model *model, const struct fc_she
 
     const char *fee = "";
     for (const struct fc_sheet_statement *each = node->first; each && !fee[0]; each = each->next)
-        if (fc_sheet_has_name(each, " priceSpecification "))
-            fee = fc_sheet_show_fee(each->node);
+        if (fc_sheet_has_predicate(each, " priceSpecification "))
+            fee = fc_sheet_render_fee(each->node);
     if (fee[0]) {
         fc_buf_text(&text, " + ");
         append_amount(&text, fee, currency);
         if (!fc_sheet_is_on_request(fee))
             fc_buf_text(&text, " " FC_SERVICE_ONCE);
     }
-    return fc_sheet_keep(model, &text);
+    return fc_sheet_adopt_buf(model, &text);
 }
 
 /* The one statement that a node has besides its classes; NULL if it has none or several. */
@@ -143,7 +143,8 @@ static const char *render_rule(struct fc_sheet_model *model, const struct fc_she
 {
     const struct fc_sheet_statement *link = only_statement(policy);
     const struct fc_sheet_statement *action = link ? only_statement(link->node) : NULL;
-    if (!action || !action->node || !action->node->iri || !fc_sheet_has_name(action, " action "))
+    if (!action || !action->node || !action->node->iri ||
+        !fc_sheet_has_predicate(action, " action "))
         return "";
     for (size_t i = 0; fc_service_rule_at(i); i++) {
         const struct fc_service_rule *rule = fc_service_rule_at(i);
@@ -154,13 +155,14 @@ static const char *render_rule(struct fc_sheet_model *model, const struct fc_she
     return "";
 }
 
-const char *fc_sheet_show_service_value(struct fc_sheet_model *model, enum fc_sheet_field_id field,
-                                        const struct fc_sheet_statement *value)
+const char *fc_sheet_render_service_value(struct fc_sheet_model *model,
+                                          enum fc_sheet_field_id field,
+                                          const struct fc_sheet_statement *value)
 {
     const enum fc_sheet_value_type type = fc_sheet_fields[field].type;
     const struct fc_sheet_node *node = value->node;
     if (field == FC_COL_SETUP_FEE)
-        return fc_sheet_show_fee(node);
+        return fc_sheet_render_fee(node);
     if (type == FC_VALUE_RULE)
         return render_rule(model, node);
     if (type == FC_VALUE_PLAN)

@@ -17,7 +17,7 @@ static const char *odrl_iri(struct fc_sheet_model *model, const char *name)
 {
     struct fc_buf iri = {0};
     fc_buf_format(&iri, FC_SERVICE_ODRL "%s", name);
-    return fc_sheet_keep(model, &iri);
+    return fc_sheet_adopt_buf(model, &iri);
 }
 
 static bool parse_rule(const struct fc_sheet_item *item, struct fc_sheet_statement *value)
@@ -32,19 +32,21 @@ static bool parse_rule(const struct fc_sheet_item *item, struct fc_sheet_stateme
         return false;
     }
     struct fc_sheet_node *rule_node = fc_sheet_node(model, NULL, NULL);
-    fc_sheet_add(model, rule_node, FC_SERVICE_ODRL "action",
-                 fc_sheet_link(fc_sheet_node(model, odrl_iri(model, rule->action), NULL)));
+    fc_sheet_add_statement(
+        model, rule_node, FC_SERVICE_ODRL "action",
+        fc_sheet_link(fc_sheet_node(model, odrl_iri(model, rule->action), NULL)));
     *value = fc_sheet_link(fc_sheet_node(model, NULL, fc_sheet_fields[item->field].property.range));
-    fc_sheet_add(model, value->node, odrl_iri(model, rule->kind), fc_sheet_link(rule_node));
+    fc_sheet_add_statement(model, value->node, odrl_iri(model, rule->kind),
+                           fc_sheet_link(rule_node));
     return true;
 }
 
 static struct fc_sheet_statement read_link(const struct fc_sheet_item *item)
 {
     struct fc_sheet_model *model = &item->reading->model;
-    const char *url = fc_sheet_url(model, item->text);
+    const char *url = fc_sheet_parse_url(model, item->text);
     if (!url && item->cell->link[0])
-        url = fc_sheet_url(model, item->cell->link);
+        url = fc_sheet_parse_url(model, item->cell->link);
     if (url)
         return fc_sheet_link(fc_sheet_node(model, url, NULL));
     fc_sheet_report_unclear(item, "is not a URL", "write a link like https://example.org/terms");
@@ -54,17 +56,17 @@ static struct fc_sheet_statement read_link(const struct fc_sheet_item *item)
 /* A period that is only a number gets the unit from its heading, as in "Notice period (days)". */
 static const char *read_note(const struct fc_sheet_item *item)
 {
-    const char *unit = item->cell->column->about.note;
+    const char *unit = item->cell->column->meaning.note;
     struct fc_buf text = {0};
     double number;
-    if (!fc_local_number(item->text, &number, NULL) || number == 0)
+    if (!fc_local_parse_number(item->text, &number, NULL) || number == 0)
         return item->text;
     if (!unit[0]) {
         fc_sheet_report_unclear(item, "has no unit", "add one, as in 30 days or 50 EUR");
         return item->text;
     }
     fc_buf_format(&text, "%s %s", item->text, unit);
-    return fc_sheet_keep(&item->reading->model, &text);
+    return fc_sheet_adopt_buf(&item->reading->model, &text);
 }
 
 bool fc_sheet_parse_service_value(const struct fc_sheet_item *item,
@@ -121,8 +123,8 @@ void fc_sheet_keep_details(struct fc_sheet_model *model, enum fc_sheet_field_id 
     if (old->references <= 1)
         added->iri = old->iri;
     for (const struct fc_sheet_statement *each = old->first; each; each = each->next) {
-        const bool is_fee = field == FC_COL_PLANS && fc_sheet_show_fee(each->node)[0];
-        if (!is_fee && !fc_sheet_has_name(each, shown[field]))
-            fc_sheet_add(model, added, each->predicate, *each);
+        const bool is_fee = field == FC_COL_PLANS && fc_sheet_render_fee(each->node)[0];
+        if (!is_fee && !fc_sheet_has_predicate(each, shown[field]))
+            fc_sheet_add_statement(model, added, each->predicate, *each);
     }
 }

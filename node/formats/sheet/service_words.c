@@ -10,6 +10,7 @@ static const struct {
 } rows[] = {
 #include "service_words.inc"
 };
+
 enum { ROWS = sizeof rows / sizeof rows[0] };
 
 static struct fc_span folded(struct fc_span text, char out[PHRASE_BYTES])
@@ -42,7 +43,7 @@ bool fc_service_word_is(struct fc_span text, const char *meaning)
     return is_listed(text, meaning, false);
 }
 
-bool fc_service_word_joins(struct fc_span text)
+bool fc_service_word_is_and(struct fc_span text)
 {
     return is_listed(text, "and", true);
 }

@@ -6,8 +6,10 @@
 
 /* Whether the text has this meaning in any language. */
 bool fc_service_word_is(struct fc_span text, const char *meaning);
+
 /* Whether the text is "and" in any language. Case counts: "IN" and "ET" are countries. */
-bool fc_service_word_joins(struct fc_span text);
+bool fc_service_word_is_and(struct fc_span text);
+
 /* Returns the word that exports use for a meaning, as static text. It is empty if the table lacks
  * the language or the meaning. */
 struct fc_span fc_service_word(const char *language, const char *meaning);

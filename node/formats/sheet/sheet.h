@@ -33,7 +33,9 @@ struct fc_sheet_options {
     bool audience_stated;
     struct fc_sheet_locale locale; /* of the values in a conflict */
 };
+
 enum { FC_SHEET_BASE_BYTES = 64 };
+
 /* Writes the usual `base` for a participant, so that an upload and `fedcat import` give the same
  * keys. Returns `out`. */
 char *fc_sheet_base(const struct fc_hash *participant, char out[FC_SHEET_BASE_BYTES]);
@@ -46,6 +48,7 @@ enum fc_sheet_change {
     FC_SHEET_SKIPPED, /* unedited rows of an export, whose entry has since changed or gone */
     FC_SHEET_CHANGES
 };
+
 /* The result for one offer. Its pointers are valid only during the call that it is passed to. */
 struct fc_sheet_offer {
     enum fc_sheet_change change;
@@ -57,6 +60,7 @@ struct fc_sheet_offer {
     size_t field_count;
     uint64_t exported; /* the feed's version when the row was exported, or 0 if unknown */
 };
+
 /* The callbacks through which fc_sheet_read sees the published entries and delivers its results. */
 struct fc_sheet_sink {
     void *ctx;
@@ -77,30 +81,39 @@ struct fc_sheet_sink {
     /* Whether publishing under the key would make a restricted offer public. May be NULL. */
     bool (*would_expose)(void *ctx, const char *key);
 };
+
 enum { FC_SHEET_PLACE_BYTES = 320 };
+
 /* Writes a problem's place, such as "row 4, column B (Title)", with its worksheet. Writes "" if it
  * concerns the whole file. Returns `out`. */
 char *fc_sheet_place(const struct fc_sheet_problem *problem, char out[FC_SHEET_PLACE_BYTES]);
+
 /* Makes text safe for one line of a terminal, in place. Returns `text`. */
 const char *fc_sheet_printable(char *text);
+
 /* Whether the bytes are a workbook, or text with a row of headings that names a title column. */
 bool fc_sheet_is(struct fc_span bytes);
+
 /* Reads all offers and passes them to the sink. A bad cell fails only its own offer. FC_E_FORMAT or
  * FC_E_BOUND means that the whole file was refused before any offer, and a problem says why. Also
  * returns FC_E_NOMEM and the sink's errors. */
 FC_MUST_USE enum fc_err fc_sheet_read(struct fc_span bytes, const struct fc_sheet_options *options,
                                       const struct fc_sheet_sink *sink);
+
 /* Whether a document was created from a row, so that a sheet without that row may delete it. */
-bool fc_sheet_made(struct fc_span document);
+bool fc_sheet_is_origin_of(struct fc_span document);
+
 /* Writes the member "differences": the columns in which two versions of an entry differ. Fails only
  * with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_sheet_differences_json(struct fc_json *json, const char *key,
                                                   const struct fc_span versions[2],
                                                   const struct fc_sheet_locale *locale);
+
 /* Writes "columns": the template's headings, and the properties that they stand for. */
 void fc_sheet_columns_json(struct fc_json *json, const struct fc_sheet_locale *locale);
 
 enum fc_sheet_format { FC_SHEET_CSV, FC_SHEET_XLSX };
+
 /* Appends an empty sheet with headings in one of the EU's 24 languages, such as "pl", or in English
  * if `language` is NULL. Returns FC_E_ARG for any other language, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_sheet_template(enum fc_sheet_format format, const char *language,
@@ -110,13 +123,16 @@ FC_MUST_USE enum fc_err fc_sheet_template(enum fc_sheet_format format, const cha
 struct fc_sheet_export;
 FC_MUST_USE enum fc_err fc_sheet_export_create(struct fc_sheet_export **export);
 void fc_sheet_export_destroy(struct fc_sheet_export *export); /* NULL is fine */
+
 /* Entries that are added after this call get local names and numbers. */
 void fc_sheet_export_set_locale(struct fc_sheet_export *export, struct fc_sheet_locale locale);
+
 /* Adds an entry with its version, and copies what it needs. A dataset that is split into parts gets
  * one row without its files, and the parts get none. Fails only with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_sheet_export_add(struct fc_sheet_export *export,
                                             const struct fc_hash *participant, const char *key,
                                             uint64_t version, struct fc_span document);
+
 /* Appends the sheet to `out`. Fails like fc_sheet_template, or with FC_E_BOUND if there are more
  * rows than a worksheet holds. */
 FC_MUST_USE enum fc_err fc_sheet_export_write(struct fc_sheet_export *export,

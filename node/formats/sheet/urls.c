@@ -18,10 +18,10 @@ const char *fc_sheet_make_iri(struct fc_sheet_model *model, const char *start, c
         else
             fc_buf_append(&iri, at, 1);
     }
-    return fc_sheet_keep(model, &iri);
+    return fc_sheet_adopt_buf(model, &iri);
 }
 
-const char *fc_sheet_url(struct fc_sheet_model *model, const char *text)
+const char *fc_sheet_parse_url(struct fc_sheet_model *model, const char *text)
 {
     size_t scheme = strspn(text, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789+");
     bool www = strncasecmp(text, "www.", 4) == 0;

@@ -15,6 +15,7 @@ static const struct {
 } code_names[] = {
 #include "code_names.inc"
 };
+
 enum { CODE_NAMES = sizeof code_names / sizeof code_names[0] };
 
 static const struct fc_code *find_code(enum fc_code_list list, const char *item)
@@ -63,7 +64,7 @@ static const char *with_decimal_mark(struct fc_sheet_model *model, const char *i
 {
     char text[FC_LOCAL_BYTES];
     double value;
-    if (!fc_local_number(item, &value, NULL) || !strpbrk(item, ".,"))
+    if (!fc_local_parse_number(item, &value, NULL) || !strpbrk(item, ".,"))
         return item;
     (void)snprintf(text, sizeof text, "%s", item);
     text[strcspn(text, ".,")] = mark;
@@ -141,6 +142,6 @@ const char *fc_sheet_to_local(struct fc_sheet_model *model, const struct fc_shee
         reversible = strcmp(fc_sheet_from_local(model, field, name), item) == 0;
         fc_sheet_append_item(model, field, name, &local);
     }
-    const char *translated = fc_sheet_keep(model, &local);
+    const char *translated = fc_sheet_adopt_buf(model, &local);
     return has_translation && reversible ? translated : text;
 }

@@ -29,7 +29,7 @@ void fc_table_builder_fail(struct fc_workbook_builder *builder, const char *code
     va_end(arguments);
 }
 
-void fc_table_builder_damaged(struct fc_workbook_builder *builder, const char *detail)
+void fc_table_builder_fail_damaged(struct fc_workbook_builder *builder, const char *detail)
 {
     fc_table_builder_fail(
         builder, "unreadable", 0,
@@ -59,7 +59,7 @@ static void fail_too_large(struct fc_workbook_builder *builder)
                           FC_WORKBOOK_CELLS_MAX, FC_WORKBOOK_BYTES_MAX >> 20);
 }
 
-uint32_t fc_table_builder_text(struct fc_workbook_builder *builder, struct fc_span text)
+uint32_t fc_table_builder_add_text(struct fc_workbook_builder *builder, struct fc_span text)
 {
     struct fc_spill_text *pool = &builder->book->text;
     struct fc_buf *scratch = &builder->scratch;
@@ -79,8 +79,8 @@ uint32_t fc_table_builder_text(struct fc_workbook_builder *builder, struct fc_sp
     return builder->err == FC_OK ? offset : 0;
 }
 
-uint32_t fc_table_builder_number(struct fc_workbook_builder *builder, double number, int digits_min,
-                                 int decimals_min)
+uint32_t fc_table_builder_add_number(struct fc_workbook_builder *builder, double number,
+                                     int digits_min, int decimals_min)
 {
     char text[64];
     (void)snprintf(text, sizeof text, "%.15g", number);
@@ -92,25 +92,25 @@ uint32_t fc_table_builder_number(struct fc_workbook_builder *builder, double num
         (void)snprintf(text, sizeof text, "%0*.*f", digits_min + point_len + decimals, decimals,
                        number);
     }
-    return fc_table_builder_text(builder, fc_span_str(text));
+    return fc_table_builder_add_text(builder, fc_span_str(text));
 }
 
-uint32_t fc_table_builder_time(struct fc_workbook_builder *builder, double seconds)
+uint32_t fc_table_builder_add_time(struct fc_workbook_builder *builder, double seconds)
 {
     char text[48];
     const int64_t rounded = seconds >= 0 && seconds < 1e15 ? llround(seconds) : 0;
     const int len = snprintf(text, sizeof text, "%02" PRId64 ":%02d:%02d", rounded / 3600,
                              (int)(rounded / 60 % 60), (int)(rounded % 60));
     const size_t omitted = rounded % 60 == 0 ? strlen(":00") : 0;
-    return fc_table_builder_text(builder, fc_span(text, (size_t)len - omitted));
+    return fc_table_builder_add_text(builder, fc_span(text, (size_t)len - omitted));
 }
 
-uint8_t fc_table_builder_unit(struct fc_workbook_builder *builder, const char *text)
+uint8_t fc_table_builder_add_unit(struct fc_workbook_builder *builder, const char *text)
 {
     struct fc_workbook *book = builder->book;
     for (unsigned i = 1; i <= UINT8_MAX && text[0]; i++) {
         if (!book->units[i]) {
-            book->units[i] = fc_table_builder_text(builder, fc_span_str(text));
+            book->units[i] = fc_table_builder_add_text(builder, fc_span_str(text));
             return (uint8_t)i;
         }
         if (strcmp(fc_workbook_text(book, book->units[i]), text) == 0)
@@ -119,27 +119,28 @@ uint8_t fc_table_builder_unit(struct fc_workbook_builder *builder, const char *t
     return 0;
 }
 
-uint32_t fc_table_builder_link(struct fc_workbook_builder *builder, struct fc_span target)
+uint32_t fc_table_builder_add_link(struct fc_workbook_builder *builder, struct fc_span target)
 {
-    return fc_span_begins(target, fc_span_str("#")) ? 0 : fc_table_builder_text(builder, target);
+    return fc_span_begins(target, fc_span_str("#")) ? 0
+                                                    : fc_table_builder_add_text(builder, target);
 }
 
-uint32_t fc_table_builder_formula(struct fc_workbook_builder *builder, uint32_t row,
-                                  uint32_t column, struct fc_span formula)
+uint32_t fc_table_builder_add_formula(struct fc_workbook_builder *builder, uint32_t row,
+                                      uint32_t column, struct fc_span formula)
 {
     if (formula.len == 0)
         return 0;
     if (fc_formula_is_sum(formula))
-        fc_table_builder_range(builder,
-                               (struct fc_cell_range){FC_RANGE_SUM, row, row, column, column, 0});
-    return fc_table_builder_link(builder, fc_formula_link(formula));
+        fc_table_builder_add_range(
+            builder, (struct fc_cell_range){FC_RANGE_SUM, row, row, column, column, 0});
+    return fc_table_builder_add_link(builder, fc_formula_link(formula));
 }
 
 struct fc_cell fc_table_builder_uncalculated(struct fc_workbook_builder *builder, uint32_t link)
 {
     if (link)
         return (struct fc_cell){.text = link};
-    return (struct fc_cell){.text = fc_table_builder_text(builder, fc_span_str("=…")),
+    return (struct fc_cell){.text = fc_table_builder_add_text(builder, fc_span_str("=…")),
                             .kind = FC_CELL_ERROR};
 }
 
@@ -170,8 +171,8 @@ static bool reserve_cell(struct fc_workbook_builder *builder, struct fc_cell cel
     return builder->err == FC_OK;
 }
 
-void fc_table_builder_cell(struct fc_workbook_builder *builder, uint32_t row, uint32_t column,
-                           struct fc_cell cell)
+void fc_table_builder_add_cell(struct fc_workbook_builder *builder, uint32_t row, uint32_t column,
+                               struct fc_cell cell)
 {
     struct fc_workbook *book = builder->book;
     if (builder->err != FC_OK || !cell.text || book->worksheet_count == 0)
@@ -185,7 +186,7 @@ void fc_table_builder_cell(struct fc_workbook_builder *builder, uint32_t row, ui
                               FC_WORKSHEET_ROWS_MAX, FC_WORKSHEET_COLUMNS_MAX);
     else if (row == 0 || row < last_row ||
              (row == last_row && column <= book->cells[book->cell_count - 1].column))
-        fc_table_builder_damaged(builder, "its cells are out of order");
+        fc_table_builder_fail_damaged(builder, "its cells are out of order");
     if (!reserve_cell(builder, cell))
         return;
 
@@ -211,7 +212,7 @@ void fc_table_builder_cell(struct fc_workbook_builder *builder, uint32_t row, ui
     book->rows[book->row_count - 1].count++;
 }
 
-void fc_table_builder_range(struct fc_workbook_builder *builder, struct fc_cell_range range)
+void fc_table_builder_add_range(struct fc_workbook_builder *builder, struct fc_cell_range range)
 {
     const bool is_single =
         range.last_row == range.first_row && range.last_column == range.first_column;

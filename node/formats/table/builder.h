@@ -19,6 +19,7 @@ struct fc_cell_range {
     uint32_t first_row, last_row, first_column, last_column;
     uint32_t link; /* FC_RANGE_LINK: the text offset of the target */
 };
+
 struct fc_workbook_builder {
     struct fc_workbook *book; /* the result, owned by the caller */
     enum fc_err err;
@@ -26,6 +27,7 @@ struct fc_workbook_builder {
     struct fc_cell_range *ranges; /* of the current worksheet */
     size_t range_count, range_cap;
 };
+
 /* Frees the builder's own memory, but not the workbook. */
 void fc_table_builder_finish(struct fc_workbook_builder *builder);
 
@@ -33,51 +35,63 @@ void fc_table_builder_finish(struct fc_workbook_builder *builder);
  * FC_E_FORMAT otherwise. `code` is not copied. `row` is 0 if the error concerns the whole file. */
 void fc_table_builder_fail(struct fc_workbook_builder *builder, const char *code, uint32_t row,
                            const char *format, ...) __attribute__((format(printf, 4, 5)));
+
 /* Records the error that the file is damaged. */
-void fc_table_builder_damaged(struct fc_workbook_builder *builder, const char *detail);
+void fc_table_builder_fail_damaged(struct fc_workbook_builder *builder, const char *detail);
+
 /* Appends `piece` to `text`, and fails if that would exceed FC_CELL_BYTES_MAX. */
 void fc_table_builder_append(struct fc_workbook_builder *builder, struct fc_buf *text,
                              struct fc_span piece);
+
 /* Normalises and stores text. Returns its offset, or 0 if it is empty or there was an error. */
-uint32_t fc_table_builder_text(struct fc_workbook_builder *builder, struct fc_span text);
+uint32_t fc_table_builder_add_text(struct fc_workbook_builder *builder, struct fc_span text);
+
 /* Stores a number as text and returns the offset. It is rounded to the 15 digits that spreadsheet
  * programs show, and padded with zeros to `digits_min` digits before the point and `decimals_min`
  * after it. */
-uint32_t fc_table_builder_number(struct fc_workbook_builder *builder, double number, int digits_min,
-                                 int decimals_min);
+uint32_t fc_table_builder_add_number(struct fc_workbook_builder *builder, double number,
+                                     int digits_min, int decimals_min);
+
 /* Stores a time of day or a duration as "10:30" or "10:30:15", and returns the offset. */
-uint32_t fc_table_builder_time(struct fc_workbook_builder *builder, double seconds);
+uint32_t fc_table_builder_add_time(struct fc_workbook_builder *builder, double seconds);
+
 /* Returns the index of `text` in the workbook's `units`, adding it if necessary. Returns 0 if the
  * text is empty or the table is full. */
-uint8_t fc_table_builder_unit(struct fc_workbook_builder *builder, const char *text);
+uint8_t fc_table_builder_add_unit(struct fc_workbook_builder *builder, const char *text);
 
 void fc_table_builder_begin_worksheet(struct fc_workbook_builder *builder, uint32_t name,
                                       bool hidden);
+
 /* Adds a cell to the current worksheet. Cells must be added in order, and empty ones are ignored.
  * Rows count from 1 and columns from 0. `cell.column` is set from `column`. */
-void fc_table_builder_cell(struct fc_workbook_builder *builder, uint32_t row, uint32_t column,
-                           struct fc_cell cell);
+void fc_table_builder_add_cell(struct fc_workbook_builder *builder, uint32_t row, uint32_t column,
+                               struct fc_cell cell);
+
 /* Stores the target of a hyperlink and returns the offset. Returns 0 if the target is empty or
  * points into this workbook. */
-uint32_t fc_table_builder_link(struct fc_workbook_builder *builder, struct fc_span target);
+uint32_t fc_table_builder_add_link(struct fc_workbook_builder *builder, struct fc_span target);
+
 /* Inspects a cell's formula. A sum makes its row a possible total row. Returns the offset of the
  * target if the formula is a hyperlink, and 0 otherwise. */
-uint32_t fc_table_builder_formula(struct fc_workbook_builder *builder, uint32_t row,
-                                  uint32_t column, struct fc_span formula);
+uint32_t fc_table_builder_add_formula(struct fc_workbook_builder *builder, uint32_t row,
+                                      uint32_t column, struct fc_span formula);
+
 /* Returns the cell for a formula that was never calculated: the text of `link`, or an error value
  * if `link` is 0. */
 struct fc_cell fc_table_builder_uncalculated(struct fc_workbook_builder *builder, uint32_t link);
+
 /* Adds a range, to be applied when the worksheet ends. */
-void fc_table_builder_range(struct fc_workbook_builder *builder, struct fc_cell_range range);
+void fc_table_builder_add_range(struct fc_workbook_builder *builder, struct fc_cell_range range);
+
 /* Applies the ranges. The cells that a merge covers are dropped, and its value is repeated in each
  * other non-empty row that it spans. */
 void fc_table_builder_end_worksheet(struct fc_workbook_builder *builder);
 
 /* The readers of each spreadsheet format. They report errors through the builder. */
 
-void fc_read_delimited(struct fc_workbook_builder *builder, struct fc_span bytes,
+void fc_table_read_csv(struct fc_workbook_builder *builder, struct fc_span bytes,
                        const struct fc_workbook_options *options);
-void fc_read_xlsx(struct fc_workbook_builder *builder, struct fc_span bytes);
-void fc_read_ods(struct fc_workbook_builder *builder, struct fc_span bytes);
+void fc_table_read_xlsx(struct fc_workbook_builder *builder, struct fc_span bytes);
+void fc_table_read_ods(struct fc_workbook_builder *builder, struct fc_span bytes);
 
 #endif

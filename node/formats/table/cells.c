@@ -22,7 +22,7 @@ const struct fc_cell *fc_workbook_cell(const struct fc_workbook *book, size_t ro
     return at < count && cells[at].column == column ? &cells[at] : NULL;
 }
 
-char *fc_column_name(size_t column, char out[FC_COLUMN_NAME_BYTES])
+char *fc_table_column_name(size_t column, char out[FC_COLUMN_NAME_BYTES])
 {
     char reversed[FC_COLUMN_NAME_BYTES];
     size_t len = 0;
@@ -107,7 +107,7 @@ void fc_cell_normalise(struct fc_span text, struct fc_buf *out)
     fc_text_compose(out, start);
 }
 
-bool fc_serial_date(double serial, bool epoch_1904, char out[FC_SERIAL_DATE_BYTES])
+bool fc_table_format_serial_date(double serial, bool epoch_1904, char out[FC_SERIAL_DATE_BYTES])
 {
     enum { DAY_SECONDS = 86400, LAST_SERIAL = 2957000, FALSE_LEAP_DAY = 60 };
     const int first_serial = epoch_1904 ? 0 : 1;

@@ -22,6 +22,7 @@ enum fc_cell_kind {
     FC_CELL_NUMBER, /* a numeric XLSX or ODS cell: its text has a decimal point and no grouping */
     FC_CELL_ERROR,  /* "#REF!", or a formula without a result */
 };
+
 struct fc_cell {
     /* Offsets for fc_workbook_text. The text is trimmed UTF-8 with LF line ends. `link` is the
      * target of the cell's hyperlink, or 0. */
@@ -30,6 +31,7 @@ struct fc_cell {
     uint8_t kind; /* an fc_cell_kind */
     uint8_t unit; /* index into the workbook's `units` */
 };
+
 struct fc_workbook_row {
     uint32_t number;       /* as a spreadsheet shows it */
     uint32_t first, count; /* its range of the workbook's `cells`, sorted by column */
@@ -37,11 +39,13 @@ struct fc_workbook_row {
     uint16_t width; /* CSV only: the number of cells, including empty ones */
     bool is_total;  /* it sums up a table, and is not a record */
 };
+
 struct fc_worksheet {
     uint32_t name;         /* offset for fc_workbook_text */
     uint32_t first, count; /* its range of the workbook's `rows` */
     bool hidden;
 };
+
 struct fc_workbook {
     struct fc_spill_text text; /* the pool of NUL-terminated strings */
     struct fc_cell *cells;
@@ -79,6 +83,7 @@ static inline const char *fc_workbook_text(const struct fc_workbook *book, uint3
 {
     return text ? (const char *)book->text.bytes + text : "";
 }
+
 /* Whether a spreadsheet program would evaluate the text if its leading apostrophes were removed.
  * The readers remove one apostrophe from such text. */
 static inline bool fc_cell_is_formula(const char *text)
@@ -86,17 +91,22 @@ static inline bool fc_cell_is_formula(const char *text)
     const char first = text[strspn(text, "'")];
     return first && strchr("=+-@#", first);
 }
+
 /* Returns a cell, or NULL if it is empty. `row` is an index into `rows`. */
 const struct fc_cell *fc_workbook_cell(const struct fc_workbook *book, size_t row, size_t column);
+
 /* Writes "A", "B"... "AA" and returns `out`. */
-char *fc_column_name(size_t column, char out[FC_COLUMN_NAME_BYTES]);
+char *fc_table_column_name(size_t column, char out[FC_COLUMN_NAME_BYTES]);
+
 /* Whether text is an error value such as "#NAME?", in any language. */
 bool fc_cell_is_error(struct fc_span text);
+
 /* Appends text as a cell would hold it: trimmed, with LF line ends and composed accents. */
 void fc_cell_normalise(struct fc_span text, struct fc_buf *out);
 
 enum { FC_SERIAL_DATE_BYTES = 40 };
+
 /* Writes a spreadsheet's serial day number in ISO 8601. Returns false if it is out of range. */
-bool fc_serial_date(double serial, bool epoch_1904, char out[FC_SERIAL_DATE_BYTES]);
+bool fc_table_format_serial_date(double serial, bool epoch_1904, char out[FC_SERIAL_DATE_BYTES]);
 
 #endif

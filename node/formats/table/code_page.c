@@ -9,6 +9,7 @@
 #include "store/util/text/words.h"
 
 enum { WESTERN, CENTRAL, CYRILLIC, GREEK, BALTIC, LATIN_2, PAGES };
+
 static const struct fc_code_page pages[PAGES] = {
     {"windows-1252",
      {0x20ac, 0xfffd, 0x201a, 0x0192, 0x201e, 0x2026, 0x2020, 0x2021, 0x02c6, 0x2030, 0x0160,

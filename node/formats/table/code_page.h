@@ -8,14 +8,17 @@ struct fc_code_page {
     const char *name;
     uint16_t upper_half[128]; /* code points of the bytes from 0x80; U+FFFD if unassigned */
 };
+
 #define FC_CODE_PAGE_NAMES "windows-1250, -1251, -1252, -1253, -1257 or iso-8859-2"
 
 /* Finds a code page by its name or number: "windows-1250", "cp1250" or "1250". Returns NULL if it
  * is unknown. Code pages are static data. */
 const struct fc_code_page *fc_code_page_named(const char *name);
+
 /* The code page in which the text looks most like a European language. `language` breaks ties and
  * may be NULL. */
 const struct fc_code_page *fc_code_page_detect(struct fc_span text, const char *language);
+
 /* Appends the text as UTF-8. */
 void fc_code_page_decode(const struct fc_code_page *page, struct fc_span text, struct fc_buf *out);
 

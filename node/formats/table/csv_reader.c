@@ -100,12 +100,12 @@ static void store_cell(struct csv_reader *reader, uint32_t column)
         fc_table_builder_fail(reader->builder, "encoding", reader->row,
                               "column %s is not valid Unicode: type it again, and save the file as "
                               "\"CSV UTF-8\"",
-                              fc_column_name(column, name));
+                              fc_table_column_name(column, name));
     }
     const struct fc_cell cell = {
-        .text = fc_table_builder_text(reader->builder, strip_text_formula(text)),
+        .text = fc_table_builder_add_text(reader->builder, strip_text_formula(text)),
         .kind = fc_cell_is_error(text) ? FC_CELL_ERROR : FC_CELL_TEXT};
-    fc_table_builder_cell(reader->builder, reader->row, column, cell);
+    fc_table_builder_add_cell(reader->builder, reader->row, column, cell);
 }
 
 static void read_row(struct csv_reader *reader)
@@ -289,7 +289,7 @@ static void choose_code_page(struct csv_reader *reader, const struct fc_workbook
     }
 }
 
-void fc_read_delimited(struct fc_workbook_builder *builder, struct fc_span bytes,
+void fc_table_read_csv(struct fc_workbook_builder *builder, struct fc_span bytes,
                        const struct fc_workbook_options *options)
 {
     struct fc_spill_text converted = {0};

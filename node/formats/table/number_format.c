@@ -156,8 +156,8 @@ void fc_number_format_unit(const char *code, char out[FC_UNIT_BYTES])
     write_unit(&unit, out);
 }
 
-void fc_number_displayed_unit(struct fc_span displayed, const char *currency,
-                              char out[FC_UNIT_BYTES])
+void fc_number_format_displayed_unit(struct fc_span displayed, const char *currency,
+                                     char out[FC_UNIT_BYTES])
 {
     struct unit_text unit = {.len = 0};
     size_t start = 0, end = displayed.len;

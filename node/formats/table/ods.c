@@ -30,7 +30,7 @@ static bool equals(const char *a, const char *b)
 /* Reads a repeat or span count, which is 1 by default and at most FC_WORKSHEET_ROWS_MAX. */
 static uint32_t count_attribute(const char **attributes, const char *name)
 {
-    unsigned long count = strtoul(fc_part_attribute(attributes, name), NULL, 10);
+    unsigned long count = strtoul(fc_package_attribute(attributes, name), NULL, 10);
     if (count == 0)
         return 1;
     return count > FC_WORKSHEET_ROWS_MAX ? FC_WORKSHEET_ROWS_MAX : (uint32_t)count;
@@ -45,17 +45,17 @@ static uint32_t advance(uint32_t position, uint32_t count)
 
 static uint32_t store_text(struct ods_reader *reader, const char *text)
 {
-    return fc_table_builder_text(reader->builder, fc_span_str(text));
+    return fc_table_builder_add_text(reader->builder, fc_span_str(text));
 }
 
 static void start_table(struct ods_reader *reader, const char **attributes)
 {
-    const char *style = fc_part_attribute(attributes, "style-name");
+    const char *style = fc_package_attribute(attributes, "style-name");
     bool hidden = false;
     for (size_t at = 0; at < reader->hidden_styles.len; at += sizeof reader->style)
         hidden = hidden || equals((const char *)reader->hidden_styles.data + at, style);
     fc_table_builder_begin_worksheet(
-        reader->builder, store_text(reader, fc_part_attribute(attributes, "name")), hidden);
+        reader->builder, store_text(reader, fc_package_attribute(attributes, "name")), hidden);
     reader->row = 1;
 }
 
@@ -82,28 +82,29 @@ static double parse_duration(const char *duration)
 /* A cell's type says which attribute has its value (19.385). Some writers set others too. */
 static void read_typed_value(struct ods_reader *reader, const char **attributes)
 {
-    const char *type = fc_part_attribute(attributes, "value-type");
-    const char *date = fc_part_attribute(attributes, "date-value");
-    const char *time = fc_part_attribute(attributes, "time-value");
-    const char *boolean = fc_part_attribute(attributes, "boolean-value");
-    const char *number = fc_part_attribute(attributes, "value");
+    const char *type = fc_package_attribute(attributes, "value-type");
+    const char *date = fc_package_attribute(attributes, "date-value");
+    const char *time = fc_package_attribute(attributes, "time-value");
+    const char *boolean = fc_package_attribute(attributes, "boolean-value");
+    const char *number = fc_package_attribute(attributes, "value");
     if (equals(type, "string")) {
-        reader->cell.text = store_text(reader, fc_part_attribute(attributes, "string-value"));
+        reader->cell.text = store_text(reader, fc_package_attribute(attributes, "string-value"));
     } else if (equals(type, "boolean") && boolean[0]) {
         reader->cell.text =
             store_text(reader, equals(boolean, "true") || equals(boolean, "1") ? "TRUE" : "FALSE");
     } else if (equals(type, "time") && time[0] == 'P') {
-        reader->cell.text = fc_table_builder_time(reader->builder, parse_duration(time));
+        reader->cell.text = fc_table_builder_add_time(reader->builder, parse_duration(time));
     } else if (date[0]) {
         const char *midnight = strstr(date, "T00:00:00");
-        reader->cell.text = fc_table_builder_text(
+        reader->cell.text = fc_table_builder_add_text(
             reader->builder, fc_span(date, midnight ? (size_t)(midnight - date) : strlen(date)));
     } else if (number[0]) {
-        reader->cell.text = fc_table_builder_number(reader->builder, strtod(number, NULL), 0, 0);
+        reader->cell.text =
+            fc_table_builder_add_number(reader->builder, strtod(number, NULL), 0, 0);
         reader->cell.kind = FC_CELL_NUMBER;
         reader->is_percentage = equals(type, "percentage");
         (void)snprintf(reader->currency, sizeof reader->currency, "%s",
-                       fc_part_attribute(attributes, "currency"));
+                       fc_package_attribute(attributes, "currency"));
     }
     if (type[0])
         reader->is_uncalculated = false;
@@ -119,12 +120,12 @@ static bool is_error(const char **attributes)
 
 static void start_cell(struct ods_reader *reader, const char **attributes)
 {
-    const char *formula = strchr(fc_part_attribute(attributes, "formula"), '='); /* "of:=..." */
+    const char *formula = strchr(fc_package_attribute(attributes, "formula"), '='); /* "of:=..." */
     reader->cell = (struct fc_cell){.kind = is_error(attributes) ? FC_CELL_ERROR : FC_CELL_TEXT};
     reader->is_uncalculated = formula != NULL;
     if (formula)
-        reader->cell.link = fc_table_builder_formula(reader->builder, reader->row, reader->column,
-                                                     fc_span_str(formula + 1));
+        reader->cell.link = fc_table_builder_add_formula(reader->builder, reader->row,
+                                                         reader->column, fc_span_str(formula + 1));
     if (reader->cell.kind != FC_CELL_ERROR)
         read_typed_value(reader, attributes);
 
@@ -135,7 +136,7 @@ static void start_cell(struct ods_reader *reader, const char **attributes)
         .last_row = reader->row + count_attribute(attributes, "number-rows-spanned") - 1,
         .first_column = reader->column,
         .last_column = reader->column + count_attribute(attributes, "number-columns-spanned") - 1};
-    fc_table_builder_range(reader->builder, merged);
+    fc_table_builder_add_range(reader->builder, merged);
 
     reader->in_cell = true;
     reader->paragraphs = 0;
@@ -145,8 +146,8 @@ static void start_cell(struct ods_reader *reader, const char **attributes)
 static void start_in_paragraph(struct ods_reader *reader, const char *name, const char **attributes)
 {
     if (equals(name, "a") && !reader->cell.link)
-        reader->cell.link = fc_table_builder_link(
-            reader->builder, fc_span_str(fc_part_attribute(attributes, "href")));
+        reader->cell.link = fc_table_builder_add_link(
+            reader->builder, fc_span_str(fc_package_attribute(attributes, "href")));
     else if (equals(name, "tab") || equals(name, "line-break"))
         fc_table_builder_append(reader->builder, &reader->text,
                                 fc_span_str(equals(name, "tab") ? "\t" : "\n"));
@@ -198,9 +199,9 @@ static void start_element(void *ctx, const char *name, const char **attributes)
         start_table(reader, attributes);
     } else if (equals(name, "style")) {
         (void)snprintf(reader->style, sizeof reader->style, "%s",
-                       fc_part_attribute(attributes, "name"));
+                       fc_package_attribute(attributes, "name"));
     } else if (equals(name, "table-properties") &&
-               equals(fc_part_attribute(attributes, "display"), "false")) {
+               equals(fc_package_attribute(attributes, "display"), "false")) {
         fc_table_builder_append(reader->builder, &reader->hidden_styles,
                                 fc_span(reader->style, sizeof reader->style));
     }
@@ -226,8 +227,9 @@ static void keep_zeros(struct ods_reader *reader)
 static void read_unit(struct ods_reader *reader)
 {
     char unit[FC_UNIT_BYTES];
-    fc_number_displayed_unit(fc_buf_span(&reader->text), reader->currency, unit);
-    reader->cell.unit = reader->is_percentage ? 0 : fc_table_builder_unit(reader->builder, unit);
+    fc_number_format_displayed_unit(fc_buf_span(&reader->text), reader->currency, unit);
+    reader->cell.unit =
+        reader->is_percentage ? 0 : fc_table_builder_add_unit(reader->builder, unit);
 }
 
 /* Stores the cell in each column that it repeats in, unless it is `covered` by a merged cell. */
@@ -241,11 +243,12 @@ static void end_cell(struct ods_reader *reader, bool covered)
     if (reader->is_uncalculated && !reader->cell.text && reader->paragraphs == 0)
         reader->cell = fc_table_builder_uncalculated(reader->builder, reader->cell.link);
     if (!reader->cell.text)
-        reader->cell.text = fc_table_builder_text(reader->builder, fc_buf_span(&reader->text));
+        reader->cell.text = fc_table_builder_add_text(reader->builder, fc_buf_span(&reader->text));
 
     if (reader->cell.text && !covered)
         for (uint32_t i = 0; i < reader->columns_repeated && reader->builder->err == FC_OK; i++)
-            fc_table_builder_cell(reader->builder, reader->row, reader->column + i, reader->cell);
+            fc_table_builder_add_cell(reader->builder, reader->row, reader->column + i,
+                                      reader->cell);
     reader->column = advance(reader->column, reader->columns_repeated);
 }
 
@@ -259,8 +262,8 @@ static void end_row(struct ods_reader *reader)
     for (uint32_t i = 1; has_cells && i < reader->rows_repeated && reader->builder->err == FC_OK;
          i++)
         for (uint32_t j = last.first; j < last.first + last.count; j++)
-            fc_table_builder_cell(reader->builder, reader->row + i, book->cells[j].column,
-                                  book->cells[j]);
+            fc_table_builder_add_cell(reader->builder, reader->row + i, book->cells[j].column,
+                                      book->cells[j]);
     reader->row = advance(reader->row, reader->rows_repeated);
 }
 
@@ -288,13 +291,13 @@ static void add_text(void *ctx, struct fc_span text)
         fc_table_builder_append(reader->builder, &reader->text, text);
 }
 
-void fc_read_ods(struct fc_workbook_builder *builder, struct fc_span bytes)
+void fc_table_read_ods(struct fc_workbook_builder *builder, struct fc_span bytes)
 {
     struct ods_reader reader = {.builder = builder};
     struct fc_package package = {.builder = builder, .zip = bytes};
-    const struct fc_part_events events = {&reader, start_element, end_element, add_text};
+    const struct fc_package_events events = {&reader, start_element, end_element, add_text};
     if (!fc_package_parse(&package, "content.xml", &events))
-        fc_table_builder_damaged(builder, "its content is missing");
+        fc_table_builder_fail_damaged(builder, "its content is missing");
     fc_buf_finish(&reader.hidden_styles);
     fc_buf_finish(&reader.text);
 }

@@ -31,7 +31,9 @@ struct fc_sheet_problem {
     bool note;             /* a warning that needs no remedy, such as one about a title row */
     const char *property;  /* the IRI of what the column holds, or would hold; may be NULL */
 };
+
 struct fc_json;
+
 /* Writes the problem's members into an open JSON object. */
 void fc_sheet_problem_json(struct fc_json *json, const struct fc_sheet_problem *problem);
 

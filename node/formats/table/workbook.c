@@ -26,7 +26,7 @@ static bool has_stream(struct fc_span bytes, const char *name)
     return memmem(bytes.data, bytes.len, utf16, 2 * strlen(name)) != NULL;
 }
 
-bool fc_workbook_is(struct fc_span bytes)
+bool fc_workbook_detect(struct fc_span bytes)
 {
     if (is_compound(bytes))
         return has_stream(bytes, "Workbook") || has_stream(bytes, "EncryptedPackage");
@@ -59,10 +59,10 @@ static void read_package(struct fc_workbook_builder *builder, struct fc_span byt
         return;
     switch (fc_package_kind(bytes)) {
     case FC_PACKAGE_XLSX:
-        fc_read_xlsx(builder, bytes);
+        fc_table_read_xlsx(builder, bytes);
         break;
     case FC_PACKAGE_ODS:
-        fc_read_ods(builder, bytes);
+        fc_table_read_ods(builder, bytes);
         break;
     case FC_PACKAGE_XLSB:
         refuse_binary(builder);
@@ -91,7 +91,7 @@ enum fc_err fc_workbook_read(struct fc_span bytes, const struct fc_workbook_opti
     else if (is_zip(bytes))
         read_package(&builder, bytes);
     else
-        fc_read_delimited(&builder, bytes, options);
+        fc_table_read_csv(&builder, bytes, options);
     fc_table_builder_finish(&builder);
     return builder.err;
 }

@@ -11,8 +11,10 @@
 FC_MUST_USE enum fc_err fc_workbook_read(struct fc_span bytes,
                                          const struct fc_workbook_options *options,
                                          struct fc_workbook *book);
+
 /* Whether a whole file is XLSX, ODS or the binary format of old versions of Excel. */
-bool fc_workbook_is(struct fc_span bytes);
+bool fc_workbook_detect(struct fc_span bytes);
+
 /* Whether the path has the extension of a spreadsheet. */
 bool fc_workbook_is_named(const char *path);
 

@@ -106,7 +106,7 @@ static void put_xlsx_row(struct fc_table_writer *writer, const char *const *cell
         if (!cells[i] || !cells[i][0])
             continue;
         (void)snprintf(tag, sizeof tag, "<c r=\"%s%zu\" s=\"%d\" t=\"inlineStr\"><is><t%s>",
-                       fc_column_name(i, name), writer->rows, style,
+                       fc_table_column_name(i, name), writer->rows, style,
                        strchr(cells[i], '\n') ? " xml:space=\"preserve\"" : "");
         fc_buf_text(&writer->body, tag);
         if (cells[i][0] == '\'' && fc_cell_is_formula(cells[i]))

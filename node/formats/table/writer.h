@@ -12,11 +12,14 @@ struct fc_table_writer {
     struct fc_buf columns; /* two bytes for each: its width and its style */
     size_t rows;
 };
+
 /* Describes the next XLSX column; call it before the first row. With `is_text`, whatever is typed
  * into the column stays text. */
 void fc_table_writer_column(struct fc_table_writer *writer, unsigned width, bool is_text);
+
 /* Appends a row. The first row holds the headings. Each cell is UTF-8, or NULL if it is empty. */
 void fc_table_writer_row(struct fc_table_writer *writer, const char *const *cells, size_t count);
+
 /* Appends the file to `out` and frees the writer's memory. Returns FC_E_BOUND if there are too many
  * rows or columns, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_table_writer_end(struct fc_table_writer *writer, size_t columns,

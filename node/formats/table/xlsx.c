@@ -64,7 +64,7 @@ static bool is_true(const char *value)
 
 static uint32_t store_text(struct xlsx_reader *reader, const char *text)
 {
-    return fc_table_builder_text(reader->builder, fc_span_str(text));
+    return fc_table_builder_add_text(reader->builder, fc_span_str(text));
 }
 
 /* Returns the offset of a relationship's target, or 0 if the id is unknown. */
@@ -78,11 +78,11 @@ static uint32_t target_of(const struct xlsx_reader *reader, const char *id)
 static void start_relationship(void *ctx, const char *name, const char **attributes)
 {
     struct xlsx_reader *reader = ctx;
-    const char *id = fc_part_attribute(attributes, "Id");
-    const char *type = strrchr(fc_part_attribute(attributes, "Type"), '/');
+    const char *id = fc_package_attribute(attributes, "Id");
+    const char *type = strrchr(fc_package_attribute(attributes, "Type"), '/');
     if (!equals(name, "Relationship") || !type || target_of(reader, id))
         return;
-    uint32_t target = store_text(reader, fc_part_attribute(attributes, "Target"));
+    uint32_t target = store_text(reader, fc_package_attribute(attributes, "Target"));
     struct fc_hash key = fc_hash("fedcat.xlsx", fc_span_str(id));
     if (equals(type, "/officeDocument"))
         reader->workbook_path = target;
@@ -112,7 +112,7 @@ static void read_relationships(struct xlsx_reader *reader, const char *part)
     fc_hash_map_finish(&reader->targets);
     reader->table_count = 0;
     (void)fc_package_parse(&reader->package, path,
-                           &(struct fc_part_events){.ctx = reader, .start = start_relationship});
+                           &(struct fc_package_events){.ctx = reader, .start = start_relationship});
 }
 
 /* Resolves a relationship's target against the path of the part `from`. Returns `out`. */
@@ -134,17 +134,17 @@ static const char *resolve_path(const struct xlsx_reader *reader, const char *fr
 static void start_workbook(void *ctx, const char *name, const char **attributes)
 {
     struct xlsx_reader *reader = ctx;
-    if (equals(name, "workbookPr") && is_true(fc_part_attribute(attributes, "date1904"))) {
+    if (equals(name, "workbookPr") && is_true(fc_package_attribute(attributes, "date1904"))) {
         reader->builder->book->epoch_1904 = true;
     } else if (equals(name, "calcPr")) {
-        reader->uncalculated = is_true(fc_part_attribute(attributes, "fullCalcOnLoad"));
+        reader->uncalculated = is_true(fc_package_attribute(attributes, "fullCalcOnLoad"));
     } else if (equals(name, "sheet") && reader->sheet_count <= FC_WORKSHEETS_MAX) {
         reader->sheets[reader->sheet_count].name =
-            store_text(reader, fc_part_attribute(attributes, "name"));
+            store_text(reader, fc_package_attribute(attributes, "name"));
         reader->sheets[reader->sheet_count].path =
-            target_of(reader, fc_part_attribute(attributes, "id"));
+            target_of(reader, fc_package_attribute(attributes, "id"));
         reader->sheets[reader->sheet_count++].hidden =
-            strcasestr(fc_part_attribute(attributes, "state"), "hidden") != NULL;
+            strcasestr(fc_package_attribute(attributes, "state"), "hidden") != NULL;
     }
 }
 
@@ -154,15 +154,15 @@ static struct style style_of(struct xlsx_reader *reader, const char *code)
     const struct fc_number_format format = fc_number_format_parse(code);
     if (format.kind == FC_NUMBER_PLAIN)
         fc_number_format_unit(code, unit);
-    return (struct style){format, fc_table_builder_unit(reader->builder, unit)};
+    return (struct style){format, fc_table_builder_add_unit(reader->builder, unit)};
 }
 
 static void start_style(void *ctx, const char *name, const char **attributes)
 {
     struct xlsx_reader *reader = ctx;
     unsigned long format =
-        strtoul(fc_part_attribute(attributes, "numFmtId"), NULL, 10) % STYLES_MAX;
-    const char *code = fc_part_attribute(attributes, "formatCode");
+        strtoul(fc_package_attribute(attributes, "numFmtId"), NULL, 10) % STYLES_MAX;
+    const char *code = fc_package_attribute(attributes, "formatCode");
     if (equals(name, "numFmt") && reader->style_count == 0)
         reader->formats[format] = style_of(reader, code);
     else if (equals(name, "cellXfs") || equals(name, "cellStyleXfs"))
@@ -202,7 +202,7 @@ static uint32_t store_string(struct xlsx_reader *reader)
             text[len++] = text[at++];
         }
     }
-    return fc_table_builder_text(reader->builder, fc_span(text, len));
+    return fc_table_builder_add_text(reader->builder, fc_span(text, len));
 }
 
 /* Parses a cell reference such as "AB12". Returns the text after it, or NULL if it is invalid. */
@@ -232,8 +232,8 @@ static bool read_range(const char *text, struct fc_cell_range *range)
 static void add_range(struct xlsx_reader *reader, const char **attributes,
                       struct fc_cell_range range)
 {
-    if (read_range(fc_part_attribute(attributes, "ref"), &range))
-        fc_table_builder_range(reader->builder, range);
+    if (read_range(fc_package_attribute(attributes, "ref"), &range))
+        fc_table_builder_add_range(reader->builder, range);
 }
 
 /* The last rows of a table may be totals (18.5.1.2). */
@@ -241,26 +241,27 @@ static void start_table(void *ctx, const char *name, const char **attributes)
 {
     struct xlsx_reader *reader = ctx;
     struct fc_cell_range range = {.kind = FC_RANGE_TOTALS};
-    const unsigned long totals = strtoul(fc_part_attribute(attributes, "totalsRowCount"), NULL, 10);
-    if (!equals(name, "table") || !read_range(fc_part_attribute(attributes, "ref"), &range))
+    const unsigned long totals =
+        strtoul(fc_package_attribute(attributes, "totalsRowCount"), NULL, 10);
+    if (!equals(name, "table") || !read_range(fc_package_attribute(attributes, "ref"), &range))
         return;
     if (totals > 0 && totals < range.last_row && range.last_row - totals >= range.first_row) {
         range.first_row = range.last_row + 1 - (uint32_t)totals;
-        fc_table_builder_range(reader->builder, range);
+        fc_table_builder_add_range(reader->builder, range);
     }
 }
 
 static void add_link(struct xlsx_reader *reader, const char **attributes)
 {
-    uint32_t link = target_of(reader, fc_part_attribute(attributes, "id"));
-    const char *fragment = fc_part_attribute(attributes, "location");
+    uint32_t link = target_of(reader, fc_package_attribute(attributes, "id"));
+    const char *fragment = fc_package_attribute(attributes, "location");
     if (link && fragment[0]) {
         fc_buf_clear(&reader->value);
         fc_table_builder_append(reader->builder, &reader->value,
                                 fc_span_str(fc_workbook_text(reader->builder->book, link)));
         fc_table_builder_append(reader->builder, &reader->value, fc_span_str("#"));
         fc_table_builder_append(reader->builder, &reader->value, fc_span_str(fragment));
-        link = fc_table_builder_text(reader->builder, fc_buf_span(&reader->value));
+        link = fc_table_builder_add_text(reader->builder, fc_buf_span(&reader->value));
     }
     if (link)
         add_range(reader, attributes, (struct fc_cell_range){.kind = FC_RANGE_LINK, .link = link});
@@ -269,11 +270,11 @@ static void add_link(struct xlsx_reader *reader, const char **attributes)
 static void start_cell(struct xlsx_reader *reader, const char **attributes)
 {
     reader->column = reader->next_column;
-    (void)read_reference(fc_part_attribute(attributes, "r"), &reader->row, &reader->column);
+    (void)read_reference(fc_package_attribute(attributes, "r"), &reader->row, &reader->column);
     reader->next_column = reader->column + 1;
-    (void)snprintf(reader->type, sizeof reader->type, "%s", fc_part_attribute(attributes, "t"));
+    (void)snprintf(reader->type, sizeof reader->type, "%s", fc_package_attribute(attributes, "t"));
     reader->style =
-        reader->styles[strtoul(fc_part_attribute(attributes, "s"), NULL, 10) % STYLES_MAX];
+        reader->styles[strtoul(fc_package_attribute(attributes, "s"), NULL, 10) % STYLES_MAX];
     reader->has_value = reader->has_formula = false;
     fc_buf_clear(&reader->value);
     fc_buf_clear(&reader->formula);
@@ -285,14 +286,14 @@ static struct fc_cell value_of_number(struct xlsx_reader *reader, double number)
     char date[FC_SERIAL_DATE_BYTES];
     const struct fc_number_format *format = &reader->style.format;
     if (format->kind == FC_NUMBER_DATE &&
-        fc_serial_date(number, reader->builder->book->epoch_1904, date))
+        fc_table_format_serial_date(number, reader->builder->book->epoch_1904, date))
         return (struct fc_cell){.text = store_text(reader, date)};
     if (format->kind == FC_NUMBER_TIME && number >= 0)
-        return (struct fc_cell){.text = fc_table_builder_time(reader->builder, number * DAY_S)};
-    return (struct fc_cell){
-        .text = fc_table_builder_number(reader->builder, number, format->digits, format->decimals),
-        .kind = FC_CELL_NUMBER,
-        .unit = reader->style.unit};
+        return (struct fc_cell){.text = fc_table_builder_add_time(reader->builder, number * DAY_S)};
+    return (struct fc_cell){.text = fc_table_builder_add_number(reader->builder, number,
+                                                                format->digits, format->decimals),
+                            .kind = FC_CELL_NUMBER,
+                            .unit = reader->style.unit};
 }
 
 /* Converts the current cell according to its type: "s" is the index of a shared string, "b" a
@@ -308,7 +309,7 @@ static struct fc_cell value_of_cell(struct xlsx_reader *reader)
     if (equals(reader->type, "s") && reader->value.len > 0) {
         if (numeric && number >= 0 && number < (double)reader->string_count)
             return (struct fc_cell){.text = reader->strings[(size_t)number]};
-        fc_table_builder_damaged(reader->builder, "a cell refers to a missing string");
+        fc_table_builder_fail_damaged(reader->builder, "a cell refers to a missing string");
     }
     if (equals(reader->type, "b") && numeric)
         return (struct fc_cell){.text = store_text(reader, number != 0 ? "TRUE" : "FALSE")};
@@ -322,8 +323,8 @@ static struct fc_cell value_of_cell(struct xlsx_reader *reader)
 
 static void end_cell(struct xlsx_reader *reader)
 {
-    uint32_t link = fc_table_builder_formula(reader->builder, reader->row, reader->column,
-                                             fc_buf_span(&reader->formula));
+    uint32_t link = fc_table_builder_add_formula(reader->builder, reader->row, reader->column,
+                                                 fc_buf_span(&reader->formula));
     bool placeholder =
         reader->uncalculated && fc_span_eq(fc_buf_span(&reader->value), fc_span_str("0"));
     bool no_result = reader->value.len == 0 && !(reader->has_value && equals(reader->type, "str"));
@@ -333,7 +334,7 @@ static void end_cell(struct xlsx_reader *reader)
     else
         cell = value_of_cell(reader);
     cell.link = link;
-    fc_table_builder_cell(reader->builder, reader->row, reader->column, cell);
+    fc_table_builder_add_cell(reader->builder, reader->row, reader->column, cell);
 }
 
 /* Handles the elements of worksheets and of the shared strings: <c> is a cell, <v> its value, <f>
@@ -350,7 +351,7 @@ static void start_element(void *ctx, const char *name, const char **attributes)
         reader->collecting = &reader->formula;
         reader->has_formula = true;
     } else if (equals(name, "row")) {
-        uint32_t number = (uint32_t)strtoul(fc_part_attribute(attributes, "r"), NULL, 10);
+        uint32_t number = (uint32_t)strtoul(fc_package_attribute(attributes, "r"), NULL, 10);
         reader->row = number ? number : reader->row + 1;
         reader->next_column = 0;
     } else if (equals(name, "si")) {
@@ -397,27 +398,27 @@ static void read_tables(struct xlsx_reader *reader, const char *worksheet)
     for (size_t i = 0; i < reader->table_count && reader->builder->err == FC_OK; i++)
         (void)fc_package_parse(&reader->package,
                                resolve_path(reader, worksheet, reader->table_paths[i], path),
-                               &(struct fc_part_events){.ctx = reader, .start = start_table});
+                               &(struct fc_package_events){.ctx = reader, .start = start_table});
 }
 
 static void read_parts(struct xlsx_reader *reader)
 {
-    const struct fc_part_events cell_events = {reader, start_element, end_element, add_text};
+    const struct fc_package_events cell_events = {reader, start_element, end_element, add_text};
     char workbook[PATH_BYTES] = "xl/workbook.xml", path[PATH_BYTES];
     read_relationships(reader, "");
     if (reader->workbook_path)
         resolve_path(reader, "", reader->workbook_path, workbook);
     read_relationships(reader, workbook);
     if (!fc_package_parse(&reader->package, workbook,
-                          &(struct fc_part_events){.ctx = reader, .start = start_workbook}))
-        fc_table_builder_damaged(reader->builder, "its list of worksheets is missing");
+                          &(struct fc_package_events){.ctx = reader, .start = start_workbook}))
+        fc_table_builder_fail_damaged(reader->builder, "its list of worksheets is missing");
 
     for (unsigned id = 0; id < BUILT_IN_FORMATS; id++)
         reader->formats[id].format = fc_number_format_built_in(id);
     if (reader->styles_path)
         (void)fc_package_parse(&reader->package,
                                resolve_path(reader, workbook, reader->styles_path, path),
-                               &(struct fc_part_events){.ctx = reader, .start = start_style});
+                               &(struct fc_package_events){.ctx = reader, .start = start_style});
     if (reader->strings_path)
         (void)fc_package_parse(&reader->package,
                                resolve_path(reader, workbook, reader->strings_path, path),
@@ -429,13 +430,13 @@ static void read_parts(struct xlsx_reader *reader)
                                          reader->sheets[i].hidden);
         reader->row = 0;
         if (!fc_package_parse(&reader->package, path, &cell_events))
-            fc_table_builder_damaged(reader->builder, "a worksheet is missing");
+            fc_table_builder_fail_damaged(reader->builder, "a worksheet is missing");
         read_tables(reader, path);
         fc_table_builder_end_worksheet(reader->builder);
     }
 }
 
-void fc_read_xlsx(struct fc_workbook_builder *builder, struct fc_span bytes)
+void fc_table_read_xlsx(struct fc_workbook_builder *builder, struct fc_span bytes)
 {
     struct xlsx_reader *reader = calloc(1, sizeof *reader);
     if (!reader) {

@@ -88,13 +88,13 @@ void fc_package_check(struct fc_workbook_builder *builder, struct fc_span zip)
         bytes += size;
     }
     if (status != ARCHIVE_EOF)
-        fc_table_builder_damaged(builder, "it is not a complete zip file");
+        fc_table_builder_fail_damaged(builder, "it is not a complete zip file");
     archive_read_free(archive);
 }
 
 struct part_parser {
     struct fc_workbook_builder *builder;
-    const struct fc_part_events *events;
+    const struct fc_package_events *events;
     unsigned depth;
     size_t bytes_since_event;
 };
@@ -105,7 +105,7 @@ static const char *local_name(const char *name)
     return colon ? colon + 1 : name;
 }
 
-const char *fc_part_attribute(const char **attributes, const char *name)
+const char *fc_package_attribute(const char **attributes, const char *name)
 {
     for (; *attributes; attributes += 2)
         if (strcmp(local_name(*attributes), name) == 0 && strncmp(*attributes, "xmlns", 5) != 0)
@@ -118,7 +118,7 @@ static void on_start(void *ctx, const char *name, const char **attributes)
     struct part_parser *part_parser = ctx;
     part_parser->bytes_since_event = 0;
     if (++part_parser->depth > DEPTH)
-        fc_table_builder_damaged(part_parser->builder, "its XML is nested too deeply");
+        fc_table_builder_fail_damaged(part_parser->builder, "its XML is nested too deeply");
     if (part_parser->builder->err == FC_OK)
         part_parser->events->start(part_parser->events->ctx, local_name(name), attributes);
 }
@@ -147,7 +147,7 @@ static void on_doctype(void *ctx, const char *name, const char *system, const ch
     (void)system;
     (void)public;
     if (has_subset)
-        fc_table_builder_damaged(part_parser->builder, "its XML declares entities");
+        fc_table_builder_fail_damaged(part_parser->builder, "its XML declares entities");
 }
 
 static void parse_part(struct fc_package *package, struct archive *archive, XML_Parser parser,
@@ -167,7 +167,7 @@ static void parse_part(struct fc_package *package, struct archive *archive, XML_
         }
         got = archive_read_data(archive, block, BLOCK_BYTES);
         if (got < 0) {
-            fc_table_builder_damaged(builder, "a part cannot be unpacked");
+            fc_table_builder_fail_damaged(builder, "a part cannot be unpacked");
             return;
         }
         package->unpacked_bytes += (uint64_t)got;
@@ -175,14 +175,14 @@ static void parse_part(struct fc_package *package, struct archive *archive, XML_
         if (package->unpacked_bytes > FC_WORKBOOK_BYTES_MAX) /* the declared sizes were false */
             fail_too_large(builder);
         else if (part_parser->bytes_since_event > TAG_BYTES)
-            fc_table_builder_damaged(builder, "its XML has an overlong tag");
+            fc_table_builder_fail_damaged(builder, "its XML has an overlong tag");
         else if (XML_ParseBuffer(parser, (int)got, got == 0) != XML_STATUS_OK)
-            fc_table_builder_damaged(builder, XML_ErrorString(XML_GetErrorCode(parser)));
+            fc_table_builder_fail_damaged(builder, XML_ErrorString(XML_GetErrorCode(parser)));
     }
 }
 
 bool fc_package_parse(struct fc_package *package, const char *path,
-                      const struct fc_part_events *events)
+                      const struct fc_package_events *events)
 {
     if (package->builder->err != FC_OK)
         return true;

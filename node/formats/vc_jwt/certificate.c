@@ -160,9 +160,9 @@ static bool parse_chain(const struct fc_certificates *certificates, STACK_OF(X50
     return !certificates->unreadable;
 }
 
-void fc_certificates_judge(const struct fc_certificates *certificates,
-                           const struct fc_jose_key *key, const struct fc_roots *roots,
-                           uint64_t now_ms, struct fc_chain *out)
+void fc_certificates_verify(const struct fc_certificates *certificates,
+                            const struct fc_jose_key *key, const struct fc_roots *roots,
+                            uint64_t now_ms, struct fc_chain *out)
 {
     *out = (struct fc_chain){.state = FC_CHAIN_NONE};
     memcpy(out->address, certificates->address, sizeof out->address);

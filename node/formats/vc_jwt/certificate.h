@@ -11,6 +11,7 @@
 /* Creates an empty set of trusted root certificates. */
 FC_MUST_USE enum fc_err fc_roots_create(struct fc_roots **roots);
 void fc_roots_destroy(struct fc_roots *roots); /* NULL is fine */
+
 /* Adds the certificates in a file: any number in PEM, or one in DER. Returns FC_E_FORMAT if it has
  * none, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_roots_add(struct fc_roots *roots, struct fc_span file);
@@ -21,13 +22,15 @@ struct fc_certificates { /* as attached to a key or signature */
     bool unreadable;                      /* the chain is too long or malformed */
     char address[FC_CHAIN_ADDRESS_BYTES]; /* the "x5u" URL, or "" */
 };
+
 /* Reads the chain of `holder`, a JWK or a JWS header. Returns false if it has neither certificates
  * nor a URL for them. */
 bool fc_certificates_read(const struct fc_json_view *holder, struct fc_certificates *out);
 void fc_certificates_finish(struct fc_certificates *certificates);
+
 /* Verifies the chain, whose first certificate must be for exactly this key. `roots` may be NULL. */
-void fc_certificates_judge(const struct fc_certificates *certificates,
-                           const struct fc_jose_key *key, const struct fc_roots *roots,
-                           uint64_t now_ms, struct fc_chain *out);
+void fc_certificates_verify(const struct fc_certificates *certificates,
+                            const struct fc_jose_key *key, const struct fc_roots *roots,
+                            uint64_t now_ms, struct fc_chain *out);
 
 #endif

@@ -18,6 +18,7 @@ struct fc_data_model_problem { /* valid during the callback */
     unsigned line;       /* of the member, the object that lacks it, or the JWT that holds it */
     bool tolerated;      /* common among wallets, so signature checks let it pass */
 };
+
 typedef void fc_data_model_report(void *ctx, const struct fc_data_model_problem *problem);
 
 /* Reports each problem of the credentials and presentations in a JSON document or JWT. Other

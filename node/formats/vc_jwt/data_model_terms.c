@@ -12,7 +12,7 @@ static const char former_vocabulary[] =
 static enum fc_err load_context(void *ctx, struct fc_span address, struct fc_buf *text)
 {
     (void)ctx;
-    enum fc_err err = fc_context_published(address, true, text);
+    enum fc_err err = fc_contexts_find_built_in(address, true, text);
     return err == FC_E_MISSING ? FC_E_UNKNOWN : err;
 }
 

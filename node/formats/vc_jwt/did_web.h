@@ -17,6 +17,7 @@ struct fc_did_web_scope {
     struct fc_hash host;     /* with its port */
     struct fc_hash document; /* the location of the only DID; zero: every DID on the host */
 };
+
 /* Returns false if the URL covers no DID. */
 bool fc_did_web_scope(struct fc_span url, struct fc_did_web_scope *out);
 

@@ -47,8 +47,8 @@ void fc_signer_certificates(const struct fc_credential_resolver *resolver,
                             const struct fc_certificates *certificates,
                             const struct fc_did_key *key, struct fc_credential *credential)
 {
-    fc_certificates_judge(certificates, key->key, resolver ? resolver->roots : NULL,
-                          resolver ? resolver->now_ms : 0, &credential->chain);
+    fc_certificates_verify(certificates, key->key, resolver ? resolver->roots : NULL,
+                           resolver ? resolver->now_ms : 0, &credential->chain);
 }
 
 enum fc_err fc_signer_key(const struct fc_credential_resolver *resolver,

@@ -11,17 +11,20 @@ struct fc_signer { /* borrowed */
     const char *key_id; /* NULL: not specified */
     enum fc_did_use use;
 };
+
 /* Finds the signer's key. Returns FC_OK with `key` and `credential->source` set, or with no key and
  * a verdict in `credential` that gives the reason. May return FC_E_NOMEM or the resolver's
  * errors. */
 FC_MUST_USE enum fc_err fc_signer_key(const struct fc_credential_resolver *resolver,
                                       const struct fc_signer *signer,
                                       struct fc_credential *credential, struct fc_did_key *key);
+
 /* Sets `credential->chain` from the certificates attached to the signature, which override those
  * attached to the key. */
 void fc_signer_certificates(const struct fc_credential_resolver *resolver,
                             const struct fc_certificates *certificates,
                             const struct fc_did_key *key, struct fc_credential *credential);
+
 /* Verifies a signature over these bytes and sets the credential's verdict. `credential->algorithm`
  * must name the algorithm. May return FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_signer_check(const struct fc_did_key *key, enum fc_jose_alg alg,

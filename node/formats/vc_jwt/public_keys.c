@@ -23,12 +23,12 @@ static enum fc_err refuse_key(const struct fc_public_keys *keys, enum fc_err err
     if (err == FC_E_NOMEM)
         return err;
     if (err == FC_E_REVOKED)
-        return fc_error_set(keys->fault, FC_E_FORMAT,
+        return fc_error_set(keys->error, FC_E_FORMAT,
                             "it contains a private key: ask the issuer for the public key alone");
     if (err == FC_E_DENIED)
-        return fc_error_set(keys->fault, FC_E_FORMAT,
+        return fc_error_set(keys->error, FC_E_FORMAT,
                             "it has a key that is not for signatures: give only signing keys");
-    return fc_error_set(keys->fault, FC_E_FORMAT,
+    return fc_error_set(keys->error, FC_E_FORMAT,
                         "it has a key that cannot be used: expected Ed25519, P-256, P-384, P-521, "
                         "or RSA of %d to %d bits",
                         FC_JOSE_RSA_BITS_MIN, FC_JOSE_RSA_BITS_MAX);
@@ -188,7 +188,7 @@ static enum fc_err read_pem(const struct fc_public_keys *keys, struct fc_span fi
     BIO_free(bio);
     ERR_clear_error();
     if (err == FC_OK && !has_block)
-        return fc_error_set(keys->fault, FC_E_FORMAT, "its PEM is damaged: get a new copy");
+        return fc_error_set(keys->error, FC_E_FORMAT, "its PEM is damaged: get a new copy");
     return err;
 }
 
@@ -205,7 +205,7 @@ static enum fc_err read_jwk_set(const struct fc_public_keys *keys, const struct 
 {
     enum fc_err err = FC_OK;
     if (list->count == 0)
-        return fc_error_set(keys->fault, FC_E_FORMAT, "the JWK set is empty");
+        return fc_error_set(keys->error, FC_E_FORMAT, "the JWK set is empty");
     for (const struct fc_json_view *jwk = list->first; jwk && err == FC_OK; jwk = jwk->next)
         err = read_jwk(keys, jwk);
     return err;
@@ -254,14 +254,14 @@ static enum fc_err read_document(const struct fc_public_keys *keys, const struct
                                  struct document *document)
 {
     if (strcmp(fc_member_id(root), document->did) != 0)
-        return fc_error_set(keys->fault, FC_E_FORMAT,
+        return fc_error_set(keys->error, FC_E_FORMAT,
                             "it is the DID document of %s: give the issuer's own",
                             fc_member_id(root));
     enum fc_err err = read_methods(keys, fc_json_view_get(root, "verificationMethod"), document);
     if (err == FC_OK)
         err = read_methods(keys, fc_json_view_get(root, "assertionMethod"), document);
     if (err == FC_OK && document->key_count == 0)
-        return fc_error_set(keys->fault, FC_E_FORMAT,
+        return fc_error_set(keys->error, FC_E_FORMAT,
                             "its \"assertionMethod\" names none of its keys: give the signing key "
                             "as a JWK");
     return err;
@@ -280,12 +280,12 @@ enum fc_err fc_public_keys_of_file(const struct fc_public_keys *keys, struct fc_
     if (err != FC_OK && contains(file, "-----BEGIN ") && file.data[0] != '{')
         return read_pem(keys, file);
     if (err != FC_OK)
-        return fc_error_set(keys->fault, FC_E_FORMAT, "%s (%s)", expected, syntax.text);
+        return fc_error_set(keys->error, FC_E_FORMAT, "%s (%s)", expected, syntax.text);
     if (fc_json_view_get(root, "kty"))
         return read_jwk(keys, root);
     if (fc_member_id(root))
         return read_document(keys, root, &(struct document){.bytes = file, .did = did});
     if (fc_json_view_is_array(fc_json_view_get(root, "keys")))
         return read_jwk_set(keys, fc_json_view_get(root, "keys"));
-    return fc_error_set(keys->fault, FC_E_FORMAT, "%s", expected);
+    return fc_error_set(keys->error, FC_E_FORMAT, "%s", expected);
 }

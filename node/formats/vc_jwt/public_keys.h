@@ -1,6 +1,6 @@
 /* Reads public keys from files and self-contained DIDs, and passes each to a callback as a JWK with
  * only the members of its thumbprint (RFC 7638). Only keys that fc_did_jwk_key accepts are passed.
- * The readers return FC_E_FORMAT with details in `fault`, FC_E_NOMEM, or the callback's error. */
+ * The readers return FC_E_FORMAT with details in `error`, FC_E_NOMEM, or the callback's error. */
 #ifndef FC_NODE_FORMATS_VC_JWT_PUBLIC_KEYS_H
 #define FC_NODE_FORMATS_VC_JWT_PUBLIC_KEYS_H
 
@@ -10,7 +10,7 @@ struct fc_public_keys {
     struct fc_arena *arena; /* owns the JWKs */
     enum fc_err (*each)(void *ctx, const struct fc_json_view *jwk);
     void *ctx;
-    struct fc_error *fault;
+    struct fc_error *error;
 };
 
 /* The file is the DID document of `did`, whose assertion keys are taken; a JWK; a JWK set; or in
@@ -18,6 +18,7 @@ struct fc_public_keys {
  * private key, or with no key, is refused. */
 FC_MUST_USE enum fc_err fc_public_keys_of_file(const struct fc_public_keys *keys,
                                                struct fc_span file, const char *did);
+
 /* The key in a did:key or did:jwk. */
 FC_MUST_USE enum fc_err fc_public_keys_of_did(const struct fc_public_keys *keys, const char *did);
 

@@ -17,6 +17,7 @@ struct fc_vc_token {
     char *did; /* of the signing key; owned */
     const char *key_id;
 };
+
 /* Parses a token, which borrows from `text`. Returns FC_E_JSON, FC_E_FORMAT or FC_E_BOUND if it
  * cannot be parsed, FC_E_DENIED or FC_E_UNKNOWN for invalid disclosures
  * (store/model/document/sd_jwt.h), or FC_E_NOMEM. Close the token even on error. */
@@ -30,6 +31,7 @@ const char *fc_token_id(const struct fc_json_view *value);
  * requested. */
 void fc_token_asked(const struct fc_json_view *payload, const struct fc_credential_asked *asked,
                     struct fc_credential *credential);
+
 /* Verifies the token's header, issuer and signature, and returns FC_OK with the verdict in
  * `credential`. May return FC_E_NOMEM or the resolver's errors. */
 FC_MUST_USE enum fc_err fc_token_judge(struct fc_vc_token *token,

@@ -42,6 +42,7 @@ struct cached_list {
     uint64_t document; /* the last document charged for it */
     struct fc_status_list found;
 };
+
 struct fc_standing_lists {
     struct fc_standing_source source;
     struct cached_list cached[CACHED_MAX];

@@ -27,6 +27,7 @@ void fc_standing_destroy(struct fc_standing_lists *lists); /* NULL is fine */
 FC_MUST_USE enum fc_err fc_standing_judge(struct fc_standing_lists *lists,
                                           const struct fc_document_fact *facts, uint32_t count,
                                           struct fc_credential *out);
+
 /* Sets `out->standing` in the same way, from the document itself and without a shared cache. */
 FC_MUST_USE enum fc_err fc_standing_check(const struct fc_standing_source *source,
                                           struct fc_span document, struct fc_credential *out);

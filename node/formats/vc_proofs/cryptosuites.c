@@ -56,7 +56,7 @@ static enum fc_err strip_proofs(struct fc_proofs *verifier, const struct fc_json
     size_t count = 0;
     *document = fc_json_edit_without(&verifier->arena, verifier->document, "proof");
     if (!named)
-        return *document ? FC_OK : fc_arena_fault(&verifier->arena);
+        return *document ? FC_OK : fc_arena_error(&verifier->arena);
     bool is_array = named->kind == FC_JSON_ARRAY;
     for (const struct fc_json_view *id = is_array ? named->first : named; id; id = id->next) {
         const struct fc_json_view *found = find_proof(verifier, id);
@@ -70,7 +70,7 @@ static enum fc_err strip_proofs(struct fc_proofs *verifier, const struct fc_json
                                   fc_json_edit_list(&verifier->arena, previous, count));
     if (*document)
         return FC_OK;
-    return fc_arena_fault(&verifier->arena);
+    return fc_arena_error(&verifier->arena);
 }
 
 /* -- hashes ------------------------------------------------------------------------------------ */
@@ -132,7 +132,7 @@ static enum fc_err apply_proof_context(struct fc_proofs *verifier, const struct 
     *document = fc_json_edit_with(&verifier->arena, *document, "@context", wanted);
     if (*document)
         return FC_OK;
-    return fc_arena_fault(&verifier->arena);
+    return fc_arena_error(&verifier->arena);
 }
 
 /* Appends the hash of a value's canonical form. The hash function used in canonicalisation also
@@ -143,15 +143,15 @@ static enum fc_err append_value_hash(struct fc_proofs *verifier, const struct fc
                                      struct fc_buf *out)
 {
     const struct fc_graph_options options = {.hash = sha384 ? FC_CANON_SHA384 : FC_CANON_SHA256,
-                                             .whole = cover_all,
+                                             .reject_undefined = cover_all,
                                              .built_in_contexts = verifier->resolver &&
                                                                   verifier->resolver->pinned_key,
                                              .work_max = GRAPH_STEPS_MAX / verifier->count,
                                              .limit = &verifier->limit,
                                              .approximation = &verifier->approximation};
     struct fc_buf text = {0};
-    enum fc_err err = suite->graph ? fc_graph_canonical(value, &options, &text, &verifier->gap)
-                                   : canonical_json(value, &text);
+    enum fc_err err = suite->signs_rdf ? fc_graph_canonical(value, &options, &text, &verifier->gap)
+                                       : canonical_json(value, &text);
     if (err == FC_OK)
         err = append_hash(fc_buf_span(&text), sha384, out);
     fc_buf_finish(&text);
@@ -167,13 +167,13 @@ static enum fc_err read_options(struct fc_proofs *verifier, const struct fc_suit
     const struct fc_json_view *context = fc_json_view_get(verifier->document, "@context");
     *options = fc_json_edit_without(&verifier->arena, proof,
                                     suite->kind == FC_SUITE_JWS ? "jws" : "proofValue");
-    if (suite->graph && !context)
+    if (suite->signs_rdf && !context)
         return FC_E_FORMAT;
-    if (suite->graph)
+    if (suite->signs_rdf)
         *options = fc_json_edit_with(&verifier->arena, *options, "@context", context);
     if (*options)
         return FC_OK;
-    return fc_arena_fault(&verifier->arena);
+    return fc_arena_error(&verifier->arena);
 }
 
 /* Canonicalising a large document is slow, so it is done once for all of its proofs. */
@@ -183,7 +183,7 @@ static enum fc_err append_document_hash(struct fc_proofs *verifier, const struct
                                         struct fc_buf *out)
 {
     struct fc_buf *cached = &verifier->hashes[sha384];
-    if (!suite->graph || fc_json_view_get(proof, "previousProof"))
+    if (!suite->signs_rdf || fc_json_view_get(proof, "previousProof"))
         return append_value_hash(verifier, suite, document, true, sha384, out);
     enum fc_err err = cached->len > 0
                           ? FC_OK
@@ -200,7 +200,7 @@ enum fc_err fc_suite_document_hash(struct fc_proofs *verifier, const struct fc_s
 {
     const struct fc_json_view *document = NULL;
     enum fc_err err = strip_proofs(verifier, proof, &document);
-    if (err == FC_OK && !suite->graph)
+    if (err == FC_OK && !suite->signs_rdf)
         err = apply_proof_context(verifier, proof, &document);
     if (err != FC_OK)
         return err;

@@ -94,7 +94,7 @@ enum fc_err fc_graph_canonical(const struct fc_json_view *document,
 {
     struct reader reader = {.gap = gap,
                             .approximation = options->approximation,
-                            .whole = options->whole,
+                            .whole = options->reject_undefined,
                             .built_in_contexts = options->built_in_contexts};
     struct fc_buf text = {0};
     struct fc_error unused = {0}, *limit = options->limit ? options->limit : &unused;
@@ -108,7 +108,7 @@ enum fc_err fc_graph_canonical(const struct fc_json_view *document,
         err = read_statements(&reader, fc_buf_span(&text), limit);
     if (err == FC_OK) {
         fc_rdf_sort(reader.rdf);
-        err = fc_canon_explained(reader.rdf, options->hash, options->work_max, out, NULL, limit);
+        err = fc_canon_write_nquads(reader.rdf, options->hash, options->work_max, out, NULL, limit);
     }
     if (err == FC_OK && out->len == before)
         err = FC_E_FORMAT;

@@ -9,9 +9,9 @@ struct fc_graph_options {
     enum fc_canon_hash hash;
     /* Reject a document with a part that its contexts do not define: that part yields no
      * statements, so it could be changed or added without invalidating the signature. */
-    bool whole;
+    bool reject_undefined;
     bool built_in_contexts; /* those in the operator's folder are not used */
-    uint64_t work_max;      /* passed to fc_canon_explained */
+    uint64_t work_max;      /* passed to fc_canon_write_nquads */
     struct fc_error *limit; /* with FC_E_BOUND, which limit was reached; may be NULL */
     /* If empty, receives the URL of the first context that is only approximated; may be NULL. */
     struct fc_buf *approximation;

@@ -14,7 +14,7 @@ struct fc_proofs {
     const struct fc_json_view *proofs[FC_PROOFS_MAX];
     size_t count;
     bool presentation;
-    bool starved;                /* a string could not be copied: later verdicts are void */
+    bool copy_failed;            /* a string could not be copied: later verdicts are void */
     struct fc_buf hashes[2];     /* cached document hashes: SHA-256, SHA-384; empty until needed */
     struct fc_buf gap;           /* the context or part that prevents verification */
     struct fc_buf approximation; /* the first approximated context that was used */
@@ -24,12 +24,14 @@ struct fc_proofs {
 };
 
 enum fc_suite_kind { FC_SUITE_EDDSA, FC_SUITE_ECDSA, FC_SUITE_JWS };
+
 /* A cryptosuite, which defines what a proof signs and how. */
 struct fc_suite {
     const char *type, *name; /* name: the cryptosuite; NULL: implied by the type */
     enum fc_suite_kind kind;
-    bool graph; /* signs canonical RDF; else canonical JSON */
+    bool signs_rdf; /* signs canonical RDF; else canonical JSON */
 };
+
 /* Looks up the suite by the proof's type and cryptosuite; NULL if it is unsupported. */
 const struct fc_suite *fc_suite_of(const struct fc_json_view *proof);
 
@@ -42,6 +44,7 @@ FC_MUST_USE enum fc_err fc_suite_signed_bytes(struct fc_proofs *verifier,
                                               const struct fc_suite *suite,
                                               const struct fc_json_view *proof, bool sha384,
                                               struct fc_buf *out);
+
 /* Like fc_suite_signed_bytes, but appends only the hash of the document. */
 FC_MUST_USE enum fc_err fc_suite_document_hash(struct fc_proofs *verifier,
                                                const struct fc_suite *suite,

@@ -4,7 +4,7 @@
 
 static struct fc_json_view *copy_value(struct fc_arena *arena, const struct fc_json_view *value)
 {
-    struct fc_json_view *result = fc_arena_take(arena, sizeof *result);
+    struct fc_json_view *result = fc_arena_alloc(arena, sizeof *result);
     if (result) {
         *result = *value;
         result->next = NULL;

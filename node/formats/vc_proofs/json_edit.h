@@ -1,6 +1,6 @@
 /* Copy-on-write editing of parsed JSON, to build the variant of a document that a proof signs.
  * Copies live in the arena and share unchanged values. All functions return NULL if the arena is
- * full (fc_arena_fault) or if they are given NULL. */
+ * full (fc_arena_error) or if they are given NULL. */
 #ifndef FC_NODE_FORMATS_VC_PROOFS_JSON_EDIT_H
 #define FC_NODE_FORMATS_VC_PROOFS_JSON_EDIT_H
 

@@ -30,7 +30,7 @@ static const char *copy_text(struct fc_proofs *verifier, const struct fc_json_vi
         memchr(value->text.data, 0, value->text.len))
         return NULL;
     char *text = fc_arena_copy(&verifier->arena, value->text);
-    verifier->starved = verifier->starved || !text;
+    verifier->copy_failed = verifier->copy_failed || !text;
     return text;
 }
 
@@ -210,7 +210,7 @@ static enum fc_err verify_with_signer_key(struct fc_proofs *verifier,
     else if (err == FC_OK && key.key)
         err = error_to_verdict(verifier, check_signature(verifier, proof, suite, &key, verdict),
                                verdict);
-    if (err == FC_OK && suite->graph)
+    if (err == FC_OK && suite->signs_rdf)
         allow_for_approximation(verifier, verdict);
     fc_did_key_finish(&key);
     return err;
@@ -297,9 +297,9 @@ static enum fc_err verify_all(struct fc_proofs *verifier, struct fc_credential *
         any_by_issuer = any_by_issuer || by_issuer;
     }
     require_issuer_proof(verifier, issuer, any_by_issuer, decisive_signer, out);
-    if (!verifier->starved)
+    if (!verifier->copy_failed)
         return FC_OK;
-    return fc_arena_fault(&verifier->arena);
+    return fc_arena_error(&verifier->arena);
 }
 
 /* Returns false if there are too many proofs. */
@@ -325,13 +325,13 @@ enum fc_err fc_proofs_check(struct fc_span document, const struct fc_credential_
                             const struct fc_credential_resolver *resolver,
                             struct fc_credential *out)
 {
-    struct fc_proofs verifier = {.arena = {.bound = MEMORY_MAX}, .resolver = resolver};
+    struct fc_proofs verifier = {.arena = {.bytes_max = MEMORY_MAX}, .resolver = resolver};
     *out = (struct fc_credential){0};
     if (asked)
         verifier.asked = *asked;
 
     enum fc_err err = fc_json_view_read(&verifier.arena, document, NULL, &verifier.document, NULL);
-    if (err == FC_E_BOUND && !verifier.arena.full)
+    if (err == FC_E_BOUND && !verifier.arena.over_limit)
         fc_rdf_say(&verifier.limit, 0, 0, "it is nested deeper than the limit of %d levels",
                    FC_JSON_VIEW_DEPTH_MAX);
     if (err == FC_OK) {

@@ -19,6 +19,7 @@ FC_MUST_USE enum fc_err fc_proofs_check(struct fc_span document,
                                         const struct fc_credential_asked *asked,
                                         const struct fc_credential_resolver *resolver,
                                         struct fc_credential *out);
+
 /* Like fc_proofs_check, with the required domain and challenge taken from the resolver; for use as
  * its `proofs` callback. */
 FC_MUST_USE enum fc_err fc_proofs_check_found(struct fc_span document,

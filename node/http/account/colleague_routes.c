@@ -244,6 +244,7 @@ static void delete_colleague(struct fc_http_call *call)
 }
 
 enum { ADMIN = FC_HTTP_ADMINISTRATOR | FC_HTTP_IF_SIGN_IN };
+
 static const struct fc_http_route routes[] = {
     {FC_HTTP_GET, "/v1/account/participants/{participant}/colleagues", get_colleagues, 0, ADMIN},
     {FC_HTTP_POST, "/v1/account/participants/{participant}/colleagues", post_colleague, BODY_BYTES,
@@ -253,5 +254,6 @@ static const struct fc_http_route routes[] = {
     {FC_HTTP_DELETE, "/v1/account/participants/{participant}/colleagues/{user}", delete_colleague,
      0, ADMIN},
 };
+
 const struct fc_http_group fc_colleague_routes = {"colleagues", routes,
                                                   sizeof routes / sizeof routes[0]};

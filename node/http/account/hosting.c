@@ -235,7 +235,7 @@ static void post_without_account(struct fc_http_call *call)
         return;
 
     enum fc_err err =
-        fc_user_token_new(home, "applicant", fc_http_now_ms(call), &token, token_text);
+        fc_colleague_create_token(home, "applicant", fc_http_now_ms(call), &token, token_text);
     if (err == FC_OK) {
         fc_caller_of_token(&token, &form.hosting.user);
         err = submit_application(call, ledger, &form);
@@ -294,5 +294,6 @@ static const struct fc_http_route routes[] = {
     {FC_HTTP_POST, "/v1/applications/progress", post_progress, PROGRESS_REQUEST_BYTES,
      FC_HTTP_OPEN | FC_HTTP_NO_CHANGE},
 };
+
 const struct fc_http_group fc_api_v1_hosting = {"hosting", routes,
                                                 sizeof routes / sizeof routes[0]};

@@ -17,7 +17,7 @@ struct attempt {
     struct fc_span code;
     struct fc_web_session session;
     enum fc_err err;
-    char fault[FC_OIDC_FAULT_BYTES];
+    char fault[FC_OIDC_ERROR_BYTES];
 };
 
 static void redirect(struct fc_http_call *call, const char *location)
@@ -82,7 +82,7 @@ static void get_start(struct fc_http_call *call)
 {
     if (!require_oidc(call))
         return;
-    if (fc_oidc_is_due(fc_http_sign_in_state(call).oidc))
+    if (fc_oidc_needs_refresh(fc_http_sign_in_state(call).oidc))
         fc_http_call_provider(call, fc_oidc_refresh, fc_http_sign_in_state(call).oidc,
                               redirect_to_provider);
     else
@@ -92,13 +92,13 @@ static void get_start(struct fc_http_call *call)
 static void redeem_code(void *arg)
 {
     struct attempt *attempt = arg;
-    attempt->err = fc_oidc_redeem(attempt->oidc, &attempt->login, attempt->code,
-                                  &attempt->session.caller, attempt->fault);
+    attempt->err = fc_oidc_redeem_code(attempt->oidc, &attempt->login, attempt->code,
+                                       &attempt->session.caller, attempt->fault);
 }
 
-static void fail_sign_in(struct fc_http_call *call, const char *fault, const char *location)
+static void fail_sign_in(struct fc_http_call *call, const char *error, const char *location)
 {
-    fc_log_say(fc_http_sign_in_state(call).log, FC_LOG_WARNING, "sign-in failed: %s", fault);
+    fc_log_say(fc_http_sign_in_state(call).log, FC_LOG_WARNING, "sign-in failed: %s", error);
     fc_cookie_set(call, FC_COOKIE_LOGIN, NULL);
     redirect(call, location);
 }
@@ -106,7 +106,7 @@ static void fail_sign_in(struct fc_http_call *call, const char *fault, const cha
 static void finish_sign_in(struct fc_http_call *call)
 {
     struct attempt *attempt = fc_http_kept(call);
-    attempt->session.basis = fc_http_sign_in_state(call).oidc_settings;
+    attempt->session.credential_hash = fc_http_sign_in_state(call).oidc_settings;
     enum fc_err err =
         attempt->err == FC_OK ? fc_http_start_session(call, &attempt->session) : attempt->err;
     if (err == FC_OK)
@@ -118,7 +118,7 @@ static void finish_sign_in(struct fc_http_call *call)
 
 static void report_provider_error(struct fc_http_call *call)
 {
-    char error[FC_CALLER_TEXT_BYTES], fault[FC_OIDC_FAULT_BYTES];
+    char error[FC_CALLER_TEXT_BYTES], fault[FC_OIDC_ERROR_BYTES];
     struct fc_span text = fc_span_str("no code");
     (void)fc_http_query(call, "error", &text);
     fc_caller_set_text(error, text);
@@ -156,4 +156,5 @@ static const struct fc_http_route routes[] = {
     {FC_HTTP_GET, "/v1/session/oidc", get_start, 0, FC_HTTP_OPEN | FC_HTTP_IF_SIGN_IN},
     {FC_HTTP_GET, "/v1/session/oidc/callback", get_callback, 0, FC_HTTP_OPEN | FC_HTTP_IF_SIGN_IN},
 };
+
 const struct fc_http_group fc_oidc_routes = {"oidc", routes, sizeof routes / sizeof routes[0]};

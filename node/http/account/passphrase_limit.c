@@ -8,6 +8,7 @@
 
 static const uint64_t second_us = 1000000, period_us = FC_GUESS_PERIOD_S * 1000000ULL;
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER; /* guards `slots` */
+
 /* Only governor keys in keys/ are tried, so there are enough slots. */
 static struct slot {
     struct fc_key key;
@@ -28,7 +29,7 @@ static struct slot *slot_of(const struct fc_key *key)
     return oldest;
 }
 
-uint64_t fc_guesses_take(const struct fc_key *key, uint64_t now_us)
+uint64_t fc_passphrase_limit_take(const struct fc_key *key, uint64_t now_us)
 {
     pthread_mutex_lock(&lock);
     struct slot *slot = slot_of(key);
@@ -42,7 +43,7 @@ uint64_t fc_guesses_take(const struct fc_key *key, uint64_t now_us)
     return (empty_at_us - limit_us + second_us - 1) / second_us; /* rounded up */
 }
 
-void fc_guesses_refund(const struct fc_key *key)
+void fc_passphrase_limit_refund(const struct fc_key *key)
 {
     pthread_mutex_lock(&lock);
     struct slot *slot = slot_of(key);

@@ -57,7 +57,7 @@ static void job_destroy(void *arg)
 {
     struct job *job = arg;
     if (job->refund_guess)
-        fc_guesses_refund(&job->key);
+        fc_passphrase_limit_refund(&job->key);
     clear_command(job);
     free(job->key_path);
     free(job->draft_path);
@@ -117,7 +117,7 @@ static struct job *job_create(struct fc_http_call *call, const char *command)
 static bool run_command(struct job *job)
 {
     if (job->err == FC_OK)
-        job->err = fc_run_self(&job->run);
+        job->err = fc_spawn_self_and_wait(&job->run);
     return job->err == FC_OK && job->run.status == FC_EXIT_OK;
 }
 
@@ -386,7 +386,7 @@ static struct job *create_signing_job(struct fc_http_call *call, const char *com
     if (!job || !choose_key(call, job) || !read_body(call, reason_option, job))
         return NULL;
 
-    uint64_t wait_s = fc_guesses_take(&job->key, fc_clock_mono_us());
+    uint64_t wait_s = fc_passphrase_limit_take(&job->key, fc_clock_mono_us());
     if (wait_s > 0) {
         (void)snprintf(seconds, sizeof seconds, "%" PRIu64, wait_s);
         fc_http_set(call, "Retry-After", seconds);
@@ -499,6 +499,7 @@ static void post_lift(struct fc_http_call *call)
 }
 
 enum { GOVERNOR = FC_HTTP_GOVERNOR | FC_HTTP_IF_REVIEW, SIGNING = GOVERNOR | FC_HTTP_SECRET_BODY };
+
 static const struct fc_http_route routes[] = {
     {FC_HTTP_GET, "/v1/account/review", get_review, 0, GOVERNOR},
     {FC_HTTP_GET, "/v1/account/review/rules/{hash}", get_trial, 0, GOVERNOR},
@@ -515,4 +516,5 @@ static const struct fc_http_route routes[] = {
     {FC_HTTP_POST, "/v1/account/review/participants/{participant}/entries/{key}/lift", post_lift,
      BODY_BYTES, SIGNING},
 };
+
 const struct fc_http_group fc_api_v1_review = {"review", routes, sizeof routes / sizeof routes[0]};

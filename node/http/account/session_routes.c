@@ -58,7 +58,7 @@ static enum fc_err put_administered(struct fc_json *json, const struct fc_home *
 {
     struct fc_grant *grants = NULL;
     size_t count = 0;
-    enum fc_err err = fc_grant_list_of(home, &caller->id, &grants, &count);
+    enum fc_err err = fc_grant_list_for_user(home, &caller->id, &grants, &count);
     fc_json_array(json, "administers");
     for (size_t i = 0; i < count; i++)
         if (grants[i].role == FC_GRANT_ADMIN)
@@ -124,7 +124,7 @@ static void sign_in(struct fc_http_call *call, const char *token)
 {
     struct fc_web_session session;
     const struct fc_identity *identity =
-        fc_http_identify_token(call, fc_span_str(token), &session.basis);
+        fc_http_identify_token(call, fc_span_str(token), &session.credential_hash);
     if (identity->state != FC_IDENTITY_VALID) {
         fc_http_refuse_identity(call, identity->state);
         return;
@@ -171,5 +171,6 @@ static const struct fc_http_route routes[] = {
      FC_HTTP_OPEN | FC_HTTP_IF_SIGN_IN | FC_HTTP_NO_CHANGE},
     {FC_HTTP_DELETE, "/v1/session", delete_session, 0, FC_HTTP_SIGNED_IN | FC_HTTP_IF_SIGN_IN},
 };
+
 const struct fc_http_group fc_session_routes = {"session", routes,
                                                 sizeof routes / sizeof routes[0]};

@@ -221,8 +221,8 @@ enum fc_err fc_claims_apply(const struct fc_config_oidc *config, const struct fc
             continue;
         if (role->governor)
             caller->governor = true;
-        else if (role->reads)
-            err = fc_caller_add_reading(caller, &role->participant);
+        else if (role->reads_restricted)
+            err = fc_caller_add_reader_role(caller, &role->participant);
         else if (role->reader)
             caller->reader = true;
         else

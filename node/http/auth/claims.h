@@ -11,22 +11,27 @@
  * `nonce` is the one expected in an ID token, or NULL for a bearer token. */
 const char *fc_claims_check(const struct fc_config_oidc *config, const struct fc_json_view *claims,
                             const char *nonce, uint64_t now_ms);
+
 /* Whether a JWT is clearly an ID token, which must not be accepted as a bearer token: it only tells
  * a client who signed in, and clients protect it less carefully than an access token. */
 bool fc_claims_are_id_token(const struct fc_config_oidc *config, const struct fc_json_view *header,
                             const struct fc_json_view *claims);
+
 /* Whether an access token was issued to the node's client for the user who is signing in. */
 bool fc_claims_match_sign_in(const struct fc_config_oidc *config, const struct fc_json_view *claims,
                              struct fc_span subject);
+
 /* Initialises `caller` as the user whom the claims name, without roles. The claims must have been
  * checked. */
 void fc_claims_identify(const struct fc_config_oidc *config, const struct fc_json_view *claims,
                         struct fc_caller *caller);
+
 /* Adds the name, e-mail address and roles of a token or a UserInfo response to `caller`. Returns
  * FC_E_BOUND if they name too many participants. */
 FC_MUST_USE enum fc_err fc_claims_apply(const struct fc_config_oidc *config,
                                         const struct fc_json_view *claims,
                                         struct fc_caller *caller);
+
 /* Whether the name, the e-mail address and every claim that the configuration uses are there. */
 bool fc_claims_complete(const struct fc_config_oidc *config, const struct fc_json_view *claims);
 
@@ -35,6 +40,7 @@ struct fc_claim_sets {
     const struct fc_json_view *list[3];
     size_t count;
 };
+
 /* Fills an empty buffer with the reasons why these claims give no role. The text quotes no claim's
  * value. */
 void fc_claims_explain_no_role(const struct fc_config_oidc *config,

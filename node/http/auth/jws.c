@@ -86,7 +86,7 @@ static bool has_known_type(const struct fc_json_view *header)
     return fc_ascii_is_one_of(fc_jws_text(header, "typ"), types);
 }
 
-enum fc_err fc_jws_open(struct fc_span text, struct fc_jws *jws)
+enum fc_err fc_jws_parse(struct fc_span text, struct fc_jws *jws)
 {
     char alg_name[16] = "";
     *jws = (struct fc_jws){0};

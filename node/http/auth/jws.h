@@ -15,6 +15,7 @@ struct fc_jwks { /* all zero is empty */
         struct fc_did_key key;
     } keys[FC_JWKS_KEYS_MAX];
 };
+
 /* Parses a key set, skipping keys that cannot verify signatures. Returns FC_E_MISSING if no key is
  * usable, FC_E_BOUND if there are too many, FC_E_JSON or FC_E_NOMEM. Call fc_jwks_finish even after
  * an error. */
@@ -28,11 +29,13 @@ struct fc_jws {
     const struct fc_json_view *header, *claims;
     enum fc_jose_alg alg;
 };
+
 /* Parses the compact form without verifying it; `text` is borrowed. Returns FC_E_NOMEM, or
  * FC_E_FORMAT if the token is malformed, uses "none", HMAC or critical extensions, or is neither an
  * ID token nor an access token. Call fc_jws_finish even after an error. */
-FC_MUST_USE enum fc_err fc_jws_open(struct fc_span text, struct fc_jws *jws);
+FC_MUST_USE enum fc_err fc_jws_parse(struct fc_span text, struct fc_jws *jws);
 void fc_jws_finish(struct fc_jws *jws);
+
 /* Returns FC_E_SIGNATURE unless a key of the set signed the token. */
 FC_MUST_USE enum fc_err fc_jws_verify(const struct fc_jws *jws, const struct fc_jwks *set);
 

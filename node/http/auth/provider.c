@@ -63,7 +63,7 @@ static enum fc_err read_secret(const char *path, struct fc_buf *secret)
 }
 
 enum fc_err fc_oidc_create(const struct fc_config_oidc *config, const struct fc_home *home,
-                           const struct fc_log *log, struct fc_oidc **out, struct fc_error *fault)
+                           const struct fc_log *log, struct fc_oidc **out, struct fc_error *error)
 {
     const char *file = config->client_secret_file;
     struct fc_oidc *oidc = *out = calloc(1, sizeof *oidc);
@@ -79,7 +79,7 @@ enum fc_err fc_oidc_create(const struct fc_config_oidc *config, const struct fc_
     char *path = fc_home_resolve(home, file);
     enum fc_err err = path ? read_secret(path, &oidc->secret) : FC_E_NOMEM;
     if (err != FC_OK) {
-        fc_error_set(fault, err, "client_secret_file: %s: %s", path ? path : file,
+        fc_error_set(error, err, "client_secret_file: %s: %s", path ? path : file,
                      err == FC_E_FORMAT ? "the file must contain the secret as UTF-8 text"
                                         : fc_file_err_text(err));
         fc_oidc_destroy(oidc);
@@ -123,7 +123,7 @@ static void response_finish(struct response *response)
 /* Sends a request that must be answered with 200 and JSON. Redirects are not followed: they would
  * take secrets along. */
 static enum fc_err request_json(struct fc_oidc *oidc, const struct fc_fetch_request *request,
-                                struct response *response, char fault[FC_OIDC_FAULT_BYTES])
+                                struct response *response, char error[FC_OIDC_ERROR_BYTES])
 {
     const struct fc_fetch_setup setup = {.timeout_ms = TIMEOUT_MS,
                                          .bytes_max = OIDC_RESPONSE_BYTES_MAX,
@@ -140,7 +140,7 @@ static enum fc_err request_json(struct fc_oidc *oidc, const struct fc_fetch_requ
         err = fc_fetch_ask(fetch, request, &response->body, &head, &status, &cause);
     fc_fetch_destroy(fetch);
     if (err != FC_OK) {
-        (void)snprintf(fault, FC_OIDC_FAULT_BYTES, "%.140s: %.255s", request->url, cause.text);
+        (void)snprintf(error, FC_OIDC_ERROR_BYTES, "%.140s: %.255s", request->url, cause.text);
         return FC_E_IO;
     }
 
@@ -152,7 +152,7 @@ static enum fc_err request_json(struct fc_oidc *oidc, const struct fc_fetch_requ
     /* This makes the provider's text safe to log. */
     fc_caller_set_text(cause.text,
                        is_json ? fc_jws_text(response->json, "error") : fc_span_str("no JSON"));
-    (void)snprintf(fault, FC_OIDC_FAULT_BYTES, "%.140s: status %u, %.100s", request->url, status,
+    (void)snprintf(error, FC_OIDC_ERROR_BYTES, "%.140s: status %u, %.100s", request->url, status,
                    cause.text);
     return FC_E_IO;
 }
@@ -189,19 +189,19 @@ static bool needs_secret_in_body(const struct fc_json_view *metadata)
 }
 
 static enum fc_err discover(struct fc_oidc *oidc, struct endpoints *out,
-                            char fault[FC_OIDC_FAULT_BYTES])
+                            char error[FC_OIDC_ERROR_BYTES])
 {
     const char *issuer = oidc->config->issuer;
     char url[FC_FETCH_URL_BYTES], announced_issuer[FC_CALLER_TEXT_BYTES];
     struct response response = {0};
     (void)snprintf(url, sizeof url, "%s%s.well-known/openid-configuration", issuer,
                    issuer[strlen(issuer) - 1] == '/' ? "" : "/");
-    enum fc_err err = request_json(oidc, &(struct fc_fetch_request){.url = url}, &response, fault);
+    enum fc_err err = request_json(oidc, &(struct fc_fetch_request){.url = url}, &response, error);
 
     const struct fc_json_view *metadata = response.json;
     if (err == FC_OK && !fc_span_eq(fc_jws_text(metadata, "issuer"), fc_span_str(issuer))) {
         fc_caller_set_text(announced_issuer, fc_jws_text(metadata, "issuer"));
-        (void)snprintf(fault, FC_OIDC_FAULT_BYTES,
+        (void)snprintf(error, FC_OIDC_ERROR_BYTES,
                        "the provider calls itself \"%s\"; http.sign_in.oidc.issuer must be exactly "
                        "that",
                        announced_issuer);
@@ -210,7 +210,7 @@ static enum fc_err discover(struct fc_oidc *oidc, struct endpoints *out,
                (!read_endpoint(metadata, "authorization_endpoint", out->authorization) ||
                 !read_endpoint(metadata, "token_endpoint", out->token) ||
                 !read_endpoint(metadata, "jwks_uri", out->keys))) {
-        (void)snprintf(fault, FC_OIDC_FAULT_BYTES,
+        (void)snprintf(error, FC_OIDC_ERROR_BYTES,
                        "%.200s: authorization_endpoint, token_endpoint and jwks_uri must be https "
                        "URLs",
                        url);
@@ -224,17 +224,17 @@ static enum fc_err discover(struct fc_oidc *oidc, struct endpoints *out,
 }
 
 static enum fc_err fetch_keys(struct fc_oidc *oidc, const char *url, struct fc_jwks *keys,
-                              char fault[FC_OIDC_FAULT_BYTES])
+                              char error[FC_OIDC_ERROR_BYTES])
 {
     struct response response = {0};
-    enum fc_err err = request_json(oidc, &(struct fc_fetch_request){.url = url}, &response, fault);
+    enum fc_err err = request_json(oidc, &(struct fc_fetch_request){.url = url}, &response, error);
     if (err != FC_OK) {
         response_finish(&response);
         return err;
     }
     err = fc_jwks_read(fc_buf_span(&response.body), keys);
     if (err != FC_OK)
-        (void)snprintf(fault, FC_OIDC_FAULT_BYTES,
+        (void)snprintf(error, FC_OIDC_ERROR_BYTES,
                        "%.200s: expected 1 to %d public signing keys (RSA, EC or Ed25519)", url,
                        FC_JWKS_KEYS_MAX);
     response_finish(&response);
@@ -256,14 +256,14 @@ static bool is_within(uint64_t since_ms, uint64_t span_ms)
  * the old ones. */
 static void refresh(struct fc_oidc *oidc, uint64_t min_interval_ms)
 {
-    char fault[FC_OIDC_FAULT_BYTES];
+    char error[FC_OIDC_ERROR_BYTES];
     struct endpoints endpoints;
     struct fc_jwks keys = {0};
     pthread_mutex_lock(&oidc->fetching); /* tried_ms changes only under both mutexes */
     if (!is_within(oidc->tried_ms, min_interval_ms)) {
-        enum fc_err err = discover(oidc, &endpoints, fault);
+        enum fc_err err = discover(oidc, &endpoints, error);
         if (err == FC_OK)
-            err = fetch_keys(oidc, endpoints.keys, &keys, fault);
+            err = fetch_keys(oidc, endpoints.keys, &keys, error);
         pthread_mutex_lock(&oidc->mutex);
         oidc->tried_ms = mono_ms();
         if (err == FC_OK) {
@@ -275,7 +275,7 @@ static void refresh(struct fc_oidc *oidc, uint64_t min_interval_ms)
         }
         pthread_mutex_unlock(&oidc->mutex);
         if (err != FC_OK)
-            fc_log_say(oidc->log, FC_LOG_WARNING, "sign-in: identity provider: %s", fault);
+            fc_log_say(oidc->log, FC_LOG_WARNING, "sign-in: identity provider: %s", error);
     }
     pthread_mutex_unlock(&oidc->fetching);
     fc_jwks_finish(&keys);
@@ -286,7 +286,7 @@ void fc_oidc_refresh(void *oidc)
     refresh(oidc, RETRY_MS);
 }
 
-bool fc_oidc_is_due(struct fc_oidc *oidc)
+bool fc_oidc_needs_refresh(struct fc_oidc *oidc)
 {
     pthread_mutex_lock(&oidc->mutex);
     bool due = !is_within(oidc->fetched_ms, FRESH_MS) && !is_within(oidc->tried_ms, RETRY_MS);
@@ -318,11 +318,11 @@ static enum fc_err verify_signature(struct fc_oidc *oidc, const struct fc_jws *j
     return err;
 }
 
-enum fc_err fc_oidc_bearer(struct fc_oidc *oidc, struct fc_span jwt, struct fc_caller *caller,
-                           const char **reason)
+enum fc_err fc_oidc_check_bearer(struct fc_oidc *oidc, struct fc_span jwt, struct fc_caller *caller,
+                                 const char **reason)
 {
     struct fc_jws jws;
-    enum fc_err err = fc_jws_open(jwt, &jws);
+    enum fc_err err = fc_jws_parse(jwt, &jws);
     *reason = err == FC_OK ? fc_claims_check(oidc->config, jws.claims, NULL, fc_clock_wall_ms())
                            : "it is not a signed access token";
     if (!*reason && fc_claims_are_id_token(oidc->config, jws.header, jws.claims))
@@ -330,7 +330,7 @@ enum fc_err fc_oidc_bearer(struct fc_oidc *oidc, struct fc_span jwt, struct fc_c
                   "audience)";
 
     if (!*reason)
-        err = fc_oidc_is_due(oidc) ? FC_E_AGAIN : verify_signature(oidc, &jws);
+        err = fc_oidc_needs_refresh(oidc) ? FC_E_AGAIN : verify_signature(oidc, &jws);
     if (err == FC_E_SIGNATURE)
         *reason = "no key of the identity provider signed it";
     if (!*reason && err == FC_OK) {
@@ -387,7 +387,7 @@ static void put_basic_auth(const struct fc_oidc *oidc, struct fc_buf *header)
 
 static enum fc_err exchange_code(struct fc_oidc *oidc, const struct endpoints *endpoints,
                                  const struct fc_oidc_login *login, struct fc_span code,
-                                 struct response *tokens, char fault[FC_OIDC_FAULT_BYTES])
+                                 struct response *tokens, char error[FC_OIDC_ERROR_BYTES])
 {
     struct fc_buf form = {0}, header = {0};
     put_field(&form, "grant_type=authorization_code&code=", code);
@@ -405,7 +405,7 @@ static enum fc_err exchange_code(struct fc_oidc *oidc, const struct endpoints *e
                                              .type = "application/x-www-form-urlencoded",
                                              .body = fc_buf_span(&form)};
     enum fc_err err =
-        form.failed || header.failed ? FC_E_NOMEM : request_json(oidc, &request, tokens, fault);
+        form.failed || header.failed ? FC_E_NOMEM : request_json(oidc, &request, tokens, error);
     fc_buf_finish(&form);
     fc_buf_finish(&header);
     return err;
@@ -413,10 +413,10 @@ static enum fc_err exchange_code(struct fc_oidc *oidc, const struct endpoints *e
 
 /* This token came straight from the provider, so an unknown key is worth a fetch at once. */
 static enum fc_err check_id_token(struct fc_oidc *oidc, struct fc_span text, const char *nonce,
-                                  struct fc_jws *jws, char fault[FC_OIDC_FAULT_BYTES])
+                                  struct fc_jws *jws, char error[FC_OIDC_ERROR_BYTES])
 {
     const char *reason = "it is missing, or not signed with RSA, ECDSA or Ed25519";
-    if (fc_jws_open(text, jws) == FC_OK)
+    if (fc_jws_parse(text, jws) == FC_OK)
         reason = fc_claims_check(oidc->config, jws->claims, nonce, fc_clock_wall_ms());
     if (!reason && verify_signature(oidc, jws) != FC_OK) {
         refresh(oidc, 0);
@@ -424,7 +424,7 @@ static enum fc_err check_id_token(struct fc_oidc *oidc, struct fc_span text, con
             reason = "no key of the identity provider signed it";
     }
     if (reason)
-        (void)snprintf(fault, FC_OIDC_FAULT_BYTES, "the ID token was rejected: %s", reason);
+        (void)snprintf(error, FC_OIDC_ERROR_BYTES, "the ID token was rejected: %s", reason);
     return reason ? FC_E_DENIED : FC_OK;
 }
 
@@ -432,17 +432,17 @@ static enum fc_err check_id_token(struct fc_oidc *oidc, struct fc_span text, con
 static bool fetch_userinfo(struct fc_oidc *oidc, const char *url, struct fc_span access_token,
                            struct fc_span subject, struct response *info)
 {
-    char fault[FC_OIDC_FAULT_BYTES] = "the response is about another user, or the token is invalid";
+    char error[FC_OIDC_ERROR_BYTES] = "the response is about another user, or the token is invalid";
     struct fc_buf header = {0};
     fc_buf_text(&header, "Bearer ");
     fc_buf_put(&header, access_token);
     fc_buf_append(&header, "", 1);
     const struct fc_fetch_request request = {.url = url, .authorization = (char *)header.data};
     const bool has_info = !header.failed && !strpbrk(request.authorization, "\r\n") &&
-                          request_json(oidc, &request, info, fault) == FC_OK &&
+                          request_json(oidc, &request, info, error) == FC_OK &&
                           fc_span_eq(fc_jws_text(info->json, "sub"), subject);
     if (!has_info)
-        fc_log_say(oidc->log, FC_LOG_WARNING, "sign-in: UserInfo was ignored: %s", fault);
+        fc_log_say(oidc->log, FC_LOG_WARNING, "sign-in: UserInfo was ignored: %s", error);
     fc_buf_finish(&header);
     return has_info;
 }
@@ -472,7 +472,7 @@ static enum fc_err add_roles(struct fc_oidc *oidc, const struct endpoints *endpo
     struct response info = {0};
     enum fc_err err = FC_OK;
 
-    if (!is_complete && fc_jws_open(access_token, &access) == FC_OK &&
+    if (!is_complete && fc_jws_parse(access_token, &access) == FC_OK &&
         fc_claims_match_sign_in(oidc->config, access.claims, subject) &&
         verify_signature(oidc, &access) == FC_OK)
         sets.list[sets.count++] = access.claims;
@@ -490,29 +490,29 @@ static enum fc_err add_roles(struct fc_oidc *oidc, const struct endpoints *endpo
     return err;
 }
 
-enum fc_err fc_oidc_redeem(struct fc_oidc *oidc, const struct fc_oidc_login *login,
-                           struct fc_span code, struct fc_caller *caller,
-                           char fault[FC_OIDC_FAULT_BYTES])
+enum fc_err fc_oidc_redeem_code(struct fc_oidc *oidc, const struct fc_oidc_login *login,
+                                struct fc_span code, struct fc_caller *caller,
+                                char error[FC_OIDC_ERROR_BYTES])
 {
     struct endpoints endpoints;
     struct response tokens = {0};
     struct fc_jws jws = {0};
-    if (fc_oidc_is_due(oidc))
+    if (fc_oidc_needs_refresh(oidc))
         fc_oidc_refresh(oidc);
 
-    (void)snprintf(fault, FC_OIDC_FAULT_BYTES, "the identity provider cannot be reached");
+    (void)snprintf(error, FC_OIDC_ERROR_BYTES, "the identity provider cannot be reached");
     enum fc_err err = FC_E_IO;
     if (get_endpoints(oidc, &endpoints))
-        err = exchange_code(oidc, &endpoints, login, code, &tokens, fault);
+        err = exchange_code(oidc, &endpoints, login, code, &tokens, error);
     if (err == FC_OK)
-        err = check_id_token(oidc, fc_jws_text(tokens.json, "id_token"), login->nonce, &jws, fault);
+        err = check_id_token(oidc, fc_jws_text(tokens.json, "id_token"), login->nonce, &jws, error);
     if (err == FC_OK) {
         fc_claims_identify(oidc->config, jws.claims, caller);
         err = add_roles(oidc, &endpoints, jws.claims, fc_jws_text(tokens.json, "access_token"),
                         caller);
     }
     if (err == FC_E_BOUND)
-        (void)snprintf(fault, FC_OIDC_FAULT_BYTES, "the claims name more than %d participants",
+        (void)snprintf(error, FC_OIDC_ERROR_BYTES, "the claims name more than %d participants",
                        FC_CALLER_PARTICIPANTS_MAX);
     fc_jws_finish(&jws);
     response_finish(&tokens);

@@ -11,9 +11,11 @@ struct fc_ckan_organization {
     char id[FC_CKAN_ID_BYTES], name[FC_CKAN_NAME_BYTES];
     struct fc_span title, country, url; /* borrowed from the ledger */
 };
+
 /* Describes a participant as an organisation. For an unknown one, the spans are empty. */
 void fc_ckan_organization(const struct fc_ledger *ledger, const struct fc_hash *participant,
                           struct fc_ckan_organization *out);
+
 /* These three write the members of an object that the caller has opened. */
 void fc_ckan_organization_write(struct fc_json *json,
                                 const struct fc_ckan_organization *organization);
@@ -29,8 +31,10 @@ enum fc_ckan_facet {
     FC_CKAN_LICENSE,
     FC_CKAN_FACETS,
 };
+
 /* Returns the facet with this field name, or FC_CKAN_FACETS if there is none. */
 enum fc_ckan_facet fc_ckan_facet_find(const char *field);
+
 /* Writes the name of the group for a theme from the search index. Returns the group's title, which
  * is static or `theme` itself. */
 const char *fc_ckan_group_name(const char *theme, char name[FC_CKAN_NAME_BYTES]);

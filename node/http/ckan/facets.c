@@ -19,6 +19,7 @@ struct facet_value {
     uint64_t count;     /* packages with this value */
     const char *folded; /* the title without case and accents; set only to filter or sort a list */
 };
+
 /* The values of one or more facets, with their counts. */
 struct tally {
     const struct fc_ckan_request *request;
@@ -177,24 +178,24 @@ static void write_facet(struct fc_json *json, const char *field, const struct fa
     fc_json_end(json);
 }
 
-enum fc_err fc_ckan_facets(struct fc_ckan_request *request, const struct fc_docs *docs)
+enum fc_err fc_ckan_write_facets(struct fc_ckan_request *request, const struct fc_docs *docs)
 {
     const char *fields[FC_CKAN_FACETS] = {0}; /* the names of the requested facets */
-    const char *limit_text = fc_ckan_text(request, "facet.limit", 0);
+    const char *limit_text = fc_ckan_param_text(request, "facet.limit", 0);
     bool unlimited = limit_text && strcmp(limit_text, "-1") == 0;
     uint64_t limit = unlimited ? UINT64_MAX : DEFAULT_FACET_LIMIT;
     uint64_t min_count = 1;
     struct tally tally = {0};
     unsigned facets = 0;
     bool enabled = true;
-    if (!fc_ckan_flag(request, "facet", &enabled) ||
-        !fc_ckan_number(request, "facet.mincount", UINT32_MAX, &min_count) ||
-        (!unlimited && !fc_ckan_number(request, "facet.limit", UINT32_MAX, &limit))) {
+    if (!fc_ckan_param_bool(request, "facet", &enabled) ||
+        !fc_ckan_param_uint(request, "facet.mincount", UINT32_MAX, &min_count) ||
+        (!unlimited && !fc_ckan_param_uint(request, "facet.limit", UINT32_MAX, &limit))) {
         return FC_E_ARG;
     }
 
     for (size_t i = 0; enabled; i++) {
-        const char *field = fc_ckan_text(request, "facet.field", i);
+        const char *field = fc_ckan_param_text(request, "facet.field", i);
         if (!field)
             break;
         enum fc_ckan_facet facet = fc_ckan_facet_find(field);
@@ -246,7 +247,7 @@ static void write_value(struct fc_ckan_request *request, const struct facet_valu
 /* Sorts by the "sort" parameter. `*reversed` says whether the result must be read backwards. */
 static enum fc_err sort_values(struct fc_ckan_request *request, struct tally *tally, bool *reversed)
 {
-    const char *sort = fc_ckan_text(request, "sort", 0);
+    const char *sort = fc_ckan_param_text(request, "sort", 0);
     if (!sort)
         sort = "name";
     const struct fc_span field = fc_span(sort, strcspn(sort, " "));
@@ -300,21 +301,21 @@ static enum fc_err keep_containing(struct tally *tally, const char *substring)
 enum fc_err fc_ckan_facet_list(struct fc_ckan_request *request)
 {
     const enum fc_ckan_facet facet = request->action->facet;
-    const char *substring = fc_ckan_text(request, "query", 0);
+    const char *substring = fc_ckan_param_text(request, "query", 0);
     uint64_t offset = 0, limit = 0;
     bool all_fields = false, reversed = false;
     struct tally tally;
-    if (!fc_ckan_flag(request, "all_fields", &all_fields) ||
-        !fc_ckan_number(request, "limit", INT64_MAX, &limit) ||
-        !fc_ckan_number(request, "offset", UINT32_MAX, &offset)) {
+    if (!fc_ckan_param_bool(request, "all_fields", &all_fields) ||
+        !fc_ckan_param_uint(request, "limit", INT64_MAX, &limit) ||
+        !fc_ckan_param_uint(request, "offset", UINT32_MAX, &offset)) {
         return FC_E_ARG;
     }
 
     if (!substring)
-        substring = fc_ckan_text(request, "q", 0);
+        substring = fc_ckan_param_text(request, "q", 0);
     enum fc_err err = count_facet_values(request, request->packages, 1u << facet, &tally);
     /* This also sets the folded titles that sorting needs. */
-    if (err == FC_OK && (substring || fc_ckan_text(request, "sort", 0)))
+    if (err == FC_OK && (substring || fc_ckan_param_text(request, "sort", 0)))
         err = keep_containing(&tally, substring ? substring : "");
     const size_t total = tally.count;
     if (err == FC_OK)
@@ -350,9 +351,9 @@ static enum fc_err show_organization(struct fc_ckan_request *request, const char
     return err;
 }
 
-enum fc_err fc_ckan_value_show(struct fc_ckan_request *request, enum fc_ckan_facet facet)
+enum fc_err fc_ckan_write_facet_value(struct fc_ckan_request *request, enum fc_ckan_facet facet)
 {
-    const char *text = fc_ckan_text(request, "id", 0);
+    const char *text = fc_ckan_param_text(request, "id", 0);
     const struct facet_value *found = NULL;
     char id[FC_CKAN_ID_BYTES];
     struct tally tally;
@@ -384,7 +385,7 @@ enum fc_err fc_ckan_license_list(struct fc_ckan_request *request)
     const struct fc_code *code;
     size_t position = 0;
     fc_json_array(json, "result");
-    while ((code = fc_code_next(FC_CODES_LICENSE, &position))) {
+    while ((code = fc_code_next_with_iri(FC_CODES_LICENSE, &position))) {
         fc_json_object(json, NULL);
         fc_json_text(json, "id", code->code);
         fc_json_text(json, "title", code->name);

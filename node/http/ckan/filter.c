@@ -381,11 +381,11 @@ enum fc_err fc_ckan_filter(struct fc_ckan_request *request, const char *paramete
     enum fc_err err = solr ? FC_OK : FC_E_NOMEM;
     if (solr && !fc_solr_parse(solr, text)) {
         err = fc_ckan_refuse(request, FC_CKAN_SEARCH, NULL, "%s cannot be read. %s", parameter,
-                             solr->fault);
+                             solr->error);
     }
     if (err == FC_OK)
-        request->terms += solr->terms;
-    if (err == FC_OK && request->terms > FC_SOLR_TERMS_MAX) {
+        request->term_count += solr->terms;
+    if (err == FC_OK && request->term_count > FC_SOLR_TERMS_MAX) {
         err = fc_ckan_refuse(request, FC_CKAN_SEARCH, NULL,
                              "All filters together may have at most %d terms.", FC_SOLR_TERMS_MAX);
     }

@@ -14,13 +14,16 @@ FC_MUST_USE enum fc_err fc_ckan_packages(struct fc_replica *replica, struct fc_d
  * request->slice. */
 FC_MUST_USE enum fc_err fc_ckan_filter(struct fc_ckan_request *request, const char *parameter,
                                        const char *text, struct fc_docs *docs);
+
 /* Narrows `docs` to the matches of a fedcat query. */
 FC_MUST_USE enum fc_err fc_ckan_filter_query(struct fc_ckan_request *request,
                                              const struct fc_query *query, struct fc_docs *docs);
+
 /* Narrows `docs` to the matches of a single term. */
 FC_MUST_USE enum fc_err fc_ckan_filter_term(struct fc_ckan_request *request,
                                             enum fc_query_field field, enum fc_query_match match,
                                             struct fc_span value, struct fc_docs *docs);
+
 /* Narrows `docs` to the package with this id, or to none. */
 FC_MUST_USE enum fc_err fc_ckan_filter_id(struct fc_ckan_request *request, const char *id,
                                           struct fc_docs *docs);
@@ -30,6 +33,7 @@ struct fc_ckan_index {
     struct fc_query query;
     struct fc_query_matches matches; /* the caller closes it with fc_query_matches_close */
 };
+
 FC_MUST_USE enum fc_err fc_ckan_index_open(struct fc_replica *replica, struct fc_ckan_index *index);
 
 /* Finds the organisation whose CKAN id or name is `text`. Returns false if there is none. */

@@ -11,13 +11,17 @@ enum { FC_CKAN_ID_BYTES = 37, FC_CKAN_NAME_BYTES = 101 };
 struct fc_ckan_id { /* a UUID; its text sorts like these numbers */
     uint64_t high, low;
 };
+
 /* Derives a UUID from a name and a scope, which may be NULL. It is the same on every node. */
 struct fc_ckan_id fc_ckan_id(const struct fc_hash *scope, struct fc_span name);
 char *fc_ckan_id_text(struct fc_ckan_id id, char out[FC_CKAN_ID_BYTES]); /* returns `out` */
+
 /* Returns false unless `text` is a UUID in lower case, with its hyphens. */
 bool fc_ckan_id_read(const char *text, struct fc_ckan_id *id);
+
 /* A package's id holds the first bytes of its participant and key hash, so the index finds it. */
 struct fc_ckan_id fc_ckan_package_id(const struct fc_query_document *package);
+
 /* Extracts those bytes from a package's id. Returns false if `text` is not such an id. */
 bool fc_ckan_package_key(const char *text, struct fc_short_key *key);
 

@@ -105,7 +105,7 @@ static void write_fields(struct writer *writer, const char *owner, unsigned fiel
                                         license ? code_or_name(license, about->language) : NULL,
                                         owner};
     for (unsigned i = 0; i < FIELDS; i++)
-        if (fields == FC_CKAN_WHOLE || (fields & (1u << i)))
+        if (fields == FC_CKAN_ALL_FIELDS || (fields & (1u << i)))
             fc_json_text(writer->json, field_names[i], values[i]);
 }
 
@@ -412,7 +412,7 @@ enum fc_err fc_ckan_package_write(struct fc_json *json, const char *key, struct 
 
     fc_json_object(json, key);
     write_fields(&writer, owner.id, fields);
-    if (writer.err == FC_OK && fields == FC_CKAN_WHOLE)
+    if (writer.err == FC_OK && fields == FC_CKAN_ALL_FIELDS)
         write_remaining_fields(&writer, &owner, base);
     fc_json_end(json);
 
@@ -450,9 +450,9 @@ enum fc_err fc_ckan_resource_write(struct fc_json *json, const char *key,
     return err;
 }
 
-enum fc_err fc_ckan_resource_names(void *ctx, struct fc_name_index *index,
-                                   const struct fc_hash *participant, const struct fc_entry *entry,
-                                   struct fc_span content)
+enum fc_err fc_ckan_index_resource_ids(void *ctx, struct fc_name_index *index,
+                                       const struct fc_hash *participant,
+                                       const struct fc_entry *entry, struct fc_span content)
 {
     const struct fc_query_document package = {0, *participant, entry->key_hash};
     struct fc_document document;

@@ -25,7 +25,7 @@ enum fc_err fc_ckan_refuse(struct fc_ckan_request *request, enum fc_ckan_error e
 
     request->refused = true;
     request->error = error;
-    request->culprit = parameter;
+    request->bad_parameter = parameter;
     return FC_E_ARG;
 }
 
@@ -67,16 +67,16 @@ static enum fc_err add_value(struct fc_ckan_request *request, const char *name,
         return fc_ckan_refuse(request, FC_CKAN_VALIDATION, name,
                               "A request may have at most %d values.", FC_CKAN_PARAMETERS_MAX);
     }
-    if (suffix != '*' && fc_ckan_text(request, name, 0))
+    if (suffix != '*' && fc_ckan_param_text(request, name, 0))
         return fc_ckan_refuse(request, FC_CKAN_VALIDATION, name, "Must have only one value.");
 
-    const char *copy = fc_arena_copy(&request->texts, value);
+    const char *copy = fc_arena_copy(&request->arena, value);
     if (!copy)
         return FC_E_NOMEM;
     request->parameters[request->parameter_count].name = name;
     request->parameters[request->parameter_count++].value = copy;
 
-    if ((suffix == '?' || suffix == '!') && !fc_ckan_flag(request, name, &flag))
+    if ((suffix == '?' || suffix == '!') && !fc_ckan_param_bool(request, name, &flag))
         return FC_E_ARG;
     if (suffix == '!' && flag) {
         return fc_ckan_refuse(request, FC_CKAN_VALIDATION, name,
@@ -114,19 +114,19 @@ static enum fc_err add_json(struct fc_ckan_request *request, const char *name,
 static enum fc_err parse_json(struct fc_ckan_request *request, struct fc_span text,
                               const struct fc_json_view **value)
 {
-    struct fc_error fault = {0};
-    enum fc_err err = fc_json_view_read(&request->texts, text, NULL, value, &fault);
+    struct fc_error error = {0};
+    enum fc_err err = fc_json_view_read(&request->arena, text, NULL, value, &error);
     if (err == FC_OK || err == FC_E_NOMEM)
         return err;
     return fc_ckan_refuse(request, FC_CKAN_BAD_REQUEST, NULL,
-                          "The JSON is not valid at line %u, column %u: %s.", fault.line,
-                          fault.column, fault.text);
+                          "The JSON is not valid at line %u, column %u: %s.", error.line,
+                          error.column, error.text);
 }
 
 static enum fc_err add_parameter(struct fc_ckan_request *request, struct fc_span name,
                                  const struct fc_json_view *value)
 {
-    const char *copy = fc_arena_copy(&request->texts, name);
+    const char *copy = fc_arena_copy(&request->arena, name);
     if (!copy)
         return FC_E_NOMEM;
     if (strlen(copy) != name.len || !fc_utf8_valid(name)) {
@@ -199,7 +199,8 @@ enum fc_err fc_ckan_request_read(struct fc_ckan_request *request)
     return err;
 }
 
-const char *fc_ckan_text(const struct fc_ckan_request *request, const char *name, size_t index)
+const char *fc_ckan_param_text(const struct fc_ckan_request *request, const char *name,
+                               size_t index)
 {
     for (size_t i = 0; i < request->parameter_count; i++) {
         if (strcmp(request->parameters[i].name, name) != 0)
@@ -211,9 +212,9 @@ const char *fc_ckan_text(const struct fc_ckan_request *request, const char *name
     return NULL;
 }
 
-bool fc_ckan_flag(struct fc_ckan_request *request, const char *name, bool *out)
+bool fc_ckan_param_bool(struct fc_ckan_request *request, const char *name, bool *out)
 {
-    const char *text = fc_ckan_text(request, name, 0);
+    const char *text = fc_ckan_param_text(request, name, 0);
     if (text && !fc_http_parse_bool(fc_span_str(text), out)) {
         fc_ckan_refuse(request, FC_CKAN_VALIDATION, name, "Must be " FC_HTTP_BOOL_WORDS ".");
         return false;
@@ -221,9 +222,10 @@ bool fc_ckan_flag(struct fc_ckan_request *request, const char *name, bool *out)
     return true;
 }
 
-bool fc_ckan_number(struct fc_ckan_request *request, const char *name, uint64_t max, uint64_t *out)
+bool fc_ckan_param_uint(struct fc_ckan_request *request, const char *name, uint64_t max,
+                        uint64_t *out)
 {
-    const char *text = fc_ckan_text(request, name, 0);
+    const char *text = fc_ckan_param_text(request, name, 0);
     if (text && !fc_span_uint(fc_span_str(text), max, out)) {
         fc_ckan_refuse(request, FC_CKAN_VALIDATION, name,
                        "Must be an integer from 0 to %" PRIu64 ".", max);

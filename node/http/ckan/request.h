@@ -20,13 +20,13 @@ struct fc_ckan_request {
         const char *name, *value; /* a list has one such pair for each item */
     } parameters[FC_CKAN_PARAMETERS_MAX];
     size_t parameter_count;
-    struct fc_arena texts; /* owns the parameters' strings */
+    struct fc_arena arena; /* owns the parameters' strings */
 
     struct fc_replica *replica; /* valid for the current time slice */
     /* if the action needs the index: starts as all packages, and the action narrows it */
     struct fc_docs *packages;
     struct fc_json *json; /* the open response; the action adds "result" */
-    unsigned terms;       /* Solr terms in the filters so far */
+    unsigned term_count;  /* Solr terms in the filters so far */
     /* this time slice's budget for checking phrases; set by package_search */
     struct fc_phrase_slice slice;
 
@@ -44,7 +44,7 @@ struct fc_ckan_request {
     /* Set by fc_ckan_refuse. */
     bool refused;
     enum fc_ckan_error error;
-    const char *culprit; /* may be NULL */
+    const char *bad_parameter; /* may be NULL */
     char message[512];
 };
 
@@ -64,14 +64,19 @@ struct fc_ckan_action {
 enum fc_err fc_ckan_refuse(struct fc_ckan_request *request, enum fc_ckan_error error,
                            const char *parameter, const char *format, ...)
     __attribute__((format(printf, 4, 5)));
+
 /* Reads the parameters and checks them against the action's. Returns FC_E_ARG if the request is
  * refused, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_ckan_request_read(struct fc_ckan_request *request);
+
 /* Returns a parameter's value at `index`, or NULL if it has no more. */
-const char *fc_ckan_text(const struct fc_ckan_request *request, const char *name, size_t index);
+const char *fc_ckan_param_text(const struct fc_ckan_request *request, const char *name,
+                               size_t index);
+
 /* These two leave `*out` unchanged if the parameter is absent. For an invalid value they record a
  * refusal and return false. */
-bool fc_ckan_flag(struct fc_ckan_request *request, const char *name, bool *out);
-bool fc_ckan_number(struct fc_ckan_request *request, const char *name, uint64_t max, uint64_t *out);
+bool fc_ckan_param_bool(struct fc_ckan_request *request, const char *name, bool *out);
+bool fc_ckan_param_uint(struct fc_ckan_request *request, const char *name, uint64_t max,
+                        uint64_t *out);
 
 #endif

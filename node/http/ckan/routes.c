@@ -139,7 +139,7 @@ static void reply_failure(const struct fc_ckan_request *request, enum fc_err err
                   [FC_CKAN_BAD_REQUEST] = {400, "Bad Request"}};
     if (request->refused) {
         reply_error(request->call, errors[request->error].status, errors[request->error].type,
-                    request->culprit, request->message);
+                    request->bad_parameter, request->message);
     } else {
         reply_error(request->call, 500, "Internal Server Error", NULL, fc_err_text(err));
     }
@@ -212,7 +212,7 @@ static void run_action(struct fc_http_call *call)
     else if (err != FC_OK)
         reply_failure(request, err);
     else if (request->ids)
-        fc_http_work(call, fc_ckan_long_list, reply_result);
+        fc_http_work(call, fc_ckan_write_long_list, reply_result);
     else
         reply_result(call);
 }
@@ -221,7 +221,7 @@ static void request_destroy(void *kept)
 {
     struct fc_ckan_request *request = kept;
     fc_json_destroy(request->json);
-    fc_arena_finish(&request->texts);
+    fc_arena_finish(&request->arena);
     fc_docs_destroy(request->packages);
     fc_scanner_release(request->indexing);
     free(request->ids);
@@ -272,6 +272,7 @@ static const struct fc_http_route routes[] = {
     {FC_HTTP_GET, "/api/action/{action}", handle_action, 0, FC_HTTP_READER},
     {FC_HTTP_POST, "/api/action/{action}", handle_action, BODY_BYTES, FC_HTTP_READER},
 };
+
 const struct fc_http_group fc_ckan_group = {.name = "ckan",
                                             .routes = routes,
                                             .count = sizeof routes / sizeof routes[0],

@@ -42,7 +42,7 @@ static struct fc_span next_word(const char **at)
 static enum fc_err read_fields(struct fc_ckan_request *request, struct page *page)
 {
     for (size_t i = 0;; i++) {
-        const char *at = fc_ckan_text(request, "fl", i);
+        const char *at = fc_ckan_param_text(request, "fl", i);
         if (!at)
             break;
         for (struct fc_span name = next_word(&at); name.len > 0; name = next_word(&at)) {
@@ -80,7 +80,7 @@ static bool add_sort_key(struct page *page, unsigned position, struct fc_span fi
 
 static enum fc_err read_sort(struct fc_ckan_request *request, struct page *page)
 {
-    const char *at = fc_ckan_text(request, "sort", 0);
+    const char *at = fc_ckan_param_text(request, "sort", 0);
     unsigned position = 0;
     if (!at || strcmp(at, "rank") == 0)
         at = "score desc, metadata_modified desc";
@@ -106,26 +106,26 @@ static enum fc_err read_sort(struct fc_ckan_request *request, struct page *page)
 /* As in CKAN, a q without a colon is a list of words; any other is in Solr's syntax. */
 static enum fc_err apply_q(struct fc_ckan_request *request, struct page *page, struct fc_docs *docs)
 {
-    const char *text = fc_ckan_text(request, "q", 0);
-    struct fc_query_fault fault = {0};
+    const char *text = fc_ckan_param_text(request, "q", 0);
+    struct fc_query_fault error = {0};
     if (!text || strcmp(text, "\"\"") == 0 || strcmp(text, "''") == 0)
         return FC_OK;
     if (strpbrk(text, ":()[]{}^~&|\\") || !fc_query_has_word(fc_span_str(text)))
         return fc_ckan_filter(request, "q", text, docs);
-    enum fc_err err = fc_query_parse(&page->query, fc_span_str(text), &fault);
-    if (fault.note == FC_QUERY_NOTE_APART) { /* our syntax has no phrases next to OR */
+    enum fc_err err = fc_query_parse(&page->query, fc_span_str(text), &error);
+    if (error.note == FC_QUERY_NOTE_APART) { /* our syntax has no phrases next to OR */
         fc_query_init(&page->query);
         return fc_ckan_filter(request, "q", text, docs);
     }
-    if (err != FC_OK || fault.text[0])
-        return fc_ckan_refuse(request, FC_CKAN_SEARCH, NULL, "q cannot be read. %s", fault.text);
+    if (err != FC_OK || error.text[0])
+        return fc_ckan_refuse(request, FC_CKAN_SEARCH, NULL, "q cannot be read. %s", error.text);
     return fc_ckan_filter_query(request, &page->query, docs);
 }
 
 static enum fc_err apply_filters(struct fc_ckan_request *request, struct fc_docs *docs)
 {
     static const char *const names[] = {"fq", "fq_list"};
-    const char *box = fc_ckan_text(request, "ext_bbox", 0);
+    const char *box = fc_ckan_param_text(request, "ext_bbox", 0);
     struct fc_span parsed_box;
     enum fc_err err = FC_OK;
     if (box && !fc_query_value(FC_QUERY_BBOX, fc_span_str(box), &parsed_box)) {
@@ -137,7 +137,7 @@ static enum fc_err apply_filters(struct fc_ckan_request *request, struct fc_docs
 
     for (size_t k = 0; k < sizeof names / sizeof names[0]; k++) {
         for (size_t i = 0; err == FC_OK; i++) {
-            const char *text = fc_ckan_text(request, names[k], i);
+            const char *text = fc_ckan_param_text(request, names[k], i);
             if (!text)
                 break;
             err = fc_ckan_filter(request, names[k], text, docs);
@@ -221,17 +221,17 @@ static enum fc_err write_packages(struct fc_ckan_request *request, const char *k
 static enum fc_err search_packages(struct fc_ckan_request *request, struct page *page)
 {
     struct fc_docs *docs = request->packages;
-    const char *sort = fc_ckan_text(request, "sort", 0);
+    const char *sort = fc_ckan_param_text(request, "sort", 0);
     page->rows = DEFAULT_ROWS;
     fc_query_init(&page->query);
     page->query.limit = 0;
     page->query.loose = true; /* so that a filter never adds matches */
-    request->terms = 0;
+    request->term_count = 0;
     request->slice = (struct fc_phrase_slice){
         fc_interop_phrase_checks(fc_http_interop(request->call)), PHRASE_SLICE_BYTES};
 
-    if (!fc_ckan_number(request, "rows", INT64_MAX, &page->rows) ||
-        !fc_ckan_number(request, "start", UINT32_MAX, &page->start)) {
+    if (!fc_ckan_param_uint(request, "rows", INT64_MAX, &page->rows) ||
+        !fc_ckan_param_uint(request, "start", UINT32_MAX, &page->start)) {
         return FC_E_ARG;
     }
     page->rows = page->rows < FC_CKAN_ROWS_MAX ? page->rows : FC_CKAN_ROWS_MAX; /* as in CKAN */
@@ -245,7 +245,7 @@ static enum fc_err search_packages(struct fc_ckan_request *request, struct page 
     if (err == FC_OK)
         err = read_sort(request, page);
     if (err == FC_OK)
-        err = fc_ckan_facets(request, docs);
+        err = fc_ckan_write_facets(request, docs);
     if (err == FC_OK)
         err = select_page(request, docs, page);
 
@@ -261,9 +261,9 @@ static enum fc_err search_packages(struct fc_ckan_request *request, struct page 
 
 static enum fc_err show_package(struct fc_ckan_request *request, struct page *page)
 {
-    const char *text = fc_ckan_text(request, "id", 0);
+    const char *text = fc_ckan_param_text(request, "id", 0);
     if (!text)
-        text = fc_ckan_text(request, "name_or_id", 0);
+        text = fc_ckan_param_text(request, "name_or_id", 0);
     if (!text)
         return fc_ckan_refuse(request, FC_CKAN_VALIDATION, "id", "Missing value");
     page->rows = 1;
@@ -282,13 +282,13 @@ static enum fc_err show_package(struct fc_ckan_request *request, struct page *pa
 /* A resource's id is a hash, so the scanner builds an index of them when one is first asked for. */
 static enum fc_err index_resources(void *index, struct fc_replica *replica, uint64_t until_us)
 {
-    return fc_name_index_update(index, replica, until_us, fc_ckan_resource_names, NULL);
+    return fc_name_index_update(index, replica, until_us, fc_ckan_index_resource_ids, NULL);
 }
 
 /* Finds the entry of a resource. Returns FC_E_MISSING if no entry has had it, or FC_E_AGAIN while
  * the scanner brings the index up to date. */
 static enum fc_err locate_resource(struct fc_ckan_request *request, struct fc_ckan_id id,
-                                   struct fc_named *entry)
+                                   struct fc_name_index_candidate *entry)
 {
     struct fc_name_index *index = fc_interop_resource_index(fc_http_interop(request->call));
     enum fc_err err = request->indexing ? fc_scanner_result(request->indexing) : FC_OK;
@@ -307,11 +307,11 @@ static enum fc_err locate_resource(struct fc_ckan_request *request, struct fc_ck
 /* The index may be stale, so it only names the package to look for among the visible ones. */
 static enum fc_err show_resource(struct fc_ckan_request *request, struct page *page)
 {
-    const char *text = fc_ckan_text(request, "id", 0);
+    const char *text = fc_ckan_param_text(request, "id", 0);
     struct fc_query_document *package = page->packages;
     char package_id[FC_CKAN_ID_BYTES];
     struct fc_ckan_id id;
-    struct fc_named entry;
+    struct fc_name_index_candidate entry;
     if (!text)
         return fc_ckan_refuse(request, FC_CKAN_VALIDATION, "id", "Missing value");
 
@@ -320,7 +320,7 @@ static enum fc_err show_resource(struct fc_ckan_request *request, struct page *p
         err = locate_resource(request, id, &entry);
     if (err == FC_OK) {
         package->participant = entry.participant;
-        fc_put_be64(package->key_hash.b, entry.key);
+        fc_put_be64(package->key_hash.b, entry.key_prefix);
         fc_ckan_id_text(fc_ckan_package_id(package), package_id);
         err = fc_ckan_filter_id(request, package_id, request->packages);
     }
@@ -391,8 +391,8 @@ enum fc_err fc_ckan_package_show(struct fc_ckan_request *request)
 enum fc_err fc_ckan_recent_packages(struct fc_ckan_request *request)
 {
     uint64_t start = 0, rows = DEFAULT_ROWS;
-    if (!fc_ckan_number(request, "limit", FC_CKAN_ROWS_MAX, &rows) ||
-        !fc_ckan_number(request, "offset", UINT32_MAX, &start)) {
+    if (!fc_ckan_param_uint(request, "limit", FC_CKAN_ROWS_MAX, &rows) ||
+        !fc_ckan_param_uint(request, "offset", UINT32_MAX, &start)) {
         return FC_E_ARG;
     }
     return write_recent(request, "result", start, rows);
@@ -408,10 +408,10 @@ enum fc_err fc_ckan_facet_show(struct fc_ckan_request *request)
     const enum fc_ckan_facet facet = request->action->facet;
     const uint64_t rows = facet == FC_CKAN_TAGS ? FC_CKAN_ROWS_MAX : GROUP_PACKAGES_MAX;
     bool with_packages = false;
-    if (!fc_ckan_flag(request, "include_datasets", &with_packages))
+    if (!fc_ckan_param_bool(request, "include_datasets", &with_packages))
         return FC_E_ARG;
     fc_json_object(request->json, "result");
-    enum fc_err err = fc_ckan_value_show(request, facet);
+    enum fc_err err = fc_ckan_write_facet_value(request, facet);
     if (err == FC_OK && with_packages)
         err = write_recent(request, "packages", 0, rows);
     fc_json_end(request->json);
@@ -456,8 +456,8 @@ enum fc_err fc_ckan_package_list(struct fc_ckan_request *request)
     if (request->ids)
         return collect_ids(request);
     uint64_t total = fc_docs_count(request->packages);
-    if (!fc_ckan_number(request, "limit", INT64_MAX, &request->limit) ||
-        !fc_ckan_number(request, "offset", UINT32_MAX, &request->offset)) {
+    if (!fc_ckan_param_uint(request, "limit", INT64_MAX, &request->limit) ||
+        !fc_ckan_param_uint(request, "offset", UINT32_MAX, &request->offset)) {
         return FC_E_ARG;
     }
     uint64_t remaining = total > request->offset ? total - request->offset : 0;
@@ -475,7 +475,7 @@ static int compare_ids(const void *a, const void *b)
     return order ? order : (left->low > right->low) - (left->low < right->low);
 }
 
-void fc_ckan_long_list(void *kept)
+void fc_ckan_write_long_list(void *kept)
 {
     struct fc_ckan_request *request = kept;
     char name[FC_CKAN_ID_BYTES];

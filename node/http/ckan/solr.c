@@ -23,8 +23,8 @@ struct parser {
 /* Records the first error, and returns NULL. */
 static void *fail(struct parser *parser, const char *problem)
 {
-    if (!parser->solr->fault[0]) {
-        (void)snprintf(parser->solr->fault, sizeof parser->solr->fault, "%s (at byte %zu).",
+    if (!parser->solr->error[0]) {
+        (void)snprintf(parser->solr->error, sizeof parser->solr->error, "%s (at byte %zu).",
                        problem, (size_t)(parser->at - parser->text) + 1);
     }
     return NULL;
@@ -221,7 +221,7 @@ static struct fc_solr_node *read_list(struct parser *parser, const char *field)
 bool fc_solr_parse(struct fc_solr *solr, const char *text)
 {
     struct parser parser = {.solr = solr, .text = text, .at = text, .out = solr->texts};
-    solr->fault[0] = '\0';
+    solr->error[0] = '\0';
     solr->terms = 0;
     if (strlen(text) > FC_SOLR_BYTES_MAX || !fc_utf8_valid(fc_span_str(text))) {
         solr->root = fail(&parser, "The query must be UTF-8 text of at most 8,192 bytes");

@@ -21,10 +21,12 @@ enum fc_solr_kind {
     FC_SOLR_PREFIX, /* value*; the value is empty for "*" */
     FC_SOLR_RANGE,
 };
+
 struct fc_solr_bound {
     const char *value; /* NULL for an open end, written * */
     bool included;
 };
+
 struct fc_solr_node {
     enum fc_solr_kind kind;
     bool negated;
@@ -34,19 +36,21 @@ struct fc_solr_node {
     const char *value;                /* without quotes and escapes */
     struct fc_solr_bound low, high;
 };
+
 /* A parsed query. The caller allocates it; it holds all nodes and strings, so there is nothing to
  * free. */
 struct fc_solr {
     const struct fc_solr_node *root;
     unsigned terms;
-    char fault[FC_SOLR_FAULT_BYTES];
+    char error[FC_SOLR_FAULT_BYTES];
     struct fc_solr_node nodes[FC_SOLR_NODES];
     char texts[2 * FC_SOLR_BYTES_MAX + 2];
 };
 
 /* Parses a query; blank text becomes an AND without operands. On failure it returns false, and
- * `solr->fault` says what is wrong and where. */
+ * `solr->error` says what is wrong and where. */
 bool fc_solr_parse(struct fc_solr *solr, const char *text);
+
 /* Converts an ISO 8601 time or NOW, with optional date arithmetic, to Unix milliseconds. For
  * example, "NOW/DAY-7DAYS" rounds down to midnight and subtracts a week. Returns false if the text
  * is invalid. */

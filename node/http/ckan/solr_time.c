@@ -6,6 +6,7 @@
 #include "store/util/date.h"
 
 enum unit { YEAR, MONTH, DAY, HOUR, MINUTE, SECOND, UNITS };
+
 /* Years and months have no fixed length. */
 static const int64_t unit_ms[UNITS] = {0, 0, 86400000, 3600000, 60000, 1000};
 

@@ -67,9 +67,10 @@ static bool shares_policy(void *ctx, const char *policy, bool kept)
 
 /* -- conversion -------------------------------------------------------------------------------- */
 
-enum fc_err fc_dsp_look_into(const struct fc_dsp_look *options, const struct fc_hash *participant,
-                             const struct fc_entry *entry, struct fc_span content,
-                             struct fc_buf *out, enum fc_dsp_outcome *outcome)
+enum fc_err fc_dsp_convert_content(const struct fc_dsp_look *options,
+                                   const struct fc_hash *participant, const struct fc_entry *entry,
+                                   struct fc_span content, struct fc_buf *out,
+                                   enum fc_dsp_outcome *outcome)
 {
     struct resolver resolver = {options, participant, entry};
     const struct fc_dsp_entries entries = {find_endpoint, find_content, shares_policy, &resolver};
@@ -109,5 +110,5 @@ enum fc_err fc_dsp_look_at(const struct fc_dsp_look *options, const struct fc_ha
         return FC_OK; /* one damaged entry must not fail the rest */
     if (err != FC_OK)
         return err;
-    return fc_dsp_look_into(options, participant, entry, fc_buf_span(content), out, outcome);
+    return fc_dsp_convert_content(options, participant, entry, fc_buf_span(content), out, outcome);
 }

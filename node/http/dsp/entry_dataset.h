@@ -35,11 +35,12 @@ FC_MUST_USE enum fc_err fc_dsp_look_at(const struct fc_dsp_look *options,
                                        const struct fc_hash *participant,
                                        const struct fc_entry *entry, struct fc_buf *content,
                                        struct fc_buf *out, enum fc_dsp_outcome *outcome);
+
 /* Like fc_dsp_look_at, for content that the caller has read. It does not check whether the entry is
  * currently on offer. */
-FC_MUST_USE enum fc_err fc_dsp_look_into(const struct fc_dsp_look *options,
-                                         const struct fc_hash *participant,
-                                         const struct fc_entry *entry, struct fc_span content,
-                                         struct fc_buf *out, enum fc_dsp_outcome *outcome);
+FC_MUST_USE enum fc_err fc_dsp_convert_content(const struct fc_dsp_look *options,
+                                               const struct fc_hash *participant,
+                                               const struct fc_entry *entry, struct fc_span content,
+                                               struct fc_buf *out, enum fc_dsp_outcome *outcome);
 
 #endif

@@ -8,8 +8,10 @@
 /* Responds with a CatalogError. */
 void fc_dsp_refuse(struct fc_http_call *call, unsigned status, const char *code, const char *format,
                    ...) __attribute__((format(printf, 4, 5)));
+
 /* Responds with the CatalogError and HTTP status for one of our error codes. */
 void fc_dsp_refuse_err(struct fc_http_call *call, enum fc_err err);
+
 /* A callback for struct fc_http_group: adds the members of a CatalogError to an error that the HTTP
  * server itself sends. */
 void fc_dsp_fault(struct fc_json *json, const char *detail);

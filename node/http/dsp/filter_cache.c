@@ -23,6 +23,7 @@ struct bucket {
     unsigned refers : 1;   /* one of its entries depends on another */
     unsigned referred : 1; /* an entry depends on one of its keys */
 };
+
 enum { HIGHEST_COUNT = 31 }; /* what fits in `no_endpoint`, the narrowest count */
 
 struct fc_dsp_tally {
@@ -32,12 +33,14 @@ struct fc_dsp_tally {
     struct bucket *buckets;      /* NULL until the tally is started */
     struct fc_cache_claim claim; /* reports the buckets' memory to the cache budget */
 };
+
 struct filter {
     struct fc_hash hash;
     uint64_t last_use;          /* 0 for a free slot */
     struct fc_dsp_tally *feeds; /* in order of participant */
     size_t count, cap;
 };
+
 struct fc_dsp_tallies {
     struct filter filters[FC_DSP_TALLIES_KEPT], *selected;
     uint64_t last_use;       /* a counter that orders the filters' uses */

@@ -18,11 +18,13 @@ enum {
     ASCII_ROW,     /* one row for each ASCII character, which includes _ and case folding */
     ROWS = ASCII_ROW + 0x80,
 };
+
 enum {
     FOLDED_BYTES = 64,                         /* for one folded character */
     POSITIONS = 12 * FC_DSP_PATTERN_BYTES_MAX, /* folding makes U+FDFA 11 times as long */
     STATE_WORDS = POSITIONS / 64 + 1,
 };
+
 /* Estimated costs of folding a character, and of advancing one word of the state. */
 enum { FOLD_NS = 50, STEP_NS = 2 };
 

@@ -15,6 +15,7 @@
 
 /* Estimated costs of testing a value, and of parsing or scanning one byte. */
 enum { VALUE_NS = 100, NUMBER_BYTE_NS = 3, SCAN_BYTE_NS = 2 };
+
 /* The estimated cost of parsing a document: a fixed part, and one for each byte. */
 enum { PARSE_NS = 10000, PARSE_BYTE_NS = 20 };
 
@@ -284,7 +285,7 @@ bool fc_dsp_query_matches(const struct fc_dsp_query *query, const struct fc_dsp_
         matches = found != is_negated(matcher.criterion);
     }
 
-    *cost_ns += scratch.arena.held / 2; /* for building the tree */
+    *cost_ns += scratch.arena.total_bytes / 2; /* for building the tree */
     fc_dsp_scratch_finish(&scratch);
     return matches;
 }

@@ -28,7 +28,7 @@ static uint64_t hash_suffix(struct fc_span id)
     return hash_of("fedcat.policy.2", fc_span(id.data + at, id.len - at));
 }
 
-void fc_policy_forms(struct fc_span id, uint64_t forms[FC_POLICY_FORMS])
+void fc_policy_id_forms(struct fc_span id, uint64_t forms[FC_POLICY_ID_FORMS])
 {
     forms[0] = hash_full_id(id);
     forms[1] = hash_suffix(id);
@@ -257,7 +257,7 @@ static bool has_aliases(struct fc_span document)
            fc_dsp_has_foreign_context(document);
 }
 
-bool fc_policy_names(struct fc_span document, void (*each)(void *ctx, uint64_t form), void *ctx)
+bool fc_policy_id_scan(struct fc_span document, void (*each)(void *ctx, uint64_t form), void *ctx)
 {
     struct scanner scanner = {.text = document, .each = each, .ctx = ctx};
     if (contains_jwt(document) || has_aliases(document))

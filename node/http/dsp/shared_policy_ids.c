@@ -36,10 +36,10 @@ static void index_form(void *ctx, uint64_t form)
 
 static bool index_policy(void *ctx, const struct fc_entry *entry, const char *policy, bool kept)
 {
-    uint64_t forms[FC_POLICY_FORMS];
+    uint64_t forms[FC_POLICY_ID_FORMS];
     (void)entry;
     (void)kept;
-    fc_policy_forms(fc_span_str(policy), forms);
+    fc_policy_id_forms(fc_span_str(policy), forms);
     index_form(ctx, forms[0]);
     return false;
 }
@@ -55,8 +55,8 @@ static enum fc_err index_entry(void *ctx, struct fc_name_index *index,
     struct fc_buf dataset = {0};
     enum fc_dsp_outcome outcome;
     enum fc_err err = FC_OK;
-    if (!fc_policy_names(content, index_form, &indexer))
-        err = fc_dsp_look_into(&options, participant, entry, content, &dataset, &outcome);
+    if (!fc_policy_id_scan(content, index_form, &indexer))
+        err = fc_dsp_convert_content(&options, participant, entry, content, &dataset, &outcome);
     fc_buf_finish(&dataset);
     return err == FC_OK ? indexer.err : err;
 }
@@ -105,21 +105,22 @@ static enum fc_err verify_candidate(void *ctx, const struct fc_hash *participant
 static unsigned verify_candidates(struct search *search, struct fc_dsp_sharing *sharing,
                                   uint64_t own_key, uint64_t form)
 {
-    struct fc_named candidate;
+    struct fc_name_index_candidate candidate;
     uint64_t previous_key = own_key;
     unsigned checked = 0;
     uint32_t cursor = 0;
     while (!search->found && sharing->err == FC_OK && checked < LOOKS_MAX) {
         if (!fc_name_index_next(sharing->index, form, &cursor, &candidate))
             break;
-        if (candidate.key != own_key && candidate.key != previous_key) {
-            sharing->err = fc_named_read(sharing->replica, &candidate, verify_candidate, search);
-            previous_key = candidate.key;
+        if (candidate.key_prefix != own_key && candidate.key_prefix != previous_key) {
+            sharing->err = fc_name_index_read_candidate(sharing->replica, &candidate,
+                                                        verify_candidate, search);
+            previous_key = candidate.key_prefix;
             checked++;
         }
     }
     if (search->found)
-        sharing->elsewhere = previous_key;
+        sharing->last_shared_key = previous_key;
     return checked;
 }
 
@@ -128,16 +129,16 @@ static bool is_shared(struct fc_dsp_sharing *sharing, const struct fc_entry *ent
                       const char *policy)
 {
     struct search search = {.sharing = sharing, .policy = policy};
-    uint64_t own_key = fc_get_be64(entry->key_hash.b), forms[FC_POLICY_FORMS];
-    fc_policy_forms(fc_span_str(policy), forms);
-    if (sharing->policy == forms[0] && sharing->elsewhere != own_key)
+    uint64_t own_key = fc_get_be64(entry->key_hash.b), forms[FC_POLICY_ID_FORMS];
+    fc_policy_id_forms(fc_span_str(policy), forms);
+    if (sharing->last_shared_id == forms[0] && sharing->last_shared_key != own_key)
         return true;
 
     bool hit_limit = verify_candidates(&search, sharing, own_key, forms[0]) == LOOKS_MAX;
     if (!search.found && !hit_limit)
         verify_candidates(&search, sharing, own_key, forms[1]);
     if (search.found)
-        sharing->policy = forms[0];
+        sharing->last_shared_id = forms[0];
     return search.found || hit_limit;
 }
 
@@ -159,16 +160,16 @@ bool fc_dsp_shares(void *ctx, const struct fc_entry *entry, const char *policy, 
 static bool is_shared_in_view(struct fc_dsp_sharing *sharing, size_t view,
                               const struct fc_entry *entry, const char *policy)
 {
-    if (!sharing->of_views[view].index)
-        sharing->err = fc_name_index_create(&sharing->of_views[view].index);
-    struct fc_dsp_sharing inner = {.index = sharing->of_views[view].index,
+    if (!sharing->view_indexes[view].index)
+        sharing->err = fc_name_index_create(&sharing->view_indexes[view].index);
+    struct fc_dsp_sharing inner = {.index = sharing->view_indexes[view].index,
                                    .replica = sharing->views[view],
                                    .until_us = sharing->until_us,
                                    .waits = sharing->waits,
-                                   .read = sharing->of_views[view].read,
+                                   .read = sharing->view_indexes[view].read,
                                    .err = sharing->err};
     bool shared = fc_dsp_shares(&inner, entry, policy, false);
-    sharing->of_views[view].read = inner.read;
+    sharing->view_indexes[view].read = inner.read;
     sharing->err = inner.err;
     return shared;
 }
@@ -200,6 +201,6 @@ struct fc_readable fc_dsp_sharing_readable(const struct fc_dsp_sharing *sharing)
 void fc_dsp_sharing_finish(struct fc_dsp_sharing *sharing)
 {
     for (size_t i = 0; i < FC_QUERY_VIEWS_MAX; i++)
-        fc_name_index_destroy(sharing->of_views[i].index);
-    memset(sharing->of_views, 0, sizeof sharing->of_views);
+        fc_name_index_destroy(sharing->view_indexes[i].index);
+    memset(sharing->view_indexes, 0, sizeof sharing->view_indexes);
 }

@@ -24,15 +24,17 @@ struct fc_dsp_sharing {
     enum fc_err err;
     /* Caches the last id that was found to be shared: its hash, and the key hash prefix of a
      * dataset that has it. */
-    uint64_t policy, elsewhere;
+    uint64_t last_shared_id, last_shared_key;
     struct {
         struct fc_name_index *index; /* for this request only */
         bool read;
-    } of_views[FC_QUERY_VIEWS_MAX];
+    } view_indexes[FC_QUERY_VIEWS_MAX];
 };
+
 /* Sets `replica` and the views. */
 void fc_dsp_sharing_use(struct fc_dsp_sharing *sharing, const struct fc_readable *readable);
 struct fc_readable fc_dsp_sharing_readable(const struct fc_dsp_sharing *sharing);
+
 /* Frees the indexes of the views. It is not needed if there were no views. */
 void fc_dsp_sharing_finish(struct fc_dsp_sharing *sharing);
 
@@ -43,6 +45,7 @@ FC_MUST_USE enum fc_err fc_dsp_sharing_update(struct fc_dsp_sharing *sharing);
  * the id `policy`. `sharing` is a struct fc_dsp_sharing. An id that is `kept`, because a connector
  * assigned it, never counts as shared. */
 bool fc_dsp_shares(void *sharing, const struct fc_entry *entry, const char *policy, bool kept);
+
 /* The same for a restricted offer, which is compared with the reader's views as well. A public
  * dataset is not, so that it is the same for everyone. */
 bool fc_dsp_restricted_shares(void *sharing, const struct fc_entry *entry, const char *policy,

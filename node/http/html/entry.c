@@ -156,7 +156,7 @@ static void put_warnings(struct entry_page *self, bool hidden)
         warnings |= fc_warnings_of_credential(&credential);
     fc_page_warnings(&self->page, warnings, &self->member);
     if (hidden || entry->state != FC_CONTENT_PRESENT || entry->status != FC_STATUS_ACTIVE)
-        self->page.unlisted = true;
+        self->page.noindex = true;
 }
 
 static void put_restricted(struct entry_page *self)
@@ -263,7 +263,7 @@ static void put_entry(struct entry_page *self, bool hidden)
               "><bdi>%.*s</bdi></h1>\n<p class=\"lead\">{plain.by} "
               "<a href=\"%s/participants/%s\"><bdi>%.*s</bdi></a>, %.*s</p>\n",
               FC_SPAN_ARGS(page->title), page->root, participant_hex, FC_SPAN_ARGS(self->member),
-              FC_SPAN_ARGS(fc_name_of_country(page->words, self->country)));
+              FC_SPAN_ARGS(fc_locale_country_name(page->words, self->country)));
     put_warnings(self, hidden);
     if (self->entry_replica == self->readable.replica)
         fc_page_entry_verdict(page, self->entry_replica, &self->participant, &self->key_hash);
@@ -272,20 +272,20 @@ static void put_entry(struct entry_page *self, bool hidden)
 
     fc_buf_append(&page->path, path, strlen(path));
     if (abstract.text)
-        fc_buf_append(&page->about, abstract.text, strlen(abstract.text));
+        fc_buf_append(&page->summary, abstract.text, strlen(abstract.text));
 
     if (description->kind) {
         snprintf(address, sizeof address, "%s%s", page->catalogue, path);
         const struct fc_schema_org schema = {
-            .about = &self->document.about,
+            .description = &self->document.about,
             .provider = provider.len ? provider : self->member,
             .by_member =
                 description->provider.names.count == 0 && fc_span_eq(provider, self->member),
             .catalogue = page->catalogue,
-            .address = address,
+            .url = address,
             .key = key,
-            .changed_ms = fc_entry_changed_ms(&times, self->readable.replica, &self->participant,
-                                              self->entry.version),
+            .changed_ms = fc_entry_times_changed_ms(&times, self->readable.replica,
+                                                    &self->participant, self->entry.version),
         };
         put_body(self, abstract, provider);
         fc_schema_org_put(&schema, &page->head);
@@ -306,7 +306,7 @@ void fc_page_entry(struct fc_http_call *call)
         return;
     if (!has_valid_path || !find_entry(&self)) {
         finish_entry_page(&self);
-        fc_page_nowhere(call);
+        fc_page_not_found(call);
         return;
     }
     if (redirect_to_offer(call, &self)) {
@@ -317,7 +317,7 @@ void fc_page_entry(struct fc_http_call *call)
     bool hidden = fc_replica_hidden(self.readable.replica, &self.participant, self.entry.version);
     fc_page_begin(call, &self.page);
     if (fc_restricted_is(self.entry.key))
-        self.page.unlisted = true;
+        self.page.noindex = true;
     else if (!hidden)
         load_document(&self);
     put_entry(&self, hidden);

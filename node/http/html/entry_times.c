@@ -1,7 +1,7 @@
 #include "node/http/html/entry_times.h"
 
-uint64_t fc_entry_changed_ms(struct fc_entry_times *times, struct fc_replica *replica,
-                             const struct fc_hash *participant, fc_version version)
+uint64_t fc_entry_times_changed_ms(struct fc_entry_times *times, struct fc_replica *replica,
+                                   const struct fc_hash *participant, fc_version version)
 {
     struct fc_feed_times *heads = &times->heads;
     if (!times->known || !fc_hash_eq(participant, &times->participant)) {

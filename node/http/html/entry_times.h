@@ -10,9 +10,10 @@ struct fc_entry_times {
     struct fc_feed_times heads;
     bool known; /* `heads` is valid */
 };
+
 /* Returns when the entry with this version was changed, in Unix milliseconds, or 0 if it is older
  * than the stored heads. */
-uint64_t fc_entry_changed_ms(struct fc_entry_times *times, struct fc_replica *replica,
-                             const struct fc_hash *participant, fc_version version);
+uint64_t fc_entry_times_changed_ms(struct fc_entry_times *times, struct fc_replica *replica,
+                                   const struct fc_hash *participant, fc_version version);
 
 #endif

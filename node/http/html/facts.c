@@ -209,7 +209,7 @@ static void put_provider_rows(struct definition_list *list,
         end_row(list, fc_word(page->words, "field.provider"));
     }
     if (country) {
-        fc_markup_text(&list->value, fc_name_of_country(page->words, fc_span_str(country)));
+        fc_markup_text(&list->value, fc_locale_country_name(page->words, fc_span_str(country)));
         end_row(list, fc_word(page->words, "field.country"));
     }
 }

@@ -8,18 +8,23 @@
 
 /* Appends the key facts: the rows of the section FC_ROW_KEY. */
 void fc_page_key_facts(struct fc_html_page *page, const struct fc_fact_rows *rows);
+
 /* Appends all other rows. `provider` is the name to show if the document does not name its
  * provider, and `member` is the participant's name. */
 void fc_page_facts(struct fc_html_page *page, const struct fc_description *description,
                    const struct fc_fact_rows *rows, struct fc_span provider, struct fc_span member);
+
 /* Appends the identifiers that a connector needs to negotiate a contract for the offer.
  * `negotiation` is the JSON from fc_dsp_negotiation, or NULL. */
 void fc_page_negotiation(struct fc_html_page *page, const struct fc_description *description,
                          const struct fc_json_value *negotiation);
+
 /* Appends the texts of a search result's card. */
 void fc_page_card_rows(struct fc_html_page *page, const struct fc_fact_rows *rows);
+
 /* Appends the certificates of a search result's card. An attestation expands to show its source. */
 void fc_page_card_certificates(struct fc_html_page *page, const struct fc_fact_rows *rows);
+
 /* Appends a badge for each bit of `warnings` (node/control/rpc/entry_warnings.h). If `member`, the
  * name of the entry's participant, is not NULL, an explanation follows each badge. */
 void fc_page_warnings(struct fc_html_page *page, uint32_t warnings, const struct fc_span *member);

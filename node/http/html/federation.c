@@ -12,7 +12,7 @@ static void put_governors(struct fc_html_page *page, const struct fc_charter *ch
         const struct fc_governor *governor = &charter->governors[i];
         fc_markup(&page->main, NULL, "%s%.*s, %.*s", i > 0 ? "; " : "",
                   FC_SPAN_ARGS(governor->name),
-                  FC_SPAN_ARGS(fc_name_of_country(page->words, governor->country)));
+                  FC_SPAN_ARGS(fc_locale_country_name(page->words, governor->country)));
     }
     fc_markup(&page->main, NULL, "</dd>\n");
 }
@@ -43,7 +43,7 @@ void fc_page_federation(struct fc_http_call *call)
     if (!replica)
         return;
     fc_page_begin(call, &page);
-    fc_page_view(&page, "/federation", "federation.title", "federation.lead");
+    fc_page_put_heading(&page, "/federation", "federation.title", "federation.lead");
     put_facts(&page, replica);
     fc_page_reply(&page, 200);
 }

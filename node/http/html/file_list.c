@@ -51,9 +51,9 @@ static void put_file(void *ctx, const struct fc_desc_distribution *file)
     const struct file_list *list = ctx;
     const struct fc_value_writer *writer = &list->writer;
     const struct fc_desc_text *title =
-        fc_desc_text_for(file->titles, writer->reader, writer->language);
+        fc_desc_text_for(file->titles, writer->languages, writer->language);
     const struct fc_desc_text *description =
-        fc_desc_text_for(file->descriptions, writer->reader, writer->language);
+        fc_desc_text_for(file->descriptions, writer->languages, writer->language);
     bool is_download, truncated;
     const char *url = fc_files_url(file, &is_download);
     struct fc_span name;
@@ -69,7 +69,7 @@ static void put_file(void *ctx, const struct fc_desc_distribution *file)
     fc_markup(writer->out, NULL, "><bdi>%.*s</bdi></h3>", FC_SPAN_ARGS(name));
     if (description && !fc_span_eq(name, fc_span_str(description->text))) {
         struct fc_span excerpt =
-            fc_text_begin(fc_span_str(description->text), ABSTRACT_BYTES, &truncated);
+            fc_markup_excerpt(fc_span_str(description->text), ABSTRACT_BYTES, &truncated);
         fc_markup(writer->out, NULL, "<p class=\"small muted\"");
         fc_markup_language(writer->out, description->language);
         fc_markup(writer->out, NULL, ">%.*s%s</p>", FC_SPAN_ARGS(excerpt), truncated ? "…" : "");

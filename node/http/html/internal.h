@@ -33,11 +33,14 @@ bool fc_search_params_read(const struct fc_http_call *call, struct fc_query *que
 
 /* Appends a badge for the verdict, unless no rule applies. */
 void fc_page_verdict_badge(struct fc_html_page *page, enum fc_verdict verdict);
+
 /* Appends a notice if a search by verdict is incomplete, or if there are no rules. */
 void fc_page_verdict_note(struct fc_html_page *page, const struct fc_query_result *result);
+
 /* Appends a section with the entry's violations. */
 void fc_page_entry_verdict(struct fc_html_page *page, struct fc_replica *replica,
                            const struct fc_hash *participant, const struct fc_hash *key_hash);
+
 /* These append a section that summarises the violations of a participant's or a source's
  * entries. */
 void fc_page_participant_violations(struct fc_html_page *page, struct fc_replica *replica,

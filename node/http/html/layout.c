@@ -18,7 +18,7 @@ static const char policy[] =
     "base-uri 'none'; form-action 'self'; frame-ancestors 'none'; "
     "require-trusted-types-for 'script'; trusted-types 'none'";
 
-const char *fc_page_catalogue(const struct fc_http_call *call, char base[FC_HTTP_BASE_BYTES])
+const char *fc_page_catalogue_url(const struct fc_http_call *call, char base[FC_HTTP_BASE_BYTES])
 {
     const char *main_url = fc_http_catalogue(call);
     return main_url[0] ? main_url : fc_http_base(call, base);
@@ -28,27 +28,28 @@ void fc_page_begin(struct fc_http_call *call, struct fc_html_page *page)
 {
     struct fc_span requested = fc_span(NULL, 0);
     *page = (struct fc_html_page){.call = call, .root = fc_http_root(call)};
-    page->catalogue = fc_page_catalogue(call, page->base);
+    page->catalogue = fc_page_catalogue_url(call, page->base);
     (void)fc_http_query(call, "lang", &requested);
     fc_languages_read(requested, fc_http_header(call, "Accept-Language"), page->languages);
     page->words = fc_words_choose(page->languages);
 }
 
-void fc_page_view(struct fc_html_page *page, const char *path, const char *title, const char *lead)
+void fc_page_put_heading(struct fc_html_page *page, const char *path, const char *title,
+                         const char *lead)
 {
     title = fc_word(page->words, title);
     lead = fc_word(page->words, lead);
     fc_buf_text(&page->path, path);
     fc_buf_text(&page->title, title);
-    fc_buf_text(&page->about, lead);
-    page->own_words = true;
+    fc_buf_text(&page->summary, lead);
+    page->is_translated = true;
     fc_markup(&page->main, NULL, "<h1>%s</h1>\n<p class=\"lead\">%s</p>\n", title, lead);
 }
 
 void fc_page_finish(struct fc_html_page *page)
 {
-    struct fc_buf *texts[] = {&page->title, &page->about, &page->path,
-                              &page->feed,  &page->head,  &page->main};
+    struct fc_buf *texts[] = {&page->title,      &page->summary, &page->path,
+                              &page->feed_query, &page->head,    &page->main};
     for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++)
         fc_buf_finish(texts[i]);
 }
@@ -76,7 +77,7 @@ static void put_canonical(struct fc_buf *out, const struct fc_html_page *page)
 {
     struct fc_span requested;
     const char *separator = memchr(page->path.data, '?', page->path.len) ? "&lang=" : "?lang=";
-    bool has_language = page->own_words && fc_http_query(page->call, "lang", &requested) &&
+    bool has_language = page->is_translated && fc_http_query(page->call, "lang", &requested) &&
                         fc_span_eq(requested, fc_span_str(fc_words_language(page->words)));
     const char *language = has_language ? fc_words_language(page->words) : "";
     fc_markup(out, NULL, "<link rel=\"canonical\" href=\"%s%.*s%s%s\" data-here>\n",
@@ -98,7 +99,7 @@ static void put_feeds(struct fc_buf *out, const struct fc_html_page *page)
                   "<link rel=\"alternate\" type=\"%s\" title=\"%.*s\" href=\"%s%s%s%.*s\" "
                   "data-here>\n",
                   feeds[i].type, FC_SPAN_ARGS(page->title), page->root, feeds[i].path,
-                  page->feed.len ? "?" : "", FC_SPAN_ARGS(page->feed));
+                  page->feed_query.len ? "?" : "", FC_SPAN_ARGS(page->feed_query));
     }
 }
 
@@ -107,7 +108,8 @@ static void put_feeds(struct fc_buf *out, const struct fc_html_page *page)
 static void put_head(struct fc_buf *out, const struct fc_html_page *page)
 {
     bool truncated;
-    struct fc_span summary = fc_text_begin(fc_buf_span(&page->about), SUMMARY_BYTES, &truncated);
+    struct fc_span summary =
+        fc_markup_excerpt(fc_buf_span(&page->summary), SUMMARY_BYTES, &truncated);
     struct fc_span site = fc_site_name(page->call);
     const char *ellipsis = truncated ? "…" : "";
     if (page->restricted) {
@@ -131,11 +133,11 @@ static void put_head(struct fc_buf *out, const struct fc_html_page *page)
                   "<meta property=\"og:description\" content=\"%.*s%s\" data-here>\n",
                   FC_SPAN_ARGS(summary), ellipsis, FC_SPAN_ARGS(summary), ellipsis);
     }
-    if (page->unlisted)
+    if (page->noindex)
         fc_markup(out, NULL, "<meta name=\"robots\" content=\"noindex\" data-here>\n");
     if (page->path.len > 0)
         put_canonical(out, page);
-    if (page->path.len > 0 && page->own_words)
+    if (page->path.len > 0 && page->is_translated)
         put_languages(out, page);
     put_feeds(out, page);
     fc_buf_append(out, page->head.data, page->head.len);
@@ -232,8 +234,8 @@ void fc_page_reply(struct fc_html_page *page, unsigned status)
     struct fc_buf body = {0};
     char etag[33];
     put_document(&body, page);
-    bool failed = page->title.failed || page->about.failed || page->path.failed ||
-                  page->feed.failed || page->head.failed || page->main.failed;
+    bool failed = page->title.failed || page->summary.failed || page->path.failed ||
+                  page->feed_query.failed || page->head.failed || page->main.failed;
     body.failed = body.failed || failed;
     fc_page_finish(page);
 

@@ -14,25 +14,29 @@ struct fc_html_page {
     const char *root;                       /* prefix of internal links (fc_http_root) */
     const char *catalogue;                  /* prefix of canonical links */
     char base[FC_HTTP_BASE_BYTES];          /* storage for `catalogue` */
-    struct fc_buf title, about;             /* plain text; the second is a sentence or two */
+    struct fc_buf title, summary;           /* plain text; the second is a sentence or two */
     struct fc_buf path;                     /* canonical, with the query: "/search?q=a" */
-    struct fc_buf feed;                     /* the search query ("q=a"), if `has_feed` */
+    struct fc_buf feed_query;               /* the search query ("q=a"), if `has_feed` */
     struct fc_buf head, main;               /* markup */
     bool has_feed;
-    bool has_results; /* an element with the id "results", for the skip link */
-    bool unlisted;    /* search engines skip it but follow its links */
-    bool restricted;  /* shows a restricted offer, so <head> must reveal nothing */
-    bool own_words;   /* the text is our own and exists in all languages */
+    bool has_results;   /* an element with the id "results", for the skip link */
+    bool noindex;       /* search engines skip it but follow its links */
+    bool restricted;    /* shows a restricted offer, so <head> must reveal nothing */
+    bool is_translated; /* the text is our own and exists in all languages */
 };
+
 /* The canonical base URL of entries: http.catalogue_url, else this server's. Returns `base`, or a
  * string that lives as long as the server. */
-const char *fc_page_catalogue(const struct fc_http_call *call, char base[FC_HTTP_BASE_BYTES]);
+const char *fc_page_catalogue_url(const struct fc_http_call *call, char base[FC_HTTP_BASE_BYTES]);
 void fc_page_begin(struct fc_http_call *call, struct fc_html_page *page);
+
 /* Sends the response and frees the page. */
 void fc_page_reply(struct fc_html_page *page, unsigned status);
+
 /* Sets the path, heading and lead paragraph of a page whose text is our own. `title` and `lead` are
  * message keys. */
-void fc_page_view(struct fc_html_page *page, const char *path, const char *title, const char *lead);
+void fc_page_put_heading(struct fc_html_page *page, const char *path, const char *title,
+                         const char *lead);
 void fc_page_finish(struct fc_html_page *page); /* frees without responding */
 
 fc_http_handler fc_page_logo; /* GET /logo */

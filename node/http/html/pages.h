@@ -7,7 +7,8 @@
 
 fc_http_handler fc_page_search, fc_page_provider, fc_page_entry, fc_page_participants,
     fc_page_participant, fc_page_sources, fc_page_source, fc_page_federation, fc_page_take_part;
+
 /* Error pages: 404, and 503 while the search index is unavailable. */
-fc_http_handler fc_page_nowhere, fc_page_later;
+fc_http_handler fc_page_not_found, fc_page_unavailable;
 
 #endif

@@ -48,9 +48,9 @@ void fc_page_participants(struct fc_http_call *call)
     fc_page_begin(call, &page);
     bool has_cursor = read_cursor(call, &after);
     const struct fc_ledger *ledger = fc_replica_ledger(replica);
-    fc_page_view(&page, "/participants", "participants.title", "participants.lead");
-    page.own_words = !has_cursor;
-    page.unlisted = has_cursor;
+    fc_page_put_heading(&page, "/participants", "participants.title", "participants.lead");
+    page.is_translated = !has_cursor;
+    page.noindex = has_cursor;
 
     fc_markup(&page.main, NULL, "<ul class=\"lines\">\n");
     for (size_t i = 0; i < fc_ledger_participant_count(ledger); i++) {
@@ -65,10 +65,11 @@ void fc_page_participants(struct fc_http_call *call)
         }
         remaining--;
         after = member.id;
-        fc_markup(
-            &page.main, NULL, "<li><a href=\"%s/participants/%s\"><bdi>%.*s</bdi></a>, %.*s",
-            page.root, fc_hex_of(&member.id), FC_SPAN_ARGS(member.certificate->certificate.name),
-            FC_SPAN_ARGS(fc_name_of_country(page.words, member.certificate->certificate.country)));
+        fc_markup(&page.main, NULL, "<li><a href=\"%s/participants/%s\"><bdi>%.*s</bdi></a>, %.*s",
+                  page.root, fc_hex_of(&member.id),
+                  FC_SPAN_ARGS(member.certificate->certificate.name),
+                  FC_SPAN_ARGS(
+                      fc_locale_country_name(page.words, member.certificate->certificate.country)));
         put_key_warning(&page, replica, &member);
         fc_markup(&page.main, NULL, "</li>\n");
     }
@@ -141,7 +142,7 @@ void fc_page_participant(struct fc_http_call *call)
     if (!replica)
         return;
     if (!find_participant(call, fc_replica_ledger(replica), &member)) {
-        fc_page_nowhere(call);
+        fc_page_not_found(call);
         return;
     }
 
@@ -155,7 +156,7 @@ void fc_page_participant(struct fc_http_call *call)
     fc_markup(&page.main, page.words,
               "<h1><bdi>%.*s</bdi></h1>\n<p class=\"lead\">%.*s · %.*s</p>\n",
               FC_SPAN_ARGS(certificate->name),
-              FC_SPAN_ARGS(fc_name_of_country(page.words, certificate->country)),
+              FC_SPAN_ARGS(fc_locale_country_name(page.words, certificate->country)),
               FC_SPAN_ARGS(certificate->url));
     put_key_warning(&page, replica, &member);
     if (!has_cursor) {
@@ -164,9 +165,9 @@ void fc_page_participant(struct fc_http_call *call)
     }
 
     fc_markup(&page.main, page.words, "<h2>{participant.entries}</h2>\n<ul class=\"lines\">\n");
-    fc_markup(&page.feed, NULL, "participant=%s", id);
+    fc_markup(&page.feed_query, NULL, "participant=%s", id);
     page.has_feed = true;
-    page.unlisted = has_cursor;
+    page.noindex = has_cursor;
     size_t list_start = page.main.len;
     enum fc_err err = fc_listing_entries(replica, &member.id, has_cursor ? &after : NULL,
                                          &list.last, put_entry, &list);

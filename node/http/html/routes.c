@@ -11,7 +11,7 @@ static void reply_script_only_page(struct fc_http_call *call, const char *path, 
 {
     struct fc_html_page page;
     fc_page_begin(call, &page);
-    fc_page_view(&page, path, title, lead);
+    fc_page_put_heading(&page, path, title, lead);
     fc_markup(&page.main, page.words, "<noscript><p>{plain.script}</p></noscript>\n");
     fc_page_reply(&page, 200);
 }
@@ -41,7 +41,7 @@ static void get_account(struct fc_http_call *call)
 {
     struct fc_html_page page;
     fc_page_begin(call, &page);
-    page.unlisted = true;
+    page.noindex = true;
     fc_buf_text(&page.title, fc_word(page.words, "nav.account"));
     fc_markup(&page.main, page.words,
               "<h1>{nav.account}</h1>\n<noscript><p>{plain.script}</p></noscript>\n");
@@ -67,7 +67,8 @@ static const struct fc_http_route routes[] = {
     {FC_HTTP_GET, "/account", get_account, 0, FC_HTTP_OPEN | FC_HTTP_IF_SIGN_IN},
     {FC_HTTP_GET, "/account/{rest*}", get_account, 0, FC_HTTP_OPEN | FC_HTTP_IF_SIGN_IN},
 };
-static const struct fc_http_route not_found_route = {FC_HTTP_GET, "/{rest*}", fc_page_nowhere, 0,
+
+static const struct fc_http_route not_found_route = {FC_HTTP_GET, "/{rest*}", fc_page_not_found, 0,
                                                      0};
 const struct fc_http_group fc_page_routes = {"page", routes, sizeof routes / sizeof routes[0],
                                              &not_found_route};

@@ -132,8 +132,8 @@ static void put_provider(struct fc_json *json, const struct fc_schema_org *entry
         return;
     begin_thing(json, "provider", "Organization");
     fc_json_span(json, "name", entry->provider);
-    put_link(json, "url", entry->by_member ? NULL : entry->about->provider.iri);
-    put_agents(json, "contactPoint", "ContactPoint", entry->about->contacts);
+    put_link(json, "url", entry->by_member ? NULL : entry->description->provider.iri);
+    put_agents(json, "contactPoint", "ContactPoint", entry->description->contacts);
     fc_json_end(json);
 }
 
@@ -228,7 +228,7 @@ static struct fc_desc_values dataset_licenses(const struct fc_description *descr
 
 static void put_dataset(struct fc_json *json, const struct fc_schema_org *entry)
 {
-    const struct fc_description *description = entry->about;
+    const struct fc_description *description = entry->description;
     char catalogue[512];
     put_keywords(json, "keywords", description->keywords);
     put_languages(json, description);
@@ -263,7 +263,7 @@ static void put_dataset(struct fc_json *json, const struct fc_schema_org *entry)
 
 static void put_service(struct fc_json *json, const struct fc_schema_org *entry)
 {
-    const struct fc_description *description = entry->about;
+    const struct fc_description *description = entry->description;
     const char *endpoint = first_link(description->endpoints);
     put_keywords(json, "category", description->keywords);
     put_text(json, "termsOfService",
@@ -288,12 +288,12 @@ static const struct {
 
 static void put_entry(struct fc_json *json, const struct fc_schema_org *entry, size_t kind)
 {
-    const struct fc_description *description = entry->about;
+    const struct fc_description *description = entry->description;
     fc_json_object(json, NULL);
     fc_json_text(json, "@context", "https://schema.org");
     fc_json_text(json, "@type", kinds[kind].type);
-    fc_rdf_json_iri(json, "@id", entry->address);
-    fc_rdf_json_iri(json, "url", entry->address);
+    fc_rdf_json_iri(json, "@id", entry->url);
+    fc_rdf_json_iri(json, "url", entry->url);
     fc_json_text(json, "identifier", entry->key);
     put_texts(json, "name", description->titles);
     put_texts(json, "alternateName", description->alternative_titles);
@@ -328,12 +328,12 @@ void fc_schema_org_put(const struct fc_schema_org *entry, struct fc_buf *out)
 {
     static const char begin[] = "<script type=\"application/ld+json\" data-here>",
                       end[] = "</script>\n";
-    const char *kind = entry->about->kind;
+    const char *kind = entry->description->kind;
     struct fc_buf text = {0};
     size_t i = 0;
     while (i < sizeof kinds / sizeof kinds[0] && (!kind || strcmp(kinds[i].kind, kind) != 0))
         i++;
-    if (i == sizeof kinds / sizeof kinds[0] || entry->about->titles.count == 0)
+    if (i == sizeof kinds / sizeof kinds[0] || entry->description->titles.count == 0)
         return;
 
     struct fc_json *json = fc_json_create();

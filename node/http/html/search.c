@@ -63,8 +63,8 @@ static void summarise_hits(struct fc_html_page *page, const struct fc_query_resu
     for (uint32_t i = 0; i < result->hit_count && i < 5; i++) {
         struct fc_span name = result->hits[i].name.text;
         if (i > 0)
-            fc_buf_text(&page->about, " · ");
-        fc_buf_append(&page->about, name.data, name.len);
+            fc_buf_text(&page->summary, " · ");
+        fc_buf_append(&page->summary, name.data, name.len);
     }
 }
 
@@ -92,12 +92,12 @@ static void put_result(struct fc_html_page *page, const struct fc_readable *read
         struct fc_buf cursor = {0};
         struct fc_span sort;
         if (fc_http_query(page->call, "sort", &sort) && sort.len > 0)
-            fc_search_address_add(&cursor, "sort", sort);
-        fc_search_address_add(&cursor, "cursor", result->next);
+            fc_search_query_string_add(&cursor, "sort", sort);
+        fc_search_query_string_add(&cursor, "cursor", result->next);
         fc_markup(&page->main, page->words,
                   "<p><a class=\"button\" rel=\"next\" href=\"%s/search?%.*s%s%.*s\">"
                   "{plain.next}</a></p>\n",
-                  page->root, FC_SPAN_ARGS(page->feed), page->feed.len ? "&" : "",
+                  page->root, FC_SPAN_ARGS(page->feed_query), page->feed_query.len ? "&" : "",
                   FC_SPAN_ARGS(cursor));
         fc_buf_finish(&cursor);
     }
@@ -120,7 +120,7 @@ static void search_and_render(struct fc_html_page *page, const struct fc_readabl
     query->together = true;
     query->hide_supporting = true;
     query->facets = FC_FORM_FACETS;
-    if (page->feed.len == 0) { /* the front page: no text and no filters */
+    if (page->feed_query.len == 0) { /* the front page: no text and no filters */
         query->sort = FC_QUERY_NEWEST;
         query->facets |= 1u << FC_FACET_THEME;
     }
@@ -134,7 +134,7 @@ static void search_and_render(struct fc_html_page *page, const struct fc_readabl
     }
 
     end_form(page, result);
-    if (err == FC_OK && page->feed.len == 0)
+    if (err == FC_OK && page->feed_query.len == 0)
         put_themes(page, &result->facets[0]);
     if (err == FC_OK) {
         fc_page_verdict_note(page, result);
@@ -145,7 +145,7 @@ static void search_and_render(struct fc_html_page *page, const struct fc_readabl
         fc_markup(&page->main, page->words,
                   "<h2>{fault.INDEX.title}</h2>\n<p>{fault.INDEX.text}</p>\n");
     }
-    if (err == FC_OK && page->feed.len > 0)
+    if (err == FC_OK && page->feed_query.len > 0)
         summarise_hits(page, result);
     fc_query_result_destroy(result);
 }
@@ -154,12 +154,12 @@ bool fc_search_params_read(const struct fc_http_call *call, struct fc_query *que
                            struct fc_search_filters *filters)
 {
     struct fc_span text;
-    struct fc_query_fault fault;
+    struct fc_query_fault error;
     query->now_ms = fc_http_now_ms(call);
     if (fc_http_query(call, "q", &text) && text.len > 0) {
-        fc_search_address_add(filters->address, "q", text);
-        if (fc_query_parse(query, text, &fault) != FC_OK) {
-            snprintf(filters->fault, sizeof filters->fault, "\"q\": %s.", fault.text);
+        fc_search_query_string_add(filters->address, "q", text);
+        if (fc_query_parse(query, text, &error) != FC_OK) {
+            snprintf(filters->fault, sizeof filters->fault, "\"q\": %s.", error.text);
             return false;
         }
     }
@@ -176,20 +176,20 @@ void fc_page_search(struct fc_http_call *call)
         return;
     fc_page_begin(call, &page);
     fc_query_init(&query);
-    struct fc_search_filters filters = {.from_form = true, .address = &page.feed};
+    struct fc_search_filters filters = {.from_form = true, .address = &page.feed_query};
     bool is_valid = fc_search_params_read(call, &query, &filters);
-    bool has_query = page.feed.len > 0;
+    bool has_query = page.feed_query.len > 0;
     (void)fc_http_query(call, "q", &text);
 
     fc_buf_text(&page.path, has_query ? "/search?" : "/");
-    fc_buf_append(&page.path, page.feed.data, page.feed.len);
+    fc_buf_append(&page.path, page.feed_query.data, page.feed_query.len);
     if (text.len > 0)
         fc_buf_append(&page.title, text.data, text.len);
     else
         fc_buf_text(&page.title, fc_word(page.words, "search.title"));
     page.has_feed = is_valid;
-    page.unlisted = has_query || fc_http_query(call, "cursor", &cursor);
-    page.own_words = !has_query;
+    page.noindex = has_query || fc_http_query(call, "cursor", &cursor);
+    page.is_translated = !has_query;
 
     begin_form(&page, text);
     if (is_valid) {
@@ -199,8 +199,8 @@ void fc_page_search(struct fc_http_call *call)
         fc_markup(&page.main, page.words, "<h2>{search.unclear}</h2>\n<p lang=\"en\">%s</p>\n",
                   filters.fault);
     }
-    if (page.about.len == 0)
-        fc_buf_text(&page.about, fc_word(page.words, "search.lead"));
+    if (page.summary.len == 0)
+        fc_buf_text(&page.summary, fc_word(page.words, "search.lead"));
     fc_page_reply(&page, 200);
 }
 
@@ -224,13 +224,13 @@ void fc_page_provider(struct fc_http_call *call)
         err = fc_readable_search(&readable, &query, &result);
     if (err == FC_E_MISSING) {
         fc_page_finish(&page);
-        fc_page_later(call);
+        fc_page_unavailable(call);
         return;
     }
     if (err != FC_OK || result->hit_count == 0) {
         fc_query_result_destroy(result);
         fc_page_finish(&page);
-        fc_page_nowhere(call);
+        fc_page_not_found(call);
         return;
     }
 
@@ -238,8 +238,8 @@ void fc_page_provider(struct fc_http_call *call)
                                             fc_span_str(fc_word(page.words, "provider.title")));
     fc_buf_text(&page.path, "/provider?id=");
     fc_percent_encode(id, &page.path);
-    fc_buf_text(&page.feed, "provider=");
-    fc_percent_encode(id, &page.feed);
+    fc_buf_text(&page.feed_query, "provider=");
+    fc_percent_encode(id, &page.feed_query);
     fc_buf_append(&page.title, name.data, name.len);
     page.has_feed = true;
     summarise_hits(&page, result);

@@ -92,7 +92,8 @@ static uint64_t changed_ms(struct feed *feed, struct fc_entry_times *times,
                            const struct fc_query_hit *hit)
 {
     struct fc_participant participant;
-    uint64_t time_ms = fc_entry_changed_ms(times, feed->replica, &hit->participant, hit->version);
+    uint64_t time_ms =
+        fc_entry_times_changed_ms(times, feed->replica, &hit->participant, hit->version);
     if (time_ms == 0 && fc_ledger_participant(fc_replica_ledger(feed->replica), &hit->participant,
                                               &participant) == FC_OK) {
         time_ms = participant.certificate->certificate.not_before_ms;
@@ -351,4 +352,5 @@ static const struct fc_http_route routes[] = {
     {FC_HTTP_GET, "/v1/search.atom", get_atom, 0, 0},
     {FC_HTTP_GET, "/v1/search.json-feed", get_json, 0, 0},
 };
+
 const struct fc_http_group fc_page_feeds = {"feeds", routes, sizeof routes / sizeof routes[0]};

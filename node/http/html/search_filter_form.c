@@ -33,7 +33,7 @@ static struct fc_span label_of(const struct fc_html_page *page, enum fc_facet fa
         return fc_span_str(fc_word(page->words, yes ? "access.RESTRICTED" : "access.PUBLIC"));
     }
     if (facet == FC_FACET_PLACE || fc_facets[facet].form == FC_FACET_AS_SET)
-        return fc_place_name(page->words, value->name);
+        return fc_value_place_name(page->words, value->name);
 
     const char *prefix = fc_facet_name(facet);
     if (facet == FC_FACET_CONFORMS)
@@ -240,7 +240,7 @@ void fc_page_filter_form(struct fc_html_page *page, const struct fc_query_result
               "<p><button class=\"button\">{filter.apply}</button>");
     if (filtered) {
         struct fc_buf address = {0};
-        fc_search_address_add(&address, "q", query_value(page, "q"));
+        fc_search_query_string_add(&address, "q", query_value(page, "q"));
         fc_markup(&page->main, page->words, " <a href=\"%s/search?%.*s\">{search.clear}</a>",
                   page->root, FC_SPAN_ARGS(address));
         fc_buf_finish(&address);

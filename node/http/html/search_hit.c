@@ -46,9 +46,9 @@ static struct fc_span matched_word(const struct fc_html_page *page,
     if (reason->via != FC_VIA_PROPERTY || reason->word.len == 0)
         return reason->word;
     if (is_field(reason, "country") || is_field(reason, "place") || is_field(reason, "hosting"))
-        return fc_name_of_country(page->words, reason->word);
+        return fc_locale_country_name(page->words, reason->word);
     if (is_field(reason, "language"))
-        return fc_name_of_language(page->words, reason->word);
+        return fc_locale_language_name(page->words, reason->word);
     snprintf(key, sizeof key, "%.*s.%.*s", FC_SPAN_ARGS(reason->field), FC_SPAN_ARGS(reason->word));
     const char *name = fc_word(page->words, key);
     return name ? fc_span_str(name) : reason->word;
@@ -176,7 +176,7 @@ void fc_page_search_hit(struct fc_html_page *page, const struct fc_readable *rea
     struct fc_span country = is_members_country ? fc_span_str("") : hit->country;
     fc_markup(&page->main, NULL, "<p class=\"origin\">%.*s%s%.*s</p>", FC_SPAN_ARGS(provider),
               provider.len && country.len ? " · " : "",
-              FC_SPAN_ARGS(fc_name_of_country(page->words, country)));
+              FC_SPAN_ARGS(fc_locale_country_name(page->words, country)));
     put_hit_reasons(page, hit);
     put_other_publishers(page, hit);
     fc_markup(&page->main, NULL, "</li>\n");

@@ -12,6 +12,7 @@ enum {
     PART_ENTRIES = 4096,   /* the approximate size of a list: quick enough for one handler run */
     BITS_MAX = 24,
 };
+
 static const char xml[] = "application/xml; charset=utf-8";
 #define BEGIN(element)                                                                             \
     "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<" element                                        \
@@ -79,7 +80,8 @@ static void reply(struct fc_http_call *call, struct fc_buf *body)
 static void get_index(struct fc_http_call *call)
 {
     char base[FC_HTTP_BASE_BYTES];
-    struct sitemap sitemap = {.call = call, .catalogue = fc_page_catalogue(call, base), .count = 1};
+    struct sitemap sitemap = {
+        .call = call, .catalogue = fc_page_catalogue_url(call, base), .count = 1};
     struct fc_replica *replica = fc_http_replica(call);
     if (!replica)
         return;
@@ -105,7 +107,7 @@ static void get_pages(struct fc_http_call *call)
     struct fc_buf body = {0};
     fc_markup(&body, NULL, BEGIN("urlset"));
     for (size_t i = 0; i < sizeof paths / sizeof paths[0]; i++) {
-        fc_markup(&body, NULL, "<url><loc>%s%s</loc></url>\n", fc_page_catalogue(call, base),
+        fc_markup(&body, NULL, "<url><loc>%s%s</loc></url>\n", fc_page_catalogue_url(call, base),
                   paths[i]);
     }
     fc_markup(&body, NULL, "</urlset>\n");
@@ -130,8 +132,8 @@ static enum fc_err put_entry(void *ctx, const struct fc_entry *entry)
     sitemap->count++;
     fc_markup(&sitemap->body, NULL, "<url><loc>%s%s</loc>", sitemap->catalogue,
               fc_api_page_path(&sitemap->participant, &entry->key_hash, path));
-    put_time(&sitemap->body, fc_entry_changed_ms(&sitemap->times, sitemap->replica,
-                                                 &sitemap->participant, entry->version));
+    put_time(&sitemap->body, fc_entry_times_changed_ms(&sitemap->times, sitemap->replica,
+                                                       &sitemap->participant, entry->version));
     fc_markup(&sitemap->body, NULL, "</url>\n");
     return FC_OK;
 }
@@ -163,7 +165,8 @@ static bool parse_sitemap_name(struct fc_span name, struct sitemap *sitemap)
 static void get_entries(struct fc_http_call *call)
 {
     char base[FC_HTTP_BASE_BYTES];
-    struct sitemap sitemap = {.call = call, .catalogue = fc_page_catalogue(call, base), .count = 1};
+    struct sitemap sitemap = {
+        .call = call, .catalogue = fc_page_catalogue_url(call, base), .count = 1};
     struct fc_hash after;
     if (!parse_sitemap_name(fc_http_param(call, "name"), &sitemap)) {
         fc_http_fail(call, 404, "PATH", "No such sitemap; see /sitemap.xml for the list.");
@@ -196,7 +199,7 @@ static void get_robots(struct fc_http_call *call)
     char base[FC_HTTP_BASE_BYTES];
     struct fc_buf body = {0};
     fc_markup(&body, NULL, "User-agent: *\nDisallow:\n\nSitemap: %s/sitemap.xml\n",
-              fc_page_catalogue(call, base));
+              fc_page_catalogue_url(call, base));
     fc_http_reply(call, 200, "text/plain; charset=utf-8", &body);
 }
 
@@ -206,5 +209,6 @@ static const struct fc_http_route routes[] = {
     {FC_HTTP_GET, "/sitemaps/pages.xml", get_pages, 0, 0},
     {FC_HTTP_GET, "/sitemaps/{name}", get_entries, 0, 0},
 };
+
 const struct fc_http_group fc_page_sitemaps = {"sitemaps", routes,
                                                sizeof routes / sizeof routes[0]};

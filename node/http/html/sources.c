@@ -12,13 +12,13 @@
 
 static const char *const result_keys[] = {
 #define RESULT(id, name) "source." name,
-    FC_SOURCE_END_TABLE(RESULT)
+    FC_SOURCE_OUTCOME_TABLE(RESULT)
 #undef RESULT
 };
 
 static const char *state_message_key(const struct fc_source *source)
 {
-    return source->reading ? "source.reading" : result_keys[source->end];
+    return source->is_harvesting ? "source.reading" : result_keys[source->outcome];
 }
 
 static void put_time(struct fc_html_page *page, const char *label_key, uint64_t time_ms)
@@ -38,15 +38,15 @@ void fc_page_sources(struct fc_http_call *call)
     struct fc_source *list = NULL;
     size_t count = 0;
     struct fc_html_page page;
-    enum fc_err err = fc_api_sources(call, &list, &count);
+    enum fc_err err = fc_api_source_list(call, &list, &count);
     if (err != FC_OK) {
         fc_http_fail_err(call, err, "sources");
         return;
     }
 
     fc_page_begin(call, &page);
-    fc_page_view(&page, "/sources", "sources.title", "sources.lead");
-    page.unlisted = true;
+    fc_page_put_heading(&page, "/sources", "sources.title", "sources.lead");
+    page.noindex = true;
     fc_markup(&page.main, page.words, count ? "<ul class=\"lines\">\n" : "<p>{sources.none}</p>\n");
     for (size_t i = 0; i < count; i++)
         fc_markup(&page.main, page.words,
@@ -74,9 +74,9 @@ static void put_facts(struct fc_html_page *page, const struct fc_source *source)
 {
     const struct fc_source_counts *counts = &source->counts;
     fc_markup(&page->main, page->words, "<dl class=\"facts\">\n");
-    put_time(page, "source.started", source->reading ? source->started_ms : 0);
+    put_time(page, "source.started", source->is_harvesting ? source->started_ms : 0);
     put_time(page, "source.last", source->ended_ms);
-    put_time(page, "source.next", source->paused || source->reading ? 0 : source->next_ms);
+    put_time(page, "source.next", source->paused || source->is_harvesting ? 0 : source->next_ms);
     put_count(page, "participant.entries", counts->entries);
     put_count(page, "source.new", counts->fresh);
     put_count(page, "source.changed", counts->changed);
@@ -145,8 +145,8 @@ void fc_page_source(struct fc_http_call *call)
 {
     struct fc_source source;
     struct fc_html_page page;
-    if (!fc_api_source(call, &source)) {
-        fc_page_nowhere(call);
+    if (!fc_api_source_find(call, &source)) {
+        fc_page_not_found(call);
         return;
     }
     struct fc_replica *replica = fc_http_replica(call);
@@ -157,8 +157,8 @@ void fc_page_source(struct fc_http_call *call)
     fc_markup(&page.path, NULL, "/sources/%s", source.name);
     fc_buf_text(&page.title, source.name);
     char url_buf[FC_SOURCE_URL_BYTES_MAX + 1];
-    const char *url = fc_source_url(source.catalogue, url_buf);
-    page.unlisted = true;
+    const char *url = fc_source_display_url(source.catalogue, url_buf);
+    page.noindex = true;
     fc_markup(&page.main, page.words,
               "<p><a href=\"%s/sources\">{sources.title}</a></p>\n<h1><bdi>%s</bdi></h1>\n"
               "<p class=\"lead\">%s · <a href=\"%s\" rel=\"nofollow\"><bdi>%s</bdi></a></p>\n",

@@ -48,7 +48,7 @@ void fc_page_take_part(struct fc_http_call *call)
         return;
     struct fc_hash federation = fc_replica_federation(replica);
     fc_page_begin(call, &page);
-    fc_page_view(&page, "/take-part", "nav.part", "part.lead");
+    fc_page_put_heading(&page, "/take-part", "nav.part", "part.lead");
     put_hosted(&page, fc_http_sign_in(call));
     put_own_node(&page, &federation);
     put_publishing(&page, fc_http_sign_in(call));

@@ -8,13 +8,16 @@
  * `member`, the participant's certified name. An IRI, a DID or a host name is not a name. offeredBy
  * in the page's script does the same. */
 struct fc_span fc_title_provider(struct fc_span provider, struct fc_span member);
+
 /* Returns a generic title if `key` is that of an encrypted offer, a group or a reading key, and
  * otherwise NULL. */
 const char *fc_title_restricted(const struct fc_words *words, struct fc_span key);
+
 /* The fields that a title is made from. Each may be empty. */
 struct fc_title {
     struct fc_span name, kind, provider, key;
 };
+
 /* Appends the title as plain text: the name, else kind and provider ("Service · Acme Ltd"), else
  * the key. */
 void fc_title_put(struct fc_buf *out, const struct fc_words *words, const struct fc_title *title);

@@ -12,7 +12,7 @@ void fc_html_updated(const struct fc_value_writer *writer, const char *date)
     struct fc_buf day = {0};
     if (!placeholder)
         return;
-    fc_name_day(writer->words, writer->reader, fc_span_str(date), &day);
+    fc_locale_append_date(writer->words, writer->languages, fc_span_str(date), &day);
     fc_markup(writer->out, NULL, "%.*s%.*s%s", (int)(placeholder - message), message,
               FC_SPAN_ARGS(day), placeholder + strlen("{date}"));
     fc_buf_finish(&day);
@@ -31,7 +31,7 @@ void fc_html_size(const struct fc_value_writer *writer, uint64_t bytes)
     uint64_t tenths = unit == 0 ? bytes * 10 : (bytes / (scale / 100) + 5) / 10;
     if (tenths >= 100)
         tenths = (tenths + 5) / 10 * 10;
-    fc_name_number(writer->words, (double)tenths / 10, &number);
+    fc_locale_append_number(writer->words, (double)tenths / 10, &number);
     fc_markup(writer->out, NULL, "%.*s\u00a0%s", FC_SPAN_ARGS(number), units[unit]);
     fc_buf_finish(&number);
 }

@@ -10,12 +10,13 @@
 struct fc_value_writer {
     struct fc_buf *out;
     const struct fc_words *words;
-    const char *reader;   /* the reader's languages */
-    const char *language; /* the document's own language */
+    const char *languages; /* the reader's languages */
+    const char *language;  /* the document's own language */
 };
 
 /* Appends "Updated: 3 March 2026". */
 void fc_html_updated(const struct fc_value_writer *writer, const char *date);
+
 /* Appends "1.2 MB". */
 void fc_html_size(const struct fc_value_writer *writer, uint64_t bytes);
 

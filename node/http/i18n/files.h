@@ -7,6 +7,7 @@
 
 /* The HTML template of all pages, with "{key}" placeholders (node/http/html/layout.c). */
 struct fc_span fc_page_document(void);
+
 /* Calls `each` for every file except the template, with a name such as "i18n/de.json". */
 void fc_page_files(void (*each)(void *ctx, const char *name, struct fc_span bytes), void *ctx);
 
@@ -16,6 +17,7 @@ struct fc_lazy_json {
     struct fc_span bytes;
     struct fc_json_value *_Atomic value; /* NULL: not parsed yet */
 };
+
 /* Returns the parsed file, or NULL if memory ran out; the next call then tries again. */
 const struct fc_json_value *fc_lazy_json_get(struct fc_lazy_json *file);
 

@@ -17,23 +17,23 @@ static struct fc_span look_up_name(const struct fc_words *words, const char *kin
     if (code.len != 2)
         return code;
     memcpy(key, code.data, 2);
-    const char *name = fc_json_get_text(fc_json_get(fc_words_names(words), kind), key);
+    const char *name = fc_json_get_text(fc_json_get(fc_words_locale_data(words), kind), key);
     return name ? fc_span_str(name) : code;
 }
 
-struct fc_span fc_name_of_country(const struct fc_words *words, struct fc_span code)
+struct fc_span fc_locale_country_name(const struct fc_words *words, struct fc_span code)
 {
     return look_up_name(words, "countries", code);
 }
 
-struct fc_span fc_name_of_language(const struct fc_words *words, struct fc_span code)
+struct fc_span fc_locale_language_name(const struct fc_words *words, struct fc_span code)
 {
     return look_up_name(words, "languages", code);
 }
 
-const char *fc_name_and(const struct fc_words *words)
+const char *fc_locale_conjunction(const struct fc_words *words)
 {
-    const char *text = fc_json_get_text(fc_words_names(words), "and");
+    const char *text = fc_json_get_text(fc_words_locale_data(words), "and");
     return text ? text : ", ";
 }
 
@@ -52,7 +52,7 @@ static size_t plural_form(unsigned long count)
     return 4;
 }
 
-void fc_name_duration(const struct fc_words *words, const char *text, struct fc_buf *out)
+void fc_locale_append_duration(const struct fc_words *words, const char *text, struct fc_buf *out)
 {
     if (text[0] != 'P') {
         fc_buf_text(out, text);
@@ -65,7 +65,7 @@ void fc_name_duration(const struct fc_words *words, const char *text, struct fc_
     const size_t digits = strspn(number, "0123456789");
     const char *unit = number + digits;
     const bool is_hours = unit[0] == 'H';
-    const struct fc_json_value *units = fc_json_get(fc_words_names(words), "durations");
+    const struct fc_json_value *units = fc_json_get(fc_words_locale_data(words), "durations");
     const char *pattern = NULL; /* such as "# months" */
     if (digits > 0 && is_time == is_hours)
         pattern = fc_json_as_text(
@@ -89,7 +89,7 @@ void fc_name_duration(const struct fc_words *words, const char *text, struct fc_
 static const struct fc_json_value *find_date_format(const struct fc_words *words,
                                                     const char *languages)
 {
-    const struct fc_json_value *names = fc_words_names(words),
+    const struct fc_json_value *names = fc_words_locale_data(words),
                                *regional = fc_json_get(names, "regional");
     char region[3] = "";
     for (const char *tag = languages; *tag;) {
@@ -113,8 +113,8 @@ static const struct fc_json_value *find_date_format(const struct fc_words *words
     return names;
 }
 
-void fc_name_day(const struct fc_words *words, const char *languages, struct fc_span time,
-                 struct fc_buf *out)
+void fc_locale_append_date(const struct fc_words *words, const char *languages, struct fc_span time,
+                           struct fc_buf *out)
 {
     struct fc_date date;
     const struct fc_json_value *names = find_date_format(words, languages);
@@ -185,17 +185,17 @@ static void put_amount(const struct fc_json_value *money, double amount, struct 
     put_localised_number(money, text, out);
 }
 
-void fc_name_number(const struct fc_words *words, double number, struct fc_buf *out)
+void fc_locale_append_number(const struct fc_words *words, double number, struct fc_buf *out)
 {
     char text[48];
     (void)snprintf(text, sizeof text, "%.6g", number);
-    put_localised_number(fc_json_get(fc_words_names(words), "money"), text, out);
+    put_localised_number(fc_json_get(fc_words_locale_data(words), "money"), text, out);
 }
 
-void fc_name_sum(const struct fc_words *words, double amount, const char *currency,
-                 struct fc_buf *out)
+void fc_locale_append_money(const struct fc_words *words, double amount, const char *currency,
+                            struct fc_buf *out)
 {
-    const struct fc_json_value *money = fc_json_get(fc_words_names(words), "money");
+    const struct fc_json_value *money = fc_json_get(fc_words_locale_data(words), "money");
     const char *pattern = currency ? fc_json_get_text(money, "form") : NULL;
     bool is_euro = currency && strcmp(currency, "EUR") == 0;
     const char *symbol = is_euro ? fc_json_get_text(money, "euro") : currency;

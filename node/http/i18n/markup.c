@@ -71,7 +71,7 @@ void fc_markup_language(struct fc_buf *out, const char *language)
         fc_markup(out, NULL, " lang=\"%s\"", language);
 }
 
-struct fc_span fc_text_begin(struct fc_span text, size_t bytes_max, bool *truncated)
+struct fc_span fc_markup_excerpt(struct fc_span text, size_t bytes_max, bool *truncated)
 {
     *truncated = text.len > bytes_max;
     if (!*truncated)

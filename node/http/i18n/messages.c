@@ -10,6 +10,7 @@
 #include "store/util/ascii.h"
 
 enum { LANGUAGES_MAX = 64 };
+
 struct fc_words {
     char language[4];
     struct fc_lazy_json messages, locale_data;
@@ -66,7 +67,7 @@ const char *fc_words_language(const struct fc_words *words)
     return words->language;
 }
 
-const struct fc_json_value *fc_words_names(const struct fc_words *words)
+const struct fc_json_value *fc_words_locale_data(const struct fc_words *words)
 {
     /* Indexing the table gives a pointer that is not const, as lazy parsing needs. */
     return fc_lazy_json_get(&catalogues[words - catalogues].locale_data);

@@ -11,6 +11,7 @@ struct fc_violation_words { /* plain text */
     /* English text to show after `fix`, or NULL. It is borrowed from the violation. */
     const char *detail;
 };
+
 /* `violation` is an object as fc_violation_json writes it. Free `out` with
  * fc_violation_words_finish. */
 void fc_violation_words(const struct fc_words *words, const struct fc_json_value *violation,

@@ -63,7 +63,7 @@ static enum fc_err find_holder(void *ctx, const char *key, struct fc_hash *parti
 
 struct subject_search {
     const struct fc_replica *replica;
-    fc_dcat_other_entry *each;
+    fc_dcat_entry_visitor *each;
     void *ctx;
 };
 
@@ -82,7 +82,7 @@ static enum fc_err report_if_exported(void *ctx, const struct fc_hash *participa
     return err;
 }
 
-static enum fc_err find_by_subject(void *ctx, const char *iri, fc_dcat_other_entry *each,
+static enum fc_err find_by_subject(void *ctx, const char *iri, fc_dcat_entry_visitor *each,
                                    void *each_ctx)
 {
     struct fc_dcat_http_others *others = ctx;

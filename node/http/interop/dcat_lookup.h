@@ -12,10 +12,12 @@ struct fc_dcat_http_others {
     struct fc_dcat_members members; /* the participants that are not revoked */
     bool behind; /* the search index is being rebuilt, so look-ups by subject found nothing */
 };
+
 /* Returns FC_E_NOMEM or the store's errors. Call fc_dcat_http_others_finish even after an error. */
 FC_MUST_USE enum fc_err fc_dcat_http_others_init(struct fc_dcat_http_others *others,
                                                  struct fc_replica *replica);
 void fc_dcat_http_others_finish(struct fc_dcat_http_others *others);
+
 /* Returns the callbacks for node/formats/dcat_export/export.h. They borrow `others`. */
 struct fc_dcat_others fc_dcat_http_others(struct fc_dcat_http_others *others);
 

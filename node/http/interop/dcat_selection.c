@@ -152,7 +152,7 @@ static enum fc_err walk_by_time(struct walker *walker)
 {
     uint64_t at_ms = walker->walk->at.time_us / 1000, since_ms = walker->selection->since_ms;
     const struct fc_activity_range range = {at_ms > since_ms ? at_ms : since_ms, UINT64_MAX};
-    return fc_activities(walker->replica, &range, visit_activity, walker);
+    return fc_activity_each(walker->replica, &range, visit_activity, walker);
 }
 
 static enum fc_err visit_document(struct walker *walker, const struct fc_query_document *document,

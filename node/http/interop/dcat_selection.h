@@ -17,6 +17,7 @@ struct fc_dcat_selection {
 };
 
 enum fc_dcat_order { FC_DCAT_AT_START, FC_DCAT_BY_KEY, FC_DCAT_BY_TIME, FC_DCAT_BY_ARRIVAL };
+
 /* An entry's position. `order` says which of the other members are used. A zeroed position is
  * before the first entry. */
 struct fc_dcat_position {
@@ -27,10 +28,13 @@ struct fc_dcat_position {
     uint64_t epoch;             /* by arrival: changes when the search index is rebuilt */
     uint32_t document;          /* by arrival: the entry's number in the search index */
 };
+
 enum { FC_DCAT_POSITION_BYTES = 129 };
+
 /* Formats a position for the `page` query parameter. The start is an empty string. */
 void fc_dcat_position_write(const struct fc_dcat_position *position,
                             char text[FC_DCAT_POSITION_BYTES]);
+
 /* Parses the `page` parameter. Returns false if it is not a position in this selection. */
 bool fc_dcat_position_read(struct fc_span text, const struct fc_dcat_selection *selection,
                            struct fc_dcat_position *position);
@@ -46,6 +50,7 @@ struct fc_dcat_walk {
     bool counted;               /* whether `count` is valid */
     uint64_t count;             /* selected entries on all pages, according to the search index */
 };
+
 /* Visits the entries after `walk->at`. A filtered walk also stops, with `more` set, after skipping
  * a few thousand entries.
  *
@@ -54,6 +59,7 @@ struct fc_dcat_walk {
 FC_MUST_USE enum fc_err fc_dcat_selection_walk(const struct fc_dcat_selection *selection,
                                                struct fc_replica *replica,
                                                struct fc_dcat_walk *walk);
+
 /* Sets `*lags` if the changelog has yet to read one of the replica's arrivals up to `index`.
  * Returns the store's errors. */
 FC_MUST_USE enum fc_err fc_dcat_selection_lags(struct fc_replica *replica, uint64_t index,

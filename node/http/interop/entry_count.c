@@ -55,6 +55,7 @@ struct withheld {
     unsigned statuses;
     struct fc_buf ids; /* (participant, H(key)) pairs; an entry appears once for each takedown */
 };
+
 enum { ENTRY_ID_BYTES = 2 * sizeof(struct fc_hash) };
 
 static enum fc_err collect_withheld(void *ctx, const struct fc_hash *participant,

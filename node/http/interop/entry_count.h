@@ -10,6 +10,7 @@ FC_MUST_USE enum fc_err fc_entry_count(struct fc_replica *replica, unsigned stat
                                        uint64_t *count);
 
 struct fc_query;
+
 /* Builds the query that fc_entry_count runs. Returns the errors of fc_query_term. */
 FC_MUST_USE enum fc_err fc_entry_count_query(struct fc_query *query, unsigned statuses);
 

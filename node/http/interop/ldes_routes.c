@@ -18,6 +18,7 @@ enum { PAGE_CONTENT_BYTES = 512 * 1024 }; /* beyond this, a part continues on an
 
 enum format { TRIG, JSON_LD };
 static const char *const extensions[] = {[TRIG] = "trig", [JSON_LD] = "jsonld"};
+
 static const char *const media_types[] = {
     [TRIG] = "application/trig", [JSON_LD] = "application/ld+json"};
 
@@ -28,7 +29,7 @@ struct page {
     enum format format;
     enum fc_activity_level level; /* 0 for the root */
     struct fc_activity_range range;
-    char base[FC_HTTP_BASE_BYTES], url[FC_LDES_ADDRESS_BYTES];
+    char base[FC_HTTP_BASE_BYTES], url[FC_LDES_URL_BYTES];
     struct fc_ldes_stream stream;
     struct fc_contexts contexts;
     struct fc_buf etag_input, content;
@@ -126,7 +127,7 @@ static enum fc_err add_member(void *ctx, const struct fc_activity *activity)
         return FC_OK;
     if (page->content_bytes >= PAGE_CONTENT_BYTES) {
         enum fc_err err =
-            fc_ldes_say_rest(&page->stream, page->url, page->range.from_ms, page->after_us);
+            fc_ldes_link_next_page(&page->stream, page->url, page->range.from_ms, page->after_us);
         return err == FC_OK ? FC_E_CLOSED : err;
     }
     if (fc_clock_mono_us() >= page->deadline_us)
@@ -140,7 +141,7 @@ static enum fc_err add_member(void *ctx, const struct fc_activity *activity)
     }
     page->contexts.publisher = activity->participant;
     if (err == FC_OK)
-        err = fc_ldes_say_member(&page->stream, activity, &entry);
+        err = fc_ldes_add_member(&page->stream, activity, &entry);
     return err == FC_E_MISSING || err == FC_E_WITHHELD || err == FC_E_CORRUPT ? FC_OK : err;
 }
 
@@ -154,7 +155,7 @@ static void continue_members(struct fc_http_call *call)
     page->contexts = (struct fc_contexts){
         fc_interop_contexts(fc_http_interop(call)), fc_dcat_http_context, page->replica, {{0}}};
     page->deadline_us = fc_clock_mono_us() + FC_HTTP_SLICE_US;
-    enum fc_err err = fc_activities(page->replica, &page->range, add_member, page);
+    enum fc_err err = fc_activity_each(page->replica, &page->range, add_member, page);
     if (err == FC_E_AGAIN && !fc_http_stopping(call))
         fc_http_pause(call, continue_members);
     else if (err == FC_OK || err == FC_E_CLOSED)
@@ -168,7 +169,7 @@ static void continue_members(struct fc_http_call *call)
 static enum fc_err add_child_link(void *ctx, const struct fc_activity_range *range)
 {
     struct page *page = ctx;
-    return fc_ldes_say_relation(
+    return fc_ldes_link_range(
         &page->stream, page->url,
         page->level == FC_ACTIVITY_VOLUME ? FC_ACTIVITY_PART : FC_ACTIVITY_VOLUME, range);
 }
@@ -184,7 +185,7 @@ static enum fc_err add_child_links(struct page *page)
     enum fc_err err =
         fc_activity_deletions_kept(page->replica, fc_http_now_ms(page->call) * 1000, &seconds);
     if (err == FC_OK)
-        err = fc_ldes_say_retention(&page->stream, seconds);
+        err = fc_ldes_describe_retention(&page->stream, seconds);
     if (err != FC_OK)
         return err;
     return fc_activity_ranges(page->replica, FC_ACTIVITY_VOLUME, NULL, add_child_link, page);
@@ -216,7 +217,7 @@ static bool reply_if_not_modified(struct page *page)
     fc_buf_append(&page->etag_input, page->url, strlen(page->url));
     fc_buf_append(&page->etag_input, FEDCAT_VERSION, sizeof FEDCAT_VERSION);
     if (page->level == FC_ACTIVITY_PART)
-        err = fc_activities(page->replica, &page->range, add_activity_to_etag, page);
+        err = fc_activity_each(page->replica, &page->range, add_activity_to_etag, page);
     else if (page->level == FC_ACTIVITY_VOLUME)
         err = fc_activity_ranges(page->replica, FC_ACTIVITY_PART, &page->range, add_range_to_etag,
                                  page);
@@ -253,7 +254,7 @@ static struct page *page_create(struct fc_http_call *call, enum format format)
     page->replica = replica;
     page->format = format;
     page->stream.base = fc_http_base(call, page->base);
-    page->stream.ending = extensions[format];
+    page->stream.extension = extensions[format];
     page->stream.contexts = &page->contexts;
     page->stream.federation = fc_replica_federation(replica);
     return page;
@@ -270,8 +271,8 @@ static void serve_page(struct page *page)
     if (reply_if_not_modified(page))
         return;
 
-    enum fc_err err =
-        fc_ldes_say_stream(&page->stream, charter ? charter->charter.name : (struct fc_span){0});
+    enum fc_err err = fc_ldes_describe_stream(&page->stream, charter ? charter->charter.name
+                                                                     : (struct fc_span){0});
     if (err == FC_OK && page->level != FC_ACTIVITY_PART)
         err = add_child_links(page);
     if (err != FC_OK)
@@ -286,7 +287,7 @@ static void serve_root(struct fc_http_call *call, enum format format)
 {
     struct page *page = page_create(call, format);
     if (page) {
-        fc_ldes_root_address(&page->stream, page->url);
+        fc_ldes_root_url(&page->stream, page->url);
         serve_page(page);
     }
 }
@@ -343,7 +344,7 @@ static void serve_range(struct fc_http_call *call, enum fc_activity_level level)
     }
 
     page->level = level;
-    fc_ldes_range_address(&page->stream, level, from_ms, page->after_us, page->url);
+    fc_ldes_range_url(&page->stream, level, from_ms, page->after_us, page->url);
     if (err == FC_OK)
         serve_page(page);
     else if (err == FC_E_MISSING)
@@ -383,4 +384,5 @@ static const struct fc_http_route routes[] = {
     {FC_HTTP_GET, "/ldes/volumes/{name}", get_volume, 0, 0},
     {FC_HTTP_GET, "/ldes/parts/{name}", get_part, 0, 0},
 };
+
 const struct fc_http_group fc_ldes_group = {"ldes", routes, sizeof routes / sizeof routes[0]};

@@ -13,27 +13,27 @@
 
 static const char shape[] = "https://semiceu.github.io/LDES-DCAT-AP-feeds/shape.ttl#ActivityShape";
 
-char *fc_ldes_root_address(const struct fc_ldes_stream *stream, char out[FC_LDES_ADDRESS_BYTES])
+char *fc_ldes_root_url(const struct fc_ldes_stream *stream, char out[FC_LDES_URL_BYTES])
 {
-    snprintf(out, FC_LDES_ADDRESS_BYTES, "%s/ldes/feed.%s", stream->base, stream->ending);
+    snprintf(out, FC_LDES_URL_BYTES, "%s/ldes/feed.%s", stream->base, stream->extension);
     return out;
 }
 
-char *fc_ldes_range_address(const struct fc_ldes_stream *stream, enum fc_activity_level level,
-                            uint64_t from_ms, uint64_t after_us, char out[FC_LDES_ADDRESS_BYTES])
+char *fc_ldes_range_url(const struct fc_ldes_stream *stream, enum fc_activity_level level,
+                        uint64_t from_ms, uint64_t after_us, char out[FC_LDES_URL_BYTES])
 {
     char query[32] = "";
     if (after_us > 0)
         snprintf(query, sizeof query, "?after=%" PRIu64, after_us);
-    snprintf(out, FC_LDES_ADDRESS_BYTES, "%s/ldes/%s/%" PRIu64 ".%s%s", stream->base,
-             level == FC_ACTIVITY_VOLUME ? "volumes" : "parts", from_ms, stream->ending, query);
+    snprintf(out, FC_LDES_URL_BYTES, "%s/ldes/%s/%" PRIu64 ".%s%s", stream->base,
+             level == FC_ACTIVITY_VOLUME ? "volumes" : "parts", from_ms, stream->extension, query);
     return out;
 }
 
 /* The stream's IRI, which is the same in all formats. */
-static char *stream_iri(const struct fc_ldes_stream *stream, char out[FC_LDES_ADDRESS_BYTES])
+static char *stream_iri(const struct fc_ldes_stream *stream, char out[FC_LDES_URL_BYTES])
 {
-    snprintf(out, FC_LDES_ADDRESS_BYTES, "%s/ldes#feed", stream->base);
+    snprintf(out, FC_LDES_URL_BYTES, "%s/ldes#feed", stream->base);
     return out;
 }
 
@@ -69,9 +69,9 @@ static void format_time(uint64_t time_us, char out[48])
              (unsigned)(time_us % 1000000));
 }
 
-enum fc_err fc_ldes_say_stream(struct fc_ldes_stream *stream, struct fc_span title)
+enum fc_err fc_ldes_describe_stream(struct fc_ldes_stream *stream, struct fc_span title)
 {
-    char self[FC_LDES_ADDRESS_BYTES], root[FC_LDES_ADDRESS_BYTES], origin[FC_DCAT_ORIGIN_BYTES];
+    char self[FC_LDES_URL_BYTES], root[FC_LDES_URL_BYTES], origin[FC_DCAT_ORIGIN_BYTES];
     struct triple_writer writer = {stream->rdf, stream_iri(stream, self), FC_OK};
     if (!fc_iri_ok(self))
         return FC_E_FORMAT;
@@ -83,7 +83,7 @@ enum fc_err fc_ldes_say_stream(struct fc_ldes_stream *stream, struct fc_span tit
     add_iri(&writer, FC_LDES "versionCreateObject", FC_AS "Create");
     add_iri(&writer, FC_LDES "versionUpdateObject", FC_AS "Update");
     add_iri(&writer, FC_LDES "versionDeleteObject", FC_AS "Delete");
-    add_iri(&writer, FC_TREE "view", fc_ldes_root_address(stream, root));
+    add_iri(&writer, FC_TREE "view", fc_ldes_root_url(stream, root));
     if (!fc_hash_is_zero(&stream->federation))
         add_iri(&writer, FC_PROV "wasInfluencedBy", fc_dcat_origin(&stream->federation, origin));
     if (writer.err == FC_OK)
@@ -95,10 +95,10 @@ enum fc_err fc_ldes_say_stream(struct fc_ldes_stream *stream, struct fc_span tit
     return writer.err;
 }
 
-enum fc_err fc_ldes_say_retention(struct fc_ldes_stream *stream, uint64_t seconds)
+enum fc_err fc_ldes_describe_retention(struct fc_ldes_stream *stream, uint64_t seconds)
 {
-    char root[FC_LDES_ADDRESS_BYTES], duration[32];
-    struct triple_writer writer = {stream->rdf, fc_ldes_root_address(stream, root), FC_OK};
+    char root[FC_LDES_URL_BYTES], duration[32];
+    struct triple_writer writer = {stream->rdf, fc_ldes_root_url(stream, root), FC_OK};
     snprintf(duration, sizeof duration, "PT%" PRIu64 "S", seconds);
     add_iri(&writer, FC_RDF_TYPE, FC_LDES "EventSource");
     add_iri(&writer, FC_LDES "retentionPolicy", "_:retention");
@@ -128,12 +128,11 @@ static enum fc_err add_time_relation(struct fc_ldes_stream *stream, const char *
     return writer.err;
 }
 
-enum fc_err fc_ldes_say_relation(struct fc_ldes_stream *stream, const char *page,
-                                 enum fc_activity_level level,
-                                 const struct fc_activity_range *range)
+enum fc_err fc_ldes_link_range(struct fc_ldes_stream *stream, const char *page,
+                               enum fc_activity_level level, const struct fc_activity_range *range)
 {
-    char target_url[FC_LDES_ADDRESS_BYTES];
-    fc_ldes_range_address(stream, level, range->from_ms, 0, target_url);
+    char target_url[FC_LDES_URL_BYTES];
+    fc_ldes_range_url(stream, level, range->from_ms, 0, target_url);
     enum fc_err err = add_time_relation(stream, page, FC_TREE "GreaterThanOrEqualToRelation",
                                         range->from_ms, target_url);
     if (err == FC_OK && range->to_ms != UINT64_MAX)
@@ -141,11 +140,11 @@ enum fc_err fc_ldes_say_relation(struct fc_ldes_stream *stream, const char *page
     return err;
 }
 
-enum fc_err fc_ldes_say_rest(struct fc_ldes_stream *stream, const char *page, uint64_t from_ms,
-                             uint64_t after_us)
+enum fc_err fc_ldes_link_next_page(struct fc_ldes_stream *stream, const char *page,
+                                   uint64_t from_ms, uint64_t after_us)
 {
-    char target_url[FC_LDES_ADDRESS_BYTES];
-    fc_ldes_range_address(stream, FC_ACTIVITY_PART, from_ms, after_us, target_url);
+    char target_url[FC_LDES_URL_BYTES];
+    fc_ldes_range_url(stream, FC_ACTIVITY_PART, from_ms, after_us, target_url);
     return add_time_relation(stream, page, FC_TREE "GreaterThanOrEqualToRelation", after_us / 1000,
                              target_url);
 }
@@ -183,7 +182,7 @@ static enum fc_err copy_term(struct fc_ldes_stream *stream, const struct fc_rdf 
     char *label = NULL;
     if (term.kind != FC_RDF_BLANK)
         return fc_rdf_intern(stream->rdf, &term, out);
-    if (asprintf(&label, "m%ub%u", stream->graphs, id) < 0)
+    if (asprintf(&label, "m%ub%u", stream->member_count, id) < 0)
         return FC_E_NOMEM;
     term = fc_rdf_blank(label);
     enum fc_err err = fc_rdf_intern(stream->rdf, &term, out);
@@ -239,7 +238,7 @@ static enum fc_err add_activity(struct fc_ldes_stream *stream, const struct fc_a
         [FC_ACTIVITY_UPDATE] = FC_AS "Update",
         [FC_ACTIVITY_DELETE] = FC_AS "Delete",
     };
-    char self[FC_LDES_ADDRESS_BYTES], time[48];
+    char self[FC_LDES_URL_BYTES], time[48];
     struct triple_writer writer = {stream->rdf, stream_iri(stream, self), FC_OK};
     add_iri(&writer, FC_TREE "member", name);
     writer.subject = name;
@@ -250,15 +249,15 @@ static enum fc_err add_activity(struct fc_ldes_stream *stream, const struct fc_a
     return writer.err;
 }
 
-enum fc_err fc_ldes_say_member(struct fc_ldes_stream *stream, const struct fc_activity *activity,
+enum fc_err fc_ldes_add_member(struct fc_ldes_stream *stream, const struct fc_activity *activity,
                                const struct fc_dcat_entry *entry)
 {
-    char name[FC_LDES_ADDRESS_BYTES];
+    char name[FC_LDES_URL_BYTES];
     char *key = (char *)fc_span_dup(activity->key);
     enum fc_err err = key ? FC_OK : FC_E_NOMEM;
     bool supported = key && fc_iri_ok(key);
     snprintf(name, sizeof name, "%s/ldes#%" PRIu64, stream->base, activity->time_us);
-    stream->graphs++;
+    stream->member_count++;
     if (err == FC_OK && supported && activity->kind != FC_ACTIVITY_DELETE)
         err = add_entry_graph(stream, name, key, entry, &supported);
     if (err == FC_OK && supported)

@@ -7,39 +7,45 @@
 #include "node/formats/dcat_export/export.h"
 #include "store/derived/changelog/log.h"
 
-enum { FC_LDES_ADDRESS_BYTES = 512 };
+enum { FC_LDES_URL_BYTES = 512 };
+
 /* One page of the stream while it is being built. The caller owns everything that it points to. */
 struct fc_ldes_stream {
-    struct fc_rdf *rdf; /* the graph that the functions below add to */
-    const char *base;   /* base URL, without a trailing slash */
-    const char *ending; /* page extension: "trig", "jsonld" */
+    struct fc_rdf *rdf;    /* the graph that the functions below add to */
+    const char *base;      /* base URL, without a trailing slash */
+    const char *extension; /* page extension: "trig", "jsonld" */
     const struct fc_contexts *contexts;
     struct fc_hash federation; /* the federation's id; if zero, it is not mentioned */
-    uint32_t graphs;           /* members so far */
+    uint32_t member_count;     /* members so far */
 };
 
 /* Describes the stream itself. `title` may be empty. Like the functions below, it returns
  * FC_E_FORMAT if the base is not an IRI, or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_ldes_say_stream(struct fc_ldes_stream *stream, struct fc_span title);
+FC_MUST_USE enum fc_err fc_ldes_describe_stream(struct fc_ldes_stream *stream,
+                                                struct fc_span title);
+
 /* Describes the retention policy: only the last activity of each entry is kept, and deletions for
  * `seconds`. */
-FC_MUST_USE enum fc_err fc_ldes_say_retention(struct fc_ldes_stream *stream, uint64_t seconds);
+FC_MUST_USE enum fc_err fc_ldes_describe_retention(struct fc_ldes_stream *stream, uint64_t seconds);
+
 /* Describes the link from `page` to the page of a range. */
-FC_MUST_USE enum fc_err fc_ldes_say_relation(struct fc_ldes_stream *stream, const char *page,
-                                             enum fc_activity_level level,
-                                             const struct fc_activity_range *range);
+FC_MUST_USE enum fc_err fc_ldes_link_range(struct fc_ldes_stream *stream, const char *page,
+                                           enum fc_activity_level level,
+                                           const struct fc_activity_range *range);
+
 /* Describes the link from `page` to the rest of its part: the members after `after_us`. */
-FC_MUST_USE enum fc_err fc_ldes_say_rest(struct fc_ldes_stream *stream, const char *page,
-                                         uint64_t from_ms, uint64_t after_us);
+FC_MUST_USE enum fc_err fc_ldes_link_next_page(struct fc_ldes_stream *stream, const char *page,
+                                               uint64_t from_ms, uint64_t after_us);
+
 /* Describes a member. `entry` is its content, and is ignored for a deletion. An entry whose class
  * such feeds do not support is omitted. */
-FC_MUST_USE enum fc_err fc_ldes_say_member(struct fc_ldes_stream *stream,
+FC_MUST_USE enum fc_err fc_ldes_add_member(struct fc_ldes_stream *stream,
                                            const struct fc_activity *activity,
                                            const struct fc_dcat_entry *entry);
 
 /* The URLs of the root and of a range; `after_us` is 0 for its first page. Both return `out`. */
-char *fc_ldes_root_address(const struct fc_ldes_stream *stream, char out[FC_LDES_ADDRESS_BYTES]);
-char *fc_ldes_range_address(const struct fc_ldes_stream *stream, enum fc_activity_level level,
-                            uint64_t from_ms, uint64_t after_us, char out[FC_LDES_ADDRESS_BYTES]);
+char *fc_ldes_root_url(const struct fc_ldes_stream *stream, char out[FC_LDES_URL_BYTES]);
+char *fc_ldes_range_url(const struct fc_ldes_stream *stream, enum fc_activity_level level,
+                        uint64_t from_ms, uint64_t after_us, char out[FC_LDES_URL_BYTES]);
 
 #endif

@@ -21,12 +21,14 @@ struct feed_progress {
     fc_version complete_version; /* complete up to this version of the feed */
     uint64_t missing;            /* contents still missing at that time */
 };
+
 struct row {
     uint64_t name;
     uint64_t key;  /* the first 8 bytes of H(key) */
     uint32_t feed; /* index into `feeds` */
     uint32_t next; /* 1 + the index of the next older row with this name, or 0 at the end */
 };
+
 enum { STALE_ROWS_ALLOWED = 1024, FEEDS_MAX = 1 << 20 };
 
 struct fc_name_index {
@@ -40,7 +42,7 @@ struct fc_name_index {
 
     /* Set during an update. */
     struct fc_replica *replica;
-    fc_names_of *names;
+    fc_name_index_extractor *names;
     void *ctx;
     struct fc_buf content;
     uint64_t until_us;
@@ -201,7 +203,7 @@ static void reset_if_stale(struct fc_name_index *index)
 }
 
 enum fc_err fc_name_index_update(struct fc_name_index *index, struct fc_replica *replica,
-                                 uint64_t until_us, fc_names_of *names, void *ctx)
+                                 uint64_t until_us, fc_name_index_extractor *names, void *ctx)
 {
     pthread_mutex_lock(&index->mutex);
     index->replica = replica;
@@ -226,7 +228,7 @@ enum fc_err fc_name_index_update(struct fc_name_index *index, struct fc_replica 
 /* `*cursor` is 1 + the index of the row returned last. The index may be rebuilt between calls. Some
  * rows are then repeated or skipped, but the iteration still ends. */
 bool fc_name_index_next(struct fc_name_index *index, uint64_t name, uint32_t *cursor,
-                        struct fc_named *out)
+                        struct fc_name_index_candidate *out)
 {
     pthread_mutex_lock(&index->mutex);
     uint32_t next = 0;
@@ -236,7 +238,7 @@ bool fc_name_index_next(struct fc_name_index *index, uint64_t name, uint32_t *cu
         next = index->rows[*cursor - 1].next;
     if (next > 0) {
         const struct row *row = &index->rows[next - 1];
-        *out = (struct fc_named){index->feeds[row->feed].participant, row->key};
+        *out = (struct fc_name_index_candidate){index->feeds[row->feed].participant, row->key};
         *cursor = next;
     }
     pthread_mutex_unlock(&index->mutex);
@@ -244,8 +246,8 @@ bool fc_name_index_next(struct fc_name_index *index, uint64_t name, uint32_t *cu
 }
 
 struct prefix_scan {
-    const struct fc_named *candidate;
-    fc_named_entry *each;
+    const struct fc_name_index_candidate *candidate;
+    fc_name_index_visitor *each;
     void *ctx;
     bool finished; /* past the entries with this hash prefix */
 };
@@ -253,21 +255,22 @@ struct prefix_scan {
 static enum fc_err visit_while_prefix_matches(void *ctx, const struct fc_entry *entry)
 {
     struct prefix_scan *prefix_scan = ctx;
-    prefix_scan->finished = fc_get_be64(entry->key_hash.b) != prefix_scan->candidate->key;
+    prefix_scan->finished = fc_get_be64(entry->key_hash.b) != prefix_scan->candidate->key_prefix;
     if (prefix_scan->finished)
         return FC_E_CLOSED;
     return prefix_scan->each(prefix_scan->ctx, &prefix_scan->candidate->participant, entry);
 }
 
-enum fc_err fc_named_read(struct fc_replica *replica, const struct fc_named *candidate,
-                          fc_named_entry *each, void *ctx)
+enum fc_err fc_name_index_read_candidate(struct fc_replica *replica,
+                                         const struct fc_name_index_candidate *candidate,
+                                         fc_name_index_visitor *each, void *ctx)
 {
     struct prefix_scan prefix_scan = {.candidate = candidate, .each = each, .ctx = ctx};
     struct fc_hash after; /* the greatest hash below this prefix */
     memset(after.b, 0xff, sizeof after.b);
-    fc_put_be64(after.b, candidate->key - 1);
-    enum fc_err err =
-        fc_replica_entries(replica, &candidate->participant, candidate->key > 0 ? &after : NULL,
-                           visit_while_prefix_matches, &prefix_scan);
+    fc_put_be64(after.b, candidate->key_prefix - 1);
+    enum fc_err err = fc_replica_entries(replica, &candidate->participant,
+                                         candidate->key_prefix > 0 ? &after : NULL,
+                                         visit_while_prefix_matches, &prefix_scan);
     return prefix_scan.finished || err == FC_E_MISSING ? FC_OK : err;
 }

@@ -10,15 +10,17 @@
 enum { FC_NAMES_MAX = 8 * 1024 * 1024 };
 
 struct fc_name_index;
+
 /* Returns FC_E_NOMEM, or FC_E_IO if the system has no entropy. */
 FC_MUST_USE enum fc_err fc_name_index_create(struct fc_name_index **index);
 void fc_name_index_destroy(struct fc_name_index *index); /* NULL is fine */
 
 /* Called during an update for each new entry, to add its names with fc_name_index_add. Returns the
  * errors of that function or of the store. `content` is valid only during the call. */
-typedef enum fc_err fc_names_of(void *ctx, struct fc_name_index *index,
-                                const struct fc_hash *participant, const struct fc_entry *entry,
-                                struct fc_span content);
+typedef enum fc_err fc_name_index_extractor(void *ctx, struct fc_name_index *index,
+                                            const struct fc_hash *participant,
+                                            const struct fc_entry *entry, struct fc_span content);
+
 /* Adds a name of the entry that is being indexed; only the callback above may call it. `name` is 64
  * bits of the name's hash. Returns FC_E_NOMEM on failure. */
 FC_MUST_USE enum fc_err fc_name_index_add(struct fc_name_index *index, uint64_t name,
@@ -28,23 +30,26 @@ FC_MUST_USE enum fc_err fc_name_index_add(struct fc_name_index *index, uint64_t 
  * Returns FC_E_AGAIN if more remain, FC_E_NOMEM, or the store's errors. */
 FC_MUST_USE enum fc_err fc_name_index_update(struct fc_name_index *index,
                                              struct fc_replica *replica, uint64_t until_us,
-                                             fc_names_of *names, void *ctx);
+                                             fc_name_index_extractor *names, void *ctx);
 
 /* An entry that had a name at some time; the caller must verify it. */
-struct fc_named {
+struct fc_name_index_candidate {
     struct fc_hash participant;
-    uint64_t key; /* the first 8 bytes of H(key), big-endian */
+    uint64_t key_prefix; /* the first 8 bytes of H(key), big-endian */
 };
+
 /* Gets the next candidate for a name, which may be a duplicate. Set `*cursor` to 0 before the first
  * call. Returns false when there are no more. */
 bool fc_name_index_next(struct fc_name_index *index, uint64_t name, uint32_t *cursor,
-                        struct fc_named *out);
+                        struct fc_name_index_candidate *out);
 
-typedef enum fc_err fc_named_entry(void *ctx, const struct fc_hash *participant,
-                                   const struct fc_entry *entry);
+typedef enum fc_err fc_name_index_visitor(void *ctx, const struct fc_hash *participant,
+                                          const struct fc_entry *entry);
+
 /* Calls `each` for the existing entries that match the candidate. A result other than FC_OK stops
  * the iteration and is returned, as are the store's errors. */
-FC_MUST_USE enum fc_err fc_named_read(struct fc_replica *replica, const struct fc_named *candidate,
-                                      fc_named_entry *each, void *ctx);
+FC_MUST_USE enum fc_err fc_name_index_read_candidate(
+    struct fc_replica *replica, const struct fc_name_index_candidate *candidate,
+    fc_name_index_visitor *each, void *ctx);
 
 #endif

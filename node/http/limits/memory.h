@@ -20,6 +20,7 @@ enum fc_memory_use { FC_MEMORY_REQUEST, FC_MEMORY_RESPONSE };
 struct fc_memory_usage {
     size_t requests, total; /* bytes of requests; bytes of requests and responses */
 };
+
 /* The memory that one HTTP call has reserved. Zero-initialise it and set `caller` and
  * `anonymous`. */
 struct fc_memory_claim {
@@ -30,6 +31,7 @@ struct fc_memory_claim {
 };
 
 struct fc_memory;
+
 /* Fails only with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_memory_create(struct fc_memory **out);
 void fc_memory_destroy(struct fc_memory *memory); /* accepts NULL */
@@ -40,12 +42,14 @@ struct fc_memory_limit {
     const char *name;
     size_t bytes;
 };
+
 /* Adds `bytes` to the claim. Returns FC_E_BOUND and sets `*limit` if a limit would be exceeded, or
  * FC_E_NOMEM. A response may exceed a share that holds no other response, because it could
  * otherwise never be sent. It may never exceed the total. */
 FC_MUST_USE enum fc_err fc_memory_reserve(struct fc_memory *memory, struct fc_memory_claim *claim,
                                           enum fc_memory_use use, size_t bytes,
                                           struct fc_memory_limit *limit);
+
 /* Releases all that the claim holds; it can be used again. */
 void fc_memory_release(struct fc_memory *memory, struct fc_memory_claim *claim);
 

@@ -49,7 +49,7 @@ static size_t slot_of(const struct fc_hash *key)
     return fc_get_be32(key->b) % SLOTS;
 }
 
-bool fc_response_cache_asked(struct fc_response_cache *responses, const struct fc_hash *key)
+bool fc_response_cache_record_miss(struct fc_response_cache *responses, const struct fc_hash *key)
 {
     uint32_t *last_miss = &responses->last_miss[slot_of(key)];
     uint32_t fingerprint = fc_get_be32(key->b + 4) | 1; /* never 0, which marks an unused slot */
@@ -60,8 +60,8 @@ bool fc_response_cache_asked(struct fc_response_cache *responses, const struct f
     return is_repeated;
 }
 
-void fc_response_cache_keep(struct fc_response_cache *responses, const struct fc_hash *key,
-                            uint64_t now_us, struct fc_span bytes, unsigned tag)
+void fc_response_cache_store(struct fc_response_cache *responses, const struct fc_hash *key,
+                             uint64_t now_us, struct fc_span bytes, unsigned tag)
 {
     if (bytes.len == 0 || bytes.len > FC_ANSWER_BYTES_MAX)
         return;

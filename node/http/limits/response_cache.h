@@ -13,6 +13,7 @@ enum {
 };
 
 struct fc_response_cache;
+
 /* `budget` may be NULL. Fails only with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_response_cache_create(struct fc_cache_budget *budget,
                                                  struct fc_response_cache **responses);
@@ -20,15 +21,18 @@ void fc_response_cache_destroy(struct fc_response_cache *responses); /* accepts 
 
 /* Records a miss, and returns true if the same key was missed before: a response that is requested
  * only once is not worth caching. `key` is a hash of everything that the response depends on. */
-bool fc_response_cache_asked(struct fc_response_cache *responses, const struct fc_hash *key);
+bool fc_response_cache_record_miss(struct fc_response_cache *responses, const struct fc_hash *key);
+
 /* Stores a copy of a response, unless it is empty or too large. `tag` is opaque to the cache, and
  * fc_response_cache_find returns it. */
-void fc_response_cache_keep(struct fc_response_cache *responses, const struct fc_hash *key,
-                            uint64_t now_us, struct fc_span bytes, unsigned tag);
+void fc_response_cache_store(struct fc_response_cache *responses, const struct fc_hash *key,
+                             uint64_t now_us, struct fc_span bytes, unsigned tag);
+
 /* Appends the cached response to `bytes`. Returns false if it is not cached, or if memory ran
  * out. */
 bool fc_response_cache_find(struct fc_response_cache *responses, const struct fc_hash *key,
                             uint64_t now_us, struct fc_buf *bytes, unsigned *tag);
+
 /* Call periodically to free expired responses. Returns the size of those that remain. */
 size_t fc_response_cache_expire(struct fc_response_cache *responses, uint64_t now_us);
 

@@ -30,9 +30,11 @@ struct fc_http_waiters_setup {
     void (*beat)(void *ctx, uint64_t now_us);
     struct fc_arrival_mark mark; /* the current end of the replica's arrival log */
 };
+
 struct fc_http_waiters;
 FC_MUST_USE enum fc_err fc_http_waiters_create(const struct fc_http_waiters_setup *setup,
                                                struct fc_http_waiters **waiters);
+
 /* Calls fc_http_waiters_end first. Accepts NULL. */
 void fc_http_waiters_destroy(struct fc_http_waiters *waiters);
 
@@ -42,10 +44,13 @@ void fc_http_waiters_destroy(struct fc_http_waiters *waiters);
  * then never woken. */
 FC_MUST_USE enum fc_err fc_http_waiters_add(struct fc_http_waiters *waiters,
                                             struct fc_http_waiter *waiter);
+
 /* Reports the new end of the arrival log, which wakes the waiters that have not seen it. */
 void fc_http_waiters_mark(struct fc_http_waiters *waiters, struct fc_arrival_mark mark);
+
 /* Returns the number of places that are taken. */
 unsigned fc_http_waiters_count(struct fc_http_waiters *waiters);
+
 /* Shuts down and wakes all waiters. On return, no `wake` or `beat` call is running or will
  * follow. */
 void fc_http_waiters_end(struct fc_http_waiters *waiters);

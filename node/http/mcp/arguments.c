@@ -22,7 +22,7 @@ static void write_property(struct fc_json *json, const struct fc_mcp_argument *a
     if (argument->type == FC_MCP_ARG_COUNT) {
         fc_json_uint(json, "minimum", 1);
         fc_json_uint(json, "maximum", argument->maximum);
-        fc_json_uint(json, "default", argument->preset);
+        fc_json_uint(json, "default", argument->default_count);
     }
     if (argument->choices) {
         fc_json_array(json, "enum");
@@ -174,7 +174,7 @@ void fc_mcp_arguments_forward(const struct fc_mcp_argument *table,
         } else if (!is_absent(value)) {
             fc_http_subrequest_add(request, table->parameter, scalar_text(value, number));
         } else if (table->type == FC_MCP_ARG_COUNT) {
-            (void)snprintf(number, sizeof number, "%u", table->preset);
+            (void)snprintf(number, sizeof number, "%u", table->default_count);
             fc_http_subrequest_add(request, table->parameter, number);
         }
     }

@@ -20,21 +20,24 @@ struct fc_mcp_argument {
     const char *description;    /* may be NULL */
     const char *parameter;      /* its name in the /v1 route, or NULL if the tool reads it itself */
     const char *const *choices; /* the allowed texts, ending with NULL; NULL allows any */
-    unsigned preset, maximum;   /* for FC_MCP_ARG_COUNT */
+    unsigned default_count, maximum; /* for FC_MCP_ARG_COUNT */
     bool required;
 };
 
 /* Writes the table as a JSON Schema under `key`. */
 void fc_mcp_arguments_schema(struct fc_json *json, const char *key,
                              const struct fc_mcp_argument *table);
+
 /* Validates the `given` arguments; null and "" count as absent. On failure it appends the problem
  * and its remedy to `error`, and returns false. */
 bool fc_mcp_arguments_check(const struct fc_mcp_argument *table, const struct fc_json_value *given,
                             struct fc_buf *error);
+
 /* Adds validated arguments to the query of `request`. An absent count gets its default. */
 void fc_mcp_arguments_forward(const struct fc_mcp_argument *table,
                               const struct fc_json_value *given,
                               struct fc_http_subrequest *request);
+
 /* Appends an error message from /v1. If it starts with a quoted parameter, that is replaced by the
  * name of the tool's argument. */
 void fc_mcp_arguments_reword(const struct fc_mcp_argument *table, const char *message,

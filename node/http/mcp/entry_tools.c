@@ -51,7 +51,8 @@ static bool choose_participant(struct fc_mcp_run *run, struct entry_ref *entry)
         fc_json_end(run->result.json);
     }
     if (fc_json_get(list, "truncated"))
-        fc_mcp_result_cut(&run->result, "other_participants: there are more; search for the key");
+        fc_mcp_result_note_truncation(&run->result,
+                                      "other_participants: there are more; search for the key");
     fc_json_free(list);
     return found;
 }
@@ -115,7 +116,7 @@ static const struct fc_mcp_argument entry_arguments[] = {
      .type = FC_MCP_ARG_COUNT,
      .description = "Files per page. For more, use `files_cursor`.",
      .parameter = "limit",
-     .preset = 20,
+     .default_count = 20,
      .maximum = MCP_FILES_MAX},
     {.name = "files_cursor",
      .description = "`files_next` of the previous result. Only the files are then returned.",
@@ -259,9 +260,9 @@ static void write_proof(struct fc_mcp_run *run, const struct entry_ref *entry, s
     fc_json_text(json, "verify", command);
 
     if (proof.len > MCP_PROOF_BYTES_MAX) {
-        fc_mcp_result_cut(&run->result,
-                          "proof_base64: left out; download the %zu bytes from proof_url",
-                          proof.len);
+        fc_mcp_result_note_truncation(
+            &run->result, "proof_base64: left out; download the %zu bytes from proof_url",
+            proof.len);
         return;
     }
     fc_base64_encode(proof, &text);

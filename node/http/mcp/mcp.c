@@ -322,17 +322,17 @@ static void post_mcp(struct fc_http_call *call)
 {
     char text[256];
     struct fc_json_value *body = NULL;
-    struct fc_error fault = {0};
+    struct fc_error error = {0};
     fc_http_set(call, "Cache-Control", "no-store");
     if (!check_access(call))
         return;
 
-    enum fc_err err = fc_json_parse(fc_http_body(call), &body, &fault);
+    enum fc_err err = fc_json_parse(fc_http_body(call), &body, &error);
     if (err == FC_E_NOMEM) {
         fc_http_fail_err(call, err, "the request cannot be read");
     } else if (err != FC_OK) {
         (void)snprintf(text, sizeof text, "The body is not valid JSON: line %u, column %u: %.159s.",
-                       fault.line, fault.column, fault.text);
+                       error.line, error.column, error.text);
         refuse(call, FC_MCP_PARSE, text);
     } else {
         answer_body(call, body);

@@ -61,7 +61,7 @@ void fc_mcp_result_schema(struct fc_json *json, const char *key,
 
 /* -- cuts -------------------------------------------------------------------------------------- */
 
-void fc_mcp_result_cut(struct fc_mcp_result *result, const char *format, ...)
+void fc_mcp_result_note_truncation(struct fc_mcp_result *result, const char *format, ...)
 {
     char text[200];
     va_list args;
@@ -69,23 +69,24 @@ void fc_mcp_result_cut(struct fc_mcp_result *result, const char *format, ...)
     (void)vsnprintf(text, sizeof text, format, args);
     va_end(args);
     size_t size = strlen(text) + 1;
-    if (result->cuts.len == 0 || !memmem(result->cuts.data, result->cuts.len, text, size))
-        fc_buf_append(&result->cuts, text, size);
+    if (result->truncations.len == 0 ||
+        !memmem(result->truncations.data, result->truncations.len, text, size))
+        fc_buf_append(&result->truncations, text, size);
 }
 
 enum fc_err fc_mcp_result_finish(struct fc_mcp_result *result, struct fc_buf *out)
 {
-    const char *cuts = (const char *)result->cuts.data;
-    if (result->cuts.len > 0) {
+    const char *cuts = (const char *)result->truncations.data;
+    if (result->truncations.len > 0) {
         fc_json_array(result->json, "truncated");
-        for (size_t at = 0; at < result->cuts.len; at += strlen(cuts + at) + 1)
+        for (size_t at = 0; at < result->truncations.len; at += strlen(cuts + at) + 1)
             fc_json_text(result->json, NULL, cuts + at);
         fc_json_end(result->json);
     }
     fc_json_end(result->json);
-    enum fc_err err = result->cuts.failed ? FC_E_NOMEM : fc_json_write(result->json, out);
+    enum fc_err err = result->truncations.failed ? FC_E_NOMEM : fc_json_write(result->json, out);
     fc_json_destroy(result->json);
-    fc_buf_finish(&result->cuts);
+    fc_buf_finish(&result->truncations);
     return err;
 }
 
@@ -108,7 +109,7 @@ static void write_joined(struct target to, struct fc_span first, const char *sec
     fc_buf_put(&text, first);
     fc_buf_text(&text, second);
     fc_json_span(to.result->json, to.key, fc_buf_span(&text));
-    to.result->cuts.failed |= text.failed;
+    to.result->truncations.failed |= text.failed;
     fc_buf_finish(&text);
 }
 
@@ -121,7 +122,8 @@ static void copy_text(struct target to, const char *text)
         return;
     }
     write_joined(to, fc_span(text, fc_utf8_fit(full_text, to.text_bytes_max)), "…");
-    fc_mcp_result_cut(to.result, "%s: cut after %zu bytes", to.label, to.text_bytes_max);
+    fc_mcp_result_note_truncation(to.result, "%s: cut after %zu bytes", to.label,
+                                  to.text_bytes_max);
 }
 
 /* Compares the primary subtags: "de-AT" is "de". */
@@ -174,7 +176,8 @@ static void copy_list(struct target to, const struct fc_json_value *list)
         const struct fc_json_value *item = fc_json_at(list, i);
         const char *language = language_of(item);
         if (language && chosen && !same_language(language, chosen)) {
-            fc_mcp_result_cut(to.result, "translations: left out; choose a language with \"lang\"");
+            fc_mcp_result_note_truncation(
+                to.result, "translations: left out; choose a language with \"lang\"");
             continue;
         }
 
@@ -191,7 +194,8 @@ static void copy_list(struct target to, const struct fc_json_value *list)
     }
     fc_json_end(to.result->json);
     if (count > MCP_LIST_MAX)
-        fc_mcp_result_cut(to.result, "%s: the first %d of %zu", to.label, MCP_LIST_MAX, count);
+        fc_mcp_result_note_truncation(to.result, "%s: the first %d of %zu", to.label, MCP_LIST_MAX,
+                                      count);
 }
 
 /* Members of a description that the result has elsewhere: files, and the sources of a name. */

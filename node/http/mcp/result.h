@@ -34,19 +34,22 @@ struct fc_mcp_result {
     const char *origin;   /* the scheme and host that links begin with */
     /* which translation to keep, in order of preference; each may be NULL */
     const char *languages[2];
-    struct fc_buf cuts; /* the notes for "truncated", each followed by a NUL */
+    struct fc_buf truncations; /* the notes for "truncated", each followed by a NUL */
 };
 
 /* Writes the JSON Schema of an object with the fields of all `tables`, a list that ends with
  * NULL. */
 void fc_mcp_result_schema(struct fc_json *json, const char *key,
                           const struct fc_mcp_field *const *tables);
+
 /* Adds those of the table's members that `response` has. */
 void fc_mcp_result_copy(struct fc_mcp_result *result, const struct fc_mcp_field *table,
                         const struct fc_json_value *response);
+
 /* Adds a note to "truncated", unless it is already there. */
-void fc_mcp_result_cut(struct fc_mcp_result *result, const char *format, ...)
+void fc_mcp_result_note_truncation(struct fc_mcp_result *result, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
+
 /* Appends the result as JSON to `out`, and frees its contents. Returns FC_E_NOMEM on failure. */
 FC_MUST_USE enum fc_err fc_mcp_result_finish(struct fc_mcp_result *result, struct fc_buf *out);
 

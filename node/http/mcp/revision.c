@@ -8,6 +8,7 @@
 #define META_PREFIX "io.modelcontextprotocol/"
 
 static const char stateless_revision[] = "2026-07-28";
+
 /* The newest first. */
 static const char *const negotiated_revisions[] = {"2025-11-25", "2025-06-18", "2025-03-26",
                                                    "2024-11-05", NULL};

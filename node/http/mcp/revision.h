@@ -21,6 +21,7 @@ enum fc_mcp_error {
 /* Returns the revision with which to answer "initialize": `wanted` if it can be negotiated, or else
  * the newest that can. */
 const char *fc_mcp_revision_negotiate(const char *wanted);
+
 /* Writes the array of all supported revisions. */
 void fc_mcp_revision_list(struct fc_json *json, const char *key);
 
@@ -30,6 +31,7 @@ struct fc_mcp_revision {
     enum fc_mcp_error error; /* if set, the request is refused with status 400 */
     const char *message;     /* constant; explains the error */
 };
+
 /* Finds the revision of a request's body, and checks the headers against it. */
 struct fc_mcp_revision fc_mcp_revision_check(const struct fc_http_call *call,
                                              const struct fc_json_value *body);

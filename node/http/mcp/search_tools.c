@@ -69,7 +69,7 @@ static const struct fc_mcp_argument search_arguments[] = {
      .type = FC_MCP_ARG_COUNT,
      .description = "Hits per page. For more, use `cursor`.",
      .parameter = "limit",
-     .preset = 10,
+     .default_count = 10,
      .maximum = MCP_HITS_MAX},
     {.name = "cursor",
      .description = "`next` of the previous page. Repeat the other arguments unchanged.",
@@ -144,8 +144,8 @@ static void search(struct fc_mcp_run *run)
 
     long long loose = fc_json_as_int(fc_json_get(page, "loose_matches"));
     if (loose > 0)
-        fc_mcp_result_cut(&run->result,
-                          "hits: %lld loose matches left out; add match:all to the query", loose);
+        fc_mcp_result_note_truncation(
+            &run->result, "hits: %lld loose matches left out; add match:all to the query", loose);
     fc_json_free(page);
 }
 
@@ -172,7 +172,7 @@ static const struct fc_mcp_argument facet_arguments[] = {
      .type = FC_MCP_ARG_COUNT,
      .description = "How many values to list.",
      .parameter = "facet_values",
-     .preset = 20,
+     .default_count = 20,
      .maximum = FC_QUERY_FACET_VALUES_MAX},
     {.name = "query", .description = "Count only entries that match it.", .parameter = "q"},
     {.name = "exact", .type = FC_MCP_ARG_FLAG, .parameter = "exact"},
@@ -208,10 +208,11 @@ static void list_facet_values(struct fc_mcp_run *run)
 
     long long others = fc_json_as_int(fc_json_get(facet, "others"));
     if (others > 0)
-        fc_mcp_result_cut(&run->result,
-                          "values: %lld more left out; raise \"limit\" (at most %d), or "
-                          "narrow the query or the filters",
-                          others, FC_QUERY_FACET_VALUES_MAX);
+        fc_mcp_result_note_truncation(
+            &run->result,
+            "values: %lld more left out; raise \"limit\" (at most %d), or "
+            "narrow the query or the filters",
+            others, FC_QUERY_FACET_VALUES_MAX);
     fc_json_free(page);
 }
 

@@ -6,6 +6,7 @@
 #include "node/http/mcp/result.h"
 
 struct fc_mcp_run;
+
 struct fc_mcp_tool {
     const char *name, *title, *description;
     const struct fc_mcp_argument *arguments;
@@ -29,16 +30,19 @@ extern const struct fc_mcp_tool fc_mcp_get_entry, fc_mcp_get_proof;      /* entr
 
 /* Writes the tool's definition as an item of a list. */
 void fc_mcp_tool_describe(struct fc_json *json, const struct fc_mcp_tool *tool);
+
 /* Runs the tool, and writes the members of a CallToolResult. */
 void fc_mcp_tool_call(struct fc_json *json, const struct fc_mcp_tool *tool,
                       struct fc_http_call *call, const struct fc_json_value *arguments);
 
 /* A string argument; NULL if it is absent or empty. */
 const char *fc_mcp_run_text(const struct fc_mcp_run *run, const char *name);
+
 /* Runs a subrequest. Unless its status is 200, it appends the response's message to `run->error`
  * and returns false. */
 bool fc_mcp_run_fetch(struct fc_mcp_run *run, struct fc_http_subrequest *request,
                       struct fc_buf *body);
+
 /* Like fc_mcp_run_fetch, but returns the parsed body, which the caller frees, or NULL on
  * failure. */
 struct fc_json_value *fc_mcp_run_fetch_json(struct fc_mcp_run *run,

@@ -176,7 +176,7 @@ enum fc_err fc_pmh_write_dublin_core(struct fc_replica *replica, const struct fc
     put_element(&writer, "identifier", key, NULL);
     enum fc_err err = put_document(&writer, entry->content, false);
     if (err == FC_OK)
-        err = fc_part_named(entry->key, entry->content, put_part, &writer);
+        err = fc_part_each_reference(entry->key, entry->content, put_part, &writer);
     fc_markup(out, NULL, "</oai_dc:dc>\n");
     fc_hash_map_finish(&writer.seen);
     free(key);

@@ -12,7 +12,7 @@ void fc_pmh_records_finish(struct fc_pmh_records *records)
 {
     if (records->others.replica)
         fc_dcat_http_others_finish(&records->others);
-    fc_buf_finish(&records->hold);
+    fc_buf_finish(&records->entry_buf);
     fc_buf_finish(&records->content);
 }
 
@@ -25,9 +25,9 @@ static enum fc_err find_shown_version(struct fc_pmh_records *records,
     *version = 0;
     if (activity->kind == FC_ACTIVITY_DELETE)
         return FC_OK;
-    fc_buf_clear(&records->hold);
+    fc_buf_clear(&records->entry_buf);
     enum fc_err err = fc_replica_entry(records->replica, &activity->participant,
-                                       &activity->key_hash, &records->hold, &entry);
+                                       &activity->key_hash, &records->entry_buf, &entry);
     if (err != FC_OK)
         return err == FC_E_MISSING ? FC_OK : err;
 
@@ -79,7 +79,7 @@ static enum fc_err find_holder(void *ctx, const char *key, struct fc_hash *parti
     return FC_OK;
 }
 
-static enum fc_err find_by_subject(void *ctx, const char *iri, fc_dcat_other_entry *each,
+static enum fc_err find_by_subject(void *ctx, const char *iri, fc_dcat_entry_visitor *each,
                                    void *each_ctx)
 {
     const struct lookup *lookup = ctx;
@@ -127,8 +127,8 @@ static enum fc_err put_dcat(struct fc_pmh_records *records, struct fc_dcat_entry
     enum fc_err err = FC_OK;
     if (!records->others.replica)
         err = fc_dcat_http_others_init(&records->others, records->replica);
-    if (err == FC_OK && !fc_hash_eq(&records->timed, &entry->participant)) {
-        records->timed = entry->participant;
+    if (err == FC_OK && !fc_hash_eq(&records->times_participant, &entry->participant)) {
+        records->times_participant = entry->participant;
         records->times.count = 0;
         err = fc_feed_times_read(&records->times, records->replica, &entry->participant);
     }

@@ -14,12 +14,14 @@ struct fc_pmh_records {
     struct fc_replica *replica;
     const char *base;     /* the node's URL */
     const char *contexts; /* the operator's folder of JSON-LD contexts */
-    bool patient; /* while the search index is rebuilt, wait instead of leaving agents out */
+    bool
+        waits_for_index; /* while the search index is rebuilt, wait instead of leaving agents out */
     struct fc_dcat_http_others others; /* initialised on first use */
-    struct fc_hash timed;              /* whose feed `times` describes */
+    struct fc_hash times_participant;  /* whose feed `times` describes */
     struct fc_feed_times times;
-    struct fc_buf hold, content; /* `content` is the document of the last record */
+    struct fc_buf entry_buf, content; /* `content` is the document of the last record */
 };
+
 void fc_pmh_records_finish(struct fc_pmh_records *records);
 
 /* These append a <header> or a whole <record>. An entry that is no longer shown is a deleted record

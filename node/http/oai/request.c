@@ -21,6 +21,7 @@ enum { DAY_SECONDS = 24 * 3600, QUOTED_BYTES = 40 };
 
 static const char *const argument_names[FC_PMH_ARGUMENTS] = {
     "verb", "identifier", "metadataPrefix", "from", "until", "set", "resumptionToken"};
+
 /* Masks of arguments, for the table of verbs. */
 enum {
     IDENTIFIER = 1 << FC_PMH_IDENTIFIER,
@@ -28,6 +29,7 @@ enum {
     TOKEN = 1 << FC_PMH_TOKEN,
     SELECTION = 1 << FC_PMH_FROM | 1 << FC_PMH_UNTIL | 1 << FC_PMH_SET,
 };
+
 static const struct verb {
     const char *name;
     unsigned required, optional;
@@ -120,8 +122,8 @@ struct fc_hash fc_pmh_identifier_hash(const char *identifier)
 
 /* A token is "verb-format-from-to-after-cursor-size-set-checksum", all in hexadecimal, so it needs
  * no escaping in a URL. The set may be empty. */
-char *fc_pmh_token(enum fc_pmh_verb verb, const struct fc_pmh_list *list,
-                   char out[FC_PMH_TOKEN_BYTES])
+char *fc_pmh_token_write(enum fc_pmh_verb verb, const struct fc_pmh_list *list,
+                         char out[FC_PMH_TOKEN_BYTES])
 {
     char set[65] = "";
     if (list->has_set)
@@ -160,7 +162,7 @@ static bool read_token(const char *token, enum fc_pmh_verb verb, struct fc_pmh_l
     snprintf(set, sizeof set, "%.64s", at);
     list->has_set = read_hash(set, &list->set);
     /* Writing the token again verifies its verb and its checksum. */
-    return strcmp(token, fc_pmh_token(verb, list, canonical)) == 0;
+    return strcmp(token, fc_pmh_token_write(verb, list, canonical)) == 0;
 }
 
 static enum fc_err add_argument(struct fc_pmh_request *request, struct fc_span name,

@@ -13,6 +13,7 @@ enum fc_pmh_verb {
     FC_PMH_LIST_IDENTIFIERS,
     FC_PMH_LIST_RECORDS,
 };
+
 enum fc_pmh_argument {
     FC_PMH_VERB,
     FC_PMH_IDENTIFIER,
@@ -22,6 +23,7 @@ enum fc_pmh_argument {
     FC_PMH_SET,
     FC_PMH_TOKEN,
 };
+
 enum { FC_PMH_ARGUMENTS = FC_PMH_TOKEN + 1, FC_PMH_TOKEN_BYTES = 192 };
 enum fc_pmh_format { FC_PMH_DUBLIN_CORE, FC_PMH_DCAT_AP };
 
@@ -49,19 +51,22 @@ struct fc_pmh_request {
 FC_MUST_USE enum fc_err fc_pmh_request_parse(struct fc_pmh_request *request, struct fc_span query,
                                              struct fc_span body);
 void fc_pmh_request_finish(struct fc_pmh_request *request);
+
 /* Sets the error, unless there is one already. */
 void fc_pmh_request_fail(struct fc_pmh_request *request, const char *code, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
+
 /* Appends the valid arguments as XML attributes. */
 void fc_pmh_request_echo(const struct fc_pmh_request *request, struct fc_buf *out);
 
 /* Writes the resumption token that continues a list, and returns `out`. */
-char *fc_pmh_token(enum fc_pmh_verb verb, const struct fc_pmh_list *list,
-                   char out[FC_PMH_TOKEN_BYTES]);
+char *fc_pmh_token_write(enum fc_pmh_verb verb, const struct fc_pmh_list *list,
+                         char out[FC_PMH_TOKEN_BYTES]);
 
 /* Appends an entry's identifier, escaped for XML: its key, or "urn:fedcat:key:" and the key's hash
  * if the key is not a URI. */
 void fc_pmh_identifier_write(struct fc_span key, struct fc_buf *out);
+
 /* Returns the key hash of the entry that an identifier of either form names. */
 struct fc_hash fc_pmh_identifier_hash(const char *identifier);
 

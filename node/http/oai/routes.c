@@ -95,7 +95,8 @@ static void put_token(struct response *response)
     snprintf(size, sizeof size, "%" PRIu64, next.size);
     fc_markup(&response->body, NULL,
               "<resumptionToken completeListSize=\"%s\" cursor=\"%s\">%s</resumptionToken>\n", size,
-              cursor, response->more ? fc_pmh_token(response->request.verb, &next, token) : "");
+              cursor,
+              response->more ? fc_pmh_token_write(response->request.verb, &next, token) : "");
 }
 
 static void fail_without_sets(struct response *response)
@@ -142,7 +143,7 @@ static enum fc_err put_record(struct response *response, const struct fc_activit
     size_t start = response->body.len;
     enum fc_err err = fc_pmh_write_record(response->records, activity,
                                           response->request.list.format, &response->body);
-    if (err == FC_OK && response->records->others.behind && response->records->patient)
+    if (err == FC_OK && response->records->others.behind && response->records->waits_for_index)
         err = FC_E_AGAIN;
     if (err != FC_OK)
         response->body.len = start;
@@ -310,7 +311,7 @@ static void run_slice(struct fc_http_call *call)
     struct fc_pmh_records records = {.replica = fc_http_replica(call),
                                      .base = response->base,
                                      .contexts = fc_interop_contexts(interop),
-                                     .patient = waits_for_index};
+                                     .waits_for_index = waits_for_index};
     if (!records.replica)
         return;
 
@@ -376,5 +377,6 @@ static const struct fc_http_route routes[] = {
     {FC_HTTP_GET, "/oai", handle_request, 0, FC_HTTP_READER},
     {FC_HTTP_POST, "/oai", handle_request, FORM_BYTES, FC_HTTP_READER | FC_HTTP_NO_CHANGE},
 };
+
 const struct fc_http_group fc_pmh_group = {
     .name = "oai", .routes = routes, .count = sizeof routes / sizeof routes[0], .harvested = true};

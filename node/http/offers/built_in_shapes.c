@@ -111,6 +111,7 @@ static const struct property {
 #define SERVICES OFFERING ", schema:Service"
 #define PLANS    "s:Offer, schema:Offer"
 #define AGENTS   "foaf:Agent, schema:Organization"
+
 static const struct property service_properties[] = {
     {OFFERING, "dct:title", REQUIRED TEXT},
     {OFFERING, "dct:description", REQUIRED TEXT},
@@ -188,7 +189,7 @@ enum fc_err fc_built_in_shapes_init(struct fc_built_in_shapes *built_in, const c
         SERVICE_COUNT = sizeof service_properties / sizeof service_properties[0],
     };
     struct fc_buf turtle = {0};
-    struct fc_error fault;
+    struct fc_error error;
     *built_in = (struct fc_built_in_shapes){NULL, NULL};
     fc_buf_text(&turtle, prefixes);
     for (size_t i = 0; i < GENERAL_COUNT; i++)
@@ -201,7 +202,7 @@ enum fc_err fc_built_in_shapes_init(struct fc_built_in_shapes *built_in, const c
     if (err == FC_OK)
         err = fc_rdf_create(&built_in->graph);
     if (err == FC_OK)
-        err = fc_rdf_read(built_in->graph, FC_RDF_TURTLE, fc_buf_span(&turtle), NULL, NULL, &fault);
+        err = fc_rdf_read(built_in->graph, FC_RDF_TURTLE, fc_buf_span(&turtle), NULL, NULL, &error);
     fc_buf_finish(&turtle);
     if (err != FC_OK)
         return err;
@@ -224,7 +225,7 @@ const char *fc_built_in_class(const char *kind)
     return strcmp(kind, "service") == 0 ? FC_SERVICE_CLASS : NULL;
 }
 
-bool fc_built_in_yields(const char *class_iri)
+bool fc_built_in_is_replaceable(const char *class_iri)
 {
     const struct fc_span iri = fc_span_str(class_iri);
     return fc_span_begins(iri, fc_span_str(FC_SERVICE_GX)) ||

@@ -105,7 +105,7 @@ static void input_json(struct fc_json *json, const struct fc_form_source *source
                        const struct fc_shacl_field *field)
 {
     const bool nested_shape = field->node && field->node->property_count > 0;
-    if (fc_choices_json(json, &source->rules, field)) {
+    if (fc_form_choices_json(json, &source->rules, field)) {
         fc_json_text(json, "input", "choice");
         label_property_json(json, source, field->class_iri);
     } else if (field->datatype && strcmp(field->datatype, LANG_STRING) != 0) {
@@ -195,7 +195,7 @@ enum fc_err fc_form_json(struct fc_json *json, const struct fc_form_source *sour
     if (err == FC_OK && shape)
         err = fc_shacl_shape_fields(source->rules.shapes, shape, &of_shape.items, &of_shape.count);
     if (err == FC_OK && built_in.count > 0 && of_class.count + of_shape.count > 0 &&
-        fc_built_in_yields(class_iri))
+        fc_built_in_is_replaceable(class_iri))
         built_in.count = 0;
 
     if (err == FC_OK) {

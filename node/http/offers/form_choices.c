@@ -142,8 +142,8 @@ static void code_json(struct fc_json *json, const char *iri, const char *code, c
 static void codes_json(struct fc_json *json, enum fc_code_list list)
 {
     size_t position = 0;
-    for (const struct fc_code *code = fc_code_next(list, &position); code;
-         code = fc_code_next(list, &position))
+    for (const struct fc_code *code = fc_code_next_with_iri(list, &position); code;
+         code = fc_code_next_with_iri(list, &position))
         code_json(json, code->iri, code->code, code->name);
 }
 
@@ -205,8 +205,8 @@ static bool code_list_json(struct fc_json *json, const struct fc_shacl_field *fi
     return false;
 }
 
-bool fc_choices_json(struct fc_json *json, const struct fc_choice_source *source,
-                     const struct fc_shacl_field *field)
+bool fc_form_choices_json(struct fc_json *json, const struct fc_choice_source *source,
+                          const struct fc_shacl_field *field)
 {
     if (enumerated_json(json, source, field))
         return true;

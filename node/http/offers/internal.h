@@ -13,6 +13,7 @@ struct fc_built_in_shapes {
     struct fc_rdf *graph;
     struct fc_shacl_shapes *shapes;
 };
+
 /* Compiles the built-in shapes for entries of a kind. Returns FC_E_NOMEM or FC_E_IO on failure.
  * Call fc_built_in_shapes_finish even after an error. */
 FC_MUST_USE enum fc_err fc_built_in_shapes_init(struct fc_built_in_shapes *built_in,
@@ -21,9 +22,10 @@ void fc_built_in_shapes_finish(struct fc_built_in_shapes *built_in);
 
 /* Returns the class IRI of the built-in form for a kind of entry, or NULL if there is none. */
 const char *fc_built_in_class(const char *kind);
+
 /* Whether rules that describe the class replace its built-in form, and do not just complete it.
  * Gaia-X's shapes are closed, so an added field would break them. */
-bool fc_built_in_yields(const char *class_iri);
+bool fc_built_in_is_replaceable(const char *class_iri);
 
 /* -- service_inputs.c -------------------------------------------------------------------------- */
 
@@ -39,12 +41,13 @@ struct fc_choice_source {
     const struct fc_rdf *vocabulary;      /* of the rules; may be NULL */
     const char *language;                 /* of the labels */
 };
+
 /* Writes "choices", "closed" and "list" into an open object. The choices come from the first of:
  * sh:in or sh:hasValue; the concept scheme that the field's sh:node requires; the property's code
  * list; the vocabulary's instances of its class. Returns false if there are none. A field for
  * places also gets "countries". */
-bool fc_choices_json(struct fc_json *json, const struct fc_choice_source *source,
-                     const struct fc_shacl_field *field);
+bool fc_form_choices_json(struct fc_json *json, const struct fc_choice_source *source,
+                          const struct fc_shacl_field *field);
 
 /* -- form.c ------------------------------------------------------------------------------------ */
 
@@ -52,10 +55,12 @@ struct fc_form_source {
     const struct fc_shacl_shapes *built_in;
     struct fc_choice_source rules;
 };
+
 /* Appends to an open array the classes that a new offer of this kind can have. Fails only with
  * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_form_classes_json(struct fc_json *json,
                                              const struct fc_form_source *source, const char *kind);
+
 /* Writes the object that describes the form for a class, for a node shape of the rules, or for
  * both; either may be NULL. Nested forms are named, not included. Fails only with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_form_json(struct fc_json *json, const struct fc_form_source *source,

@@ -22,9 +22,11 @@ fc_http_handler fc_offers_get_sources, fc_offers_get_source, fc_offers_add_sourc
 /* Returns the certificate of the participant in the path, valid during this handler. Returns NULL
  * if it has answered the call with an error. */
 const struct fc_certificate *fc_offers_certificate(struct fc_http_call *call);
+
 /* Copies a query parameter into `out`, or "" if it is absent. If it is too long or contains a NUL,
  * answers the call with 400 and returns false. */
 bool fc_offers_query(struct fc_http_call *call, const char *name, char *out, size_t size);
+
 /* Returns a spreadsheet locale that names values as the web page does, in the first supported
  * language of the list. NULL selects English. */
 struct fc_sheet_locale fc_offers_locale(const char *languages);

@@ -30,7 +30,7 @@ void fc_offers_post_preview(struct fc_http_call *call)
 {
     struct fc_files files = {.key = fc_span_str(""), .now_ms = fc_http_now_ms(call)};
     struct fc_buf decoded = {0};
-    struct fc_error fault;
+    struct fc_error error;
     struct fc_request_reader reader;
     struct fc_document document = {0};
     struct fc_offer_extras extras = {0};
@@ -39,7 +39,7 @@ void fc_offers_post_preview(struct fc_http_call *call)
         return;
     /* The body is read as publishing would read it, for example without a byte order mark. */
     const bool readable =
-        fc_documents_single(fc_http_body(call), &decoded, &files.content, &fault) == FC_OK &&
+        fc_documents_single(fc_http_body(call), &decoded, &files.content, &error) == FC_OK &&
         fc_show_describe(&files, &document) &&
         add_linked(call, &participant, &extras, &files, &document);
 

@@ -42,7 +42,7 @@ bool fc_offers_query(struct fc_http_call *call, const char *name, char *out, siz
 static const char *local_name(const char *language, const char *group, const char *code)
 {
     const struct fc_words *words = fc_words_choose(language);
-    const struct fc_json_value *names = fc_json_get(fc_words_names(words), group);
+    const struct fc_json_value *names = fc_json_get(fc_words_locale_data(words), group);
     char key[32];
     (void)snprintf(key, sizeof key, "%s.%s", group, code);
     return names ? fc_json_get_text(names, code) : fc_word(words, key);

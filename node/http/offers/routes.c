@@ -39,4 +39,5 @@ static const struct fc_http_route routes[] = {
     {FC_HTTP_POST, "/v1/account/participants/{participant}/sources/{name}/run",
      fc_offers_run_source, 0, PROVIDER},
 };
+
 const struct fc_http_group fc_offers_group = {"offers", routes, sizeof routes / sizeof routes[0]};

@@ -62,8 +62,8 @@ static void units_json(struct fc_json *json)
 static void categories_json(struct fc_json *json)
 {
     size_t position = 0;
-    for (const struct fc_code *code = fc_code_next(FC_CODES_CATEGORY, &position); code;
-         code = fc_code_next(FC_CODES_CATEGORY, &position)) {
+    for (const struct fc_code *code = fc_code_next_with_iri(FC_CODES_CATEGORY, &position); code;
+         code = fc_code_next_with_iri(FC_CODES_CATEGORY, &position)) {
         fc_json_object(json, NULL);
         fc_json_text(json, "value", code->iri);
         fc_json_text(json, "code", code->code);

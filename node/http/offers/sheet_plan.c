@@ -78,7 +78,7 @@ static enum fc_err each_listed(void *ctx, const char *prefix,
     for (size_t i = 0; i < plan->listed_count && err == FC_OK; i++)
         if (strncmp(plan->listed[i].key, prefix, strlen(prefix)) == 0)
             err = each(arg, plan->listed[i].key, plan->listed[i].document);
-    return err == FC_OK && plan->list_arena.full ? FC_E_BOUND : err;
+    return err == FC_OK && plan->list_arena.over_limit ? FC_E_BOUND : err;
 }
 
 static void add_problem(void *ctx, const struct fc_sheet_problem *problem)
@@ -173,7 +173,7 @@ static enum fc_err plan_offer(struct fc_sheet_plan *plan, const struct fc_sheet_
     plan->offers[plan->offer_count++] = planned;
     if (!planned.key || !planned.title || !planned.worksheet || !planned.document.data ||
         !planned.fields) {
-        return fc_arena_fault(&plan->arena);
+        return fc_arena_error(&plan->arena);
     }
     plan->counts[change]++;
     if (publishes)
@@ -225,7 +225,8 @@ enum fc_err fc_sheet_plan_read(struct fc_sheet_plan *plan)
     plan->offer_count = plan->problem_count = 0;
     memset(plan->counts, 0, sizeof plan->counts);
     fc_arena_finish(&plan->arena);
-    plan->arena.bound = plan->entry_arena.bound = plan->list_arena.bound = FC_PLAN_BYTES_MAX;
+    plan->arena.bytes_max = plan->entry_arena.bytes_max = plan->list_arena.bytes_max =
+        FC_PLAN_BYTES_MAX;
     fc_json_destroy(plan->problems);
     plan->problems = fc_json_create();
     fc_json_array(plan->problems, NULL);
@@ -236,7 +237,7 @@ enum fc_err fc_sheet_plan_read(struct fc_sheet_plan *plan)
     enum fc_err err = fc_sheet_read(plan->bytes, &plan->options, &sink);
     plan->hash = fc_hasher_end(&plan->hasher);
     plan->refused = (err == FC_E_FORMAT || err == FC_E_BOUND) && plan->offer_count == 0 &&
-                    !plan->list_arena.full;
+                    !plan->list_arena.over_limit;
     drop_repeated_keys(plan);
     return plan->refused ? FC_OK : err;
 }
@@ -289,7 +290,7 @@ enum fc_err fc_sheet_plan_fetch(struct fc_sheet_plan *plan, const struct fc_own_
     if (err == FC_OK) {
         entry->document = copy_span(&plan->entry_arena, fc_buf_span(&content));
         if (!entry->document.data)
-            err = fc_arena_fault(&plan->entry_arena);
+            err = fc_arena_error(&plan->entry_arena);
     }
     fc_buf_finish(&content);
     return err == FC_E_MISSING || err == FC_E_WITHHELD ? FC_OK : err;
@@ -300,7 +301,7 @@ enum fc_err fc_sheet_plan_list(struct fc_sheet_plan *plan, const struct fc_own_f
 {
     struct fc_plan_entry found = {.key_hash = entry->key_hash};
     struct fc_buf content = {0};
-    if (plan->list_arena.full || !fc_span_begins(entry->key, fc_span_str(plan->options.base)))
+    if (plan->list_arena.over_limit || !fc_span_begins(entry->key, fc_span_str(plan->options.base)))
         return FC_OK;
     if (!fc_list_room(plan->listed, plan->listed_count, plan->listed_cap))
         return FC_E_NOMEM;
@@ -309,13 +310,13 @@ enum fc_err fc_sheet_plan_list(struct fc_sheet_plan *plan, const struct fc_own_f
     if (err == FC_OK) {
         listed.document = copy_span(&plan->list_arena, fc_buf_span(&content));
         if (!listed.key || !listed.document.data)
-            err = fc_arena_fault(&plan->list_arena);
+            err = fc_arena_error(&plan->list_arena);
         plan->stale = true;
     }
     if (err == FC_OK)
         plan->listed[plan->listed_count++] = listed;
     fc_buf_finish(&content);
-    if (err == FC_E_MISSING || err == FC_E_WITHHELD || plan->list_arena.full)
+    if (err == FC_E_MISSING || err == FC_E_WITHHELD || plan->list_arena.over_limit)
         return FC_OK;
     return err;
 }
@@ -324,17 +325,17 @@ struct verdict_counts {
     size_t violating, with_warnings_only;
 };
 
-static enum fc_err verdict_json(struct fc_json *json, struct fc_judge *validator,
+static enum fc_err verdict_json(struct fc_json *json, struct fc_document_validator *validator,
                                 const struct fc_planned_offer *offer, struct verdict_counts *counts)
 {
-    struct fc_judgement result;
+    struct fc_conformance result;
     const struct fc_judge_input input = {.content = offer->document};
-    enum fc_err err = fc_judge_document(validator, &input, &result);
+    enum fc_err err = fc_document_validator_run(validator, &input, &result);
     if (err != FC_OK)
         return err;
 
     bool with_details = false;
-    if (result.outcome == FC_JUDGED_VIOLATES) {
+    if (result.outcome == FC_CONFORMANCE_VIOLATES) {
         counts->violating++;
         with_details = counts->violating <= RESULTS_LISTED;
     } else if (result.warnings > 0) {
@@ -342,20 +343,20 @@ static enum fc_err verdict_json(struct fc_json *json, struct fc_judge *validator
         with_details = counts->with_warnings_only <= RESULTS_LISTED;
     }
     if (with_details)
-        fc_judgement_json(json, &result);
+        fc_conformance_json(json, &result);
     else
-        fc_json_text(json, "verdict", fc_judged_name(result.outcome));
+        fc_json_text(json, "verdict", fc_conformance_outcome_name(result.outcome));
     return FC_OK;
 }
 
 static enum fc_err offers_json(struct fc_json *json, const struct fc_sheet_plan *plan,
                                struct fc_ruleset *rules)
 {
-    struct fc_judge *validator = NULL;
+    struct fc_document_validator *validator = NULL;
     struct verdict_counts counts = {0};
     enum fc_err err = FC_OK;
     if (rules)
-        err = fc_judge_create(rules, &validator);
+        err = fc_document_validator_create(rules, &validator);
 
     fc_json_array(json, "offers");
     for (size_t i = 0; i < plan->offer_count && err == FC_OK; i++) {
@@ -384,7 +385,7 @@ static enum fc_err offers_json(struct fc_json *json, const struct fc_sheet_plan 
     }
     fc_json_end(json);
     fc_json_uint(json, "violating", counts.violating);
-    fc_judge_destroy(validator);
+    fc_document_validator_destroy(validator);
     return err;
 }
 

@@ -27,6 +27,7 @@ struct fc_planned_offer {
     struct fc_span document; /* empty unless the offer is added or changed */
     const char *fields;      /* the headings of the columns that differ, separated by ", " */
 };
+
 /* What the feed currently has under a key that the sheet uses. */
 struct fc_plan_entry {
     struct fc_hash key_hash;
@@ -75,15 +76,18 @@ struct fc_sheet_plan {
  * exceeds the limits above, FC_E_NOMEM, or FC_E_DENIED if it has a restricted offer and either no
  * audience is specified or the caller may not read the offer. */
 FC_MUST_USE enum fc_err fc_sheet_plan_read(struct fc_sheet_plan *plan);
+
 /* Loads the next entry; call it while `fetched` is less than `entry_count`. Returns FC_E_BOUND,
  * FC_E_NOMEM or the store's errors. */
 FC_MUST_USE enum fc_err fc_sheet_plan_fetch(struct fc_sheet_plan *plan,
                                             const struct fc_own_feed *feed);
+
 /* Adds an entry of the feed to `listed`, if its key has the prefix and there is space. Returns
  * FC_E_NOMEM or the store's errors. */
 FC_MUST_USE enum fc_err fc_sheet_plan_list(struct fc_sheet_plan *plan,
                                            const struct fc_own_feed *feed,
                                            const struct fc_entry *entry);
+
 /* Writes the preview, with verdicts unless `rules` is NULL. May be called only once. Fails with
  * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_sheet_plan_json(struct fc_json *json, struct fc_sheet_plan *plan,

@@ -227,7 +227,7 @@ static enum fc_err list_restricted(void *ctx, const struct fc_own_offer *offer)
 {
     const struct time_slice *slice = ctx;
     enum fc_err err = list_entry(ctx, &offer->entry.entry);
-    slice->upload->last_listed = offer->stored;
+    slice->upload->last_listed = offer->encrypted_key_hash;
     return err;
 }
 

@@ -22,11 +22,14 @@ struct refusal {
     unsigned status;
     const char *code, *text;
 };
+
 static const struct refusal no_such_source = {404, "MISSING", "You have no source with this name."};
+
 static const struct refusal bad_address = {
     400, "SOURCE_ADDRESS",
     "The body must be {\"url\": \"https://...\"}: an http or https URL without a "
     "user name or password."};
+
 static const struct refusal private_address = {
     400, "SOURCE_PRIVATE",
     "The host is on this machine or in a private network. The operator can "
@@ -40,6 +43,7 @@ static const struct refusal too_many = {409, "SOURCE_LIMIT",
 static const struct refusal no_key = {403, "NO_KEY", "This node does not hold your feed key."};
 static const struct refusal managed_by_operator = {403, "SOURCE_OPERATOR",
                                                    "The operator manages this source."};
+
 static const struct refusal busy = {
     409, "SOURCE_BUSY",
     "The source is being read, or was read less than a minute ago. Try again later."};
@@ -111,7 +115,7 @@ static void show_source(struct job *job)
     if (!source)
         return;
     write_source(job, "source", source);
-    if (!is_secret(job, source) && fc_source_report(job->home, source->name, &report) == FC_OK)
+    if (!is_secret(job, source) && fc_source_read_report(job->home, source->name, &report) == FC_OK)
         fc_json_embed(job->json, "report", fc_buf_span(&report));
     else
         fc_json_null(job->json, "report");
@@ -136,7 +140,7 @@ static bool read_url(struct fc_span body, char url[FC_SOURCE_URL_BYTES_MAX + 1])
         if ((uint8_t)*at <= ' ' || *at == '\\')
             return false;
     return written <= FC_SOURCE_URL_BYTES_MAX && fc_url_split_typed(url).host.len > 0 &&
-           !fc_login_in(url).data && fc_url_is_web(fc_span_str(url));
+           !fc_url_credentials_find(url).data && fc_url_is_web(fc_span_str(url));
 }
 
 /* This check only gives the user an early error: every connection of the harvest is checked
@@ -187,8 +191,8 @@ static void add_source(struct job *job)
     source->access = source->group[0] ? FC_SOURCE_RESTRICTED : FC_SOURCE_ANONYMOUS;
     memcpy(source->catalogue, source->url, sizeof source->catalogue);
     memcpy(source->as, job->sources.key_name, sizeof source->as);
-    job->err =
-        fc_source_name(job->home, source->group[0] ? FC_SOURCE_UNNAMED : source->url, source->name);
+    job->err = fc_source_choose_name(job->home, source->group[0] ? FC_SOURCE_UNNAMED : source->url,
+                                     source->name);
     if (job->err == FC_OK)
         job->err = fc_source_write(job->home, source, true);
     write_source(job, "source", source);
@@ -203,7 +207,7 @@ static void schedule_harvest(struct job *job)
                                   job->now_ms - source->started_ms < FC_SOURCE_EVERY_MS_MIN;
     if (source->paused) {
         job->refusal = &managed_by_operator;
-    } else if (source->reading || started_recently) {
+    } else if (source->is_harvesting || started_recently) {
         job->refusal = &busy;
     } else if (source->next_ms > job->now_ms) { /* otherwise a harvest may be starting */
         source->next_ms = 0;
@@ -219,7 +223,7 @@ static void remove_source(struct job *job)
         return;
     if (!source->provider_added || source->paused) {
         job->refusal = &managed_by_operator;
-    } else if (source->reading) {
+    } else if (source->is_harvesting) {
         job->refusal = &busy;
     } else {
         job->err = fc_source_remove(job->home, source->name);

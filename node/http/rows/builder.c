@@ -8,29 +8,30 @@
 #include "store/util/append.h"
 #include "store/util/text.h"
 
-const char *fc_row_keep(struct fc_row_builder *builder, struct fc_span text)
+const char *fc_row_copy_text(struct fc_row_builder *builder, struct fc_span text)
 {
     const char *copy = fc_arena_copy(builder->arena, text);
     builder->failed |= !copy;
     return copy ? copy : "";
 }
 
-const char *fc_row_keep_buf(struct fc_row_builder *builder, struct fc_buf *text)
+const char *fc_row_take_buf(struct fc_row_builder *builder, struct fc_buf *text)
 {
-    const char *copy = fc_row_keep(builder, fc_buf_span(text));
+    const char *copy = fc_row_copy_text(builder, fc_buf_span(text));
     builder->failed |= text->failed;
     fc_buf_finish(text);
     return copy;
 }
 
-const char *fc_row_word(const struct fc_row_builder *builder, const char *prefix, const char *code)
+const char *fc_row_message(const struct fc_row_builder *builder, const char *prefix,
+                           const char *code)
 {
     char key[80];
     (void)snprintf(key, sizeof key, "%s.%s", prefix, code);
     return fc_word(builder->reader->words, key);
 }
 
-const char *fc_row_fill(struct fc_row_builder *builder, const char *key, const char *text)
+const char *fc_row_format_message(struct fc_row_builder *builder, const char *key, const char *text)
 {
     const char *message = fc_word(builder->reader->words, key);
     const char *open = message ? strchr(message, '{') : NULL;
@@ -41,7 +42,7 @@ const char *fc_row_fill(struct fc_row_builder *builder, const char *key, const c
     fc_buf_append(&out, message, (size_t)(open - message));
     fc_buf_text(&out, text);
     fc_buf_text(&out, close + 1);
-    return fc_row_keep_buf(builder, &out);
+    return fc_row_take_buf(builder, &out);
 }
 
 const char *fc_row_join(struct fc_row_builder *builder, const char *first, const char *separator,
@@ -53,31 +54,33 @@ const char *fc_row_join(struct fc_row_builder *builder, const char *first, const
     fc_buf_text(&out, first);
     fc_buf_text(&out, separator);
     fc_buf_text(&out, second);
-    return fc_row_keep_buf(builder, &out);
+    return fc_row_take_buf(builder, &out);
 }
 
-const char *fc_row_day(struct fc_row_builder *builder, const char *date)
+const char *fc_row_format_date(struct fc_row_builder *builder, const char *date)
 {
     struct fc_buf out = {0};
     if (!date)
         return NULL;
-    fc_name_day(builder->reader->words, builder->reader->languages, fc_span_str(date), &out);
-    return fc_row_keep_buf(builder, &out);
+    fc_locale_append_date(builder->reader->words, builder->reader->languages, fc_span_str(date),
+                          &out);
+    return fc_row_take_buf(builder, &out);
 }
 
-const char *fc_row_places(struct fc_row_builder *builder, struct fc_desc_strings places)
+const char *fc_row_format_places(struct fc_row_builder *builder, struct fc_desc_strings places)
 {
     struct fc_buf out = {0};
     for (uint32_t i = 0; i < places.count; i++) {
-        const char *message = fc_row_word(builder, "place", places.items[i]);
+        const char *message = fc_row_message(builder, "place", places.items[i]);
         const struct fc_span name =
             message ? fc_span_str(message)
-                    : fc_name_of_country(builder->reader->words, fc_span_str(places.items[i]));
+                    : fc_locale_country_name(builder->reader->words, fc_span_str(places.items[i]));
         if (i > 0)
-            fc_buf_text(&out, i + 1 < places.count ? ", " : fc_name_and(builder->reader->words));
+            fc_buf_text(&out, i + 1 < places.count ? ", "
+                                                   : fc_locale_conjunction(builder->reader->words));
         fc_buf_append(&out, name.data, name.len);
     }
-    return fc_row_keep_buf(builder, &out);
+    return fc_row_take_buf(builder, &out);
 }
 
 const char *fc_row_entry_path(struct fc_row_builder *builder, const struct fc_hash *participant,
@@ -86,7 +89,7 @@ const char *fc_row_entry_path(struct fc_row_builder *builder, const struct fc_ha
     char path[sizeof "/entry//" + 4 * sizeof participant->b];
     const struct fc_hash key_hash = fc_key_hash(fc_span_str(key));
     (void)snprintf(path, sizeof path, "/entry/%s/%s", fc_hex_of(participant), fc_hex_of(&key_hash));
-    return fc_row_keep(builder, fc_span_str(path));
+    return fc_row_copy_text(builder, fc_span_str(path));
 }
 
 void fc_row_add(struct fc_row_builder *builder, struct fc_row_item item)
@@ -108,7 +111,7 @@ const char *fc_row_card_text(struct fc_row_builder *builder, const char *text, u
     const struct fc_span full_text = fc_span_str(text);
     if (full_text.len > CARD_TEXT_BYTES) {
         const struct fc_span start = fc_span(text, fc_utf8_fit(full_text, CARD_TEXT_BYTES));
-        text = fc_row_join(builder, fc_row_keep(builder, start), "", "…");
+        text = fc_row_join(builder, fc_row_copy_text(builder, start), "", "…");
     }
     (void)snprintf(count, sizeof count, "+%u", (unsigned)more_count);
     return more_count > 0 ? fc_row_join(builder, text, " ", count) : text;

@@ -9,7 +9,7 @@
 #include "node/http/rows/rows.h"
 
 struct fc_row_builder {
-    const struct fc_description *about;
+    const struct fc_description *description;
     const char *language;       /* the document's own language */
     const struct fc_hash *feed; /* the participant that has the entry; may be NULL */
     const struct fc_row_reader *reader;
@@ -21,28 +21,40 @@ struct fc_row_builder {
 };
 
 /* Copies text into the arena. */
-const char *fc_row_keep(struct fc_row_builder *builder, struct fc_span text);
+const char *fc_row_copy_text(struct fc_row_builder *builder, struct fc_span text);
+
 /* Copies a buffer into the arena, and frees the buffer. */
-const char *fc_row_keep_buf(struct fc_row_builder *builder, struct fc_buf *text);
+const char *fc_row_take_buf(struct fc_row_builder *builder, struct fc_buf *text);
+
 /* Returns the message "<prefix>.<code>", or NULL if there is none. */
-const char *fc_row_word(const struct fc_row_builder *builder, const char *prefix, const char *code);
+const char *fc_row_message(const struct fc_row_builder *builder, const char *prefix,
+                           const char *code);
+
 /* Returns the message `key`, with `text` in place of its first placeholder. */
-const char *fc_row_fill(struct fc_row_builder *builder, const char *key, const char *text);
+const char *fc_row_format_message(struct fc_row_builder *builder, const char *key,
+                                  const char *text);
+
 /* Joins two strings with a separator. If one of them is NULL, returns the other. */
 const char *fc_row_join(struct fc_row_builder *builder, const char *first, const char *separator,
                         const char *second);
+
 /* Formats a date for the reader. Returns NULL if `date` is NULL. */
-const char *fc_row_day(struct fc_row_builder *builder, const char *date);
+const char *fc_row_format_date(struct fc_row_builder *builder, const char *date);
+
 /* Formats country codes and place names as a list: "Ireland, Malta and Finland". */
-const char *fc_row_places(struct fc_row_builder *builder, struct fc_desc_strings places);
+const char *fc_row_format_places(struct fc_row_builder *builder, struct fc_desc_strings places);
+
 /* The path of an entry's page. */
 const char *fc_row_entry_path(struct fc_row_builder *builder, const struct fc_hash *participant,
                               const char *key);
 void fc_row_add(struct fc_row_builder *builder, struct fc_row_item item);
+
 /* Adds an item to the row, unless `text` is NULL or empty. A URL becomes a link. */
 void fc_row_add_text(struct fc_row_builder *builder, const char *text);
+
 /* Shortens text to fit a search result card, and appends `more_count` ("+2") unless it is 0. */
 const char *fc_row_card_text(struct fc_row_builder *builder, const char *text, uint32_t more_count);
+
 /* Adds the result of fc_row_card_text to the row's card texts. */
 void fc_row_add_card(struct fc_row_builder *builder, const char *text, uint32_t more_count);
 

@@ -16,7 +16,7 @@ static void set_standing(const struct fc_row_builder *builder, struct fc_row_ite
                          enum fc_row_standing standing)
 {
     item->standing = standing;
-    item->standing_text = fc_row_word(builder, "standing", fc_row_standing_name(standing));
+    item->standing_text = fc_row_message(builder, "standing", fc_row_standing_name(standing));
 }
 
 /* -- one attestation --------------------------------------------------------------------------- */
@@ -27,7 +27,7 @@ static const char *message_with_date(struct fc_row_builder *builder, const char 
 {
     char time[FC_DATE_TEXT_BYTES];
     fc_time_text((int64_t)(at_ms / 1000), time);
-    return fc_row_fill(builder, key, fc_row_day(builder, time));
+    return fc_row_format_message(builder, key, fc_row_format_date(builder, time));
 }
 
 /* The end of a period is exclusive, so one that ends at midnight has its last day before that. */
@@ -67,8 +67,8 @@ static const char *attestation_warning(struct fc_row_builder *builder,
     case FC_ATTESTATION_INVALID:
         break;
     }
-    return fc_row_word(builder, "attestation.problem",
-                       fc_attestation_problem_name(attestation->problem));
+    return fc_row_message(builder, "attestation.problem",
+                          fc_attestation_problem_name(attestation->problem));
 }
 
 static const char *attestation_note(struct fc_row_builder *builder,
@@ -88,7 +88,7 @@ static const char *attestation_note(struct fc_row_builder *builder,
             message_with_date(builder, "attestation.status_list", attestation->list_ms));
     if (attestation->scope)
         note = fc_row_join(builder, note, " · ",
-                           fc_row_fill(builder, "attestation.scope", attestation->scope));
+                           fc_row_format_message(builder, "attestation.scope", attestation->scope));
     if (attestation->problem == FC_PROBLEM_ENTRY_UNLISTED ||
         attestation->problem == FC_PROBLEM_LIST_MISSING)
         note = fc_row_join(builder, attestation->detail, " · ", note);
@@ -136,7 +136,7 @@ static bool is_duplicate(const struct fc_row_item *item, const struct fc_buf *li
 static bool is_covered(const struct fc_row_builder *builder, const struct fc_code *scheme,
                        enum fc_row_standing standing)
 {
-    const struct fc_attestations attestations = builder->about->attestations;
+    const struct fc_attestations attestations = builder->description->attestations;
     for (uint32_t i = 0; scheme && i < attestations.count; i++) {
         const struct fc_attestation *attestation = &attestations.items[i];
         if (standing_of(builder, attestation) == standing &&
@@ -163,7 +163,7 @@ static void add_attestations(struct fc_row_builder *builder, enum fc_row_standin
                              bool about_provider)
 {
     enum { ON_CARD = 4 };
-    const struct fc_attestations attestations = builder->about->attestations;
+    const struct fc_attestations attestations = builder->description->attestations;
     uint32_t card_count = 0;
     for (uint32_t i = 0; i < attestations.count; i++) {
         const struct fc_attestation *attestation = &attestations.items[i];
@@ -210,11 +210,11 @@ static const char *certificate_warning(struct fc_row_builder *builder,
 {
     switch (fc_desc_certificate_state(certificate, builder->reader->now_ms)) {
     case FC_VALIDITY_EXPIRED:
-        return fc_row_fill(builder, "signature.expired",
-                           fc_row_day(builder, certificate->valid_until));
+        return fc_row_format_message(builder, "signature.expired",
+                                     fc_row_format_date(builder, certificate->valid_until));
     case FC_VALIDITY_NOT_YET:
-        return fc_row_fill(builder, "signature.not_yet",
-                           fc_row_day(builder, certificate->valid_from));
+        return fc_row_format_message(builder, "signature.not_yet",
+                                     fc_row_format_date(builder, certificate->valid_from));
     case FC_VALIDITY_INACTIVE:
         return message(builder, "certificate.inactive");
     case FC_VALIDITY_CURRENT:
@@ -226,17 +226,19 @@ static const char *certificate_warning(struct fc_row_builder *builder,
 static const char *certificate_note(struct fc_row_builder *builder,
                                     const struct fc_desc_certificate *certificate, bool is_current)
 {
-    const char *note = certificate->auditor
-                           ? fc_row_fill(builder, "certificate.auditor", certificate->auditor)
-                           : NULL;
+    const char *note = certificate->auditor ? fc_row_format_message(builder, "certificate.auditor",
+                                                                    certificate->auditor)
+                                            : NULL;
     if (is_current && certificate->valid_from)
-        note = fc_row_join(builder, note, " · ",
-                           fc_row_fill(builder, "certificate.since",
-                                       fc_row_day(builder, certificate->valid_from)));
+        note = fc_row_join(
+            builder, note, " · ",
+            fc_row_format_message(builder, "certificate.since",
+                                  fc_row_format_date(builder, certificate->valid_from)));
     if (is_current && certificate->valid_until)
         note = fc_row_join(
             builder, note, " · ",
-            fc_row_fill(builder, "rule.until", fc_row_day(builder, certificate->valid_until)));
+            fc_row_format_message(builder, "rule.until",
+                                  fc_row_format_date(builder, certificate->valid_until)));
     return note;
 }
 
@@ -267,8 +269,9 @@ static bool add_claims(struct fc_row_builder *builder)
     const char *names = NULL;
     uint32_t current_count = 0;
     bool has_claims = false;
-    for (uint32_t i = 0; i < builder->about->certificates.count; i++) {
-        const struct fc_desc_certificate *certificate = &builder->about->certificates.items[i];
+    for (uint32_t i = 0; i < builder->description->certificates.count; i++) {
+        const struct fc_desc_certificate *certificate =
+            &builder->description->certificates.items[i];
         if (is_covered(builder, certificate->scheme, FC_ROW_ATTESTED))
             continue;
         const struct fc_row_item item = claim_item(builder, certificate);
@@ -283,7 +286,7 @@ static bool add_claims(struct fc_row_builder *builder)
 
     if (names) {
         struct fc_row_item summary = {
-            .text = fc_row_card_text(builder, fc_row_fill(builder, "card.claims", names),
+            .text = fc_row_card_text(builder, fc_row_format_message(builder, "card.claims", names),
                                      current_count > ON_CARD ? current_count - ON_CARD : 0)};
         set_standing(builder, &summary, FC_ROW_CLAIMED);
         fc_buf_append(&builder->card_items, &summary, sizeof summary);
@@ -297,15 +300,16 @@ static bool add_claims(struct fc_row_builder *builder)
  * label counts depends on the offer. */
 static void add_own_schemes(struct fc_row_builder *builder)
 {
-    for (uint32_t i = 0; i < builder->about->certificates.count; i++)
-        fc_row_add_text(builder, certificate_name(builder, &builder->about->certificates.items[i]));
+    for (uint32_t i = 0; i < builder->description->certificates.count; i++)
+        fc_row_add_text(builder,
+                        certificate_name(builder, &builder->description->certificates.items[i]));
     builder->basis = message(builder, "basis.label");
 }
 
 void fc_row_certificates(struct fc_row_builder *builder)
 {
-    if (is_same_text(builder->about->kind, "compliance") &&
-        builder->about->attestations.count == 0) {
+    if (is_same_text(builder->description->kind, "compliance") &&
+        builder->description->attestations.count == 0) {
         add_own_schemes(builder);
         return;
     }

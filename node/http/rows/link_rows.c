@@ -4,7 +4,7 @@
 
 void fc_row_assembled_from(struct fc_row_builder *builder)
 {
-    const struct fc_desc_strings keys = builder->about->assembled_from;
+    const struct fc_desc_strings keys = builder->description->assembled_from;
     for (uint32_t i = 0; i < keys.count; i++) {
         const char *path =
             builder->feed ? fc_row_entry_path(builder, builder->feed, keys.items[i]) : NULL;
@@ -14,8 +14,8 @@ void fc_row_assembled_from(struct fc_row_builder *builder)
 
 void fc_row_unresolved(struct fc_row_builder *builder)
 {
-    const struct fc_desc_strings iris = builder->about->unresolved;
-    if (builder->about->links_cut)
+    const struct fc_desc_strings iris = builder->description->unresolved;
+    if (builder->description->links_cut)
         fc_row_add(builder,
                    (struct fc_row_item){.warning = fc_word(builder->reader->words, "links.cut")});
     for (uint32_t i = 0; i < iris.count; i++)

@@ -16,12 +16,12 @@ static const char *message(const struct fc_row_builder *builder, const char *key
 
 static const char *amount_text(struct fc_row_builder *builder, const struct fc_desc_charge *charge)
 {
-    const double largest = 1e15; /* the limit of fc_name_sum */
+    const double largest = 1e15; /* the limit of fc_locale_append_money */
     struct fc_buf out = {0};
     if (!charge->is_number || charge->value >= largest)
         return charge->amount;
-    fc_name_sum(builder->reader->words, charge->value, charge->currency, &out);
-    return fc_row_keep_buf(builder, &out);
+    fc_locale_append_money(builder->reader->words, charge->value, charge->currency, &out);
+    return fc_row_take_buf(builder, &out);
 }
 
 /* Returns "{price} per month" if `translate` is set and the unit has a message, and otherwise the
@@ -32,7 +32,7 @@ static const char *price_per_unit(struct fc_row_builder *builder, const char *pr
     char key[48];
     (void)snprintf(key, sizeof key, "price.per.%s", strcmp(unit, "GB") == 0 ? "gigabyte" : unit);
     if (translate && message(builder, key))
-        return fc_row_fill(builder, key, price);
+        return fc_row_format_message(builder, key, price);
     return fc_row_join(builder, fc_row_join(builder, price, " (", unit), "", ")");
 }
 
@@ -50,9 +50,9 @@ static const char *charge_text(struct fc_row_builder *builder, const struct fc_d
     if (charge->period)
         return price_per_unit(builder, text, charge->period, true);
     if (charge->type == FC_CHARGE_ONCE)
-        return fc_row_fill(builder, "price.once", text);
+        return fc_row_format_message(builder, "price.once", text);
     if (!charge->unit && charge->type != FC_CHARGE_UNSTATED)
-        return fc_row_fill(
+        return fc_row_format_message(
             builder, charge->type == FC_CHARGE_USAGE ? "price.by_usage" : "price.recurring", text);
     return text;
 }
@@ -77,12 +77,12 @@ static const char *plan_text(struct fc_row_builder *builder, const struct fc_des
         return message(builder, "price.free");
     append_charges(builder, plan, false, &out);
     append_charges(builder, plan, true, &out);
-    return fc_row_keep_buf(builder, &out);
+    return fc_row_take_buf(builder, &out);
 }
 
 void fc_row_price(struct fc_row_builder *builder)
 {
-    const struct fc_description *description = builder->about;
+    const struct fc_description *description = builder->description;
     const char *details = description->price.details;
     for (uint32_t i = 0; i < description->plans.count; i++) {
         const struct fc_desc_plan *plan = &description->plans.items[i];
@@ -115,34 +115,36 @@ void fc_row_price(struct fc_row_builder *builder)
 
 void fc_row_hosting(struct fc_row_builder *builder)
 {
-    const struct fc_description *description = builder->about;
+    const struct fc_description *description = builder->description;
     const char *places =
-        description->hosting.count > 0 ? fc_row_places(builder, description->hosting) : NULL;
-    const char *codes =
-        description->site_codes.count > 0 ? fc_row_places(builder, description->site_codes) : NULL;
+        description->hosting.count > 0 ? fc_row_format_places(builder, description->hosting) : NULL;
+    const char *codes = description->site_codes.count > 0
+                            ? fc_row_format_places(builder, description->site_codes)
+                            : NULL;
     const char *warning =
         description->hosting_incomplete ? message(builder, "hosting.incomplete") : NULL;
     if (!places && !codes)
         return;
-    fc_row_add(builder, (struct fc_row_item){
-                            .text = places,
-                            .note = codes ? fc_row_fill(builder, "hosting.sites", codes) : NULL,
-                            .warning = warning});
+    fc_row_add(builder,
+               (struct fc_row_item){
+                   .text = places,
+                   .note = codes ? fc_row_format_message(builder, "hosting.sites", codes) : NULL,
+                   .warning = warning});
     if (places)
-        fc_row_add_card(builder, fc_row_fill(builder, "card.locations", places), 0);
+        fc_row_add_card(builder, fc_row_format_message(builder, "card.locations", places), 0);
     if (places && warning)
         fc_row_add_card(builder, warning, 0);
 }
 
 static const char *role_label(const struct fc_row_builder *builder, unsigned role)
 {
-    return fc_row_word(builder, "jurisdiction",
-                       fc_jurisdiction_role_name((enum fc_jurisdiction_role)role));
+    return fc_row_message(builder, "jurisdiction",
+                          fc_jurisdiction_role_name((enum fc_jurisdiction_role)role));
 }
 
 static void add_jurisdictions_of_role(struct fc_row_builder *builder, unsigned role)
 {
-    const struct fc_desc_jurisdictions *jurisdictions = &builder->about->jurisdictions;
+    const struct fc_desc_jurisdictions *jurisdictions = &builder->description->jurisdictions;
     if (jurisdictions->none & (1U << role))
         fc_row_add_text(builder, fc_row_join(builder, role_label(builder, role), ": ",
                                              message(builder, "jurisdiction.none")));
@@ -152,7 +154,7 @@ static void add_jurisdictions_of_role(struct fc_row_builder *builder, unsigned r
             continue;
         const char *country =
             jurisdiction->country
-                ? fc_row_places(builder, (struct fc_desc_strings){&jurisdiction->country, 1})
+                ? fc_row_format_places(builder, (struct fc_desc_strings){&jurisdiction->country, 1})
                 : NULL;
         fc_row_add(builder,
                    (struct fc_row_item){
@@ -165,10 +167,10 @@ static void add_jurisdictions_of_role(struct fc_row_builder *builder, unsigned r
 static void add_countries_to_card(struct fc_row_builder *builder)
 {
     enum { ON_CARD = 6 };
-    const struct fc_desc_jurisdictions *jurisdictions = &builder->about->jurisdictions;
+    const struct fc_desc_jurisdictions *jurisdictions = &builder->description->jurisdictions;
     const char *countries[ON_CARD];
     uint32_t count = 0, omitted = 0;
-    bool has_unknown = builder->about->law_unresolved;
+    bool has_unknown = builder->description->law_unresolved;
     for (uint32_t i = 0; i < jurisdictions->count; i++) {
         const char *country = jurisdictions->items[i].country;
         if (!country) {
@@ -185,8 +187,10 @@ static void add_countries_to_card(struct fc_row_builder *builder)
     }
 
     if (count > 0) {
-        const char *names = fc_row_places(builder, (struct fc_desc_strings){countries, count});
-        fc_row_add_card(builder, fc_row_fill(builder, "card.jurisdictions", names), omitted);
+        const char *names =
+            fc_row_format_places(builder, (struct fc_desc_strings){countries, count});
+        fc_row_add_card(builder, fc_row_format_message(builder, "card.jurisdictions", names),
+                        omitted);
     }
     if (has_unknown)
         fc_row_add_card(builder, message(builder, "card.jurisdiction_unknown"), 0);
@@ -199,12 +203,12 @@ static const char *unstated_text(struct fc_row_builder *builder, unsigned roles)
     for (unsigned role = 0; role < FC_JURISDICTION_ROLES; role++)
         if (roles & (1U << role))
             names = fc_row_join(builder, names, ", ", role_label(builder, role));
-    return names ? fc_row_fill(builder, "jurisdiction.unstated", names) : NULL;
+    return names ? fc_row_format_message(builder, "jurisdiction.unstated", names) : NULL;
 }
 
 void fc_row_jurisdictions(struct fc_row_builder *builder)
 {
-    const struct fc_desc_jurisdictions *jurisdictions = &builder->about->jurisdictions;
+    const struct fc_desc_jurisdictions *jurisdictions = &builder->description->jurisdictions;
     for (unsigned role = 0; role < FC_JURISDICTION_ROLES; role++)
         add_jurisdictions_of_role(builder, role);
     if (jurisdictions->unstated != 0)
@@ -225,28 +229,28 @@ void fc_row_exit_terms(struct fc_row_builder *builder)
 {
     for (unsigned term = 0; term < FC_EXIT_TERMS; term++) {
         const char *label =
-            fc_row_word(builder, "exit", fc_exit_term_name((enum fc_exit_term)term));
-        const struct fc_desc_strings values = builder->about->exit_terms[term];
+            fc_row_message(builder, "exit", fc_exit_term_name((enum fc_exit_term)term));
+        const struct fc_desc_strings values = builder->description->exit_terms[term];
         struct fc_buf texts = {0};
         for (uint32_t i = 0; i < values.count; i++) {
             if (fc_files_is_link(values.items[i])) {
                 fc_row_add(builder, (struct fc_row_item){.text = label, .href = values.items[i]});
             } else {
                 fc_buf_text(&texts, texts.len > 0 ? ", " : "");
-                fc_name_duration(builder->reader->words, values.items[i], &texts);
+                fc_locale_append_duration(builder->reader->words, values.items[i], &texts);
             }
         }
         if (texts.len > 0 || texts.failed)
             fc_row_add_text(builder,
-                            fc_row_join(builder, label, ": ", fc_row_keep_buf(builder, &texts)));
+                            fc_row_join(builder, label, ": ", fc_row_take_buf(builder, &texts)));
     }
 }
 
 void fc_row_categories(struct fc_row_builder *builder)
 {
-    for (uint32_t i = 0; i < builder->about->categories.count; i++) {
-        const struct fc_code *code = builder->about->categories.items[i].code;
-        const char *name = fc_row_word(builder, "category", code->code);
+    for (uint32_t i = 0; i < builder->description->categories.count; i++) {
+        const struct fc_code *code = builder->description->categories.items[i].code;
+        const char *name = fc_row_message(builder, "category", code->code);
         fc_row_add(builder, (struct fc_row_item){.text = name ? name : code->name,
                                                  .codes = {&code->code, 1}});
     }

@@ -15,11 +15,11 @@ static const char *purposes_of(struct fc_row_builder *builder, struct fc_desc_st
 {
     struct fc_buf out = {0};
     for (uint32_t i = 0; i < codes.count; i++) {
-        const char *name = fc_row_word(builder, "purpose", codes.items[i]);
+        const char *name = fc_row_message(builder, "purpose", codes.items[i]);
         fc_buf_text(&out, i > 0 ? ", " : "");
         fc_buf_text(&out, name ? name : codes.items[i]);
     }
-    return fc_row_keep_buf(builder, &out);
+    return fc_row_take_buf(builder, &out);
 }
 
 /* Returns a constraint as a formula, such as "recipient = member". */
@@ -40,7 +40,7 @@ static const char *formula_of(struct fc_row_builder *builder,
         fc_buf_text(&out, constraint->right.items[i]);
     }
     fc_buf_text(&out, constraint->right.count == 0 ? " ?" : "");
-    return fc_row_keep_buf(builder, &out);
+    return fc_row_take_buf(builder, &out);
 }
 
 /* Phrases such as "only for research" are true only of a permission's constraints. */
@@ -53,11 +53,14 @@ static const char *simple_constraint_text(struct fc_row_builder *builder,
     if (!is_permission || constraint->right.count == 0)
         return formula_of(builder, constraint);
     if (strcmp(constraint->left, "spatial") == 0 && is_one_of(constraint->relation, within))
-        return fc_row_fill(builder, "rule.spatial", fc_row_places(builder, constraint->right));
+        return fc_row_format_message(builder, "rule.spatial",
+                                     fc_row_format_places(builder, constraint->right));
     if (strcmp(constraint->left, "purpose") == 0 && is_one_of(constraint->relation, within))
-        return fc_row_fill(builder, "rule.purpose", purposes_of(builder, constraint->right));
+        return fc_row_format_message(builder, "rule.purpose",
+                                     purposes_of(builder, constraint->right));
     if (strcmp(constraint->left, "dateTime") == 0 && is_one_of(constraint->relation, before))
-        return fc_row_fill(builder, "rule.until", fc_row_day(builder, constraint->right.items[0]));
+        return fc_row_format_message(builder, "rule.until",
+                                     fc_row_format_date(builder, constraint->right.items[0]));
     return formula_of(builder, constraint);
 }
 
@@ -75,8 +78,8 @@ static void put_constraint(struct fc_row_builder *builder,
     for (uint32_t i = 0; i < constraint->count; i++) {
         if (i > 0) {
             fc_buf_text(out, " ");
-            fc_buf_text(out,
-                        fc_row_word(builder, "rule", fc_constraint_logic_name(constraint->logic)));
+            fc_buf_text(
+                out, fc_row_message(builder, "rule", fc_constraint_logic_name(constraint->logic)));
             fc_buf_text(out, " ");
         }
         put_constraint(builder, &constraint->operands[i], is_permission, nested || is_list, out);
@@ -90,14 +93,15 @@ static const char *rule_text(struct fc_row_builder *builder, const struct fc_des
 {
     const bool is_permission = strcmp(rule->kind, "permission") == 0;
     const char *kind = fc_row_join(builder, "rule", ".", rule->kind);
-    const char *action = fc_row_word(builder, kind, rule->action);
+    const char *action = fc_row_message(builder, kind, rule->action);
     if (!action && !(is_permission && strcasecmp(rule->action, "use") == 0))
-        action = fc_row_fill(builder, fc_row_join(builder, kind, "_", "other"), rule->action);
+        action =
+            fc_row_format_message(builder, fc_row_join(builder, kind, "_", "other"), rule->action);
     if (rule->constraint.count == 0)
         return action;
     struct fc_buf out = {0};
     put_constraint(builder, &rule->constraint, is_permission, false, &out);
-    const char *constraint = fc_row_keep_buf(builder, &out);
+    const char *constraint = fc_row_take_buf(builder, &out);
     return action ? fc_row_join(builder, fc_row_join(builder, action, " (", constraint), "", ")")
                   : constraint;
 }
@@ -127,9 +131,9 @@ void fc_row_policies(struct fc_row_builder *builder, struct fc_desc_policies pol
         if (!policies.items[i].alternative)
             continue;
         (void)snprintf(number, sizeof number, "%u", ++options);
-        fc_row_add(builder,
-                   (struct fc_row_item){.text = fc_row_fill(builder, "rule.option", number),
-                                        .is_heading = true});
+        fc_row_add(builder, (struct fc_row_item){
+                                .text = fc_row_format_message(builder, "rule.option", number),
+                                .is_heading = true});
         add_rules(builder, &policies.items[i]);
     }
 }

@@ -52,7 +52,7 @@ static void add_values(struct fc_row_builder *builder, struct fc_desc_values val
         const struct fc_span name =
             fc_value_name(builder->reader, builder->language, value, form, prefix);
         const bool is_link = form == FC_VALUE_LINK && fc_files_is_link(iri);
-        add_unique(builder, fc_row_keep(builder, name), is_link ? iri : NULL);
+        add_unique(builder, fc_row_copy_text(builder, name), is_link ? iri : NULL);
     }
 }
 
@@ -74,7 +74,7 @@ static const char *link_to(struct fc_row_builder *builder, const char *prefix, c
     struct fc_buf out = {0};
     fc_buf_text(&out, prefix);
     fc_percent_encode(fc_span_str(value), &out);
-    return fc_row_keep_buf(builder, &out);
+    return fc_row_take_buf(builder, &out);
 }
 
 /* Adds the untagged texts, and those in the language that suits the reader best. With
@@ -99,7 +99,7 @@ static void add_texts(struct fc_row_builder *builder, struct fc_desc_texts texts
 
 static void fill_licenses(struct fc_row_builder *builder)
 {
-    const struct fc_description *description = builder->about;
+    const struct fc_description *description = builder->description;
     add_values(builder, description->licenses, FC_VALUE_LINK, "license");
     if (description->licenses.count == 0 && is_dataset(description)) {
         const bool has_terms = description->rights.count + description->terms.count > 0;
@@ -110,12 +110,12 @@ static void fill_licenses(struct fc_row_builder *builder)
 
 static void fill_conditions(struct fc_row_builder *builder)
 {
-    fc_row_policies(builder, builder->about->policies);
+    fc_row_policies(builder, builder->description->policies);
 }
 
 static void fill_personal_data(struct fc_row_builder *builder)
 {
-    const enum fc_desc_flag flag = builder->about->personal_data;
+    const enum fc_desc_flag flag = builder->description->personal_data;
     if (flag != FC_DESC_UNKNOWN)
         fc_row_add_text(builder, message(builder, flag == FC_DESC_YES ? "offer.personal_yes"
                                                                       : "offer.personal_no"));
@@ -123,41 +123,43 @@ static void fill_personal_data(struct fc_row_builder *builder)
 
 static void fill_modified(struct fc_row_builder *builder)
 {
-    fc_row_add_text(builder, fc_row_day(builder, builder->about->modified));
+    fc_row_add_text(builder, fc_row_format_date(builder, builder->description->modified));
 }
 
 static void fill_published(struct fc_row_builder *builder)
 {
-    fc_row_add_text(
-        builder, fc_row_day(builder, is_dataset(builder->about) ? builder->about->issued : NULL));
+    fc_row_add_text(builder, fc_row_format_date(builder, is_dataset(builder->description)
+                                                             ? builder->description->issued
+                                                             : NULL));
 }
 
 static void fill_issued(struct fc_row_builder *builder)
 {
-    fc_row_add_text(
-        builder, fc_row_day(builder, is_dataset(builder->about) ? NULL : builder->about->issued));
+    fc_row_add_text(builder, fc_row_format_date(builder, is_dataset(builder->description)
+                                                             ? NULL
+                                                             : builder->description->issued));
 }
 
 static void fill_valid_from(struct fc_row_builder *builder)
 {
-    const char *date = builder->about->valid_from;
+    const char *date = builder->description->valid_from;
     const bool not_yet =
         fc_desc_period_state(date, NULL, builder->reader->now_ms) == FC_VALIDITY_NOT_YET;
-    if (date && (not_yet || !builder->about->issued))
+    if (date && (not_yet || !builder->description->issued))
         fc_row_add(builder,
-                   (struct fc_row_item){.text = fc_row_day(builder, date),
+                   (struct fc_row_item){.text = fc_row_format_date(builder, date),
                                         .warning = not_yet ? message(builder, "state.not_yet_valid")
                                                            : NULL});
 }
 
 static void fill_valid_until(struct fc_row_builder *builder)
 {
-    const char *date = builder->about->valid_until;
+    const char *date = builder->description->valid_until;
     const bool ended =
         fc_desc_period_state(NULL, date, builder->reader->now_ms) == FC_VALIDITY_EXPIRED;
     if (date)
         fc_row_add(builder, (struct fc_row_item){
-                                .text = fc_row_day(builder, date),
+                                .text = fc_row_format_date(builder, date),
                                 .warning = ended ? message(builder, "state.expired") : NULL});
 }
 
@@ -165,19 +167,19 @@ static void add_lifecycle(struct fc_row_builder *builder, const struct fc_code *
 {
     if (state)
         fc_row_add(builder,
-                   (struct fc_row_item){.warning = fc_row_word(builder, "state", state->code),
+                   (struct fc_row_item){.warning = fc_row_message(builder, "state", state->code),
                                         .codes = {&state->code, 1}});
 }
 
 static void fill_lifecycle(struct fc_row_builder *builder)
 {
-    add_lifecycle(builder, builder->about->lifecycle);
+    add_lifecycle(builder, builder->description->lifecycle);
 }
 
 /* Skips "unknown", which says nothing, and would contradict a frequency beside it. */
 static void fill_frequencies(struct fc_row_builder *builder)
 {
-    const struct fc_desc_values all = builder->about->frequencies;
+    const struct fc_desc_values all = builder->description->frequencies;
     for (uint32_t i = 0; i < all.count; i++)
         if (!all.items[i].code || strcmp(all.items[i].code->code, "UNKNOWN") != 0)
             add_values(builder, (struct fc_desc_values){&all.items[i], 1}, FC_VALUE_NAME,
@@ -186,10 +188,10 @@ static void fill_frequencies(struct fc_row_builder *builder)
 
 static void fill_periods(struct fc_row_builder *builder)
 {
-    for (uint32_t i = 0; i < builder->about->period_count; i++) {
-        const struct fc_desc_period *period = &builder->about->periods[i];
-        const char *start = period->start ? fc_row_day(builder, period->start) : "…";
-        const char *end = period->end ? fc_row_day(builder, period->end) : "…";
+    for (uint32_t i = 0; i < builder->description->period_count; i++) {
+        const struct fc_desc_period *period = &builder->description->periods[i];
+        const char *start = period->start ? fc_row_format_date(builder, period->start) : "…";
+        const char *end = period->end ? fc_row_format_date(builder, period->end) : "…";
         fc_row_add_text(builder,
                         strcmp(start, end) == 0 ? start : fc_row_join(builder, start, " – ", end));
     }
@@ -201,10 +203,10 @@ static const char *format_angle(struct fc_row_builder *builder, double degrees,
                                 const char *hemispheres)
 {
     struct fc_buf out = {0};
-    fc_name_number(builder->reader->words, round(fabs(degrees) * 100) / 100, &out);
+    fc_locale_append_number(builder->reader->words, round(fabs(degrees) * 100) / 100, &out);
     fc_buf_text(&out, "°\u00a0");
     fc_buf_append(&out, &hemispheres[degrees < 0 ? 1 : 0], 1);
-    return fc_row_keep_buf(builder, &out);
+    return fc_row_take_buf(builder, &out);
 }
 
 static const char *format_angle_range(struct fc_row_builder *builder, double from, double to,
@@ -217,8 +219,8 @@ static const char *format_angle_range(struct fc_row_builder *builder, double fro
 
 static void fill_areas(struct fc_row_builder *builder)
 {
-    for (uint32_t i = 0; i < builder->about->area_count; i++) {
-        const struct fc_bbox *box = &builder->about->areas[i];
+    for (uint32_t i = 0; i < builder->description->area_count; i++) {
+        const struct fc_bbox *box = &builder->description->areas[i];
         add_unique(builder,
                    fc_row_join(builder, format_angle_range(builder, box->south, box->north, "NS"),
                                ", ", format_angle_range(builder, box->west, box->east, "EW")),
@@ -229,7 +231,7 @@ static void fill_areas(struct fc_row_builder *builder)
 /* The publishers that the heading does not name: all of them if there are several. */
 static void fill_publishers(struct fc_row_builder *builder)
 {
-    const struct fc_description *description = builder->about;
+    const struct fc_description *description = builder->description;
     const char *publisher = best_text(builder, description->publisher.names);
     const char *provider = best_text(builder, description->provider.names);
     if (description->several_providers &&
@@ -242,30 +244,33 @@ static void fill_publishers(struct fc_row_builder *builder)
 
 static void fill_creators(struct fc_row_builder *builder)
 {
-    for (uint32_t i = 0; i < builder->about->creators.count; i++)
-        add_unique(builder, best_text(builder, builder->about->creators.items[i].names), NULL);
+    for (uint32_t i = 0; i < builder->description->creators.count; i++)
+        add_unique(builder, best_text(builder, builder->description->creators.items[i].names),
+                   NULL);
 }
 
 static void fill_version(struct fc_row_builder *builder)
 {
-    add_unique(builder, builder->about->version, NULL);
+    add_unique(builder, builder->description->version, NULL);
 }
 
 static void fill_alternative_titles(struct fc_row_builder *builder)
 {
-    add_texts(builder, builder->about->alternative_titles, false);
+    add_texts(builder, builder->description->alternative_titles, false);
 }
 
 static void fill_keywords(struct fc_row_builder *builder)
 {
-    add_texts(builder, builder->about->keywords, true);
+    add_texts(builder, builder->description->keywords, true);
 }
 
 static void fill_address(struct fc_row_builder *builder)
 {
-    add_unique(builder, builder->about->street, NULL);
-    add_unique(builder,
-               fc_row_join(builder, builder->about->postcode, " ", builder->about->locality), NULL);
+    add_unique(builder, builder->description->street, NULL);
+    add_unique(
+        builder,
+        fc_row_join(builder, builder->description->postcode, " ", builder->description->locality),
+        NULL);
 }
 
 /* Adds a mailto: or tel: link, whose target omits `dropped_chars`. The target is percent-encoded,
@@ -285,14 +290,14 @@ static void add_contact_link(struct fc_row_builder *builder, const char *scheme,
         else
             fc_buf_append(&href, at, 1);
     }
-    add_unique(builder, text, fc_row_keep_buf(builder, &href));
+    add_unique(builder, text, fc_row_take_buf(builder, &href));
 }
 
 /* Records repeat a contact for each of its roles, with more or fewer details. */
 static void fill_contacts(struct fc_row_builder *builder)
 {
-    for (uint32_t i = 0; i < builder->about->contacts.count; i++) {
-        const struct fc_desc_agent *contact = &builder->about->contacts.items[i];
+    for (uint32_t i = 0; i < builder->description->contacts.count; i++) {
+        const struct fc_desc_agent *contact = &builder->description->contacts.items[i];
         add_unique(builder, best_text(builder, contact->names), NULL);
         add_contact_link(builder, "mailto:", contact->email, "");
         add_contact_link(builder, "tel:", contact->phone, " ()-./");
@@ -323,11 +328,11 @@ static bool is_shown_elsewhere(const struct fc_description *description, const c
 /* A service's endpoint is for programs, so only a dataset's is a link. */
 static void fill_endpoints(struct fc_row_builder *builder)
 {
-    for (uint32_t i = 0; i < builder->about->endpoints.count; i++) {
-        const char *url = builder->about->endpoints.items[i];
-        if (!is_shown_elsewhere(builder->about, url))
+    for (uint32_t i = 0; i < builder->description->endpoints.count; i++) {
+        const char *url = builder->description->endpoints.items[i];
+        if (!is_shown_elsewhere(builder->description, url))
             add_unique(builder, url,
-                       is_dataset(builder->about) && fc_files_is_link(url) ? url : NULL);
+                       is_dataset(builder->description) && fc_files_is_link(url) ? url : NULL);
     }
 }
 
@@ -345,6 +350,7 @@ struct definition {
     bool not_compared, on_card;
     const char *command_label;
 };
+
 #define STRINGS(member) .strings = offsetof(struct fc_description, member)
 #define VALUES(member, value_form)                                                                 \
     .values = offsetof(struct fc_description, member), .form = FC_VALUE_##value_form
@@ -404,6 +410,7 @@ static const struct definition definitions[] = {
      .not_compared = true},
     {"homepage", FC_ROW_LINES, STRINGS(homepages), .section = FC_ROW_ACCESS, .not_compared = true},
 };
+
 enum { DEFINITIONS = sizeof definitions / sizeof definitions[0] };
 
 /* The key facts of an entry, in their order. Without a licence, a reader needs the terms. */
@@ -426,7 +433,7 @@ static const char *const *key_fact_names(const struct fc_description *descriptio
 /* Copies the buffer into the arena and clears it. Returns NULL if it is empty or memory ran out. */
 static const void *move_to_arena(struct fc_row_builder *builder, struct fc_buf *items)
 {
-    void *copy = items->len > 0 ? fc_arena_take(builder->arena, items->len) : NULL;
+    void *copy = items->len > 0 ? fc_arena_alloc(builder->arena, items->len) : NULL;
     builder->failed |= items->failed || (items->len > 0 && !copy);
     if (copy)
         memcpy(copy, items->data, items->len);
@@ -446,7 +453,7 @@ static void end_row(struct fc_row_builder *builder, struct fc_row row, struct fc
     row.basis = builder->basis;
     builder->basis = NULL;
     row.card.items = (const char *const *)move_to_arena(builder, &builder->card);
-    row.label = fc_row_word(builder, "field", row.name);
+    row.label = fc_row_message(builder, "field", row.name);
     if (row.count > 0 && !builder->failed)
         list[(*count)++] = row;
 }
@@ -454,7 +461,7 @@ static void end_row(struct fc_row_builder *builder, struct fc_row row, struct fc
 static void add_row(struct fc_row_builder *builder, const struct definition *definition,
                     enum fc_row_section section, struct fc_row *list, uint32_t *count)
 {
-    const char *base = (const char *)builder->about;
+    const char *base = (const char *)builder->description;
     if (definition->fill) {
         definition->fill(builder);
     } else if (definition->strings != 0) {
@@ -486,12 +493,12 @@ static enum fc_err build_rows(const struct fc_description *description, const st
                               struct fc_fact_rows *out)
 {
     *out = (struct fc_fact_rows){0};
-    struct fc_row_builder builder = {.about = description,
+    struct fc_row_builder builder = {.description = description,
                                      .language = description->language,
                                      .feed = feed,
                                      .reader = reader,
                                      .arena = &out->arena};
-    struct fc_row *list = fc_arena_take(&out->arena, DEFINITIONS * sizeof *list);
+    struct fc_row *list = fc_arena_alloc(&out->arena, DEFINITIONS * sizeof *list);
     const char *const *keys = key_fact_names(description);
     if (!list)
         return FC_E_NOMEM;
@@ -535,8 +542,9 @@ enum fc_err fc_fact_rows_of_holder(struct fc_attestations attestations,
 {
     const struct fc_description description = {.attestations = attestations};
     *out = (struct fc_fact_rows){0};
-    struct fc_row_builder builder = {.about = &description, .reader = reader, .arena = &out->arena};
-    struct fc_row *list = fc_arena_take(&out->arena, sizeof *list);
+    struct fc_row_builder builder = {
+        .description = &description, .reader = reader, .arena = &out->arena};
+    struct fc_row *list = fc_arena_alloc(&out->arena, sizeof *list);
     if (!list)
         return FC_E_NOMEM;
     out->list = list;
@@ -553,7 +561,7 @@ enum fc_err fc_fact_rows_of_file(const struct fc_desc_distribution *file, const 
     enum { FILE_ROWS = 5 };
     *out = (struct fc_fact_rows){0};
     struct fc_row_builder builder = {.language = language, .reader = reader, .arena = &out->arena};
-    struct fc_row *list = fc_arena_take(&out->arena, FILE_ROWS * sizeof *list);
+    struct fc_row *list = fc_arena_alloc(&out->arena, FILE_ROWS * sizeof *list);
     if (!list)
         return FC_E_NOMEM;
     out->list = list;
@@ -567,8 +575,9 @@ enum fc_err fc_fact_rows_of_file(const struct fc_desc_distribution *file, const 
     fc_row_policies(&builder, file->policies);
     end_row(&builder, (struct fc_row){.name = "conditions"}, list, &out->count);
     if (file->modified)
-        fc_row_add_text(
-            &builder, fc_row_fill(&builder, "card.modified", fc_row_day(&builder, file->modified)));
+        fc_row_add_text(&builder,
+                        fc_row_format_message(&builder, "card.modified",
+                                              fc_row_format_date(&builder, file->modified)));
     end_row(&builder, (struct fc_row){.name = "modified"}, list, &out->count);
     return finish_building(&builder);
 }

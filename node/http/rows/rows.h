@@ -26,6 +26,7 @@ enum fc_row_standing {
     FC_ROW_ENDED,
     FC_ROW_INVALID,
 };
+
 /* Returns the name used in the API, or NULL for FC_ROW_NO_STANDING. */
 const char *fc_row_standing_name(enum fc_row_standing standing);
 
@@ -54,6 +55,7 @@ enum fc_row_section {
     FC_ROW_PARTY,  /* about a company */
     FC_ROW_ACCESS, /* how to get it, or to reach its provider */
 };
+
 enum fc_row_layout { FC_ROW_LINES, FC_ROW_LIST, FC_ROW_TAGS, FC_ROW_CODES };
 
 struct fc_row {
@@ -87,16 +89,19 @@ struct fc_fact_rows { /* in the order in which they are shown; none is empty */
 FC_MUST_USE enum fc_err fc_fact_rows_of_entry(const struct fc_description *description,
                                               const struct fc_row_reader *reader, bool for_card,
                                               struct fc_fact_rows *out);
+
 /* Builds all rows of an entry in the feed of `participant`, with links to the entries that it was
  * assembled from. If `participant` is NULL, those are named but not linked. */
 FC_MUST_USE enum fc_err fc_fact_rows_in_feed(const struct fc_description *description,
                                              const struct fc_hash *participant,
                                              const struct fc_row_reader *reader,
                                              struct fc_fact_rows *out);
+
 /* What registers attest about a participant itself: one row, or none. */
 FC_MUST_USE enum fc_err fc_fact_rows_of_holder(struct fc_attestations attestations,
                                                const struct fc_row_reader *reader,
                                                struct fc_fact_rows *out);
+
 /* The rows of one of an entry's files: its status, formats, licences, conditions and date. */
 FC_MUST_USE enum fc_err fc_fact_rows_of_file(const struct fc_desc_distribution *file,
                                              const char *language,
@@ -110,8 +115,10 @@ bool fc_row_is_visible(const struct fc_row *row);
 
 /* Writes the member "rows", as the schema "Row" of openapi.json. */
 void fc_fact_rows_json(struct fc_json *json, const struct fc_fact_rows *rows);
+
 /* Prints the rows that have a `command_label`, and the warnings of the others. */
 void fc_fact_rows_print(const struct fc_fact_rows *rows, FILE *out);
+
 /* Prints the card texts of all rows as one indented line, or nothing if there are none. */
 void fc_fact_rows_print_card(const struct fc_fact_rows *rows, FILE *out);
 

@@ -60,7 +60,7 @@ enum fc_err fc_holder_rows_read(struct fc_replica *replica, const struct fc_hash
 {
     struct fc_buf packed = {0};
     *out = (struct fc_holder_rows){0};
-    enum fc_err err = fc_holder_attestations(replica, participant, &packed);
+    enum fc_err err = fc_offer_holder_attestations(replica, participant, &packed);
     if (err == FC_OK)
         err = fc_attestations_unpack(fc_buf_span(&packed), &out->arena, &out->attestations);
     if (err == FC_OK && reader)

@@ -14,6 +14,7 @@ struct fc_request_reader {
     struct fc_row_reader reader; /* points into this struct */
     char languages[FC_LANGUAGE_LIST_BYTES];
 };
+
 /* Sets up a row reader in `out` from the request's "lang" parameter and Accept-Language, and
  * returns it. */
 const struct fc_row_reader *fc_request_reader(struct fc_http_call *call,
@@ -26,6 +27,7 @@ struct fc_hit_rows {
     struct fc_buf content;
     struct fc_offer_extras extras;
 };
+
 /* Builds the rows for a hit's card. There are none if the entry states none of the card's facts, or
  * if its document is gone. Fails only with FC_E_NOMEM; call fc_hit_rows_finish even then. */
 FC_MUST_USE enum fc_err fc_hit_rows_read(const struct fc_readable *readable,
@@ -39,6 +41,7 @@ struct fc_holder_rows {
     struct fc_attestations attestations;
     struct fc_arena arena;
 };
+
 /* Reads what registers attest about a participant itself and, unless `reader` is NULL, builds the
  * rows for it. Call fc_holder_rows_finish even on failure. */
 FC_MUST_USE enum fc_err fc_holder_rows_read(struct fc_replica *replica,
@@ -49,6 +52,7 @@ void fc_holder_rows_finish(struct fc_holder_rows *rows);
 
 /* Sets up `files` so that each file's JSON includes its rows. `reader` is borrowed. */
 void fc_files_with_rows(struct fc_files *files, const struct fc_row_reader *reader);
+
 /* Writes "about" and "description" as fc_show_description_json does and, unless `reader` is NULL,
  * the entry's rows. `document` may be NULL, and so may the `participant` that has the entry. */
 FC_MUST_USE enum fc_err fc_description_with_rows_json(struct fc_json *json,

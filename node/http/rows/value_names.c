@@ -51,12 +51,12 @@ static bool looks_like_code(struct fc_span text)
     return is_upper_case && (text.len <= 3 || underscores > 0);
 }
 
-struct fc_span fc_place_name(const struct fc_words *words, struct fc_span place)
+struct fc_span fc_value_place_name(const struct fc_words *words, struct fc_span place)
 {
     char key[64];
     snprintf(key, sizeof key, "place.%.*s", (int)place.len, (const char *)place.data);
     const char *continent = fc_word(words, key);
-    struct fc_span name = continent ? fc_span_str(continent) : fc_name_of_country(words, place);
+    struct fc_span name = continent ? fc_span_str(continent) : fc_locale_country_name(words, place);
     return looks_like_code(name) ? fc_span_str("") : name;
 }
 
@@ -71,7 +71,7 @@ static struct fc_span place_name(const struct fc_words *words, const struct fc_d
         name = first_label;
     else if (fc_files_is_link(name))
         name = islower((unsigned char)*last_segment(name)) ? "" : last_segment(name);
-    return fc_place_name(words, fc_span_str(name));
+    return fc_value_place_name(words, fc_span_str(name));
 }
 
 static const char *theme_name(const struct fc_words *words, const struct fc_desc_value *theme,
@@ -109,7 +109,7 @@ struct fc_span fc_value_name(const struct fc_row_reader *reader, const char *lan
         return fc_span_str(message && value->code ? message : name);
     if (form == FC_VALUE_LANGUAGE && value->code) {
         const struct fc_span language_name =
-            fc_name_of_language(words, fc_span_str(value->code->code));
+            fc_locale_language_name(words, fc_span_str(value->code->code));
         if (language_name.len > 3) /* not just the code again */
             return language_name;
     }

@@ -16,6 +16,7 @@ enum fc_identity_state {
     FC_IDENTITY_NEEDS_KEYS, /* the identity provider's keys must be fetched first */
     FC_IDENTITY_FAILED,     /* an error prevented the check */
 };
+
 /* The result of checking a request's credentials. The caller is anonymous unless they are valid. */
 struct fc_identity {
     enum fc_identity_state state;
@@ -30,15 +31,19 @@ struct fc_http;
 /* -- authenticate.c ---------------------------------------------------------------------------- */
 
 /* Creates the session table, and the identity provider's client if one is configured. */
-FC_MUST_USE enum fc_err fc_http_access_start(struct fc_http *http, struct fc_error *fault);
+FC_MUST_USE enum fc_err fc_http_access_start(struct fc_http *http, struct fc_error *error);
+
 /* Checks the request's credentials. The result is cached in the call. */
 const struct fc_identity *fc_http_identify(struct fc_http_call *call);
+
 /* Makes the holder of a token the call's caller, and returns the token's hash in `basis`. */
 const struct fc_identity *fc_http_identify_token(struct fc_http_call *call, struct fc_span text,
                                                  struct fc_hash *basis);
+
 /* Starts a session, sets its cookie, and makes its user the call's caller. */
 FC_MUST_USE enum fc_err fc_http_start_session(struct fc_http_call *call,
                                               const struct fc_web_session *session);
+
 /* Writes the CSRF token of the call's session, in hexadecimal. */
 void fc_http_csrf_token(const struct fc_http_call *call, char token[65]);
 
@@ -49,6 +54,7 @@ struct fc_http_sign_in_state {
     struct fc_hash oidc_settings; /* a hash of that provider's settings */
     const struct fc_log *log;
 };
+
 struct fc_http_sign_in_state fc_http_sign_in_state(const struct fc_http_call *call);
 
 /* -- access.c ---------------------------------------------------------------------------------- */
@@ -57,14 +63,18 @@ struct fc_http_sign_in_state fc_http_sign_in_state(const struct fc_http_call *ca
  * the call. If the identity provider's keys are needed, sets `awaits_keys` and leaves the decision
  * to fc_http_enter. */
 void fc_http_check_access(struct fc_http_call *call);
+
 /* On a private node, repeats the read check for a call that has waited, with the credentials as
  * they are now. Returns false if it has answered the call with a refusal. */
 bool fc_http_may_continue(struct fc_http_call *call);
+
 /* Whether the client is a browser that asks for a page. */
 bool fc_http_wants_page(const struct fc_http_call *call);
+
 /* Runs the route's handler once the body has arrived, if the remaining checks pass. Fetches the
  * identity provider's keys first if necessary. */
 void fc_http_enter(struct fc_http_call *call);
+
 /* Answers a call whose credentials are in this state, which is not VALID. */
 void fc_http_refuse_identity(struct fc_http_call *call, enum fc_identity_state state);
 

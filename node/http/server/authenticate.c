@@ -32,14 +32,14 @@ static struct fc_hash hash_settings(const struct fc_config_oidc *oidc)
     return fc_hasher_end(&hasher);
 }
 
-enum fc_err fc_http_access_start(struct fc_http *http, struct fc_error *fault)
+enum fc_err fc_http_access_start(struct fc_http *http, struct fc_error *error)
 {
     const struct fc_http_setup *setup = &http->setup;
     const struct fc_config_sign_in *config = &setup->config->sign_in;
     http->oidc_settings = hash_settings(&config->oidc);
     enum fc_err err = FC_OK;
     if (config->oidc.issuer)
-        err = fc_oidc_create(&config->oidc, setup->home, setup->log, &http->oidc, fault);
+        err = fc_oidc_create(&config->oidc, setup->home, setup->log, &http->oidc, error);
     if (err != FC_OK)
         return err;
 
@@ -111,7 +111,7 @@ static enum fc_identity_state read_jwt(struct fc_http_call *call, struct fc_span
     if (!fc_http_is_secure(call))
         return FC_IDENTITY_INSECURE;
     enum fc_err err =
-        fc_oidc_bearer(call->server->oidc, text, &identity->caller, &identity->reason);
+        fc_oidc_check_bearer(call->server->oidc, text, &identity->caller, &identity->reason);
     if (err == FC_OK || err == FC_E_DENIED)
         return err == FC_OK ? FC_IDENTITY_VALID : FC_IDENTITY_INVALID;
     if (err == FC_E_AGAIN)
@@ -142,9 +142,9 @@ static bool revalidate_session(const struct fc_http *http, struct fc_web_session
 {
     struct fc_token token;
     if (session->caller.method == FC_CALLER_OIDC)
-        return fc_hash_eq(&session->basis, &http->oidc_settings);
-    if (fc_token_recheck(http->setup.home, session->caller.subject, &session->basis, &token) !=
-        FC_OK)
+        return fc_hash_eq(&session->credential_hash, &http->oidc_settings);
+    if (fc_token_recheck(http->setup.home, session->caller.subject, &session->credential_hash,
+                         &token) != FC_OK)
         return false;
     fc_caller_of_token(&token, &session->caller);
     return true;

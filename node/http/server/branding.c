@@ -17,20 +17,20 @@ static const char *image_type(struct fc_span bytes)
     return bytes.len > 0 && memmem(bytes.data, bytes.len, "<svg", 4) ? "image/svg+xml" : NULL;
 }
 
-static enum fc_err read_logo(const char *path, struct fc_logo *out, struct fc_error *fault)
+static enum fc_err read_logo(const char *path, struct fc_logo *out, struct fc_error *error)
 {
     enum fc_err err = fc_file_read(path, FC_LOGO_BYTES_MAX, &out->bytes);
     if (err != FC_OK)
-        return fc_error_set(fault, err, "logo: %s: %s", path, fc_file_err_text(err));
+        return fc_error_set(error, err, "logo: %s: %s", path, fc_file_err_text(err));
     out->media_type = image_type(fc_buf_span(&out->bytes));
     if (!out->media_type)
-        return fc_error_set(fault, FC_E_FORMAT, "logo: %s: not a PNG, JPEG, WebP or SVG image",
+        return fc_error_set(error, FC_E_FORMAT, "logo: %s: not a PNG, JPEG, WebP or SVG image",
                             path);
     return FC_OK;
 }
 
 enum fc_err fc_logo_load(const struct fc_home *home, const char *path, struct fc_logo *out,
-                         struct fc_error *fault)
+                         struct fc_error *error)
 {
     *out = (struct fc_logo){0};
     if (!path || !path[0])
@@ -38,7 +38,7 @@ enum fc_err fc_logo_load(const struct fc_home *home, const char *path, struct fc
     char *full_path = fc_home_resolve(home, path);
     if (!full_path)
         return FC_E_NOMEM;
-    enum fc_err err = read_logo(full_path, out, fault);
+    enum fc_err err = read_logo(full_path, out, error);
     free(full_path);
     return err;
 }

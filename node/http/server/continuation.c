@@ -34,8 +34,8 @@ static enum fc_err answer_from_snapshot(struct fc_http_call *call, enum fc_verb 
     struct fc_buf request = {0};
     enum fc_err err = FC_E_AGAIN;
     if (snapshots)
-        err = fc_snapshots_take(snapshots, fc_clock_mono_us(), SNAPSHOT_FRESH_US, &service,
-                                &snapshot);
+        err = fc_snapshots_copy_latest(snapshots, fc_clock_mono_us(), SNAPSHOT_FRESH_US, &service,
+                                       &snapshot);
     if (err == FC_OK) {
         service.replica = call->replica;
         fc_service_request(verb, arguments, &request);

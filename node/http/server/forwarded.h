@@ -6,6 +6,7 @@
 
 /* The last element of a comma-separated list, trimmed: the value that the nearest proxy added. */
 struct fc_span fc_forwarded_last(struct fc_span list);
+
 /* Finds the unquoted "for", "proto" or "host" in the last element of a Forwarded header (RFC 7239,
  * 4). Returns false if it is absent or empty. */
 bool fc_forwarded_value(struct fc_span header, const char *name, struct fc_span *value);

@@ -9,6 +9,7 @@
  * cannot be read: a change that was already made must not fail because of this. */
 uint32_t fc_http_count_members(struct fc_http_call *call, const struct fc_hash *provider,
                                struct fc_span group, enum fc_reader_state state);
+
 /* Returns the number of members without a reading key. Adds warnings to the Fedcat-Note header
  * about them, and about those in the states FC_READER_UNCONFIRMED and FC_READER_BEHIND. */
 uint32_t fc_http_warn_of_keyless(struct fc_http_call *call, const struct fc_hash *provider,

@@ -6,6 +6,7 @@
 
 /* Whether http.cors lists this origin explicitly; "*" does not count. */
 bool fc_http_origin_is_listed(const struct fc_http_call *call, const char *origin);
+
 /* Whether the request has no origin, or that of a listed page, of a page on the browser's own
  * machine, or of this server. The check also resists DNS rebinding, where Origin and Host agree. */
 bool fc_http_origin_is_trusted(const struct fc_http_call *call);

@@ -15,8 +15,8 @@ enum fc_err fc_readable_entry(const struct fc_readable *readable, const struct f
     enum fc_err err = fc_replica_entry(*from, participant, key_hash, entry_buf, entry);
     for (size_t i = 0; i < readable->view_count && err == FC_E_MISSING; i++) {
         struct fc_hash outer_hash;
-        err = fc_opened_outer(readable->views[i], readable->replica, participant, key_hash,
-                              &outer_hash);
+        err = fc_opened_find_outer(readable->views[i], readable->replica, participant, key_hash,
+                                   &outer_hash);
         if (err == FC_OK) {
             *from = readable->views[i];
             err = fc_replica_entry(*from, participant, key_hash, entry_buf, entry);
@@ -86,7 +86,8 @@ enum fc_err fc_readable_encrypted(const struct fc_readable *readable, struct fc_
                                   struct fc_buf *entry_buf, struct fc_entry *encrypted)
 {
     struct fc_hash outer_hash;
-    enum fc_err err = fc_opened_outer(from, readable->replica, participant, key_hash, &outer_hash);
+    enum fc_err err =
+        fc_opened_find_outer(from, readable->replica, participant, key_hash, &outer_hash);
     if (err != FC_OK)
         return err;
     return fc_replica_entry(readable->replica, participant, &outer_hash, entry_buf, encrypted);
@@ -98,8 +99,9 @@ bool fc_readable_decrypted(const struct fc_readable *readable, const struct fc_h
     for (size_t i = 0; i < readable->view_count; i++) {
         struct fc_replica *view = readable->views[i];
         struct fc_hash outer_hash;
-        if (fc_opened_inner(view, participant, encrypted_hash, key_hash) == FC_OK &&
-            fc_opened_outer(view, readable->replica, participant, key_hash, &outer_hash) == FC_OK &&
+        if (fc_opened_find_inner(view, participant, encrypted_hash, key_hash) == FC_OK &&
+            fc_opened_find_outer(view, readable->replica, participant, key_hash, &outer_hash) ==
+                FC_OK &&
             fc_hash_eq(&outer_hash, encrypted_hash))
             return true;
     }

@@ -22,6 +22,7 @@ FC_MUST_USE enum fc_err fc_readable_entry(const struct fc_readable *readable,
 typedef enum fc_err fc_readable_holder(void *ctx, struct fc_replica *from,
                                        const struct fc_hash *participant,
                                        const struct fc_entry *entry);
+
 /* Calls `each` once for every participant that has an entry with this key, like
  * fc_precedence_holders, but including the views. */
 FC_MUST_USE enum fc_err fc_readable_holders(const struct fc_readable *readable,
@@ -42,6 +43,7 @@ FC_MUST_USE enum fc_err fc_readable_encrypted(const struct fc_readable *readable
                                               const struct fc_hash *participant,
                                               const struct fc_hash *key_hash,
                                               struct fc_buf *entry_buf, struct fc_entry *encrypted);
+
 /* The reverse: finds the hash of an offer's real key from that of its encrypted entry. Returns
  * false if the caller cannot read the offer. */
 bool fc_readable_decrypted(const struct fc_readable *readable, const struct fc_hash *participant,

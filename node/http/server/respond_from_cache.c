@@ -68,8 +68,8 @@ bool fc_http_again(struct fc_http_call *call, const char *media_type)
 
     call->again.question = cache_key(call);
     call->again.given = load_cached(call, &body);
-    call->again.keeps =
-        !call->again.given && fc_response_cache_asked(call->server->answers, &call->again.question);
+    call->again.keeps = !call->again.given &&
+                        fc_response_cache_record_miss(call->server->answers, &call->again.question);
     if (call->again.given)
         fc_http_reply(call, 200, media_type, &body);
     fc_buf_finish(&body);
@@ -95,8 +95,8 @@ void fc_http_again_keep(const struct fc_http_call *call)
 
     if (!is_uncompressed ||
         fc_block_pack(call->tools->codec, fc_buf_span(&call->answer), &packed) == FC_OK)
-        fc_response_cache_keep(call->server->answers, &call->again.question, fc_clock_mono_us(),
-                               fc_buf_span(is_uncompressed ? &packed : &call->answer),
-                               call->coding);
+        fc_response_cache_store(call->server->answers, &call->again.question, fc_clock_mono_us(),
+                                fc_buf_span(is_uncompressed ? &packed : &call->answer),
+                                call->coding);
     fc_buf_finish(&packed);
 }

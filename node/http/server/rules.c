@@ -7,52 +7,53 @@
 bool fc_http_ruleset(struct fc_http_call *call, struct fc_ruleset **rules)
 {
     struct fc_replica *replica = fc_http_replica(call);
-    struct fc_error fault;
+    struct fc_error error;
     *rules = NULL;
     if (!replica)
         return false;
-    enum fc_err err = fc_ruleset_in_force(replica, true, rules, &fault);
+    enum fc_err err = fc_ruleset_in_force(replica, true, rules, &error);
     if (err == FC_E_AGAIN) {
         fc_http_set(call, "Retry-After", "5");
         fc_http_fail(call, 503, "RULES_ARRIVING", "The rule set has not reached this node yet.");
     } else if (err != FC_OK && err != FC_E_MISSING) {
         fc_http_fail(call, 503, "RULES_UNUSABLE", "This node cannot load the rule set: %s.",
-                     fault.text);
+                     error.text);
     }
     return err == FC_OK || err == FC_E_MISSING;
 }
 
-bool fc_http_judge(struct fc_http_call *call, const struct fc_judge_input *input,
-                   struct fc_http_judged *out)
+bool fc_http_validate(struct fc_http_call *call, const struct fc_judge_input *input,
+                      struct fc_http_validation *out)
 {
     struct fc_ruleset *rules = NULL;
     enum fc_err err = FC_OK;
-    if (!out->judge && !fc_http_ruleset(call, &rules))
+    if (!out->validator && !fc_http_ruleset(call, &rules))
         return false;
     if (rules) {
         out->rules = fc_ruleset_hash(rules);
-        err = fc_judge_create(rules, &out->judge);
+        err = fc_document_validator_create(rules, &out->validator);
         fc_ruleset_release(rules);
     }
 
-    out->judgement = (struct fc_judgement){FC_JUDGED_NO_RULE, "", "", ""};
-    if (err == FC_OK && out->judge)
-        err = fc_judge_document(out->judge, input, &out->judgement);
+    out->result = (struct fc_conformance){FC_CONFORMANCE_NO_RULE, "", "", ""};
+    if (err == FC_OK && out->validator)
+        err = fc_document_validator_run(out->validator, input, &out->result);
     if (err != FC_OK)
         fc_http_fail_err(call, err, "the document cannot be validated");
     return err == FC_OK;
 }
 
-void fc_http_judged_finish(struct fc_http_judged *validation)
+void fc_http_validation_finish(struct fc_http_validation *validation)
 {
-    fc_judge_destroy(validation->judge);
-    *validation = (struct fc_http_judged){0};
+    fc_document_validator_destroy(validation->validator);
+    *validation = (struct fc_http_validation){0};
 }
 
-char *fc_http_judged_text(const struct fc_judgement *result, char out[FC_HTTP_JUDGED_TEXT_BYTES])
+char *fc_http_validation_text(const struct fc_conformance *result,
+                              char out[FC_HTTP_VALIDATION_TEXT_BYTES])
 {
-    enum { LIST_BYTES = FC_HTTP_JUDGED_TEXT_BYTES - 32 }; /* the rest is for the count */
-    const bool unchecked = result->outcome == FC_JUDGED_UNCHECKED;
+    enum { LIST_BYTES = FC_HTTP_VALIDATION_TEXT_BYTES - 32 }; /* the rest is for the count */
+    const bool unchecked = result->outcome == FC_CONFORMANCE_UNCHECKED;
     /* An unchecked document has one item to list: the reason. */
     const uint32_t count = unchecked ? 1 : result->violations;
     uint32_t shown = 0;
@@ -67,15 +68,16 @@ char *fc_http_judged_text(const struct fc_judgement *result, char out[FC_HTTP_JU
     }
 
     if (shown < count && !unchecked)
-        len += (size_t)snprintf(out + len, FC_HTTP_JUDGED_TEXT_BYTES - len,
+        len += (size_t)snprintf(out + len, FC_HTTP_VALIDATION_TEXT_BYTES - len,
                                 " (%" PRIu32 " violations in all)", count);
-    (void)snprintf(out + len, FC_HTTP_JUDGED_TEXT_BYTES - len, ".");
+    (void)snprintf(out + len, FC_HTTP_VALIDATION_TEXT_BYTES - len, ".");
     return out;
 }
 
-static void refuse_nonconforming(struct fc_http_call *call, const struct fc_http_judged *validation)
+static void refuse_nonconforming(struct fc_http_call *call,
+                                 const struct fc_http_validation *validation)
 {
-    char text[FC_HTTP_JUDGED_TEXT_BYTES];
+    char text[FC_HTTP_VALIDATION_TEXT_BYTES];
     struct fc_buf body = {0};
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);
@@ -83,10 +85,10 @@ static void refuse_nonconforming(struct fc_http_call *call, const struct fc_http
     fc_json_text(json, "title", "Unprocessable Content");
     fc_json_uint(json, "status", 422);
     fc_json_text(json, "code", "NONCONFORMING");
-    fc_json_text(json, "detail", fc_http_judged_text(&validation->judgement, text));
+    fc_json_text(json, "detail", fc_http_validation_text(&validation->result, text));
     fc_json_object(json, "validation");
     fc_json_hash(json, "rules", &validation->rules);
-    fc_judgement_json(json, &validation->judgement);
+    fc_conformance_json(json, &validation->result);
     fc_json_end(json);
     fc_json_end(json);
 
@@ -101,13 +103,14 @@ static void refuse_nonconforming(struct fc_http_call *call, const struct fc_http
 
 static bool check_conformance(struct fc_http_call *call, struct fc_span document)
 {
-    struct fc_http_judged validation = {0};
-    bool passes = fc_http_judge(call, &(struct fc_judge_input){.content = document}, &validation);
-    if (passes && fc_judgement_fails(&validation.judgement)) {
+    struct fc_http_validation validation = {0};
+    bool passes =
+        fc_http_validate(call, &(struct fc_judge_input){.content = document}, &validation);
+    if (passes && fc_conformance_fails(&validation.result)) {
         refuse_nonconforming(call, &validation);
         passes = false;
     }
-    fc_http_judged_finish(&validation);
+    fc_http_validation_finish(&validation);
     return passes;
 }
 

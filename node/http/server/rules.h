@@ -15,21 +15,25 @@ void fc_http_reply_ruleset_file(struct fc_http_call *call, const struct fc_rules
                                 const struct fc_ruleset_file *file);
 
 /* The result of validating a document. Zero-initialise it, and free it with
- * fc_http_judged_finish. */
-struct fc_http_judged {
-    struct fc_judge *judge; /* owns the result's memory; NULL if there is no rule set */
+ * fc_http_validation_finish. */
+struct fc_http_validation {
+    struct fc_document_validator
+        *validator; /* owns the result's memory; NULL if there is no rule set */
     struct fc_hash rules;
-    struct fc_judgement judgement;
+    struct fc_conformance result;
 };
+
 /* Validates a document on this thread. `out` is empty, or was filled earlier in the same handler.
  * Returns false if it has answered the call with an error. */
-bool fc_http_judge(struct fc_http_call *call, const struct fc_judge_input *input,
-                   struct fc_http_judged *out);
-void fc_http_judged_finish(struct fc_http_judged *validation);
-enum { FC_HTTP_JUDGED_TEXT_BYTES = 500 };
+bool fc_http_validate(struct fc_http_call *call, const struct fc_judge_input *input,
+                      struct fc_http_validation *out);
+void fc_http_validation_finish(struct fc_http_validation *validation);
+enum { FC_HTTP_VALIDATION_TEXT_BYTES = 500 };
+
 /* Writes one sentence with the first violations, or with the reason why the document cannot be
  * checked. Returns `out`. */
-char *fc_http_judged_text(const struct fc_judgement *result, char out[FC_HTTP_JUDGED_TEXT_BYTES]);
+char *fc_http_validation_text(const struct fc_conformance *result,
+                              char out[FC_HTTP_VALIDATION_TEXT_BYTES]);
 
 /* Validates the document if the query has strict=true. Returns false if it has answered the call:
  * with 422 and the result if the document violates the rules or cannot be checked, or with another

@@ -13,6 +13,7 @@ struct fc_http_subrequest {
 /* Adds a query parameter. Both strings are copied. */
 void fc_http_subrequest_add(struct fc_http_subrequest *request, const char *name,
                             const char *value);
+
 /* Returns the status, and replaces `body` with the uncompressed response; that of an error is a
  * problem (RFC 9457). Frees the request's query, and leaves `call` unanswered.
  *

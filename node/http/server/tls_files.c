@@ -11,7 +11,7 @@
 
 enum { PEM_BYTES_MAX = 1024 * 1024 };
 
-static enum fc_err read_text(const char *path, char **out, struct fc_error *fault)
+static enum fc_err read_text(const char *path, char **out, struct fc_error *error)
 {
     struct fc_buf text = {0};
     enum fc_err err = fc_file_read(path, PEM_BYTES_MAX, &text);
@@ -20,7 +20,7 @@ static enum fc_err read_text(const char *path, char **out, struct fc_error *faul
         err = fc_buf_check(&text);
     }
     if (err != FC_OK) {
-        fc_error_set(fault, err, "%s: %s", path, fc_file_err_text(err));
+        fc_error_set(error, err, "%s: %s", path, fc_file_err_text(err));
         fc_buf_finish(&text);
         return err;
     }
@@ -29,14 +29,14 @@ static enum fc_err read_text(const char *path, char **out, struct fc_error *faul
 }
 
 enum fc_err fc_tls_files_read(const struct fc_config_http *config, struct fc_tls_files *out,
-                              struct fc_error *fault)
+                              struct fc_error *error)
 {
     *out = (struct fc_tls_files){0};
     if (!config->tls_certificate[0])
         return FC_OK;
-    enum fc_err err = read_text(config->tls_certificate, &out->certificate, fault);
+    enum fc_err err = read_text(config->tls_certificate, &out->certificate, error);
     if (err == FC_OK)
-        err = read_text(config->tls_key, &out->key, fault);
+        err = read_text(config->tls_key, &out->key, error);
     if (err == FC_OK)
         out->hash = fc_hash2("fedcat.tls.1", fc_span_str(out->certificate), fc_span_str(out->key));
     return err;
@@ -70,7 +70,7 @@ static EVP_PKEY *parse_key(const char *pem)
 }
 
 enum fc_err fc_tls_files_check(const struct fc_tls_files *files,
-                               const struct fc_config_http *config, struct fc_error *fault)
+                               const struct fc_config_http *config, struct fc_error *error)
 {
     if (!files->certificate)
         return FC_OK;
@@ -78,16 +78,16 @@ enum fc_err fc_tls_files_check(const struct fc_tls_files *files,
     EVP_PKEY *key = parse_key(files->key);
     enum fc_err err = FC_OK;
     if (!certificate)
-        err = fc_error_set(fault, FC_E_ARG,
+        err = fc_error_set(error, FC_E_ARG,
                            "http.tls_certificate: %s has no certificate in PEM format",
                            config->tls_certificate);
     else if (!key)
         err = fc_error_set(
-            fault, FC_E_ARG,
+            error, FC_E_ARG,
             "http.tls_key: %s has no private key in PEM format, or one that needs a passphrase",
             config->tls_key);
     else if (X509_check_private_key(certificate, key) != 1)
-        err = fc_error_set(fault, FC_E_ARG,
+        err = fc_error_set(error, FC_E_ARG,
                            "http.tls_key: %s is not the key of the first certificate in %s",
                            config->tls_key, config->tls_certificate);
     X509_free(certificate);

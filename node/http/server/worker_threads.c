@@ -23,6 +23,7 @@ struct accepted_socket {
     socklen_t address_len;
     struct sockaddr_storage address;
 };
+
 struct socket_list {
     struct accepted_socket *list;
     size_t count, cap;

@@ -21,19 +21,23 @@ struct fc_http_loop; /* a thread with its own MHD daemon */
 
 /* Fails only with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_http_loops_create(struct fc_http_loops **loops);
+
 /* Takes ownership of a struct MHD_Daemon created with MHD_USE_EPOLL, MHD_USE_NO_LISTEN_SOCKET and
  * no thread. On failure, stops it and returns FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_http_loops_add(struct fc_http_loops *loops, void *server,
                                           uint32_t connections_max);
+
 /* Starts the threads; call it after adding all servers. The caller still owns `listen_fd`. Returns
  * FC_E_NOMEM if a thread cannot be started. */
 FC_MUST_USE enum fc_err fc_http_loops_start(struct fc_http_loops *loops, int listen_fd);
 void fc_http_loops_yield(struct fc_http_loops *loops); /* stops accepting connections */
+
 /* Stops the threads and their servers. No request may still be suspended. Accepts NULL. */
 void fc_http_loops_destroy(struct fc_http_loops *loops);
 
 /* The loop that serves a libmicrohttpd connection. */
 struct fc_http_loop *fc_http_loop_of(const struct fc_http_loops *loops, void *connection);
+
 /* Call after resuming a connection on another thread, which libmicrohttpd may have missed. */
 void fc_http_loop_wake(struct fc_http_loop *loop);
 

@@ -16,15 +16,19 @@ struct fc_api_audience { /* all zero: the request names none */
     char group[FC_RESTRICTED_NAME_BYTES_MAX + 1];
     bool is_public;
 };
+
 /* Returns the audience from the path's {group}, or from the query's "for" and "public". */
 const struct fc_api_audience *fc_http_audience(struct fc_http_call *call);
+
 /* Writes the group that the document will belong to, or "" if it will be public. `former` is the
  * group of the entry being edited, or empty; it applies if the request names no audience. */
 void fc_http_resulting_group(struct fc_http_call *call, struct fc_span former,
                              char out[FC_RESTRICTED_NAME_BYTES_MAX + 1]);
+
 /* Answers 400 and returns true if a client that sends this parameter probably meant "for". */
 bool fc_http_refuse_mistake_for_group(struct fc_http_call *call, struct fc_span name,
                                       struct fc_span value);
+
 /* Answers 400 and returns true if the request says "public=false" and names no group. For routes
  * that preview or schedule a publication; fc_http_write calls it for the others. */
 bool fc_http_refuse_public_false(struct fc_http_call *call);

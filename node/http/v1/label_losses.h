@@ -10,6 +10,7 @@
  * response: if the store cannot be read, it finds none. */
 void fc_api_find_label_losses(struct fc_http_call *call, const struct fc_hash *participant,
                               struct fc_planned_change change, struct fc_label_losses *losses);
+
 /* Finds the same labels and, if there are any, writes them as the member `name` of an open
  * object. */
 void fc_api_label_losses_json(struct fc_http_call *call, const struct fc_hash *participant,

@@ -69,7 +69,7 @@ enum fc_err fc_own_feed_offer(const struct fc_own_feed *feed, const struct fc_ha
 enum fc_err fc_own_feed_entry(const struct fc_own_feed *feed, const struct fc_hash *key_hash,
                               struct fc_buf *storage, struct fc_own_offer *found)
 {
-    *found = (struct fc_own_offer){.stored = *key_hash};
+    *found = (struct fc_own_offer){.encrypted_key_hash = *key_hash};
     enum fc_err err =
         fc_replica_entry(feed->replica, &feed->participant, key_hash, storage, &found->entry.entry);
     if (err == FC_E_MISSING && feed->readable)
@@ -99,7 +99,7 @@ enum fc_err fc_own_feed_offers(const struct fc_own_feed *feed, const struct fc_h
         for (uint32_t i = 0; i < count && err == FC_OK; i++) {
             struct fc_own_offer offer;
             fc_own_offer_get(&in, &offer);
-            last = offer.stored;
+            last = offer.encrypted_key_hash;
             after = &last;
             err = in.err == FC_OK ? each(ctx, &offer) : in.err;
         }

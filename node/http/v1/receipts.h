@@ -7,6 +7,7 @@
 
 /* GET /v1/participants/{participant}/receipt?head=HASH */
 void fc_api_get_receipt(struct fc_http_call *call);
+
 /* Answers with the proof of `key`. If the query has `receipts` or `ask`, it first collects receipts
  * from other nodes. */
 void fc_api_reply_proof(struct fc_http_call *call, struct fc_replica *replica,

@@ -17,7 +17,7 @@ static void get_rules(struct fc_http_call *call)
     if (!replica)
         return;
     (void)fc_ruleset_ruling(fc_replica_ledger(replica), &status.ruling);
-    status.err = fc_ruleset_in_force(replica, true, &status.rules, &status.fault);
+    status.err = fc_ruleset_in_force(replica, true, &status.rules, &status.error);
     (void)snprintf(href, sizeof href, "%s/v1/rules/files/", fc_http_root(call));
 
     struct fc_json *json = fc_json_create();
@@ -75,7 +75,7 @@ static void destroy_validation(void *kept)
     free(job);
 }
 
-static enum fc_err write_response(struct validation *job, const struct fc_judgement *verdict)
+static enum fc_err write_response(struct validation *job, const struct fc_conformance *verdict)
 {
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);
@@ -85,7 +85,7 @@ static enum fc_err write_response(struct validation *job, const struct fc_judgem
     } else {
         fc_json_null(json, "rules");
     }
-    fc_judgement_json(json, verdict);
+    fc_conformance_json(json, verdict);
     fc_json_end(json);
     enum fc_err err = fc_json_write(json, &job->response);
     fc_json_destroy(json);
@@ -94,13 +94,13 @@ static enum fc_err write_response(struct validation *job, const struct fc_judgem
 
 /* Returns FC_E_JSON if the text is neither JSON nor a JWT. Other defects pass, to be reported in
  * the verdict. */
-static enum fc_err check_syntax(struct fc_span text, struct fc_error *fault)
+static enum fc_err check_syntax(struct fc_span text, struct fc_error *error)
 {
     struct fc_arena arena = {0};
     struct fc_envelope envelope;
-    enum fc_err err = fc_envelope_open(text, false, &arena, &envelope, fault);
+    enum fc_err err = fc_envelope_open(text, false, &arena, &envelope, error);
     if (err == FC_E_JSON && !envelope.root) /* only strict reading tells the line and column */
-        err = fc_envelope_open(text, true, &arena, &envelope, fault);
+        err = fc_envelope_open(text, true, &arena, &envelope, error);
     else if (err != FC_E_NOMEM)
         err = FC_OK;
     fc_arena_finish(&arena);
@@ -111,20 +111,20 @@ static enum fc_err check_syntax(struct fc_span text, struct fc_error *fault)
 static void validate(void *kept)
 {
     struct validation *job = kept;
-    struct fc_judgement verdict = {FC_JUDGED_NO_RULE, "", "", ""};
+    struct fc_conformance verdict = {FC_CONFORMANCE_NO_RULE, "", "", ""};
     struct fc_judge_input input = {0};
-    struct fc_judge *validator = NULL;
+    struct fc_document_validator *validator = NULL;
     struct fc_buf decoded = {0};
 
     enum fc_err err = fc_decode(job->body, &decoded, &input.content);
     if (err == FC_OK)
         err = check_syntax(input.content, &job->syntax_error);
     if (err == FC_OK && job->rules)
-        err = fc_judge_create(job->rules, &validator);
+        err = fc_document_validator_create(job->rules, &validator);
     if (validator)
-        err = fc_judge_document(validator, &input, &verdict);
+        err = fc_document_validator_run(validator, &input, &verdict);
     job->err = err == FC_OK ? write_response(job, &verdict) : err;
-    fc_judge_destroy(validator);
+    fc_document_validator_destroy(validator);
     fc_buf_finish(&decoded);
 }
 
@@ -166,4 +166,5 @@ static const struct fc_http_route routes[] = {
     {FC_HTTP_POST, "/v1/validate", post_validate, FC_CONTENT_BYTES_MAX,
      FC_HTTP_READER | FC_HTTP_NO_CHANGE},
 };
+
 const struct fc_http_group fc_api_v1_rules = {"rules", routes, sizeof routes / sizeof routes[0]};

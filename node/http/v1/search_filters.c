@@ -16,7 +16,7 @@ struct reader {
     bool has_clause; /* the current filter has started its clause, which further values join */
 };
 
-void fc_search_address_add(struct fc_buf *query_string, const char *name, struct fc_span value)
+void fc_search_query_string_add(struct fc_buf *query_string, const char *name, struct fc_span value)
 {
     if (!query_string)
         return;
@@ -39,14 +39,14 @@ static bool refuse(struct reader *reader, const char *name, const char *advice,
 /* Returns true if adding to the query succeeded, and otherwise writes the error message. */
 static bool check_added(struct reader *reader, enum fc_err err, const char *name)
 {
-    char *fault = reader->filters->fault;
+    char *error = reader->filters->fault;
     if (err == FC_E_BOUND) {
-        snprintf(fault, FC_SEARCH_FAULT_BYTES,
+        snprintf(error, FC_SEARCH_FAULT_BYTES,
                  "%s is too complex: a search can have at most %d words and filter values, and "
                  "%d bytes in total.",
                  name, FC_QUERY_TERMS_MAX, FC_QUERY_TEXT_BYTES_MAX);
     } else if (err != FC_OK) {
-        snprintf(fault, FC_SEARCH_FAULT_BYTES,
+        snprintf(error, FC_SEARCH_FAULT_BYTES,
                  "%s has an invalid value: give a text in UTF-8, or leave the parameter out.",
                  name);
     }
@@ -79,8 +79,8 @@ static bool read_values(struct reader *reader, const char *name, enum fc_query_f
 
         if (!check_added(reader, err, name))
             return false;
-        fc_search_address_add(reader->filters->address,
-                              is_facet ? fc_query_field_name(field) : name, value);
+        fc_search_query_string_add(reader->filters->address,
+                                   is_facet ? fc_query_field_name(field) : name, value);
     }
     return true;
 }
@@ -102,7 +102,7 @@ static bool read_date_bound(struct reader *reader, const char *field, bool is_up
     int32_t *last_day = is_upper ? day : &unused;
     if (!fc_days_read(value, first_day, last_day))
         return refuse(reader, name, "a date such as 2026, 2026-12 or 2026-12-31", value);
-    fc_search_address_add(reader->filters->address, name, value);
+    fc_search_query_string_add(reader->filters->address, name, value);
     return true;
 }
 
@@ -150,7 +150,7 @@ static bool read_price_max(struct reader *reader)
         return refuse(reader, "price_max",
                       "an amount such as 10 EUR/month (or /hour, /year, /GB-month)", given);
 
-    fc_search_address_add(reader->filters->address, "price_max", given);
+    fc_search_query_string_add(reader->filters->address, "price_max", given);
     enum fc_err err = fc_query_clause(reader->query, false);
     if (err == FC_OK)
         err = fc_query_term(reader->query, FC_QUERY_PRICE, FC_QUERY_EQUAL, fc_span_str(text));

@@ -7,6 +7,7 @@
 #include "node/http/v1/search_body.h"
 
 #define FC_SEARCH_DATE_NAMES(id, name, ...) name, (name "_from"), (name "_to"),
+
 /* The names of all filter parameters, for an array initialiser. It ends with a comma. */
 #define FC_SEARCH_FILTER_NAMES                                                                     \
     FC_FACET_TABLE(FC_FACET_NAME)                                                                  \
@@ -19,12 +20,15 @@ struct fc_search_filters {
     struct fc_buf *address;
     char fault[FC_SEARCH_FAULT_BYTES];
 };
+
 /* Adds a clause to `query` for each filter in the request. On failure it returns false, and
  * filters->fault says what is wrong and what to write instead. */
 bool fc_search_filters_read(const struct fc_http_call *call, struct fc_query *query,
                             struct fc_search_filters *filters);
+
 /* Appends "name=value" to a query string, percent-encoding the value. Does nothing if
  * `query_string` is NULL. */
-void fc_search_address_add(struct fc_buf *query_string, const char *name, struct fc_span value);
+void fc_search_query_string_add(struct fc_buf *query_string, const char *name,
+                                struct fc_span value);
 
 #endif

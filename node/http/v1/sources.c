@@ -10,7 +10,7 @@
 #include "node/os/metrics.h"
 #include "node/state/sources/source.h"
 
-enum fc_err fc_api_sources(struct fc_http_call *call, struct fc_source **list, size_t *count)
+enum fc_err fc_api_source_list(struct fc_http_call *call, struct fc_source **list, size_t *count)
 {
     size_t kept = 0;
     enum fc_err err = fc_source_list(fc_http_home(call), list, count);
@@ -25,7 +25,7 @@ static void get_sources(struct fc_http_call *call)
 {
     struct fc_source *list;
     size_t count;
-    enum fc_err err = fc_api_sources(call, &list, &count);
+    enum fc_err err = fc_api_source_list(call, &list, &count);
     if (err != FC_OK) {
         fc_http_fail_err(call, err, "sources");
         return;
@@ -43,7 +43,7 @@ static void get_sources(struct fc_http_call *call)
     fc_http_reply_json(call, 200, json);
 }
 
-bool fc_api_source(struct fc_http_call *call, struct fc_source *source)
+bool fc_api_source_find(struct fc_http_call *call, struct fc_source *source)
 {
     struct fc_span name = fc_http_param(call, "name");
     char text[FC_HOME_NAME_BYTES_MAX + 1];
@@ -57,7 +57,7 @@ static void get_source(struct fc_http_call *call)
 {
     struct fc_source source;
     struct fc_json_value *report = NULL;
-    if (!fc_api_source(call, &source)) {
+    if (!fc_api_source_find(call, &source)) {
         fc_http_fail(call, 404, "MISSING",
                      "No source has this name; see /v1/sources for the list.");
         return;
@@ -113,7 +113,7 @@ void fc_api_source_metrics(const struct fc_home *home, struct fc_buf *out)
                 [LEFT_OUT] = source->counts.failed + source->counts.values,
                 [FAILURES] = source->failures,
                 [PAUSED] = source->paused,
-                [LAST_SUCCESS] = source->good_ms / 1000,
+                [LAST_SUCCESS] = source->last_good_ms / 1000,
             };
             fc_buf_format(out, "%s{source=\"%s\"} %" PRIu64 "\n", metrics[metric].name,
                           source->name, values[metric]);
@@ -126,5 +126,6 @@ static const struct fc_http_route routes[] = {
     {FC_HTTP_GET, "/v1/sources", get_sources, 0, 0},
     {FC_HTTP_GET, "/v1/sources/{name}", get_source, 0, 0},
 };
+
 const struct fc_http_group fc_api_v1_sources = {"sources", routes,
                                                 sizeof routes / sizeof routes[0]};

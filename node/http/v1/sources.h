@@ -7,11 +7,13 @@
 
 /* Loads the source that the path's {name} specifies. Returns false, without sending a response, if
  * there is none or a provider added it in the browser. */
-bool fc_api_source(struct fc_http_call *call, struct fc_source *source);
+bool fc_api_source_find(struct fc_http_call *call, struct fc_source *source);
+
 /* Like fc_source_list, but leaves out the sources that providers added in the browser. The caller
  * frees `*list`. */
-FC_MUST_USE enum fc_err fc_api_sources(struct fc_http_call *call, struct fc_source **list,
-                                       size_t *count);
+FC_MUST_USE enum fc_err fc_api_source_list(struct fc_http_call *call, struct fc_source **list,
+                                           size_t *count);
+
 /* Appends the metrics of all sources, in Prometheus' text format. */
 void fc_api_source_metrics(const struct fc_home *home, struct fc_buf *out);
 

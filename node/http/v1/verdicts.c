@@ -70,7 +70,7 @@ static void get_source_report(struct fc_http_call *call)
     struct fc_replica *replica = fc_http_replica(call);
     if (!replica || !read_limit(call, &rows))
         return;
-    if (!fc_api_source(call, &source))
+    if (!fc_api_source_find(call, &source))
         reply_report(call, FC_E_MISSING, &body,
                      "No source has this name; see /v1/sources for the list.");
     else
@@ -86,5 +86,6 @@ static const struct fc_http_route routes[] = {
      FC_HTTP_READER},
     {FC_HTTP_GET, "/v1/sources/{name}/violations", get_source_report, 0, FC_HTTP_READER},
 };
+
 const struct fc_http_group fc_api_v1_verdicts = {"verdicts", routes,
                                                  sizeof routes / sizeof routes[0]};

@@ -123,6 +123,7 @@ enum fc_err fc_xfsc_by_id(struct fc_replica *replica, struct fc_span id,
 
 /* Bits that select matches: ordinary entries, those that were taken down, and DID documents. */
 enum category { AVAILABLE = 1, WITHHELD = 2, IDENTITIES = 4, ALL_CATEGORIES = 7 };
+
 struct match_list {
     struct fc_replica *replica;
     struct fc_span id;

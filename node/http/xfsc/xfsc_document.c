@@ -70,7 +70,7 @@ bool fc_xfsc_document(struct fc_http_call *call, bool is_entry, struct fc_buf *h
 {
     const char *type = fc_http_header(call, "Content-Type");
     struct fc_span body = fc_http_body(call);
-    struct fc_error fault;
+    struct fc_error error;
     char position[48] = "";
     static const char for_field[] = "; name=\"for\"\r\n";
 
@@ -84,9 +84,9 @@ bool fc_xfsc_document(struct fc_http_call *call, bool is_entry, struct fc_buf *h
         return false;
     }
 
-    enum fc_err err = fc_documents_single(body, hold, content, &fault);
+    enum fc_err err = fc_documents_single(body, hold, content, &error);
     if (err == FC_OK) {
-        err = fc_document_read(*content, document, &fault);
+        err = fc_document_read(*content, document, &error);
         if ((err == FC_E_SUBJECT || err == FC_E_BOUND) && !is_entry)
             err = read_keyless(*content, document, err);
     }
@@ -97,10 +97,10 @@ bool fc_xfsc_document(struct fc_http_call *call, bool is_entry, struct fc_buf *h
             "This node takes assets as JSON-LD or as a JWT. Convert the file, or publish "
             "a DCAT catalogue in Turtle, N-Triples or RDF/XML with fedcat import.");
     } else if (err != FC_OK) {
-        if (fault.line > 0)
-            snprintf(position, sizeof position, "line %u, column %u: ", fault.line, fault.column);
+        if (error.line > 0)
+            snprintf(position, sizeof position, "line %u, column %u: ", error.line, error.column);
         fc_xfsc_refuse(call, 400, "client_error", "%s%s.", position,
-                       fault.text[0] ? fault.text : fc_err_text(err));
+                       error.text[0] ? error.text : fc_err_text(err));
     }
     return err == FC_OK && check_content_type(call, type, document);
 }

@@ -16,6 +16,7 @@ struct fc_xfsc_version {
     char media_type[FC_MEDIA_TYPE_BYTES_MAX + 1];
     struct fc_hash head; /* the head that added it; zero if that is no longer stored */
 };
+
 struct fc_xfsc_history {
     struct fc_xfsc_version versions[FC_XFSC_VERSIONS_MAX]; /* the current one first */
     unsigned count;                                        /* at least 1 */

@@ -11,6 +11,7 @@
 
 /* XFSC calls a SKOS code list a vocabulary, and other statements an ontology. */
 enum schema_type { ONTOLOGY, SHAPE, VOCABULARY, JSON_SCHEMA, XML_SCHEMA, TYPES };
+
 static const struct {
     const char *name, *list_name;
 } types[TYPES] = {{"ontology", "ontologies"},
@@ -108,12 +109,12 @@ static void merge_schemas(void *kept)
 {
     struct composite *composite = kept;
     const struct fc_ruleset_files *files = fc_ruleset_files(composite->rules);
-    struct fc_error fault;
+    struct fc_error error;
     struct fc_rdf *graph = NULL;
     enum fc_err err = fc_rdf_create(&graph);
     for (uint32_t i = 0; i < files->count && err == FC_OK; i++)
         if (type_of(composite->rules, i) == composite->type)
-            err = fc_ruleset_source_read(&files->items[i], graph, NULL, &fault);
+            err = fc_ruleset_file_read(&files->items[i], graph, NULL, &error);
     if (err == FC_OK) {
         fc_rdf_sort(graph);
         err = write_turtle(graph, &composite->turtle);

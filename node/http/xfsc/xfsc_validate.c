@@ -8,8 +8,8 @@ enum { ASSETS_PER_REQUEST = 20 }; /* at most, as in XFSC */
 
 bool fc_xfsc_check_schema(struct fc_http_call *call, struct fc_span content, bool *judged)
 {
-    struct fc_http_judged result = {0};
-    char text[FC_HTTP_JUDGED_TEXT_BYTES];
+    struct fc_http_validation result = {0};
+    char text[FC_HTTP_VALIDATION_TEXT_BYTES];
     bool verify = false, strict = false;
     if (!fc_xfsc_query_bool(call, "verifySchema", &verify) ||
         !fc_xfsc_query_bool(call, "strict", &strict))
@@ -17,15 +17,15 @@ bool fc_xfsc_check_schema(struct fc_http_call *call, struct fc_span content, boo
     if (!verify && !strict)
         return true;
 
-    bool passes = fc_http_judge(call, &(struct fc_judge_input){.content = content}, &result);
-    if (passes && fc_judgement_fails(&result.judgement)) {
+    bool passes = fc_http_validate(call, &(struct fc_judge_input){.content = content}, &result);
+    if (passes && fc_conformance_fails(&result.result)) {
         fc_xfsc_refuse(call, 422, "verification_error", "Schema error: %s",
-                       fc_http_judged_text(&result.judgement, text));
+                       fc_http_validation_text(&result.result, text));
         passes = false;
     }
     if (judged)
-        *judged = result.judgement.outcome == FC_JUDGED_CONFORMS;
-    fc_http_judged_finish(&result);
+        *judged = result.result.outcome == FC_CONFORMANCE_CONFORMS;
+    fc_http_validation_finish(&result);
     return passes;
 }
 
@@ -35,7 +35,7 @@ struct request {
     struct fc_json_value *body;
     const struct fc_json_value *assets, *schemas; /* the lists of ids in `body` */
     struct fc_ruleset *rules;
-    struct fc_http_judged validation;
+    struct fc_http_validation validation;
     struct fc_json *violations; /* an open array */
     size_t next;                /* index into `assets` */
     unsigned kinds; /* the kinds of the assets so far: a mask of 1 << fc_ruleset_kind_index */
@@ -53,7 +53,7 @@ static void destroy_request(void *kept)
     struct request *request = kept;
     fc_json_free(request->body);
     fc_ruleset_release(request->rules);
-    fc_http_judged_finish(&request->validation);
+    fc_http_validation_finish(&request->validation);
     fc_json_destroy(request->violations);
     fc_buf_finish(&request->key);
     fc_buf_finish(&request->content);
@@ -99,7 +99,7 @@ static bool load_asset(struct fc_http_call *call, struct request *request, const
     return err == FC_OK && request->found;
 }
 
-static void add_violations(struct fc_json *json, const struct fc_judgement *judgement)
+static void add_violations(struct fc_json *json, const struct fc_conformance *judgement)
 {
     static const char *const severities[] = {"VIOLATION", "WARNING", "INFO"};
     char text[2048];
@@ -192,9 +192,9 @@ static void reply_report(struct fc_http_call *call, struct request *request)
 static void validate_next_asset(struct fc_http_call *call)
 {
     struct request *request = fc_http_kept(call);
-    const struct fc_judgement *judgement = &request->validation.judgement;
+    const struct fc_conformance *judgement = &request->validation.result;
     const char *id = text_at(request->assets, request->next);
-    char text[FC_HTTP_JUDGED_TEXT_BYTES];
+    char text[FC_HTTP_VALIDATION_TEXT_BYTES];
     request->replica = fc_http_replica(call);
     if (!request->replica || !fc_xfsc_ready(call, request->replica, validate_next_asset) ||
         !load_asset(call, request, id))
@@ -202,18 +202,18 @@ static void validate_next_asset(struct fc_http_call *call)
 
     const struct fc_judge_input input = {fc_buf_span(&request->content), fc_buf_span(&request->key),
                                          read_content, request};
-    if (!fc_http_judge(call, &input, &request->validation))
+    if (!fc_http_validate(call, &input, &request->validation))
         return;
-    if (judgement->outcome == FC_JUDGED_UNCHECKED) {
+    if (judgement->outcome == FC_CONFORMANCE_UNCHECKED) {
         fc_http_fail(call, 422, "verification_error", "%.100s: %s", id,
-                     fc_http_judged_text(judgement, text));
+                     fc_http_validation_text(judgement, text));
         return;
     }
 
     const int kind = fc_ruleset_kind_index(fc_span_str(judgement->kind));
     if (kind >= 0)
         request->kinds |= 1U << kind;
-    request->violated = request->violated || judgement->outcome == FC_JUDGED_VIOLATES;
+    request->violated = request->violated || judgement->outcome == FC_CONFORMANCE_VIOLATES;
     add_violations(request->violations, judgement);
 
     request->next++;

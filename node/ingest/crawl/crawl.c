@@ -19,7 +19,8 @@ enum {
     LONGEST_PAUSE_MS = 1000,    /* maximum pause between pages; else the last page's duration */
     RESUMABLE_S = 12 * 60 * 60, /* how long an interrupted harvest's pages can be reused */
 };
-const char fc_crawl_accepted[] =
+
+const char fc_crawl_accept_header[] =
     "text/turtle, application/ld+json;q=0.9, application/rdf+xml;q=0.8, "
     "application/n-triples;q=0.7, application/trig;q=0.6, */*;q=0.3";
 
@@ -34,17 +35,17 @@ struct crawler {
     size_t documents;               /* number of listed documents among the pages */
     uint64_t took_ms;               /* duration of the last response */
     unsigned status;                /* of the last response */
-    struct fc_error *fault;
+    struct fc_error *error;
 };
 
 /* -- one page ---------------------------------------------------------------------------------- */
 
 static enum fc_err copy_links(struct fc_crawl_page *page, const struct fc_crawl_page *from)
 {
-    enum fc_err err = fc_page_list_from(page, from->from);
+    enum fc_err err = fc_page_set_redirect(page, from->redirected_url);
     page->waste = from->waste;
     for (size_t i = 0; i < from->link_count && err == FC_OK; i++)
-        err = fc_page_list_link(page, from->links[i]);
+        err = fc_page_add_link(page, from->links[i]);
     return err;
 }
 
@@ -53,7 +54,7 @@ static enum fc_err reuse_resumed(struct fc_crawl_page *page, const struct fc_cra
 {
     page->file = resumed->file;
     page->fresh = true;
-    enum fc_err err = fc_page_list_copy(page, resumed->type, resumed->etag, resumed->modified);
+    enum fc_err err = fc_page_set_headers(page, resumed->type, resumed->etag, resumed->modified);
     if (err != FC_OK)
         return err;
     return copy_links(page, resumed);
@@ -63,9 +64,9 @@ static enum fc_err reuse_resumed(struct fc_crawl_page *page, const struct fc_cra
 static enum fc_err reuse_previous(const struct crawler *crawler, struct fc_crawl_page *page,
                                   const struct fc_crawl_page *previous)
 {
-    page->file = crawler->crawl->keeps ? previous->file : 0;
+    page->file = crawler->crawl->keeps_bodies ? previous->file : 0;
     page->final = previous->final;
-    enum fc_err err = fc_page_list_copy(page, previous->type, previous->etag, previous->modified);
+    enum fc_err err = fc_page_set_headers(page, previous->type, previous->etag, previous->modified);
     if (err != FC_OK)
         return err;
     return copy_links(page, previous);
@@ -73,14 +74,14 @@ static enum fc_err reuse_previous(const struct crawler *crawler, struct fc_crawl
 
 /* Examines a newly received body, and keeps it if it is a valid page. */
 static enum fc_err accept_body(struct crawler *crawler, struct fc_crawl_page *page,
-                               const struct fc_answer *download)
+                               const struct fc_page_download *download)
 {
     const struct fc_crawl_setup *setup = crawler->setup;
     const struct fc_fetch_head *head = &download->head;
     struct fc_spill_text body = {0};
-    enum fc_err err = fc_page_list_copy(page, head->type, head->etag, head->modified);
+    enum fc_err err = fc_page_set_headers(page, head->type, head->etag, head->modified);
     if (err == FC_OK)
-        err = fc_page_list_from(page, head->url);
+        err = fc_page_set_redirect(page, head->url);
     if (err == FC_OK)
         err = fc_page_file_read(setup->folder, download->file, &body);
     crawler->crawl->bytes += body.len;
@@ -88,9 +89,9 @@ static enum fc_err accept_body(struct crawler *crawler, struct fc_crawl_page *pa
     const struct fc_source_page seen = {page->url, fc_crawl_page_base(page), head->type, head->next,
                                         fc_spill_text_span(&body)};
     if (err == FC_OK)
-        err = setup->look(setup->ctx, head, seen.body, page, crawler->fault);
-    page->final = head->final ||
-                  (err == FC_OK && setup->kind->is_finished && setup->kind->is_finished(&seen));
+        err = setup->examine_page(setup->ctx, head, seen.body, page, crawler->error);
+    page->final = head->final || (err == FC_OK && setup->harvester->is_immutable &&
+                                  setup->harvester->is_immutable(&seen));
     fc_spill_text_finish(&body);
 
     if (err != FC_OK) {
@@ -99,14 +100,14 @@ static enum fc_err accept_body(struct crawler *crawler, struct fc_crawl_page *pa
     }
     page->file = crawler->last_file = download->file;
     page->fresh = true;
-    return fc_page_list_note(setup->folder, "pages/got.ndjson", page);
+    return fc_page_list_append(setup->folder, "pages/got.ndjson", page);
 }
 
 /* Requests a page, conditionally if the last harvest's `previous` is given. */
 static enum fc_err download_page(struct crawler *crawler, struct fc_crawl_page *page,
                                  const struct fc_crawl_page *previous)
 {
-    struct fc_answer *download = calloc(1, sizeof *download);
+    struct fc_page_download *download = calloc(1, sizeof *download);
     if (!download)
         return FC_E_NOMEM;
     download->fetch = crawler->fetch;
@@ -114,21 +115,21 @@ static enum fc_err download_page(struct crawler *crawler, struct fc_crawl_page *
     download->url = page->url;
     download->file = crawler->last_file + 1;
     if (previous) {
-        (void)snprintf(download->known.url, sizeof download->known.url, "%s",
+        (void)snprintf(download->cached.url, sizeof download->cached.url, "%s",
                        fc_crawl_page_base(previous));
-        snprintf(download->known.etag, sizeof download->known.etag, "%s", previous->etag);
-        snprintf(download->known.modified, sizeof download->known.modified, "%s",
+        snprintf(download->cached.etag, sizeof download->cached.etag, "%s", previous->etag);
+        snprintf(download->cached.modified, sizeof download->cached.modified, "%s",
                  previous->modified);
     }
 
-    enum fc_err err = fc_answer_get(download, crawler->fault);
+    enum fc_err err = fc_page_download_run(download, crawler->error);
     crawler->took_ms = download->took_ms;
     crawler->status = download->status;
     crawler->crawl->retry_ms = download->head.retry_ms;
     crawler->crawl->refusal = download->status == 401 ? FC_REFUSAL_LOGIN : FC_REFUSAL_FORBIDDEN;
     if (download->head.throttled || download->bot_check ||
         strcmp(page->url, crawler->setup->url) != 0)
-        crawler->crawl->refusal = FC_REFUSAL_PASSING;
+        crawler->crawl->refusal = FC_REFUSAL_INCONCLUSIVE;
 
     if (err == FC_OK && download->status == 200)
         err = accept_body(crawler, page, download);
@@ -141,21 +142,22 @@ static enum fc_err download_page(struct crawler *crawler, struct fc_crawl_page *
 /* Whether the URL is that of a document that a page lists, as opposed to a page. */
 static bool is_listed(const struct fc_harvester *harvester, const char *url)
 {
-    return harvester->without && harvester->without(url) == FC_SOURCE_LACKS_LISTED;
+    return harvester->missing_page_impact &&
+           harvester->missing_page_impact(url) == FC_SOURCE_PAGE_LISTED;
 }
 
 static enum fc_err queue_page(struct crawler *crawler, const char *url)
 {
     struct fc_crawl *crawl = crawler->crawl;
     const struct fc_hash digest = fc_hash("fedcat.seen.1", fc_span_str(url));
-    bool listed = is_listed(crawler->setup->kind, url);
+    bool listed = is_listed(crawler->setup->harvester, url);
     if ((listed ? crawler->documents : crawl->count - crawler->documents) >= FC_CRAWL_PAGES_MAX) {
-        return fc_error_set(crawler->fault, FC_E_BOUND, "it has more than %d %s",
+        return fc_error_set(crawler->error, FC_E_BOUND, "it has more than %d %s",
                             FC_CRAWL_PAGES_MAX, listed ? "listed documents" : "pages");
     }
     if (listed)
         crawler->documents++;
-    crawl->keeps = crawl->keeps || listed;
+    crawl->keeps_bodies = crawl->keeps_bodies || listed;
     enum fc_err err = fc_page_list_add(&crawl->pages, &crawl->count, &crawl->cap, url);
     if (err != FC_OK)
         return err;
@@ -166,7 +168,7 @@ static enum fc_err queue_page(struct crawler *crawler, const char *url)
 static enum fc_err queue_links(struct crawler *crawler, const struct fc_crawl_page *page)
 {
     struct fc_crawl *crawl = crawler->crawl;
-    unsigned wasted = page->waste > 0 ? page->wasted + page->waste : 0;
+    unsigned wasted = page->waste > 0 ? page->chain_waste + page->waste : 0;
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < page->link_count && err == FC_OK; i++) {
         const struct fc_hash digest = fc_hash("fedcat.seen.1", fc_span_str(page->links[i]));
@@ -176,7 +178,7 @@ static enum fc_err queue_links(struct crawler *crawler, const struct fc_crawl_pa
         if (wasted < FC_CRAWL_EMPTY_PAGES_MAX) {
             err = queue_page(crawler, page->links[i]);
             if (err == FC_OK)
-                crawl->pages[crawl->count - 1].wasted = wasted;
+                crawl->pages[crawl->count - 1].chain_waste = wasted;
         } else if (!crawl->missing[0]) {
             (void)snprintf(
                 crawl->missing, sizeof crawl->missing,
@@ -198,12 +200,13 @@ static enum fc_err crawl_page(struct crawler *crawler, size_t index, bool ignore
     const struct fc_crawl_page *previous =
         ignore_cache ? NULL : fc_page_list_find(&crawler->previous, page.url);
     enum fc_err err = FC_OK;
-    if (previous && crawl->keeps && !fc_page_file_is(crawler->setup->folder, previous->file))
+    if (previous && crawl->keeps_bodies &&
+        !fc_page_file_exists(crawler->setup->folder, previous->file))
         previous = NULL; /* its body was lost */
 
     if (resumed) {
         err = reuse_resumed(&page, resumed);
-    } else if (previous && previous->final && crawler->setup->kind->keeps_pages) {
+    } else if (previous && previous->final && crawler->setup->harvester->keeps_pages) {
         err = reuse_previous(crawler, &page, previous);
     } else {
         if (index > 0)
@@ -225,7 +228,7 @@ static enum fc_err crawl_page(struct crawler *crawler, size_t index, bool ignore
 static enum fc_err fall_back_to_stored(struct crawler *crawler, struct fc_crawl_page *page)
 {
     const struct fc_crawl_page *previous = fc_page_list_find(&crawler->previous, page->url);
-    page->lost = !previous || !fc_page_file_is(crawler->setup->folder, previous->file);
+    page->lost = !previous || !fc_page_file_exists(crawler->setup->folder, previous->file);
     page->erased = page->lost && previous && (previous->file > 0 || previous->erased);
     if (page->lost)
         return FC_OK;
@@ -252,12 +255,12 @@ static enum fc_err handle_failed_document(struct crawler *crawler, size_t index)
     enum fc_err err = fall_back_to_stored(crawler, failed);
     failed->etag[0] = failed->modified[0] = 0;
     char problem[FC_SOURCE_TEXT_BYTES];
-    fc_error_copy_text(crawler->fault, problem, sizeof problem);
+    fc_error_copy_text(crawler->error, problem, sizeof problem);
     free(failed->problem);
     failed->problem = strdup(problem);
     if (!failed->problem)
         return FC_E_NOMEM;
-    fc_error_clear(crawler->fault);
+    fc_error_clear(crawler->error);
     const struct fc_crawl_page page = *failed;
     if (err != FC_OK)
         return err;
@@ -270,30 +273,30 @@ static enum fc_err handle_failed_document(struct crawler *crawler, size_t index)
 static enum fc_err handle_page_result(struct crawler *crawler, size_t index, enum fc_err err)
 {
     struct fc_crawl *crawl = crawler->crawl;
-    const struct fc_harvester *harvester = crawler->setup->kind;
-    enum fc_source_lack impact = FC_SOURCE_LACKS_PART;
+    const struct fc_harvester *harvester = crawler->setup->harvester;
+    enum fc_source_page_impact impact = FC_SOURCE_PAGE_PARTIAL;
     if (index == 0)
-        impact = FC_SOURCE_LACKS_ALL;
-    else if (harvester->without)
-        impact = harvester->without(crawl->pages[index].url);
+        impact = FC_SOURCE_PAGE_REQUIRED;
+    else if (harvester->missing_page_impact)
+        impact = harvester->missing_page_impact(crawl->pages[index].url);
     const bool is_permanent = err == FC_E_MISSING || err == FC_E_DENIED || err == FC_E_FORMAT;
     if (index > 0 && harvester->pages_expire && err == FC_E_MISSING && crawler->status == 410)
         return handle_expired(crawler, index);
     /* A server that asks for a pause gets it: the harvest resumes later. */
-    if (impact == FC_SOURCE_LACKS_LISTED &&
+    if (impact == FC_SOURCE_PAGE_LISTED &&
         (is_permanent || err == FC_E_ARG || (err == FC_E_AGAIN && crawl->retry_ms == 0)))
         return handle_failed_document(crawler, index);
-    if (impact == FC_SOURCE_LACKS_ITSELF && (err == FC_E_AGAIN || err == FC_E_FORMAT))
+    if (impact == FC_SOURCE_PAGE_DOCUMENT && (err == FC_E_AGAIN || err == FC_E_FORMAT))
         return fall_back_to_stored(crawler, &crawl->pages[index]);
     /* A guessed page that fails temporarily may exist, but does not hold up the rest. */
-    if (impact == FC_SOURCE_LACKS_NONE && err == FC_E_AGAIN)
-        impact = FC_SOURCE_LACKS_PART;
-    else if (impact == FC_SOURCE_LACKS_ALL || !is_permanent)
+    if (impact == FC_SOURCE_PAGE_OPTIONAL && err == FC_E_AGAIN)
+        impact = FC_SOURCE_PAGE_PARTIAL;
+    else if (impact == FC_SOURCE_PAGE_REQUIRED || !is_permanent)
         return err;
     crawl->pages[index].lost = true;
-    if (!crawl->missing[0] && impact == FC_SOURCE_LACKS_PART)
+    if (!crawl->missing[0] && impact == FC_SOURCE_PAGE_PARTIAL)
         snprintf(crawl->missing, sizeof crawl->missing, "%.160s: %.120s", crawl->pages[index].url,
-                 crawler->fault->text);
+                 crawler->error->text);
     return FC_OK;
 }
 
@@ -328,7 +331,7 @@ static enum fc_err crawl_all_pages(struct crawler *crawler)
     enum fc_err err = queue_page(crawler, crawler->setup->url);
     bool changed = false;
     for (size_t i = 0; i < crawl->count && err == FC_OK; i++) {
-        err = handle_page_result(crawler, i, crawl_page(crawler, i, crawler->setup->anew));
+        err = handle_page_result(crawler, i, crawl_page(crawler, i, crawler->setup->ignore_cache));
         changed = changed || crawl->pages[i].fresh || crawl->pages[i].problem;
     }
 
@@ -355,9 +358,9 @@ static enum fc_err load_resumable(struct crawler *crawler)
         return FC_E_NOMEM;
     bool old = stat(path, &status) == 0 && time(NULL) - status.st_mtime > RESUMABLE_S;
     free(path);
-    if (old || crawler->resumed.count == 0 || crawler->setup->anew) {
-        err = fc_page_files_keep(crawler->setup->folder, crawler->previous.pages,
-                                 crawler->previous.count);
+    if (old || crawler->resumed.count == 0 || crawler->setup->ignore_cache) {
+        err = fc_page_files_keep_only(crawler->setup->folder, crawler->previous.pages,
+                                      crawler->previous.count);
         fc_page_list_finish(&crawler->resumed);
     }
 
@@ -383,22 +386,23 @@ static enum fc_err forget_resumable(const char *folder)
 }
 
 enum fc_err fc_crawl_run(const struct fc_crawl_setup *setup, struct fc_crawl *crawl,
-                         struct fc_error *fault)
+                         struct fc_error *error)
 {
-    struct crawler crawler = {.setup = setup, .crawl = crawl, .fault = fault};
+    struct crawler crawler = {.setup = setup, .crawl = crawl, .error = error};
     const struct fc_fetch_setup fetch_setup = {.timeout_ms = TIMEOUT_MS,
                                                .stall_ms = STALL_MS,
                                                .bytes_max = FC_CRAWL_PAGE_BYTES_MAX,
-                                               .accept = fc_crawl_accepted,
+                                               .accept = fc_crawl_accept_header,
                                                .public_only = !setup->any_address};
-    fc_error_clear(fault);
-    *crawl = (struct fc_crawl){.folder = setup->folder, .keeps = setup->kind->keeps_pages};
+    fc_error_clear(error);
+    *crawl =
+        (struct fc_crawl){.folder = setup->folder, .keeps_bodies = setup->harvester->keeps_pages};
 
     enum fc_err err = fc_page_files_create(setup->folder);
     if (err == FC_OK)
         err = fc_page_list_read(setup->folder, "seen.ndjson", &crawler.previous);
-    for (size_t i = 0; i < crawler.previous.count && !crawl->keeps; i++)
-        crawl->keeps = is_listed(setup->kind, crawler.previous.pages[i].url);
+    for (size_t i = 0; i < crawler.previous.count && !crawl->keeps_bodies; i++)
+        crawl->keeps_bodies = is_listed(setup->harvester, crawler.previous.pages[i].url);
     if (err == FC_OK)
         err = load_resumable(&crawler);
     if (err == FC_OK)
@@ -415,28 +419,29 @@ enum fc_err fc_crawl_run(const struct fc_crawl_setup *setup, struct fc_crawl *cr
     return err;
 }
 
-enum fc_err fc_crawl_body(const struct fc_crawl *crawl, const struct fc_crawl_page *page,
-                          struct fc_spill_text *body)
+enum fc_err fc_crawl_read_body(const struct fc_crawl *crawl, const struct fc_crawl_page *page,
+                               struct fc_spill_text *body)
 {
     return fc_page_file_read(crawl->folder, page->file, body);
 }
 
-enum fc_err fc_crawl_done(const struct fc_crawl *crawl)
+enum fc_err fc_crawl_commit(const struct fc_crawl *crawl)
 {
     enum fc_err err = fc_page_list_write(crawl->folder, "seen.ndjson", crawl->pages, crawl->count);
     if (err != FC_OK)
         return err;
-    return fc_page_files_keep(crawl->folder, crawl->pages, crawl->keeps ? crawl->count : 0);
+    return fc_page_files_keep_only(crawl->folder, crawl->pages,
+                                   crawl->keeps_bodies ? crawl->count : 0);
 }
 
-enum fc_err fc_crawl_drop(const struct fc_crawl *crawl)
+enum fc_err fc_crawl_discard(const struct fc_crawl *crawl)
 {
     struct fc_page_list previous = {.count = 0};
     enum fc_err err = FC_OK;
-    if (crawl->keeps)
+    if (crawl->keeps_bodies)
         err = fc_page_list_read(crawl->folder, "seen.ndjson", &previous);
     if (err == FC_OK)
-        err = fc_page_files_keep(crawl->folder, previous.pages, previous.count);
+        err = fc_page_files_keep_only(crawl->folder, previous.pages, previous.count);
     fc_page_list_finish(&previous);
     return err;
 }
@@ -446,7 +451,7 @@ enum fc_err fc_crawl_forget(const struct fc_crawl *crawl)
     enum fc_err err = fc_page_list_write(crawl->folder, "seen.ndjson", NULL, 0);
     if (err != FC_OK)
         return err;
-    return fc_page_files_keep(crawl->folder, NULL, 0);
+    return fc_page_files_keep_only(crawl->folder, NULL, 0);
 }
 
 void fc_crawl_finish(struct fc_crawl *crawl)

@@ -32,7 +32,7 @@ static bool trim_to_line(struct fc_buf *text)
 }
 
 enum fc_err fc_credential_read_secret(const char *what, const char *path, struct fc_buf *text,
-                                      struct fc_error *fault)
+                                      struct fc_error *error)
 {
     enum fc_err err = fc_file_read(path, CREDENTIAL_BYTES_MAX, text);
     /* Skip a UTF-8 byte order mark. */
@@ -43,14 +43,14 @@ enum fc_err fc_credential_read_secret(const char *what, const char *path, struct
     if (err == FC_OK && !trim_to_line(text))
         err = FC_E_FORMAT;
     if (err != FC_OK)
-        fc_error_set(fault, err, "%s %s: %s", what, path,
+        fc_error_set(error, err, "%s %s: %s", what, path,
                      err == FC_E_FORMAT ? "it must contain a single line, saved as UTF-8"
                                         : fc_file_err_text(err));
     return err;
 }
 
 enum fc_err fc_credential_create(const struct fc_source *source,
-                                 struct fc_crawl_credential **credential, struct fc_error *fault)
+                                 struct fc_crawl_credential **credential, struct fc_error *error)
 {
     *credential = NULL;
     if (!fc_source_has_credential(source))
@@ -62,12 +62,12 @@ enum fc_err fc_credential_create(const struct fc_source *source,
     created->supply = source->token;
     if (created->supply.url[0]) {
         err = fc_credential_read_secret("client secret file", created->supply.client_secret_file,
-                                        &created->secret, fault);
+                                        &created->secret, error);
         if (err == FC_OK)
             err = fc_token_service_create(&created->supply, fc_buf_span(&created->secret),
                                           &created->service);
     } else if (source->token_file[0]) {
-        err = fc_credential_read_secret("token file", source->token_file, &created->secret, fault);
+        err = fc_credential_read_secret("token file", source->token_file, &created->secret, error);
     } else {
         fc_buf_text(&created->secret, source->login);
         err = fc_buf_check(&created->secret);
@@ -89,11 +89,11 @@ void fc_credential_destroy(struct fc_crawl_credential *credential)
 }
 
 static enum fc_err get_token(struct fc_crawl_credential *credential, struct fc_buf *token,
-                             struct fc_error *fault)
+                             struct fc_error *error)
 {
     struct fc_error cause;
     if (credential->service)
-        return fc_token_service_get(credential->service, token, fault);
+        return fc_token_service_get(credential->service, token, error);
     if (!credential->supply.command[0]) {
         fc_buf_put(token, fc_buf_span(&credential->secret));
         return fc_buf_check(token);
@@ -101,19 +101,19 @@ static enum fc_err get_token(struct fc_crawl_credential *credential, struct fc_b
     enum fc_err err =
         fc_program_run(credential->supply.command, COMMAND_MS, CREDENTIAL_BYTES_MAX, token, &cause);
     if (err != FC_OK && err != FC_E_NOMEM)
-        fc_error_set(fault, err, "the token command %s; try it as the node's user", cause.text);
+        fc_error_set(error, err, "the token command %s; try it as the node's user", cause.text);
     return err;
 }
 
 /* Builds the NUL-terminated value of the Authorization header. */
 static enum fc_err get_header(struct fc_crawl_credential *credential, struct fc_buf *header,
-                              struct fc_error *fault)
+                              struct fc_error *error)
 {
     struct fc_buf token = {0};
-    enum fc_err err = get_token(credential, &token, fault);
+    enum fc_err err = get_token(credential, &token, error);
     if (err == FC_OK && !trim_to_line(&token)) {
         err =
-            fc_error_set(fault, FC_E_FORMAT, "the token %s did not return a token on a single line",
+            fc_error_set(error, FC_E_FORMAT, "the token %s did not return a token on a single line",
                          credential->service ? "service" : "command");
     }
     if (err == FC_OK) {
@@ -130,7 +130,7 @@ static enum fc_err get_header(struct fc_crawl_credential *credential, struct fc_
 enum fc_err fc_credential_fetch(struct fc_crawl_credential *credential, const char *source_url,
                                 struct fc_fetch *fetch, const struct fc_fetch_request *request,
                                 struct fc_buf *out, struct fc_fetch_head *head, unsigned *status,
-                                struct fc_error *fault)
+                                struct fc_error *error)
 {
     struct fc_fetch_request authorized = *request;
     struct fc_buf header = {0};
@@ -138,15 +138,15 @@ enum fc_err fc_credential_fetch(struct fc_crawl_credential *credential, const ch
     *head = (struct fc_fetch_head){.retry_ms = 0};
     *status = 0;
     if (credential && fc_fetch_is_same_server(source_url, request->url))
-        err = get_header(credential, &header, fault);
+        err = get_header(credential, &header, error);
     authorized.authorization = (const char *)header.data;
     if (err == FC_OK)
-        err = fc_fetch_ask(fetch, &authorized, out, head, status, fault);
+        err = fc_fetch_ask(fetch, &authorized, out, head, status, error);
     fc_token_wipe_buffer(&header);
     return err;
 }
 
-const char *fc_credential_refusal(const struct fc_crawl_credential *used, unsigned status)
+const char *fc_credential_explain_refusal(const struct fc_crawl_credential *used, unsigned status)
 {
     if (status == 451)
         return "the server refused access for legal reasons, perhaps to this node's country: ask "

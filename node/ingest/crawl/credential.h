@@ -8,12 +8,13 @@
 #include "node/state/sources/source.h"
 
 struct fc_crawl_credential;
+
 /* Reads the source's token file or client secret. `*credential` is NULL if the source has no
  * credential. Returns FC_E_FORMAT if the file is not a single line; FC_E_MISSING, FC_E_IO,
- * FC_E_BOUND, each with a message in `fault`, or FC_E_NOMEM. */
+ * FC_E_BOUND, each with a message in `error`, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_credential_create(const struct fc_source *source,
                                              struct fc_crawl_credential **credential,
-                                             struct fc_error *fault);
+                                             struct fc_error *error);
 void fc_credential_destroy(struct fc_crawl_credential *credential); /* NULL is fine */
 
 /* Calls fc_fetch_ask, adding the credential (which may be NULL) if the request goes to the host of
@@ -24,13 +25,14 @@ FC_MUST_USE enum fc_err fc_credential_fetch(struct fc_crawl_credential *credenti
                                             const char *source_url, struct fc_fetch *fetch,
                                             const struct fc_fetch_request *request,
                                             struct fc_buf *out, struct fc_fetch_head *head,
-                                            unsigned *status, struct fc_error *fault);
+                                            unsigned *status, struct fc_error *error);
+
 /* The explanation for a status with which a server denies access; NULL for any other. `used` is the
  * credential that was sent, or NULL. */
-const char *fc_credential_refusal(const struct fc_crawl_credential *used, unsigned status);
+const char *fc_credential_explain_refusal(const struct fc_crawl_credential *used, unsigned status);
 
-/* Reads a file of one line into the empty `text`. `fault` calls the file `what`. */
+/* Reads a file of one line into the empty `text`. `error` calls the file `what`. */
 FC_MUST_USE enum fc_err fc_credential_read_secret(const char *what, const char *path,
-                                                  struct fc_buf *text, struct fc_error *fault);
+                                                  struct fc_buf *text, struct fc_error *error);
 
 #endif

@@ -30,11 +30,11 @@ static bool is_temporary(enum fc_err err, unsigned status)
 }
 
 /* Maps an unsuccessful status to an error and a message. */
-static enum fc_err status_to_error(const struct fc_answer *download, struct fc_error *fault)
+static enum fc_err status_to_error(const struct fc_page_download *download, struct fc_error *error)
 {
     unsigned status = download->status;
     const struct fc_crawl_credential *credential = download->setup->credential;
-    const char *refusal = fc_credential_refusal(credential, status);
+    const char *refusal = fc_credential_explain_refusal(credential, status);
     if (download->bot_check)
         refusal = download->bot_check;
     else if (status == 403 && download->head.throttled)
@@ -53,28 +53,29 @@ static enum fc_err status_to_error(const struct fc_answer *download, struct fc_e
         why = refusal;
 
     /* A refused token does not show that a guessed page is absent. */
-    const struct fc_harvester *harvester = download->setup->kind;
-    if (status == 401 && credential && harvester->without &&
-        harvester->without(download->url) == FC_SOURCE_LACKS_NONE)
+    const struct fc_harvester *harvester = download->setup->harvester;
+    if (status == 401 && credential && harvester->missing_page_impact &&
+        harvester->missing_page_impact(download->url) == FC_SOURCE_PAGE_OPTIONAL)
         err = FC_E_AGAIN;
-    return fc_error_set(fault, err, "%s (status %u)", why, status);
+    return fc_error_set(error, err, "%s (status %u)", why, status);
 }
 
 /* Reports a response that does not fit in the free disk space. */
-static enum fc_err report_disk_full(const struct fc_answer *download, uint64_t disk_limit,
-                                    struct fc_error *fault)
+static enum fc_err report_disk_full(const struct fc_page_download *download, uint64_t disk_limit,
+                                    struct fc_error *error)
 {
     return fc_error_set(
-        fault, FC_E_FULL,
+        error, FC_E_FULL,
         "the response is larger than %" PRIu64
         " MB, half of the free space on the disk that holds %s: free up space there",
         disk_limit / 1000000, download->setup->folder);
 }
 
-static bool may_be_protocol_error(const struct fc_answer *download)
+static bool may_be_protocol_error(const struct fc_page_download *download)
 {
     unsigned status = download->status;
-    return download->setup->kind->reads_errors && (status == 400 || status == 404 || status == 422);
+    return download->setup->harvester->reads_errors &&
+           (status == 400 || status == 404 || status == 422);
 }
 
 static bool mentions_rate_limit(struct fc_span body)
@@ -91,7 +92,7 @@ static bool mentions_rate_limit(struct fc_span body)
 }
 
 /* Lets an error in the harvester's own format count as a page, and discards any other. */
-static void examine_error_body(struct fc_answer *download)
+static void examine_error_body(struct fc_page_download *download)
 {
     const struct fc_fetch_head *head = &download->head;
     struct fc_spill_text body = {0};
@@ -101,7 +102,7 @@ static void examine_error_body(struct fc_answer *download)
     download->bot_check = saved ? fc_cause_bot_check(page.body) : NULL;
     download->head.throttled |= mentions_rate_limit(page.body);
     if (saved && body.len > 0 && may_be_protocol_error(download) &&
-        download->setup->kind->is(&page))
+        download->setup->harvester->recognises(&page))
         download->status = 200;
     else
         fc_page_file_remove(download->setup->folder, download->file);
@@ -109,23 +110,24 @@ static void examine_error_body(struct fc_answer *download)
 }
 
 /* Makes one attempt, writing the response to disk as it arrives. */
-static enum fc_err attempt_download(struct fc_answer *download,
-                                    const struct fc_fetch_request *wanted, struct fc_error *fault)
+static enum fc_err attempt_download(struct fc_page_download *download,
+                                    const struct fc_fetch_request *wanted, struct fc_error *error)
 {
     const char *folder = download->setup->folder;
     struct fc_fetch_request request = *wanted;
     struct fc_file_draft draft;
-    uint64_t disk_limit = fc_page_file_room(folder);
-    uint64_t size_limit = download->setup->kind->ask ? MESSAGE_BYTES_MAX : FC_CRAWL_PAGE_BYTES_MAX;
+    uint64_t disk_limit = fc_page_file_size_limit(folder);
+    uint64_t size_limit =
+        download->setup->harvester->build_post_body ? MESSAGE_BYTES_MAX : FC_CRAWL_PAGE_BYTES_MAX;
     enum fc_err err = fc_page_file_open(folder, download->file, &draft);
     if (err != FC_OK)
-        return fc_error_set(fault, err, "%s: %s", folder, fc_err_text(err));
+        return fc_error_set(error, err, "%s: %s", folder, fc_err_text(err));
 
     (void)setvbuf(draft.stream, NULL, _IONBF, 0); /* a buffer would split each piece in two */
     request.file = draft.stream;
     request.bytes_max = disk_limit < size_limit ? disk_limit : size_limit;
     err = fc_credential_fetch(download->setup->credential, download->setup->url, download->fetch,
-                              &request, NULL, &download->head, &download->status, fault);
+                              &request, NULL, &download->head, &download->status, error);
 
     bool has_body = err == FC_OK && download->status != 304;
     download->bot_check = NULL;
@@ -133,29 +135,32 @@ static enum fc_err attempt_download(struct fc_answer *download,
     if (has_body && close_err == FC_OK && download->status != 200)
         examine_error_body(download);
     if (err == FC_E_BOUND && disk_limit < size_limit)
-        err = report_disk_full(download, disk_limit, fault);
+        err = report_disk_full(download, disk_limit, error);
     if (close_err != FC_OK)
-        fc_error_set(fault, close_err, "cannot save the response in %s: %s", folder,
+        fc_error_set(error, close_err, "cannot save the response in %s: %s", folder,
                      fc_err_text(close_err));
     return err == FC_OK ? close_err : err;
 }
 
-enum fc_err fc_answer_get(struct fc_answer *download, struct fc_error *fault)
+enum fc_err fc_page_download_run(struct fc_page_download *download, struct fc_error *error)
 {
     const struct fc_crawl_setup *setup = download->setup;
     struct fc_buf message = {0};
-    enum fc_err err = setup->kind->ask ? setup->kind->ask(download->url, &message) : FC_OK;
+    enum fc_err err = setup->harvester->build_post_body
+                          ? setup->harvester->build_post_body(download->url, &message)
+                          : FC_OK;
     const struct fc_fetch_request request = {.url = download->url,
-                                             .known = &download->known,
+                                             .known = &download->cached,
                                              .type = message.len > 0 ? "application/json" : NULL,
                                              .body = fc_buf_span(&message)};
     bool is_optional =
-        setup->kind->without && setup->kind->without(download->url) == FC_SOURCE_LACKS_ITSELF;
+        setup->harvester->missing_page_impact &&
+        setup->harvester->missing_page_impact(download->url) == FC_SOURCE_PAGE_DOCUMENT;
     unsigned tries = is_optional ? 1 : TRIES;
 
     for (unsigned i = 0; i < tries && err != FC_E_NOMEM; i++) {
         uint64_t before_us = fc_clock_mono_us();
-        err = attempt_download(download, &request, fault);
+        err = attempt_download(download, &request, error);
         download->took_ms = (fc_clock_mono_us() - before_us) / 1000;
         uint64_t retry_ms = download->head.retry_ms;
         bool may_retry = (err == FC_OK || err == FC_E_IO) && is_temporary(err, download->status);
@@ -166,8 +171,8 @@ enum fc_err fc_answer_get(struct fc_answer *download, struct fc_error *fault)
     }
     fc_buf_finish(&message);
 
-    bool was_conditional = download->known.etag[0] || download->known.modified[0];
+    bool was_conditional = download->cached.etag[0] || download->cached.modified[0];
     if (err == FC_OK && download->status != 200 && !(download->status == 304 && was_conditional))
-        return status_to_error(download, fault);
+        return status_to_error(download, error);
     return err == FC_E_IO ? FC_E_AGAIN : err;
 }

@@ -6,21 +6,24 @@
 #include "node/ingest/crawl/crawl.h"
 
 /* The caller fills in the request; its pointers are borrowed. */
-struct fc_answer {
+struct fc_page_download {
     struct fc_fetch *fetch;
     const struct fc_crawl_setup *setup;
     const char *url;
-    struct fc_fetch_head known; /* cache validators; empty: none */
-    unsigned file;              /* receives the body (node/ingest/crawl/page_files.h) */
+    struct fc_fetch_head cached; /* cache validators; empty: none */
+    unsigned file;               /* receives the body (node/ingest/crawl/page_files.h) */
     /* Results. */
     struct fc_fetch_head head;
     unsigned status;       /* 200, or 304 without a body */
     uint64_t took_ms;      /* duration of the last attempt */
     const char *bot_check; /* explains an error page, if it is a firewall's */
 };
-/* Downloads the page and fills in the results. Errors and `fault` are as for fc_crawl_run,
+
+/* Downloads the page and fills in the results. Errors and `error` are as for fc_crawl_run,
  * including FC_E_FULL. */
-FC_MUST_USE enum fc_err fc_answer_get(struct fc_answer *download, struct fc_error *fault);
+FC_MUST_USE enum fc_err fc_page_download_run(struct fc_page_download *download,
+                                             struct fc_error *error);
+
 /* Sleeps for `ms` milliseconds, even if signals arrive. */
 void fc_answer_rest(uint64_t ms);
 

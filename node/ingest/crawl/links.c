@@ -28,7 +28,7 @@ enum fc_err fc_links_add(struct fc_crawl_page *page, const char *page_url, const
         char rewritten[FC_FETCH_URL_BYTES];
         memcpy(rewritten, page_url, origin_len);
         memcpy(rewritten + origin_len, path, strlen(path) + 1);
-        return fc_page_list_link(page, rewritten);
+        return fc_page_add_link(page, rewritten);
     }
-    return fc_page_list_link(page, resolved);
+    return fc_page_add_link(page, resolved);
 }

@@ -19,7 +19,7 @@ static const struct {
              {"application/n-quads", FC_RDF_NQUADS},
              {"application/trig", FC_RDF_TRIG}};
 
-enum fc_rdf_syntax fc_media_type(const char *type)
+enum fc_rdf_syntax fc_media_type_syntax(const char *type)
 {
     for (size_t i = 0; i < sizeof types / sizeof types[0]; i++)
         if (strcmp(type, types[i].type) == 0)
@@ -50,7 +50,7 @@ bool fc_media_is_html(const char *type, struct fc_span body)
 
 /* The content overrides a contradicting media type, which servers derive from the file extension.
  */
-enum fc_rdf_syntax fc_media_syntax(const char *type, const char *url, struct fc_span body)
+enum fc_rdf_syntax fc_media_detect_syntax(const char *type, const char *url, struct fc_span body)
 {
     struct fc_span text = skip_bom_and_blanks(body);
     bool xml = fc_ascii_begins(text, "<?xml") || fc_ascii_begins(text, "<rdf:");
@@ -59,7 +59,7 @@ enum fc_rdf_syntax fc_media_syntax(const char *type, const char *url, struct fc_
         return 0;
     if (xml)
         return FC_RDF_XML;
-    enum fc_rdf_syntax syntax = fc_media_type(type);
+    enum fc_rdf_syntax syntax = fc_media_type_syntax(type);
     if (syntax && syntax != FC_RDF_XML && (syntax != FC_RDF_JSON_LD || json))
         return syntax;
     return json ? FC_RDF_JSON_LD : fc_rdf_guess(url, body);

@@ -5,10 +5,11 @@
 #include "store/rdf/parse/read.h"
 
 /* The syntax that a media type implies; 0 if it is unknown or ambiguous. */
-enum fc_rdf_syntax fc_media_type(const char *type);
+enum fc_rdf_syntax fc_media_type_syntax(const char *type);
+
 /* Detects a response's syntax. `type` is lower case without parameters. Returns 0 if neither the
  * type, the URL nor the content identifies the syntax. */
-enum fc_rdf_syntax fc_media_syntax(const char *type, const char *url, struct fc_span body);
+enum fc_rdf_syntax fc_media_detect_syntax(const char *type, const char *url, struct fc_span body);
 bool fc_media_is_html(const char *type, struct fc_span body);
 
 #endif

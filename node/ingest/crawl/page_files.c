@@ -34,7 +34,7 @@ enum fc_err fc_page_file_open(const char *folder, unsigned file, struct fc_file_
     return err;
 }
 
-uint64_t fc_page_file_room(const char *folder)
+uint64_t fc_page_file_size_limit(const char *folder)
 {
     struct statvfs disk;
     /* Some file systems report no size. */
@@ -59,7 +59,7 @@ void fc_page_file_remove(const char *folder, unsigned file)
     free(path);
 }
 
-bool fc_page_file_is(const char *folder, unsigned file)
+bool fc_page_file_exists(const char *folder, unsigned file)
 {
     char *path = file > 0 ? path_of(folder, file) : NULL;
     bool exists = path && access(path, R_OK) == 0;
@@ -67,7 +67,8 @@ bool fc_page_file_is(const char *folder, unsigned file)
     return exists;
 }
 
-enum fc_err fc_page_files_keep(const char *folder, const struct fc_crawl_page *pages, size_t count)
+enum fc_err fc_page_files_keep_only(const char *folder, const struct fc_crawl_page *pages,
+                                    size_t count)
 {
     char *path;
     if (asprintf(&path, "%s/pages", folder) < 0)

@@ -18,7 +18,7 @@ enum { LIST_BYTES_MAX = 256 * 1024 * 1024 };
 static void free_page(struct fc_crawl_page *page)
 {
     free(page->url);
-    free(page->from);
+    free(page->redirected_url);
     free(page->type);
     free(page->problem);
     free(page->etag);
@@ -43,8 +43,8 @@ static enum fc_err set_text(char **field, const char *text)
     return copy ? FC_OK : FC_E_NOMEM;
 }
 
-enum fc_err fc_page_list_copy(struct fc_crawl_page *page, const char *type, const char *etag,
-                              const char *modified)
+enum fc_err fc_page_set_headers(struct fc_crawl_page *page, const char *type, const char *etag,
+                                const char *modified)
 {
     enum fc_err err = set_text(&page->type, type);
     if (err == FC_OK)
@@ -54,16 +54,16 @@ enum fc_err fc_page_list_copy(struct fc_crawl_page *page, const char *type, cons
     return set_text(&page->modified, modified);
 }
 
-enum fc_err fc_page_list_from(struct fc_crawl_page *page, const char *url)
+enum fc_err fc_page_set_redirect(struct fc_crawl_page *page, const char *url)
 {
     if (url && url[0] && strcmp(url, page->url) != 0)
-        return set_text(&page->from, url);
-    free(page->from);
-    page->from = NULL;
+        return set_text(&page->redirected_url, url);
+    free(page->redirected_url);
+    page->redirected_url = NULL;
     return FC_OK;
 }
 
-enum fc_err fc_page_list_link(struct fc_crawl_page *page, const char *url)
+enum fc_err fc_page_add_link(struct fc_crawl_page *page, const char *url)
 {
     enum {
         LINKS_COMPARED = 16
@@ -86,7 +86,7 @@ enum fc_err fc_page_list_add(struct fc_crawl_page **pages, size_t *count, size_t
     struct fc_crawl_page page = {.file = 0};
     enum fc_err err = set_text(&page.url, url);
     if (err == FC_OK)
-        err = fc_page_list_copy(&page, "", "", "");
+        err = fc_page_set_headers(&page, "", "", "");
     if (err == FC_OK && !fc_list_room(*pages, *count, *cap))
         err = FC_E_NOMEM;
     if (err != FC_OK) {
@@ -112,19 +112,19 @@ static enum fc_err read_line(struct fc_page_list *list, struct fc_span line)
     if (err == FC_OK && url) {
         struct fc_crawl_page *page = &list->pages[list->count - 1];
         const struct fc_json_value *links = fc_json_get(value, "links");
-        err =
-            fc_page_list_copy(page, fc_json_get_text(value, "type"),
-                              fc_json_get_text(value, "etag"), fc_json_get_text(value, "modified"));
+        err = fc_page_set_headers(page, fc_json_get_text(value, "type"),
+                                  fc_json_get_text(value, "etag"),
+                                  fc_json_get_text(value, "modified"));
         for (size_t i = 0; i < fc_json_count(links) && err == FC_OK; i++) {
             const char *link = fc_json_as_text(fc_json_at(links, i));
-            err = link ? fc_page_list_link(page, link) : FC_OK;
+            err = link ? fc_page_add_link(page, link) : FC_OK;
         }
         if (fc_json_get_uint(value, "file", &file) == FC_OK && file < UINT32_MAX)
             page->file = (unsigned)file;
         if (fc_json_get_uint(value, "waste", &waste) == FC_OK && waste <= FC_CRAWL_EMPTY_PAGES_MAX)
             page->waste = (unsigned)waste;
         if (err == FC_OK)
-            err = fc_page_list_from(page, fc_json_get_text(value, "from"));
+            err = fc_page_set_redirect(page, fc_json_get_text(value, "from"));
         page->final = fc_json_as_bool(fc_json_get(value, "final"));
         page->erased = fc_json_as_bool(fc_json_get(value, "erased"));
     }
@@ -179,8 +179,8 @@ static enum fc_err put_line(const struct fc_crawl_page *page, struct fc_buf *out
     fc_json_text(json, "modified", page->modified);
     fc_json_uint(json, "file", page->file);
     fc_json_bool(json, "final", page->final);
-    if (page->from)
-        fc_json_text(json, "from", page->from);
+    if (page->redirected_url)
+        fc_json_text(json, "from", page->redirected_url);
     if (page->waste > 0)
         fc_json_uint(json, "waste", page->waste);
     if (page->erased)
@@ -196,8 +196,8 @@ static enum fc_err put_line(const struct fc_crawl_page *page, struct fc_buf *out
     return err;
 }
 
-enum fc_err fc_page_list_note(const char *folder, const char *file,
-                              const struct fc_crawl_page *page)
+enum fc_err fc_page_list_append(const char *folder, const char *file,
+                                const struct fc_crawl_page *page)
 {
     struct fc_buf line = {0};
     char *path = fc_path_join(folder, file);

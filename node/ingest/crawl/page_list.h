@@ -10,6 +10,7 @@ struct fc_page_list { /* sorted by URL */
     struct fc_crawl_page *pages;
     size_t count, cap;
 };
+
 /* Loads a list, which the caller finishes. It is empty if the file does not exist. Invalid lines
  * are ignored. Returns FC_E_IO or FC_E_NOMEM on failure. */
 FC_MUST_USE enum fc_err fc_page_list_read(const char *folder, const char *file,
@@ -18,8 +19,9 @@ void fc_page_list_finish(struct fc_page_list *list);
 const struct fc_crawl_page *fc_page_list_find(const struct fc_page_list *list, const char *url);
 
 /* Appends one page's line to the file. */
-FC_MUST_USE enum fc_err fc_page_list_note(const char *folder, const char *file,
-                                          const struct fc_crawl_page *page);
+FC_MUST_USE enum fc_err fc_page_list_append(const char *folder, const char *file,
+                                            const struct fc_crawl_page *page);
+
 /* Replaces the file with these pages. */
 FC_MUST_USE enum fc_err fc_page_list_write(const char *folder, const char *file,
                                            const struct fc_crawl_page *pages, size_t count);
@@ -28,12 +30,14 @@ FC_MUST_USE enum fc_err fc_page_list_write(const char *folder, const char *file,
  * with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_page_list_add(struct fc_crawl_page **pages, size_t *count, size_t *cap,
                                          const char *url);
-FC_MUST_USE enum fc_err fc_page_list_copy(struct fc_crawl_page *page, const char *type,
-                                          const char *etag, const char *modified);
+FC_MUST_USE enum fc_err fc_page_set_headers(struct fc_crawl_page *page, const char *type,
+                                            const char *etag, const char *modified);
+
 /* Records the URL after redirects. `url` may be NULL or "" if there were none. */
-FC_MUST_USE enum fc_err fc_page_list_from(struct fc_crawl_page *page, const char *url);
+FC_MUST_USE enum fc_err fc_page_set_redirect(struct fc_crawl_page *page, const char *url);
+
 /* Adds a link, unless it repeats one of the page's first links. */
-FC_MUST_USE enum fc_err fc_page_list_link(struct fc_crawl_page *page, const char *url);
+FC_MUST_USE enum fc_err fc_page_add_link(struct fc_crawl_page *page, const char *url);
 void fc_page_list_free(struct fc_crawl_page *pages, size_t count);
 
 #endif

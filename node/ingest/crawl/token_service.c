@@ -96,7 +96,7 @@ static void put_basic(const struct fc_token_service *service, struct fc_buf *hea
 /* `*response` is NULL if the response is not JSON. */
 static enum fc_err post_token_request(struct fc_token_service *service, bool in_form,
                                       unsigned *status, struct fc_json_value **response,
-                                      struct fc_error *fault)
+                                      struct fc_error *error)
 {
     const struct fc_token_supply *supply = service->supply;
     struct fc_buf form = {0}, header = {0}, body = {0};
@@ -117,7 +117,7 @@ static enum fc_err post_token_request(struct fc_token_service *service, bool in_
                                              .body = fc_buf_span(&form)};
     enum fc_err err = FC_E_NOMEM;
     if (!form.failed && !header.failed)
-        err = fc_fetch_ask(service->fetch, &request, &body, &service->head, status, fault);
+        err = fc_fetch_ask(service->fetch, &request, &body, &service->head, status, error);
     if (err != FC_OK || fc_json_parse(fc_buf_span(&body), response, NULL) != FC_OK)
         *response = NULL;
 
@@ -130,15 +130,15 @@ static enum fc_err post_token_request(struct fc_token_service *service, bool in_
 /* Every OAuth server must accept a Basic header, but DCP services and clients registered for
  * client_secret_post accept only the form. */
 static enum fc_err request_token(struct fc_token_service *service, unsigned *status,
-                                 struct fc_json_value **response, struct fc_error *fault)
+                                 struct fc_json_value **response, struct fc_error *error)
 {
-    enum fc_err err = post_token_request(service, service->in_form, status, response, fault);
+    enum fc_err err = post_token_request(service, service->in_form, status, response, error);
     const char *code = fc_json_get_text(*response, "error");
     bool authenticated = code && strcmp(code, "invalid_scope") == 0;
     if (err == FC_OK && !service->method_known && !authenticated &&
         (*status == 400 || *status == 401)) {
         fc_json_free(*response);
-        err = post_token_request(service, true, status, response, fault);
+        err = post_token_request(service, true, status, response, error);
         service->in_form = err == FC_OK && *status == 200;
     }
     service->method_known = service->method_known || (err == FC_OK && *status == 200);
@@ -158,22 +158,22 @@ static const char *hint_for_status(unsigned status)
 }
 
 static enum fc_err explain_failure(unsigned status, const struct fc_json_value *response,
-                                   struct fc_error *fault)
+                                   struct fc_error *error)
 {
     const char *code = fc_json_get_text(response, "error");
     bool temporary = fc_fetch_status_is_temporary(status);
     enum fc_err err = temporary ? FC_E_IO : FC_E_DENIED;
-    fc_error_set(fault, err, "the token service responded with status %u%s", status,
+    fc_error_set(error, err, "the token service responded with status %u%s", status,
                  hint_for_status(status));
     for (size_t i = 0; code && !temporary && i < sizeof oauth_errors / sizeof oauth_errors[0]; i++)
         if (strcmp(code, oauth_errors[i].code) == 0)
-            fc_error_set(fault, err, "the token service refused (%s): %s", oauth_errors[i].code,
+            fc_error_set(error, err, "the token service refused (%s): %s", oauth_errors[i].code,
                          oauth_errors[i].remedy);
     return err;
 }
 
 enum fc_err fc_token_service_get(struct fc_token_service *service, struct fc_buf *token,
-                                 struct fc_error *fault)
+                                 struct fc_error *error)
 {
     struct fc_json_value *response = NULL;
     unsigned status = 0;
@@ -185,9 +185,9 @@ enum fc_err fc_token_service_get(struct fc_token_service *service, struct fc_buf
         fc_buf_text(token, text);
         err = fc_buf_check(token);
     } else if (err == FC_OK) {
-        err = explain_failure(status, response, fault);
+        err = explain_failure(status, response, error);
     } else if (err != FC_E_NOMEM) {
-        err = fc_error_set(fault, err == FC_E_IO ? err : FC_E_DENIED,
+        err = fc_error_set(error, err == FC_E_IO ? err : FC_E_DENIED,
                            "the request to the token service failed: %s", cause.text);
     }
     fc_json_free(response);

@@ -17,10 +17,10 @@ FC_MUST_USE enum fc_err fc_token_service_create(const struct fc_token_supply *su
 void fc_token_service_destroy(struct fc_token_service *service);
 
 /* Appends a new bearer token. Returns FC_E_IO if the service is temporarily unavailable;
- * FC_E_DENIED if it gave no token. `fault` quotes nothing from the response but a standard error
+ * FC_E_DENIED if it gave no token. `error` quotes nothing from the response but a standard error
  * code, because harvest reports are public. May fail with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_token_service_get(struct fc_token_service *service, struct fc_buf *token,
-                                             struct fc_error *fault);
+                                             struct fc_error *error);
 
 /* Overwrites a buffer that holds a secret, and frees it. */
 void fc_token_wipe_buffer(struct fc_buf *secret);

@@ -44,9 +44,10 @@ static uint64_t count_in_graph(const struct fc_rdf *rdf, uint64_t total)
 /* Whether a page that was only guessed has failed, which need not mean that the list has ended. */
 static bool has_lost_guessed_page(const struct fc_download *download)
 {
-    for (size_t i = 0; i < download->visit.count && download->kind->without; i++)
-        if (download->visit.pages[i].lost &&
-            download->kind->without(download->visit.pages[i].url) == FC_SOURCE_LACKS_NONE)
+    for (size_t i = 0; i < download->crawl.count && download->harvester->missing_page_impact; i++)
+        if (download->crawl.pages[i].lost &&
+            download->harvester->missing_page_impact(download->crawl.pages[i].url) ==
+                FC_SOURCE_PAGE_OPTIONAL)
             return true;
     return false;
 }
@@ -67,7 +68,7 @@ static void assess_coverage(struct fc_coverage *coverage, const struct fc_harves
         delivered = count_in_graph(catalogue->rdf, total);
     coverage->has_total = inventory->has_total || total > 0;
     coverage->partial =
-        download->visit.missing[0] || catalogue->pages.part || fc_catalogue_has_gaps(catalogue);
+        download->crawl.missing[0] || catalogue->pages.part || fc_catalogue_has_gaps(catalogue);
 
     doubt[0] = 0;
     if (coverage->partial)
@@ -81,15 +82,15 @@ static void assess_coverage(struct fc_coverage *coverage, const struct fc_harves
         (void)snprintf(doubt, size,
                        "the source announced %" PRIu64 " records but delivered %" PRIu64, total,
                        delivered);
-    else if (download->kind->may_cap_total && total == FC_HARVESTER_CAPPED_TOTAL)
+    else if (download->harvester->may_cap_total && total == FC_HARVESTER_CAPPED_TOTAL)
         (void)snprintf(doubt, size,
                        "it announces exactly 10,000, the limit of many servers, and may have more; "
                        "divide it among several sources, each with a filter in its URL");
-    else if (inventory->broke_off && !coverage->has_total)
+    else if (inventory->interrupted && !coverage->has_total)
         (void)snprintf(doubt, size, "the source sent an error in place of its next page");
     else if (has_lost_guessed_page(download))
         (void)snprintf(doubt, size, "the source refused the page after a full one");
-    else if (state->had_total && !coverage->has_total && !coverage->changes)
+    else if (state->had_total && !coverage->has_total && !coverage->changes_only)
         (void)snprintf(doubt, size, "the source no longer announces its total");
 }
 
@@ -107,7 +108,7 @@ static bool prepare_changes_request(struct fc_coverage *coverage,
                                     const struct fc_download *download)
 {
     uint64_t now_ms = fc_clock_wall_ms();
-    if (!download->kind->changes || download->anew || download->reread)
+    if (!download->harvester->changes_url || download->ignore_cache || download->reread)
         return false;
     if (state->mapping != mapping_version() || state->absences.count > 0)
         return false;
@@ -116,8 +117,8 @@ static bool prepare_changes_request(struct fc_coverage *coverage,
         state->complete_ms <= now_ms && now_ms - state->complete_ms < FC_COVERAGE_COMPLETE_EVERY_MS;
     if (!recently_complete || state->since_ms <= FC_COVERAGE_OVERLAP_MS)
         return false;
-    return download->kind->changes(download->url, state->since_ms - FC_COVERAGE_OVERLAP_MS,
-                                   coverage->url);
+    return download->harvester->changes_url(download->url, state->since_ms - FC_COVERAGE_OVERLAP_MS,
+                                            coverage->changes_url);
 }
 
 /* Whether the changes account for every record that may have been withdrawn. */
@@ -131,16 +132,16 @@ static bool do_changes_suffice(const struct fc_coverage *coverage,
     return inventory->reports_deletions;
 }
 
-/* Leaves `coverage->changes` false if a complete harvest must follow. */
+/* Leaves `coverage->changes_only` false if a complete harvest must follow. */
 static enum fc_err download_changes(struct fc_coverage *coverage, struct fc_harvest_state *state,
-                                    struct fc_download *download, struct fc_error *fault)
+                                    struct fc_download *download, struct fc_error *error)
 {
     const struct fc_download initial = *download;
-    coverage->changes = true;
-    download->url = coverage->url;
-    enum fc_err err = fc_download_run(download, fault);
+    coverage->changes_only = true;
+    download->url = coverage->changes_url;
+    enum fc_err err = fc_download_run(download, error);
     download->url = initial.url;
-    if (err == FC_OK && download->visit.unchanged)
+    if (err == FC_OK && download->crawl.unchanged)
         return FC_OK;
     if (err == FC_OK) {
         assess_coverage(coverage, state, download);
@@ -151,10 +152,10 @@ static enum fc_err download_changes(struct fc_coverage *coverage, struct fc_harv
     }
 
     /* The changes do not suffice, or the server may not support the request. */
-    err = fc_crawl_drop(&download->visit);
+    err = fc_crawl_discard(&download->crawl);
     fc_download_finish(download);
     *download = initial;
-    coverage->changes = false;
+    coverage->changes_only = false;
     state->complete_ms = 0; /* so that the complete harvest is resumed if it is interrupted */
     if (err != FC_OK)
         return err;
@@ -171,22 +172,23 @@ static bool awaits_confirmation(const struct fc_harvest_state *state)
 
 enum fc_err fc_coverage_download(struct fc_coverage *coverage, struct fc_harvest_state *state,
                                  struct fc_download *download, bool changes_allowed,
-                                 struct fc_error *fault)
+                                 struct fc_error *error)
 {
     enum fc_err err = FC_OK;
-    *coverage = (struct fc_coverage){.changes = false};
+    *coverage = (struct fc_coverage){.changes_only = false};
     if (changes_allowed && prepare_changes_request(coverage, state, download))
-        err = download_changes(coverage, state, download, fault);
-    if (err != FC_OK || coverage->changes)
+        err = download_changes(coverage, state, download, error);
+    if (err != FC_OK || coverage->changes_only)
         return err;
 
     download->reread =
         download->reread || awaits_confirmation(state) || state->mapping != mapping_version();
     /* Lets the download detect that the pages are the same as last time. */
-    if (state->feed && !download->reread && state->complete_ms > 0 && state->absences.count == 0)
-        download->known = state->pages;
-    err = fc_download_run(download, fault);
-    if (err != FC_OK || download->visit.unchanged || download->repeated)
+    if (state->feed_digest && !download->reread && state->complete_ms > 0 &&
+        state->absences.count == 0)
+        download->known_digest = state->pages_digest;
+    err = fc_download_run(download, error);
+    if (err != FC_OK || download->crawl.unchanged || download->repeated)
         return err;
 
     state->rereads = download->was_reread ? state->rereads + 1 : 0;
@@ -197,7 +199,7 @@ enum fc_err fc_coverage_download(struct fc_coverage *coverage, struct fc_harvest
 void fc_coverage_advance(const struct fc_coverage *coverage, struct fc_harvest_state *state,
                          const struct fc_inventory *inventory, uint64_t started_ms)
 {
-    if (!coverage->changes) {
+    if (!coverage->changes_only) {
         state->had_total = coverage->has_total || (state->had_total && coverage->partial);
         state->complete_ms = coverage->doubt[0] || inventory->complete_only ? 0 : started_ms;
         state->since_ms = 0;

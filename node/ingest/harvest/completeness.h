@@ -13,20 +13,22 @@ enum {
 };
 
 struct fc_coverage {
-    bool changes;   /* only changes were requested */
-    bool partial;   /* pages or contexts are missing */
-    bool has_total; /* the source announced one */
+    bool changes_only; /* only changes were requested */
+    bool partial;      /* pages or contexts are missing */
+    bool has_total;    /* the source announced one */
     /* Why records may have been skipped although they exist, or "" if there is no sign of that. */
     char doubt[FC_COVERAGE_DOUBT_BYTES];
-    char url[FC_FETCH_URL_BYTES]; /* of the changes; the download borrows it */
+    char changes_url[FC_FETCH_URL_BYTES]; /* of the changes; the download borrows it */
 };
+
 /* Downloads only the source's changes if `changes_allowed` is set and they suffice, and otherwise
  * everything. Unchanged pages are read again while an absence awaits confirmation. Errors and
- * `fault` are as for fc_download_run. */
+ * `error` are as for fc_download_run. */
 FC_MUST_USE enum fc_err fc_coverage_download(struct fc_coverage *coverage,
                                              struct fc_harvest_state *state,
                                              struct fc_download *download, bool changes_allowed,
-                                             struct fc_error *fault);
+                                             struct fc_error *error);
+
 /* Notes in the harvest state where the next harvest starts, after one that began at `started_ms`.
  */
 void fc_coverage_advance(const struct fc_coverage *coverage, struct fc_harvest_state *state,

@@ -41,7 +41,7 @@ struct pass {
 
 static bool has_read_all_pages(const struct fc_coverage *coverage)
 {
-    return !coverage->changes && !coverage->partial;
+    return !coverage->changes_only && !coverage->partial;
 }
 
 static bool is_complete(const struct fc_coverage *coverage)
@@ -86,8 +86,8 @@ static enum fc_err find_suspects(struct pass *pass)
 static bool was_delivered(const struct fc_download *download, const char *key)
 {
     const struct fc_rdf *rdf = download->catalogue.rdf;
-    return download->kind->documents ? fc_rdf_find_iri(rdf, key) != FC_RDF_NONE
-                                     : fc_dcat_has(rdf, key);
+    return download->harvester->publishes_documents ? fc_rdf_find_iri(rdf, key) != FC_RDF_NONE
+                                                    : fc_dcat_has(rdf, key);
 }
 
 /* Visits an entry of the feed, and records it if it is this source's and was not delivered. */
@@ -112,7 +112,7 @@ static enum fc_err collect_missing(void *ctx, const struct fc_message_entry *mes
         free(missing->list[--missing->count]);
         return FC_OK;
     }
-    const struct fc_absence *earlier = fc_harvest_state_absence(rule->state, &hash);
+    const struct fc_absence *earlier = fc_harvest_state_find_absence(rule->state, &hash);
     absences->list[absences->count++] = earlier ? *earlier : (struct fc_absence){.key = hash};
     return FC_OK;
 }
@@ -146,7 +146,7 @@ static void update_proofs(struct pass *pass)
     const struct fc_deletion_rule *rule = pass->rule;
     struct fc_absences *absences = &pass->absences;
     bool may_have_shifted = false;
-    for (size_t i = 0; i < absences->count && rule->download->visit.count > 1; i++)
+    for (size_t i = 0; i < absences->count && rule->download->crawl.count > 1; i++)
         if (absences->list[i].harvests == 0)
             may_have_shifted = true;
     const unsigned needed = may_have_shifted ? ABSENCES_NEEDED + 1 : ABSENCES_NEEDED;

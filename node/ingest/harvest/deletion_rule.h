@@ -27,12 +27,14 @@ struct fc_deletion_rule {
     const struct fc_coverage *coverage;
     struct fc_harvest_state *state; /* is updated, but not written */
 };
+
 struct fc_deletion_result { /* all zero is empty */
     uint64_t deleted;
     struct fc_harvest_names kept;      /* missing, but not deleted */
     bool too_many;                     /* the limit prevented the deletions */
     char reason[FC_SOURCE_TEXT_BYTES]; /* why entries were kept */
 };
+
 /* Deletes the missing entries for which there is evidence. The caller finishes `result->kept`.
  * Returns the errors of calls to the node, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_deletion_rule_apply(const struct fc_deletion_rule *rule,

@@ -25,7 +25,7 @@ enum {
 };
 
 struct search {
-    struct fc_find *discovery;
+    struct fc_discovery *discovery;
     char *start_url; /* the complete URL */
     struct fc_fetch *fetch;
     struct fc_fetch_head *head;
@@ -51,17 +51,17 @@ static void store_if_first(void *ctx, const char *address)
  * now than at the first harvest. Other errors are left to the harvest. */
 static enum fc_err check_access(struct search *search, const struct fc_source_page *page)
 {
-    struct fc_find *discovery = search->discovery;
+    struct fc_discovery *discovery = search->discovery;
     char first[FC_FETCH_URL_BYTES] = "";
-    const struct fc_source_leads leads = {first, store_if_first};
+    const struct fc_source_link_sink leads = {first, store_if_first};
     struct fc_buf body = {0}, response = {0};
     struct fc_fetch_head *head = calloc(1, sizeof *head);
     unsigned status = 0;
     enum fc_err err = head ? FC_OK : FC_E_NOMEM;
-    if (discovery->kind->next)
-        discovery->kind->next(NULL, page, &leads);
+    if (discovery->harvester->find_next_pages)
+        discovery->harvester->find_next_pages(NULL, page, &leads);
     if (err == FC_OK && first[0])
-        err = discovery->kind->ask(first, &body);
+        err = discovery->harvester->build_post_body(first, &body);
 
     const struct fc_fetch_request request = {
         .url = first, .type = "application/json", .body = fc_buf_span(&body)};
@@ -84,7 +84,7 @@ static enum fc_err check_access(struct search *search, const struct fc_source_pa
  * in `search->body`. */
 static enum fc_err probe_url(struct search *search, const char *url)
 {
-    struct fc_find *discovery = search->discovery;
+    struct fc_discovery *discovery = search->discovery;
     const struct fc_fetch_request request = {.url = url};
     unsigned status;
     if (search->denied)
@@ -93,7 +93,7 @@ static enum fc_err probe_url(struct search *search, const char *url)
     search->body.len = 0;
     enum fc_err err =
         fc_credential_fetch(discovery->credential, search->start_url, search->fetch, &request,
-                            &search->body, search->head, &status, &discovery->fault);
+                            &search->body, search->head, &status, &discovery->error);
     const struct fc_fetch_head *head = search->head;
     const struct fc_source_page page = {
         url,  head->url,        head->type, head->next, fc_buf_span(&search->body),
@@ -103,7 +103,7 @@ static enum fc_err probe_url(struct search *search, const char *url)
     search->unanswered = status == 0 ? search->unanswered + 1 : 0;
     search->refusal = fc_cause_bot_check(page.body);
     if (!search->refusal)
-        search->refusal = fc_credential_refusal(discovery->credential, status);
+        search->refusal = fc_credential_explain_refusal(discovery->credential, status);
     if (search->refusal)
         store_if_first(search->refused_url, url);
 
@@ -115,19 +115,19 @@ static enum fc_err probe_url(struct search *search, const char *url)
     bool oai = (status == 400 || status == 422) && fc_harvester_of(&page) == &fc_oai_harvester;
     if (status != 200 && !oai) {
         search->saw_login = search->saw_login || status == 401;
-        return fc_error_set(&discovery->fault,
+        return fc_error_set(&discovery->error,
                             status >= 500 || status == 429 ? FC_E_AGAIN : FC_E_MISSING,
                             "the server responded with status %u", status);
     }
 
-    discovery->kind = fc_harvester_of(&page);
+    discovery->harvester = fc_harvester_of(&page);
     if (fc_media_is_html("", page.body)) { /* the last choice: it may show only a few datasets */
-        search->embedded = discovery->kind;
+        search->embedded = discovery->harvester;
         return FC_E_MISSING;
     }
-    if (!discovery->kind)
+    if (!discovery->harvester)
         return FC_E_MISSING;
-    if (discovery->kind->ask)
+    if (discovery->harvester->build_post_body)
         return check_access(search, &page);
     return FC_OK;
 }
@@ -149,7 +149,7 @@ static bool add_query(const char *url, const char *path, char out[FC_FETCH_URL_B
 /* Tries the catalogues that portal software has for a page with such an address. */
 static bool probe_portal_urls(struct search *search, bool exists)
 {
-    char *found = search->discovery->found;
+    char *found = search->discovery->found_url;
     size_t cursor = 0;
     while (may_continue(search) &&
            fc_portal_address_next(search->start_url, exists, &cursor, found))
@@ -161,7 +161,7 @@ static bool probe_portal_urls(struct search *search, bool exists)
 /* Probes each conventional path in all folders before the next, so that the best endpoint wins. */
 static bool probe_conventional_paths(struct search *search, const struct fc_front_page *front)
 {
-    char *found = search->discovery->found;
+    char *found = search->discovery->found_url;
     for (size_t i = 0; may_continue(search); i++) {
         const char *path = fc_discover_path_at(i);
         if (!path)
@@ -186,7 +186,7 @@ static bool probe_above_endpoint(struct search *search)
 {
     const char *url = search->start_url;
     const char *host = strstr(url, "://") + 3;
-    char *found = search->discovery->found;
+    char *found = search->discovery->found_url;
     bool saw_login = search->saw_login;
     size_t len = strcspn(url, "?#");
     for (const char *end = url + len - 1; end > host && may_continue(search);) {
@@ -222,7 +222,7 @@ static bool is_site_wide(struct search *search, const char *page, const char *li
 static bool probe_page_link(struct search *search, const struct fc_front_page *front,
                             const char *page)
 {
-    char *found = search->discovery->found;
+    char *found = search->discovery->found_url;
     if (!fc_discover_in_page(page, fc_buf_span(&search->body), found))
         return false;
     enum fc_front_page_link link;
@@ -236,39 +236,39 @@ static bool probe_page_link(struct search *search, const struct fc_front_page *f
     if (link == FC_FRONT_PAGE_LINK_OWN ||
         (link == FC_FRONT_PAGE_LINK_UNKNOWN && !is_site_wide(search, page, found)))
         return probe_url(search, found) == FC_OK;
-    (void)fc_source_url(found, search->wider_url);
+    (void)fc_source_display_url(found, search->wider_url);
     return false;
 }
 
 static void explain_missing(struct search *search, const struct fc_front_page *front,
                             const char *page, unsigned status)
 {
-    struct fc_error *fault = &search->discovery->fault;
+    struct fc_error *error = &search->discovery->error;
     char shown[FC_SOURCE_URL_BYTES_MAX + 1];
     if (status != 200)
-        fc_error_set(fault, FC_E_MISSING,
+        fc_error_set(error, FC_E_MISSING,
                      "no catalogue was found there (status %u): check the URL for typing errors",
                      status);
     else if (front->redirected_away)
         fc_error_set(
-            fault, FC_E_MISSING,
+            error, FC_E_MISSING,
             "no catalogue was found there: it redirects to %.200s. Check the URL for typing "
             "errors, or specify that one if you mean it",
-            fc_source_url(page, shown));
+            fc_source_display_url(page, shown));
     else if (search->wider_url[0])
         fc_error_set(
-            fault, FC_E_MISSING,
+            error, FC_E_MISSING,
             "no catalogue was found for this page. It links to %.200s, which may cover the "
             "whole portal: specify that URL if you want all of it",
             search->wider_url);
     else if (search->refused_url[0])
-        fc_error_set(fault, FC_E_MISSING,
+        fc_error_set(error, FC_E_MISSING,
                      "no catalogue was found there, but the server refused access to %.200s: ask "
                      "its operator, or specify the URL of the DCAT file itself",
-                     fc_source_url(search->refused_url, shown));
+                     fc_source_display_url(search->refused_url, shown));
     else
         fc_error_set(
-            fault, FC_E_MISSING,
+            error, FC_E_MISSING,
             "no catalogue was found there: specify the URL of the DCAT file itself (portals "
             "label it \"DCAT-AP\", \"RDF\" or \"catalog.ttl\") or of a connector%s",
             front->is_root ? "" : ", or the portal's front page if you want all of its datasets");
@@ -295,8 +295,8 @@ static enum fc_err probe_alternatives(struct search *search)
         return FC_OK;
 
     if (embedded && !front.redirected_away && !search->denied) {
-        search->discovery->kind = embedded;
-        snprintf(search->discovery->found, sizeof search->discovery->found, "%s",
+        search->discovery->harvester = embedded;
+        snprintf(search->discovery->found_url, sizeof search->discovery->found_url, "%s",
                  search->start_url);
         return FC_OK;
     }
@@ -308,7 +308,7 @@ static enum fc_err probe_alternatives(struct search *search)
 
 static enum fc_err run_search(struct search *search)
 {
-    struct fc_find *discovery = search->discovery;
+    struct fc_discovery *discovery = search->discovery;
     enum fc_err err = probe_url(search, search->start_url);
     const char *refusal = search->refusal;
     unsigned status = search->status;
@@ -317,46 +317,46 @@ static enum fc_err run_search(struct search *search)
 
     if (search->denied || (err == FC_E_MISSING && search->saw_login)) {
         status = search->denied ? search->status : 401;
-        refusal = fc_credential_refusal(discovery->credential, status);
+        refusal = fc_credential_explain_refusal(discovery->credential, status);
     }
     if (refusal && (err == FC_E_MISSING || err == FC_E_DENIED || err == FC_E_AGAIN)) {
-        return fc_error_set(&discovery->fault,
+        return fc_error_set(&discovery->error,
                             fc_fetch_status_is_temporary(status) ? err : FC_E_DENIED,
                             "%s (status %u)", refusal, status);
     }
     if (err != FC_OK && !strstr(discovery->url, "://") &&
-        strstr(discovery->fault.text, "TLS handshake failed")) {
-        fc_error_set(&discovery->fault, err,
+        strstr(discovery->error.text, "TLS handshake failed")) {
+        fc_error_set(&discovery->error, err,
                      "%s. If the server has no HTTPS, put http:// before the address",
-                     discovery->fault.text);
+                     discovery->error.text);
     }
     return err;
 }
 
-enum fc_err fc_discover_catalogue(struct fc_find *discovery)
+enum fc_err fc_discover_catalogue(struct fc_discovery *discovery)
 {
     const struct fc_fetch_setup setup = {.timeout_ms = TIMEOUT_MS,
                                          .stall_ms = STALL_MS,
                                          .bytes_max = BYTES_MAX,
-                                         .accept = fc_crawl_accepted,
+                                         .accept = fc_crawl_accept_header,
                                          .public_only = !discovery->any_address};
     struct search search = {.discovery = discovery};
     const char *url = discovery->url;
-    int len = snprintf(discovery->found, sizeof discovery->found, "%s%s",
+    int len = snprintf(discovery->found_url, sizeof discovery->found_url, "%s%s",
                        strstr(url, "://") ? "" : "https://", url);
-    fc_error_clear(&discovery->fault);
+    fc_error_clear(&discovery->error);
     if (len > FC_SOURCE_URL_BYTES_MAX) {
-        return fc_error_set(&discovery->fault, FC_E_ARG,
+        return fc_error_set(&discovery->error, FC_E_ARG,
                             "the URL is longer than the limit of %d bytes",
                             FC_SOURCE_URL_BYTES_MAX);
     }
-    if (len < 0 || (size_t)len >= sizeof discovery->found || strchr(url, ' ')) {
+    if (len < 0 || (size_t)len >= sizeof discovery->found_url || strchr(url, ' ')) {
         return fc_error_set(
-            &discovery->fault, FC_E_ARG,
+            &discovery->error, FC_E_ARG,
             "not a valid URL: expected one such as https://data.example/catalog.ttl");
     }
 
-    search.start_url = strdup(discovery->found);
+    search.start_url = strdup(discovery->found_url);
     search.head = calloc(1, sizeof *search.head);
     enum fc_err err = FC_E_NOMEM;
     if (search.start_url && search.head)

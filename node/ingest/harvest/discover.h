@@ -5,7 +5,7 @@
 #include "node/ingest/crawl/credential.h"
 #include "node/ingest/harvesters/harvesters.h"
 
-struct fc_find {
+struct fc_discovery {
     /* The URL of the catalogue, of a web page that links to it, or of a portal or connector that
      * serves it at a conventional path. The search stays below this URL.
      * "data.example" means https://data.example. */
@@ -13,14 +13,16 @@ struct fc_find {
     bool any_address;                       /* allow this machine and private networks */
     struct fc_crawl_credential *credential; /* NULL: none */
     /* Results. */
-    char found[FC_FETCH_URL_BYTES];
-    const struct fc_harvester *kind;
-    struct fc_error fault;
+    char found_url[FC_FETCH_URL_BYTES];
+    const struct fc_harvester *harvester;
+    struct fc_error error;
 };
+
 /* Searches for the catalogue and fills in the results. Returns FC_E_MISSING if there is none,
  * FC_E_ARG if the URL is invalid, and FC_E_AGAIN or FC_E_DENIED if the server failed or refused,
- * each with a message in `fault`; or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_discover_catalogue(struct fc_find *discovery);
+ * each with a message in `error`; or FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_discover_catalogue(struct fc_discovery *discovery);
+
 /* Finds the catalogue that a web page links to in its head, and returns false if there is none.
  * Exposed for tests. */
 bool fc_discover_in_page(const char *url, struct fc_span page, char found[FC_FETCH_URL_BYTES]);

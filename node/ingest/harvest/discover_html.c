@@ -64,7 +64,7 @@ static bool is_catalogue_link(struct fc_span tag)
         uint8_t byte = value.data[i];
         type[i] = (char)(byte >= 'A' && byte <= 'Z' ? byte - 'A' + 'a' : byte);
     }
-    return fc_media_type(type) != 0;
+    return fc_media_type_syntax(type) != 0;
 }
 
 bool fc_discover_in_page(const char *url, struct fc_span page, char found[FC_FETCH_URL_BYTES])

@@ -36,7 +36,7 @@ static bool is_listed_earlier(const struct fc_harvester *const *harvester, const
     for (const struct fc_harvester *const *other = fc_harvesters; *other; other++) {
         size_t other_rank = rank_of(*other, path);
         bool earlier = other_rank < rank || (other_rank == rank && other < harvester);
-        for (const char *const *at = (*other)->places; earlier && *at; at++)
+        for (const char *const *at = (*other)->discovery_urls; earlier && *at; at++)
             if (strcmp(*at, path) == 0)
                 return true;
     }
@@ -47,7 +47,7 @@ const char *fc_discover_path_at(size_t index)
 {
     for (size_t rank = 0; rank < RANKS; rank++) {
         for (const struct fc_harvester *const *harvester = fc_harvesters; *harvester; harvester++) {
-            for (const char *const *path = (*harvester)->places; *path; path++) {
+            for (const char *const *path = (*harvester)->discovery_urls; *path; path++) {
                 if (rank_of(*harvester, *path) != rank || is_listed_earlier(harvester, *path))
                     continue;
                 if (index == 0)

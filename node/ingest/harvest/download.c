@@ -34,7 +34,7 @@ static void add_link(void *ctx, const char *address)
     if (link_sink->err != FC_OK)
         return;
     if (link_sink->exact || fc_listing_is_document(address))
-        link_sink->err = fc_page_list_link(link_sink->page, address);
+        link_sink->err = fc_page_add_link(link_sink->page, address);
     else
         link_sink->err = fc_links_add(link_sink->page, link_sink->from, address);
 }
@@ -57,8 +57,8 @@ static uint64_t digest_page(uint64_t digest, const char *stamp, const struct fc_
     fc_hasher_init(&hasher, "fedcat.pages.1");
     fc_hasher_add(&hasher, fc_span(&digest, sizeof digest));
     fc_hasher_add(&hasher, fc_span(page->url, strcspn(page->url, url_end)));
-    fc_hasher_add(&hasher, fc_span(page->from, strcspn(page->from, url_end)));
-    fc_hasher_add(&hasher, fc_span(page->type, strlen(page->type) + 1));
+    fc_hasher_add(&hasher, fc_span(page->final_url, strcspn(page->final_url, url_end)));
+    fc_hasher_add(&hasher, fc_span(page->media_type, strlen(page->media_type) + 1));
     fc_hasher_add(&hasher, fc_span_head(body, time_start));
     fc_hasher_add(&hasher, fc_span_from(body, time_end));
     return fc_get_be64(fc_hasher_end(&hasher).b);
@@ -67,31 +67,34 @@ static uint64_t digest_page(uint64_t digest, const char *stamp, const struct fc_
 /* The crawler's callback: validates a page and collects its links. The first page is usually the
  * only one, and large, so it is parsed straight into the catalogue. */
 static enum fc_err examine_page(void *ctx, const struct fc_fetch_head *head, struct fc_span body,
-                                struct fc_crawl_page *page, struct fc_error *fault)
+                                struct fc_crawl_page *page, struct fc_error *error)
 {
     struct fc_download *download = ((struct crawl_state *)ctx)->download;
     const bool first = !download->catalogue.rdf && strcmp(page->url, download->url) == 0;
     struct fc_catalogue scratch = {.contexts = download->catalogue.contexts};
-    struct fc_catalogue *target = first && download->kind->next ? &download->catalogue : &scratch;
-    struct link_sink link_sink = {download->kind->ask != NULL, page, fc_crawl_page_base(page),
-                                  FC_OK};
-    const struct fc_source_leads leads = {&link_sink, add_link};
+    struct fc_catalogue *target =
+        first && download->harvester->find_next_pages ? &download->catalogue : &scratch;
+    struct link_sink link_sink = {download->harvester->build_post_body != NULL, page,
+                                  fc_crawl_page_base(page), FC_OK};
+    const struct fc_source_link_sink leads = {&link_sink, add_link};
     const struct fc_source_page response = {
-        page->url, fc_crawl_page_base(page), head->type, head->next, body, &leads, download->given};
+        page->url, fc_crawl_page_base(page), head->type, head->next, body,
+        &leads,    download->given_url};
 
-    if (first && download->known && !head->next[0] &&
-        digest_page(download->seed, download->kind->stamp, &response) == download->known)
+    if (first && download->known_digest && !head->next[0] &&
+        digest_page(download->digest_seed, download->harvester->timestamp_prefix, &response) ==
+            download->known_digest)
         return FC_OK; /* it was the whole catalogue, so it has no next page */
 
-    enum fc_err err = download->kind->read(target, &response, fault);
+    enum fc_err err = download->harvester->read(target, &response, error);
     if (err == FC_E_FORMAT && fc_cause_bot_check(body))
-        fc_error_set(fault, err, "%s", fc_cause_bot_check(body));
-    if (err == FC_OK && download->kind->next)
-        download->kind->next(target, &response, &leads);
+        fc_error_set(error, err, "%s", fc_cause_bot_check(body));
+    if (err == FC_OK && download->harvester->find_next_pages)
+        download->harvester->find_next_pages(target, &response, &leads);
     if (err == FC_OK)
-        err = fc_novelty_assess_page(&((struct crawl_state *)ctx)->seen, download->kind, target,
-                                     body, page);
-    download->first_read = download->first_read || (first && err == FC_OK);
+        err = fc_novelty_assess_page(&((struct crawl_state *)ctx)->seen, download->harvester,
+                                     target, body, page);
+    download->first_page_read = download->first_page_read || (first && err == FC_OK);
     fc_catalogue_finish(&scratch);
     return err == FC_OK ? link_sink.err : err;
 }
@@ -106,9 +109,9 @@ static void report_progress(void *ctx, uint64_t pages, uint64_t bytes)
 /* Reports an unavailable document, unless another form of it was fetched from the same URL. */
 static void report_lost(struct fc_download *download, const struct fc_crawl_page *lost)
 {
-    const struct fc_crawl *visit = &download->visit;
+    const struct fc_crawl *visit = &download->crawl;
     size_t len = strcspn(lost->url, "#");
-    bool is_covered = !download->kind->documents;
+    bool is_covered = !download->harvester->publishes_documents;
     for (size_t i = 0; i < visit->count && !is_covered; i++)
         is_covered = !visit->pages[i].lost && strcspn(visit->pages[i].url, "#") == len &&
                      memcmp(visit->pages[i].url, lost->url, len) == 0;
@@ -136,8 +139,9 @@ static enum fc_err join_redirected_pages(const struct fc_crawl *visit, struct fc
     fc_rdf_id *renames = NULL;
     for (size_t i = 0; rdf && i < visit->count; i++) {
         const struct fc_crawl_page *page = &visit->pages[i];
-        fc_rdf_id linked = page->from ? fc_rdf_find_iri(rdf, page->url) : FC_RDF_NONE;
-        fc_rdf_id own = page->from ? fc_rdf_find_iri(rdf, page->from) : FC_RDF_NONE;
+        fc_rdf_id linked = page->redirected_url ? fc_rdf_find_iri(rdf, page->url) : FC_RDF_NONE;
+        fc_rdf_id own =
+            page->redirected_url ? fc_rdf_find_iri(rdf, page->redirected_url) : FC_RDF_NONE;
         if (linked == FC_RDF_NONE || own == FC_RDF_NONE)
             continue;
         if (!renames) {
@@ -159,34 +163,35 @@ static enum fc_err join_redirected_pages(const struct fc_crawl *visit, struct fc
     return FC_OK;
 }
 
-static enum fc_err assemble_catalogue(struct fc_download *download, struct fc_error *fault)
+static enum fc_err assemble_catalogue(struct fc_download *download, struct fc_error *error)
 {
     enum fc_err err = FC_OK;
-    for (size_t i = 0; i < download->visit.count && err == FC_OK; i++) {
-        const struct fc_crawl_page *page = &download->visit.pages[i];
+    for (size_t i = 0; i < download->crawl.count && err == FC_OK; i++) {
+        const struct fc_crawl_page *page = &download->crawl.pages[i];
         struct fc_spill_text body = {0};
         if (page->problem)
             report_failed(download, page);
         else if (page->lost)
             report_lost(download, page);
-        if (page->file == 0 || (i == 0 && download->first_read && download->kind->next))
+        if (page->file == 0 ||
+            (i == 0 && download->first_page_read && download->harvester->find_next_pages))
             continue;
-        err = fc_crawl_body(&download->visit, page, &body);
+        err = fc_crawl_read_body(&download->crawl, page, &body);
         const struct fc_source_page response = {
             page->url, fc_crawl_page_base(page), page->type, "", fc_spill_text_span(&body),
-            NULL,      download->given};
+            NULL,      download->given_url};
         if (err == FC_OK)
-            err = download->kind->read(&download->catalogue, &response, fault);
+            err = download->harvester->read(&download->catalogue, &response, error);
         fc_spill_text_finish(&body);
     }
 
-    fc_source_contexts_report(&download->fetched, &download->catalogue.odds);
+    fc_source_contexts_report(&download->fetched_contexts, &download->catalogue.odds);
     if (err == FC_OK)
-        err = join_redirected_pages(&download->visit, download->catalogue.rdf);
-    if (err == FC_OK && download->kind->settle)
-        err = download->kind->settle(&download->catalogue);
-    if (err == FC_OK && download->kind->recall)
-        err = download->kind->recall(&download->catalogue, download->folder);
+        err = join_redirected_pages(&download->crawl, download->catalogue.rdf);
+    if (err == FC_OK && download->harvester->reduce_history)
+        err = download->harvester->reduce_history(&download->catalogue);
+    if (err == FC_OK && download->harvester->load_state)
+        err = download->harvester->load_state(&download->catalogue, download->folder);
     if (err == FC_OK)
         err = fc_schema_org_to_dcat(&download->catalogue);
     if (err == FC_OK)
@@ -200,75 +205,77 @@ static enum fc_err assemble_catalogue(struct fc_download *download, struct fc_er
  * has no digest. */
 static enum fc_err detect_repeat(struct fc_download *download)
 {
-    const struct fc_crawl *visit = &download->visit;
-    uint64_t digest = visit->missing[0] ? 0 : download->seed;
+    const struct fc_crawl *visit = &download->crawl;
+    uint64_t digest = visit->missing[0] ? 0 : download->digest_seed;
     for (size_t i = 0; i < visit->count && digest; i++) {
         const struct fc_crawl_page *page = &visit->pages[i];
         struct fc_spill_text body = {0};
         const bool has_body =
-            !page->lost && !page->problem && fc_crawl_body(visit, page, &body) == FC_OK;
+            !page->lost && !page->problem && fc_crawl_read_body(visit, page, &body) == FC_OK;
         const struct fc_source_page response = {page->url, fc_crawl_page_base(page), page->type, "",
                                                 fc_spill_text_span(&body)};
-        digest = has_body ? digest_page(digest, download->kind->stamp, &response) : 0;
+        digest =
+            has_body ? digest_page(digest, download->harvester->timestamp_prefix, &response) : 0;
         fc_spill_text_finish(&body);
     }
 
     download->digest = digest;
-    download->repeated = digest && digest == download->known;
+    download->repeated = digest && digest == download->known_digest;
     if (!download->repeated)
         return FC_OK;
-    return download->confirm(download->ctx, &download->repeated);
+    return download->confirm_repeat(download->ctx, &download->repeated);
 }
 
 enum fc_err fc_download_reject(struct fc_download *download, enum fc_err err)
 {
-    enum fc_err drop_err = fc_crawl_drop(&download->visit);
+    enum fc_err drop_err = fc_crawl_discard(&download->crawl);
     return drop_err == FC_OK ? err : drop_err;
 }
 
 /* Unchanged pages are downloaded again, unless their bodies are stored. Taking "not modified" as a
  * repeat of the last harvest would also repeat the effect of a truncated response. */
 static enum fc_err reread(struct fc_download *download, struct fc_crawl_setup setup,
-                          struct fc_error *fault)
+                          struct fc_error *error)
 {
     download->was_reread = true;
-    download->visit.unchanged = false;
-    if (download->visit.keeps)
+    download->crawl.unchanged = false;
+    if (download->crawl.keeps_bodies)
         return FC_OK;
-    fc_crawl_finish(&download->visit);
-    setup.anew = true;
-    return fc_crawl_run(&setup, &download->visit, fault);
+    fc_crawl_finish(&download->crawl);
+    setup.ignore_cache = true;
+    return fc_crawl_run(&setup, &download->crawl, error);
 }
 
-enum fc_err fc_download_run(struct fc_download *download, struct fc_error *fault)
+enum fc_err fc_download_run(struct fc_download *download, struct fc_error *error)
 {
     struct crawl_state crawl_state = {.download = download};
-    const struct fc_crawl_setup setup = {.kind = download->kind,
+    const struct fc_crawl_setup setup = {.harvester = download->harvester,
                                          .url = download->url,
                                          .credential = download->credential,
                                          .folder = download->folder,
                                          .any_address = download->any_address,
-                                         .anew = download->anew,
+                                         .ignore_cache = download->ignore_cache,
                                          .ctx = &crawl_state,
-                                         .look = examine_page,
+                                         .examine_page = examine_page,
                                          .progress = report_progress};
-    download->fetched.folder = download->folder;
-    download->fetched.any_address = download->any_address;
-    download->catalogue.contexts = (struct fc_contexts){
-        .folder = download->contexts, .entry = fc_source_contexts_get, .ctx = &download->fetched};
+    download->fetched_contexts.folder = download->folder;
+    download->fetched_contexts.any_address = download->any_address;
+    download->catalogue.contexts = (struct fc_contexts){.folder = download->context_folder,
+                                                        .entry = fc_source_contexts_get,
+                                                        .ctx = &download->fetched_contexts};
 
     fc_report_begin(download->reporter, "pages:");
-    enum fc_err err = fc_crawl_run(&setup, &download->visit, fault);
-    if (err == FC_OK && download->visit.unchanged && download->reread)
-        err = reread(download, setup, fault);
+    enum fc_err err = fc_crawl_run(&setup, &download->crawl, error);
+    if (err == FC_OK && download->crawl.unchanged && download->reread)
+        err = reread(download, setup, error);
     fc_report_end(download->reporter);
     fc_hash_map_finish(&crawl_state.seen);
 
-    if (err == FC_OK && !download->visit.unchanged)
+    if (err == FC_OK && !download->crawl.unchanged)
         err = detect_repeat(download);
-    if (err != FC_OK || download->visit.unchanged || download->repeated)
+    if (err != FC_OK || download->crawl.unchanged || download->repeated)
         return err;
-    err = assemble_catalogue(download, fault);
+    err = assemble_catalogue(download, error);
     if (err != FC_E_FORMAT)
         return err;
     return fc_download_reject(download, err);
@@ -277,8 +284,8 @@ enum fc_err fc_download_run(struct fc_download *download, struct fc_error *fault
 void fc_download_finish(struct fc_download *download)
 {
     fc_catalogue_finish(&download->catalogue);
-    fc_crawl_finish(&download->visit);
-    fc_source_contexts_finish(&download->fetched);
+    fc_crawl_finish(&download->crawl);
+    fc_source_contexts_finish(&download->fetched_contexts);
 }
 
 enum fc_err fc_download_folder_create(char folder[PATH_MAX])

@@ -12,19 +12,19 @@
 
 /* The caller sets the members above "Results", whose pointers are borrowed, and zeroes the rest. */
 struct fc_download {
-    const struct fc_harvester *kind;
+    const struct fc_harvester *harvester;
     const char *url, *folder;               /* as in struct fc_crawl_setup */
-    const char *given;                      /* as in struct fc_source_page */
+    const char *given_url;                  /* as in struct fc_source_page */
     struct fc_crawl_credential *credential; /* NULL: none */
-    bool any_address, anew;                 /* as in struct fc_crawl_setup */
+    bool any_address, ignore_cache;         /* as in struct fc_crawl_setup */
     const struct fc_reporter *reporter;
-    const char *contexts; /* context folder (store/rdf/contexts/contexts.h), or NULL */
-    bool reread;          /* read the catalogue even if no page has changed */
+    const char *context_folder; /* context folder (store/rdf/contexts/contexts.h), or NULL */
+    bool reread;                /* read the catalogue even if no page has changed */
     /* Conversion is skipped if the pages have the known digest of an earlier harvest, and the
      * callback confirms it by leaving `*repeated` true. The seed is the digest's initial value.
      * Either may be 0 for none. */
-    uint64_t seed, known;
-    enum fc_err (*confirm)(void *ctx, bool *repeated);
+    uint64_t digest_seed, known_digest;
+    enum fc_err (*confirm_repeat)(void *ctx, bool *repeated);
     /* Gives records the keys that they already have in the feed; NULL: there is no feed. */
     enum fc_err (*keep_keys)(void *ctx, struct fc_catalogue *catalogue);
     void *ctx;
@@ -32,14 +32,16 @@ struct fc_download {
     uint64_t digest; /* of the pages; 0 if any failed */
     bool repeated;   /* the pages are the same as last time */
     bool was_reread; /* unchanged pages were read again */
-    struct fc_crawl visit;
-    struct fc_source_contexts fetched;
+    struct fc_crawl crawl;
+    struct fc_source_contexts fetched_contexts;
     struct fc_catalogue catalogue; /* empty if nothing changed, or if it is repeated */
-    bool first_read;               /* the first page was read and is valid */
+    bool first_page_read;          /* the first page was read and is valid */
 };
-/* Crawls the source and assembles its catalogue. Errors and `fault` are as for fc_crawl_run. Call
+
+/* Crawls the source and assembles its catalogue. Errors and `error` are as for fc_crawl_run. Call
  * fc_download_finish in any case. */
-FC_MUST_USE enum fc_err fc_download_run(struct fc_download *download, struct fc_error *fault);
+FC_MUST_USE enum fc_err fc_download_run(struct fc_download *download, struct fc_error *error);
+
 /* Call when the download succeeded but has nothing usable: it is then fetched again next time, in
  * case it was fixed. Returns `err`, or an error of its own. */
 FC_MUST_USE enum fc_err fc_download_reject(struct fc_download *download, enum fc_err err);

@@ -7,6 +7,7 @@
 #include "node/os/fetch.h"
 
 enum { FC_FRONT_PAGE_FOLDERS = 4 };
+
 struct fc_front_page {
     char folders[FC_FRONT_PAGE_FOLDERS][FC_FETCH_URL_BYTES]; /* to look in; each ends in a slash */
     size_t count;

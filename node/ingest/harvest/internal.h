@@ -28,6 +28,7 @@ struct fc_provider_harvest {
     struct fc_config *config;
     struct fc_confinement confinement;
 };
+
 /* If a provider added the source, limits the process's outbound requests until
  * fc_provider_harvest_end is called. */
 void fc_provider_harvest_begin(struct fc_provider_harvest *harvest, const struct fc_home *home,
@@ -35,26 +36,27 @@ void fc_provider_harvest_begin(struct fc_provider_harvest *harvest, const struct
 void fc_provider_harvest_end(struct fc_provider_harvest *harvest);
 
 /* Discovers and stores the catalogue of a source that a provider added, unless it is already known.
- * Returns the errors of fc_discover_catalogue, with a message in `fault`, and those of
+ * Returns the errors of fc_discover_catalogue, with a message in `error`, and those of
  * fc_source_write. */
 FC_MUST_USE enum fc_err fc_provider_source_discover(const struct fc_home *home,
                                                     struct fc_source *source, bool dry_run,
-                                                    struct fc_error *fault);
+                                                    struct fc_error *error);
 
 /* -- source_keys.c ----------------------------------------------------------------------------- */
 
 /* Reads the keys of a source, and those of the other sources that publish to the same feed.
  * Returns FC_E_IO, FC_E_NOMEM, or FC_E_FORMAT if the file is damaged. */
-FC_MUST_USE enum fc_err fc_harvested_read(const struct fc_home *home,
-                                          const struct fc_source *source,
-                                          struct fc_harvest_keys *mine,
-                                          struct fc_harvest_keys *others);
+FC_MUST_USE enum fc_err fc_source_keys_load(const struct fc_home *home,
+                                            const struct fc_source *source,
+                                            struct fc_harvest_keys *mine,
+                                            struct fc_harvest_keys *others);
+
 /* Appends the keys in one of a source's files (node/state/sources/published.h), with the same
  * errors. */
-FC_MUST_USE enum fc_err fc_harvested_add(const struct fc_home *home, const char *name,
-                                         const char *file, struct fc_harvest_keys *keys);
-FC_MUST_USE enum fc_err fc_harvested_write(const struct fc_home *home, const char *name,
-                                           const char *file, const struct fc_harvest_keys *keys);
+FC_MUST_USE enum fc_err fc_source_keys_append(const struct fc_home *home, const char *name,
+                                              const char *file, struct fc_harvest_keys *keys);
+FC_MUST_USE enum fc_err fc_source_keys_save(const struct fc_home *home, const char *name,
+                                            const char *file, const struct fc_harvest_keys *keys);
 
 /* -- unowned.c --------------------------------------------------------------------------------- */
 
@@ -62,9 +64,9 @@ struct fc_unowned {
     const struct fc_publisher *publisher;       /* without a group */
     const struct fc_source *source;             /* which has just been harvested */
     const struct fc_harvest_keys *own, *others; /* sorted; public and restricted */
-    bool part;                                  /* some of its records could not be read */
-    bool first;                                 /* the source had no keys before */
-    bool documents;                             /* it brings signed documents, not DCAT */
+    bool partial;                               /* some of its records could not be read */
+    bool first_harvest;                         /* the source had no keys before */
+    bool has_signed_documents;                  /* it brings signed documents, not DCAT */
 };
 
 /* Lists the imported entries, public or in the source's group, that no source owns and that share a

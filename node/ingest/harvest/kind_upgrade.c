@@ -38,14 +38,15 @@ static enum fc_err store_kind(const struct fc_home *home, const struct fc_source
 enum fc_err fc_source_upgrade_kind(const struct fc_home *home, struct fc_source *source,
                                    struct fc_crawl_credential *credential, bool dry_run)
 {
-    if (fc_harvester(source->kind) != &fc_dcat_harvester || !asks_for_records(source->catalogue))
+    if (fc_harvester(source->kind) != &fc_dcat_kind_flags || !asks_for_records(source->catalogue))
         return FC_OK;
-    struct fc_find discovery = {
+    struct fc_discovery discovery = {
         .url = source->catalogue, .any_address = source->any_address, .credential = credential};
     enum fc_err err = fc_discover_catalogue(&discovery);
-    if (err != FC_OK || discovery.kind != &fc_csw_harvester || !asks_for_records(discovery.found))
+    if (err != FC_OK || discovery.harvester != &fc_csw_harvester ||
+        !asks_for_records(discovery.found_url))
         return err == FC_E_NOMEM ? err : FC_OK; /* the harvest reports a failing server */
-    (void)snprintf(source->kind, sizeof source->kind, "%s", discovery.kind->name);
+    (void)snprintf(source->kind, sizeof source->kind, "%s", discovery.harvester->name);
     if (dry_run)
         return FC_OK;
     return store_kind(home, source);

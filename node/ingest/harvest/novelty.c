@@ -11,6 +11,7 @@
 
 /* A larger response without entries may have records that are deleted or are not datasets. */
 enum { BARE_PAGE_BYTES = 2048 };
+
 /* Hash seeds, so that an entry that one page lists is still new when another describes it. */
 enum seed { SEED_DESCRIBED = 1, SEED_LISTED, SEED_BODY };
 
@@ -86,14 +87,14 @@ enum fc_err fc_novelty_assess_page(struct fc_hash_map *seen, const struct fc_har
     enum { IDLE_PAGE_WASTE = FC_CRAWL_EMPTY_PAGES_MAX / FC_CRAWL_IDLE_PAGES_MAX };
     struct tally tally = {.seen = seen};
     page->waste = 0;
-    if (page->link_count == 0 || harvester->documents)
+    if (page->link_count == 0 || harvester->publishes_documents)
         return FC_OK;
 
     if (catalogue->rdf)
         tally_graph_entries(&tally, catalogue->rdf);
-    for (size_t i = 0; !harvester->next && i < catalogue->inventory.records.count; i++)
+    for (size_t i = 0; !harvester->find_next_pages && i < catalogue->inventory.records.count; i++)
         tally_entry(&tally, fc_get_be64(catalogue->inventory.records.list[i].id.b));
-    if (tally.entries == 0 && harvester != &fc_dcat_harvester) {
+    if (tally.entries == 0 && harvester != &fc_dcat_kind_flags) {
         tally_entry(&tally, fc_quick_hash(SEED_BODY, body));
         /* Retention empties many pages of a stream, and a small page may list a few deletions. */
         if (tally.fresh > 0 && (harvester->pages_expire || body.len < BARE_PAGE_BYTES))

@@ -292,8 +292,8 @@ static enum fc_err resembles_record(struct decision *decision, const struct cand
     const struct fc_dcat_traits listed =
         fc_dcat_traits_of(records, fc_rdf_find_iri(records, candidate->key));
     for (enum fc_dcat_trait trait = FC_TRAIT_CONTENT; trait < FC_TRAITS; trait++)
-        if (trait != FC_TRAIT_PUBLISHER && held.of[trait] != 0 &&
-            held.of[trait] == listed.of[trait])
+        if (trait != FC_TRAIT_PUBLISHER && held.hashes[trait] != 0 &&
+            held.hashes[trait] == listed.hashes[trait])
             *resembles = true;
     return FC_OK;
 }
@@ -358,7 +358,7 @@ static enum fc_err decide_other_audience(struct decision *decision, struct candi
     candidate->verdict = LEFT_SILENTLY;
     if (!restored->needs_check || was_foreign || !records_of(decision, candidate))
         return FC_OK;
-    if (restored->accepted & (goes_public ? FC_RISK_DISCLOSURE : FC_RISK_OTHER_GROUP)) {
+    if (restored->accepted_risks & (goes_public ? FC_RISK_DISCLOSURE : FC_RISK_OTHER_GROUP)) {
         if (!looks_harvested(decision, document))
             return FC_OK;
         candidate->verdict = ADOPTED;
@@ -454,7 +454,7 @@ static enum fc_err apply_verdicts(struct decision *decision)
 static enum fc_err read_sorted(const struct fc_home *home, const char *source, const char *file,
                                struct fc_harvest_keys *keys)
 {
-    enum fc_err err = fc_harvested_add(home, source, file, keys);
+    enum fc_err err = fc_source_keys_append(home, source, file, keys);
     fc_harvest_keys_sort(keys);
     return err;
 }
@@ -501,7 +501,7 @@ static enum fc_err save_keys(const struct fc_home *home, const char *source, con
                              const struct fc_harvest_keys *keys)
 {
     if (keys->count > 0)
-        return fc_harvested_write(home, source, file, keys);
+        return fc_source_keys_save(home, source, file, keys);
     return fc_source_keys_remove(home, source, file);
 }
 

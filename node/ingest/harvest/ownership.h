@@ -42,17 +42,20 @@ struct fc_ownership { /* all zero is empty; lists of keys are sorted */
     /* Of a restored source: its records that are restricted now, and would get another audience. */
     struct fc_harvest_names disclosed, regrouped;
 };
+
 void fc_ownership_finish(struct fc_ownership *ownership);
 
 /* Fills in the empty `out`, which the caller finishes. Changes nothing on disk. Returns file
  * errors, and those of calls to the node. */
 FC_MUST_USE enum fc_err fc_ownership_decide(const struct fc_ownership_request *request,
                                             struct fc_ownership *out);
+
 /* Adds to `names` the keys of the source's records whose hashes are in `keys`, which is sorted. May
  * fail with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_ownership_name_records(const struct fc_ownership_request *request,
                                                   const struct fc_harvest_keys *keys,
                                                   struct fc_harvest_names *names);
+
 /* Stores the claimed and foreign keys. Call it before anything is published. Returns file
  * errors. */
 FC_MUST_USE enum fc_err fc_ownership_save(const struct fc_home *home, const char *source,

@@ -51,7 +51,7 @@ static enum fc_err compare_with_public(void *ctx, const char *key, struct fc_spa
     bool part = fc_part_is(fc_span_str(key));
     if (!fc_harvest_keys_have(&comparison->keys, &key_hash)) {
         if (!part)
-            out->entries++;
+            out->hidden_entries++;
         return fc_harvest_names_add(&out->hidden, fc_span_str(key));
     }
     if (part || fc_harvest_keys_have(&comparison->versions, &version))
@@ -72,35 +72,36 @@ static enum fc_err each_entry(const struct fc_download *download, struct compari
                                                   struct fc_span document))
 {
     const struct fc_dcat_split split = {.ctx = comparison, .each = each, .fault = ignore_error};
-    return download->kind->documents ? fc_newest_each(download->catalogue.rdf, comparison, each)
-                                     : fc_dcat_split(download->catalogue.rdf, &split);
+    return download->harvester->publishes_documents
+               ? fc_newest_each(download->catalogue.rdf, comparison, each)
+               : fc_dcat_split(download->catalogue.rdf, &split);
 }
 
 enum fc_err fc_private_entries_find(const struct fc_download *anonymous, bool shown,
                                     struct fc_crawl_credential *credential,
                                     struct fc_private_crawl *crawl, struct fc_private_entries *out,
-                                    struct fc_error *fault)
+                                    struct fc_error *error)
 {
     char folder[PATH_MAX];
     struct comparison comparison = {.out = out};
     struct fc_folder_guard guard = {0};
     struct fc_download *full = &crawl->download;
-    *full = (struct fc_download){.kind = anonymous->kind,
+    *full = (struct fc_download){.harvester = anonymous->harvester,
                                  .url = anonymous->url,
-                                 .given = anonymous->given,
+                                 .given_url = anonymous->given_url,
                                  .folder = folder,
                                  .credential = credential,
                                  .any_address = anonymous->any_address,
-                                 .anew = true,
+                                 .ignore_cache = true,
                                  .reporter = anonymous->reporter,
-                                 .contexts = anonymous->contexts,
+                                 .context_folder = anonymous->context_folder,
                                  .keep_keys = anonymous->keep_keys,
                                  .ctx = anonymous->ctx,
                                  .catalogue.audience_stated = true}; /* it is never public */
 
     enum fc_err err = fc_download_folder_create(folder);
     if (err != FC_OK) {
-        return fc_error_set(fault, err, "cannot create %s: set TMPDIR to a writable folder",
+        return fc_error_set(error, err, "cannot create %s: set TMPDIR to a writable folder",
                             folder);
     }
 
@@ -108,20 +109,20 @@ enum fc_err fc_private_entries_find(const struct fc_download *anonymous, bool sh
     if (err == FC_OK && shown)
         err = each_entry(anonymous, &comparison, add_public);
     /* Connectors invent new offer ids for every response: both crawls must use the same. */
-    if (err == FC_OK && shown && full->kind->remember)
-        err = full->kind->remember(&anonymous->catalogue, folder, true);
+    if (err == FC_OK && shown && full->harvester->save_state)
+        err = full->harvester->save_state(&anonymous->catalogue, folder, true);
     fc_harvest_keys_sort(&comparison.keys);
     fc_harvest_keys_sort(&comparison.versions);
 
     if (err == FC_OK)
-        err = fc_coverage_download(&crawl->coverage, &crawl->state, full, false, fault);
-    if (err == FC_OK && !full->visit.unchanged)
+        err = fc_coverage_download(&crawl->coverage, &crawl->state, full, false, error);
+    if (err == FC_OK && !full->crawl.unchanged)
         err = each_entry(full, &comparison, compare_with_public);
 
     fc_download_folder_remove(folder);
     fc_folder_guard_finish(&guard);
-    full->folder = full->visit.folder = full->fetched.folder = NULL;
-    out->shown = comparison.keys;
+    full->folder = full->crawl.folder = full->fetched_contexts.folder = NULL;
+    out->public_keys = comparison.keys;
     free(comparison.versions.list);
     return err;
 }
@@ -130,15 +131,15 @@ void fc_private_crawl_finish(struct fc_private_crawl *crawl)
 {
     fc_download_finish(&crawl->download);
     fc_harvest_state_finish(&crawl->state);
-    *crawl = (struct fc_private_crawl){.coverage.changes = false};
+    *crawl = (struct fc_private_crawl){.coverage.changes_only = false};
 }
 
 void fc_private_entries_finish(struct fc_private_entries *entries)
 {
     fc_harvest_names_finish(&entries->hidden);
     fc_harvest_names_finish(&entries->reduced);
-    free(entries->shown.list);
-    *entries = (struct fc_private_entries){.entries = 0};
+    free(entries->public_keys.list);
+    *entries = (struct fc_private_entries){.hidden_entries = 0};
 }
 
 enum fc_err fc_private_entries_check_cache(const char *folder, bool anonymous)

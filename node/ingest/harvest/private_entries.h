@@ -10,25 +10,27 @@
 struct fc_private_entries {          /* all zero is empty */
     struct fc_harvest_names hidden;  /* keys that only the credential sees, parts included */
     struct fc_harvest_names reduced; /* entries that differ without it */
-    uint64_t entries;                /* in `hidden`, without parts */
+    uint64_t hidden_entries;         /* in `hidden`, without parts */
     uint64_t public_entries;
-    struct fc_harvest_keys shown; /* sorted: the keys that the anonymous crawl got */
+    struct fc_harvest_keys public_keys; /* sorted: the keys that the anonymous crawl got */
 };
+
 struct fc_private_crawl {        /* all zero is empty */
     struct fc_download download; /* its pages are no longer on disk */
     struct fc_coverage coverage;
     struct fc_harvest_state state; /* set by the caller */
 };
+
 void fc_private_crawl_finish(struct fc_private_crawl *crawl);
 
 /* Crawls the source of `anonymous` again with the credential, in a temporary folder, and compares
  * the two. `shown` says whether the anonymous crawl succeeded; otherwise everything is hidden.
- * Errors and `fault` are as for fc_download_run. Finish `crawl` and `out` in any case. */
+ * Errors and `error` are as for fc_download_run. Finish `crawl` and `out` in any case. */
 FC_MUST_USE enum fc_err fc_private_entries_find(const struct fc_download *anonymous, bool shown,
                                                 struct fc_crawl_credential *credential,
                                                 struct fc_private_crawl *crawl,
                                                 struct fc_private_entries *out,
-                                                struct fc_error *fault);
+                                                struct fc_error *error);
 void fc_private_entries_finish(struct fc_private_entries *entries);
 
 /* Discards a source's cached pages when it switches between anonymous and authenticated crawls: a

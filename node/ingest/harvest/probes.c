@@ -22,12 +22,14 @@ struct group {
     char controls[CONTROLS][FC_FETCH_URL_BYTES];
     size_t control_count;
 };
+
 struct probe {
     char address[FC_FETCH_URL_BYTES];
     struct fc_absence *absence;
     const struct group *group;
     bool gone;
 };
+
 struct fc_probes {
     const struct fc_download *download;
     struct probe list[FC_PROBES_MAX];
@@ -61,8 +63,8 @@ static bool address_of(const struct fc_probes *probes, const char *key,
 {
     const struct fc_download *download = probes->download;
     bool has_address = false;
-    if (download->kind->address)
-        has_address = download->kind->address(download->url, key, out);
+    if (download->harvester->record_url)
+        has_address = download->harvester->record_url(download->url, key, out);
     else if (!strchr(key, '#'))
         has_address = snprintf(out, FC_FETCH_URL_BYTES, "%s", key) < FC_FETCH_URL_BYTES;
     return has_address && fc_fetch_is_same_server(download->url, out);
@@ -83,7 +85,7 @@ static struct group *find_group(struct fc_probes *probes, const char *address)
     size_t len = stem_length(address);
     for (size_t i = 0; i < probes->group_count; i++) {
         const char *other = probes->groups[i].address;
-        if (probes->download->kind->address ||
+        if (probes->download->harvester->record_url ||
             (stem_length(other) == len && memcmp(other, address, len) == 0))
             return &probes->groups[i];
     }
@@ -125,7 +127,7 @@ void fc_probes_offer_control(struct fc_probes *probes, const char *key)
 static unsigned status_by_content(const struct fc_harvester *harvester,
                                   const struct fc_source_page *page, unsigned status)
 {
-    if (page->body.len == 0 || !harvester->is(page))
+    if (page->body.len == 0 || !harvester->recognises(page))
         return 0;
     if (harvester->is_gone(page))
         return 410;
@@ -149,7 +151,7 @@ static unsigned request_status(struct fc_probes *probes, const char *address)
     probes->took_ms = (fc_clock_mono_us() - before_us) / 1000;
     probes->busy = err == FC_E_IO || (err == FC_OK && fc_fetch_status_is_temporary(status));
 
-    const struct fc_harvester *harvester = probes->download->kind;
+    const struct fc_harvester *harvester = probes->download->harvester;
     const struct fc_source_page page = {address, head.url, head.type, "", fc_buf_span(&body)};
     probes->live = err == FC_OK && status == 200 && body.len > 0 && harvester->is_live &&
                    harvester->is_live(&page);
@@ -187,7 +189,7 @@ enum fc_err fc_probes_run(struct fc_probes *probes)
 {
     const struct fc_fetch_setup setup = {.timeout_ms = PROBE_TIMEOUT_MS,
                                          .bytes_max = RESPONSE_BYTES,
-                                         .accept = fc_crawl_accepted,
+                                         .accept = fc_crawl_accept_header,
                                          .public_only = !probes->download->any_address};
     enum fc_err err = fc_fetch_create(&setup, &probes->fetch);
     for (size_t i = 0; i < probes->group_count && err == FC_OK && !probes->busy; i++)
@@ -199,7 +201,7 @@ enum fc_liveness fc_probes_ask_live(struct fc_probes *probes, const char *key)
 {
     const struct fc_download *download = probes->download;
     char address[FC_FETCH_URL_BYTES];
-    if (!download->kind->is_live || download->kind->is_filtered(download->url) ||
+    if (!download->harvester->is_live || download->harvester->is_filtered(download->url) ||
         !address_of(probes, key, address))
         return FC_LIVENESS_UNKNOWN;
     if (!probes->fetch)

@@ -31,21 +31,21 @@ void fc_provider_harvest_end(struct fc_provider_harvest *harvest)
 }
 
 enum fc_err fc_provider_source_discover(const struct fc_home *home, struct fc_source *source,
-                                        bool dry_run, struct fc_error *fault)
+                                        bool dry_run, struct fc_error *error)
 {
-    struct fc_find discovery = {.url = source->url};
+    struct fc_discovery discovery = {.url = source->url};
     struct fc_source stored;
     if (!source->provider_added || source->kind[0])
         return FC_OK;
     enum fc_err err = fc_discover_catalogue(&discovery);
     if (err != FC_OK)
-        return fc_error_set(fault, err, "%s", discovery.fault.text);
-    if (strlen(discovery.found) >= sizeof source->catalogue) {
-        return fc_error_set(fault, FC_E_BOUND, "the catalogue's URL is longer than %d bytes",
+        return fc_error_set(error, err, "%s", discovery.error.text);
+    if (strlen(discovery.found_url) >= sizeof source->catalogue) {
+        return fc_error_set(error, FC_E_BOUND, "the catalogue's URL is longer than %d bytes",
                             FC_SOURCE_URL_BYTES_MAX);
     }
-    (void)fc_source_url(discovery.found, source->catalogue);
-    (void)snprintf(source->kind, sizeof source->kind, "%s", discovery.kind->name);
+    (void)fc_source_display_url(discovery.found_url, source->catalogue);
+    (void)snprintf(source->kind, sizeof source->kind, "%s", discovery.harvester->name);
     if (dry_run)
         return FC_OK;
     /* The operator may have paused it while the server was asked. */

@@ -20,6 +20,7 @@ struct item {
     struct fc_hash commitment; /* zero: the feed has no such entry */
     uint8_t taken_down; /* some version was taken down, and the source's history may keep it */
 };
+
 _Static_assert(sizeof(struct item) == 2 * sizeof(struct fc_hash) + 1, "stored without padding");
 
 /* The state of one comparison of the list file with the feed. */
@@ -220,7 +221,7 @@ bool fc_removed_text_in_pages(const struct fc_home *home, struct fc_client *clie
     struct fc_source source;
     enum fc_err err = fc_source_find(home, name, &source);
     if (err == FC_OK)
-        err = fc_harvested_add(home, name, FC_SOURCE_KEYS, &keys);
+        err = fc_source_keys_append(home, name, FC_SOURCE_KEYS, &keys);
     if (err == FC_OK)
         err = update_list(&review, &keys, false);
     free(keys.list);

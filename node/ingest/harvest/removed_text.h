@@ -19,9 +19,11 @@
 FC_MUST_USE enum fc_err fc_removed_text_begin(const struct fc_publisher *publisher,
                                               const char *name, const struct fc_harvest_keys *keys,
                                               bool keeps_pages);
+
 /* Call afterwards, with the source's new keys. */
 FC_MUST_USE enum fc_err fc_removed_text_end(const struct fc_publisher *publisher, const char *name,
                                             const struct fc_harvest_keys *keys, bool keeps_pages);
+
 /* Whether the pages must be erased; also true if that cannot be determined. It stays true while an
  * entry is taken down, because every download can bring its text back. */
 bool fc_removed_text_in_pages(const struct fc_home *home, struct fc_client *client,

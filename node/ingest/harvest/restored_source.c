@@ -9,6 +9,7 @@
 #include "store/util/append.h"
 
 enum { HEADS_PER_CALL = 64 };
+
 /* To a node that cannot open them, restricted entries look deleted. */
 #define UNCERTAIN                                                                                  \
     "deleted or restricted since the backup; without the reading key, this node cannot tell which"
@@ -31,14 +32,15 @@ static void set_pause_reason(struct fc_source *source, unsigned risks, const cha
 {
     struct fc_source_restored *restored = &source->restored;
     (void)snprintf(restored->pause_reason, sizeof restored->pause_reason, "%s", reason);
-    restored->named = risks;
+    restored->named_risks = risks;
     restored->resumes_itself = false;
 }
 
-enum fc_err fc_restored_source_pause_unheard(const struct fc_home *home, struct fc_source *source)
+enum fc_err fc_restored_source_pause_unconfirmed(const struct fc_home *home,
+                                                 struct fc_source *source)
 {
     if (!source->restored.needs_check || !fc_source_publishes_all(source) ||
-        (source->restored.accepted & FC_RISK_DISCLOSURE))
+        (source->restored.accepted_risks & FC_RISK_DISCLOSURE))
         return FC_OK;
     set_pause_reason(source, FC_RISK_DISCLOSURE,
                      "it publishes all that its token or password sees, and no other node "
@@ -73,7 +75,7 @@ static enum fc_err count_restricted(void *ctx, const struct fc_own_offer *offer)
     if (!is_new || (group && fc_span_eq(offer->group, fc_span_str(group))))
         return FC_OK;
     if (fc_source_publishes_all(comparison->source) ||
-        fc_harvest_keys_have(&comparison->backed_up, &offer->stored))
+        fc_harvest_keys_have(&comparison->backed_up, &offer->encrypted_key_hash))
         comparison->newly_restricted++;
     return FC_OK;
 }
@@ -82,10 +84,10 @@ enum fc_err fc_restored_source_compare(const struct fc_home *home, struct fc_cli
                                        const struct fc_hash *participant, struct fc_source *source)
 {
     struct comparison comparison = {.source = source};
-    if (!source->restored.needs_check || source->paused || source->restored.accepted)
+    if (!source->restored.needs_check || source->paused || source->restored.accepted_risks)
         return FC_OK;
     enum fc_err err =
-        fc_harvested_add(home, source->name, FC_SOURCE_BACKUP_KEYS, &comparison.backed_up);
+        fc_source_keys_append(home, source->name, FC_SOURCE_BACKUP_KEYS, &comparison.backed_up);
     fc_harvest_keys_sort(&comparison.backed_up);
     if (err == FC_OK)
         err = fc_client_entries_all(client, participant, count_remaining, &comparison);
@@ -173,7 +175,7 @@ static enum fc_err find_deleted(const struct fc_ownership_request *request,
                                                absent->list, absent->count, &encrypted);
     *is_certain = err == FC_OK;
     if (err == FC_OK || err == FC_E_DENIED)
-        err = fc_harvested_add(publisher->home, source->name, FC_SOURCE_BACKUP_KEYS, &known);
+        err = fc_source_keys_append(publisher->home, source->name, FC_SOURCE_BACKUP_KEYS, &known);
     if (err == FC_OK)
         err = add_deleted_since(publisher, source->restored.version, &known);
     fc_harvest_keys_sort(&known);
@@ -244,7 +246,7 @@ enum fc_err fc_restored_source_decide(const struct fc_home *home, struct fc_sour
 {
     char reason[FC_SOURCE_TEXT_BYTES];
     const unsigned named =
-        fc_restore_risks_describe(risks, ownership, source->restored.accepted, reason);
+        fc_restore_risks_describe(risks, ownership, source->restored.accepted_risks, reason);
     set_pause_reason(source, named, reason);
     /* Once the key is there, the next harvest gives the real reason. */
     source->restored.resumes_itself = named != 0 && !risks->is_certain;

@@ -13,8 +13,9 @@
 
 /* For a restore that no peer has confirmed: pauses the source if it publishes all that its
  * credential sees, and stores that. */
-FC_MUST_USE enum fc_err fc_restored_source_pause_unheard(const struct fc_home *home,
-                                                         struct fc_source *source);
+FC_MUST_USE enum fc_err fc_restored_source_pause_unconfirmed(const struct fc_home *home,
+                                                             struct fc_source *source);
+
 /* The comparison at the end of a restore. Stores the source if it pauses it. */
 FC_MUST_USE enum fc_err fc_restored_source_compare(const struct fc_home *home,
                                                    struct fc_client *client,
@@ -25,22 +26,27 @@ struct fc_restore_risks {            /* all zero: none */
     bool is_certain;                 /* the node could open the participant's restricted offers */
     struct fc_harvest_names deleted; /* the keys of deleted entries that it would bring back */
 };
+
 void fc_restore_risks_finish(struct fc_restore_risks *risks);
+
 /* The comparison in a harvest. `ownership` has the other two risks. Changes nothing on disk. */
 FC_MUST_USE enum fc_err fc_restore_risks_find(const struct fc_ownership_request *request,
                                               const struct fc_ownership *ownership,
                                               struct fc_restore_risks *risks);
+
 /* Writes a clause such as "it would bring back 1 entry deleted since the backup", or "". Returns
  * the risks that it names, which are none of `ignored`. */
 unsigned fc_restore_risks_describe(const struct fc_restore_risks *risks,
                                    const struct fc_ownership *ownership, unsigned ignored,
                                    char out[FC_SOURCE_TEXT_BYTES]);
+
 /* Pauses the source if the operator has not accepted all of the risks, or else resumes it, and
  * stores that. */
 FC_MUST_USE enum fc_err fc_restored_source_decide(const struct fc_home *home,
                                                   struct fc_source *source,
                                                   const struct fc_restore_risks *risks,
                                                   const struct fc_ownership *ownership);
+
 /* Call it after a complete harvest that was certain: the source is an ordinary one from now on. */
 FC_MUST_USE enum fc_err fc_restored_source_end(const struct fc_home *home,
                                                struct fc_source *source);

@@ -32,8 +32,9 @@ enum fc_err fc_restricted_pass_init(struct fc_restricted_pass *pass, const struc
                                     const struct fc_source *source, const char *folder)
 {
     *pass = (struct fc_restricted_pass){.source = source, .folder = folder};
-    enum fc_err err = fc_harvested_add(home, source->name, FC_SOURCE_RESTRICTED_KEYS, &pass->mine);
-    fc_harvest_keys_sort(&pass->mine);
+    enum fc_err err =
+        fc_source_keys_append(home, source->name, FC_SOURCE_RESTRICTED_KEYS, &pass->own_keys);
+    fc_harvest_keys_sort(&pass->own_keys);
     if (err != FC_OK)
         return err;
     return fc_harvest_state_read(folder, state_file, &pass->crawl.state);
@@ -43,8 +44,8 @@ void fc_restricted_pass_finish(struct fc_restricted_pass *pass)
 {
     fc_private_crawl_finish(&pass->crawl);
     fc_harvest_names_finish(&pass->deletion.kept);
-    free(pass->mine.list);
-    free(pass->closed.list);
+    free(pass->own_keys.list);
+    free(pass->no_longer_public.list);
 }
 
 static enum fc_err collect_foreign(void *ctx, const struct fc_message_entry *entry)
@@ -59,7 +60,7 @@ enum fc_err fc_restricted_pass_prepare(struct fc_restricted_pass *pass,
                                        struct fc_publisher *publisher,
                                        struct fc_harvest_keys *others)
 {
-    struct selection selection = {.keys = &pass->mine, .foreign = others};
+    struct selection selection = {.keys = &pass->own_keys, .foreign = others};
     const struct fc_audience audience = {.group = fc_source_group(pass->source)};
     enum fc_err err = fc_audience_choose(publisher, &audience);
     if (err == FC_E_NOMEM || err == FC_E_CLOSED)
@@ -67,10 +68,10 @@ enum fc_err fc_restricted_pass_prepare(struct fc_restricted_pass *pass,
     if (err != FC_OK) {
         fc_report_note(&publisher->reporter, "%s: %s", pass->source->name,
                        fc_publisher_explain(publisher, err));
-        pass->unusable = true;
+        pass->group_unusable = true;
         pass->crawled = false;
     }
-    publisher->audience = (struct fc_audience){.is_public = pass->mine.count > 0,
+    publisher->audience = (struct fc_audience){.is_public = pass->own_keys.count > 0,
                                                .otherwise = FC_AUDIENCE_PUBLIC_IF_NEW};
     err = fc_held_for_others(publisher, collect_foreign, &selection);
     fc_harvest_keys_sort(others);
@@ -90,8 +91,8 @@ static void report_details(const struct fc_restricted_pass *pass,
     const struct fc_download *download = &pass->crawl.download;
     fc_report(reporter, (struct fc_report_event){.kind = FC_REPORT_DIAGNOSTICS,
                                                  .diagnostics = &download->catalogue.odds});
-    if (download->visit.missing[0])
-        fc_report_note(reporter, "a page is missing: %s", download->visit.missing);
+    if (download->crawl.missing[0])
+        fc_report_note(reporter, "a page is missing: %s", download->crawl.missing);
     for (size_t i = 0; i < pass->deletion.kept.count && i < NAMES_REPORTED; i++)
         fc_report_note(reporter, "%s: missing from the source but kept",
                        pass->deletion.kept.list[i]);
@@ -103,7 +104,7 @@ static enum fc_err prepare_catalogue(struct fc_restricted_pass *pass,
     struct fc_download *download = &pass->crawl.download;
     struct fc_rdf *rdf = download->catalogue.rdf;
     enum fc_err err = FC_OK;
-    if (download->kind->remember)
+    if (download->harvester->save_state)
         err = fc_offer_ids_keep_hashed(rdf, pass->folder, !harvest->dry_run);
     if (err != FC_OK)
         return err;
@@ -121,18 +122,18 @@ static enum fc_err publish_to_group(struct fc_restricted_pass *pass, const struc
     struct errors errors = {.reporter = &plan->publisher->reporter};
     struct fc_harvest_keys absent = {0};
     struct fc_harvest harvest = *plan;
-    harvest.mine = &pass->mine;
+    harvest.mine = &pass->own_keys;
     harvest.now = new_keys;
     harvest.absent = &absent;
     harvest.keep = true; /* only the deletion rule deletes */
-    harvest.part = crawl->download.visit.missing[0] || catalogue->pages.part;
+    harvest.part = crawl->download.crawl.missing[0] || catalogue->pages.part;
     harvest.ctx = &errors;
     harvest.fault = report_entry_error;
     const struct fc_deletion_rule rule = {&harvest, &crawl->download, &crawl->coverage,
                                           &crawl->state};
 
     enum fc_err err = prepare_catalogue(pass, &harvest);
-    if (err == FC_OK && crawl->download.kind->documents)
+    if (err == FC_OK && crawl->download.harvester->publishes_documents)
         err = fc_signed_run(&harvest, catalogue->rdf, &pass->counts);
     else if (err == FC_OK)
         err = fc_harvest_run(&harvest, catalogue->rdf, &pass->counts);
@@ -140,7 +141,7 @@ static enum fc_err publish_to_group(struct fc_restricted_pass *pass, const struc
         err = fc_deletion_rule_apply(&rule, &pass->deletion);
 
     pass->counts.deleted = pass->deletion.deleted;
-    pass->values = fc_rdf_diagnostics_values(&catalogue->odds);
+    pass->bad_values = fc_rdf_diagnostics_count_lossy(&catalogue->odds);
     report_details(pass, errors.reporter);
     free(absent.list);
     if (err != FC_OK || plan->dry_run)
@@ -189,24 +190,25 @@ enum fc_err fc_restricted_pass_run(struct fc_restricted_pass *pass, const struct
     const bool saw_all_records =
         group ? pass->crawled && !pass->crawl.coverage.partial : !plan->part;
     if (err == FC_OK && saw_all_records)
-        err = delete_remaining(pass, plan, &pass->mine, fc_held_for_others);
+        err = delete_remaining(pass, plan, &pass->own_keys, fc_held_for_others);
 
     /* After a partial or failed pass, the source keeps its earlier keys too. */
-    for (size_t i = 0; i < pass->mine.count && (!saw_all_records || err != FC_OK); i++)
-        if (fc_harvest_keys_add(&new_keys, &pass->mine.list[i]) != FC_OK)
+    for (size_t i = 0; i < pass->own_keys.count && (!saw_all_records || err != FC_OK); i++)
+        if (fc_harvest_keys_add(&new_keys, &pass->own_keys.list[i]) != FC_OK)
             err = FC_E_NOMEM;
     fc_harvest_keys_sort(&new_keys);
     enum fc_err save_err = FC_OK;
-    if (!plan->dry_run && err != FC_E_NOMEM && new_keys.count + pass->mine.count > 0)
-        save_err = fc_harvested_write(publisher->home, pass->source->name,
-                                      FC_SOURCE_RESTRICTED_KEYS, &new_keys);
-    free(pass->mine.list);
-    pass->mine = new_keys;
+    if (!plan->dry_run && err != FC_E_NOMEM && new_keys.count + pass->own_keys.count > 0)
+        save_err = fc_source_keys_save(publisher->home, pass->source->name,
+                                       FC_SOURCE_RESTRICTED_KEYS, &new_keys);
+    free(pass->own_keys.list);
+    pass->own_keys = new_keys;
 
     /* After an error too: what the source has closed must not stay public. */
     publisher->audience = (struct fc_audience){.group = NULL};
-    fc_harvest_keys_sort(&pass->closed);
-    const enum fc_err delete_err = delete_remaining(pass, plan, &pass->closed, fc_held_entries);
+    fc_harvest_keys_sort(&pass->no_longer_public);
+    const enum fc_err delete_err =
+        delete_remaining(pass, plan, &pass->no_longer_public, fc_held_entries);
     if (err != FC_OK)
         return err;
     return save_err != FC_OK ? save_err : delete_err;
@@ -214,12 +216,12 @@ enum fc_err fc_restricted_pass_run(struct fc_restricted_pass *pass, const struct
 
 void fc_restricted_pass_conceal(const struct fc_restricted_pass *pass,
                                 const struct fc_reporter *reporter, enum fc_err err,
-                                struct fc_error *fault)
+                                struct fc_error *error)
 {
-    if (!pass->crawl.download.first_read && err != FC_E_FORMAT)
+    if (!pass->crawl.download.first_page_read && err != FC_E_FORMAT)
         return;
-    fc_report_note(reporter, "%s: %s", pass->source->name, fault->text);
-    fc_error_set(fault, err,
+    fc_report_note(reporter, "%s: %s", pass->source->name, error->text);
+    fc_error_set(error, err,
                  "its restricted records cannot be read; fedcat source run %s shows why",
                  pass->source->name);
 }
@@ -227,7 +229,7 @@ void fc_restricted_pass_conceal(const struct fc_restricted_pass *pass,
 bool fc_restricted_pass_problem(const struct fc_restricted_pass *pass, struct fc_error *out)
 {
     const char *name = pass->source->name;
-    if (pass->unusable)
+    if (pass->group_unusable)
         fc_error_set(out, FC_OK,
                      "its restricted records are withheld, because its group cannot be used; "
                      "fedcat source run %s shows why",
@@ -242,11 +244,11 @@ bool fc_restricted_pass_problem(const struct fc_restricted_pass *pass, struct fc
                      "%zu restricted entries are no longer in the source, too many to delete "
                      "automatically. To delete them, run: fedcat source run %s --max-delete 100%%",
                      pass->deletion.kept.count, name);
-    else if (pass->counts.failed + pass->values > 0)
+    else if (pass->counts.failed + pass->bad_values > 0)
         fc_error_set(out, FC_OK,
                      "%" PRIu64 " restricted entries or values were skipped or repaired; fedcat "
                      "source run %s names them",
-                     pass->counts.failed + pass->values, name);
+                     pass->counts.failed + pass->bad_values, name);
     else
         return false;
     return true;

@@ -15,16 +15,16 @@
 
 struct fc_restricted_pass { /* all zero is empty */
     const struct fc_source *source;
-    const char *folder;            /* of the source */
-    struct fc_harvest_keys mine;   /* its restricted entries; the run updates them */
-    struct fc_harvest_keys closed; /* its public entries that must not stay public */
+    const char *folder;                      /* of the source */
+    struct fc_harvest_keys own_keys;         /* its restricted entries; the run updates them */
+    struct fc_harvest_keys no_longer_public; /* its public entries that must not stay public */
     struct fc_private_crawl crawl;
-    bool crawled;  /* `crawl` has records to publish */
-    bool unusable; /* the node refused the group, so they are withheld */
+    bool crawled;        /* `crawl` has records to publish */
+    bool group_unusable; /* the node refused the group, so they are withheld */
     /* Results. */
     struct fc_harvest_counts counts;
     struct fc_deletion_result deletion;
-    uint64_t values; /* skipped or repaired */
+    uint64_t bad_values; /* skipped or repaired */
 };
 
 /* Reads the state of earlier harvests. The arguments are borrowed. Returns file errors. */
@@ -39,6 +39,7 @@ void fc_restricted_pass_finish(struct fc_restricted_pass *pass);
 FC_MUST_USE enum fc_err fc_restricted_pass_prepare(struct fc_restricted_pass *pass,
                                                    struct fc_publisher *publisher,
                                                    struct fc_harvest_keys *others);
+
 /* Call after the public pass, also for a source that no longer has a group. `plan` gives the
  * publisher, the limits, and in `others` the keys to leave alone. Returns the errors of the node
  * and of files. */
@@ -48,7 +49,8 @@ FC_MUST_USE enum fc_err fc_restricted_pass_run(struct fc_restricted_pass *pass,
 /* Replaces the message of a failed crawl if it may quote a record, and reports the original. */
 void fc_restricted_pass_conceal(const struct fc_restricted_pass *pass,
                                 const struct fc_reporter *reporter, enum fc_err err,
-                                struct fc_error *fault);
+                                struct fc_error *error);
+
 /* Writes what the operator may need to fix, without naming a record. Returns false if there is
  * nothing. */
 bool fc_restricted_pass_problem(const struct fc_restricted_pass *pass, struct fc_error *out);

@@ -16,6 +16,7 @@
 #include "store/util/os/memory_budget.h"
 
 enum { PASSES = 3, DAY_MS = 24 * 60 * 60 * 1000 };
+
 /* Leaves room below 200 MB for the pages that are touched between two checks. */
 enum { RESIDENT_BYTES = 150 * 1024 * 1024 };
 
@@ -27,10 +28,10 @@ struct fc_source_run {
 
 static enum fc_err save_harvester_state(const struct fc_harvest_work *work, bool all_published)
 {
-    const struct fc_download *download = &work->gather;
-    if (!download->kind->remember)
+    const struct fc_download *download = &work->download;
+    if (!download->harvester->save_state)
         return FC_OK;
-    return download->kind->remember(&download->catalogue, download->folder, all_published);
+    return download->harvester->save_state(&download->catalogue, download->folder, all_published);
 }
 
 /* Returns a descriptor that holds the source's lock, or -1 if another process holds it or there is
@@ -51,25 +52,25 @@ static int lock_source(const struct fc_home *home, const char *name)
  * become public again must not count as unchanged. */
 static enum fc_err publish_nothing(struct fc_harvest_work *work)
 {
-    enum fc_err err = fc_crawl_forget(&work->gather.visit);
+    enum fc_err err = fc_crawl_forget(&work->download.crawl);
     if (err == FC_OK)
         err = fc_work_publish(work);
-    if (err == FC_OK && !work->order->dry_run)
-        err = fc_harvested_write(work->home, work->source->name, FC_SOURCE_KEYS, &work->mine);
+    if (err == FC_OK && !work->options->dry_run)
+        err = fc_source_keys_save(work->home, work->source->name, FC_SOURCE_KEYS, &work->old_keys);
     return err;
 }
 
 /* A harvest may be skipped next time only if all of its entries were published. */
 static void record_digests(struct fc_harvest_work *work)
 {
-    const struct fc_download *download = &work->gather;
+    const struct fc_download *download = &work->download;
     const struct fc_harvest_counts *counts = &work->report.counts;
-    const bool is_repeatable = download->digest && !download->fetched.asked &&
-                               counts->failed + counts->elsewhere + work->own == 0 &&
-                               work->state.entries == work->now.count;
-    work->state.feed =
-        is_repeatable ? fc_harvest_memory_digest(&work->publisher, &work->now, NULL) : 0;
-    work->state.pages = download->digest;
+    const bool is_repeatable = download->digest && !download->fetched_contexts.was_used &&
+                               counts->failed + counts->elsewhere + work->from_federation == 0 &&
+                               work->state.entries == work->new_keys.count;
+    work->state.feed_digest =
+        is_repeatable ? fc_harvest_memory_digest(&work->publisher, &work->new_keys, NULL) : 0;
+    work->state.pages_digest = download->digest;
     work->state.warned = fc_rdf_diagnostics_any(&download->catalogue.odds);
 }
 
@@ -80,10 +81,11 @@ static enum fc_err write_state(struct fc_harvest_work *work)
     const struct fc_harvest_counts *counts = &work->report.counts;
     /* A resumed harvest has pages from earlier attempts. */
     uint64_t started_ms = work->source->started_ms - (work->source->failures > 0 ? DAY_MS : 0);
-    if (work->gather.repeated)
+    if (work->download.repeated)
         state->complete_ms = started_ms;
-    else if (!work->coverage.changes || counts->failed == 0)
-        fc_coverage_advance(&work->coverage, state, &work->gather.catalogue.inventory, started_ms);
+    else if (!work->coverage.changes_only || counts->failed == 0)
+        fc_coverage_advance(&work->coverage, state, &work->download.catalogue.inventory,
+                            started_ms);
     if (work->publisher.full[0] || work->unowned > 0)
         state->complete_ms = 0;
 
@@ -91,68 +93,69 @@ static enum fc_err write_state(struct fc_harvest_work *work)
         counts->fresh + counts->changed + counts->unchanged + counts->elsewhere + counts->failed;
     state->filtered = work->source->access == FC_SOURCE_FILTERED;
     state->published_all = fc_source_publishes_all(work->source);
-    if (!work->gather.repeated && !work->coverage.changes)
+    if (!work->download.repeated && !work->coverage.changes_only)
         record_digests(work);
-    enum fc_err err = fc_ownership_digest(&work->publisher, work->source->name, &work->now,
-                                          &work->other_sources, &state->owned);
+    enum fc_err err = fc_ownership_digest(&work->publisher, work->source->name, &work->new_keys,
+                                          &work->other_sources, &state->ownership_digest);
     if (err != FC_OK)
         return err;
-    return fc_harvest_state_write(work->gather.folder, FC_HARVEST_STATE_FILE, state);
+    return fc_harvest_state_write(work->download.folder, FC_HARVEST_STATE_FILE, state);
 }
 
 /* The first pass: downloads the source, publishes its public records and saves its state. */
 static enum fc_err harvest_public(struct fc_harvest_work *work)
 {
     const struct fc_home *home = work->home;
-    if (!work->gather.kind) {
-        return fc_error_set(&work->fault, FC_E_VERSION,
+    if (!work->download.harvester) {
+        return fc_error_set(&work->error, FC_E_VERSION,
                             "this version does not support sources of kind \"%s\"",
                             work->source->kind);
     }
 
-    enum fc_err err = fc_harvested_read(home, work->source, &work->mine, &work->other_sources);
+    enum fc_err err =
+        fc_source_keys_load(home, work->source, &work->old_keys, &work->other_sources);
     if (err == FC_OK)
-        err = fc_harvest_state_read(work->gather.folder, FC_HARVEST_STATE_FILE, &work->state);
+        err = fc_harvest_state_read(work->download.folder, FC_HARVEST_STATE_FILE, &work->state);
     if (err == FC_OK)
-        err = fc_restricted_pass_init(&work->restricted, home, work->source, work->gather.folder);
-    work->had_no_keys = work->mine.count + work->restricted.mine.count == 0;
+        err = fc_restricted_pass_init(&work->restricted, home, work->source, work->download.folder);
+    work->had_no_keys = work->old_keys.count + work->restricted.own_keys.count == 0;
     if (err == FC_OK)
         err = fc_work_crawl(work);
-    if (err != FC_OK || work->gather.visit.unchanged)
+    if (err != FC_OK || work->download.crawl.unchanged)
         return err;
     if (work->nothing_public)
         return publish_nothing(work);
 
-    if (!work->order->dry_run)
+    if (!work->options->dry_run)
         err = save_harvester_state(work, false);
     if (err == FC_OK)
         err = fc_work_publish(work);
     if (err == FC_E_FORMAT || (err == FC_E_DENIED && work->source->restored.pause_reason[0]))
-        return fc_download_reject(&work->gather, err);
-    if (work->order->dry_run)
-        return err == FC_OK ? fc_crawl_drop(&work->gather.visit) : err;
+        return fc_download_reject(&work->download, err);
+    if (work->options->dry_run)
+        return err == FC_OK ? fc_crawl_discard(&work->download.crawl) : err;
 
     if (err == FC_OK && work->deletion.kept.count == 0 && !fc_work_is_partial(work) &&
-        !work->coverage.changes)
+        !work->coverage.changes_only)
         err = save_harvester_state(work, true);
     if (err == FC_OK)
-        err = fc_harvested_write(home, work->source->name, FC_SOURCE_KEYS, &work->now);
+        err = fc_source_keys_save(home, work->source->name, FC_SOURCE_KEYS, &work->new_keys);
     if (err == FC_OK)
         err = write_state(work);
 
     /* If the private crawl or a context's download failed, the next harvest must not count as
      * unchanged. */
-    if (err == FC_OK &&
-        (work->uncompared.text[0] || fc_source_contexts_failed(&work->gather.fetched)))
-        err = fc_crawl_drop(&work->gather.visit);
-    else if (err == FC_OK && work->gather.kind->keeps_pages &&
-             work->gather.catalogue.inventory.complete_only) /* its history has gaps */
-        err = fc_crawl_forget(&work->gather.visit);
+    if (err == FC_OK && (work->private_crawl_error.text[0] ||
+                         fc_source_contexts_failed(&work->download.fetched_contexts)))
+        err = fc_crawl_discard(&work->download.crawl);
+    else if (err == FC_OK && work->download.harvester->keeps_pages &&
+             work->download.catalogue.inventory.complete_only) /* its history has gaps */
+        err = fc_crawl_forget(&work->download.crawl);
     else if (err == FC_OK)
-        err = fc_crawl_done(&work->gather.visit);
+        err = fc_crawl_commit(&work->download.crawl);
     if (err == FC_OK)
-        err = fc_removed_text_end(&work->publisher, work->source->name, &work->now,
-                                  work->gather.visit.keeps);
+        err = fc_removed_text_end(&work->publisher, work->source->name, &work->new_keys,
+                                  work->download.crawl.keeps_bodies);
     return err;
 }
 
@@ -161,7 +164,7 @@ static enum fc_err harvest_once(struct fc_harvest_work *work)
     enum fc_err err = harvest_public(work);
     if (err == FC_OK && work->report.publisher)
         err = fc_work_publish_restricted(work);
-    if (err == FC_OK && work->risks.is_certain && !work->order->dry_run &&
+    if (err == FC_OK && work->risks.is_certain && !work->options->dry_run &&
         !fc_work_is_incomplete(work))
         err = fc_restored_source_end(work->home, work->source);
     return err;
@@ -172,17 +175,17 @@ static void finish_work(struct fc_harvest_work *work)
     if (work->report.publisher)
         fc_publisher_disconnect(&work->publisher);
     fc_import_report_finish(&work->report);
-    fc_download_finish(&work->gather);
+    fc_download_finish(&work->download);
     fc_private_entries_finish(&work->held_back);
     fc_credential_destroy(work->credential);
-    free(work->mine.list);
-    free(work->others.list);
+    free(work->old_keys.list);
+    free(work->not_public.list);
     free(work->other_sources.list);
     fc_ownership_finish(&work->ownership);
     fc_restore_risks_finish(&work->risks);
     fc_restricted_pass_finish(&work->restricted);
     free(work->not_restricted.list);
-    free(work->now.list);
+    free(work->new_keys.list);
     free(work->absent.list);
     fc_harvest_state_finish(&work->state);
     fc_harvest_names_finish(&work->deletion.kept);
@@ -201,7 +204,7 @@ static enum fc_err harvest_and_confirm(struct fc_harvest_work *work)
     const struct fc_harvest_work initial = *work;
     struct fc_harvest_counts *counts = &work->report.counts;
     enum fc_err err = harvest_once(work);
-    for (unsigned pass = 1; pass < PASSES && work->order->limited && !work->order->dry_run;
+    for (unsigned pass = 1; pass < PASSES && work->options->limited && !work->options->dry_run;
          pass++) {
         const struct fc_harvest_counts earlier = *counts;
         if (err != FC_OK ||
@@ -246,7 +249,7 @@ static enum fc_err record_start(const struct fc_home *home, const struct fc_sour
 }
 
 enum fc_err fc_source_run_open(const struct fc_home *home, struct fc_source *source,
-                               const struct fc_harvest_order *options, struct fc_source_run **out)
+                               const struct fc_harvest_options *options, struct fc_source_run **out)
 {
     *out = NULL;
     if (!options->dry_run && fc_restored_pending(home))
@@ -266,7 +269,7 @@ enum fc_err fc_source_run_open(const struct fc_home *home, struct fc_source *sou
     if (fc_source_find(home, source->name, &stored) == FC_OK)
         *source = stored;
     if (options->dry_run) { /* it shows what the source would do if it were resumed */
-        source->restored.accepted = FC_RISKS_ALL;
+        source->restored.accepted_risks = FC_RISKS_ALL;
     } else if (source->restored.pause_reason[0] && !source->restored.resumes_itself) {
         close(fd);
         free(folder);
@@ -275,22 +278,22 @@ enum fc_err fc_source_run_open(const struct fc_home *home, struct fc_source *sou
     }
 
     struct fc_harvest_work *work = &run->work;
-    *run = (struct fc_source_run){{.home = home, .source = source, .order = options}, folder, fd};
-    work->report = (struct fc_import_report){.catalogue = &work->gather.catalogue,
+    *run = (struct fc_source_run){{.home = home, .source = source, .options = options}, folder, fd};
+    work->report = (struct fc_import_report){.catalogue = &work->download.catalogue,
                                              .harvested = true,
                                              .name = source->name,
                                              .dry_run = options->dry_run};
-    work->gather = (struct fc_download){.kind = fc_harvester(source->kind),
-                                        .url = source->catalogue,
-                                        .given = source->url,
-                                        .folder = folder,
-                                        .any_address = source->any_address,
-                                        .anew = options->anew || options->dry_run,
-                                        .reread = options->takes_over,
-                                        .reporter = &options->reporter,
-                                        .confirm = fc_work_confirm_repeat,
-                                        .keep_keys = fc_work_keep_keys,
-                                        .ctx = work};
+    work->download = (struct fc_download){.harvester = fc_harvester(source->kind),
+                                          .url = source->catalogue,
+                                          .given_url = source->url,
+                                          .folder = folder,
+                                          .any_address = source->any_address,
+                                          .ignore_cache = options->ignore_cache || options->dry_run,
+                                          .reread = options->takes_over,
+                                          .reporter = &options->reporter,
+                                          .confirm_repeat = fc_work_confirm_repeat,
+                                          .keep_keys = fc_work_keep_keys,
+                                          .ctx = work};
     *out = run;
     return FC_OK;
 }
@@ -301,26 +304,26 @@ enum fc_err fc_source_run_harvest(struct fc_source_run *run, const char *context
     struct fc_harvest_work *work = &run->work;
     struct fc_source *source = work->source;
     const struct fc_source_counts before = source->counts;
-    const bool dry_run = work->order->dry_run;
-    work->gather.contexts = contexts;
+    const bool dry_run = work->options->dry_run;
+    work->download.context_folder = contexts;
     if (!dry_run)
-        fc_source_reading_mark(run->lock);
+        fc_source_mark_harvesting(run->lock);
     source->started_ms = fc_clock_wall_ms();
     enum fc_err err = dry_run ? FC_OK : record_start(work->home, source);
     if (err == FC_OK)
         err = harvest_within_limits(work);
 
     const enum fc_err save_err = fc_work_report(work, before, err);
-    *result = (struct fc_harvest_result){.problem = work->fault.text,
-                                         .unchanged =
-                                             work->gather.visit.unchanged && !work->gather.repeated,
+    *result = (struct fc_harvest_result){.problem = work->error.text,
+                                         .unchanged = work->download.crawl.unchanged &&
+                                                      !work->download.repeated,
                                          .report = &work->report,
                                          .reduced = work->held_back.reduced,
                                          .was_paused = work->was_paused,
                                          .ownership = &work->ownership,
                                          .risks = &work->risks,
                                          .kept_reason = work->deletion.reason,
-                                         .saved = save_err};
+                                         .save_err = save_err};
     if (!work->restricted.crawled) /* else they are in the group */
         result->hidden = work->held_back.hidden;
     return err;

@@ -6,11 +6,11 @@
 #include "node/ingest/import/import.h"
 #include "node/state/sources/source.h"
 
-struct fc_harvest_order {
-    bool dry_run;    /* only report what would be done */
-    bool anew;       /* download everything, even if unchanged */
-    bool scheduled;  /* nobody waits for the warnings, so the last report may stand */
-    bool takes_over; /* take over entries that were published by hand */
+struct fc_harvest_options {
+    bool dry_run;      /* only report what would be done */
+    bool ignore_cache; /* download everything, even if unchanged */
+    bool scheduled;    /* nobody waits for the warnings, so the last report may stand */
+    bool takes_over;   /* take over entries that were published by hand */
     /* Whether `deletes_max` was given, and whether it is a percentage. */
     bool limited, percent;
     uint64_t deletes_max;
@@ -20,6 +20,7 @@ struct fc_harvest_order {
      * called only after the download, so that the store is not locked meanwhile. */
     enum fc_err (*connect)(void *ctx, const char *as, struct fc_publisher *out);
 };
+
 struct fc_harvest_result { /* borrowed from the run */
     const char *problem;   /* why it failed, or what the operator may need to fix; "": nothing */
     bool unchanged;        /* the source has not changed, so there is no report */
@@ -30,16 +31,18 @@ struct fc_harvest_result { /* borrowed from the run */
     const struct fc_restore_risks *risks; /* of a restored source */
     bool was_paused;                      /* those risks paused the source */
     const char *kept_reason;              /* why missing entries were not deleted */
-    enum fc_err saved; /* the result of writing the report and the source's state */
+    enum fc_err save_err; /* the result of writing the report and the source's state */
 };
 
 struct fc_source_run;
+
 /* Locks the source and reads it again. The arguments are borrowed. Returns FC_E_DENIED if the node
  * was restored and must catch up first; FC_E_PROTECTED if the restore has paused the source;
  * FC_E_LOCKED if another process is harvesting it, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_source_run_open(const struct fc_home *home, struct fc_source *source,
-                                           const struct fc_harvest_order *options,
+                                           const struct fc_harvest_options *options,
                                            struct fc_source_run **run);
+
 /* Harvests once and updates the source, which is saved unless this is a dry run. `contexts` is as
  * in struct fc_download. `result` is also set after an error. */
 FC_MUST_USE enum fc_err fc_source_run_harvest(struct fc_source_run *run, const char *contexts,

@@ -43,7 +43,7 @@ static void download_context(const struct fc_source_contexts *contexts, const ch
     struct fc_fetch *fetch = NULL;
     struct fc_buf body = {0}, context = {0};
     char encoded[FC_FETCH_URL_BYTES];
-    struct fc_error fault = {0};
+    struct fc_error error = {0};
     unsigned status = 0;
 
     /* Resolving against a dummy base percent-encodes the absolute URL. */
@@ -51,19 +51,19 @@ static void download_context(const struct fc_source_contexts *contexts, const ch
     if (fc_fetch_resolve("http://localhost/", url, encoded))
         err = fc_fetch_create(&setup, &fetch);
     if (err == FC_OK)
-        err = fc_fetch_get(fetch, encoded, &body, &status, &fault);
+        err = fc_fetch_get(fetch, encoded, &body, &status, &error);
     if (err == FC_OK && status != 200)
-        err = fc_error_set(&fault, FC_E_MISSING, "the server responded with status %u", status);
+        err = fc_error_set(&error, FC_E_MISSING, "the server responded with status %u", status);
     if (err == FC_OK) {
         err = extract_context(fc_buf_span(&body), &context);
         if (err == FC_E_FORMAT)
-            fc_error_set(&fault, err, "the response is not a JSON-LD context");
+            fc_error_set(&error, err, "the response is not a JSON-LD context");
     }
     if (err == FC_OK)
         err = fc_file_write(path, fc_buf_span(&context), 0600, false);
     if (err != FC_OK) {
         fc_rdf_format(problem, size, "this context cannot be downloaded: %s",
-                      fault.text[0] ? fault.text : fc_err_text(err));
+                      error.text[0] ? error.text : fc_err_text(err));
     }
     fc_fetch_destroy(fetch);
     fc_buf_finish(&body);
@@ -101,7 +101,7 @@ enum fc_err fc_source_contexts_get(void *ctx, const struct fc_hash *publisher, s
     struct fc_source_contexts *contexts = ctx;
     char name[(2 * NAME_BYTES) + 1], *path;
     (void)publisher;
-    contexts->asked = true;
+    contexts->was_used = true;
     if (!fc_url_is_web(url))
         return FC_E_MISSING;
     const struct fc_hash hash = fc_hash("fedcat.context.1", url);

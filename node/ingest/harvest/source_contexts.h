@@ -18,13 +18,15 @@ struct fc_source_contexts { /* set the first two; the rest starts as zero */
         char problem[160]; /* why it is unavailable; "": it is available */
     } tried[FC_SOURCE_CONTEXTS_MAX];
     size_t count;
-    bool asked; /* some context was needed, even if its copy was fresh */
+    bool was_used; /* some context was needed, even if its copy was fresh */
 };
+
 /* Callback for store/rdf/contexts/contexts.h, with a struct fc_source_contexts. A copy is used for
  * a day without asking again, and after that whenever the download fails. */
 FC_MUST_USE enum fc_err fc_source_contexts_get(void *ctx, const struct fc_hash *publisher,
                                                struct fc_span url, struct fc_buf *content);
 bool fc_source_contexts_failed(const struct fc_source_contexts *contexts);
+
 /* Reports why contexts were unavailable. */
 void fc_source_contexts_report(const struct fc_source_contexts *contexts,
                                struct fc_rdf_diagnostics *diagnostics);

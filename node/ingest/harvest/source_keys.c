@@ -7,8 +7,8 @@
 
 #include "node/state/sources/published.h"
 
-enum fc_err fc_harvested_add(const struct fc_home *home, const char *name, const char *file,
-                             struct fc_harvest_keys *keys)
+enum fc_err fc_source_keys_append(const struct fc_home *home, const char *name, const char *file,
+                                  struct fc_harvest_keys *keys)
 {
     struct fc_buf bytes = {0};
     enum fc_err err = fc_source_keys_read(home, name, file, &bytes);
@@ -25,22 +25,22 @@ enum fc_err fc_harvested_add(const struct fc_home *home, const char *name, const
     return err;
 }
 
-enum fc_err fc_harvested_read(const struct fc_home *home, const struct fc_source *source,
-                              struct fc_harvest_keys *mine, struct fc_harvest_keys *others)
+enum fc_err fc_source_keys_load(const struct fc_home *home, const struct fc_source *source,
+                                struct fc_harvest_keys *mine, struct fc_harvest_keys *others)
 {
     struct fc_source *list;
     size_t count;
     *mine = *others = (struct fc_harvest_keys){.count = 0};
-    enum fc_err err = fc_harvested_add(home, source->name, FC_SOURCE_KEYS, mine);
+    enum fc_err err = fc_source_keys_append(home, source->name, FC_SOURCE_KEYS, mine);
     if (err == FC_OK)
         err = fc_source_list(home, &list, &count);
     if (err != FC_OK)
         return err;
     for (size_t i = 0; i < count && err == FC_OK; i++)
         if (strcmp(list[i].name, source->name) != 0 && strcmp(list[i].as, source->as) == 0) {
-            err = fc_harvested_add(home, list[i].name, FC_SOURCE_KEYS, others);
+            err = fc_source_keys_append(home, list[i].name, FC_SOURCE_KEYS, others);
             if (err == FC_OK)
-                err = fc_harvested_add(home, list[i].name, FC_SOURCE_RESTRICTED_KEYS, others);
+                err = fc_source_keys_append(home, list[i].name, FC_SOURCE_RESTRICTED_KEYS, others);
         }
     fc_harvest_keys_sort(mine);
     fc_harvest_keys_sort(others);
@@ -48,8 +48,8 @@ enum fc_err fc_harvested_read(const struct fc_home *home, const struct fc_source
     return err;
 }
 
-enum fc_err fc_harvested_write(const struct fc_home *home, const char *name, const char *file,
-                               const struct fc_harvest_keys *keys)
+enum fc_err fc_source_keys_save(const struct fc_home *home, const char *name, const char *file,
+                                const struct fc_harvest_keys *keys)
 {
     return fc_source_keys_write(home, name, file,
                                 fc_span(keys->list, keys->count * sizeof *keys->list));

@@ -27,6 +27,7 @@ enum field {
     PUBLISHED_ALL,
     FIELDS
 };
+
 enum { THIS_FORMAT = 4, FIELD_BYTES = 8, HEADER_BYTES = FIELDS * FIELD_BYTES };
 _Static_assert(sizeof(struct fc_absence) == sizeof(struct fc_hash) + 3, "stored without padding");
 
@@ -58,9 +59,9 @@ static enum fc_err decode_state(struct fc_span file, struct fc_harvest_state *st
                                        .rereads = fields[REREADS],
                                        .unidentified = fields[UNIDENTIFIED],
                                        .mapping = fields[MAPPING],
-                                       .pages = fields[PAGES],
-                                       .feed = fields[FEED],
-                                       .owned = fields[OWNED],
+                                       .pages_digest = fields[PAGES],
+                                       .feed_digest = fields[FEED],
+                                       .ownership_digest = fields[OWNED],
                                        .refused = fields[REFUSED] != 0,
                                        .published_all = fields[PUBLISHED_ALL] != 0,
                                        .warned = fields[WARNED] != 0,
@@ -105,10 +106,10 @@ enum fc_err fc_harvest_state_write(const char *folder, const char *name,
                                      [FILTERED] = state->filtered,
                                      [UNIDENTIFIED] = state->unidentified,
                                      [MAPPING] = state->mapping,
-                                     [PAGES] = state->pages,
-                                     [FEED] = state->feed,
+                                     [PAGES] = state->pages_digest,
+                                     [FEED] = state->feed_digest,
                                      [WARNED] = state->warned,
-                                     [OWNED] = state->owned,
+                                     [OWNED] = state->ownership_digest,
                                      [REFUSED] = state->refused,
                                      [PUBLISHED_ALL] = state->published_all};
     uint8_t header[HEADER_BYTES];
@@ -136,8 +137,8 @@ void fc_harvest_state_finish(struct fc_harvest_state *state)
     *state = (struct fc_harvest_state){.entries = 0};
 }
 
-const struct fc_absence *fc_harvest_state_absence(const struct fc_harvest_state *state,
-                                                  const struct fc_hash *key)
+const struct fc_absence *fc_harvest_state_find_absence(const struct fc_harvest_state *state,
+                                                       const struct fc_hash *key)
 {
     const struct fc_absences *absences = &state->absences;
     if (absences->count > 0)

@@ -16,6 +16,7 @@ struct fc_absence {
     uint8_t probes;   /* requests for its own address that did not show it to be gone */
     uint8_t proven;   /* an fc_absence_proof; not 0: there is enough evidence to delete it */
 };
+
 /* STATED means that the source reported the deletion, or answered that the record is gone. ABSENT
  * means that enough complete harvests lacked it. */
 enum fc_absence_proof { FC_PROOF_NONE, FC_PROOF_STATED, FC_PROOF_ABSENT };
@@ -23,6 +24,7 @@ struct fc_absences { /* sorted by key */
     struct fc_absence *list;
     size_t count, cap;
 };
+
 struct fc_harvest_state {                /* all zero is empty */
     struct fc_inventory_records records; /* sorted */
     struct fc_absences absences;
@@ -34,14 +36,14 @@ struct fc_harvest_state {                /* all zero is empty */
     uint64_t mapping;      /* identifies the conversion that the last complete harvest used */
     /* Digests of that harvest's pages and entries. If the latter is 0, the pages must be converted
      * again. */
-    uint64_t pages, feed;
-    uint64_t owned;     /* fc_ownership_digest after the last harvest; 0: unknown */
-    bool refused;       /* the last anonymous crawl was refused without a reason */
-    bool published_all; /* the last harvest published all that a credential sees */
-    bool warned;        /* converting those pages gave warnings */
-    bool server_clock;  /* `since_ms` is by the server's clock */
-    bool had_total;     /* the last complete harvest announced a total */
-    bool filtered;      /* the last harvest was that of an FC_SOURCE_FILTERED source */
+    uint64_t pages_digest, feed_digest;
+    uint64_t ownership_digest; /* fc_ownership_digest after the last harvest; 0: unknown */
+    bool refused;              /* the last anonymous crawl was refused without a reason */
+    bool published_all;        /* the last harvest published all that a credential sees */
+    bool warned;               /* converting those pages gave warnings */
+    bool server_clock;         /* `since_ms` is by the server's clock */
+    bool had_total;            /* the last complete harvest announced a total */
+    bool filtered;             /* the last harvest was that of an FC_SOURCE_FILTERED source */
 };
 
 /* A missing or damaged file reads as empty. Returns file errors. */
@@ -50,14 +52,17 @@ FC_MUST_USE enum fc_err fc_harvest_state_read(const char *folder, const char *na
 FC_MUST_USE enum fc_err fc_harvest_state_write(const char *folder, const char *name,
                                                const struct fc_harvest_state *state);
 void fc_harvest_state_finish(struct fc_harvest_state *state);
+
 /* NULL if the entry was not missing. */
-const struct fc_absence *fc_harvest_state_absence(const struct fc_harvest_state *state,
-                                                  const struct fc_hash *key);
+const struct fc_absence *fc_harvest_state_find_absence(const struct fc_harvest_state *state,
+                                                       const struct fc_hash *key);
 
 /* Sorts the inventory's lists and removes duplicates, as the functions below require. */
 void fc_harvest_state_prepare(struct fc_inventory *inventory);
+
 /* The number of distinct records in the inventory, deleted ones included. */
 uint64_t fc_harvest_state_count_listed(const struct fc_inventory *inventory);
+
 /* The number of records that exist once the inventory's changes are applied. */
 uint64_t fc_harvest_state_count_known(const struct fc_harvest_state *state,
                                       const struct fc_inventory *changes);
@@ -67,6 +72,7 @@ struct fc_harvest_state_keys {       /* each sorted */
     struct fc_harvest_keys deleted;  /* of the records that were deleted explicitly */
     struct fc_harvest_keys replaced; /* the earlier keys of the inventory's records */
 };
+
 /* Updates the records from an inventory, and fills in `keys`. Unless `is_complete`, records that it
  * does not mention stay. Fails only with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_harvest_state_update(struct fc_harvest_state *state,

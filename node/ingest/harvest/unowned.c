@@ -78,7 +78,7 @@ static enum fc_err collect_unowned(void *ctx, const struct fc_message_entry *ent
     err = fc_buf_check(&key);
     if (err == FC_OK)
         err = fc_held_content_anywhere(search->publisher, key_hash, &content);
-    if (err == FC_OK && fc_dcat_is_split(fc_buf_span(&content)) != search->documents) {
+    if (err == FC_OK && fc_dcat_is_split(fc_buf_span(&content)) != search->has_signed_documents) {
         fc_buf_put(&scan->lines, fc_buf_span(&key));
         fc_buf_text(&scan->lines, "\n");
         scan->count++;
@@ -112,7 +112,7 @@ static enum fc_err read_undecided(struct scan *scan)
         const struct fc_source *other = &sources[i];
         if (other->restored.needs_check && strcmp(other->name, source->name) != 0 &&
             strcmp(other->as, source->as) == 0)
-            err = fc_harvested_add(home, other->name, FC_SOURCE_BACKUP_KEYS, &scan->undecided);
+            err = fc_source_keys_append(home, other->name, FC_SOURCE_BACKUP_KEYS, &scan->undecided);
     }
     fc_harvest_keys_sort(&scan->undecided);
     free(sources);
@@ -142,10 +142,10 @@ enum fc_err fc_unowned_list(const struct fc_unowned *search, uint64_t *count)
 
     /* A first harvest searches if the feed already had entries, and a later one while the file
      * exists. */
-    bool due = search->first ? search->publisher->held_bytes > 0 : access(path, F_OK) == 0;
+    bool due = search->first_harvest ? search->publisher->held_bytes > 0 : access(path, F_OK) == 0;
     /* A partial harvest cannot tell: it leaves an empty list for the next one to fill. */
-    enum fc_err err = due && !search->part ? find_unowned(&scan) : FC_OK;
-    if (err == FC_OK && due && (scan.count > 0 || scan.has_undecided || search->part))
+    enum fc_err err = due && !search->partial ? find_unowned(&scan) : FC_OK;
+    if (err == FC_OK && due && (scan.count > 0 || scan.has_undecided || search->partial))
         err = fc_file_write(path, fc_buf_span(&scan.lines), 0600, false);
     else if (err == FC_OK && due && unlink(path) != 0 && errno != ENOENT)
         err = fc_file_error(errno);

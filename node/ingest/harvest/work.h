@@ -8,20 +8,20 @@
 #include "node/ingest/harvest/restricted_pass.h"
 #include "node/ingest/harvest/run.h"
 
-enum { FC_FAULTS_REPORTED = 500 };
+enum { FC_WORK_ERRORS_REPORTED = 500 };
 
 struct fc_harvest_work {
     const struct fc_home *home;
     struct fc_source *source;
-    const struct fc_harvest_order *order;
-    struct fc_download gather;
+    const struct fc_harvest_options *options;
+    struct fc_download download;
     struct fc_crawl_credential *credential; /* NULL: none */
     struct fc_publisher publisher;
     struct fc_import_report report;
     /* The source's public keys before and after this harvest, the keys that it no longer lists, and
      * the keys of the feed's other sources. */
-    struct fc_harvest_keys mine, now, absent, other_sources;
-    struct fc_harvest_keys others;         /* keys that the public pass leaves alone */
+    struct fc_harvest_keys old_keys, new_keys, absent, other_sources;
+    struct fc_harvest_keys not_public;     /* keys that the public pass leaves alone */
     struct fc_harvest_keys not_restricted; /* keys that the restricted pass leaves alone */
     struct fc_harvest_state state;
     struct fc_coverage coverage;
@@ -33,35 +33,38 @@ struct fc_harvest_work {
     bool was_paused;   /* by this harvest, because of `risks` */
     uint64_t retry_ms; /* the longest Retry-After of its crawls; 0: none */
     bool had_no_keys;
-    bool nothing_public;        /* only the credential sees entries */
-    bool complete;              /* what the anonymous crawl lacks is certainly not public */
-    size_t own;                 /* entries that came from this federation */
-    uint64_t withdrawn;         /* entries that were published and are now held back */
-    uint64_t unowned;           /* entries that seem to be from before its key list was lost */
-    struct fc_error uncompared; /* why the crawl with the credential failed */
-    struct fc_error fault;
+    bool nothing_public;    /* only the credential sees entries */
+    bool saw_all_public;    /* what the anonymous crawl lacks is certainly not public */
+    size_t from_federation; /* entries that came from this federation */
+    uint64_t withdrawn;     /* entries that were published and are now held back */
+    uint64_t unowned;       /* entries that seem to be from before its key list was lost */
+    struct fc_error private_crawl_error; /* why the crawl with the credential failed */
+    struct fc_error error;
 };
 
 /* Whether a page of the public crawl is missing. */
 static inline bool fc_work_is_partial(const struct fc_harvest_work *work)
 {
-    return work->gather.visit.missing[0] || work->gather.catalogue.pages.part;
+    return work->download.crawl.missing[0] || work->download.catalogue.pages.part;
 }
 
 /* Whether a page or a record could not be read, with or without the credential. */
 static inline bool fc_work_is_incomplete(const struct fc_harvest_work *work)
 {
-    return fc_work_is_partial(work) || work->uncompared.text[0] || work->restricted.unusable ||
+    return fc_work_is_partial(work) || work->private_crawl_error.text[0] ||
+           work->restricted.group_unusable ||
            (work->restricted.crawled && work->restricted.crawl.coverage.partial);
 }
 
 /* -- work_crawl.c ------------------------------------------------------------------------------ */
 
-/* Downloads the source, also with its credential if that shows more. Errors come with `fault`. */
+/* Downloads the source, also with its credential if that shows more. Errors come with `error`. */
 FC_MUST_USE enum fc_err fc_work_crawl(struct fc_harvest_work *work);
+
 /* Callback for struct fc_download, when the pages are those of the last complete harvest. Sets
  * `*repeated` to whether the feed still holds what that harvest published. */
 FC_MUST_USE enum fc_err fc_work_confirm_repeat(void *ctx, bool *repeated);
+
 /* The `keep_keys` callback of struct fc_download: gives DKAN records the keys that they already
  * have. */
 FC_MUST_USE enum fc_err fc_work_keep_keys(void *ctx, struct fc_catalogue *catalogue);
@@ -71,10 +74,13 @@ FC_MUST_USE enum fc_err fc_work_keep_keys(void *ctx, struct fc_catalogue *catalo
 /* Opens another connection as the source's participant. The caller disconnects it. */
 FC_MUST_USE enum fc_err fc_work_connect(const struct fc_harvest_work *work,
                                         struct fc_publisher *publisher);
+
 /* Connects `work->publisher`, unless it is connected. */
 FC_MUST_USE enum fc_err fc_work_open_publisher(struct fc_harvest_work *work);
+
 /* Publishes the public records, and deletes the entries that are gone or no longer public. */
 FC_MUST_USE enum fc_err fc_work_publish(struct fc_harvest_work *work);
+
 /* Publishes the other records to the source's group, and adds them to the counts. */
 FC_MUST_USE enum fc_err fc_work_publish_restricted(struct fc_harvest_work *work);
 

@@ -12,18 +12,18 @@
  * does only if it is repeated, or if the operator has just stopped publishing everything. */
 static bool is_refusal_certain(const struct fc_harvest_work *work)
 {
-    const enum fc_crawl_refusal refusal = work->gather.visit.refusal;
+    const enum fc_crawl_refusal refusal = work->download.crawl.refusal;
     return refusal == FC_REFUSAL_LOGIN ||
            (refusal == FC_REFUSAL_FORBIDDEN && (work->state.refused || work->state.published_all));
 }
 
 static enum fc_err explain_refusal(struct fc_harvest_work *work)
 {
-    if (work->gather.visit.refusal == FC_REFUSAL_PASSING) {
-        return fc_error_set(&work->fault, FC_E_AGAIN, "without the token or password, %s",
-                            work->fault.text);
+    if (work->download.crawl.refusal == FC_REFUSAL_INCONCLUSIVE) {
+        return fc_error_set(&work->error, FC_E_AGAIN, "without the token or password, %s",
+                            work->error.text);
     }
-    return fc_error_set(&work->fault, FC_E_AGAIN,
+    return fc_error_set(&work->error, FC_E_AGAIN,
                         "the server now refuses requests without the token or password. If it does "
                         "so in the next harvest too, the source's entries stop being public");
 }
@@ -31,18 +31,18 @@ static enum fc_err explain_refusal(struct fc_harvest_work *work)
 static enum fc_err remember_refusal(struct fc_harvest_work *work, enum fc_err crawl_err)
 {
     const bool refused =
-        crawl_err == FC_E_DENIED && work->gather.visit.refusal == FC_REFUSAL_FORBIDDEN;
-    if (refused == work->state.refused || work->order->dry_run)
+        crawl_err == FC_E_DENIED && work->download.crawl.refusal == FC_REFUSAL_FORBIDDEN;
+    if (refused == work->state.refused || work->options->dry_run)
         return FC_OK;
     work->state.refused = refused;
-    return fc_harvest_state_write(work->gather.folder, FC_HARVEST_STATE_FILE, &work->state);
+    return fc_harvest_state_write(work->download.folder, FC_HARVEST_STATE_FILE, &work->state);
 }
 
 /* Finds out what the anonymous crawl, which ended with `crawl_err`, did not get. A source that
  * refuses it (401, 403, 404, a login page) but answers the credential has nothing public. */
 static enum fc_err find_private_entries(struct fc_harvest_work *work, enum fc_err crawl_err)
 {
-    struct fc_download *download = &work->gather;
+    struct fc_download *download = &work->download;
     bool refused =
         crawl_err == FC_E_DENIED || crawl_err == FC_E_MISSING || crawl_err == FC_E_FORMAT;
     const bool is_closed = crawl_err == FC_E_DENIED && is_refusal_certain(work);
@@ -50,36 +50,37 @@ static enum fc_err find_private_entries(struct fc_harvest_work *work, enum fc_er
     if (err != FC_OK)
         return err;
 
-    if (crawl_err == FC_E_DENIED && !is_closed && work->mine.count > 0)
+    if (crawl_err == FC_E_DENIED && !is_closed && work->old_keys.count > 0)
         return explain_refusal(work);
-    if (!refused && (crawl_err != FC_OK || download->visit.unchanged))
+    if (!refused && (crawl_err != FC_OK || download->crawl.unchanged))
         return crawl_err;
 
-    struct fc_error fault = {0};
+    struct fc_error error = {0};
     err = fc_private_entries_find(download, !refused, work->credential, &work->restricted.crawl,
-                                  &work->held_back, &fault);
-    if (work->restricted.crawl.download.visit.retry_ms > work->retry_ms)
-        work->retry_ms = work->restricted.crawl.download.visit.retry_ms;
+                                  &work->held_back, &error);
+    if (work->restricted.crawl.download.crawl.retry_ms > work->retry_ms)
+        work->retry_ms = work->restricted.crawl.download.crawl.retry_ms;
     if (!fc_source_group(work->source))
         fc_private_crawl_finish(&work->restricted.crawl);
     else if (err != FC_OK)
-        fc_restricted_pass_conceal(&work->restricted, &work->order->reporter, err, &fault);
+        fc_restricted_pass_conceal(&work->restricted, &work->options->reporter, err, &error);
     else
         work->restricted.crawled = work->restricted.crawl.download.catalogue.rdf != NULL;
 
     if (err != FC_OK) {
         fc_private_entries_finish(&work->held_back);
-        fc_error_set(refused ? &work->fault : &work->uncompared, err, "%s",
-                     fault.text[0] ? fault.text : fc_err_text(err));
+        fc_error_set(refused ? &work->error : &work->private_crawl_error, err, "%s",
+                     error.text[0] ? error.text : fc_err_text(err));
         return refused ? err : FC_OK;
     }
 
     work->nothing_public =
-        refused || (work->held_back.public_entries == 0 && work->held_back.entries > 0);
+        refused || (work->held_back.public_entries == 0 && work->held_back.hidden_entries > 0);
     if (refused)
-        work->complete = is_closed;
+        work->saw_all_public = is_closed;
     else
-        work->complete = !fc_work_is_partial(work) && !fc_catalogue_has_gaps(&download->catalogue);
+        work->saw_all_public =
+            !fc_work_is_partial(work) && !fc_catalogue_has_gaps(&download->catalogue);
     return FC_OK;
 }
 
@@ -88,18 +89,19 @@ enum fc_err fc_work_confirm_repeat(void *ctx, bool *repeated)
     struct fc_harvest_work *work = ctx;
     /* Warnings are not stored, except in the last report. */
     const bool keeps_report =
-        work->order->scheduled && !work->gather.anew && work->source->failures == 0;
+        work->options->scheduled && !work->download.ignore_cache && work->source->failures == 0;
     enum fc_err err = fc_work_open_publisher(work);
     *repeated = err == FC_OK && (!work->state.warned || keeps_report) &&
-                fc_harvest_memory_digest(&work->publisher, &work->mine, &work->other_sources) ==
-                    work->state.feed;
+                fc_harvest_memory_digest(&work->publisher, &work->old_keys, &work->other_sources) ==
+                    work->state.feed_digest;
     return err;
 }
 
 enum fc_err fc_work_keep_keys(void *ctx, struct fc_catalogue *catalogue)
 {
     struct fc_harvest_work *work = ctx;
-    const struct fc_key_owners owners = {&work->mine, &work->restricted.mine, &work->other_sources};
+    const struct fc_key_owners owners = {&work->old_keys, &work->restricted.own_keys,
+                                         &work->other_sources};
     struct fc_publisher publisher;
     if (!catalogue->dkan_prefix[0])
         return FC_OK;
@@ -116,8 +118,8 @@ enum fc_err fc_work_keep_keys(void *ctx, struct fc_catalogue *catalogue)
 static uint64_t digest_seed_of(const struct fc_harvest_work *work)
 {
     const struct fc_source *source = work->source;
-    if (source->access == FC_SOURCE_FILTERED || work->gather.kind->recall ||
-        fc_contexts_snapshot_take(work->gather.contexts) != FC_OK)
+    if (source->access == FC_SOURCE_FILTERED || work->download.harvester->load_state ||
+        fc_contexts_snapshot_take(work->download.context_folder) != FC_OK)
         return 0;
     const uint64_t seed = fc_fnv(fc_contexts_snapshot_fingerprint(), fc_span_str(source->kind));
     return fc_fnv(seed + source->publishes_marked_rows, fc_span_str(source->catalogue));
@@ -129,15 +131,15 @@ static enum fc_err check_entries(struct fc_harvest_work *work)
 {
     struct fc_publisher publisher;
     uint64_t digest = 0;
-    if (work->state.owned == 0 || work->gather.anew)
+    if (work->state.ownership_digest == 0 || work->download.ignore_cache)
         return FC_OK;
     enum fc_err err = fc_work_connect(work, &publisher);
     if (err != FC_OK)
         return err;
-    err = fc_ownership_digest(&publisher, work->source->name, &work->mine, &work->other_sources,
+    err = fc_ownership_digest(&publisher, work->source->name, &work->old_keys, &work->other_sources,
                               &digest);
     fc_publisher_disconnect(&publisher);
-    work->gather.reread |= digest != work->state.owned;
+    work->download.reread |= digest != work->state.ownership_digest;
     return err;
 }
 
@@ -145,40 +147,40 @@ enum fc_err fc_work_crawl(struct fc_harvest_work *work)
 {
     const struct fc_source *source = work->source;
     bool filtered = source->access == FC_SOURCE_FILTERED;
-    enum fc_err err = fc_credential_create(source, &work->credential, &work->fault);
+    enum fc_err err = fc_credential_create(source, &work->credential, &work->error);
     if (err == FC_OK)
-        err = fc_provider_source_discover(work->home, work->source, work->order->dry_run,
-                                          &work->fault);
+        err = fc_provider_source_discover(work->home, work->source, work->options->dry_run,
+                                          &work->error);
     if (err == FC_OK)
         err = fc_source_upgrade_kind(work->home, work->source, work->credential,
-                                     work->order->dry_run);
+                                     work->options->dry_run);
     if (err == FC_OK)
-        err = fc_private_entries_check_cache(work->gather.folder, filtered);
+        err = fc_private_entries_check_cache(work->download.folder, filtered);
     if (err != FC_OK)
         return err;
 
-    work->gather.kind = fc_harvester(source->kind);
+    work->download.harvester = fc_harvester(source->kind);
     if (source->access == FC_SOURCE_RESTRICTED) { /* as if it refused anonymous requests */
-        work->gather.visit.folder = work->gather.folder;
+        work->download.crawl.folder = work->download.folder;
         return find_private_entries(work, FC_E_DENIED);
     }
 
     /* Restricted records may change while the public pages do not. */
-    work->gather.anew =
-        work->gather.anew || fc_source_group(source) || work->restricted.mine.count > 0;
+    work->download.ignore_cache = work->download.ignore_cache || fc_source_group(source) ||
+                                  work->restricted.own_keys.count > 0;
     err = check_entries(work);
     if (err != FC_OK)
         return err;
 
-    work->gather.seed = digest_seed_of(work);
-    work->gather.credential = filtered ? NULL : work->credential;
-    work->gather.catalogue.audience_stated =
+    work->download.digest_seed = digest_seed_of(work);
+    work->download.credential = filtered ? NULL : work->credential;
+    work->download.catalogue.audience_stated =
         source->publishes_marked_rows || source->access == FC_SOURCE_PUBLIC;
-    err = fc_coverage_download(&work->coverage, &work->state, &work->gather,
-                               !filtered && work->mine.count > 0, &work->fault);
-    work->retry_ms = work->gather.visit.retry_ms;
-    if (err == FC_E_STALE && fc_crawl_forget(&work->gather.visit) != FC_OK)
-        fc_error_set(&work->fault, err, "cannot remove the cached pages from its folder");
+    err = fc_coverage_download(&work->coverage, &work->state, &work->download,
+                               !filtered && work->old_keys.count > 0, &work->error);
+    work->retry_ms = work->download.crawl.retry_ms;
+    if (err == FC_E_STALE && fc_crawl_forget(&work->download.crawl) != FC_OK)
+        fc_error_set(&work->error, err, "cannot remove the cached pages from its folder");
     if (!filtered)
         return err;
     return find_private_entries(work, err);

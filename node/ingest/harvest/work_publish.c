@@ -17,38 +17,38 @@ static void record_entry_error(void *ctx, const char *place, const char *text)
 {
     struct fc_harvest_work *work = ctx;
     struct fc_faults *errors = &work->report.faults;
-    if (errors->count < FC_FAULTS_REPORTED && !fc_faults_add(errors, place, text))
-        fc_report_warning(&work->order->reporter, "%s: %s", place, text);
+    if (errors->count < FC_WORK_ERRORS_REPORTED && !fc_faults_add(errors, place, text))
+        fc_report_warning(&work->options->reporter, "%s: %s", place, text);
 }
 
 static enum fc_err delete_gone(struct fc_harvest_work *work, const struct fc_harvest *harvest)
 {
     struct fc_harvest_counts *counts = &work->report.counts;
-    const struct fc_deletion_rule rule = {harvest, &work->gather, &work->coverage, &work->state};
+    const struct fc_deletion_rule rule = {harvest, &work->download, &work->coverage, &work->state};
     enum fc_err err = fc_deletion_rule_apply(&rule, &work->deletion);
     counts->deleted = work->deletion.deleted;
     counts->gone = counts->deleted + work->deletion.kept.count;
     uint64_t affected = counts->changed + counts->gone + counts->elsewhere + counts->failed;
-    if (work->coverage.changes && work->state.entries > affected) /* most were not delivered */
+    if (work->coverage.changes_only && work->state.entries > affected) /* most were not delivered */
         counts->unchanged = work->state.entries - affected;
     return err;
 }
 
 static enum fc_err publish_records(struct fc_harvest_work *work)
 {
-    const struct fc_harvester *harvester = work->gather.kind;
+    const struct fc_harvester *harvester = work->download.harvester;
     enum fc_err (*const import_entries)(const struct fc_harvest *, const struct fc_rdf *,
                                         struct fc_harvest_counts *) =
-        harvester->documents ? fc_signed_run : fc_harvest_run;
-    const struct fc_harvest_order *options = work->order;
+        harvester->publishes_documents ? fc_signed_run : fc_harvest_run;
+    const struct fc_harvest_options *options = work->options;
     struct fc_harvest harvest = {
         .publisher = &work->publisher,
-        .mine = &work->mine,
-        .others = &work->others,
-        .now = &work->now,
+        .mine = &work->old_keys,
+        .others = &work->not_public,
+        .now = &work->new_keys,
         .absent = &work->absent,
         .keep = true, /* only the deletion rule deletes */
-        .part = fc_work_is_partial(work) || work->coverage.changes,
+        .part = fc_work_is_partial(work) || work->coverage.changes_only,
         .dry_run = options->dry_run,
         .limited = options->limited,
         .percent = options->percent,
@@ -58,10 +58,10 @@ static enum fc_err publish_records(struct fc_harvest_work *work)
     };
 
     fc_report_begin(&options->reporter, "entries:");
-    enum fc_err err = fc_unnamed_keys_keep(&harvest, &work->gather.catalogue,
+    enum fc_err err = fc_unnamed_keys_keep(&harvest, &work->download.catalogue,
                                            !harvest.part && !work->coverage.doubt[0]);
     if (err == FC_OK)
-        err = import_entries(&harvest, work->gather.catalogue.rdf, &work->report.counts);
+        err = import_entries(&harvest, work->download.catalogue.rdf, &work->report.counts);
     fc_report_end(&options->reporter);
     if (err == FC_OK)
         err = delete_gone(work, &harvest);
@@ -71,19 +71,21 @@ static enum fc_err publish_records(struct fc_harvest_work *work)
 /* Call it once the source's last pass has published. */
 static enum fc_err list_unowned(struct fc_harvest_work *work)
 {
-    if (work->order->dry_run || work->coverage.changes || work->gather.repeated)
+    if (work->options->dry_run || work->coverage.changes_only || work->download.repeated)
         return FC_OK;
     struct fc_harvest_keys own = {0};
     const struct fc_unowned search = {.publisher = &work->publisher,
                                       .source = work->source,
                                       .own = &own,
                                       .others = &work->other_sources,
-                                      .part = fc_work_is_incomplete(work),
-                                      .first = work->had_no_keys,
-                                      .documents = work->gather.kind->documents};
-    enum fc_err err = fc_harvest_keys_merge(&own, work->nothing_public ? &work->mine : &work->now);
+                                      .partial = fc_work_is_incomplete(work),
+                                      .first_harvest = work->had_no_keys,
+                                      .has_signed_documents =
+                                          work->download.harvester->publishes_documents};
+    enum fc_err err =
+        fc_harvest_keys_merge(&own, work->nothing_public ? &work->old_keys : &work->new_keys);
     if (err == FC_OK)
-        err = fc_harvest_keys_merge(&own, &work->restricted.mine);
+        err = fc_harvest_keys_merge(&own, &work->restricted.own_keys);
     if (err == FC_OK)
         err = fc_harvest_keys_merge(&own, &work->ownership.foreign);
     if (err == FC_OK)
@@ -99,14 +101,16 @@ static enum fc_err drop_own_origins(struct fc_harvest_work *work)
     enum fc_err err = fc_client_status(work->publisher.client, &status);
     size_t own_restricted = 0;
     if (err == FC_OK && !work->nothing_public)
-        err = fc_dcat_origins_settle(work->gather.catalogue.rdf, &status.federation, &work->own);
+        err = fc_dcat_origins_apply(work->download.catalogue.rdf, &status.federation,
+                                    &work->from_federation);
     if (err == FC_OK && work->restricted.crawled) {
-        err = fc_dcat_origins_settle(work->restricted.crawl.download.catalogue.rdf,
-                                     &status.federation, &own_restricted);
+        err = fc_dcat_origins_apply(work->restricted.crawl.download.catalogue.rdf,
+                                    &status.federation, &own_restricted);
     }
-    if (work->own > 0)
-        fc_report_note(&work->order->reporter, "%s: skipped %zu %s that came from this federation",
-                       work->source->name, work->own, work->own == 1 ? "entry" : "entries");
+    if (work->from_federation > 0)
+        fc_report_note(&work->options->reporter,
+                       "%s: skipped %zu %s that came from this federation", work->source->name,
+                       work->from_federation, work->from_federation == 1 ? "entry" : "entries");
     return err;
 }
 
@@ -123,8 +127,8 @@ static enum fc_err withdraw_private(struct fc_harvest_work *work)
     for (size_t i = 0; i < hidden->count && err == FC_OK; i++) {
         struct fc_span key = fc_span_str(hidden->list[i]);
         struct fc_hash key_hash = fc_key_hash(key);
-        if (fc_harvest_keys_have(&work->mine, &key_hash) &&
-            (certain || fc_harvest_state_absence(&work->state, &key_hash))) {
+        if (fc_harvest_keys_have(&work->old_keys, &key_hash) &&
+            (certain || fc_harvest_state_find_absence(&work->state, &key_hash))) {
             if (!fc_part_is(key))
                 err = fc_harvest_names_add(&names, key);
             if (err == FC_OK)
@@ -134,8 +138,8 @@ static enum fc_err withdraw_private(struct fc_harvest_work *work)
 
     if (fc_source_group(work->source)) { /* they move there */
         if (err == FC_OK)
-            err = fc_harvest_keys_merge(&work->restricted.closed, &keys);
-    } else if (work->order->dry_run) {
+            err = fc_harvest_keys_merge(&work->restricted.no_longer_public, &keys);
+    } else if (work->options->dry_run) {
         work->withdrawn = names.count;
     } else if (err == FC_OK && names.count > 0) {
         err = fc_harvest_delete(&work->publisher, &names, &work->withdrawn);
@@ -144,10 +148,10 @@ static enum fc_err withdraw_private(struct fc_harvest_work *work)
     /* The source no longer owns them as public entries. */
     size_t kept = 0;
     fc_harvest_keys_sort(&keys);
-    for (size_t i = 0; i < work->mine.count; i++)
-        if (!fc_harvest_keys_have(&keys, &work->mine.list[i]))
-            work->mine.list[kept++] = work->mine.list[i];
-    work->mine.count = kept;
+    for (size_t i = 0; i < work->old_keys.count; i++)
+        if (!fc_harvest_keys_have(&keys, &work->old_keys.list[i]))
+            work->old_keys.list[kept++] = work->old_keys.list[i];
+    work->old_keys.count = kept;
     fc_harvest_names_finish(&names);
     free(keys.list);
     return err;
@@ -156,7 +160,7 @@ static enum fc_err withdraw_private(struct fc_harvest_work *work)
 enum fc_err fc_work_connect(const struct fc_harvest_work *work, struct fc_publisher *publisher)
 {
     const char *as = work->source->as[0] ? work->source->as : NULL;
-    return work->order->connect(work->order->ctx, as, publisher);
+    return work->options->connect(work->options->ctx, as, publisher);
 }
 
 enum fc_err fc_work_open_publisher(struct fc_harvest_work *work)
@@ -173,13 +177,13 @@ static enum fc_err check_restored(struct fc_harvest_work *work,
                                   const struct fc_ownership_request *request)
 {
     enum fc_err err = fc_restore_risks_find(request, &work->ownership, &work->risks);
-    if (err != FC_OK || work->order->dry_run)
+    if (err != FC_OK || work->options->dry_run)
         return err;
     err = fc_restored_source_decide(work->home, work->source, &work->risks, &work->ownership);
     work->was_paused = err == FC_OK && work->source->restored.pause_reason[0];
     if (!work->was_paused)
         return err;
-    return fc_error_set(&work->fault, FC_E_DENIED,
+    return fc_error_set(&work->error, FC_E_DENIED,
                         "it was paused after a restore; see fedcat source list");
 }
 
@@ -189,21 +193,21 @@ static enum fc_err decide_ownership(struct fc_harvest_work *work)
     const struct fc_ownership_request request = {
         .publisher = &work->publisher,
         .source = work->source,
-        .public_records = work->nothing_public ? NULL : work->gather.catalogue.rdf,
+        .public_records = work->nothing_public ? NULL : work->download.catalogue.rdf,
         .group_records = pass->crawled ? pass->crawl.download.catalogue.rdf : NULL,
         .hidden = &work->held_back.hidden,
         .other_sources = &work->other_sources,
-        .has_documents = work->gather.kind->documents,
+        .has_documents = work->download.harvester->publishes_documents,
         .is_first = work->state.mapping == 0 && pass->crawl.state.mapping == 0,
-        .takes_over = work->order->takes_over,
-        .own_public = &work->mine,
-        .own_restricted = &pass->mine};
+        .takes_over = work->options->takes_over,
+        .own_public = &work->old_keys,
+        .own_restricted = &pass->own_keys};
     enum fc_err err = drop_own_origins(work);
     if (err == FC_OK)
         err = fc_ownership_decide(&request, &work->ownership);
     if (err == FC_OK && work->source->restored.needs_check)
         err = check_restored(work, &request);
-    if (work->order->dry_run)
+    if (work->options->dry_run)
         return err;
     if (err != FC_OK)
         return err;
@@ -214,42 +218,42 @@ static enum fc_err decide_ownership(struct fc_harvest_work *work)
 static enum fc_err prepare_passes(struct fc_harvest_work *work)
 {
     enum fc_err err = fc_work_open_publisher(work);
-    if (err == FC_OK && !work->gather.repeated)
+    if (err == FC_OK && !work->download.repeated)
         err = decide_ownership(work);
     if (err == FC_OK)
-        err = fc_harvest_keys_merge(&work->others, &work->other_sources);
+        err = fc_harvest_keys_merge(&work->not_public, &work->other_sources);
     if (err == FC_OK)
-        err = fc_harvest_keys_merge(&work->others, &work->ownership.foreign);
+        err = fc_harvest_keys_merge(&work->not_public, &work->ownership.foreign);
     if (err == FC_OK)
-        err = fc_harvest_keys_merge(&work->not_restricted, &work->others);
+        err = fc_harvest_keys_merge(&work->not_restricted, &work->not_public);
     if (err != FC_OK)
         return err;
-    return fc_restricted_pass_prepare(&work->restricted, &work->publisher, &work->others);
+    return fc_restricted_pass_prepare(&work->restricted, &work->publisher, &work->not_public);
 }
 
 enum fc_err fc_work_publish(struct fc_harvest_work *work)
 {
-    if (!work->nothing_public && !work->gather.kind->documents && work->mine.count == 0 &&
-        fc_dcat_count(work->gather.catalogue.rdf) == 0) {
-        fc_cause_no_entries(&work->gather.catalogue, work->fault.text, sizeof work->fault.text);
+    if (!work->nothing_public && !work->download.harvester->publishes_documents &&
+        work->old_keys.count == 0 && fc_dcat_count(work->download.catalogue.rdf) == 0) {
+        fc_cause_no_entries(&work->download.catalogue, work->error.text, sizeof work->error.text);
         return FC_E_FORMAT;
     }
 
     enum fc_err err = prepare_passes(work);
     if (err == FC_OK && work->source->access == FC_SOURCE_RESTRICTED) {
-        err = fc_harvest_keys_merge(&work->restricted.closed, &work->mine);
-        work->mine.count = 0;
+        err = fc_harvest_keys_merge(&work->restricted.no_longer_public, &work->old_keys);
+        work->old_keys.count = 0;
     }
-    if (err == FC_OK && !work->order->dry_run && !work->nothing_public)
-        err = fc_removed_text_begin(&work->publisher, work->source->name, &work->mine,
-                                    work->gather.visit.keeps);
+    if (err == FC_OK && !work->options->dry_run && !work->nothing_public)
+        err = fc_removed_text_begin(&work->publisher, work->source->name, &work->old_keys,
+                                    work->download.crawl.keeps_bodies);
     if (err != FC_OK)
         return err;
 
-    err = work->complete ? withdraw_private(work) : FC_OK;
-    if (err == FC_OK && work->gather.repeated) {
-        work->report.counts.unchanged = work->mine.count;
-        err = fc_harvest_keys_merge(&work->now, &work->mine);
+    err = work->saw_all_public ? withdraw_private(work) : FC_OK;
+    if (err == FC_OK && work->download.repeated) {
+        work->report.counts.unchanged = work->old_keys.count;
+        err = fc_harvest_keys_merge(&work->new_keys, &work->old_keys);
     } else if (err == FC_OK && !work->nothing_public) {
         err = publish_records(work);
     }
@@ -258,7 +262,7 @@ enum fc_err fc_work_publish(struct fc_harvest_work *work)
 
     work->report.counts.deleted += work->withdrawn;
     if (err != FC_OK)
-        fc_error_set(&work->fault, err, "%s%s",
+        fc_error_set(&work->error, err, "%s%s",
                      err == FC_E_CLOSED ? "" : "the node rejected the changes: ",
                      fc_client_explain(work->publisher.client, err));
     return err;
@@ -270,16 +274,16 @@ enum fc_err fc_work_publish_restricted(struct fc_harvest_work *work)
     struct fc_harvest_counts *total = &work->report.counts;
     const struct fc_harvest plan = {.publisher = &work->publisher,
                                     .others = &work->not_restricted,
-                                    .part = fc_work_is_partial(work) || work->coverage.changes,
-                                    .dry_run = work->order->dry_run,
-                                    .limited = work->order->limited,
-                                    .percent = work->order->percent,
-                                    .deletes_max = work->order->deletes_max};
+                                    .part = fc_work_is_partial(work) || work->coverage.changes_only,
+                                    .dry_run = work->options->dry_run,
+                                    .limited = work->options->limited,
+                                    .percent = work->options->percent,
+                                    .deletes_max = work->options->deletes_max};
 
-    enum fc_err err = fc_harvest_keys_merge(&work->not_restricted, &work->held_back.shown);
+    enum fc_err err = fc_harvest_keys_merge(&work->not_restricted, &work->held_back.public_keys);
     if (err == FC_OK)
         err = fc_harvest_keys_merge(&work->not_restricted,
-                                    work->nothing_public ? &work->mine : &work->now);
+                                    work->nothing_public ? &work->old_keys : &work->new_keys);
     if (err == FC_OK)
         err = fc_restricted_pass_run(&work->restricted, &plan);
     if (err == FC_OK && fc_source_group(work->source))
@@ -293,9 +297,9 @@ enum fc_err fc_work_publish_restricted(struct fc_harvest_work *work)
     total->failed += restricted->failed;
 
     if (err != FC_OK) {
-        fc_report_note(&work->order->reporter, "%s: %s", work->source->name,
+        fc_report_note(&work->options->reporter, "%s: %s", work->source->name,
                        fc_client_explain(work->publisher.client, err));
-        fc_error_set(&work->fault, err, "its restricted records could not be published: %s",
+        fc_error_set(&work->error, err, "its restricted records could not be published: %s",
                      err == FC_E_CLOSED ? fc_client_explain(work->publisher.client, err)
                                         : fc_err_text(err));
     }

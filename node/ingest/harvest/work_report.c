@@ -23,8 +23,8 @@ static void set_counts(struct fc_harvest_work *work)
         .missing = work->deletion.kept.count,
         .elsewhere = from->elsewhere,
         .failed = from->failed,
-        .values = fc_rdf_diagnostics_values(&work->gather.catalogue.odds) + pass->values,
-        .held_back = pass->crawled ? 0 : work->held_back.entries,
+        .values = fc_rdf_diagnostics_count_lossy(&work->download.catalogue.odds) + pass->bad_values,
+        .held_back = pass->crawled ? 0 : work->held_back.hidden_entries,
         .restricted = pass->counts.fresh + pass->counts.changed + pass->counts.unchanged +
                       pass->deletion.kept.count,
         .reduced = work->held_back.reduced.count};
@@ -34,7 +34,7 @@ static void set_counts(struct fc_harvest_work *work)
  * way to show that nothing changed, so they are adjusted. */
 static void reuse_counts(struct fc_source *source, struct fc_source_counts counts)
 {
-    if (source->end == FC_SOURCE_PARTLY) {
+    if (source->outcome == FC_SOURCE_PARTLY) {
         counts.unchanged += counts.fresh + counts.changed;
         counts.fresh = counts.changed = counts.deleted = 0;
     }
@@ -44,7 +44,8 @@ static void reuse_counts(struct fc_source *source, struct fc_source_counts count
 /* A report counts what its harvest delivered; the source also holds the entries that were kept. */
 static void count_held(struct fc_harvest_work *work, enum fc_err err)
 {
-    size_t held = err != FC_OK || work->nothing_public ? work->mine.count : work->now.count;
+    size_t held =
+        err != FC_OK || work->nothing_public ? work->old_keys.count : work->new_keys.count;
     if (held > work->source->counts.entries)
         work->source->counts.entries = held;
 }
@@ -54,7 +55,7 @@ static void explain_unowned(struct fc_harvest_work *work)
     const struct fc_source *source = work->source;
     bool has_participant = source->as[0] != 0;
     fc_error_set(
-        &work->fault, FC_OK,
+        &work->error, FC_OK,
         "%" PRIu64
         " imported %s of the feed may have left this source, but no source owns them. Once all "
         "your sources are harvested, check the list, then delete them: xargs -rd '\\n' fedcat "
@@ -72,7 +73,7 @@ static void explain_by_hand(struct fc_harvest_work *work)
         (void)snprintf(example, sizeof example, ", such as %.*s", (int)fc_utf8_fit(key, 160),
                        names->list[0]);
     }
-    fc_error_set(&work->fault, FC_OK,
+    fc_error_set(&work->error, FC_OK,
                  "it skipped %zu of its records, because entries with their keys were "
                  "published by hand%s. To replace those, run: fedcat source run %s --take-over",
                  names->count + work->ownership.by_hand_private.count, example, work->source->name);
@@ -82,43 +83,43 @@ static void explain_by_hand(struct fc_harvest_work *work)
 static void explain_problem(struct fc_harvest_work *work)
 {
     const struct fc_source_counts *counts = &work->source->counts;
-    if (work->restricted.unusable)
-        (void)fc_restricted_pass_problem(&work->restricted, &work->fault);
-    else if (work->nothing_public && (!work->restricted.crawled || work->mine.count > 0))
+    if (work->restricted.group_unusable)
+        (void)fc_restricted_pass_problem(&work->restricted, &work->error);
+    else if (work->nothing_public && (!work->restricted.crawled || work->old_keys.count > 0))
         fc_error_set(
-            &work->fault, FC_OK,
+            &work->error, FC_OK,
             "it lists no entries without the token or password, so nothing is published%s%s",
             work->restricted.crawled ? " to everyone" : "",
-            work->mine.count > 0
+            work->old_keys.count > 0
                 ? "; entries of earlier harvests stay until fedcat delete removes them"
                 : "");
-    else if (work->gather.visit.missing[0])
-        fc_error_set(&work->fault, FC_OK, "a page is missing, so nothing was deleted: %s",
-                     work->gather.visit.missing);
-    else if (work->gather.catalogue.pages.part)
-        fc_error_set(&work->fault, FC_OK, "pages are missing, so nothing was deleted");
+    else if (work->download.crawl.missing[0])
+        fc_error_set(&work->error, FC_OK, "a page is missing, so nothing was deleted: %s",
+                     work->download.crawl.missing);
+    else if (work->download.catalogue.pages.part)
+        fc_error_set(&work->error, FC_OK, "pages are missing, so nothing was deleted");
     else if (counts->kept > 0)
         fc_error_set(
-            &work->fault, FC_OK,
+            &work->error, FC_OK,
             "%" PRIu64
             " entries are no longer in the source, too many to delete automatically, so they were "
             "kept. To delete them, run: fedcat source run %s --max-delete 100%%",
             counts->kept, work->source->name);
     else if (work->coverage.doubt[0] && !work->coverage.partial &&
-             (counts->missing > 0 || work->gather.catalogue.inventory.has_total))
-        fc_error_set(&work->fault, FC_OK, "the harvest may have skipped records: %s",
+             (counts->missing > 0 || work->download.catalogue.inventory.has_total))
+        fc_error_set(&work->error, FC_OK, "the harvest may have skipped records: %s",
                      work->coverage.doubt);
     else if (work->unowned > 0)
         explain_unowned(work);
     else if (work->ownership.by_hand_public.count + work->ownership.by_hand_private.count > 0)
         explain_by_hand(work);
-    else if (work->uncompared.text[0])
+    else if (work->private_crawl_error.text[0])
         fc_error_set(
-            &work->fault, FC_OK,
+            &work->error, FC_OK,
             "its public entries are published, but it is unknown which entries are held back: %s",
-            work->uncompared.text);
-    else if (!fc_restricted_pass_problem(&work->restricted, &work->fault))
-        fc_error_clear(&work->fault);
+            work->private_crawl_error.text);
+    else if (!fc_restricted_pass_problem(&work->restricted, &work->error))
+        fc_error_clear(&work->error);
 }
 
 static void set_result(struct fc_harvest_work *work, enum fc_err err)
@@ -126,24 +127,25 @@ static void set_result(struct fc_harvest_work *work, enum fc_err err)
     struct fc_source *source = work->source;
     bool is_clean = source->counts.failed + source->counts.values + source->counts.kept == 0;
     source->ended_ms = fc_clock_wall_ms();
-    if (err == FC_OK && !work->gather.visit.unchanged) {
+    if (err == FC_OK && !work->download.crawl.unchanged) {
         explain_problem(work);
-        source->end = is_clean && !work->fault.text[0] ? FC_SOURCE_GOOD : FC_SOURCE_PARTLY;
+        source->outcome = is_clean && !work->error.text[0] ? FC_SOURCE_GOOD : FC_SOURCE_PARTLY;
     } else if (err == FC_OK) {
-        source->end = source->end == FC_SOURCE_PARTLY ? FC_SOURCE_PARTLY : FC_SOURCE_UNCHANGED;
+        source->outcome =
+            source->outcome == FC_SOURCE_PARTLY ? FC_SOURCE_PARTLY : FC_SOURCE_UNCHANGED;
     } else {
-        source->end = FC_SOURCE_FAILED;
-        if (!work->fault.text[0])
-            fc_error_set(&work->fault, err, "%s",
+        source->outcome = FC_SOURCE_FAILED;
+        if (!work->error.text[0])
+            fc_error_set(&work->error, err, "%s",
                          err == FC_E_CLOSED ? "the node stopped during the harvest"
                                             : fc_err_text(err));
     }
 
     source->failures = err == FC_OK ? 0 : source->failures + 1;
     if (err == FC_OK)
-        source->good_ms = source->ended_ms;
-    if (err != FC_OK || !work->gather.visit.unchanged) /* else the last report still applies */
-        fc_error_copy_text(&work->fault, source->text, sizeof source->text);
+        source->last_good_ms = source->ended_ms;
+    if (err != FC_OK || !work->download.crawl.unchanged) /* else the last report still applies */
+        fc_error_copy_text(&work->error, source->text, sizeof source->text);
     source->next_ms = fc_source_next_ms(source, source->ended_ms, work->retry_ms);
 }
 
@@ -151,12 +153,12 @@ static void set_result(struct fc_harvest_work *work, enum fc_err err)
 static void put_addresses(struct fc_json *json, const struct fc_harvest_work *work)
 {
     char url[FC_SOURCE_URL_BYTES_MAX + 1];
-    const struct fc_crawl *crawl = &work->gather.visit;
-    fc_json_text(json, "catalogue", fc_source_url(work->source->catalogue, url));
+    const struct fc_crawl *crawl = &work->download.crawl;
+    fc_json_text(json, "catalogue", fc_source_display_url(work->source->catalogue, url));
 
-    const char *target = crawl->count > 0 ? crawl->pages[0].from : NULL;
+    const char *target = crawl->count > 0 ? crawl->pages[0].redirected_url : NULL;
     char reached[FC_SOURCE_URL_BYTES_MAX + 1];
-    (void)fc_source_url(target ? target : "", reached);
+    (void)fc_source_display_url(target ? target : "", reached);
     reached[strcspn(reached, "?#")] = 0;
     url[strcspn(url, "?#")] = 0;
     fc_json_text(json, "redirected_to", target && strcmp(url, reached) != 0 ? reached : NULL);
@@ -171,21 +173,21 @@ static enum fc_err write_report(struct fc_harvest_work *work)
     fc_json_time(json, "started", source->started_ms);
     put_addresses(json, work);
     fc_json_time(json, "ended", source->ended_ms);
-    fc_json_text(json, "result", fc_source_end_name(source->end));
+    fc_json_text(json, "result", fc_source_outcome_name(source->outcome));
     fc_json_text(json, "problem", source->text[0] ? source->text : NULL);
-    fc_json_uint(json, "bytes", work->gather.visit.bytes);
-    fc_json_uint(json, "pages_read", work->gather.visit.count);
+    fc_json_uint(json, "bytes", work->download.crawl.bytes);
+    fc_json_uint(json, "pages_read", work->download.crawl.count);
     fc_json_uint(json, "entries", source->counts.entries);
     fc_json_uint(json, "kept", source->counts.kept);
     fc_json_uint(json, "elsewhere", source->counts.elsewhere);
     fc_json_uint(json, "held_back", source->counts.held_back);
     fc_json_uint(json, "reduced", source->counts.reduced);
     fc_json_uint(json, "restricted", source->counts.restricted);
-    fc_json_bool(json, "changes_only", work->coverage.changes);
+    fc_json_bool(json, "changes_only", work->coverage.changes_only);
     fc_source_missing_json(json, work->deletion.kept.list, work->deletion.kept.count,
                            work->deletion.reason);
     fc_json_array(json, "published_by_hand");
-    for (size_t i = 0; i < work->ownership.by_hand_public.count && i < FC_FAULTS_REPORTED; i++)
+    for (size_t i = 0; i < work->ownership.by_hand_public.count && i < FC_WORK_ERRORS_REPORTED; i++)
         fc_json_text(json, NULL, work->ownership.by_hand_public.list[i]);
     fc_json_end(json);
     fc_import_report_json(json, &work->report);
@@ -202,18 +204,18 @@ enum fc_err fc_work_report(struct fc_harvest_work *work, struct fc_source_counts
                            enum fc_err err)
 {
     struct fc_source *source = work->source;
-    const bool dry_run = work->order->dry_run;
+    const bool dry_run = work->options->dry_run;
     /* Repeated pages were not converted, so their warnings are only in the last report: keep it. */
-    if (err == FC_OK && work->gather.repeated && work->state.warned)
-        work->gather.visit.unchanged = true;
-    if (!work->gather.visit.unchanged)
+    if (err == FC_OK && work->download.repeated && work->state.warned)
+        work->download.crawl.unchanged = true;
+    if (!work->download.crawl.unchanged)
         set_counts(work);
     else
         reuse_counts(source, before);
     set_result(work, err);
 
     enum fc_err save_err = FC_OK;
-    if (!dry_run && (err != FC_OK || !work->gather.visit.unchanged))
+    if (!dry_run && (err != FC_OK || !work->download.crawl.unchanged))
         save_err = write_report(work);
     count_held(work, err);
     if (save_err == FC_OK && !dry_run)

@@ -114,7 +114,7 @@ static bool listing_read(struct fc_span body, const struct request *request,
     *listing = (struct listing){fc_json_skim_member(result, "results"), .ascending = true};
     memcpy(listing->last_id, request->after_id, ID_BYTES);
     if (!fc_json_skim_count(fc_json_skim_member(result, "count"), &listing->matches) ||
-        !fc_json_skim_open(&skim, listing->packages) || skim.object) {
+        !fc_json_skim_open(&skim, listing->packages) || skim.is_object) {
         return false;
     }
     for (; fc_json_skim_next(&skim, NULL, &package); listing->count++) {
@@ -153,7 +153,7 @@ static bool is_foreign(struct fc_json_map *map, const struct request *request,
 
 static enum fc_err add_packages(struct fc_catalogue *catalogue, const struct fc_source_page *page,
                                 const struct request *request, struct fc_span packages,
-                                struct fc_error *fault)
+                                struct fc_error *error)
 {
     struct fc_json_map map = {.catalogue = catalogue};
     struct fc_json_sequence sequence = {catalogue->inventory.records.count};
@@ -167,11 +167,11 @@ static enum fc_err add_packages(struct fc_catalogue *catalogue, const struct fc_
         uint64_t modified_ms;
         if (package && is_foreign(&map, request, package)) {
             map.err =
-                fc_error_set(fault, FC_E_FORMAT,
+                fc_error_set(error, FC_E_FORMAT,
                              "the portal ignores the filter %.100s and lists other organisations' "
                              "datasets: specify its front page if you want all of them",
                              request->filter);
-        } else if (package && page->leads) {
+        } else if (package && page->link_sink) {
             const char *id = fc_json_map_text(&map, package, "id|name");
             if (id)
                 fc_inventory_record(&catalogue->inventory, id, NULL);
@@ -179,7 +179,7 @@ static enum fc_err add_packages(struct fc_catalogue *catalogue, const struct fc_
             fc_ckan_package_add(&map, fc_ckan_site(page->url), package);
         }
         if (modified && fc_time_read(modified, &modified_ms))
-            fc_inventory_time(&catalogue->inventory, modified_ms);
+            fc_inventory_report_time(&catalogue->inventory, modified_ms);
     }
     return fc_json_map_finish(&map);
 }
@@ -218,38 +218,38 @@ static void report_next(const struct fc_source_page *page, struct request reques
     else if (request.role == SIZE || !advance(&request, listing))
         return;
     if (request_write(page->url, &request, url))
-        page->leads->add(page->leads->ctx, url);
+        page->link_sink->add(page->link_sink->ctx, url);
 }
 
 static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_source_page *page,
-                             struct fc_error *fault)
+                             struct fc_error *error)
 {
     struct request request;
     struct listing listing = {.count = 0};
     request_read(page->url, &request);
-    bool valid = fc_json_skim_is_whole(page->body);
+    bool valid = fc_json_skim_is_complete(page->body);
     if (valid && request.role == START)
         valid = recognises(page);
     else if (valid)
         valid = listing_read(page->body, &request, &listing);
     if (!valid) {
-        return fc_error_set(fault, FC_E_FORMAT,
+        return fc_error_set(error, FC_E_FORMAT,
                             "it is not a complete result of CKAN's package_search");
     }
     if (request.role == LIST && listing.count == 0 && listing.matches > request.offset) {
-        return fc_error_set(fault, FC_E_FORMAT,
+        return fc_error_set(error, FC_E_FORMAT,
                             "the portal counts %" PRIu64 " datasets but lists none",
                             listing.matches - request.offset);
     }
 
     if (request.role == SIZE)
-        fc_inventory_size(&catalogue->inventory, listing.matches);
+        fc_inventory_report_size(&catalogue->inventory, listing.matches);
     else if (request.role == LIST && !request.after_id[0]) /* later pages count only the rest */
-        fc_inventory_total(&catalogue->inventory, listing.matches);
+        fc_inventory_report_total(&catalogue->inventory, listing.matches);
 
     const struct fc_span packages = request.role == LIST ? listing.packages : fc_span(NULL, 0);
-    enum fc_err err = add_packages(catalogue, page, &request, packages, fault);
-    if (err == FC_OK && page->leads)
+    enum fc_err err = add_packages(catalogue, page, &request, packages, error);
+    if (err == FC_OK && page->link_sink)
         report_next(page, request, &listing);
     return err;
 }
@@ -300,10 +300,10 @@ static bool is_filtered(const char *url)
 static const char *const conventional_paths[] = {"api/3/action/package_search?rows=0", NULL};
 
 const struct fc_harvester fc_ckan_harvester = {.name = "ckan",
-                                               .places = conventional_paths,
-                                               .is = recognises,
+                                               .discovery_urls = conventional_paths,
+                                               .recognises = recognises,
                                                .read = read_page,
-                                               .changes = changes_url,
-                                               .address = record_url,
+                                               .changes_url = changes_url,
+                                               .record_url = record_url,
                                                .is_live = is_live,
                                                .is_filtered = is_filtered};

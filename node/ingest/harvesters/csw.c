@@ -9,6 +9,7 @@
 #include "store/util/url.h"
 
 #define CAPABILITIES "?service=CSW&version=2.0.2&request=GetCapabilities"
+
 static const char *const conventional_paths[] = {
     "csw" CAPABILITIES, /* pycsw; GeoNetwork's search page */
     "srv/eng/csw" CAPABILITIES, "geonetwork/srv/eng/csw" CAPABILITIES, CAPABILITIES, NULL};
@@ -35,9 +36,9 @@ static enum fc_err request_body(const char *url, struct fc_buf *body)
     return FC_OK;
 }
 
-static enum fc_source_lack impact_of_loss(const char *url)
+static enum fc_source_page_impact impact_of_loss(const char *url)
 {
-    return fc_csw_request_of(url).start > 1 ? FC_SOURCE_LACKS_PART : FC_SOURCE_LACKS_ALL;
+    return fc_csw_request_of(url).start > 1 ? FC_SOURCE_PAGE_PARTIAL : FC_SOURCE_PAGE_REQUIRED;
 }
 
 struct reader {
@@ -91,7 +92,7 @@ static enum fc_err read_records(struct fc_catalogue *catalogue, const struct fc_
     bool listed = request.step >= FC_CSW_PAGE;
     fc_rdf_format(service, sizeof service, "%.*s", (int)strcspn(page->url, "?#"), page->url);
     if (listed && schema != FC_CSW_DCAT)
-        response->record = page->leads ? list_record : add_record;
+        response->record = page->link_sink ? list_record : add_record;
     response->ctx = &reader;
     catalogue->odds.file = "GetRecords"; /* the URLs are long, and diagnostics name the record */
     enum fc_err err = fc_csw_response_read(page->body, response, listed ? &catalogue->odds : NULL);
@@ -103,27 +104,27 @@ static void record_counts(struct fc_inventory *inventory, const struct fc_csw_re
                           const struct fc_csw_response *response)
 {
     if (response->has_total && request->step == FC_CSW_SIZE)
-        fc_inventory_size(inventory, response->total);
+        fc_inventory_report_size(inventory, response->total);
     else if (response->has_total && request->step >= FC_CSW_PAGE)
-        fc_inventory_total(inventory, response->total);
+        fc_inventory_report_total(inventory, response->total);
     if (response->time_ms > 0)
-        fc_inventory_time(inventory, response->time_ms);
+        fc_inventory_report_time(inventory, response->time_ms);
 }
 
 /* The RDF parser looks inside the envelope itself. */
 static enum fc_err add_dcat(struct fc_catalogue *catalogue, const struct fc_source_page *page,
-                            struct fc_error *fault)
+                            struct fc_error *error)
 {
     struct fc_error parse_error = {0};
-    enum fc_err err =
-        fc_catalogue_add(catalogue, page->url, FC_RDF_XML, page->body, page->from, &parse_error);
+    enum fc_err err = fc_catalogue_add(catalogue, page->url, FC_RDF_XML, page->body,
+                                       page->final_url, &parse_error);
     if (err != FC_OK)
-        fc_error_set(fault, err, "line %u: %s", parse_error.line, parse_error.text);
+        fc_error_set(error, err, "line %u: %s", parse_error.line, parse_error.text);
     return err;
 }
 
 static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_source_page *page,
-                             struct fc_error *fault)
+                             struct fc_error *error)
 {
     const struct fc_csw_request request = fc_csw_request_of(page->url);
     struct fc_csw_response response = {0};
@@ -137,14 +138,14 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
     const struct fc_csw_transition transition = fc_csw_paging_next(page->url, &response);
     const char *problem = response.problem[0] ? response.problem : "the server returns no records";
     if (response.kind == FC_CSW_IS_OTHER || transition.outcome == FC_CSW_GIVE_UP)
-        return fc_error_set(fault, FC_E_FORMAT, "%s", problem);
+        return fc_error_set(error, FC_E_FORMAT, "%s", problem);
     if (transition.outcome == FC_CSW_CONTINUE &&
         !fc_csw_request_url(page->url, &transition.next, text)) {
-        return fc_error_set(fault, FC_E_FORMAT,
+        return fc_error_set(error, FC_E_FORMAT,
                             "the URL is too long for a request: shorten its constraint");
     }
-    if (transition.outcome == FC_CSW_CONTINUE && page->leads)
-        page->leads->add(page->leads->ctx, text);
+    if (transition.outcome == FC_CSW_CONTINUE && page->link_sink)
+        page->link_sink->add(page->link_sink->ctx, text);
 
     if (transition.skips) {
         fc_rdf_format(text, sizeof text, "record %u of the list", request.start);
@@ -155,7 +156,7 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
     record_counts(&catalogue->inventory, &request, &response);
     bool dcat = request.step == FC_CSW_PAGE && request.schema == FC_CSW_DCAT;
     if (dcat && response.count > 0 && !response.problem[0])
-        return add_dcat(catalogue, page, fault);
+        return add_dcat(catalogue, page, error);
     return FC_OK;
 }
 
@@ -169,7 +170,7 @@ static bool changes_url(const char *url, uint64_t since_ms, char out[FC_FETCH_UR
         return false;
     (void)fc_csw_parameter(url, "outputSchema", text, sizeof text);
     struct fc_csw_request request = {
-        .step = FC_CSW_SIZE, .schema = fc_csw_schema_of(text), .since = day - 1};
+        .step = FC_CSW_SIZE, .schema = fc_csw_schema_of(text), .since_day = day - 1};
     if (request.schema == FC_CSW_SCHEMAS) {
         request.step = FC_CSW_CAPABILITIES;
         request.schema = 0;
@@ -225,16 +226,16 @@ static bool is_filtered(const char *url)
 }
 
 const struct fc_harvester fc_csw_harvester = {.name = "csw",
-                                              .places = conventional_paths,
-                                              .is = recognises,
+                                              .discovery_urls = conventional_paths,
+                                              .recognises = recognises,
                                               .read = read_page,
-                                              .ask = request_body,
+                                              .build_post_body = request_body,
                                               .reads_errors = true,
                                               .may_cap_total = true,
-                                              .stamp = "SearchStatus timestamp=\"",
-                                              .without = impact_of_loss,
-                                              .changes = changes_url,
-                                              .address = record_url,
+                                              .timestamp_prefix = "SearchStatus timestamp=\"",
+                                              .missing_page_impact = impact_of_loss,
+                                              .changes_url = changes_url,
+                                              .record_url = record_url,
                                               .is_gone = is_gone,
                                               .is_live = is_live,
                                               .is_filtered = is_filtered};

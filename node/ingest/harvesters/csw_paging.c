@@ -41,8 +41,8 @@ static void after_trial(const struct fc_csw_response *response,
         next->total = response->total;
     } else if (next->sort < FC_CSW_UNSORTED) {
         next->sort++;
-    } else if (next->since > 0) {
-        next->sort = next->since = 0;
+    } else if (next->since_day > 0) {
+        next->sort = next->since_day = 0;
     } else if (next->schema != FC_CSW_DUBLIN_CORE) {
         next->sort = 0;
         next->schema = FC_CSW_DUBLIN_CORE;
@@ -126,7 +126,7 @@ struct fc_csw_transition fc_csw_paging_next(const char *url, const struct fc_csw
         after_source(url, next);
     } else if (next->step == FC_CSW_CAPABILITIES) {
         next->schema = best_schema(response->offered);
-        next->step = next->since > 0 ? FC_CSW_SIZE : FC_CSW_TRIAL;
+        next->step = next->since_day > 0 ? FC_CSW_SIZE : FC_CSW_TRIAL;
     } else if (next->step == FC_CSW_SIZE) {
         next->step = FC_CSW_TRIAL;
     } else if (next->step == FC_CSW_TRIAL) {

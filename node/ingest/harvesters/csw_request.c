@@ -31,9 +31,9 @@ unsigned fc_csw_schema_of(const char *iri)
 struct fc_csw_request fc_csw_request_of(const char *url)
 {
     struct fc_csw_request request = {0};
-    unsigned *const fields[] = {&request.step,  &request.schema,   &request.sort,
-                                &request.since, &request.start,    &request.size,
-                                &request.total, &request.received, &request.failures};
+    unsigned *const fields[] = {&request.step,      &request.schema,   &request.sort,
+                                &request.since_day, &request.start,    &request.size,
+                                &request.total,     &request.received, &request.failures};
     const char *at = strstr(url, fragment_prefix);
     at = at ? at + strlen(fragment_prefix) : "";
     for (size_t i = 0; i < sizeof fields / sizeof fields[0] && *at == ','; i++) {
@@ -114,7 +114,7 @@ static void add_filter(struct fc_buf *url, const struct fc_csw_request *request)
 {
     char day[FC_DATE_TEXT_BYTES], filter[400];
     bool iso = request->schema == FC_CSW_ISO19139;
-    fc_time_text((int64_t)request->since * 24 * 60 * 60, day);
+    fc_time_text((int64_t)request->since_day * 24 * 60 * 60, day);
     fc_rdf_format(
         filter, sizeof filter,
         "<Filter xmlns=\"http://www.opengis.net/ogc\" xmlns:%s><PropertyIsGreaterThanOrEqualTo>"
@@ -143,7 +143,7 @@ static void add_query(struct fc_buf *out, const char *url, const struct fc_csw_r
     add_parameter(out, "outputSchema", schemas[schema]);
     if (request->step != FC_CSW_SIZE && request->sort < FC_CSW_UNSORTED)
         add_parameter(out, "sortBy", sorts[request->sort]);
-    if (request->step != FC_CSW_SIZE && request->since > 0)
+    if (request->step != FC_CSW_SIZE && request->since_day > 0)
         add_filter(out, request);
     if (request->step < FC_CSW_PAGE) {
         fc_buf_text(out, "&resultType=hits");
@@ -159,13 +159,13 @@ bool fc_csw_request_url(const char *url, const struct fc_csw_request *request,
     struct fc_buf text = {0};
     bool capabilities = request->step == FC_CSW_CAPABILITIES;
     const struct fc_csw_request before = fc_csw_request_of(url);
-    begin_url(&text, url, capabilities ? "GetCapabilities" : "GetRecords", before.since > 0);
+    begin_url(&text, url, capabilities ? "GetCapabilities" : "GetRecords", before.since_day > 0);
     if (capabilities)
         fc_buf_text(&text, "&acceptVersions=2.0.2");
     else
         add_query(&text, url, request);
     fc_buf_format(&text, "%s,%u,%u,%u,%u,%u,%u,%u,%u,%u", fragment_prefix, request->step,
-                  request->schema, request->sort, request->since, request->start, request->size,
+                  request->schema, request->sort, request->since_day, request->start, request->size,
                   request->total, request->received, request->failures);
     return copy_out(&text, out, FC_FETCH_URL_BYTES);
 }

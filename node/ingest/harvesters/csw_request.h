@@ -13,6 +13,7 @@ enum fc_csw_schema {
     FC_CSW_DUBLIN_CORE,
     FC_CSW_SCHEMAS
 };
+
 const char *fc_csw_schema_iri(unsigned schema);
 unsigned fc_csw_schema_of(const char *iri); /* FC_CSW_SCHEMAS: none of them */
 
@@ -25,6 +26,7 @@ enum fc_csw_step {
     FC_CSW_FALLBACK, /* the same page in Dublin Core, for the records that it lacked */
     FC_CSW_STEPS,
 };
+
 enum { FC_CSW_PAGE_RECORDS = 50, FC_CSW_UNSORTED = 2 };
 
 #define FC_CSW_RECORD_MARK "#csw-record" /* ends the URLs from fc_csw_record_url */
@@ -32,18 +34,21 @@ enum { FC_CSW_PAGE_RECORDS = 50, FC_CSW_UNSORTED = 2 };
 struct fc_csw_request {
     unsigned step, schema; /* an fc_csw_step and an fc_csw_schema */
     unsigned sort;         /* which spelling of the identifier to sort by, or FC_CSW_UNSORTED */
-    unsigned since;        /* only changes from this day, counted from 1970; 0: all records */
+    unsigned since_day;    /* only changes from this day, counted from 1970; 0: all records */
     unsigned start, size;  /* startPosition and maxRecords */
     unsigned total;        /* as last announced; 0: unknown */
     unsigned received;     /* FC_CSW_FALLBACK: records of the page that did arrive */
     unsigned failures;     /* consecutive records that could not be read in any schema */
 };
+
 /* Parses the state in a URL's fragment. Without a valid one, the step is FC_CSW_SOURCE. */
 struct fc_csw_request fc_csw_request_of(const char *url);
+
 /* Builds the URL of a request. It keeps the query parameters of `url` that a harvest does not set
  * itself, such as a constraint. Returns false if the result is too long. */
 bool fc_csw_request_url(const char *url, const struct fc_csw_request *request,
                         char out[FC_FETCH_URL_BYTES]);
+
 /* Builds a GetRecordById URL in the same way, but without a constraint. `ids` is
  * percent-encoded. */
 bool fc_csw_record_url(const char *url, const char *ids, char out[FC_FETCH_URL_BYTES]);

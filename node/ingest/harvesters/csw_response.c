@@ -100,18 +100,18 @@ enum fc_err fc_csw_response_read(struct fc_span bytes, struct fc_csw_response *r
     struct reader reader = {.response = response};
     struct fc_xml_records records = {.ctx = &reader, .is_record = is_record, .each = on_record};
     struct fc_rdf_diagnostics ignored = {0};
-    struct fc_error fault = {0};
+    struct fc_error error = {0};
     response->kind = fc_csw_response_kind(bytes);
     if (response->kind == FC_CSW_IS_OTHER) {
         fc_rdf_format(response->problem, sizeof response->problem, "it is not a CSW response");
         return FC_OK;
     }
     enum fc_err err =
-        fc_xml_records_read(bytes, &records, diagnostics ? diagnostics : &ignored, &fault);
+        fc_xml_records_read(bytes, &records, diagnostics ? diagnostics : &ignored, &error);
     fc_rdf_diagnostics_finish(&ignored);
     if (err == FC_E_FORMAT) {
-        fc_rdf_format(response->problem, sizeof response->problem, "line %u: %s", fault.line,
-                      fault.text);
+        fc_rdf_format(response->problem, sizeof response->problem, "line %u: %s", error.line,
+                      error.text);
     } else if (response->kind == FC_CSW_IS_RECORDS && !response->has_results) {
         fc_rdf_format(response->problem, sizeof response->problem, "it has no SearchResults");
     }

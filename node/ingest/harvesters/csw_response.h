@@ -11,6 +11,7 @@ enum fc_csw_response_kind {
     FC_CSW_IS_RECORDS_BY_ID,
     FC_CSW_IS_EXCEPTION,
 };
+
 /* Classifies a response by its root element alone. */
 enum fc_csw_response_kind fc_csw_response_kind(struct fc_span bytes);
 
@@ -26,6 +27,7 @@ struct fc_csw_response { /* initially zero, except for the callback */
     enum fc_err (*record)(void *ctx, const struct fc_xml_node *record);
     void *ctx;
 };
+
 /* Parses a response. Invalid XML sets its `problem`, and is not an error. `diagnostics` may be
  * NULL. Returns FC_E_NOMEM or the callback's error on failure. */
 FC_MUST_USE enum fc_err fc_csw_response_read(struct fc_span bytes, struct fc_csw_response *response,

@@ -27,6 +27,7 @@ enum {
     ELSEWHERE_MAX = 50, /* remote sub-catalogues followed per page, to limit fan-out */
     HASH_DIGITS = 16,
 };
+
 static const char *const conventional_paths[] = {".well-known/dspace-version", NULL};
 static const char well_known[] = "/.well-known/dspace-version";
 
@@ -38,6 +39,7 @@ static const struct version {
     {"2024-1", "\"https://w3id.org/dspace/2024/1/context.json\"", "dspace:"},
     {"0.8", "{\"dspace\":\"https://w3id.org/dspace/v0.8/\"}", "dspace:"},
 };
+
 enum { VERSIONS = sizeof versions / sizeof versions[0] };
 
 /* -- pages ------------------------------------------------------------------------------------- */
@@ -68,7 +70,7 @@ static struct position position_of(const char *url)
     return position;
 }
 
-static void add_link(const struct fc_source_leads *leads, const char *address, size_t len,
+static void add_link(const struct fc_source_link_sink *leads, const char *address, size_t len,
                      const struct position *position)
 {
     char url[FC_FETCH_URL_BYTES];
@@ -98,13 +100,13 @@ static enum fc_err request_body(const char *url, struct fc_buf *body)
     return fc_buf_check(body);
 }
 
-static enum fc_source_lack impact_of_loss(const char *url)
+static enum fc_source_page_impact impact_of_loss(const char *url)
 {
     struct position position = position_of(url);
     if (position.offset > 0)
-        return FC_SOURCE_LACKS_NONE;
+        return FC_SOURCE_PAGE_OPTIONAL;
     bool first = position.depth == 0 && !strchr(url, '?');
-    return first ? FC_SOURCE_LACKS_ALL : FC_SOURCE_LACKS_PART;
+    return first ? FC_SOURCE_PAGE_REQUIRED : FC_SOURCE_PAGE_PARTIAL;
 }
 
 /* -- versions ---------------------------------------------------------------------------------- */
@@ -208,16 +210,16 @@ static struct fc_span data_space_of(const char *endpoint)
         if (fc_span_ends(path, older_versions[i]))
             return fc_span_head(path, path.len - strlen(older_versions[i]));
     (void)snprintf(text, sizeof text, "%.*s", (int)path.len, (const char *)path.data);
-    return fc_span_head(path, fc_offered_connector(text));
+    return fc_span_head(path, fc_dsp_to_dcat_connector_len(text));
 }
 
 /* Whether the operator gave an endpoint below the version document, and not the whole connector. */
 static bool is_endpoint_given(const struct fc_source_page *page)
 {
     const struct fc_span document = path_of(page->url);
-    if (!page->given || !fc_span_ends(document, well_known))
+    if (!page->discovery_url || !fc_span_ends(document, well_known))
         return false;
-    const struct fc_span given = path_of(page->given);
+    const struct fc_span given = path_of(page->discovery_url);
     const struct fc_span root = fc_span_head(document, document.len - strlen(well_known) + 1);
     return fc_span_begins(given, root) && !fc_span_eq(given, document);
 }
@@ -238,7 +240,7 @@ static bool read_endpoint(const struct fc_source_page *page, const struct fc_jso
         if (is_version(name, versions[i].name))
             out->version = &versions[i];
     return out->version && path && (!binding || strncasecmp(binding, "http", 4) == 0) &&
-           base_of(page->from, path, out->base);
+           base_of(page->final_url, path, out->base);
 }
 
 /* The newest version in the data space that the operator gave, or else in any. */
@@ -250,9 +252,11 @@ static void choose_endpoint(const struct fc_source_page *page, const struct fc_j
     best->version = NULL;
     for (size_t i = 0; i < fc_dsp_item_count(list); i++) {
         if (!read_endpoint(page, fc_dsp_item(list, i), &listed) ||
-            (is_given && !fc_span_eq(data_space_of(listed.base), data_space_of(page->given))))
+            (is_given &&
+             !fc_span_eq(data_space_of(listed.base), data_space_of(page->discovery_url))))
             continue;
-        const bool is_exact = is_given && fc_span_eq(path_of(listed.base), path_of(page->given));
+        const bool is_exact =
+            is_given && fc_span_eq(path_of(listed.base), path_of(page->discovery_url));
         if (!best->version || listed.version < best->version ||
             (listed.version == best->version && is_exact))
             *best = listed;
@@ -261,7 +265,7 @@ static void choose_endpoint(const struct fc_source_page *page, const struct fc_j
 
 static void link_first_request(const struct fc_source_page *page,
                                const struct fc_json_value *response,
-                               const struct fc_source_leads *leads)
+                               const struct fc_source_link_sink *leads)
 {
     char address[FC_FETCH_URL_BYTES + 20];
     struct endpoint chosen;
@@ -287,12 +291,12 @@ static void report_other_data_spaces(struct fc_catalogue *catalogue,
         const struct fc_span path = path_of(listed.base);
         fc_rdf_format(text, sizeof text, "the data space at %.*s, which needs a source of its own",
                       (int)path.len, (const char *)path.data);
-        fc_catalogue_leave_out(catalogue, text);
+        fc_catalogue_report_omission(catalogue, text);
     }
 }
 
 static enum fc_err read_versions(struct fc_catalogue *catalogue, const struct fc_source_page *page,
-                                 struct fc_error *fault)
+                                 struct fc_error *error)
 {
     struct fc_json_value *response = NULL;
     struct endpoint chosen = {.version = NULL};
@@ -304,7 +308,7 @@ static enum fc_err read_versions(struct fc_catalogue *catalogue, const struct fc
     fc_json_free(response);
     if (chosen.version || (err != FC_OK && err != FC_E_JSON))
         return err;
-    return fc_error_set(fault, FC_E_FORMAT,
+    return fc_error_set(error, FC_E_FORMAT,
                         "it offers no supported version of the Dataspace Protocol (2025-1, 2024-1 "
                         "or 0.8, over HTTPS)%s",
                         is_endpoint_given(page) ? " at the endpoint that was given" : "");
@@ -321,27 +325,27 @@ static void hash_dataset_id(const struct fc_json_value *dataset, char out[HASH_D
 
 /* Connectors behind a proxy link to their internal host, so only the query is used. */
 static void link_from_header(const struct fc_source_page *page, const struct position *position,
-                             const struct fc_source_leads *leads)
+                             const struct fc_source_link_sink *leads)
 {
     char address[2 * FC_FETCH_URL_BYTES];
     size_t own_len = strcspn(page->url, "?#");
-    const char *query = strchr(page->next, '?');
+    const char *query = strchr(page->next_link, '?');
     static const char request[] = "/catalog/request";
-    size_t path_len = strcspn(page->next, "?#"), len = sizeof request - 1;
+    size_t path_len = strcspn(page->next_link, "?#"), len = sizeof request - 1;
     bool is_catalog_request =
-        query && path_len > len && memcmp(page->next + path_len - len, request, len) == 0;
+        query && path_len > len && memcmp(page->next_link + path_len - len, request, len) == 0;
     struct position next_position = {.version = position->version, .depth = position->depth};
     int size;
     if (is_catalog_request)
         size = snprintf(address, sizeof address, "%.*s%s", (int)own_len, page->url, query);
     else
-        size = snprintf(address, sizeof address, "%s", page->next);
+        size = snprintf(address, sizeof address, "%s", page->next_link);
     add_link(leads, address, (size_t)size, &next_position);
 }
 
 /* Requests the next page if this one looks full and does not repeat the previous one. */
 static void link_by_offset(const struct fc_source_page *page, const struct fc_json_value *response,
-                           const struct position *position, const struct fc_source_leads *leads)
+                           const struct position *position, const struct fc_source_link_sink *leads)
 {
     const struct fc_json_value *datasets = fc_dsp_member(response, "dataset");
     size_t count = fc_dsp_item_count(datasets);
@@ -361,11 +365,11 @@ static const char *remote_endpoint(const struct fc_json_value *catalogue)
     const struct fc_json_value *service = fc_dsp_item(fc_dsp_member(catalogue, "service"), 0);
     const struct fc_json_value *distribution =
         fc_dsp_item(fc_dsp_member(catalogue, "distribution"), 0);
-    const char *endpoint = fc_offered_endpoint(service);
+    const char *endpoint = fc_dsp_to_dcat_endpoint(service);
     if (fc_dsp_member(catalogue, "dataset") || fc_dsp_member(catalogue, "catalog"))
         return NULL;
     service = fc_dsp_item(fc_dsp_member(distribution, "accessService"), 0);
-    return endpoint ? endpoint : fc_offered_endpoint(service);
+    return endpoint ? endpoint : fc_dsp_to_dcat_endpoint(service);
 }
 
 /* Adds links to the sub-catalogues at other connectors, unless `leads` is NULL. Returns how many of
@@ -373,7 +377,7 @@ static const char *remote_endpoint(const struct fc_json_value *catalogue)
 static size_t link_sub_catalogues(const struct fc_source_page *page,
                                   const struct fc_json_value *response,
                                   const struct position *position,
-                                  const struct fc_source_leads *leads)
+                                  const struct fc_source_link_sink *leads)
 {
     const struct fc_json_value *list = fc_dsp_member(response, "catalog");
     const struct position next_position = {.version = position->version,
@@ -417,7 +421,7 @@ static void report_unfollowed(struct fc_catalogue *catalogue, const struct fc_so
 }
 
 static void next_pages(const struct fc_catalogue *catalogue, const struct fc_source_page *page,
-                       const struct fc_source_leads *leads)
+                       const struct fc_source_link_sink *leads)
 {
     const struct position position = position_of(page->url);
     struct fc_json_value *response = NULL;
@@ -427,7 +431,7 @@ static void next_pages(const struct fc_catalogue *catalogue, const struct fc_sou
     if (!position.version) {
         link_first_request(page, response, leads);
     } else {
-        if (page->next[0])
+        if (page->next_link[0])
             link_from_header(page, &position, leads);
         else
             link_by_offset(page, response, &position, leads);
@@ -439,19 +443,19 @@ static void next_pages(const struct fc_catalogue *catalogue, const struct fc_sou
 /* -- the harvester ----------------------------------------------------------------------------- */
 
 static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_source_page *page,
-                             struct fc_error *fault)
+                             struct fc_error *error)
 {
     char connector[FC_FETCH_URL_BYTES];
     static const char request[] = "/catalog/request";
     if (!position_of(page->url).version)
-        return read_versions(catalogue, page, fault);
+        return read_versions(catalogue, page, error);
     size_t len = strcspn(page->url, "?#");
     /* The connector is the URL without the request's path and the version. */
     if (len > sizeof request)
         len -= sizeof request - 1;
     snprintf(connector, sizeof connector, "%.*s", (int)len, page->url);
-    connector[fc_offered_connector(connector)] = 0;
-    enum fc_err err = fc_offered_read(catalogue, page->url, connector, page->body, fault);
+    connector[fc_dsp_to_dcat_connector_len(connector)] = 0;
+    enum fc_err err = fc_dsp_to_dcat_read(catalogue, page->url, connector, page->body, error);
     if (err == FC_OK)
         report_unfollowed(catalogue, page);
     return err;
@@ -461,21 +465,21 @@ static enum fc_err load_offer_ids(struct fc_catalogue *catalogue, const char *fo
 {
     if (!catalogue->rdf)
         return FC_OK;
-    return fc_offer_ids_recall(catalogue->rdf, folder);
+    return fc_offer_ids_restore(catalogue->rdf, folder);
 }
 
 static enum fc_err save_offer_ids(const struct fc_catalogue *catalogue, const char *folder,
                                   bool all_published)
 {
-    return fc_offer_ids_remember(catalogue->rdf, folder, all_published);
+    return fc_offer_ids_save(catalogue->rdf, folder, all_published);
 }
 
 const struct fc_harvester fc_dataspace_harvester = {.name = "dataspace",
-                                                    .places = conventional_paths,
-                                                    .is = recognises,
+                                                    .discovery_urls = conventional_paths,
+                                                    .recognises = recognises,
                                                     .read = read_page,
-                                                    .next = next_pages,
-                                                    .ask = request_body,
-                                                    .without = impact_of_loss,
-                                                    .recall = load_offer_ids,
-                                                    .remember = save_offer_ids};
+                                                    .find_next_pages = next_pages,
+                                                    .build_post_body = request_body,
+                                                    .missing_page_impact = impact_of_loss,
+                                                    .load_state = load_offer_ids,
+                                                    .save_state = save_offer_ids};

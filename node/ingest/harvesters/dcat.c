@@ -43,7 +43,7 @@ static bool recognises(const struct fc_source_page *page)
     struct fc_span body = page->body;
     if (fc_catalogue_file_is_converted(body))
         return true;
-    enum fc_rdf_syntax syntax = fc_media_syntax(page->type, page->url, body);
+    enum fc_rdf_syntax syntax = fc_media_detect_syntax(page->media_type, page->url, body);
     bool schema_org = fc_span_contains(body, "schema.org") &&
                       (fc_span_contains(body, "Dataset") || fc_span_contains(body, "DataCatalog"));
     return syntax != 0 && body.len > 0 &&
@@ -52,23 +52,23 @@ static bool recognises(const struct fc_source_page *page)
 }
 
 static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_source_page *page,
-                             struct fc_error *fault)
+                             struct fc_error *error)
 {
     struct fc_error parse_error = {0};
-    bool html = fc_media_is_html(page->type, page->body);
-    enum fc_rdf_syntax syntax = fc_media_syntax(page->type, page->url, page->body);
+    bool html = fc_media_is_html(page->media_type, page->body);
+    enum fc_rdf_syntax syntax = fc_media_detect_syntax(page->media_type, page->url, page->body);
     if (!syntax && !fc_catalogue_file_is_converted(page->body)) {
-        return fc_error_set(fault, FC_E_FORMAT, "%s",
+        return fc_error_set(error, FC_E_FORMAT, "%s",
                             html ? "it is a web page, not a catalogue"
                                  : "it is not in a supported catalogue format");
     }
 
-    const struct fc_catalogue_file file = {page->url, page->from, page->body};
+    const struct fc_catalogue_file file = {page->url, page->final_url, page->body};
     const struct fc_file_format format = {.otherwise = syntax};
     const struct fc_listing_size before = fc_listing_size(catalogue->rdf);
     enum fc_err err = fc_catalogue_file_add(catalogue, &file, &format, &parse_error);
     if (err == FC_OK && fc_listing_is_document(page->url)) {
-        err = fc_listing_note(catalogue->rdf, before, page->url);
+        err = fc_listing_record_document(catalogue->rdf, before, page->url);
         if (err == FC_E_FORMAT)
             fc_rdf_say(&parse_error, 0, 0, "%s",
                        fc_catalogue_lacks_context(catalogue) ? "its JSON-LD context is unavailable"
@@ -76,15 +76,15 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
     }
 
     if (err != FC_OK && parse_error.line)
-        fc_error_set(fault, err, "line %u: %s", parse_error.line, parse_error.text);
+        fc_error_set(error, err, "line %u: %s", parse_error.line, parse_error.text);
     else if (err != FC_OK && parse_error.text[0])
-        fc_error_set(fault, err, "%s", parse_error.text);
+        fc_error_set(error, err, "%s", parse_error.text);
     return err;
 }
 
 /* Passes links on, and notes whether there were any. */
 struct paging {
-    const struct fc_source_leads *leads;
+    const struct fc_source_link_sink *leads;
     bool paged;
 };
 
@@ -96,26 +96,26 @@ static void add_page(void *ctx, const char *address)
 }
 
 static void next_pages(const struct fc_catalogue *catalogue, const struct fc_source_page *page,
-                       const struct fc_source_leads *leads)
+                       const struct fc_source_link_sink *leads)
 {
     struct paging paging = {leads, false};
     if (!fc_listing_is_document(page->url))
-        fc_dcat_paging_next(catalogue->rdf, page, &(struct fc_source_leads){&paging, add_page});
+        fc_dcat_paging_next(catalogue->rdf, page, &(struct fc_source_link_sink){&paging, add_page});
     bool paged = paging.paged ||
                  fc_rdf_find_iri(catalogue->rdf, FC_HYDRA "PagedCollection") != FC_RDF_NONE ||
                  fc_rdf_find_iri(catalogue->rdf, FC_HYDRA "PartialCollectionView") != FC_RDF_NONE;
-    fc_listing_documents(catalogue->rdf, page, paged, leads);
+    fc_listing_report_documents(catalogue->rdf, page, paged, leads);
 }
 
-static enum fc_source_lack impact_of_loss(const char *url)
+static enum fc_source_page_impact impact_of_loss(const char *url)
 {
-    return fc_listing_is_document(url) ? FC_SOURCE_LACKS_LISTED : FC_SOURCE_LACKS_PART;
+    return fc_listing_is_document(url) ? FC_SOURCE_PAGE_LISTED : FC_SOURCE_PAGE_PARTIAL;
 }
 
-const struct fc_harvester fc_dcat_harvester = {.name = "dcat",
-                                               .places = conventional_paths,
-                                               .is = recognises,
-                                               .read = read_page,
-                                               .next = next_pages,
-                                               .settle = fc_listing_settle,
-                                               .without = impact_of_loss};
+const struct fc_harvester fc_dcat_kind_flags = {.name = "dcat",
+                                                .discovery_urls = conventional_paths,
+                                                .recognises = recognises,
+                                                .read = read_page,
+                                                .find_next_pages = next_pages,
+                                                .reduce_history = fc_listing_resolve,
+                                                .missing_page_impact = impact_of_loss};

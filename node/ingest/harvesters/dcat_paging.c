@@ -15,7 +15,7 @@ enum { PIVEAU_PAGE = 100 }; /* its default limit */
 
 struct page_links {
     const struct fc_source_page *page;
-    const struct fc_source_leads *leads;
+    const struct fc_source_link_sink *leads;
     bool linked;
 };
 
@@ -24,7 +24,7 @@ static void link_with_parameter(const struct page_links *paging, const char *nam
                                 const char *value)
 {
     char url[FC_FETCH_URL_BYTES];
-    fc_url_query_without(paging->page->from, (const char *const[]){name, NULL}, url);
+    fc_url_query_without(paging->page->final_url, (const char *const[]){name, NULL}, url);
     if (fc_url_query_add(url, name, value))
         paging->leads->add(paging->leads->ctx, url);
 }
@@ -52,7 +52,7 @@ static void follow_link(void *ctx, const char *link)
     struct page_links *paging = ctx;
     char number[FC_FETCH_URL_BYTES];
     paging->linked = true;
-    if (is_ckan_link(paging->page->from, link) && fc_url_query_get(link, "page", number))
+    if (is_ckan_link(paging->page->final_url, link) && fc_url_query_get(link, "page", number))
         link_with_parameter(paging, "page", number);
     else
         paging->leads->add(paging->leads->ctx, link);
@@ -75,17 +75,17 @@ static bool is_piveau_page(const struct fc_rdf *rdf, const char *url)
 }
 
 void fc_dcat_paging_next(const struct fc_rdf *rdf, const struct fc_source_page *page,
-                         const struct fc_source_leads *leads)
+                         const struct fc_source_link_sink *leads)
 {
-    struct page_links paging = {page, leads, page->next[0] != 0};
-    fc_dcat_pages_next(rdf, &paging, follow_link);
-    if (page->next[0])
-        leads->add(leads->ctx, page->next);
-    if (!paging.linked && is_piveau_page(rdf, page->from)) {
+    struct page_links paging = {page, leads, page->next_link[0] != 0};
+    fc_dcat_pages_each_next(rdf, &paging, follow_link);
+    if (page->next_link[0])
+        leads->add(leads->ctx, page->next_link);
+    if (!paging.linked && is_piveau_page(rdf, page->final_url)) {
         char offset[24];
         (void)snprintf(offset, sizeof offset, "%" PRIu64,
-                       query_number(page->from, "offset", 0) +
-                           query_number(page->from, "limit", PIVEAU_PAGE));
+                       query_number(page->final_url, "offset", 0) +
+                           query_number(page->final_url, "limit", PIVEAU_PAGE));
         link_with_parameter(&paging, "offset", offset);
     }
 }

@@ -35,18 +35,18 @@ void fc_event_list_url(const char *url, unsigned size, const char *type, const c
 }
 
 enum fc_err fc_event_list_parse(struct fc_span body, struct fc_event_list *list,
-                                struct fc_error *fault)
+                                struct fc_error *error)
 {
     struct fc_error parse_error = {0};
     *list = (struct fc_event_list){.count = 0};
     enum fc_err err = fc_json_parse(body, &list->events, &parse_error);
     if (err == FC_E_JSON) {
-        return fc_error_set(fault, FC_E_FORMAT,
+        return fc_error_set(error, FC_E_FORMAT,
                             "the response is not valid JSON: line %u, column %u: %s",
                             parse_error.line, parse_error.column, parse_error.text);
     }
     if (err == FC_OK && fc_json_kind(list->events) != FC_JSON_ARRAY)
-        return fc_error_set(fault, FC_E_FORMAT, "the response is not a list of credentials events");
+        return fc_error_set(error, FC_E_FORMAT, "the response is not a list of credentials events");
     list->count = fc_json_count(list->events);
     if (list->count > 0) {
         const char *id = fc_json_get_text(fc_json_at(list->events, list->count - 1), "id");

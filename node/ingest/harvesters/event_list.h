@@ -15,10 +15,11 @@ struct fc_event_list {
     size_t count;
     const char *last; /* the last event's id; NULL if there is none */
 };
-/* Parses a page of the list. Fails with FC_E_FORMAT and a message in `fault`, or with FC_E_BOUND or
+
+/* Parses a page of the list. Fails with FC_E_FORMAT and a message in `error`, or with FC_E_BOUND or
  * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_event_list_parse(struct fc_span body, struct fc_event_list *list,
-                                            struct fc_error *fault);
+                                            struct fc_error *error);
 
 /* Any function may be NULL. `id` is the event's, or NULL. An error ends the walk. */
 struct fc_event_visitor {
@@ -31,6 +32,7 @@ struct fc_event_visitor {
     /* An event that is invalid, or one of its references; `iri` is that reference's, or NULL. */
     void (*invalid)(void *ctx, const char *id, const char *iri, const char *why);
 };
+
 /* Visits the events in order. Errors: the visitor's, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_event_list_walk(const struct fc_event_list *list,
                                            const struct fc_event_visitor *visitor);

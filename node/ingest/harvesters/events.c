@@ -66,7 +66,8 @@ static bool recognises(const struct fc_source_page *page)
     return is_list;
 }
 
-static void link_next_page(const char *url, const char *last, const struct fc_source_leads *leads)
+static void link_next_page(const char *url, const char *last,
+                           const struct fc_source_link_sink *leads)
 {
     struct fc_buf next_url = {0};
     fc_event_list_url(url, PAGE_EVENTS, NULL, last, &next_url);
@@ -78,7 +79,7 @@ static void link_next_page(const char *url, const char *last, const struct fc_so
 
 static enum fc_err link_credential(void *ctx, const char *id, const struct fc_ces_pointer *pointer)
 {
-    const struct fc_source_leads *leads = ctx;
+    const struct fc_source_link_sink *leads = ctx;
     char url[FC_FETCH_URL_BYTES], digits[DIGITS + 1];
     (void)id;
     fc_hex(pointer->sha256.b, DIGITS / 2, digits);
@@ -90,9 +91,9 @@ static enum fc_err link_credential(void *ctx, const char *id, const struct fc_ce
 }
 
 static void next_pages(const struct fc_catalogue *catalogue, const struct fc_source_page *page,
-                       const struct fc_source_leads *leads)
+                       const struct fc_source_link_sink *leads)
 {
-    struct fc_source_leads target = *leads;
+    struct fc_source_link_sink target = *leads;
     const struct fc_event_visitor visitor = {.ctx = &target, .pointer = link_credential};
     struct fc_event_list list;
     (void)catalogue;
@@ -111,9 +112,9 @@ static enum fc_err request_body(const char *url, struct fc_buf *body)
     return FC_OK;
 }
 
-static enum fc_source_lack impact_of_loss(const char *url)
+static enum fc_source_page_impact impact_of_loss(const char *url)
 {
-    return is_credential_url(url) ? FC_SOURCE_LACKS_ITSELF : FC_SOURCE_LACKS_PART;
+    return is_credential_url(url) ? FC_SOURCE_PAGE_DOCUMENT : FC_SOURCE_PAGE_PARTIAL;
 }
 
 /* -- reading ----------------------------------------------------------------------------------- */
@@ -136,12 +137,12 @@ static enum fc_err add_document(void *ctx, const char *id, struct fc_span bytes)
 }
 
 static enum fc_err read_events(struct fc_catalogue *catalogue, const struct fc_source_page *page,
-                               struct fc_error *fault)
+                               struct fc_error *error)
 {
     const struct fc_event_visitor visitor = {
         .ctx = catalogue, .document = add_document, .invalid = report_invalid};
     struct fc_event_list list;
-    enum fc_err err = fc_event_list_parse(page->body, &list, fault);
+    enum fc_err err = fc_event_list_parse(page->body, &list, error);
     if (err == FC_OK)
         err = fc_event_list_walk(&list, &visitor);
     fc_json_free(list.events);
@@ -151,7 +152,7 @@ static enum fc_err read_events(struct fc_catalogue *catalogue, const struct fc_s
 /* Reads a page of events, or a referenced credential. If a credential was announced again, its hash
  * has changed, so matching any one of the announced hashes is enough. */
 static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_source_page *page,
-                             struct fc_error *fault)
+                             struct fc_error *error)
 {
     struct fc_ces_pointer pointer;
     size_t url_len;
@@ -160,19 +161,19 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
     if (err != FC_OK)
         return err;
     if (!parse_hash_fragment(page->url, &pointer, &url_len))
-        return read_events(catalogue, page, fault);
-    err = fc_ces_pointer_check(&pointer, page->body, fault);
+        return read_events(catalogue, page, error);
+    err = fc_ces_pointer_check(&pointer, page->body, error);
     if (err != FC_OK)
         return err == FC_E_NOMEM ? err : FC_E_FORMAT;
     return fc_signed_add(catalogue, page->url, page->body);
 }
 
 const struct fc_harvester fc_events_harvester = {.name = "events",
-                                                 .places = conventional_paths,
-                                                 .is = recognises,
+                                                 .discovery_urls = conventional_paths,
+                                                 .recognises = recognises,
                                                  .read = read_page,
-                                                 .next = next_pages,
-                                                 .ask = request_body,
-                                                 .without = impact_of_loss,
+                                                 .find_next_pages = next_pages,
+                                                 .build_post_body = request_body,
+                                                 .missing_page_impact = impact_of_loss,
                                                  .keeps_pages = true,
-                                                 .documents = true};
+                                                 .publishes_documents = true};

@@ -12,7 +12,7 @@ struct fc_follow {
     struct fc_follow_setup setup;
     struct fc_follow_position position;
     struct fc_fetch *pages, *documents;
-    struct fc_error *fault; /* of the current step */
+    struct fc_error *error; /* of the current step */
 };
 
 static enum fc_err create_fetches(struct fc_follow *follow)
@@ -111,7 +111,7 @@ static bool wants_pointers(void *ctx, const char *id)
 {
     struct fc_follow *follow = ctx;
     if (!follow->setup.pointers) {
-        fc_follow_position_lacks(&follow->position, FC_FOLLOW_POINTERS);
+        fc_follow_position_note_skipped(&follow->position, FC_FOLLOW_POINTERS);
         report_skipped(
             follow, id, NULL,
             "only references a credential: follow the service's v2 endpoint, or use --pointers");
@@ -130,7 +130,7 @@ static enum fc_err download_document(struct fc_follow *follow, const struct fc_c
         fc_error_set(
             why, err,
             "its URL points to this machine or a private network, which requires --any-address");
-        fc_follow_position_lacks(&follow->position, FC_FOLLOW_ANY_ADDRESS);
+        fc_follow_position_note_skipped(&follow->position, FC_FOLLOW_ANY_ADDRESS);
     }
     if (err != FC_OK)
         return err == FC_E_IO ? FC_E_AGAIN : err;
@@ -147,14 +147,14 @@ static enum fc_err wait_or_skip(struct fc_follow *follow, const char *id, const 
     struct fc_follow_position *position = &follow->position;
     char text[380];
     uint64_t now_ms = fc_clock_wall_ms();
-    if (position->waiting_ms == 0 || position->waiting_ms > now_ms) {
-        position->waiting_ms = now_ms;
+    if (position->waiting_since_ms == 0 || position->waiting_since_ms > now_ms) {
+        position->waiting_since_ms = now_ms;
         enum fc_err err = fc_follow_position_save(position);
         if (err != FC_OK)
             return err;
     }
-    if (now_ms - position->waiting_ms < follow->setup.patience_ms) {
-        return fc_error_set(follow->fault, FC_E_AGAIN, "%.160s is temporarily unavailable: %.100s",
+    if (now_ms - position->waiting_since_ms < follow->setup.patience_ms) {
+        return fc_error_set(follow->error, FC_E_AGAIN, "%.160s is temporarily unavailable: %.100s",
                             iri, why);
     }
     (void)snprintf(text, sizeof text,
@@ -181,10 +181,10 @@ static enum fc_err fetch_and_deliver(void *ctx, const char *id,
     return err;
 }
 
-static enum fc_err get_page(struct fc_follow *follow, struct fc_buf *body, struct fc_error *fault)
+static enum fc_err get_page(struct fc_follow *follow, struct fc_buf *body, struct fc_error *error)
 {
     struct fc_buf url = {0};
-    char *last = follow->position.last;
+    char *last = follow->position.last_id;
     unsigned status = 0;
     fc_follow_url(follow->setup.url, follow->setup.type, last, &url);
     const struct fc_fetch_request request = {.url = (char *)url.data};
@@ -192,22 +192,22 @@ static enum fc_err get_page(struct fc_follow *follow, struct fc_buf *body, struc
     enum fc_err err = fc_buf_check(&url);
     if (err == FC_OK)
         err = fc_credential_fetch(follow->setup.credential, follow->setup.url, follow->pages,
-                                  &request, body, &head, &status, fault);
+                                  &request, body, &head, &status, error);
     fc_buf_finish(&url);
 
     if (err == FC_E_DENIED)
-        return fc_error_set(fault, err, "%s: use --any-address if this is intended", fault->text);
+        return fc_error_set(error, err, "%s: use --any-address if this is intended", error->text);
     if (err != FC_OK || status == 200)
         return err;
     if ((status == 400 || status == 404 || status == 410) && last[0]) {
         last[0] = 0;
         return fc_error_set(
-            fault, FC_E_STALE,
+            error, FC_E_STALE,
             "status %u: the service no longer knows the last event; restarting from its "
             "first event",
             status);
     }
-    return fc_error_set(fault, fc_fetch_status_is_temporary(status) ? FC_E_AGAIN : FC_E_DENIED,
+    return fc_error_set(error, fc_fetch_status_is_temporary(status) ? FC_E_AGAIN : FC_E_DENIED,
                         "the service responded with status %u", status);
 }
 
@@ -218,10 +218,10 @@ static enum fc_err process_page(struct fc_follow *follow, const struct fc_event_
     const struct fc_event_visitor visitor = {follow, deliver_document, wants_pointers,
                                              fetch_and_deliver, report_skipped};
     if (!list->last || strlen(list->last) > FC_FOLLOW_ID_BYTES_MAX) {
-        return fc_error_set(follow->fault, FC_E_FORMAT,
+        return fc_error_set(follow->error, FC_E_FORMAT,
                             "the response is not a list of CloudEvents with ids");
     }
-    if (strcmp(list->last, position->last) == 0)
+    if (strcmp(list->last, position->last_id) == 0)
         return FC_OK; /* some services repeat the last event */
 
     enum fc_err err = fc_event_list_walk(list, &visitor);
@@ -230,22 +230,22 @@ static enum fc_err process_page(struct fc_follow *follow, const struct fc_event_
     if (err != FC_OK)
         return err;
 
-    memcpy(position->last, list->last, strlen(list->last) + 1);
-    position->waiting_ms = 0;
+    memcpy(position->last_id, list->last, strlen(list->last) + 1);
+    position->waiting_since_ms = 0;
     *events = list->count;
     return fc_follow_position_save(position);
 }
 
-enum fc_err fc_follow_step(struct fc_follow *follow, size_t *events, struct fc_error *fault)
+enum fc_err fc_follow_step(struct fc_follow *follow, size_t *events, struct fc_error *error)
 {
     struct fc_buf body = {0};
     struct fc_event_list list = {.count = 0};
     *events = 0;
-    fc_error_clear(fault);
-    follow->fault = fault;
-    enum fc_err err = get_page(follow, &body, fault);
+    fc_error_clear(error);
+    follow->error = error;
+    enum fc_err err = get_page(follow, &body, error);
     if (err == FC_OK)
-        err = fc_event_list_parse(fc_buf_span(&body), &list, fault);
+        err = fc_event_list_parse(fc_buf_span(&body), &list, error);
     if (err == FC_OK && list.count > 0)
         err = process_page(follow, &list, events);
     fc_json_free(list.events);

@@ -31,7 +31,9 @@ struct fc_follow_setup {
     /* Ends a page: FC_OK once all its documents are durable. */
     enum fc_err (*page)(void *ctx);
 };
+
 struct fc_follow;
+
 /* Copies `setup`, whose pointers must outlive the result. Returns FC_E_ARG if the URL is too long
  * or is not http or https, and the errors of fc_follow_position_load. */
 FC_MUST_USE enum fc_err fc_follow_create(const struct fc_follow_setup *setup,
@@ -41,11 +43,13 @@ void fc_follow_destroy(struct fc_follow *follow); /* NULL is fine */
 /* Reads the next page and saves the position; `*events` is 0 if nothing is new. Returns FC_E_STALE
  * if the service no longer knows the last event, so the next page is its first; FC_E_AGAIN if the
  * service or a document is temporarily unavailable; FC_E_DENIED, FC_E_IO, FC_E_BOUND, FC_E_FORMAT;
- * each with a message in `fault`. Returns the errors of the setup's functions. */
+ * each with a message in `error`. Returns the errors of the setup's functions. */
 FC_MUST_USE enum fc_err fc_follow_step(struct fc_follow *follow, size_t *events,
-                                       struct fc_error *fault);
+                                       struct fc_error *error);
+
 /* The wait after consecutive failures: it doubles from 1 s to 5 min. */
 uint64_t fc_follow_backoff_ms(unsigned failures);
+
 /* Like fc_event_list_url, but `url` may also be the service's base URL. Exposed for tests. */
 void fc_follow_url(const char *url, const char *type, const char *last, struct fc_buf *out);
 

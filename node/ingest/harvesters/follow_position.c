@@ -51,19 +51,19 @@ static enum fc_err read_fields(struct fc_follow_position *position,
                                const struct fc_json_value *value, unsigned options)
 {
     uint64_t missing_options = 0;
-    if (!get_id(value, "lastReceivedID", position->last))
+    if (!get_id(value, "lastReceivedID", position->last_id))
         return FC_E_FORMAT;
-    if (fc_json_get_uint(value, "waitingSince", &position->waiting_ms) != FC_OK)
-        position->waiting_ms = 0;
-    if (!get_id(value, "leftOutAfter", position->left) ||
+    if (fc_json_get_uint(value, "waitingSince", &position->waiting_since_ms) != FC_OK)
+        position->waiting_since_ms = 0;
+    if (!get_id(value, "leftOutAfter", position->skipped_after_id) ||
         fc_json_get_uint(value, "lacking", &missing_options) != FC_OK)
         return FC_OK;
     /* Rewind. Reading on from there records again any option that is still missing. */
     if (missing_options & options) {
-        memcpy(position->last, position->left, sizeof position->last);
-        position->waiting_ms = 0;
+        memcpy(position->last_id, position->skipped_after_id, sizeof position->last_id);
+        position->waiting_since_ms = 0;
     } else {
-        position->lacking = (unsigned)missing_options;
+        position->missing_options = (unsigned)missing_options;
     }
     return FC_OK;
 }
@@ -96,12 +96,12 @@ enum fc_err fc_follow_position_save(const struct fc_follow_position *position)
     fc_json_text(json, "url", position->url);
     fc_json_text(json, "type", position->type);
     fc_json_hash(json, "participant", position->participant);
-    fc_json_text(json, "lastReceivedID", position->last);
-    if (position->waiting_ms > 0)
-        fc_json_uint(json, "waitingSince", position->waiting_ms);
-    if (position->lacking) {
-        fc_json_text(json, "leftOutAfter", position->left);
-        fc_json_uint(json, "lacking", position->lacking);
+    fc_json_text(json, "lastReceivedID", position->last_id);
+    if (position->waiting_since_ms > 0)
+        fc_json_uint(json, "waitingSince", position->waiting_since_ms);
+    if (position->missing_options) {
+        fc_json_text(json, "leftOutAfter", position->skipped_after_id);
+        fc_json_uint(json, "lacking", position->missing_options);
     }
     fc_json_end(json);
     enum fc_err err = fc_json_write(json, &text);
@@ -112,9 +112,9 @@ enum fc_err fc_follow_position_save(const struct fc_follow_position *position)
     return err;
 }
 
-void fc_follow_position_lacks(struct fc_follow_position *position, unsigned option)
+void fc_follow_position_note_skipped(struct fc_follow_position *position, unsigned option)
 {
-    if (!position->lacking)
-        memcpy(position->left, position->last, sizeof position->left);
-    position->lacking |= option;
+    if (!position->missing_options)
+        memcpy(position->skipped_after_id, position->last_id, sizeof position->skipped_after_id);
+    position->missing_options |= option;
 }

@@ -14,19 +14,22 @@ struct fc_follow_position {
     const struct fc_hash *participant;
 
     char *path;
-    char last[FC_FOLLOW_ID_BYTES_MAX + 1]; /* the last event that was read; "": none */
-    uint64_t waiting_ms; /* since when the next page has waited for a document; 0: it has not */
+    char last_id[FC_FOLLOW_ID_BYTES_MAX + 1]; /* the last event that was read; "": none */
+    uint64_t
+        waiting_since_ms; /* since when the next page has waited for a document; 0: it has not */
     /* If events were skipped because an option was not given: those options, and the last event
      * before the first skipped one. */
-    unsigned lacking;
-    char left[FC_FOLLOW_ID_BYTES_MAX + 1];
+    unsigned missing_options;
+    char skipped_after_id[FC_FOLLOW_ID_BYTES_MAX + 1];
 };
+
 /* Loads the position, and rewinds it to the events that were skipped for lack of one of the
  * `options`. Returns FC_E_FORMAT if the file is damaged; file errors. Free `path` in any case. */
 FC_MUST_USE enum fc_err fc_follow_position_load(struct fc_follow_position *position,
                                                 const struct fc_home *home, unsigned options);
 FC_MUST_USE enum fc_err fc_follow_position_save(const struct fc_follow_position *position);
+
 /* Records that an event of the next page is skipped for lack of an option. */
-void fc_follow_position_lacks(struct fc_follow_position *position, unsigned option);
+void fc_follow_position_note_skipped(struct fc_follow_position *position, unsigned option);
 
 #endif

@@ -7,17 +7,19 @@
 
 /* NULL-terminated. A response belongs to the first harvester that recognises it. */
 extern const struct fc_harvester *const fc_harvesters[];
+
 /* Looks up a harvester by name; "" means DCAT, for sources stored without a kind. Returns NULL if
  * this version has no such harvester. */
 const struct fc_harvester *fc_harvester(const char *name);
+
 /* The harvester for a response; NULL if it is not a catalogue. */
 const struct fc_harvester *fc_harvester_of(const struct fc_source_page *page);
 
-extern const struct fc_harvester fc_dcat_harvester;        /* dcat.c */
+extern const struct fc_harvester fc_dcat_kind_flags;       /* dcat.c */
 extern const struct fc_harvester fc_dataspace_harvester;   /* dataspace.c */
 extern const struct fc_harvester fc_events_harvester;      /* events.c */
 extern const struct fc_harvester fc_csw_harvester;         /* csw.c */
-extern const struct fc_harvester fc_ldes_kind;             /* ldes_source.c */
+extern const struct fc_harvester fc_ldes_harvester;        /* ldes_source.c */
 extern const struct fc_harvester fc_ckan_harvester;        /* ckan.c */
 extern const struct fc_harvester fc_ogc_records_harvester; /* ogc_records.c */
 

@@ -18,9 +18,9 @@ static const char *name_of(const struct fc_source_page *page)
         {"application/n-triples", "page.nt"},
     };
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
-        if (strcmp(page->type, names[i][0]) == 0)
+        if (strcmp(page->media_type, names[i][0]) == 0)
             return names[i][1];
-    return page->from;
+    return page->final_url;
 }
 
 static bool recognises(const struct fc_source_page *page)
@@ -31,39 +31,39 @@ static bool recognises(const struct fc_source_page *page)
 }
 
 static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_source_page *page,
-                             struct fc_error *fault)
+                             struct fc_error *error)
 {
     struct fc_error parse_error = {0};
     enum fc_rdf_syntax syntax = fc_rdf_guess(name_of(page), page->body);
     if (!syntax)
-        return fc_error_set(fault, FC_E_FORMAT, "the response is not a page of an event stream");
+        return fc_error_set(error, FC_E_FORMAT, "the response is not a page of an event stream");
     enum fc_err err =
-        fc_catalogue_add(catalogue, page->url, syntax, page->body, page->from, &parse_error);
+        fc_catalogue_add(catalogue, page->url, syntax, page->body, page->final_url, &parse_error);
     if (err != FC_OK && parse_error.line)
-        fc_error_set(fault, err, "line %u: %s", parse_error.line, parse_error.text);
+        fc_error_set(error, err, "line %u: %s", parse_error.line, parse_error.text);
     else if (err != FC_OK && parse_error.text[0])
-        fc_error_set(fault, err, "%s", parse_error.text);
+        fc_error_set(error, err, "%s", parse_error.text);
     return err;
 }
 
 /* Follows links down the tree, or from the stream's description to the tree's root. */
 static void next_pages(const struct fc_catalogue *catalogue, const struct fc_source_page *page,
-                       const struct fc_source_leads *leads)
+                       const struct fc_source_link_sink *leads)
 {
     size_t count;
     const struct fc_rdf_triple *triples = fc_rdf_all(catalogue->rdf, &count);
     fc_rdf_id view = fc_rdf_find_iri(catalogue->rdf, FC_TREE "view");
     bool is_tree_node = fc_rdf_find_iri(catalogue->rdf, FC_TREE "relation") != FC_RDF_NONE ||
                         fc_rdf_find_iri(catalogue->rdf, FC_TREE "member") != FC_RDF_NONE;
-    fc_dcat_pages_next(catalogue->rdf, leads->ctx, leads->add);
+    fc_dcat_pages_each_next(catalogue->rdf, leads->ctx, leads->add);
     for (size_t i = 0; i < count && !is_tree_node && view != FC_RDF_NONE; i++) {
         struct fc_rdf_term target = fc_rdf_term(catalogue->rdf, triples[i].o);
         if (triples[i].p == view && target.kind == FC_RDF_IRI &&
-            !fc_span_eq(target.text, fc_span_str(page->from)))
+            !fc_span_eq(target.text, fc_span_str(page->final_url)))
             leads->add(leads->ctx, (const char *)target.text.data);
     }
-    if (page->next[0])
-        leads->add(leads->ctx, page->next);
+    if (page->next_link[0])
+        leads->add(leads->ctx, page->next_link);
 }
 
 static enum fc_err reduce_to_state(struct fc_catalogue *catalogue)
@@ -71,7 +71,7 @@ static enum fc_err reduce_to_state(struct fc_catalogue *catalogue)
     struct fc_rdf *state = NULL;
     enum fc_err err = FC_OK;
     if (catalogue->rdf)
-        err = fc_ldes_state(catalogue->rdf, &state, &catalogue->inventory);
+        err = fc_ldes_state_build(catalogue->rdf, &state, &catalogue->inventory);
     if (err == FC_OK && state) {
         fc_rdf_destroy(catalogue->rdf);
         catalogue->rdf = state;
@@ -79,11 +79,11 @@ static enum fc_err reduce_to_state(struct fc_catalogue *catalogue)
     return err;
 }
 
-const struct fc_harvester fc_ldes_kind = {.name = "ldes",
-                                          .places = conventional_paths,
-                                          .is = recognises,
-                                          .read = read_page,
-                                          .next = next_pages,
-                                          .settle = reduce_to_state,
-                                          .pages_expire = true,
-                                          .keeps_pages = true};
+const struct fc_harvester fc_ldes_harvester = {.name = "ldes",
+                                               .discovery_urls = conventional_paths,
+                                               .recognises = recognises,
+                                               .read = read_page,
+                                               .find_next_pages = next_pages,
+                                               .reduce_history = reduce_to_state,
+                                               .pages_expire = true,
+                                               .keeps_pages = true};

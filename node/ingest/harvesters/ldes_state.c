@@ -18,6 +18,7 @@ struct paths {
     fc_rdf_id list[PATHS_MAX];
     size_t count;
 };
+
 struct builder {
     struct fc_rdf *stream, *state;
     /* The properties that give a member's time and its resource, and the types that mark a
@@ -229,13 +230,13 @@ static void report_deletions(const struct builder *builder, struct fc_inventory 
 {
     for (fc_rdf_id member = 0; member < fc_rdf_term_count(builder->stream); member++)
         if (builder->statuses[member] == DELETED)
-            fc_inventory_deleted(
+            fc_inventory_report_deletion(
                 inventory,
                 (const char *)fc_rdf_term(builder->stream, builder->resource[member]).text.data);
 }
 
-enum fc_err fc_ldes_state(struct fc_rdf *stream, struct fc_rdf **state,
-                          struct fc_inventory *inventory)
+enum fc_err fc_ldes_state_build(struct fc_rdf *stream, struct fc_rdf **state,
+                                struct fc_inventory *inventory)
 {
     size_t terms = (size_t)fc_rdf_term_count(stream) + 1, count;
     struct builder builder = {.stream = stream,

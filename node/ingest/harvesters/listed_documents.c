@@ -24,6 +24,7 @@ static const char *const listings[] = {FC_DCAT "dataset", FC_DCAT "service", FC_
 static const char *const nestings[] = {FC_DCAT "catalog",
                                        "https://w3id.org/fdp/fdp-o#metadataCatalog",
                                        "http://www.re3data.org/schema/3-0#dataCatalog"};
+
 enum {
     LISTINGS = sizeof listings / sizeof *listings,
     NESTINGS = sizeof nestings / sizeof *nestings
@@ -126,8 +127,8 @@ static bool url_of(const struct fc_rdf *rdf, fc_rdf_id id, bool document,
 
 /* A page that describes datasets itself may refer to those of its other pages or of other portals,
  * so only links within its own host are followed, and only if it is not paged. */
-void fc_listing_documents(const struct fc_rdf *rdf, const struct fc_source_page *page, bool paged,
-                          const struct fc_source_leads *leads)
+void fc_listing_report_documents(const struct fc_rdf *rdf, const struct fc_source_page *page,
+                                 bool paged, const struct fc_source_link_sink *leads)
 {
     struct listing listing;
     char url[FC_FETCH_URL_BYTES + 1];
@@ -144,7 +145,7 @@ void fc_listing_documents(const struct fc_rdf *rdf, const struct fc_source_page 
         if (!(nested || member || listed) || !url_of(rdf, triple.o, !nested, url))
             continue;
         listing.marks[triple.o] |= REPORTED;
-        if (!listing.has_datasets || member || fc_fetch_is_same_server(page->from, url))
+        if (!listing.has_datasets || member || fc_fetch_is_same_server(page->final_url, url))
             leads->add(leads->ctx, url);
     }
     fc_spill_free(listing.marks, listing.terms);
@@ -163,7 +164,8 @@ static unsigned weight_of(const struct fc_rdf *rdf, const struct fc_rdf_triple *
     return 0;
 }
 
-enum fc_err fc_listing_note(struct fc_rdf *rdf, struct fc_listing_size before, const char *url)
+enum fc_err fc_listing_record_document(struct fc_rdf *rdf, struct fc_listing_size before,
+                                       const char *url)
 {
     const struct fc_listing_size now = fc_listing_size(rdf);
     const size_t plain = now.plain - before.plain, count = plain + now.named - before.named;
@@ -249,7 +251,7 @@ static enum fc_err relist(struct fc_rdf *rdf, const struct listing *listing, fc_
     return err;
 }
 
-enum fc_err fc_listing_settle(struct fc_catalogue *catalogue)
+enum fc_err fc_listing_resolve(struct fc_catalogue *catalogue)
 {
     struct fc_rdf *rdf = catalogue->rdf;
     struct listing listing = {0};

@@ -20,7 +20,7 @@ struct ids { /* sorted, and so also by their stable prefix */
 };
 
 /* For example, the stable prefix is "MQ==:MQ==:" if a UUID in Base64 follows it. */
-size_t fc_offer_id_lasts(struct fc_span id)
+size_t fc_offer_id_stable_length(struct fc_span id)
 {
     const uint8_t *first = id.len ? memchr(id.data, ':', id.len) : NULL;
     const uint8_t *last = first ? memrchr(id.data, ':', id.len) : NULL;
@@ -75,7 +75,7 @@ static enum fc_err find_replacement(struct fc_rdf *rdf, const struct ids *ids, f
                                     fc_rdf_id *name)
 {
     struct fc_span text = fc_rdf_term(rdf, id).text;
-    size_t stable_len = fc_offer_id_lasts(text);
+    size_t stable_len = fc_offer_id_stable_length(text);
     const struct fc_span *stored =
         stable_len ? find_by_prefix(ids, fc_span(text.data, stable_len)) : NULL;
     const struct fc_rdf_term term = {.kind = FC_RDF_LITERAL, .text = stored ? *stored : text};
@@ -84,7 +84,7 @@ static enum fc_err find_replacement(struct fc_rdf *rdf, const struct ids *ids, f
     return fc_rdf_intern(rdf, &term, name);
 }
 
-enum fc_err fc_offer_ids_recall(struct fc_rdf *rdf, const char *folder)
+enum fc_err fc_offer_ids_restore(struct fc_rdf *rdf, const char *folder)
 {
     struct fc_buf text = {0};
     struct ids ids = {.count = 0};
@@ -120,7 +120,7 @@ static enum fc_err collect_ids(const struct fc_rdf *rdf, struct ids *ids)
     const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);
     for (size_t i = 0; i < count && err == FC_OK; i++) {
         struct fc_span id = fc_rdf_term(rdf, triples[i].o).text;
-        if (triples[i].p == uid && fc_offer_id_lasts(id) > 0)
+        if (triples[i].p == uid && fc_offer_id_stable_length(id) > 0)
             err = add_id(ids, id);
     }
     sort_ids(ids);
@@ -134,7 +134,8 @@ static enum fc_err write_ids(const char *folder, const struct ids *ids, const st
     char *path = fc_path_join(folder, "offers");
     for (size_t i = 0; i < ids->count + earlier->count; i++) {
         const struct fc_span *id = i < ids->count ? &ids->list[i] : &earlier->list[i - ids->count];
-        if (i >= ids->count && find_by_prefix(ids, fc_span(id->data, fc_offer_id_lasts(*id))))
+        if (i >= ids->count &&
+            find_by_prefix(ids, fc_span(id->data, fc_offer_id_stable_length(*id))))
             continue;
         fc_buf_append(&text, id->data, id->len);
         fc_buf_append(&text, "\n", 1);
@@ -147,7 +148,7 @@ static enum fc_err write_ids(const char *folder, const struct ids *ids, const st
     return err;
 }
 
-enum fc_err fc_offer_ids_remember(const struct fc_rdf *rdf, const char *folder, bool forget_others)
+enum fc_err fc_offer_ids_save(const struct fc_rdf *rdf, const char *folder, bool forget_others)
 {
     struct fc_buf text = {0};
     struct ids ids = {.count = 0}, before = {.count = 0};
@@ -168,7 +169,7 @@ static enum fc_err keep_hashed(struct fc_rdf *rdf, const struct ids *before, fc_
                                fc_rdf_id *name, struct fc_buf *lines)
 {
     const struct fc_span text = fc_rdf_term(rdf, id).text;
-    const size_t stable_len = fc_offer_id_lasts(text);
+    const size_t stable_len = fc_offer_id_stable_length(text);
     struct fc_buf kept = {0};
     if (stable_len == 0)
         return FC_OK;

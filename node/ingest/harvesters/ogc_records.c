@@ -105,28 +105,28 @@ static void read_totals(struct fc_inventory *inventory, const struct fc_source_p
         inventory->complete_only =
             !counted || !inventory->has_total || total != inventory->total_max;
     } else if (is_counting(page->url) && counted) {
-        fc_inventory_size(inventory, total);
+        fc_inventory_report_size(inventory, total);
     } else if (counted) {
-        fc_inventory_total(inventory, total);
+        fc_inventory_report_total(inventory, total);
     }
     if (!is_counting(page->url) && !filtered)
         inventory->complete_only = true;
     fc_json_skim_text(fc_json_skim_member(page->body, "timeStamp"), text, sizeof text);
     if (fc_time_read(text, &time_ms))
-        fc_inventory_time(inventory, time_ms);
+        fc_inventory_report_time(inventory, time_ms);
 }
 
 static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_source_page *page,
-                             struct fc_error *fault)
+                             struct fc_error *error)
 {
     struct fc_json_map map = {.catalogue = catalogue};
     struct fc_json_sequence sequence = {catalogue->inventory.records.count};
     struct fc_json_skim skim;
     struct fc_span text;
     bool items = fc_json_skim_open(&skim, fc_json_skim_member(page->body, "features"));
-    if (!fc_json_skim_is_whole(page->body) ||
+    if (!fc_json_skim_is_complete(page->body) ||
         (!items && (items_url_of(page->url).len > 0 || !lists_records(page->body)))) {
-        return fc_error_set(fault, FC_E_FORMAT,
+        return fc_error_set(error, FC_E_FORMAT,
                             "it is not a complete response of OGC API - Records");
     }
     catalogue->odds.file = "record"; /* a page's URL would not help to find it */
@@ -142,7 +142,7 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
 
 /* Follows a link towards the items, and passes a filter for changes on. */
 static void descend(const struct fc_source_page *page, const char *link, bool items,
-                    const struct fc_source_leads *leads)
+                    const struct fc_source_link_sink *leads)
 {
     static const char *const replaced[] = {"f", "limit", NULL};
     char url[FC_FETCH_URL_BYTES], filter[FC_FETCH_URL_BYTES];
@@ -155,7 +155,8 @@ static void descend(const struct fc_source_page *page, const char *link, bool it
         leads->add(leads->ctx, url);
 }
 
-static void descend_to_items(const struct fc_source_page *page, const struct fc_source_leads *leads)
+static void descend_to_items(const struct fc_source_page *page,
+                             const struct fc_source_link_sink *leads)
 {
     char link[FC_FETCH_URL_BYTES];
     struct fc_json_skim skim;
@@ -175,7 +176,7 @@ static void descend_to_items(const struct fc_source_page *page, const struct fc_
 
 /* After the last page of changes, requests the size of the collection. After that of a complete
  * list, requests the probe, unless the operator's URL has its own filter. */
-static void request_count(const char *last_url, const struct fc_source_leads *leads)
+static void request_count(const char *last_url, const struct fc_source_link_sink *leads)
 {
     static const char *const replaced[] = {"f", "limit", "offset", "startindex", "filter", NULL};
     char url[FC_FETCH_URL_BYTES], filter[FC_FETCH_URL_BYTES];
@@ -190,7 +191,7 @@ static void request_count(const char *last_url, const struct fc_source_leads *le
 }
 
 static void next_pages(const struct fc_catalogue *catalogue, const struct fc_source_page *page,
-                       const struct fc_source_leads *leads)
+                       const struct fc_source_link_sink *leads)
 {
     char link[FC_FETCH_URL_BYTES], format[FC_FETCH_URL_BYTES];
     struct fc_json_skim skim;
@@ -206,18 +207,18 @@ static void next_pages(const struct fc_catalogue *catalogue, const struct fc_sou
             fc_url_query_add(link, "f", "json")) {
             leads->add(leads->ctx, link);
         }
-    } else if (page->next[0]) {
-        leads->add(leads->ctx, page->next);
+    } else if (page->next_link[0]) {
+        leads->add(leads->ctx, page->next_link);
     } else if (fc_json_skim_member(page->body, "numberMatched").len > 0) {
         request_count(page->url, leads);
     }
 }
 
-static enum fc_source_lack impact_of_loss(const char *url)
+static enum fc_source_page_impact impact_of_loss(const char *url)
 {
     char filter[FC_FETCH_URL_BYTES];
     bool probe = is_counting(url) && asks_for_changes(url, filter);
-    return probe ? FC_SOURCE_LACKS_ITSELF : FC_SOURCE_LACKS_PART;
+    return probe ? FC_SOURCE_PAGE_DOCUMENT : FC_SOURCE_PAGE_PARTIAL;
 }
 
 static bool changes_url(const char *url, uint64_t since_ms, char out[FC_FETCH_URL_BYTES])
@@ -249,12 +250,12 @@ static bool is_filtered(const char *url)
 static const char *const conventional_paths[] = {"collections?f=json", NULL};
 
 const struct fc_harvester fc_ogc_records_harvester = {.name = "ogc-records",
-                                                      .places = conventional_paths,
-                                                      .is = recognises,
+                                                      .discovery_urls = conventional_paths,
+                                                      .recognises = recognises,
                                                       .read = read_page,
-                                                      .next = next_pages,
-                                                      .without = impact_of_loss,
+                                                      .find_next_pages = next_pages,
+                                                      .missing_page_impact = impact_of_loss,
                                                       .may_cap_total = true,
-                                                      .changes = changes_url,
+                                                      .changes_url = changes_url,
                                                       .is_live = is_live,
                                                       .is_filtered = is_filtered};

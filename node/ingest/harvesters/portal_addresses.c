@@ -44,6 +44,7 @@ static const struct rule {
     {"/collections/*", "collections/*?f=json", false},
     {"/collections/*/items", "collections/*/items?f=json", false},
 };
+
 enum { RULES = sizeof rules / sizeof rules[0] };
 
 static bool is_uuid(struct fc_span text)

@@ -10,19 +10,19 @@
 enum fc_err fc_signed_add(struct fc_catalogue *catalogue, const char *place, struct fc_span bytes)
 {
     struct fc_document document = {0};
-    struct fc_error fault = {0};
+    struct fc_error error = {0};
     struct fc_buf storage = {0};
     struct fc_span content;
     enum fc_err err = catalogue->rdf ? FC_OK : fc_rdf_create(&catalogue->rdf);
     if (err == FC_OK)
-        err = fc_documents_single(bytes, &storage, &content, &fault);
+        err = fc_documents_single(bytes, &storage, &content, &error);
     if (err == FC_OK)
-        err = fc_document_identify(content, &document, &fault);
+        err = fc_document_identify(content, &document, &error);
     if (err == FC_OK)
         err = fc_newest_put(catalogue->rdf, document.key, content);
     if (err == FC_E_JSON || err == FC_E_SUBJECT || err == FC_E_FORMAT ||
-        (err == FC_E_BOUND && fault.text[0])) {
-        const char *why = fault.text[0] ? fault.text : fc_err_text(err);
+        (err == FC_E_BOUND && error.text[0])) {
+        const char *why = error.text[0] ? error.text : fc_err_text(err);
         (void)fc_rdf_diagnostics_add(&catalogue->odds, FC_RDF_DIAGNOSTIC_PLACE, fc_span_str(place),
                                      fc_span_str(why));
         err = FC_OK;

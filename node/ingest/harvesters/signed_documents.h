@@ -11,6 +11,7 @@
  * the catalogue's diagnostics, under the name `place`. Fails with FC_E_BOUND or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_signed_add(struct fc_catalogue *catalogue, const char *place,
                                       struct fc_span bytes);
+
 /* The equivalent of fc_harvest_run for these documents. It deletes nothing; `harvest` must have
  * `mine` and `absent`. */
 FC_MUST_USE enum fc_err fc_signed_run(const struct fc_harvest *harvest, const struct fc_rdf *rdf,

@@ -21,11 +21,13 @@ struct group {                 /* the entries with one value of a trait */
     uint64_t largest_folder;   /* of a host: the most present entries in one folder */
     bool foreign;              /* of a host or version: it has entries of another catalogue */
 };
+
 /* An entry that the catalogue no longer lists. */
 struct member {
     uint32_t groups[TRAITS];    /* 0: it lacks the trait */
     bool harvested, attributed; /* a source owns it; it is this catalogue's */
 };
+
 struct attribution {
     const struct fc_rdf *catalogue;
     const struct fc_harvest_names *gone;

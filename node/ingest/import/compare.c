@@ -13,6 +13,7 @@ struct item {
     enum fc_err lookup_err;
     bool same;
 };
+
 struct fc_feed_comparison {
     struct fc_compare_plan plan;
     struct item items[BATCH_ITEMS];
@@ -37,7 +38,7 @@ static void clear(struct fc_feed_comparison *compare)
 {
     for (size_t i = 0; i < compare->count; i++)
         if (compare->items[i].attachment)
-            compare->plan.forget(compare->items[i].attachment);
+            compare->plan.free_attachment(compare->items[i].attachment);
     compare->count = compare->lookup_count = 0;
     fc_buf_clear(&compare->texts);
 }
@@ -72,9 +73,9 @@ static enum fc_err on_content(void *ctx, size_t index, enum fc_err code, struct 
 
 static enum fc_err await_connection(const struct fc_feed_comparison *compare)
 {
-    if (!compare->plan.before_asking)
+    if (!compare->plan.before_lookup)
         return FC_OK;
-    return compare->plan.before_asking(compare->plan.ctx);
+    return compare->plan.before_lookup(compare->plan.ctx);
 }
 
 /* Repeats a failed look-up on its own, to get the node's error message. */
@@ -116,8 +117,8 @@ enum fc_err fc_compare_flush(struct fc_feed_comparison *compare)
         const struct fc_compared compared = {
             .key = (const char *)compare->texts.data + item->key,
             .document = document_of(compare, item),
-            .made = item->attachment,
-            .held = item->lookup_err,
+            .attachment = item->attachment,
+            .lookup_err = item->lookup_err,
             .same = item->same,
         };
         if (err == FC_OK) {
@@ -133,7 +134,7 @@ enum fc_err fc_compare_add(struct fc_feed_comparison *compare, const char *key,
                            struct fc_span document, void *attachment)
 {
     struct fc_hash key_hash = fc_key_hash(fc_span_str(key));
-    const struct fc_harvest_keys *known = compare->plan.known;
+    const struct fc_harvest_keys *known = compare->plan.feed_keys;
     struct item *item = &compare->items[compare->count++];
     *item = (struct item){.key = compare->texts.len,
                           .document = compare->texts.len + strlen(key) + 1,

@@ -9,27 +9,32 @@
 struct fc_compared { /* strings are borrowed for the call */
     const char *key;
     struct fc_span document;
-    void *made;       /* as passed in; the callback must free it */
-    enum fc_err held; /* FC_OK, or FC_E_MISSING or FC_E_WITHHELD if the key has no content */
-    bool same;        /* the stored bytes are identical */
+    void *attachment;       /* as passed in; the callback must free it */
+    enum fc_err lookup_err; /* FC_OK, or FC_E_MISSING or FC_E_WITHHELD if the key has no content */
+    bool same;              /* the stored bytes are identical */
 };
+
 struct fc_compare_plan {
     struct fc_publisher *publisher;
-    const struct fc_harvest_keys *known; /* all keys in the feed, sorted; NULL: unknown */
+    const struct fc_harvest_keys *feed_keys; /* all keys in the feed, sorted; NULL: unknown */
     void *ctx;
     /* Must leave the connection to the node idle. May be NULL. */
-    enum fc_err (*before_asking)(void *ctx);
+    enum fc_err (*before_lookup)(void *ctx);
     enum fc_err (*each)(void *ctx, const struct fc_compared *compared);
-    void (*forget)(void *attachment); /* frees the attachments of dropped items; may be NULL */
+    void (*free_attachment)(
+        void *attachment); /* frees the attachments of dropped items; may be NULL */
 };
+
 struct fc_feed_comparison;
 FC_MUST_USE enum fc_err fc_compare_create(const struct fc_compare_plan *plan,
                                           struct fc_feed_comparison **compare);
 void fc_compare_destroy(struct fc_feed_comparison *compare); /* NULL is fine */
+
 /* Copies the strings and takes ownership of `attachment`, even on error. FC_E_NOMEM, or errors from
  * the node or `each`, possibly for an earlier document. */
 FC_MUST_USE enum fc_err fc_compare_add(struct fc_feed_comparison *compare, const char *key,
                                        struct fc_span document, void *attachment);
+
 /* Processes all pending documents. */
 FC_MUST_USE enum fc_err fc_compare_flush(struct fc_feed_comparison *compare);
 

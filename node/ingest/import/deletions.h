@@ -8,12 +8,15 @@
  * unless the user allows it. */
 bool fc_harvest_may_delete(const struct fc_harvest *harvest,
                            const struct fc_harvest_counts *counts);
+
 /* Returns the part of an IRI that says who assigned it: "data.example" for
  * https://data.example/set/1, and "urn:isbn" for urn:isbn:1. */
 struct fc_span fc_harvest_host_of(const char *iri);
+
 /* Deletes the entries and adds their number to the count. Errors are as for fc_publisher_send. */
 FC_MUST_USE enum fc_err fc_harvest_delete(struct fc_publisher *publisher,
                                           const struct fc_harvest_names *keys, uint64_t *deleted);
+
 /* For a dry run: only warns of the labels that the deletions would end. Returns the number of
  * keys. */
 uint64_t fc_harvest_preview_deletion(struct fc_publisher *publisher,

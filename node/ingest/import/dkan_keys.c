@@ -20,7 +20,7 @@ struct matcher {
 static bool share_trait(const struct fc_dcat_traits *a, const struct fc_dcat_traits *b,
                         enum fc_dcat_trait trait)
 {
-    return a->of[trait] != 0 && a->of[trait] == b->of[trait];
+    return a->hashes[trait] != 0 && a->hashes[trait] == b->hashes[trait];
 }
 
 /* The identifiers are equal, but that says nothing: they may be as plain as "budget". */
@@ -29,7 +29,7 @@ static bool is_same_dataset(const struct fc_dcat_traits *a, const struct fc_dcat
     if (share_trait(a, b, FC_TRAIT_PAGE) || share_trait(a, b, FC_TRAIT_FIRST_FILE) ||
         share_trait(a, b, FC_TRAIT_LAST_FILE))
         return true;
-    if (a->of[FC_TRAIT_PUBLISHER] != 0 && b->of[FC_TRAIT_PUBLISHER] != 0)
+    if (a->hashes[FC_TRAIT_PUBLISHER] != 0 && b->hashes[FC_TRAIT_PUBLISHER] != 0)
         return share_trait(a, b, FC_TRAIT_PUBLISHER);
     return share_trait(a, b, FC_TRAIT_TITLE) || share_trait(a, b, FC_TRAIT_DESCRIPTION);
 }

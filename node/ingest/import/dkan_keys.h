@@ -12,6 +12,7 @@
 struct fc_key_owners {
     const struct fc_harvest_keys *own_public, *own_restricted, *others;
 };
+
 /* Renames each record of a closed catalogue that the feed has under such a key, public or
  * restricted. Call it before any key is used. Returns the errors of the node; FC_E_NOMEM,
  * FC_E_BOUND. */

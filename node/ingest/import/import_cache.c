@@ -12,6 +12,7 @@
 struct short_hash {
     uint8_t b[16]; /* a truncated hash */
 };
+
 /* The file is a 32-byte header, followed by these rows in order of key. */
 struct row {
     struct short_hash key;
@@ -19,12 +20,14 @@ struct row {
     struct short_hash statements; /* zero: unknown */
     uint64_t work;                /* as in struct fc_dcat_source */
 };
+
 _Static_assert(sizeof(struct row) == 48, "a row has no padding");
 
 struct rows {
     struct row *list;
     size_t count, cap;
 };
+
 struct fc_harvest_memory {
     char *folder, *path;
     struct fc_hash header;       /* identifies the feed and the document format */
@@ -215,8 +218,8 @@ void fc_harvest_memory_seen(struct fc_harvest_memory *cache)
     fc_spill_text_finish(&cache->stored);
 }
 
-bool fc_harvest_memory_knows(const struct fc_harvest_memory *cache, const struct fc_hash *key_hash,
-                             struct fc_dcat_source *source)
+bool fc_harvest_memory_is_current(const struct fc_harvest_memory *cache,
+                                  const struct fc_hash *key_hash, struct fc_dcat_source *source)
 {
     const struct short_hash statements = shorten(&source->statements);
     const struct row *row = find_row(&cache->in_feed, key_hash);
@@ -226,8 +229,9 @@ bool fc_harvest_memory_knows(const struct fc_harvest_memory *cache, const struct
     return true;
 }
 
-void fc_harvest_memory_same(struct fc_harvest_memory *cache, const struct fc_hash *key_hash,
-                            const struct fc_dcat_source *source)
+void fc_harvest_memory_note_unchanged(struct fc_harvest_memory *cache,
+                                      const struct fc_hash *key_hash,
+                                      const struct fc_dcat_source *source)
 {
     struct row *row = find_row(&cache->in_feed, key_hash);
     if (!row)
@@ -245,8 +249,8 @@ enum fc_err fc_harvest_memory_put(struct fc_harvest_memory *cache, const struct 
     return add_row(&cache->put, &row);
 }
 
-enum fc_err fc_harvest_memory_signed(struct fc_harvest_memory *cache,
-                                     const struct fc_hash *key_hash, fc_version version)
+enum fc_err fc_harvest_memory_note_version(struct fc_harvest_memory *cache,
+                                           const struct fc_hash *key_hash, fc_version version)
 {
     const struct row row = {.key = shorten(key_hash), .version = version};
     return add_row(&cache->versions, &row);

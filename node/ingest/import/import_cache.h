@@ -11,6 +11,7 @@
 
 /* The import cache of one feed. */
 struct fc_harvest_memory;
+
 /* Loads the cache of the last import into a participant's feed; empty if there is none. May fail
  * with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_harvest_memory_open(const struct fc_home *home,
@@ -25,21 +26,26 @@ void fc_harvest_memory_seen(struct fc_harvest_memory *cache);
 
 /* Whether the feed has exactly the document that these statements produce. If so, sets
  * `source->work` to its cached value. Thread-safe. */
-bool fc_harvest_memory_knows(const struct fc_harvest_memory *cache, const struct fc_hash *key_hash,
-                             struct fc_dcat_source *source);
+bool fc_harvest_memory_is_current(const struct fc_harvest_memory *cache,
+                                  const struct fc_hash *key_hash, struct fc_dcat_source *source);
+
 /* Records that a comparison found the document unchanged in the feed, as of the scan of its
  * entries. */
-void fc_harvest_memory_same(struct fc_harvest_memory *cache, const struct fc_hash *key_hash,
-                            const struct fc_dcat_source *source);
+void fc_harvest_memory_note_unchanged(struct fc_harvest_memory *cache,
+                                      const struct fc_hash *key_hash,
+                                      const struct fc_dcat_source *source);
+
 /* Records that a document is being published. Fails only with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_harvest_memory_put(struct fc_harvest_memory *cache,
                                               const struct fc_hash *key_hash,
                                               const struct fc_dcat_source *source);
+
 /* Records the version in which it was published. One other thread may call this. Fails only with
  * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_harvest_memory_signed(struct fc_harvest_memory *cache,
-                                                 const struct fc_hash *key_hash,
-                                                 fc_version version);
+FC_MUST_USE enum fc_err fc_harvest_memory_note_version(struct fc_harvest_memory *cache,
+                                                       const struct fc_hash *key_hash,
+                                                       fc_version version);
+
 /* Saves the cache if it has changed. A failure only makes the next import slower. */
 void fc_harvest_memory_save(struct fc_harvest_memory *cache);
 

@@ -83,10 +83,10 @@ static void read_document(const struct fc_harvesting *run, struct prepared *prep
     prepared->done = true;
     if (!prepared->source.plain || run->total <= CHECKED_ENTRIES ||
         fc_key_hash(fc_span_str(iri)).b[0] % SAMPLE_ONE_IN == 0) {
-        struct fc_error fault;
-        prepared->err = fc_document_read(document, &prepared->metadata, &fault);
+        struct fc_error error;
+        prepared->err = fc_document_read(document, &prepared->metadata, &error);
         if (prepared->err != FC_OK) {
-            prepared->problem = strdup(fault.text);
+            prepared->problem = strdup(error.text);
             if (!prepared->problem)
                 prepared->err = FC_E_NOMEM;
         }
@@ -133,7 +133,7 @@ static enum fc_err publish_document(struct fc_harvesting *run, const struct fc_c
     }
 
     if (!fc_part_is(fc_span_str(iri))) {
-        if (compared->held == FC_OK)
+        if (compared->lookup_err == FC_OK)
             run->counts->changed++;
         else
             run->counts->fresh++;
@@ -142,12 +142,12 @@ static enum fc_err publish_document(struct fc_harvesting *run, const struct fc_c
     enum fc_err err = FC_OK;
     if (run->harvest->dry_run) {
         fc_batch_warn(run->batch, iri, &prepared->metadata);
-        if (compared->held == FC_OK)
+        if (compared->lookup_err == FC_OK)
             fc_label_warnings_preview(run->harvest->publisher, iri, compared->document);
     } else {
         err = fc_batch_add_read(run->batch, iri, compared->document, &prepared->metadata);
     }
-    if (err == FC_OK && run->memory && compared->made)
+    if (err == FC_OK && run->memory && compared->attachment)
         err = fc_harvest_memory_put(run->memory, &key_hash, &prepared->source);
     if (err != FC_OK)
         return err;
@@ -161,14 +161,14 @@ static enum fc_err keep_unchanged(struct fc_harvesting *run, const char *iri,
     if (!fc_part_is(fc_span_str(iri)))
         run->counts->unchanged++;
     if (run->memory && prepared)
-        fc_harvest_memory_same(run->memory, &key_hash, &prepared->source);
+        fc_harvest_memory_note_unchanged(run->memory, &key_hash, &prepared->source);
     return fc_harvesting_note(run, &key_hash);
 }
 
 static enum fc_err on_compared(void *ctx, const struct fc_compared *compared)
 {
     struct fc_harvesting *run = ctx;
-    struct prepared *prepared = compared->made;
+    struct prepared *prepared = compared->attachment;
     enum fc_err err;
     if (compared->same) {
         err = keep_unchanged(run, compared->key, prepared);
@@ -200,7 +200,7 @@ static enum fc_err send_delta(void *ctx, const struct fc_op *ops, uint32_t op_co
     struct fc_publisher *publisher = run->harvest->publisher;
     enum fc_err err = fc_publisher_send(publisher, ops, op_count, contents, content_count, changed);
     for (uint32_t i = 0; i < op_count && err == FC_OK && run->memory && *changed > 0; i++)
-        err = fc_harvest_memory_signed(run->memory, &ops[i].key_hash, publisher->version);
+        err = fc_harvest_memory_note_version(run->memory, &ops[i].key_hash, publisher->version);
     return err;
 }
 
@@ -254,7 +254,7 @@ static bool is_cached(void *ctx, const char *iri, struct fc_dcat_source *source)
 {
     const struct fc_harvesting *run = ctx;
     struct fc_hash key_hash = fc_key_hash(fc_span_str(iri));
-    return run->memory && fc_harvest_memory_knows(run->memory, &key_hash, source);
+    return run->memory && fc_harvest_memory_is_current(run->memory, &key_hash, source);
 }
 
 static enum fc_err on_cached_document(void *ctx, const char *iri)
@@ -292,11 +292,11 @@ enum fc_err fc_harvesting_put(struct fc_harvesting *run)
                                         .bytes_max =
                                             restricted ? FC_RESTRICTED_DOCUMENT_BYTES_MAX : 0};
     const struct fc_compare_plan plan = {.publisher = run->harvest->publisher,
-                                         .known = run->harvest->part ? NULL : &run->there,
+                                         .feed_keys = run->harvest->part ? NULL : &run->there,
                                          .ctx = run,
-                                         .before_asking = await_sent,
+                                         .before_lookup = await_sent,
                                          .each = on_compared,
-                                         .forget = free_prepared};
+                                         .free_attachment = free_prepared};
 
     enum fc_err err = fc_batch_create(&config, &run->batch);
     if (err == FC_OK)
@@ -310,7 +310,7 @@ enum fc_err fc_harvesting_put(struct fc_harvesting *run)
     if (err == FC_OK)
         err = fc_batch_flush(run->batch);
     if (err == FC_OK && !run->harvest->part)
-        err = fc_dcat_listed_bare(run->rdf, report_undescribed, run);
+        err = fc_dcat_listed_each_undescribed(run->rdf, report_undescribed, run);
     fc_compare_destroy(run->compare);
     fc_batch_destroy(run->batch);
     return err;

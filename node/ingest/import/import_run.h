@@ -27,9 +27,11 @@ struct fc_harvesting {
 
 /* Whether a key has this catalogue's prefix, if there is one. */
 bool fc_harvesting_has(const struct fc_harvest *harvest, struct fc_span key);
+
 /* Records that this catalogue published the key. May fail with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_harvesting_note(const struct fc_harvesting *run,
                                            const struct fc_hash *key_hash);
+
 /* Publishes new and changed entries. Invalid ones go to the fault callback; errors from the node
  * are returned. */
 FC_MUST_USE enum fc_err fc_harvesting_put(struct fc_harvesting *run);

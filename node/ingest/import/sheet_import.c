@@ -164,7 +164,7 @@ static enum fc_err collect_gone(void *ctx, const struct fc_message_entry *entry)
 
     (void)snprintf(text, sizeof text, "%.*s", (int)key.len, (const char *)key.data);
     const enum fc_err err = get_current(run, text, &document);
-    const bool from_sheet = err == FC_OK && fc_sheet_made(fc_buf_span(&document));
+    const bool from_sheet = err == FC_OK && fc_sheet_is_origin_of(fc_buf_span(&document));
     fc_buf_finish(&document);
     if (from_sheet && newer && run->plan->limited && !run->plan->keep)
         report_newer(run, text);

@@ -9,6 +9,7 @@ struct fc_sheet_file {
     const char *path;
     struct fc_span bytes;
 };
+
 struct fc_sheet_import {
     const struct fc_harvest *plan; /* for its publisher, prefix, dry run and deletion limit */
     struct fc_sheet_options options;
@@ -24,6 +25,7 @@ struct fc_sheet_import {
     /* In a dry run: an offer would be "added", "changed", "skipped", "deleted" or "kept". */
     void (*preview)(void *ctx, const char *change, const struct fc_sheet_offer *offer);
 };
+
 enum fc_sheet_end {
     FC_SHEET_READ,
     FC_SHEET_UNREADABLE, /* a file cannot be read; its problems say why */
@@ -31,6 +33,7 @@ enum fc_sheet_end {
     FC_SHEET_NEEDS_AUDIENCE,
     FC_SHEET_TOO_MANY_GONE, /* nothing was changed, because of the deletion limit */
 };
+
 struct fc_sheet_result {
     enum fc_sheet_end end;
     bool invalid; /* the files were refused, and read only for their problems */
@@ -42,6 +45,7 @@ struct fc_sheet_result {
     struct fc_harvest_names gone;          /* the first `counts.deleted` were deleted; finish it */
     char restricted[FC_KEY_BYTES_MAX + 1]; /* that offer's key, for FC_SHEET_NEEDS_AUDIENCE */
 };
+
 /* Entries that a sheet created and these files lack are deleted only if a limit is given and no
  * offer failed. An error is the node's, unless `result->end` gives another reason. */
 FC_MUST_USE enum fc_err fc_sheet_import(const struct fc_sheet_import *import,

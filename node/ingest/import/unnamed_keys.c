@@ -13,6 +13,7 @@
 struct key {
     char text[FC_DCAT_UNNAMED_BYTES];
 };
+
 struct matcher {
     const struct fc_harvest *harvest;
     struct fc_rdf *rdf;
@@ -65,7 +66,7 @@ static enum fc_err collect_generated_key(void *ctx, const struct fc_message_entr
 enum fc_err fc_imported_read(struct fc_rdf *document, const char *key, enum fc_err lookup_err,
                              struct fc_span content, fc_rdf_id *entry)
 {
-    struct fc_error fault;
+    struct fc_error error;
     bool done = lookup_err == FC_E_MISSING || lookup_err == FC_E_WITHHELD;
     enum fc_err err = done || lookup_err == FC_OK ? fc_rdf_empty(document) : lookup_err;
     /* The fast parser handles documents that fedcat wrote; others need the JSON-LD parser. */
@@ -74,7 +75,7 @@ enum fc_err fc_imported_read(struct fc_rdf *document, const char *key, enum fc_e
     if (err == FC_OK && !done) {
         err = fc_rdf_empty(document);
         if (err == FC_OK)
-            err = fc_rdf_read(document, FC_RDF_JSON_LD, content, NULL, NULL, &fault);
+            err = fc_rdf_read(document, FC_RDF_JSON_LD, content, NULL, NULL, &error);
         if (err == FC_E_FORMAT || err == FC_E_BOUND)
             err = fc_rdf_empty(document);
     }

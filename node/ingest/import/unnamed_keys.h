@@ -11,11 +11,13 @@
  * the only state. Returns the node's errors, FC_E_NOMEM or FC_E_BOUND. */
 FC_MUST_USE enum fc_err fc_unnamed_keys_keep(const struct fc_harvest *harvest,
                                              struct fc_catalogue *catalogue, bool is_complete);
+
 /* Looks for a dataset without an IRI that seems to be an edit of a restricted offer for another
  * audience. Writes that offer's key, or "". Errors are as for fc_unnamed_keys_keep. */
 FC_MUST_USE enum fc_err fc_unnamed_find_restricted(const struct fc_harvest *harvest,
                                                    struct fc_catalogue *catalogue,
                                                    char key[FC_DCAT_UNNAMED_BYTES]);
+
 /* Replaces `document` with the statements of an imported entry, given the result and content of its
  * look-up. An entry that is missing, withheld or unreadable has only its key. Returns any other
  * `lookup_err`, or FC_E_NOMEM. */

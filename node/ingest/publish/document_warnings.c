@@ -14,7 +14,7 @@ enum {
     READ_FEED_BYTES = 4 * 1024 * 1024, /* a larger feed's earlier offers are not read for links */
 };
 
-struct fc_held_warning {
+struct fc_deferred_warning {
     struct fc_hash key, subject; /* digests of the IRIs by which it may be linked */
     uint64_t document;
     char place[FC_WARNING_BYTES], text[FC_WARNING_BYTES];
@@ -82,10 +82,10 @@ static void add_links(struct fc_document_warnings *warnings, struct fc_desc_stri
 static bool defer_warning(struct fc_document_warnings *warnings, const char *place,
                           const char *text, const struct fc_document *document)
 {
-    if (warnings->held_count == DEFERRED_WARNINGS ||
-        !fc_list_room(warnings->held, warnings->held_count, warnings->held_cap))
+    if (warnings->deferred_count == DEFERRED_WARNINGS ||
+        !fc_list_room(warnings->deferred, warnings->deferred_count, warnings->deferred_cap))
         return false;
-    struct fc_held_warning *deferred = &warnings->held[warnings->held_count++];
+    struct fc_deferred_warning *deferred = &warnings->deferred[warnings->deferred_count++];
     deferred->key = digest_of(document->key);
     deferred->subject = digest_of(document->about.node ? document->about.node->id : NULL);
     deferred->document = warnings->documents;
@@ -107,7 +107,7 @@ void fc_document_warnings_add(struct fc_document_warnings *warnings, const char 
 }
 
 static bool is_void(const struct fc_document_warnings *warnings,
-                    const struct fc_held_warning *deferred)
+                    const struct fc_deferred_warning *deferred)
 {
     return is_linked(warnings, &deferred->key) || is_linked(warnings, &deferred->subject);
 }
@@ -146,8 +146,8 @@ static void add_links_in_feed(struct fc_document_warnings *warnings,
 
 static bool has_unlinked(const struct fc_document_warnings *warnings)
 {
-    for (size_t i = 0; i < warnings->held_count; i++)
-        if (!is_void(warnings, &warnings->held[i]))
+    for (size_t i = 0; i < warnings->deferred_count; i++)
+        if (!is_void(warnings, &warnings->deferred[i]))
             return true;
     return false;
 }
@@ -165,8 +165,8 @@ void fc_document_warnings_read_feed(struct fc_document_warnings *warnings,
 void fc_document_warnings_report(struct fc_document_warnings *warnings,
                                  const struct fc_reporter *reporter)
 {
-    for (size_t i = 0; i < warnings->held_count; i++) {
-        const struct fc_held_warning *deferred = &warnings->held[i];
+    for (size_t i = 0; i < warnings->deferred_count; i++) {
+        const struct fc_deferred_warning *deferred = &warnings->deferred[i];
         if (!is_void(warnings, deferred))
             count_warning(warnings, deferred->document, deferred->place, deferred->text);
     }
@@ -186,7 +186,7 @@ void fc_document_warnings_report(struct fc_document_warnings *warnings,
 
 void fc_document_warnings_finish(struct fc_document_warnings *warnings)
 {
-    free(warnings->held);
+    free(warnings->deferred);
     fc_hash_map_finish(&warnings->links);
     memset(warnings, 0, sizeof *warnings);
 }

@@ -16,16 +16,18 @@ struct fc_document_warnings { /* all zero is empty */
     size_t kind_count;
     uint64_t documents, others; /* others: warnings of further kinds */
     /* Warnings that count only if no offer turns out to link their entries. */
-    struct fc_held_warning *held;
-    size_t held_count, held_cap;
+    struct fc_deferred_warning *deferred;
+    size_t deferred_count, deferred_cap;
     struct fc_hash_map links; /* digests of the IRIs that offers link */
 };
 
 void fc_document_warnings_add(struct fc_document_warnings *warnings, const char *place,
                               const struct fc_document *document);
+
 /* Looks for links in the feed too, since an offer may have been published before its parts. */
 void fc_document_warnings_read_feed(struct fc_document_warnings *warnings,
                                     const struct fc_publisher *publisher);
+
 /* Reports the warnings as notes, and forgets them. */
 void fc_document_warnings_report(struct fc_document_warnings *warnings,
                                  const struct fc_reporter *reporter);

@@ -11,9 +11,11 @@ FC_MUST_USE enum fc_err fc_held_entries(const struct fc_publisher *publisher,
                                         enum fc_err (*each)(void *ctx,
                                                             const struct fc_message_entry *entry),
                                         void *ctx);
+
 /* Appends one entry's document to `out`. */
 FC_MUST_USE enum fc_err fc_held_content(const struct fc_publisher *publisher,
                                         const struct fc_hash *key_hash, struct fc_buf *out);
+
 /* Delivers the documents of several entries to the callback in `wanted`. */
 FC_MUST_USE enum fc_err fc_held_contents(const struct fc_publisher *publisher,
                                          const struct fc_client_wanted *wanted);
@@ -23,8 +25,10 @@ FC_MUST_USE enum fc_err fc_held_contents(const struct fc_publisher *publisher,
 FC_MUST_USE enum fc_err fc_held_for_others(
     const struct fc_publisher *publisher,
     enum fc_err (*each)(void *ctx, const struct fc_message_entry *entry), void *ctx);
+
 /* Whether the node can open a restricted offer of the publisher under this key. */
 bool fc_held_is_restricted(const struct fc_publisher *publisher, const struct fc_hash *key_hash);
+
 /* The document under a real key, whether it is public or in any group. */
 FC_MUST_USE enum fc_err fc_held_content_anywhere(const struct fc_publisher *publisher,
                                                  const struct fc_hash *key_hash,

@@ -171,7 +171,7 @@ static void report_losses(struct fc_publisher *publisher, bool labels_were_check
     }
     if (has_more)
         fc_report_warning(&publisher->reporter, "in all, %s%zu offers %s their earlier labels",
-                          losses->cut ? "at least " : "", fc_label_losses_count(losses),
+                          losses->is_truncated ? "at least " : "", fc_label_losses_count(losses),
                           warnings->dry_run ? "would lose" : "lose");
     if (reported > 0 || has_more)
         fc_report_note(&publisher->reporter,

@@ -15,13 +15,16 @@ enum fc_report_kind {
     FC_REPORT_STEP,        /* `done` of `total` (0: unknown); also outside a task */
     FC_REPORT_END,
 };
+
 struct fc_rdf_diagnostics;
+
 struct fc_report_event {
     enum fc_report_kind kind;
     const char *text;
     const struct fc_rdf_diagnostics *diagnostics;
     uint64_t done, total;
 };
+
 struct fc_reporter { /* all zero reports nothing */
     void *ctx;
     void (*report)(void *ctx, const struct fc_report_event *event);

@@ -14,11 +14,13 @@ struct fc_sent_labels { /* all zero is empty */
     struct fc_buf payload;    /* scratch space for a decoded JWT */
     struct fc_arena arena;
 };
+
 void fc_sent_labels_finish(struct fc_sent_labels *sent);
 
 /* Only a document that may hold a label is parsed. */
 void fc_sent_labels_add(struct fc_sent_labels *sent, const struct fc_hash *key_hash,
                         struct fc_span document, bool is_public);
+
 /* Warns of those that reveal a restricted offer or do not count. After a large run it does not wait
  * for the node's checks, and names the command that shows them. Returns whether it has waited,
  * and the checks are done. */

@@ -17,6 +17,7 @@ struct row {
     uint64_t order; /* see order_of */
     uint32_t block, at;
 };
+
 struct header {
     uint64_t number;
     struct fc_hash key_hash;
@@ -28,6 +29,7 @@ struct block {
     uint8_t *bytes;
     size_t len, cap;
 };
+
 struct fc_spool {
     struct block *blocks; /* kept for the spool's lifetime */
     size_t block_count, block_cap;

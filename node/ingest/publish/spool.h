@@ -19,16 +19,21 @@ struct fc_spooled {
 
 FC_MUST_USE enum fc_err fc_spool_create(struct fc_spool **spool);
 void fc_spool_destroy(struct fc_spool *spool); /* NULL is fine */
+
 /* Copies the document. The caller assigns its number. */
 FC_MUST_USE enum fc_err fc_spool_add(struct fc_spool *spool, const struct fc_spooled *document);
 size_t fc_spool_bytes(const struct fc_spool *spool); /* total added since it was cleared */
+
 /* Switches to reading; nothing may be added until the spool is cleared. */
 void fc_spool_sort(struct fc_spool *spool);
+
 /* Peeks at the next document, which is valid until the spool is cleared. Returns false if there is
  * none. */
 bool fc_spool_front(const struct fc_spool *spool, struct fc_spooled *out);
+
 /* Moves past the document that fc_spool_front shows. */
 void fc_spool_take(struct fc_spool *spool);
+
 /* Undoes the last `count` calls of fc_spool_take. */
 void fc_spool_put_back(struct fc_spool *spool, size_t count);
 void fc_spool_clear(struct fc_spool *spool);

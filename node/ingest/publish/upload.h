@@ -11,6 +11,7 @@
 
 /* A shipment holds the buffers for sending one spool after another. */
 struct fc_shipment;
+
 /* `config` is borrowed. */
 FC_MUST_USE enum fc_err fc_shipment_create(const struct fc_batch_config *config,
                                            struct fc_shipment **shipment);
@@ -21,10 +22,12 @@ struct fc_shipment_faults {
     void *ctx;
     void (*tell)(void *ctx, const char *place, const char *text);
 };
+
 struct fc_shipment_outcome {
     struct fc_batch_counts counts; /* entries; a delta may hold more than was given */
     uint64_t settled;              /* documents whose outcome is known */
 };
+
 /* Sends all documents of a sorted spool. An error that the documents did not cause stops it and is
  * returned. */
 FC_MUST_USE enum fc_err fc_shipment_send(struct fc_shipment *shipment, struct fc_spool *spool,

@@ -32,11 +32,11 @@ static enum fc_err add_holder(void *ctx, const struct fc_message_participant *pa
     const struct fc_holder holder = {
         .id = participant->id,
         .name = fc_arena_copy(arena, certificate.name),
-        .digits = fc_arena_copy(arena, fc_span_str(fc_hex_of(&participant->id))),
+        .id_hex = fc_arena_copy(arena, fc_span_str(fc_hex_of(&participant->id))),
         .folded_name = fc_arena_copy(arena, fold(certificate.name, name)),
         .folded_url = fc_arena_copy(arena, plain_url(fold(certificate.url, url))),
         .entry_count = participant->feed.entries};
-    if (!holder.name || !holder.digits || !holder.folded_name || !holder.folded_url ||
+    if (!holder.name || !holder.id_hex || !holder.folded_name || !holder.folded_url ||
         !fc_list_room_of(holders->items, holders->count))
         return FC_E_NOMEM;
     holders->items[holders->count++] = holder;
@@ -58,7 +58,7 @@ void fc_holders_finish(struct fc_holders *holders)
 static bool matches(const struct fc_holder *holder, struct fc_span folded)
 {
     const struct fc_span url = plain_url(folded);
-    return (folded.len >= PREFIX_DIGITS && fc_span_begins(fc_span_str(holder->digits), folded)) ||
+    return (folded.len >= PREFIX_DIGITS && fc_span_begins(fc_span_str(holder->id_hex), folded)) ||
            fc_span_eq(folded, fc_span_str(holder->folded_name)) ||
            (url.len > 0 && fc_span_eq(url, fc_span_str(holder->folded_url)));
 }
@@ -72,7 +72,7 @@ size_t fc_holders_find(const struct fc_holders *holders, const char *text,
     for (size_t i = 0; i < holders->count; i++) {
         const struct fc_holder *holder = &holders->items[i];
         /* A whole id is never ambiguous, whatever name another member has chosen. */
-        if (fc_span_eq(folded, fc_span_str(holder->digits))) {
+        if (fc_span_eq(folded, fc_span_str(holder->id_hex))) {
             found[0] = holder;
             return 1;
         }

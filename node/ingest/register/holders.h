@@ -8,14 +8,16 @@
 struct fc_holder {
     struct fc_hash id;
     const char *name;
-    const char *digits, *folded_name, *folded_url; /* what a text is compared with */
+    const char *id_hex, *folded_name, *folded_url; /* what a text is compared with */
     uint64_t entry_count;
 };
+
 struct fc_holders { /* all zero is empty */
     struct fc_holder *items;
     size_t count;
     struct fc_arena arena;
 };
+
 /* Loads all participants. Returns the node's errors or FC_E_NOMEM. Finish `holders` in any case. */
 FC_MUST_USE enum fc_err fc_holders_load(struct fc_holders *holders, struct fc_client *client);
 void fc_holders_finish(struct fc_holders *holders);

@@ -15,6 +15,7 @@ struct fc_offer_lookup { /* set `client`; the rest starts as zero */
     struct fc_hash_map searched, subjects;
     struct fc_arena arena;
 };
+
 void fc_offer_lookup_finish(struct fc_offer_lookup *lookup);
 
 /* Sets the offer's hash, or leaves it zero if the feed has no such public document. A key that is

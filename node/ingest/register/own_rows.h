@@ -10,12 +10,15 @@ struct fc_own_row {
     bool readable;              /* false: it is blocked, malformed, or of an unknown scheme */
     enum fc_status status;      /* of its entry */
 };
+
 struct fc_own_rows {          /* all zero is empty */
     struct fc_own_row *items; /* in order of their keys */
     size_t count;
     struct fc_arena arena;
 };
+
 bool fc_own_row_is(const struct fc_message_entry *entry); /* by its media type */
+
 /* Loads a participant's rows. Returns the node's errors or FC_E_NOMEM. Finish `rows` in any
  * case. */
 FC_MUST_USE enum fc_err fc_own_rows_load(struct fc_own_rows *rows, struct fc_client *client,
@@ -31,8 +34,10 @@ enum fc_own_row_state {
     FC_ROW_INACTIVE, /* its entry has another status than active */
     FC_ROW_UNREADABLE,
 };
+
 enum fc_own_row_state fc_own_row_state(const struct fc_own_row *own, uint64_t now_ms);
 const char *fc_own_row_state_name(enum fc_own_row_state state);
+
 /* Whether it attests something now or later, provided that the governors trust its issuer. */
 bool fc_own_row_counts(const struct fc_own_row *own, uint64_t now_ms);
 
@@ -49,6 +54,7 @@ struct fc_withdrawal {
     void (*fault)(void *ctx, const char *key, const char *text); /* for each that fails */
     uint64_t withdrawn, unchanged, missing, failed;              /* the result; start as zero */
 };
+
 /* Publishes these rows again, as withdrawn. Returns the errors of the node, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_own_rows_withdraw(struct fc_withdrawal *withdrawal);
 

@@ -51,7 +51,7 @@ static const struct fc_holder *find_holder(const struct run *run, const struct p
         fc_register_sheet_report(&run->sheet, at, FC_REGISTER_ERROR, "ambiguous_holder",
                                  "\"%.200s\" is ambiguous: it matches %zu participants, such as "
                                  "%.12s (%s) and %.12s (%s). Write the holder's id",
-                                 text, count, found[0]->digits, found[0]->name, found[1]->digits,
+                                 text, count, found[0]->id_hex, found[0]->name, found[1]->id_hex,
                                  found[1]->name);
     return NULL;
 }

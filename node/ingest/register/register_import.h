@@ -26,6 +26,7 @@ struct fc_register_import {
     /* Receives each published row that the sheet lacks, and that still counts. */
     void (*absent)(void *ctx, const struct fc_own_row *own);
 };
+
 /* Runs the import. A row with an error is left out. If the whole file is refused, `*unreadable` is
  * set and a reported problem says why. Other errors are the node's, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_register_import(const struct fc_register_import *import,

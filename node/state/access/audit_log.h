@@ -14,6 +14,7 @@ struct fc_audit_access {
     char name[FC_CALLER_TEXT_BYTES];
     bool roles[FC_GRANT_ROLES];
 };
+
 struct fc_audit_event {
     uint64_t time_ms;
     const struct fc_caller *caller; /* NULL if the operator made the change with a command */
@@ -22,9 +23,11 @@ struct fc_audit_event {
     struct fc_audit_access access;
     unsigned status; /* HTTP status, or 0 if the client left before the result was known */
 };
+
 /* Appends a line for the event. Thread-safe. Fails with FC_E_FULL, FC_E_IO or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_audit_append(const struct fc_home *home,
                                         const struct fc_audit_event *event);
+
 /* Calls `visit` for every line, without its newline, oldest first. The line is valid only during
  * the call. Fails with FC_E_IO or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_audit_read(const struct fc_home *home,

@@ -28,7 +28,7 @@ bool fc_caller_reads(const struct fc_caller *caller, const struct fc_hash *parti
     return false;
 }
 
-enum fc_err fc_caller_add_reading(struct fc_caller *caller, const struct fc_hash *participant)
+enum fc_err fc_caller_add_reader_role(struct fc_caller *caller, const struct fc_hash *participant)
 {
     if (fc_caller_reads(caller, participant))
         return FC_OK;

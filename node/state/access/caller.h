@@ -8,6 +8,7 @@
 enum { FC_CALLER_PARTICIPANTS_MAX = 64, FC_CALLER_TEXT_BYTES = 256 };
 
 enum fc_caller_method { FC_CALLER_ANONYMOUS, FC_CALLER_TOKEN, FC_CALLER_OIDC };
+
 struct fc_caller {
     enum fc_caller_method method;
     bool session; /* identified by a cookie rather than an Authorization header */
@@ -38,16 +39,21 @@ struct fc_token;
 void fc_caller_of_token(const struct fc_token *token, struct fc_caller *caller);
 
 bool fc_caller_publishes(const struct fc_caller *caller, const struct fc_hash *participant);
+
 /* Makes the caller a publisher of `participant`. Returns FC_E_BOUND if its list is full. */
 FC_MUST_USE enum fc_err fc_caller_add_participant(struct fc_caller *caller,
                                                   const struct fc_hash *participant);
+
 /* Whether the caller may see the restricted offers that the participant's reading key opens. */
 bool fc_caller_reads(const struct fc_caller *caller, const struct fc_hash *participant);
+
 /* Lets the caller read for `participant`. Returns FC_E_BOUND if its list is full. */
-FC_MUST_USE enum fc_err fc_caller_add_reading(struct fc_caller *caller,
-                                              const struct fc_hash *participant);
+FC_MUST_USE enum fc_err fc_caller_add_reader_role(struct fc_caller *caller,
+                                                  const struct fc_hash *participant);
+
 /* False for anonymous callers, applicants, and users whose claims give them nothing. */
 bool fc_caller_has_role(const struct fc_caller *caller);
+
 /* Copies UTF-8 text into one of the caller's fields: control characters become spaces, and a text
  * that is too long is cut between two characters. */
 void fc_caller_set_text(char field[FC_CALLER_TEXT_BYTES], struct fc_span text);

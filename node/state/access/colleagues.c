@@ -8,8 +8,9 @@
 
 enum { TOKEN_NAME_RANDOM_BYTES = 6 };
 
-enum fc_err fc_user_token_new(const struct fc_home *home, const char *prefix, uint64_t now_ms,
-                              struct fc_token *token, char token_text[FC_TOKEN_TEXT_BYTES])
+enum fc_err fc_colleague_create_token(const struct fc_home *home, const char *prefix,
+                                      uint64_t now_ms, struct fc_token *token,
+                                      char token_text[FC_TOKEN_TEXT_BYTES])
 {
     uint8_t random[TOKEN_NAME_RANDOM_BYTES];
     char digits[2 * sizeof random + 1];
@@ -36,7 +37,7 @@ static enum fc_err describe_token_holder(const struct fc_home *home,
     out->roles[FC_GRANT_READER] = fc_caller_reads(&holder, participant);
     const bool only_for_participant = out->roles[FC_GRANT_PUBLISHER] || out->roles[FC_GRANT_READER];
 
-    enum fc_err err = fc_grant_list_of(home, &holder.id, &grants, &count);
+    enum fc_err err = fc_grant_list_for_user(home, &holder.id, &grants, &count);
     bool granted_elsewhere = false;
     for (size_t i = 0; i < count; i++) {
         if (!fc_hash_eq(&grants[i].participant, participant))
@@ -87,7 +88,8 @@ enum fc_err fc_colleague_add(const struct fc_home *home, const struct fc_hash *p
                              char token_text[FC_TOKEN_TEXT_BYTES])
 {
     struct fc_caller holder;
-    enum fc_err err = fc_user_token_new(home, "colleague", now_ms, &colleague->token, token_text);
+    enum fc_err err =
+        fc_colleague_create_token(home, "colleague", now_ms, &colleague->token, token_text);
     if (err != FC_OK)
         return err;
 

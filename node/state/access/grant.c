@@ -116,8 +116,8 @@ static enum fc_err list_role(const struct fc_home *home, const struct fc_hash *u
     return err;
 }
 
-enum fc_err fc_grant_list_of(const struct fc_home *home, const struct fc_hash *user,
-                             struct fc_grant **grants, size_t *count)
+enum fc_err fc_grant_list_for_user(const struct fc_home *home, const struct fc_hash *user,
+                                   struct fc_grant **grants, size_t *count)
 {
     enum fc_err err = FC_OK;
     for (enum fc_grant_role role = 0; role < FC_GRANT_ROLES && err == FC_OK; role++)
@@ -129,12 +129,12 @@ enum fc_err fc_grant_apply(const struct fc_home *home, struct fc_caller *caller)
 {
     struct fc_grant *grants = NULL;
     size_t count = 0;
-    enum fc_err err = fc_grant_list_of(home, &caller->id, &grants, &count);
+    enum fc_err err = fc_grant_list_for_user(home, &caller->id, &grants, &count);
     for (size_t i = 0; i < count && err == FC_OK; i++) {
         if (grants[i].role == FC_GRANT_PUBLISHER)
             err = fc_caller_add_participant(caller, &grants[i].participant);
         else if (grants[i].role == FC_GRANT_READER)
-            err = fc_caller_add_reading(caller, &grants[i].participant);
+            err = fc_caller_add_reader_role(caller, &grants[i].participant);
         if (caller->method == FC_CALLER_TOKEN && grants[i].name[0])
             memcpy(caller->name, grants[i].name, sizeof caller->name);
     }
@@ -150,7 +150,7 @@ enum fc_err fc_grant_list(const struct fc_home *home, struct fc_grant **grants, 
     *count = 0;
     enum fc_err err = fc_hash_folder_list(home, &users, &files);
     for (size_t i = 0; err == FC_OK && i < files.count; i++)
-        err = fc_grant_list_of(home, &files.files[i].name, grants, count);
+        err = fc_grant_list_for_user(home, &files.files[i].name, grants, count);
     free(files.files);
     if (err != FC_OK) {
         free(*grants);

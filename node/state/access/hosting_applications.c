@@ -146,7 +146,8 @@ static enum fc_err update_application(const struct update_context *update,
     if (hosting->state != FC_HOSTING_WAITING || !current)
         return FC_OK;
 
-    fc_progress_of(update->home, &current->charter, &update->records, &hosting->subject, &progress);
+    fc_progress_collect(update->home, &current->charter, &update->records, &hosting->subject,
+                        &progress);
     if (fc_ledger_participant(update->ledger, &hosting->participant, &member) == FC_OK) {
         enum fc_err err = grant_all_roles(update, hosting);
         if (err != FC_OK)
@@ -211,8 +212,8 @@ static enum fc_err update_all(struct update_context *update, struct fc_hosting_w
     return first_err;
 }
 
-enum fc_err fc_hosting_settle(const struct fc_home *home, const struct fc_ledger *ledger,
-                              uint64_t now_ms, struct fc_hosting_waiting *out)
+enum fc_err fc_hosting_update_all(const struct fc_home *home, const struct fc_ledger *ledger,
+                                  uint64_t now_ms, struct fc_hosting_waiting *out)
 {
     struct update_context update = {.home = home, .ledger = ledger, .now_ms = now_ms};
     pthread_mutex_lock(&lock);

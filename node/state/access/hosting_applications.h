@@ -17,6 +17,7 @@ enum fc_hosting_state {
     FC_HOSTING_DECLINED,
     FC_HOSTING_EXPIRED,
 };
+
 const char *fc_hosting_state_name(enum fc_hosting_state state);
 
 struct fc_hosting {
@@ -44,6 +45,7 @@ struct fc_hosting {
  * charter. Also fails with FC_E_ARG, FC_E_FULL, FC_E_IO or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_hosting_apply(const struct fc_home *home, const struct fc_ledger *ledger,
                                          struct fc_hosting *hosting, uint64_t now_ms);
+
 /* Brings the user's application up to date and copies it to `out`. Returns FC_E_MISSING if she has
  * none; also fails with FC_E_IO or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_hosting_find(const struct fc_home *home, const struct fc_ledger *ledger,
@@ -54,10 +56,11 @@ struct fc_hosting_waiting {
     struct fc_hash subjects[FC_HOSTING_WAITING_MAX];
     size_t count;
 };
+
 /* Brings all applications up to date, forgets those that ended FC_APPLICATION_DAYS ago, and lists
  * the ones that wait. Returns the first error, after trying all. */
-FC_MUST_USE enum fc_err fc_hosting_settle(const struct fc_home *home,
-                                          const struct fc_ledger *ledger, uint64_t now_ms,
-                                          struct fc_hosting_waiting *out);
+FC_MUST_USE enum fc_err fc_hosting_update_all(const struct fc_home *home,
+                                              const struct fc_ledger *ledger, uint64_t now_ms,
+                                              struct fc_hosting_waiting *out);
 
 #endif

@@ -20,7 +20,7 @@ static bool parse(const struct fc_json_value *value, struct fc_privacy_state *ou
     for (unsigned i = 0; setting && fc_config_privacy_words[i]; i++)
         if (strcmp(setting, fc_config_privacy_words[i]) == 0)
             out->setting = (enum fc_config_privacy)i;
-    out->waiting = fc_json_as_bool(fc_json_get(value, "waiting"));
+    out->awaiting_sync = fc_json_as_bool(fc_json_get(value, "waiting"));
     out->rule_on = fc_json_as_bool(fc_json_get(value, "rule_on"));
     out->last_on.version = fc_state_file_number(value, "on_version");
     read_hash(value, "on_record", &out->last_on.record);
@@ -36,7 +36,7 @@ bool fc_privacy_state_load(const struct fc_home *home, struct fc_privacy_state *
     *out = (struct fc_privacy_state){0};
     bool exists = err != FC_E_MISSING;
     if (exists && (err != FC_OK || !parse(value, out)))
-        out->waiting = true;
+        out->awaiting_sync = true;
     fc_json_free(value);
     return exists;
 }
@@ -51,7 +51,7 @@ enum fc_err fc_privacy_state_save(const struct fc_home *home, const struct fc_pr
     fc_json_uint(json, "on_version", state->last_on.version);
     fc_json_hash(json, "on_record", &state->last_on.record);
     fc_json_hash(json, "public_charter", &state->public_charter);
-    fc_json_bool(json, "waiting", state->waiting);
+    fc_json_bool(json, "waiting", state->awaiting_sync);
     fc_json_text(json, "epoch", epoch);
     fc_json_bool(json, "rule_on", state->rule_on);
     fc_json_text(json, "setting", fc_config_privacy_words[state->setting]);
@@ -82,14 +82,14 @@ const char *fc_privacy_state_text(const struct fc_privacy_state *state)
     }
     if (state->rule_on)
         return "reading needs a sign-in (the governors' rule)";
-    if (state->waiting)
+    if (state->awaiting_sync)
         return "not known until the first sync; until then reading needs a token";
     return NULL;
 }
 
 bool fc_privacy_state_is_private(const struct fc_privacy_state *state)
 {
-    return state->setting == FC_PRIVACY_BY_RULE ? state->rule_on || state->waiting
+    return state->setting == FC_PRIVACY_BY_RULE ? state->rule_on || state->awaiting_sync
                                                 : state->setting == FC_PRIVACY_ALWAYS;
 }
 

@@ -11,19 +11,24 @@ struct fc_web_session {
     struct fc_caller caller; /* without grants, which are read on every request */
     /* The hash of the session's token, or of the identity provider's settings. The session is valid
      * only while that token or those settings are. */
-    struct fc_hash basis;
+    struct fc_hash credential_hash;
 };
+
 struct fc_session_limits {
     uint64_t idle_ms, lifetime_ms;
 };
 
 struct fc_sessions;
+
 /* Creates an empty table with one reference. Fails with FC_E_NOMEM or FC_E_IO. */
 FC_MUST_USE enum fc_err fc_sessions_create(struct fc_sessions **sessions);
+
 /* Adds a reference, and returns `sessions`. */
 struct fc_sessions *fc_sessions_share(struct fc_sessions *sessions);
+
 /* Drops a reference, and frees the table with the last one. Accepts NULL. */
 void fc_sessions_destroy(struct fc_sessions *sessions);
+
 /* A hash of `bytes` that only this table's owners can compute. */
 struct fc_hash fc_sessions_derive(const struct fc_sessions *sessions, const char *purpose,
                                   struct fc_span bytes);
@@ -34,6 +39,7 @@ struct fc_hash fc_sessions_derive(const struct fc_sessions *sessions, const char
 FC_MUST_USE enum fc_err fc_sessions_start(struct fc_sessions *sessions,
                                           const struct fc_web_session *session, uint64_t now_ms,
                                           struct fc_hash *secret);
+
 /* Copies a session to `out` and resets its idle time. Returns false if it is unknown or has
  * expired. */
 bool fc_sessions_find(struct fc_sessions *sessions, const struct fc_hash *secret,

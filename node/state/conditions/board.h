@@ -14,11 +14,14 @@ void fc_board_destroy(struct fc_board *board);
  * shown. Both texts are copied. */
 void fc_board_post(struct fc_board *board, enum fc_condition condition, const char *subject,
                    const char *detail);
+
 /* Like fc_board_post, for a one-off event: the case expires after an hour. */
 void fc_board_post_event(struct fc_board *board, enum fc_condition condition, const char *subject,
                          const char *detail);
+
 /* Withdraws that subject's case, or all cases of the condition if `subject` is NULL. */
 void fc_board_withdraw(struct fc_board *board, enum fc_condition condition, const char *subject);
+
 /* Adds the current postings to `conditions`. */
 void fc_board_read(struct fc_board *board, struct fc_conditions *conditions);
 

@@ -8,6 +8,7 @@
 #include "node/os/metrics.h"
 
 enum { RUNBOOK_BYTES = 128 };
+
 /* The values of has_status_lines in table.h. */
 enum { DETAILS_HERE = false, DETAILS_ABOVE = true };
 
@@ -29,7 +30,7 @@ const struct fc_condition_info *fc_condition_info(enum fc_condition condition)
     return &table[condition];
 }
 
-const struct fc_condition_info *fc_condition_named(const char *name)
+const struct fc_condition_info *fc_condition_find_by_name(const char *name)
 {
     for (size_t i = 0; name && i < FC_CONDITION_COUNT; i++)
         if (strcmp(table[i].name, name) == 0)
@@ -74,8 +75,8 @@ void fc_conditions_add(struct fc_conditions *conditions, enum fc_condition condi
         cases->detail_count++;
 }
 
-void fc_conditions_count(struct fc_conditions *conditions, enum fc_condition condition,
-                         uint64_t count)
+void fc_conditions_add_count(struct fc_conditions *conditions, enum fc_condition condition,
+                             uint64_t count)
 {
     conditions->of[condition].count += count;
 }
@@ -97,7 +98,7 @@ void fc_condition_json(struct fc_json *json, const struct fc_conditions *conditi
     fc_json_object(json, NULL);
     fc_json_text(json, "name", info->name);
     fc_json_text(json, "severity", fc_severity_name(info->severity));
-    fc_json_text(json, "text", info->sentence);
+    fc_json_text(json, "text", info->problem);
     fc_json_text(json, "remedy", info->remedy);
     write_runbook_link(json, info->runbook);
     fc_json_uint(json, "count", cases->count);

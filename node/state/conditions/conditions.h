@@ -17,14 +17,16 @@ enum fc_severity { FC_SEVERITY_CRITICAL, FC_SEVERITY_WARNING, FC_SEVERITY_INFO }
 const char *fc_severity_name(enum fc_severity severity);
 
 struct fc_condition_info { /* a row of table.h */
-    const char *name, *runbook, *sentence, *remedy;
+    const char *name, *runbook, *problem, *remedy;
     enum fc_severity severity;
     uint32_t announce_after_seconds;
     bool has_status_lines; /* DETAILS_ABOVE in the table */
 };
+
 const struct fc_condition_info *fc_condition_info(enum fc_condition condition);
+
 /* Returns NULL if this release has no condition of that name. */
-const struct fc_condition_info *fc_condition_named(const char *name);
+const struct fc_condition_info *fc_condition_find_by_name(const char *name);
 #define FC_RUNBOOK_PAGE "operate/troubleshooting.md"
 
 enum { FC_CONDITION_DETAILS_MAX = 10, FC_CONDITION_DETAIL_BYTES = 1024 };
@@ -39,21 +41,25 @@ struct fc_conditions {
         uint32_t detail_count;
     } of[FC_CONDITION_COUNT];
 };
+
 void fc_conditions_finish(struct fc_conditions *conditions);
 
 /* Counts one case, and keeps its description. */
 void fc_conditions_add(struct fc_conditions *conditions, enum fc_condition condition,
                        const char *format, ...) __attribute__((format(printf, 3, 4)));
+
 /* Counts cases that need no description. */
-void fc_conditions_count(struct fc_conditions *conditions, enum fc_condition condition,
-                         uint64_t count);
+void fc_conditions_add_count(struct fc_conditions *conditions, enum fc_condition condition,
+                             uint64_t count);
 
 /* Writes one condition as an item of an open array. */
 void fc_condition_json(struct fc_json *json, const struct fc_conditions *conditions,
                        enum fc_condition condition);
+
 /* Writes an array of the conditions that have cases. `key` is NULL outside an object. */
 void fc_conditions_json(struct fc_json *json, const char *key,
                         const struct fc_conditions *conditions);
+
 /* Appends the gauge fedcat_condition, with a sample for every row of the table. */
 void fc_conditions_metrics(const struct fc_conditions *conditions, struct fc_buf *out);
 

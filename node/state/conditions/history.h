@@ -10,10 +10,10 @@
 /* A zeroed struct means that no condition is active. */
 struct fc_condition_history {
     struct fc_condition_record {
-        uint64_t since_ms; /* when the condition began, or 0 if it is not active */
-        uint64_t due;      /* the number of cases to announce; 0 until it has lasted long enough */
-        uint64_t sent;     /* the number of cases last sent to the webhook */
-    } of[FC_CONDITION_COUNT];
+        uint64_t since_ms;  /* when the condition began, or 0 if it is not active */
+        uint64_t due_count; /* the number of cases to announce; 0 until it has lasted long enough */
+        uint64_t sent_count; /* the number of cases last sent to the webhook */
+    } records[FC_CONDITION_COUNT];
 };
 
 /* Records the result of a check. A condition that began before `kept_before_ms` stays active even
@@ -21,12 +21,14 @@ struct fc_condition_history {
 void fc_condition_history_update(struct fc_condition_history *history,
                                  const struct fc_conditions *conditions, uint64_t now_ms,
                                  uint64_t kept_before_ms);
+
 /* Whether a condition has begun or ended, or a critical one has more cases, since the webhook was
  * last called. */
-bool fc_condition_history_has_news(const struct fc_condition_history *history);
+bool fc_condition_history_has_unsent(const struct fc_condition_history *history);
 
 /* A missing or damaged file reads as all zero. */
 void fc_condition_history_read(const struct fc_home *home, struct fc_condition_history *history);
+
 /* Returns the errors of fc_state_file_save. */
 FC_MUST_USE enum fc_err fc_condition_history_write(const struct fc_home *home,
                                                    const struct fc_condition_history *history);

@@ -20,6 +20,7 @@ static inline bool fc_config_notify_is_on(const struct fc_config_notify *config)
 {
     return config->listen && config->listen[0];
 }
+
 /* Whether other machines could connect without CURVE. */
 bool fc_config_notify_is_exposed(const struct fc_config_notify *config);
 

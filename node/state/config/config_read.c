@@ -32,6 +32,7 @@ enum {
 
 /* A WORD is one of a fixed set of words, stored as its index. SIGN_IN has a parser of its own. */
 enum kind { SECTION, TEXT, WORD, COUNT, SECONDS, LIST, SIGN_IN };
+
 /* When a change takes effect in a running node. A row that does not say is logged as RESTART. */
 enum effect { RESTART, RELOAD };
 
@@ -50,6 +51,7 @@ struct field {
     /* The syntax of a TEXT, or of a LIST's items. NULL accepts any text. */
     const struct fc_config_form *form;
 };
+
 enum { HTTP_LISTEN, HTTP_CERTIFICATE, HTTP_KEY, OTHERS }; /* indexes for check_http() */
 
 static const char *const booleans[] = {"false", "true", NULL};
@@ -58,6 +60,7 @@ static const char *const booleans[] = {"false", "true", NULL};
 #define STORED_AS(type, member) .kind = (type), .offset = offsetof(struct fc_config, member)
 #define LIST_IN(member)                                                                            \
     STORED_AS(LIST, member), .count_offset = offsetof(struct fc_config, member##_count)
+
 static const struct field fields[] = {
     [HTTP_LISTEN] = {"http.listen", RELOAD, STORED_AS(TEXT, http.listen), .max = ITEM_BYTES_MAX,
                      .form = &fc_config_form_address},
@@ -162,6 +165,7 @@ static const struct field fields[] = {
      .max = HTTP_REQUEST_SECONDS_MAX, .zero_means_default = true},
     {"http.rate_per_second", RELOAD, STORED_AS(COUNT, http.rate_per_second), .max = UINT32_MAX},
 };
+
 enum { FIELD_COUNT = sizeof fields / sizeof fields[0] };
 
 _Static_assert((int)FC_ENDPOINTS_MAX <= (int)HTTP_CORS_MAX, "the longest list is of origins");
@@ -250,7 +254,7 @@ void fc_config_free(struct fc_config *config)
 struct reader {
     struct fc_config *config;
     size_t lines[FIELD_COUNT]; /* where each field was set, or 0 if it was not */
-    struct fc_error *fault;
+    struct fc_error *error;
 };
 
 __attribute__((format(printf, 3, 4))) static enum fc_err fail(struct reader *reader, size_t line,
@@ -261,13 +265,14 @@ __attribute__((format(printf, 3, 4))) static enum fc_err fail(struct reader *rea
     va_start(arguments, format);
     fc_error_vset(&problem, FC_E_FORMAT, format, arguments);
     va_end(arguments);
-    return fc_error_set(reader->fault, FC_E_FORMAT, "line %zu: %s", line, problem.text);
+    return fc_error_set(reader->error, FC_E_FORMAT, "line %zu: %s", line, problem.text);
 }
 
 /* A YAML node's text, shortened for an error message. */
 struct excerpt {
     char text[64];
 };
+
 static struct excerpt excerpt_of(const struct fc_yaml_node *node)
 {
     struct excerpt excerpt;
@@ -290,10 +295,10 @@ static enum fc_err check_text(struct reader *reader, const struct fc_yaml_node *
         return fail(reader, node->line, "%s must be %zu to %zu bytes long, not %zu", name, min, max,
                     len);
     }
-    if (field->form && len > 0 && !field->form->fits(node->text)) {
+    if (field->form && len > 0 && !field->form->is_valid(node->text)) {
         return fail(reader, node->line, "%s: \"%s\" is not %s, such as %s", name,
-                    field->secret ? "..." : excerpt_of(node).text, field->form->noun,
-                    field->form->like);
+                    field->secret ? "..." : excerpt_of(node).text, field->form->description,
+                    field->form->example);
     }
     return FC_OK;
 }
@@ -382,7 +387,7 @@ static enum fc_err read_list(struct reader *reader, const struct fc_yaml_node *n
         return fail(reader, node->line,
                     fc_yaml_is_null(node) ? "%s has no value%.0s; expected a list such as ['%s']"
                                           : "%s must be a list, not '%s'; for example ['%s']",
-                    field->name, excerpt_of(node).text, field->form->like);
+                    field->name, excerpt_of(node).text, field->form->example);
     }
     if (node->count < field->min || node->count > field->max) {
         return fail(reader, node->line,
@@ -417,7 +422,7 @@ static enum fc_err read_field(struct reader *reader, const struct fc_yaml_node *
     if (field->kind == SECTION)
         return read_section(reader, node, field->name);
     if (field->kind == SIGN_IN)
-        return fc_config_sign_in_read(node, member, reader->fault);
+        return fc_config_sign_in_read(node, member, reader->error);
     if (field->kind == LIST)
         return read_list(reader, node, field, member, count);
     if (field->kind == TEXT)
@@ -562,12 +567,12 @@ static enum fc_err check_sparql(struct reader *reader)
     return FC_OK;
 }
 
-enum fc_err fc_config_parse(struct fc_span text, struct fc_config **config, struct fc_error *fault)
+enum fc_err fc_config_parse(struct fc_span text, struct fc_config **config, struct fc_error *error)
 {
-    struct reader reader = {.fault = fault};
+    struct reader reader = {.error = error};
     struct fc_yaml_node root;
     struct fc_yaml_fault syntax;
-    fc_error_clear(fault);
+    fc_error_clear(error);
     *config = NULL;
     enum fc_err err = fc_yaml_parse_lenient(text, &root, &syntax);
     if (err == FC_E_NOMEM)
@@ -594,16 +599,16 @@ enum fc_err fc_config_parse(struct fc_span text, struct fc_config **config, stru
 }
 
 enum fc_err fc_config_load(const struct fc_home *home, struct fc_config **config,
-                           struct fc_error *fault)
+                           struct fc_error *error)
 {
     struct fc_buf text = {0};
     *config = NULL;
-    fc_error_clear(fault);
+    fc_error_clear(error);
     enum fc_err err = fc_home_read(home, "fedcat.yaml", FILE_BYTES_MAX, &text);
     if (err == FC_E_MISSING)
         err = fc_config_default(config);
     else if (err == FC_OK)
-        err = fc_config_parse(fc_buf_span(&text), config, fault);
+        err = fc_config_parse(fc_buf_span(&text), config, error);
     fc_buf_finish(&text);
     if (err == FC_OK)
         err = fc_config_resolve_paths(home, *config);

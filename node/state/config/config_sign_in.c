@@ -14,7 +14,7 @@
 enum { SIGN_IN_VALUE_BYTES_MAX = 255, SESSION_SECONDS_MAX = 30 * 24 * 3600 };
 
 struct reader {
-    struct fc_error *fault;
+    struct fc_error *error;
     enum fc_err err; /* the first error; once set, later steps do nothing */
 };
 
@@ -29,7 +29,7 @@ __attribute__((format(printf, 3, 4))) static void fail(struct reader *reader,
     va_start(arguments, format);
     fc_error_vset(&problem, FC_E_FORMAT, format, arguments);
     va_end(arguments);
-    reader->err = fc_error_set(reader->fault, FC_E_FORMAT, "line %u: %s", node->line, problem.text);
+    reader->err = fc_error_set(reader->error, FC_E_FORMAT, "line %u: %s", node->line, problem.text);
 }
 
 /* Whether `key` is in a comma-separated list such as "a, b, c". */
@@ -144,13 +144,14 @@ static void read_role(struct reader *reader, const struct fc_yaml_node *map,
 
     role->governor = strcmp(name->text, "governor") == 0;
     role->reader = strcmp(name->text, "reader") == 0;
-    role->reads = role->reader && participant;
+    role->reads_restricted = role->reader && participant;
     bool publisher = strcmp(name->text, "publisher") == 0;
     if (!role->governor && !role->reader && !publisher)
         fail(reader, name, "role must be governor, publisher or reader");
     else if (role->governor && participant)
         fail(reader, participant, "a governor has no participant; add a publisher role for it");
-    else if ((publisher || role->reads) && !parse_participant(participant, &role->participant))
+    else if ((publisher || role->reads_restricted) &&
+             !parse_participant(participant, &role->participant))
         fail(reader, participant ? participant : map,
              "a %s needs a participant: its id of 64 hexadecimal digits, as in "
              "fedcat participants --json",
@@ -220,9 +221,9 @@ static void read_networks(struct reader *reader, const struct fc_yaml_node *list
 }
 
 enum fc_err fc_config_sign_in_read(const struct fc_yaml_node *node, struct fc_config_sign_in *out,
-                                   struct fc_error *fault)
+                                   struct fc_error *error)
 {
-    struct reader reader = {.fault = fault};
+    struct reader reader = {.error = error};
     const struct fc_yaml_node *oidc = fc_yaml_find(node, "oidc");
     check_keys(&reader, node, "http.sign_in",
                "offers, apply, review, read, session_idle, session_lifetime, allow_plain_http, "

@@ -9,9 +9,10 @@ struct fc_config_role {
     char *claim, *value;
     /* If neither is set, the role is that of a publisher of `participant`. */
     bool governor, reader;
-    bool reads; /* a reader that also sees the restricted offers of `participant` */
+    bool reads_restricted; /* a reader that also sees the restricted offers of `participant` */
     struct fc_hash participant;
 };
+
 /* The OpenID Connect settings. A text is NULL if it is not set. */
 struct fc_config_oidc {
     char *issuer; /* NULL if there is no identity provider */
@@ -22,6 +23,7 @@ struct fc_config_oidc {
     struct fc_config_role *roles;
     uint32_t role_count;
 };
+
 struct fc_config_sign_in {
     /* Each enables a page for signed-in users, and its routes. */
     bool offers, apply, review;
@@ -41,11 +43,12 @@ static inline bool fc_config_sign_in_enabled(const struct fc_config_sign_in *con
 }
 
 struct fc_yaml_node;
+
 /* Reads the section into `out`, which must be zeroed first and finished afterwards, even on
- * failure. Returns FC_E_FORMAT, with the line and the remedy in `fault`, or FC_E_NOMEM. */
+ * failure. Returns FC_E_FORMAT, with the line and the remedy in `error`, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_config_sign_in_read(const struct fc_yaml_node *node,
                                                struct fc_config_sign_in *out,
-                                               struct fc_error *fault);
+                                               struct fc_error *error);
 void fc_config_sign_in_finish(struct fc_config_sign_in *config);
 
 /* Whether secrets may be sent to this URL: it is https, or http on this machine. */

@@ -26,7 +26,7 @@ const char *fc_config_sparql_problem(const struct fc_config_sparql *sparql)
     return NULL;
 }
 
-bool fc_config_sparql_prefix(const char *text, char out[FC_CONFIG_GRAPH_PREFIX_BYTES + 1])
+bool fc_config_sparql_normalise_prefix(const char *text, char out[FC_CONFIG_GRAPH_PREFIX_BYTES + 1])
 {
     struct fc_buf iri_buf = {0};
     const bool ends_in_host =
@@ -38,14 +38,14 @@ bool fc_config_sparql_prefix(const char *text, char out[FC_CONFIG_GRAPH_PREFIX_B
     return len <= FC_CONFIG_GRAPH_PREFIX_BYTES;
 }
 
-bool fc_config_sparql_prefix_fits(const char *text)
+bool fc_config_sparql_prefix_is_valid(const char *text)
 {
     char prefix[FC_CONFIG_GRAPH_PREFIX_BYTES + 1];
     return fc_rdf_iri_ok(fc_span_str(text)) && strchr(":/", text[strlen(text) - 1]) &&
-           fc_config_sparql_prefix(text, prefix);
+           fc_config_sparql_normalise_prefix(text, prefix);
 }
 
-bool fc_config_sparql_same(const struct fc_config_sparql *a, const struct fc_config_sparql *b)
+bool fc_config_sparql_equal(const struct fc_config_sparql *a, const struct fc_config_sparql *b)
 {
     char *const *a_texts[TEXT_COUNT] = TEXTS(a);
     char *const *b_texts[TEXT_COUNT] = TEXTS(b);

@@ -17,12 +17,16 @@ struct fc_config_sparql {
 /* Returns a static text that says what is wrong with the combination of keys, or NULL if nothing
  * is. */
 const char *fc_config_sparql_problem(const struct fc_config_sparql *sparql);
+
 /* Whether `text` is a valid graph prefix: an IRI that ends with ':' or '/'. */
-bool fc_config_sparql_prefix_fits(const char *text);
+bool fc_config_sparql_prefix_is_valid(const char *text);
+
 /* Normalises a graph prefix so that the names made from it are valid IRIs. Returns false if the
  * result is too long. */
-bool fc_config_sparql_prefix(const char *text, char out[FC_CONFIG_GRAPH_PREFIX_BYTES + 1]);
-bool fc_config_sparql_same(const struct fc_config_sparql *a, const struct fc_config_sparql *b);
+bool fc_config_sparql_normalise_prefix(const char *text,
+                                       char out[FC_CONFIG_GRAPH_PREFIX_BYTES + 1]);
+bool fc_config_sparql_equal(const struct fc_config_sparql *a, const struct fc_config_sparql *b);
+
 /* Makes a deep copy. Finish `to` even if this fails with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_config_sparql_copy(const struct fc_config_sparql *from,
                                               struct fc_config_sparql *to);

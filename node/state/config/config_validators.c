@@ -120,6 +120,6 @@ const struct fc_config_form
     fc_config_form_hub = {is_hub, "a node key, or a member's id or name", "Example Hub GmbH"},
     fc_config_form_thesaurus = {is_path, "the path of a downloaded file or folder", "eurovoc.rdf"},
     fc_config_form_region = {is_region, "a string without control characters", "DE"},
-    fc_config_form_graph_prefix = {fc_config_sparql_prefix_fits,
+    fc_config_form_graph_prefix = {fc_config_sparql_prefix_is_valid,
                                    "an IRI that ends with / or :", "https://data.example/graphs/"},
     fc_config_form_key = {fc_home_name_fits, "a valid key name", "operator"};

@@ -6,11 +6,12 @@
 
 /* The syntax that a setting's value must have. */
 struct fc_config_form {
-    bool (*fits)(const char *text);
+    bool (*is_valid)(const char *text);
     /* A description and an example for error messages, such as "an endpoint" and
      * "tcp://host:7400". */
-    const char *noun, *like;
+    const char *description, *example;
 };
+
 extern const struct fc_config_form fc_config_form_listen, fc_config_form_announce,
     fc_config_form_network, fc_config_form_origin, fc_config_form_address, fc_config_form_url,
     fc_config_form_peer, fc_config_form_seed, fc_config_form_region, fc_config_form_hub,

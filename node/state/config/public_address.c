@@ -46,7 +46,7 @@ static bool extract_host(struct fc_span endpoint, char host[HOST_BYTES])
     return colon != NULL;
 }
 
-bool fc_endpoint_is_placeholder(struct fc_span endpoint)
+bool fc_public_address_is_placeholder(struct fc_span endpoint)
 {
     static const char *const answers[] = {"yes",  "y",       "true",      "on", "any",
                                           "auto", "default", "undefined", NULL};
@@ -82,11 +82,11 @@ static bool is_host_name(const char *label)
     }
 }
 
-bool fc_endpoint_is_public(struct fc_span endpoint)
+bool fc_public_address_is_valid(struct fc_span endpoint)
 {
     char host[HOST_BYTES];
     uint8_t octets[4];
-    if (!fc_endpoint_valid(endpoint) || fc_endpoint_is_placeholder(endpoint) ||
+    if (!fc_endpoint_valid(endpoint) || fc_public_address_is_placeholder(endpoint) ||
         !extract_host(endpoint, host))
         return false;
     if (host[0] == '[') {

@@ -8,10 +8,12 @@
 /* Whether the text means "no address": empty, "none", "no", "off", "-" and the like, in any case.
  */
 bool fc_address_is_none(const char *text);
+
 /* Whether the host of tcp://HOST:PORT is such a word, or an answer such as "yes". */
-bool fc_endpoint_is_placeholder(struct fc_span endpoint);
+bool fc_public_address_is_placeholder(struct fc_span endpoint);
+
 /* Whether tcp://HOST:PORT names one machine: a well-formed host name that is not a placeholder, or
  * an IP address that is not a wildcard, multicast or broadcast address. */
-bool fc_endpoint_is_public(struct fc_span endpoint);
+bool fc_public_address_is_valid(struct fc_span endpoint);
 
 #endif

@@ -9,6 +9,7 @@ struct fc_seed_address {
     struct fc_dns_query query;
     char text[FC_DNS_NAME_BYTES + 64]; /* normalised, so that equal seeds have equal text */
 };
+
 /* Also accepts a bare NAME. Returns false for anything else. */
 bool fc_seed_address_parse(const char *text, struct fc_seed_address *out);
 

@@ -16,9 +16,11 @@ struct fc_seed_record {
     struct fc_bootfile_node node;
     char url[FC_TEXT_BYTES_MAX + 1]; /* the node's page, which accepts applications; or "" */
 };
+
 /* Returns FC_E_UNKNOWN if the text is not a fedcat record, and FC_E_FORMAT if it is a malformed
  * one. */
 FC_MUST_USE enum fc_err fc_seed_record_parse(const char *text, struct fc_seed_record *out);
+
 /* Appends the record's text, without a NUL. */
 void fc_seed_record_write(const struct fc_seed_record *record, struct fc_buf *out);
 
@@ -32,6 +34,7 @@ struct fc_seed_listing {
     struct fc_hash foreign_federation; /* the federation of the last foreign record */
     char summary[200];                 /* for people: how many peers there are, or why none */
 };
+
 /* `answer` is NULL if the lookup timed out. Without a `federation`, that of the first valid record
  * is used. Finish `out->peers` afterwards. */
 void fc_seed_listing_read(const struct fc_dns_answer *answer, const struct fc_hash *federation,

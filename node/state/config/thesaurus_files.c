@@ -83,10 +83,10 @@ static enum fc_err add_file(struct fc_thesaurus_files *files, const char *path)
                                 info.st_ctim.tv_sec, info.st_ctim.tv_nsec};
     struct fc_hasher hasher;
     fc_hasher_init(&hasher, "fedcat.skos.1");
-    fc_hasher_add(&hasher, fc_span(&files->stamp, sizeof files->stamp));
+    fc_hasher_add(&hasher, fc_span(&files->fingerprint, sizeof files->fingerprint));
     fc_hasher_add(&hasher, fc_span(identity, sizeof identity));
     fc_hasher_add(&hasher, fc_span_str(FEDCAT_VERSION));
-    files->stamp = fc_hasher_end(&hasher);
+    files->fingerprint = fc_hasher_end(&hasher);
     return FC_OK;
 }
 
@@ -137,7 +137,7 @@ enum fc_err fc_thesaurus_files_list(struct fc_thesaurus_files *files, const stru
 static void record_first_warning(struct fc_thesaurus_files *files, const char *path,
                                  const struct fc_rdf_diagnostics *diagnostics)
 {
-    uint64_t values = fc_rdf_diagnostics_values(diagnostics);
+    uint64_t values = fc_rdf_diagnostics_count_lossy(diagnostics);
     for (int kind = 0; kind < FC_RDF_DIAGNOSTIC_KINDS && values > 0 && !files->warning[0]; kind++) {
         const struct fc_rdf_diagnostic *first = &diagnostics->kept[kind][0];
         char problem[512], place[32] = "";
@@ -145,8 +145,8 @@ static void record_first_warning(struct fc_thesaurus_files *files, const char *p
             continue;
         if (first->line)
             fc_rdf_format(place, sizeof place, "line %u: ", first->line);
-        fc_rdf_diagnostic_say((enum fc_rdf_diagnostic_kind)kind, fc_span_str(first->text),
-                              fc_span_str(first->instead), problem, sizeof problem);
+        fc_rdf_diagnostic_format((enum fc_rdf_diagnostic_kind)kind, fc_span_str(first->text),
+                                 fc_span_str(first->instead), problem, sizeof problem);
         fc_rdf_format(files->warning, sizeof files->warning,
                       "thesauri: %s: %s%s (values repaired or skipped in this file: %" PRIu64 ")",
                       path, place, problem, values);
@@ -157,7 +157,7 @@ static enum fc_err parse_rdf(struct fc_thesaurus_files *files, const char *path,
                              struct fc_span text, struct fc_rdf *rdf)
 {
     struct fc_rdf_diagnostics diagnostics = {0};
-    struct fc_error fault;
+    struct fc_error error;
     enum fc_rdf_syntax syntax = guess_syntax(path, text);
     if (fc_ascii_begins(text, "PK\3\4")) {
         return fail(files, FC_E_FORMAT, path,
@@ -169,17 +169,17 @@ static enum fc_err parse_rdf(struct fc_thesaurus_files *files, const char *path,
                     ".jsonld");
     }
 
-    enum fc_err err = fc_rdf_read(rdf, syntax, text, base_iri, &diagnostics, &fault);
+    enum fc_err err = fc_rdf_read(rdf, syntax, text, base_iri, &diagnostics, &error);
     record_first_warning(files, path, &diagnostics);
     fc_rdf_diagnostics_finish(&diagnostics);
     if (err == FC_OK)
         return fc_rdf_join_graphs(rdf);
 
     char place[32] = "";
-    if (fault.line)
-        fc_rdf_format(place, sizeof place, "line %u: ", fault.line);
-    bool has_remedy = strstr(fault.text, ": ") != NULL;
-    return fail(files, err, path, "%s%s%s", place, fault.text[0] ? fault.text : fc_err_text(err),
+    if (error.line)
+        fc_rdf_format(place, sizeof place, "line %u: ", error.line);
+    bool has_remedy = strstr(error.text, ": ") != NULL;
+    return fail(files, err, path, "%s%s%s", place, error.text[0] ? error.text : fc_err_text(err),
                 has_remedy ? "" : ": correct the file or download it again");
 }
 
@@ -275,7 +275,7 @@ enum fc_err fc_thesaurus_files_load(struct fc_thesaurus_files *files)
 enum fc_err fc_thesaurus_files_load_cached(struct fc_thesaurus_files *files,
                                            const struct fc_home *home)
 {
-    struct fc_span fingerprint = fc_span(&files->stamp, sizeof files->stamp);
+    struct fc_span fingerprint = fc_span(&files->fingerprint, sizeof files->fingerprint);
     struct fc_spill_text cached = {0};
     struct fc_buf snapshot = {0};
     char *path = files->count ? fc_home_path(home, "thesauri.cache") : NULL;

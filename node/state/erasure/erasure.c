@@ -119,13 +119,13 @@ void fc_erasure_metrics(const struct fc_home *home, uint64_t now_ms, struct fc_b
               "Erasure passes that left something unerased.", erasure.failures);
 }
 
-const char fc_old_store_warning[] =
+const char fc_erasure_old_store_warning[] =
     "It holds deleted text, so fedcat erase deletes it, and so does the running node after half "
     "of erase_within (12 hours by default). If it may be the only copy of something, move it out "
     "of the node's home to keep it.";
 
 /* Exactly 13 digits: an operator's own "store.1" or "store.20260131" must not match. */
-uint64_t fc_set_aside_time_ms(const char *name)
+uint64_t fc_erasure_old_store_time_ms(const char *name)
 {
     enum { DIGITS = 13 };
     static const char prefix[] = "store.";

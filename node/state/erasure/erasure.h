@@ -19,6 +19,7 @@ struct fc_erasure {
 
 /* A missing or damaged file reads as all zero. */
 void fc_erasure_read(const struct fc_home *home, struct fc_erasure *erasure);
+
 /* Returns the errors of fc_state_file_save. */
 FC_MUST_USE enum fc_err fc_erasure_write(const struct fc_home *home,
                                          const struct fc_erasure *erasure);
@@ -26,21 +27,24 @@ FC_MUST_USE enum fc_err fc_erasure_write(const struct fc_home *home,
 /* The configured `erase_within`, or the default if the configuration cannot be read. */
 uint64_t fc_erasure_within_ms(const struct fc_home *home);
 bool fc_erasure_is_due(const struct fc_erasure *erasure, uint64_t within_ms, uint64_t now_ms);
+
 /* Whether text may have stayed on the disk for longer than `within_ms`. */
 bool fc_erasure_is_overdue(const struct fc_erasure *erasure, uint64_t within_ms, uint64_t now_ms);
 
 /* Prints the "erasure" line of fedcat status. */
 void fc_erasure_print(const struct fc_home *home, uint64_t now_ms);
+
 /* Adds the member "erasure" to an open object. */
 void fc_erasure_json(struct fc_json *json, const struct fc_home *home, uint64_t now_ms);
+
 /* Appends the fedcat_erasure_ metrics in the Prometheus text format. */
 void fc_erasure_metrics(const struct fc_home *home, uint64_t now_ms, struct fc_buf *out);
 
 /* A replaced store is set aside as HOME/store.MILLISECONDS until erasure deletes it. This warning
  * is shown whenever that happens. */
-extern const char fc_old_store_warning[];
+extern const char fc_erasure_old_store_warning[];
 
 /* Returns the time in the file name of a set-aside store, or 0 if `name` is not such a name. */
-uint64_t fc_set_aside_time_ms(const char *name);
+uint64_t fc_erasure_old_store_time_ms(const char *name);
 
 #endif

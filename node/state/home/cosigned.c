@@ -32,7 +32,7 @@ enum fc_err fc_cosigned_merge(const struct fc_record *one, const struct fc_recor
     return err;
 }
 
-bool fc_cosigned_over(const struct fc_ledger *ledger, const struct fc_record *record)
+bool fc_cosigned_is_settled(const struct fc_ledger *ledger, const struct fc_record *record)
 {
     union fc_record_any *body = calloc(1, sizeof *body);
     struct fc_participant member;
@@ -134,7 +134,7 @@ enum fc_err fc_cosigned_check(const struct fc_home *home, const struct fc_ledger
         err = FC_E_STALE;
     if (err == FC_OK)
         err = write_valid_signatures(ledger, record, &valid);
-    if (err == FC_OK && fc_cosigned_over(ledger, record))
+    if (err == FC_OK && fc_cosigned_is_settled(ledger, record))
         err = FC_E_ARG;
     if (err == FC_OK)
         err = merge_with_pending(home, fc_buf_span(&valid), out);

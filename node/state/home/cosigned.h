@@ -10,12 +10,15 @@
  * records; FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_cosigned_merge(const struct fc_record *one,
                                           const struct fc_record *other, struct fc_buf *out);
+
 /* Whether the record needs no more signatures: the ledger has it, or another decision superseded
  * it. */
-bool fc_cosigned_over(const struct fc_ledger *ledger, const struct fc_record *record);
+bool fc_cosigned_is_settled(const struct fc_ledger *ledger, const struct fc_record *record);
+
 /* Whether the record names the charter in force. Others are obsolete, and anyone could replay
  * them. */
 bool fc_cosigned_is_current(const struct fc_ledger *ledger, const struct fc_record *record);
+
 /* Checks a submitted record, which a current governor must have signed, and appends it merged with
  * the pending copy's signatures. Errors: FC_E_KNOWN if it adds nothing; FC_E_ARG if it is not for
  * governors or needs no more signatures; FC_E_STALE if it is not under the current charter;

@@ -6,7 +6,7 @@
 #include "store/core/ledger/recent.h"
 #include "store/util/list.h"
 
-bool fc_members_changed(const struct fc_ledger *ledger, struct fc_ledger_id *seen)
+bool fc_feed_owners_ledger_changed(const struct fc_ledger *ledger, struct fc_ledger_id *seen)
 {
     const struct fc_ledger_id before = *seen;
     *seen = fc_ledger_id(ledger);

@@ -6,7 +6,7 @@
 #include "store/util/hash_table.h"
 
 /* Whether the ledger has changed since `*seen`, which is updated. Checkpoints do not count. */
-bool fc_members_changed(const struct fc_ledger *ledger, struct fc_ledger_id *seen);
+bool fc_feed_owners_ledger_changed(const struct fc_ledger *ledger, struct fc_ledger_id *seen);
 
 /* Index of a ledger's participants by feed key. All zero is empty. */
 struct fc_feed_owners {
@@ -15,7 +15,9 @@ struct fc_feed_owners {
     size_t id_cap;
     struct fc_ledger_id seen; /* the state of the ledger that is indexed */
 };
+
 void fc_feed_owners_finish(struct fc_feed_owners *owners);
+
 /* Finds a participant that has this feed key and is not revoked. Several may share a key: the first
  * `skip` matches are passed over. Updates the index if the ledger has changed. Returns FC_E_MISSING
  * if there is no match, or FC_E_NOMEM. */

@@ -15,6 +15,7 @@
  * participant now has another key. If `home` is NULL, no head counts as adopted. */
 bool fc_foreign_heads_block(const struct fc_home *home, struct fc_replica *replica,
                             const struct fc_hash *participant);
+
 /* Lets the owner sign on top of the heads of all keys imposed so far. Returns the errors of
  * fc_mark_set. */
 FC_MUST_USE enum fc_err fc_foreign_heads_adopt(const struct fc_home *home,

@@ -128,7 +128,8 @@ enum fc_err fc_hash_folder_write_json(const struct fc_home *home,
     return err;
 }
 
-enum fc_err fc_home_write_nested(const struct fc_home *home, const char *name, struct fc_span bytes)
+enum fc_err fc_hash_folder_write_path(const struct fc_home *home, const char *name,
+                                      struct fc_span bytes)
 {
     return write_path(home, fc_home_path(home, name), bytes);
 }

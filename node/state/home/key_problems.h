@@ -19,9 +19,12 @@ enum fc_key_reason {
     FC_KEY_REASON_IMPOSED,
     FC_KEY_REASON_MISSING,
 };
+
 enum { FC_KEY_REASON_COUNT = FC_KEY_REASON_MISSING + 1 };
+
 /* The name in JSON and metrics, such as "no_counter". */
 const char *fc_key_reason_name(enum fc_key_reason reason);
+
 /* The cause and the remedy, for people. */
 const char *fc_key_reason_text(enum fc_key_reason reason);
 
@@ -31,6 +34,7 @@ struct fc_key_problem {
     struct fc_hash participant; /* zero, with an empty name, if the key file is unreadable */
     struct fc_span name;        /* the participant's name */
 };
+
 /* Calls `visit` for each key that cannot sign, in order of name, and then for keys whose files are
  * gone. `problem` is valid only during the call. Skips keys that no certificate names, those of
  * revoked participants, and replaced keys whose successor is here too. Fails only with

@@ -16,6 +16,7 @@ struct fc_key_trace {
  * caller frees `*traces`, even if this fails with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_key_traces_list(const struct fc_home *home, struct fc_key_trace **traces,
                                            size_t *count);
+
 /* Adds the keys that have signed to feed-keys.json. Returns the errors of fc_state_file_save. */
 FC_MUST_USE enum fc_err fc_key_traces_update(const struct fc_home *home);
 

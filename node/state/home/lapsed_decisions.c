@@ -15,7 +15,7 @@ static enum fc_err read_text(const char *path, struct fc_buf *text)
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
-enum fc_err fc_dismissed_read(const struct fc_home *home, struct fc_buf *hashes)
+enum fc_err fc_lapsed_read_dismissed(const struct fc_home *home, struct fc_buf *hashes)
 {
     struct fc_buf text = {0};
     char *path = fc_home_path(home, "dismissed");
@@ -40,7 +40,7 @@ enum fc_err fc_dismissed_read(const struct fc_home *home, struct fc_buf *hashes)
     return err;
 }
 
-enum fc_err fc_dismissed_add(const struct fc_home *home, struct fc_span hashes)
+enum fc_err fc_lapsed_dismiss(const struct fc_home *home, struct fc_span hashes)
 {
     struct fc_buf text = {0};
     char *path = fc_home_path(home, "dismissed");
@@ -67,9 +67,9 @@ uint64_t fc_lapsed_count(const struct fc_home *home, const struct fc_ledger *led
     if (fc_ledger_lapsed(ledger, &lapsed) != FC_OK)
         return 0;
     uint64_t count = lapsed.count;
-    if (count > 0 && fc_dismissed_read(home, &dismissed) == FC_OK)
+    if (count > 0 && fc_lapsed_read_dismissed(home, &dismissed) == FC_OK)
         for (size_t i = 0; i < lapsed.count; i++)
-            if (fc_carry_lists(fc_buf_span(&dismissed), &lapsed.list[i]->record.hash))
+            if (fc_carry_contains(fc_buf_span(&dismissed), &lapsed.list[i]->record.hash))
                 count--;
     fc_buf_finish(&dismissed);
     free(lapsed.list);

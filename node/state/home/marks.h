@@ -21,6 +21,7 @@ enum fc_mark {
 
 /* Space for the kind, a hyphen, the id in hex and a NUL. */
 enum { FC_MARK_NAME_BYTES = 16 + 65 };
+
 /* Writes the name of a mark's file, and returns `out`. */
 const char *fc_mark_name(enum fc_mark mark, const uint8_t id[32], char out[FC_MARK_NAME_BYTES]);
 
@@ -30,6 +31,7 @@ FC_MUST_USE enum fc_err fc_mark_set(const struct fc_home *home, enum fc_mark mar
                                     const uint8_t id[32]);
 FC_MUST_USE enum fc_err fc_mark_clear(const struct fc_home *home, enum fc_mark mark,
                                       const uint8_t id[32]);
+
 /* Returns FC_OK if the mark is set, FC_E_MISSING if it is not, and another error if the check
  * fails. */
 FC_MUST_USE enum fc_err fc_mark_find(const struct fc_home *home, enum fc_mark mark,

@@ -17,7 +17,7 @@ static bool is_remembered(const struct fc_home *home, const struct fc_hash *part
     return same;
 }
 
-enum fc_err fc_own_operator_remember(const struct fc_home *home, const struct fc_hash *participant)
+enum fc_err fc_node_operator_remember(const struct fc_home *home, const struct fc_hash *participant)
 {
     if (is_remembered(home, participant))
         return FC_OK;

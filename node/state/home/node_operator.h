@@ -10,10 +10,12 @@
  * preferred, and then the one named in HOME/operator. `home` may be NULL. */
 struct fc_hash fc_own_operator(const struct fc_home *home, const struct fc_ledger *ledger,
                                const struct fc_key *key);
+
 /* Writes the operator's id to HOME/operator, unless it is there already. Returns the errors of
  * fc_home_write. */
-FC_MUST_USE enum fc_err fc_own_operator_remember(const struct fc_home *home,
-                                                 const struct fc_hash *participant);
+FC_MUST_USE enum fc_err fc_node_operator_remember(const struct fc_home *home,
+                                                  const struct fc_hash *participant);
+
 /* Looks up the participant that fc_own_operator returns. If there is none, because the node was
  * retired or exceeds the quota, takes the one with the latest descriptor for the node. Returns
  * false if neither exists. */

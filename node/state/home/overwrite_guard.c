@@ -7,7 +7,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-bool fc_path_is_regular(const char *path)
+bool fc_overwrite_guard_is_regular_file(const char *path)
 {
     struct stat info;
     return strcmp(path, "-") != 0 && stat(path, &info) == 0 && S_ISREG(info.st_mode);
@@ -21,9 +21,9 @@ static bool starts_with(const char *text, const char *prefix)
 static const char *protected_by_content(const char *path)
 {
     char start[128] = "";
-    int fd = fc_path_is_regular(path) ? open(path, O_RDONLY | O_CLOEXEC) : -1;
+    int fd = fc_overwrite_guard_is_regular_file(path) ? open(path, O_RDONLY | O_CLOEXEC) : -1;
     if (fd < 0)
-        return fc_path_is_regular(path) ? "unreadable, so it may be a key" : NULL;
+        return fc_overwrite_guard_is_regular_file(path) ? "unreadable, so it may be a key" : NULL;
     ssize_t len = read(fd, start, sizeof start - 1);
     close(fd);
 
@@ -84,7 +84,7 @@ const char *fc_protected_file(const char *path, const char *passphrase_file)
     const char *description = protected_by_content(path);
     if (!description)
         description = protected_by_name(real ? real : path);
-    if (!description && real && passphrase && fc_path_is_regular(real) &&
+    if (!description && real && passphrase && fc_overwrite_guard_is_regular_file(real) &&
         strcmp(real, passphrase) == 0)
         description = "the passphrase file";
     free(real);

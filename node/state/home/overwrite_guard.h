@@ -8,7 +8,8 @@
  * configuration, returns a static description such as "a key". Otherwise returns NULL.
  * `passphrase_file`, which is protected too, may be NULL. */
 const char *fc_protected_file(const char *path, const char *passphrase_file);
+
 /* False for "-", pipes and devices, which must not be read to find out what they hold. */
-bool fc_path_is_regular(const char *path);
+bool fc_overwrite_guard_is_regular_file(const char *path);
 
 #endif

@@ -18,23 +18,30 @@
 /* Marks the node as restored. This and the next two functions are durable when they return, and
  * fail with FC_E_IO, FC_E_FULL or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_restored_mark(const struct fc_home *home);
+
 /* Removes both markers, once the node has caught up with a peer. */
 FC_MUST_USE enum fc_err fc_restored_clear(const struct fc_home *home);
+
 /* Records the operator's word that no peer has newer data, by replacing the marker with
  * HOME/caught-up. Until it next catches up with a peer, the node is then ready although its peers
  * are gone. */
 FC_MUST_USE enum fc_err fc_restored_accept(const struct fc_home *home);
+
 /* Whether HOME/caught-up exists. */
 bool fc_restored_accepted(const struct fc_home *home);
+
 /* Whether HOME/restored exists; also true if memory runs out. Only a stopped node is marked, so a
  * running one that sees false need not ask again. */
 bool fc_restored_pending(const struct fc_home *home);
+
 /* This file exists while a restore is under way. Its line ends with FC_RESTORING_KEYS if the
  * restore also recovers the keys. */
 #define FC_RESTORING_FILE "restoring"
 #define FC_RESTORING_KEYS " guided"
+
 /* Whether a restore that also recovers the keys was begun and not finished. */
 bool fc_restoring_keys(const struct fc_home *home);
+
 /* When the node was marked; UINT64_MAX if that cannot be read. */
 uint64_t fc_restored_time_ms(const struct fc_home *home);
 

@@ -38,7 +38,7 @@ const struct fc_revocation *fc_revocation_of_node(const struct fc_ledger *ledger
     return NULL;
 }
 
-bool fc_operator_has_left(const struct fc_ledger *ledger, const struct fc_key *key)
+bool fc_revocation_operator_has_left(const struct fc_ledger *ledger, const struct fc_key *key)
 {
     const struct fc_descriptor *retired_descriptor = NULL;
     struct fc_node node;

@@ -6,6 +6,7 @@
 
 #define FC_REVOKED_TEXT   "the governors have revoked this node's operator, so peers refuse this node"
 #define FC_REVOKED_REMEDY "ask the governors to admit the operator again, or stop this node"
+
 /* The records look the same whether the operator left or a thief retired its last node. */
 #define FC_LEFT_TEXT                                                                               \
     "this node was retired and its operator has no other, so peers refuse this node"
@@ -14,11 +15,13 @@
     "removal. Otherwise the feed key was stolen: run fedcat recover NAME --via MEMBER-URL"
 
 /* Whether this node and all others of its operator are retired, as after `fedcat leave`. */
-bool fc_operator_has_left(const struct fc_ledger *ledger, const struct fc_key *key);
+bool fc_revocation_operator_has_left(const struct fc_ledger *ledger, const struct fc_key *key);
+
 /* Returns the revocation of the node's operator, borrowed from the ledger, or NULL if the node is a
  * member's or unknown. */
 const struct fc_revocation *fc_revocation_of_node(const struct fc_ledger *ledger,
                                                   const struct fc_key *key);
+
 /* Whether `name`, an item of the setting `hubs`, is a revoked participant's name, or a prefix of
  * its id or node key. */
 bool fc_revocation_matches_hub(const struct fc_ledger *ledger, const char *name);

@@ -23,6 +23,7 @@ struct fc_sign_command {
 FC_MUST_USE enum fc_err fc_sign_command_run(const struct fc_sign_command *command,
                                             const struct fc_key *key, const struct fc_hash *hash,
                                             struct fc_sig *out, struct fc_error *error);
+
 /* Checks that the command works, by having it sign a hash that no record or message can have. */
 FC_MUST_USE enum fc_err fc_sign_command_test(const struct fc_sign_command *command,
                                              const struct fc_key *key, struct fc_error *error);

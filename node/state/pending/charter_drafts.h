@@ -15,6 +15,7 @@ enum {
 
 /* Whether the record is a charter that would follow the one in force. */
 bool fc_drafts_is_open(const struct fc_ledger *ledger, const struct fc_record *record);
+
 /* Stores a copy that a current governor has signed, and sets `hash` to the charter's. Errors:
  * FC_E_KNOWN if it adds no signature, or is `forwarded` and was dropped here; FC_E_STALE if it does
  * not follow the current charter; FC_E_AGAIN if FC_CHARTER_DRAFTS_MAX copies are stored;

@@ -123,8 +123,8 @@ static bool is_pending(const struct fc_home *home, const struct fc_ledger *ledge
         if (!fc_hash_eq(&records->items[i].subject, subject) ||
             fc_hash_folder_has(home, &fc_folder_dropped, &record->hash))
             continue;
-        const bool is_completed =
-            ledger && record->type == FC_RECORD_CERTIFICATE && fc_cosigned_over(ledger, record);
+        const bool is_completed = ledger && record->type == FC_RECORD_CERTIFICATE &&
+                                  fc_cosigned_is_settled(ledger, record);
         if (!is_completed)
             return true;
     }

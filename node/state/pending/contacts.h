@@ -19,7 +19,9 @@ enum fc_contact_field {
     FC_CONTACT_MESSAGE,
     FC_CONTACT_FIELDS
 };
+
 extern const char *const fc_contact_field_names[FC_CONTACT_FIELDS];
+
 struct fc_contact {
     char texts[FC_CONTACT_FIELDS][FC_CONTACT_MESSAGE_BYTES_MAX + 1]; /* empty if not given */
     struct fc_key node; /* the node that hosts the applicant */
@@ -28,10 +30,13 @@ struct fc_contact {
 /* Reads an object, in which every member is optional; `value` may be NULL. Returns the name of an
  * invalid member, or NULL. */
 const char *fc_contact_parse(const struct fc_json_value *value, struct fc_contact *out);
+
 /* Writes the members into an open object. */
 void fc_contact_json(struct fc_json *json, const struct fc_contact *contact);
+
 /* Parses the value of FC_CONTACT_HEADER. Returns false if it is invalid. */
 bool fc_contact_decode(const char *header, struct fc_contact *out);
+
 /* Appends the value for FC_CONTACT_HEADER, and a NUL. */
 FC_MUST_USE enum fc_err fc_contact_encode(const struct fc_contact *contact, struct fc_buf *out);
 
@@ -40,10 +45,12 @@ FC_MUST_USE enum fc_err fc_contact_encode(const struct fc_contact *contact, stru
  * fc_file_write. */
 FC_MUST_USE enum fc_err fc_contact_keep(const struct fc_home *home, const struct fc_record *record,
                                         const struct fc_contact *contact);
+
 /* Reads the contact of an application, or of a certificate that answers it. Returns false if there
  * is none. */
 bool fc_contact_read(const struct fc_home *home, const struct fc_record *record,
                      struct fc_contact *out);
+
 /* Deletes the contacts whose admission is no longer pending. `ledger` may be NULL. Best effort:
  * the running node repeats it, and deletes every contact after FC_APPLICATION_DAYS. */
 void fc_contacts_prune(const struct fc_home *home, const struct fc_ledger *ledger);

@@ -92,8 +92,8 @@ static bool load_decline(const struct fc_home *home, const struct fc_hash *subje
     return found;
 }
 
-enum fc_err fc_decline_keep(const struct fc_home *home, const struct fc_charter *charter,
-                            const struct fc_json_value *value, uint64_t now_ms)
+enum fc_err fc_decline_import(const struct fc_home *home, const struct fc_charter *charter,
+                              const struct fc_json_value *value, uint64_t now_ms)
 {
     struct fc_decline decline, stored;
     if (!parse_decline(value, &decline))

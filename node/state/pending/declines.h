@@ -16,6 +16,7 @@ struct fc_decline {
     char reason[FC_TEXT_BYTES_MAX + 1];
     struct fc_sig signature;
 };
+
 struct fc_declines {
     struct fc_decline items[FC_GOVERNORS_MAX];
     struct fc_span names[FC_GOVERNORS_MAX]; /* of the governors; borrowed from the charter */
@@ -29,23 +30,27 @@ struct fc_hash fc_decline_subject(const struct fc_record *record, bool *admissio
 
 /* Returns the hash that the governor signs. */
 struct fc_hash fc_decline_hash(const struct fc_decline *decline);
+
 /* Stores a decline that was signed here. Returns the errors of fc_file_write. */
 FC_MUST_USE enum fc_err fc_decline_save(const struct fc_home *home,
                                         const struct fc_decline *decline);
+
 /* Verifies and stores a decline from another node, as written by fc_declines_json. Returns
  * FC_E_FORMAT if it is malformed, FC_E_SIGNATURE if no governor of `charter` signed it, and
  * FC_E_KNOWN if it is already stored, superseded or expired. */
-FC_MUST_USE enum fc_err fc_decline_keep(const struct fc_home *home,
-                                        const struct fc_charter *charter,
-                                        const struct fc_json_value *value, uint64_t now_ms);
+FC_MUST_USE enum fc_err fc_decline_import(const struct fc_home *home,
+                                          const struct fc_charter *charter,
+                                          const struct fc_json_value *value, uint64_t now_ms);
 
 /* Reads the declines of `subject` by the charter's governors. Leaves out governors who have signed
  * `signed_copy`, which may be NULL. */
 void fc_declines_read(const struct fc_home *home, const struct fc_charter *charter,
                       const struct fc_hash *subject, const struct fc_record *signed_copy,
                       struct fc_declines *out);
+
 /* Whether so many governors have declined that the rest are too few to admit. */
 bool fc_declines_reject(const struct fc_declines *declines, const struct fc_charter *charter);
+
 /* Writes one object for each decline into an open array. */
 void fc_declines_json(struct fc_json *json, const struct fc_declines *declines);
 

@@ -19,6 +19,7 @@ struct entry {
     const struct fc_hash_folder *folder; /* NULL if the record is in to-sign.fcr */
     struct fc_hash_file file;
 };
+
 struct entries {
     struct entry *items;
     size_t count;
@@ -208,7 +209,7 @@ enum fc_err fc_dropping_rejected(const struct fc_home *home, const struct fc_led
         size_t bad_index;
         if (!item->admission)
             continue;
-        fc_progress_of(home, &current->charter, &records, &item->subject, &progress);
+        fc_progress_collect(home, &current->charter, &records, &item->subject, &progress);
         if (fc_declines_reject(&progress.declines, &current->charter))
             err = fc_dropping_by_id(home, ids, 1, &bad_index);
         if (err == FC_E_MISSING) /* already dropped, with another copy of the record */

@@ -11,9 +11,11 @@
  * nothing is dropped and `*bad_index` is set to its index. */
 FC_MUST_USE enum fc_err fc_dropping_by_id(const struct fc_home *home, const char *const *prefixes,
                                           size_t count, size_t *bad_index);
+
 /* Drops what was received over HTTP before `before_ms`, and sets `*dropped` to the count. */
 FC_MUST_USE enum fc_err fc_dropping_by_age(const struct fc_home *home, uint64_t before_ms,
                                            unsigned *dropped);
+
 /* Drops the admissions that too many governors have declined. Fails with FC_E_IO or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_dropping_rejected(const struct fc_home *home,
                                              const struct fc_ledger *ledger);

@@ -102,7 +102,7 @@ enum fc_err fc_intake_signed(const struct fc_home *home, const struct fc_ledger 
 {
     struct fc_buf merged = {0};
     if (intake->forwarded && (fc_hash_folder_has(home, &fc_folder_dropped, &record->hash) ||
-                              fc_cosigned_over(ledger, record)))
+                              fc_cosigned_is_settled(ledger, record)))
         return FC_E_KNOWN;
     enum fc_err err = fc_cosigned_check(home, ledger, record, &merged);
     if (err == FC_OK)

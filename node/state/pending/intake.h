@@ -23,15 +23,18 @@ void fc_intake_unlock(void);
 /* Whether a member in good standing has signed the receipt. */
 bool fc_intake_is_vouched(const struct fc_ledger *ledger, const struct fc_pending_intake *intake,
                           const struct fc_hash *application);
+
 /* Checks an application. Errors as for fc_applications_check; FC_E_KNOWN if there is nothing to
  * store, in which case the receipt may have been updated. */
 FC_MUST_USE enum fc_err fc_intake_check(const struct fc_home *home, const struct fc_ledger *ledger,
                                         const struct fc_pending_intake *intake,
                                         const struct fc_record *application);
+
 /* Stores a checked application with its receipt. Errors as for fc_applications_keep. */
 FC_MUST_USE enum fc_err fc_intake_keep(const struct fc_home *home, const struct fc_ledger *ledger,
                                        const struct fc_pending_intake *intake,
                                        const struct fc_record *application);
+
 /* Checks, merges and stores a partly signed record. Errors as for fc_cosigned_check and
  * fc_applications_keep. */
 FC_MUST_USE enum fc_err fc_intake_signed(const struct fc_home *home, const struct fc_ledger *ledger,

@@ -41,7 +41,7 @@ enum fc_err fc_outbox_set_sponsor(const struct fc_home *home, const char *url)
     size_t len = strlen(url);
     while (len > 0 && url[len - 1] == '/')
         len--;
-    return fc_home_write_nested(home, sponsor_file, fc_span(url, len));
+    return fc_hash_folder_write_path(home, sponsor_file, fc_span(url, len));
 }
 
 bool fc_outbox_sponsor(const struct fc_home *home, char url[FC_OUTBOX_URL_BYTES])

@@ -60,9 +60,9 @@ static uint32_t count_signatures(const struct fc_record *record, const struct fc
     return count;
 }
 
-void fc_progress_of(const struct fc_home *home, const struct fc_charter *charter,
-                    const struct fc_pending_records *records, const struct fc_hash *subject,
-                    struct fc_decision_progress *out)
+void fc_progress_collect(const struct fc_home *home, const struct fc_charter *charter,
+                         const struct fc_pending_records *records, const struct fc_hash *subject,
+                         struct fc_decision_progress *out)
 {
     out->certificate = NULL;
     out->signatures = 0;
@@ -92,7 +92,7 @@ enum fc_err fc_progress_answer(const struct fc_home *home, const struct fc_chart
     fc_json_object(json, NULL);
     fc_json_array(json, "declines");
     for (size_t i = 0; i < count && i < FC_PROGRESS_SUBJECTS_MAX; i++) {
-        fc_progress_of(home, charter, &records, &subjects[i], &progress);
+        fc_progress_collect(home, charter, &records, &subjects[i], &progress);
         fc_declines_json(json, &progress.declines);
         if (progress.certificate)
             certificates[found++] = progress.certificate;
@@ -126,8 +126,8 @@ static enum fc_err import_certificate(const struct fc_home *home, const struct f
     return err;
 }
 
-void fc_progress_keep(const struct fc_home *home, const struct fc_ledger *ledger,
-                      const struct fc_json_value *answer, uint64_t now_ms)
+void fc_progress_import(const struct fc_home *home, const struct fc_ledger *ledger,
+                        const struct fc_json_value *answer, uint64_t now_ms)
 {
     const struct fc_held *current = fc_ledger_charter(ledger, NULL);
     const struct fc_json_value *certificates = fc_json_get(answer, "certificates");
@@ -138,6 +138,7 @@ void fc_progress_keep(const struct fc_home *home, const struct fc_ledger *ledger
             return;
     }
     for (size_t i = 0; current && i < fc_json_count(declines); i++)
-        if (fc_decline_keep(home, &current->charter, fc_json_at(declines, i), now_ms) == FC_E_NOMEM)
+        if (fc_decline_import(home, &current->charter, fc_json_at(declines, i), now_ms) ==
+            FC_E_NOMEM)
             return;
 }

@@ -18,6 +18,7 @@ struct fc_pending_records {
     } *items;
     size_t count;
 };
+
 /* Reads the records, without changing any file. The caller finishes `out`, even on failure. Fails
  * with FC_E_IO or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_pending_records_read(const struct fc_home *home,
@@ -29,11 +30,12 @@ struct fc_decision_progress {
     uint32_t signatures;
     struct fc_declines declines;
 };
+
 /* Collects the signatures and declines for `subject`. `out` borrows from `records` and
  * `charter`. */
-void fc_progress_of(const struct fc_home *home, const struct fc_charter *charter,
-                    const struct fc_pending_records *records, const struct fc_hash *subject,
-                    struct fc_decision_progress *out);
+void fc_progress_collect(const struct fc_home *home, const struct fc_charter *charter,
+                         const struct fc_pending_records *records, const struct fc_hash *subject,
+                         struct fc_decision_progress *out);
 
 /* Writes {"certificates": [hex...], "declines": [...]} for these subjects. Fails with FC_E_IO or
  * FC_E_NOMEM. */
@@ -41,8 +43,9 @@ FC_MUST_USE enum fc_err fc_progress_answer(const struct fc_home *home,
                                            const struct fc_charter *charter,
                                            const struct fc_hash *subjects, size_t count,
                                            struct fc_json *json);
+
 /* Stores what is new and valid in another node's answer, and ignores the rest. */
-void fc_progress_keep(const struct fc_home *home, const struct fc_ledger *ledger,
-                      const struct fc_json_value *answer, uint64_t now_ms);
+void fc_progress_import(const struct fc_home *home, const struct fc_ledger *ledger,
+                        const struct fc_json_value *answer, uint64_t now_ms);
 
 #endif

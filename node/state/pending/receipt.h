@@ -20,17 +20,21 @@ bool fc_receipt_read(const struct fc_home *home, const struct fc_hash *applicati
 FC_MUST_USE enum fc_err fc_receipt_write(const struct fc_home *home,
                                          const struct fc_hash *application,
                                          const struct fc_receipt *receipt);
+
 /* The hash that a forwarding node's operator signs to vouch for a receipt. */
 struct fc_hash fc_receipt_hash(const struct fc_hash *application, const struct fc_receipt *receipt);
 
 /* The applicant's id; zero if the record is not a valid application. */
 struct fc_hash fc_receipt_applicant(const struct fc_record *application);
+
 /* The highest generation that the ledger has for the applicant. */
 uint64_t fc_receipt_generation(const struct fc_ledger *ledger, const struct fc_record *application);
+
 /* Whether governors have decided on the applicant since the application arrived. `arrived_ms` is
  * used if there is no receipt. */
 bool fc_receipt_answered(const struct fc_home *home, const struct fc_ledger *ledger,
                          const struct fc_record *application, uint64_t arrived_ms);
+
 /* When a certificate for this application becomes valid; 0 if there is no current receipt. */
 uint64_t fc_receipt_valid_from(const struct fc_home *home, const struct fc_ledger *ledger,
                                const struct fc_record *application);

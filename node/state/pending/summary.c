@@ -63,7 +63,7 @@ enum fc_err fc_pending_summary_write(const struct fc_home *home,
     enum fc_err err = fc_json_write(json, &bytes);
     fc_json_destroy(json);
     if (err == FC_OK)
-        err = fc_home_write_nested(home, summary_file, fc_buf_span(&bytes));
+        err = fc_hash_folder_write_path(home, summary_file, fc_buf_span(&bytes));
     fc_buf_finish(&bytes);
     return err;
 }

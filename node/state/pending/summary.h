@@ -26,8 +26,10 @@ struct fc_pending_summary {
 void fc_pending_summary_read(const struct fc_home *home, struct fc_pending_summary *out);
 FC_MUST_USE enum fc_err fc_pending_summary_write(const struct fc_home *home,
                                                  const struct fc_pending_summary *summary);
+
 /* Counts the destinations that have an error. */
 uint32_t fc_pending_summary_failing(const struct fc_pending_summary *summary);
+
 /* Appends the metrics in the Prometheus text format. */
 void fc_pending_summary_metrics(const struct fc_home *home, struct fc_buf *out);
 

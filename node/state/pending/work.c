@@ -146,7 +146,7 @@ static void merge_into_item(struct scan *scan, struct fc_work_item *item,
  * been dealt with, so that its file can be deleted. */
 static bool collect_governed(struct scan *scan, const struct fc_record *record, uint64_t written_ms)
 {
-    if (fc_cosigned_over(scan->ledger, record))
+    if (fc_cosigned_is_settled(scan->ledger, record))
         return false;
     /* A record that a new charter has made obsolete is kept for `review` to report. */
     if (!fc_cosigned_is_current(scan->ledger, record))

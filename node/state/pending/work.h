@@ -12,6 +12,7 @@ enum fc_work_kind {
     FC_WORK_CHARTER,
     FC_WORK_APPLICATION,
 };
+
 struct fc_work_item {
     enum fc_work_kind kind;
     struct fc_buf bytes;     /* the record; a charter draft follows its carry list */
@@ -22,6 +23,7 @@ struct fc_work_item {
     struct fc_receipt receipt; /* of an application */
     bool repeated;             /* another copy of a charter draft that is listed earlier */
 };
+
 struct fc_work {
     struct fc_work_item *items;
     size_t count;
@@ -33,12 +35,15 @@ struct fc_work {
 FC_MUST_USE enum fc_err fc_work_collect(const struct fc_home *home, const struct fc_ledger *ledger,
                                         uint64_t now_ms, struct fc_work *out);
 void fc_pending_work_finish(struct fc_work *work);
+
 /* The id under which governors know a pending record. It is the same on every node, before and
  * after the first signature: a certificate has the hash of the application that asks for it, and
  * any other record its own hash. */
 struct fc_hash fc_work_stable_id(const struct fc_record *record);
+
 /* Whether the item counts as one decision that waits for governors. */
 bool fc_work_is_decision(const struct fc_work_item *item);
+
 /* Whether a partly signed record has collected enough valid signatures. */
 bool fc_work_is_complete(const struct fc_ledger *ledger, const struct fc_work_item *item);
 

@@ -133,7 +133,7 @@ static enum fc_err read_document(struct fc_opener *opener, struct item *item)
 
 /* Turns the result of opening into the link's state. */
 static enum fc_err set_link_state(struct fc_opener *opener, struct item *item, enum fc_err result,
-                                  const struct fc_error *fault)
+                                  const struct fc_error *error)
 {
     if (result == FC_E_NOMEM)
         return result;
@@ -146,7 +146,7 @@ static enum fc_err set_link_state(struct fc_opener *opener, struct item *item, e
         fc_log_say(opener->log, FC_LOG_WARNING, "cannot open %.*s of feed %.8s: %s",
                    (int)item->outer.key.len, (const char *)item->outer.key.data,
                    fc_hex_of(&opener->participant),
-                   fault->text[0] ? fault->text : fc_err_text(result));
+                   error->text[0] ? error->text : fc_err_text(result));
     return FC_OK;
 }
 
@@ -199,13 +199,13 @@ static enum fc_err update_group(struct fc_opener *opener, struct item *item)
         return FC_OK;
 
     struct fc_restricted_group group = {0};
-    struct fc_error fault = {0};
+    struct fc_error error = {0};
     const struct fc_restricted_place place = {opener->participant, item->outer.key};
     enum fc_err err = read_document(opener, item);
     if (err == FC_OK) {
         err = fc_restricted_group_open(fc_buf_span(&opener->document), &place, opener->secret,
-                                       &group, &fault);
-        err = set_link_state(opener, item, err, &fault);
+                                       &group, &error);
+        err = set_link_state(opener, item, err, &error);
     }
     if (err == FC_E_MISSING)
         err = FC_OK;
@@ -268,22 +268,22 @@ static enum fc_err apply_blocks(struct fc_opener *opener, struct item *item,
 static enum fc_err open_offer(struct fc_opener *opener, struct item *item,
                               struct fc_restricted_opened *opened)
 {
-    struct fc_error fault = {0};
+    struct fc_error error = {0};
     const struct fc_restricted_place place = {opener->participant, item->outer.key};
     enum fc_err err = opener->keys_loaded || !item->exists ? FC_OK : load_keys(opener);
     size_t key_count = opener->keys.len / sizeof(struct fc_group_key);
 
     /* Without any group key the offer is locked, and its document need not be read. */
     if (err == FC_OK && key_count == 0 && item->exists && item->outer.state == FC_CONTENT_PRESENT)
-        return set_link_state(opener, item, FC_E_DENIED, &fault);
+        return set_link_state(opener, item, FC_E_DENIED, &error);
     if (err == FC_OK)
         err = read_document(opener, item);
     if (err != FC_OK)
         return err == FC_E_MISSING ? FC_OK : err;
 
     err = fc_restricted_offer_open(fc_buf_span(&opener->document), &place,
-                                   (const void *)opener->keys.data, key_count, opened, &fault);
-    err = set_link_state(opener, item, err, &fault);
+                                   (const void *)opener->keys.data, key_count, opened, &error);
+    err = set_link_state(opener, item, err, &error);
     if (err == FC_OK && item->link.state == FC_OPENED_READ)
         err = apply_blocks(opener, item, opened->offer.key);
     return err;
@@ -297,7 +297,8 @@ static enum fc_err load_offer_from_view(struct fc_opener *opener, struct item *i
     const struct fc_hash *participant = &opener->participant;
     struct fc_hash real_key_hash;
     struct fc_entry entry;
-    enum fc_err err = fc_opened_inner(opener->view, participant, &item->key_hash, &real_key_hash);
+    enum fc_err err =
+        fc_opened_find_inner(opener->view, participant, &item->key_hash, &real_key_hash);
     if (err == FC_OK)
         err = fc_derived_source_entry(opener->view, participant, &real_key_hash, buf, &entry);
     if (err == FC_OK)
@@ -332,7 +333,8 @@ static enum fc_err store_offer(struct fc_opener *opener, const struct item *item
     struct fc_hash real_key_hash;
 
     /* Withdraw the old claim. */
-    enum fc_err err = fc_opened_inner(opener->view, participant, &item->key_hash, &real_key_hash);
+    enum fc_err err =
+        fc_opened_find_inner(opener->view, participant, &item->key_hash, &real_key_hash);
     *vacated_key = err == FC_OK ? real_key_hash : (struct fc_hash){{0}};
     if (err == FC_E_MISSING)
         err = FC_OK;
@@ -347,7 +349,7 @@ static enum fc_err store_offer(struct fc_opener *opener, const struct item *item
     key = fc_opened_claim_key(participant, &item->link, &item->key_hash);
     err = fc_note_put(opener->view, &key, &empty);
     if (err == FC_OK)
-        err = fc_opened_inner(opener->view, participant, &item->key_hash, &real_key_hash);
+        err = fc_opened_find_inner(opener->view, participant, &item->key_hash, &real_key_hash);
     if (err != FC_OK)
         return err == FC_E_MISSING ? FC_OK : err;
     if (fc_hash_eq(&real_key_hash, vacated_key))

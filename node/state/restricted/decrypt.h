@@ -13,8 +13,10 @@ struct fc_opened_totals {
     uint64_t damaged; /* offers and groups that cannot be opened because they are invalid */
     uint64_t waiting; /* those whose content has not arrived */
 };
+
 /* Reads the view's totals. Returns FC_E_MISSING if nothing was ever committed to the view. */
 FC_MUST_USE enum fc_err fc_opened_totals_get(struct fc_replica *view, struct fc_opened_totals *out);
+
 /* Stores the totals. Needs the view's write transaction. */
 FC_MUST_USE enum fc_err fc_opened_totals_put(struct fc_replica *view,
                                              const struct fc_opened_totals *totals);
@@ -32,7 +34,9 @@ struct fc_opener {
     struct fc_buf keys;     /* struct fc_group_key, of all groups of the participant */
     struct fc_buf document; /* scratch */
 };
+
 void fc_opener_finish(struct fc_opener *opener);
+
 /* Chooses the feed for the following calls. */
 void fc_opener_select(struct fc_opener *opener, const struct fc_hash *participant);
 

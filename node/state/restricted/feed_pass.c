@@ -30,6 +30,7 @@ struct progress {
     bool retry;       /* there are new group keys, so locked offers are tried again */
     struct fc_change_cursor cursor; /* the position within the phase */
 };
+
 enum { PROGRESS_FIELDS = 7 };
 
 static enum fc_err load_progress(struct fc_replica *view, const struct fc_note_key *key,
@@ -218,7 +219,7 @@ enum fc_err fc_feed_pass_run(struct fc_view_slice *slice, const struct fc_hash *
 
     /* Hide or show the feed's entries as the source does. */
     if (err == FC_OK)
-        err = fc_derived_settle(opener->view, opener->source, participant);
+        err = fc_derived_sync_visibility(opener->view, opener->source, participant);
     if (err == FC_OK)
         err = save_progress(opener->view, &key, &progress);
     if (err != FC_OK || has_reached(&progress, current))

@@ -76,9 +76,10 @@ static enum fc_err read_offer_link(struct fc_replica *view, const struct fc_hash
     return err == FC_OK && out->state != FC_OPENED_READ ? FC_E_MISSING : err;
 }
 
-enum fc_err fc_opened_outer(struct fc_replica *view, struct fc_replica *source,
-                            const struct fc_hash *participant, const struct fc_hash *real_key_hash,
-                            struct fc_hash *outer_key_hash)
+enum fc_err fc_opened_find_outer(struct fc_replica *view, struct fc_replica *source,
+                                 const struct fc_hash *participant,
+                                 const struct fc_hash *real_key_hash,
+                                 struct fc_hash *outer_key_hash)
 {
     struct fc_opened_link link;
     struct fc_buf buf = {0};
@@ -96,8 +97,9 @@ enum fc_err fc_opened_outer(struct fc_replica *view, struct fc_replica *source,
     return err;
 }
 
-enum fc_err fc_opened_inner(struct fc_replica *view, const struct fc_hash *participant,
-                            const struct fc_hash *outer_key_hash, struct fc_hash *real_key_hash)
+enum fc_err fc_opened_find_inner(struct fc_replica *view, const struct fc_hash *participant,
+                                 const struct fc_hash *outer_key_hash,
+                                 struct fc_hash *real_key_hash)
 {
     struct fc_opened_link link;
     struct fc_hash shown;

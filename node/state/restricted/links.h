@@ -8,15 +8,17 @@
 
 /* Finds the encrypted entry behind a decrypted offer. Returns FC_E_MISSING unless `source` still
  * has that entry, unchanged, with its content and not hidden. Also returns the stores' errors. */
-FC_MUST_USE enum fc_err fc_opened_outer(struct fc_replica *view, struct fc_replica *source,
-                                        const struct fc_hash *participant,
-                                        const struct fc_hash *real_key_hash,
-                                        struct fc_hash *outer_key_hash);
+FC_MUST_USE enum fc_err fc_opened_find_outer(struct fc_replica *view, struct fc_replica *source,
+                                             const struct fc_hash *participant,
+                                             const struct fc_hash *real_key_hash,
+                                             struct fc_hash *outer_key_hash);
+
 /* Finds the real key under which the view shows an encrypted entry. Returns FC_E_MISSING if the
  * view does not show that entry. */
-FC_MUST_USE enum fc_err fc_opened_inner(struct fc_replica *view, const struct fc_hash *participant,
-                                        const struct fc_hash *outer_key_hash,
-                                        struct fc_hash *real_key_hash);
+FC_MUST_USE enum fc_err fc_opened_find_inner(struct fc_replica *view,
+                                             const struct fc_hash *participant,
+                                             const struct fc_hash *outer_key_hash,
+                                             struct fc_hash *real_key_hash);
 
 /* The kinds of notes. The kind is the first byte of a note's key. Each comment gives the rest of
  * the key and, after "->", the value; H() is a key's hash. */
@@ -39,6 +41,7 @@ enum fc_opened_state {
     FC_OPENED_DAMAGED,
     FC_OPENED_READ, /* decrypted */
 };
+
 struct fc_opened_link {
     enum fc_opened_state state;
     fc_version version;
@@ -46,10 +49,12 @@ struct fc_opened_link {
     struct fc_hash real_key_hash; /* of an offer that was read */
     struct fc_span group_keys;    /* of a group that was read */
 };
+
 /* Reads a link. `out->group_keys` points into `buf`. A link that does not exist is returned with
  * state FC_OPENED_NONE. */
 FC_MUST_USE enum fc_err fc_opened_link_get(struct fc_replica *view, const struct fc_note_key *key,
                                            struct fc_buf *buf, struct fc_opened_link *out);
+
 /* Stores a link, or deletes it if its state is FC_OPENED_NONE. Needs the write transaction. */
 FC_MUST_USE enum fc_err fc_opened_link_put(struct fc_replica *view, const struct fc_note_key *key,
                                            const struct fc_opened_link *link);
@@ -60,6 +65,7 @@ FC_MUST_USE enum fc_err fc_opened_link_put(struct fc_replica *view, const struct
 struct fc_note_key fc_opened_claim_key(const struct fc_hash *participant,
                                        const struct fc_opened_link *link,
                                        const struct fc_hash *outer_key_hash);
+
 /* Finds the entry with the first claim to a real key. Returns FC_E_MISSING if nothing claims it. */
 FC_MUST_USE enum fc_err fc_opened_first_claim(struct fc_replica *view,
                                               const struct fc_hash *participant,

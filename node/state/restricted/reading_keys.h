@@ -18,6 +18,7 @@ struct fc_reading_key {
     struct fc_box_key secret;
     char name[FC_READING_KEY_NAME_BYTES]; /* PARTICIPANT-KEY */
 };
+
 struct fc_reading_keys {
     struct fc_reading_key *list; /* sorted by name */
     size_t count;
@@ -30,6 +31,7 @@ FC_MUST_USE enum fc_err fc_reading_keys_load(const struct fc_home *home,
                                              const struct fc_hash *participant,
                                              struct fc_reading_keys *out);
 void fc_reading_keys_finish(struct fc_reading_keys *keys); /* wipes the secrets */
+
 /* A number that changes when a file is added to keys/ or removed from it. It may miss a second
  * change within one tick of the file system's clock. */
 uint64_t fc_reading_keys_stamp(const struct fc_home *home);
@@ -37,15 +39,18 @@ uint64_t fc_reading_keys_stamp(const struct fc_home *home);
 /* Returns the path of a key's file, which the caller frees, or NULL when out of memory. */
 char *fc_reading_key_path(const struct fc_home *home, const struct fc_hash *participant,
                           const struct fc_key *public_key);
+
 /* Loads one key. Wipe it after use. Returns the errors of fc_keyfile_open. */
 FC_MUST_USE enum fc_err fc_reading_key_load(const struct fc_home *home,
                                             const struct fc_hash *participant,
                                             const struct fc_key *public_key,
                                             struct fc_reading_key *out);
+
 /* Deletes a key's file. Returns the errors of fc_file_remove. */
 FC_MUST_USE enum fc_err fc_reading_key_remove(const struct fc_home *home,
                                               const struct fc_hash *participant,
                                               const struct fc_key *public_key);
+
 /* Generates a key and saves it. Returns the errors of fc_keyfile_create. */
 FC_MUST_USE enum fc_err fc_reading_key_create(const struct fc_home *home,
                                               const struct fc_hash *participant,

@@ -27,12 +27,12 @@ static enum fc_err acquire_view(struct fc_private_snapshot *snapshot, struct fc_
         return FC_E_BOUND;
 
     enum fc_err err = view->ready ? fc_view_pool_acquire_locked(views, view, false) : FC_E_AGAIN;
-    if (fc_view_is_damage(err)) {
+    if (fc_view_error_is_damage(err)) {
         view->damaged = true;
         err = FC_E_AGAIN;
     }
     if (err != FC_OK) {
-        view->wanted = true;
+        view->reader_waiting = true;
         return err;
     }
 

@@ -25,7 +25,7 @@ enum {
     RETRY_US = 5 * 1000 * 1000,
 };
 
-bool fc_view_is_damage(enum fc_err err)
+bool fc_view_error_is_damage(enum fc_err err)
 {
     return err == FC_E_CORRUPT || err == FC_E_VERSION || err == FC_E_FEDERATION ||
            err == FC_E_MISSING;
@@ -33,7 +33,7 @@ bool fc_view_is_damage(enum fc_err err)
 
 static bool is_behind(const struct fc_private_views *views, const struct fc_private_view *view)
 {
-    return view->followed < views->watch.round;
+    return view->followed_round < views->watch.round;
 }
 
 static bool may_have_offer_jobs(const struct fc_private_views *views,
@@ -46,9 +46,9 @@ static bool may_have_offer_jobs(const struct fc_private_views *views,
 
 bool fc_view_needs_update(const struct fc_private_views *views, const struct fc_private_view *view)
 {
-    return !view->gone &&
-           (view->damaged || is_behind(views, view) || view->untidy || view->unindexed ||
-            view->reindex || !view->ready || may_have_offer_jobs(views, view));
+    return !view->gone && (view->damaged || is_behind(views, view) || view->needs_purge ||
+                           view->index_incomplete || view->needs_reindex || !view->ready ||
+                           may_have_offer_jobs(views, view));
 }
 
 enum fc_err fc_view_read_counts(struct fc_private_view *view)
@@ -86,7 +86,7 @@ static enum fc_err visit_feeds(const struct fc_feed_watch *watch, struct fc_priv
     *next = fc_feed_watch_find(watch, &view->cycle_next);
     while (*next < watch->count) {
         const struct fc_watched_feed *feed = &watch->feeds[(*next)++];
-        if (feed->changed <= view->followed)
+        if (feed->changed_round <= view->followed_round)
             continue;
         enum fc_err err = fc_feed_pass_run(slice, &feed->participant, &feed->stamp);
         if (err != FC_OK)
@@ -105,13 +105,13 @@ static enum fc_err continue_cycle(struct fc_private_views *views, struct fc_priv
 {
     struct fc_opener *opener = &slice->opener;
     enum fc_err err = fc_opened_totals_get(view->replica, &opener->totals);
-    if (err == FC_E_MISSING && view->followed == 0) { /* a new view */
+    if (err == FC_E_MISSING && view->followed_round == 0) { /* a new view */
         opener->changed = true;
         err = FC_OK;
     }
 
     if (err == FC_OK && view->cycle_round == 0) {
-        if (view->followed == 0)
+        if (view->followed_round == 0)
             err = watch_own_feeds(views, view);
         view->cycle_round = views->watch.round;
         view->cycle_next = (struct fc_hash){{0}};
@@ -121,14 +121,14 @@ static enum fc_err continue_cycle(struct fc_private_views *views, struct fc_priv
         err = visit_feeds(&views->watch, view, slice, next);
     /* Record when the new entries arrived, relative to the public ones. */
     if (err == FC_OK && opener->changed)
-        err = fc_query_view_mark(view->replica, opener->source);
+        err = fc_arrival_mark_view(view->replica, opener->source);
 
     if (opener->changed)
-        view->untidy = true;
+        view->needs_purge = true;
     const bool is_cycle_complete = *next == views->watch.count && !view->cycle_incomplete;
-    if (err == FC_OK && view->untidy && is_cycle_complete) {
+    if (err == FC_OK && view->needs_purge && is_cycle_complete) {
         opener->changed = true;
-        err = fc_replica_tidy(view->replica, PURGE_ROWS_PER_SLICE, &view->untidy);
+        err = fc_replica_tidy(view->replica, PURGE_ROWS_PER_SLICE, &view->needs_purge);
     }
     if (err != FC_OK)
         return err;
@@ -160,7 +160,7 @@ static enum fc_err run_follow_transaction(struct fc_private_views *views,
         return FC_OK;
     }
     if (err == FC_OK && !view->cycle_incomplete)
-        view->followed = view->cycle_round;
+        view->followed_round = view->cycle_round;
     view->cycle_round = 0;
     return err;
 }
@@ -169,19 +169,20 @@ static enum fc_err run_follow_transaction(struct fc_private_views *views,
 static enum fc_err build_index(struct fc_private_view *view)
 {
     /* Every change takes a document number, and searches fail once they have run out. */
-    if (!view->unindexed && fc_replica_index_has_numbered(view->replica, FC_PART_VIEW_DOCS / 2))
-        view->reindex = true;
+    if (!view->index_incomplete &&
+        fc_replica_index_has_numbered(view->replica, FC_PART_VIEW_DOCS / 2))
+        view->needs_reindex = true;
     enum fc_err err = FC_OK;
-    if (view->reindex) {
+    if (view->needs_reindex) {
         err = fc_replica_index_renew(view->replica);
         if (err == FC_OK)
-            view->reindex = false;
+            view->needs_reindex = false;
     }
 
     if (err == FC_OK)
         err = fc_replica_index_build(view->replica, INDEX_ENTRIES_PER_SLICE);
-    view->unindexed = fc_replica_index_state(view->replica) != FC_INDEX_READY ||
-                      fc_replica_index_renewal(view->replica) != FC_RENEWAL_NONE;
+    view->index_incomplete = fc_replica_index_state(view->replica) != FC_INDEX_READY ||
+                             fc_replica_index_renewal(view->replica) != FC_RENEWAL_NONE;
     return err;
 }
 
@@ -207,12 +208,12 @@ static enum fc_err update_offers(struct fc_private_views *views, struct fc_priva
 static enum fc_err update_view(struct fc_private_views *views, struct fc_private_view *view,
                                uint64_t deadline_us)
 {
-    enum fc_err err = fc_view_pool_acquire(views, view, view->followed == 0);
+    enum fc_err err = fc_view_pool_acquire(views, view, view->followed_round == 0);
     if (err != FC_OK)
         return err;
 
     fc_derived_attach(view->replica, views->watch.source);
-    if (is_behind(views, view) || view->untidy)
+    if (is_behind(views, view) || view->needs_purge)
         err = run_follow_transaction(views, view, deadline_us);
     if (err == FC_OK)
         err = build_index(view);
@@ -233,14 +234,14 @@ static enum fc_err reset_damaged_view(struct fc_private_views *views, struct fc_
     if (views->log)
         fc_log_say(views->log, FC_LOG_WARNING, "views/%s is damaged or missing: rebuilding it",
                    view->key.name);
-    view->followed = view->cycle_round = view->entries = 0;
+    view->followed_round = view->cycle_round = view->entries = 0;
     view->totals = (struct fc_opened_totals){0};
     view->damaged = false;
     return FC_OK;
 }
 
-void fc_view_note_failure(struct fc_private_views *views, struct fc_private_view *view,
-                          enum fc_err err)
+void fc_view_record_failure(struct fc_private_views *views, struct fc_private_view *view,
+                            enum fc_err err)
 {
     if (views->log && view->failure != err)
         fc_log_condition(views->log, FC_LOG_ERROR, FC_CONDITION_TASK_FAILING, view->key.name,
@@ -264,7 +265,7 @@ enum fc_err fc_view_update(struct fc_private_views *views, struct fc_private_vie
     if (err == FC_E_AGAIN) /* readers must leave first */
         return err;
 
-    if (fc_view_is_damage(err)) {
+    if (fc_view_error_is_damage(err)) {
         view->damaged = true;
         /* The first time, the next update rebuilds the view. It is a failure only if that did not
          * help. */
@@ -275,8 +276,8 @@ enum fc_err fc_view_update(struct fc_private_views *views, struct fc_private_vie
     }
 
     if (err != FC_OK) {
-        fc_view_note_failure(views, view, err);
-    } else if (view->followed > 0 && (view->ready || !is_behind(views, view))) {
+        fc_view_record_failure(views, view, err);
+    } else if (view->followed_round > 0 && (view->ready || !is_behind(views, view))) {
         /* A view becomes ready once it has caught up, and stays so while it follows later changes.
          */
         if (views->log && view->failure != FC_OK)

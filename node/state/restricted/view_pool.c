@@ -80,14 +80,14 @@ static void close_view(struct fc_private_views *views, struct fc_private_view *v
     fc_replica_close(view->replica);
     view->readers = NULL;
     view->replica = NULL;
-    views->open--;
+    views->open_count--;
 }
 
 /* Closes the least recently read views that are not in use, until another may be opened. Views that
  * were only opened to be updated thus go before those that have readers. */
 static void evict_unused_views(struct fc_private_views *views)
 {
-    while (views->open >= FC_PRIVATE_VIEWS_OPEN_MAX) {
+    while (views->open_count >= FC_PRIVATE_VIEWS_OPEN_MAX) {
         struct fc_private_view *oldest = NULL;
         for (size_t i = 0; i < views->count; i++) {
             struct fc_private_view *view = views->list[i];
@@ -134,7 +134,7 @@ static enum fc_err open_view(struct fc_private_views *views, struct fc_private_v
     if (err != FC_OK)
         return err;
 
-    views->open++;
+    views->open_count++;
     err = fc_readers_create(view->replica, &view->readers);
     if (err != FC_OK)
         close_view(views, view);

@@ -24,14 +24,14 @@ static void poll_keys(struct fc_private_views *views)
     uint64_t stamp = fc_reading_keys_stamp(views->home);
     bool changed = stamp != views->keys_stamp;
     enum fc_err err = FC_OK;
-    if (changed || views->keys_unsettled)
+    if (changed || views->recheck_keys)
         err = fc_view_pool_load_keys(views);
     if (err != FC_OK && changed && views->log)
         fc_log_say(views->log, FC_LOG_ERROR, "cannot match views/ to the reading keys: %s",
                    fc_err_text(err));
 
     views->keys_stamp = stamp;
-    views->keys_unsettled = changed || err != FC_OK;
+    views->recheck_keys = changed || err != FC_OK;
     fc_view_pool_drop_gone(views);
     fc_view_pool_check_directories(views);
 }
@@ -51,7 +51,7 @@ static struct fc_private_view *next_view(const struct fc_private_views *views, u
             first = view;
             *index = position;
         }
-        if (view->wanted)
+        if (view->reader_waiting)
             return view;
     }
     return first;
@@ -62,7 +62,8 @@ uint64_t fc_private_views_due_us(struct fc_private_views *views)
     size_t index;
     bool has_work = views->count > 0 && (!fc_feed_watch_is_current(&views->watch) ||
                                          next_view(views, fc_clock_mono_us(), &index));
-    return has_work && views->next_us < views->poll_us ? views->next_us : views->poll_us;
+    return has_work && views->next_slice_us < views->next_poll_us ? views->next_slice_us
+                                                                  : views->next_poll_us;
 }
 
 /* Until the watch has searched every feed once, a view cannot know that it is complete. */
@@ -71,7 +72,7 @@ static enum fc_err update_watch(struct fc_private_views *views, uint64_t deadlin
     enum fc_err err = fc_feed_watch_update(&views->watch, deadline_us);
     if (err != FC_OK)
         return err;
-    if (views->watch.unread == 0)
+    if (views->watch.unsearched_count == 0)
         views->watch_complete = true;
     return views->watch_complete ? FC_OK : FC_E_AGAIN;
 }
@@ -82,8 +83,8 @@ static void run_slice(struct fc_private_views *views, uint64_t now_us)
     enum fc_err err = update_watch(views, now_us + SLICE_US / 2);
     if (err != FC_OK && err != FC_E_AGAIN) {
         for (size_t i = 0; i < views->count; i++)
-            fc_view_note_failure(views, views->list[i], err);
-        views->next_us = now_us + POLL_US;
+            fc_view_record_failure(views, views->list[i], err);
+        views->next_slice_us = now_us + POLL_US;
         return;
     }
 
@@ -94,22 +95,23 @@ static void run_slice(struct fc_private_views *views, uint64_t now_us)
             break;
         /* A view keeps its turn if another has jumped the queue. */
         views->turn = view == views->list[index] ? index + 1 : index;
-        view->wanted = false; /* so that the others get turns between its readers' attempts */
+        view->reader_waiting =
+            false; /* so that the others get turns between its readers' attempts */
         err = fc_view_update(views, view, deadline_us);
         if (fc_clock_mono_us() >= deadline_us)
             err = FC_E_AGAIN;
     }
-    views->next_us = err == FC_OK ? 0 : fc_clock_mono_us() + PAUSE_US;
+    views->next_slice_us = err == FC_OK ? 0 : fc_clock_mono_us() + PAUSE_US;
 }
 
 void fc_private_views_run(struct fc_private_views *views)
 {
     uint64_t now_us = fc_clock_mono_us();
-    if (now_us >= views->poll_us) {
+    if (now_us >= views->next_poll_us) {
         poll_keys(views);
-        views->poll_us = now_us + POLL_US;
+        views->next_poll_us = now_us + POLL_US;
     }
-    if (views->count > 0 && now_us >= views->next_us)
+    if (views->count > 0 && now_us >= views->next_slice_us)
         run_slice(views, now_us);
 }
 
@@ -122,7 +124,7 @@ static enum fc_err catch_up_range(struct fc_private_views *views, size_t first, 
     if (count == 0)
         return FC_OK;
     enum fc_err err = update_watch(views, deadline_us);
-    if (err == FC_OK && views->watch.unread > 0)
+    if (err == FC_OK && views->watch.unsearched_count > 0)
         err = FC_E_AGAIN;
 
     /* Updating one view may add feeds to the watch, which puts the others behind again. So go round
@@ -185,7 +187,7 @@ enum fc_err fc_private_views_reindex(struct fc_private_views *views)
 {
     enum fc_err err = fc_view_pool_load_keys(views);
     for (size_t i = 0; i < views->count; i++)
-        views->list[i]->reindex = true;
+        views->list[i]->needs_reindex = true;
     return err;
 }
 
@@ -226,9 +228,9 @@ static enum fc_err read_counts(struct fc_private_views *views, struct fc_private
 
 static uint64_t count_backlog(const struct fc_feed_watch *watch, const struct fc_private_view *view)
 {
-    uint64_t feeds = watch->unread;
-    for (size_t i = 0; i < watch->count && view->followed < watch->round; i++)
-        if (watch->feeds[i].changed > view->followed)
+    uint64_t feeds = watch->unsearched_count;
+    for (size_t i = 0; i < watch->count && view->followed_round < watch->round; i++)
+        if (watch->feeds[i].changed_round > view->followed_round)
             feeds++;
     return feeds;
 }

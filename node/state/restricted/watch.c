@@ -42,11 +42,11 @@ static struct fc_watched_feed *find_or_insert(struct fc_feed_watch *watch,
 static void set_needs_search(struct fc_feed_watch *watch, struct fc_watched_feed *feed,
                              bool needs_search)
 {
-    if (needs_search && !feed->unread)
-        watch->unread++;
-    else if (!needs_search && feed->unread)
-        watch->unread--;
-    feed->unread = needs_search;
+    if (needs_search && !feed->needs_search)
+        watch->unsearched_count++;
+    else if (!needs_search && feed->needs_search)
+        watch->unsearched_count--;
+    feed->needs_search = needs_search;
 }
 
 /* Reads the feed's stamp. If that has changed, starts a new round for a feed with encrypted
@@ -60,11 +60,11 @@ static enum fc_err refresh_stamp(struct fc_feed_watch *watch, struct fc_watched_
         return err;
 
     bool continues = fc_feed_stamp_continues(&feed->stamp, &current);
-    if (feed->changed) {
-        feed->changed = ++watch->round;
-    } else if (!feed->unread || !continues) {
+    if (feed->changed_round) {
+        feed->changed_round = ++watch->round;
+    } else if (!feed->needs_search || !continues) {
         feed->since = continues ? feed->stamp.version : 0;
-        feed->at = (struct fc_change_cursor){0};
+        feed->cursor = (struct fc_change_cursor){0};
         set_needs_search(watch, feed, true);
     } else if (feed->since == 0) {
         /* A search of all entries runs in key order and may miss new ones. Keep the old stamp, so
@@ -78,7 +78,7 @@ static enum fc_err refresh_stamp(struct fc_feed_watch *watch, struct fc_watched_
 static enum fc_err mark_encrypted(struct fc_feed_watch *watch, struct fc_watched_feed *feed)
 {
     set_needs_search(watch, feed, false);
-    feed->changed = ++watch->round;
+    feed->changed_round = ++watch->round;
     return refresh_stamp(watch, feed);
 }
 
@@ -87,7 +87,7 @@ enum fc_err fc_feed_watch_add(struct fc_feed_watch *watch, const struct fc_hash 
     struct fc_watched_feed *feed = find_or_insert(watch, participant);
     if (!feed)
         return FC_E_NOMEM;
-    if (feed->changed)
+    if (feed->changed_round)
         return FC_OK;
     return mark_encrypted(watch, feed);
 }
@@ -126,7 +126,7 @@ static enum fc_err follow_side_changes(struct fc_feed_watch *watch)
     fc_buf_clear(&watch->takedowns);
     enum fc_err err = fc_feed_stamp_takedowns(watch->source, &watch->takedowns);
     for (size_t i = 0; i < watch->count && err == FC_OK; i++)
-        if (watch->feeds[i].changed)
+        if (watch->feeds[i].changed_round)
             err = refresh_stamp(watch, &watch->feeds[i]);
     return err;
 }
@@ -142,7 +142,7 @@ static enum fc_err search_feed(struct fc_feed_watch *watch, struct fc_watched_fe
 {
     const struct fc_change_scan scan = {feed->participant, feed->since, is_encrypted};
     uint64_t rows = 0;
-    enum fc_err err = fc_change_scan_next(watch->source, &scan, &feed->at, &rows);
+    enum fc_err err = fc_change_scan_next(watch->source, &scan, &feed->cursor, &rows);
     if (err == FC_OK)
         return mark_encrypted(watch, feed);
     if (err != FC_E_MISSING)
@@ -154,8 +154,8 @@ static enum fc_err search_feed(struct fc_feed_watch *watch, struct fc_watched_fe
 static enum fc_err search_feeds(struct fc_feed_watch *watch, uint64_t deadline_us)
 {
     enum fc_err err = FC_OK;
-    for (size_t i = 0; i < watch->count && watch->unread > 0 && err == FC_OK;) {
-        if (!watch->feeds[i].unread) {
+    for (size_t i = 0; i < watch->count && watch->unsearched_count > 0 && err == FC_OK;) {
+        if (!watch->feeds[i].needs_search) {
             i++;
             continue;
         }
@@ -169,7 +169,7 @@ static enum fc_err search_feeds(struct fc_feed_watch *watch, uint64_t deadline_u
 bool fc_feed_watch_is_current(const struct fc_feed_watch *watch)
 {
     struct fc_arrival_mark mark = fc_replica_arrival_mark(watch->source);
-    return watch->unread == 0 && mark.epoch == watch->mark.epoch &&
+    return watch->unsearched_count == 0 && mark.epoch == watch->mark.epoch &&
            mark.index == watch->mark.index &&
            watch->side_changes == fc_derived_side_changes(watch->source);
 }

@@ -12,12 +12,14 @@ struct fc_feed_sources {
     /* For each source, the sorted key hashes of its entries. NULL unless read `with_keys`. */
     struct fc_buf *keys;
 };
+
 /* Lists the sources that publish with `feed_key`. Finish `sources` after use; after an error it is
  * empty. Fails with FC_E_NOMEM or the error from reading a file. */
 FC_MUST_USE enum fc_err fc_feed_sources_read(const struct fc_home *home,
                                              const struct fc_key *feed_key, bool with_keys,
                                              struct fc_feed_sources *sources);
 void fc_feed_sources_finish(struct fc_feed_sources *sources);
+
 /* Returns the source that published this entry and would overwrite a change to it, or NULL. The
  * sources must have been read `with_keys`. */
 const struct fc_source *fc_feed_sources_owner(const struct fc_feed_sources *sources,

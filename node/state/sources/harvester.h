@@ -10,32 +10,33 @@
 struct fc_catalogue; /* node/formats/dcat_import/catalogue.h */
 
 /* Receives the URLs of the next pages, absolute or as written in the page. */
-struct fc_source_leads {
+struct fc_source_link_sink {
     void *ctx;
     void (*add)(void *ctx, const char *address);
 };
+
 /* An HTTP response. */
 struct fc_source_page {
-    const char *url;  /* the requested URL */
-    const char *from; /* the URL after redirects: the base for relative references */
-    const char *type; /* media type in lower case, without parameters; may be empty */
-    const char *next; /* target of the Link header; may be empty */
+    const char *url;        /* the requested URL */
+    const char *final_url;  /* the URL after redirects: the base for relative references */
+    const char *media_type; /* media type in lower case, without parameters; may be empty */
+    const char *next_link;  /* target of the Link header; may be empty */
     struct fc_span body;
-    const struct fc_source_leads *leads; /* set during the crawl; see `find_next_pages` */
-    const char *given;                   /* the URL from which the source was discovered, or NULL */
+    const struct fc_source_link_sink *link_sink; /* set during the crawl; see `find_next_pages` */
+    const char *discovery_url; /* the URL from which the source was discovered, or NULL */
 };
 
 /* What it means for a harvest if a page is unavailable. */
-enum fc_source_lack {
-    FC_SOURCE_LACKS_ALL,  /* the harvest fails without it */
-    FC_SOURCE_LACKS_PART, /* the rest of the catalogue is usable */
-    FC_SOURCE_LACKS_NONE, /* nothing is missing: the page's existence was only a guess */
+enum fc_source_page_impact {
+    FC_SOURCE_PAGE_REQUIRED, /* the harvest fails without it */
+    FC_SOURCE_PAGE_PARTIAL,  /* the rest of the catalogue is usable */
+    FC_SOURCE_PAGE_OPTIONAL, /* nothing is missing: the page's existence was only a guess */
     /* One document among others: if it is gone it is deleted, and while it is unavailable or
      * invalid its entry is left unchanged. */
-    FC_SOURCE_LACKS_ITSELF,
+    FC_SOURCE_PAGE_DOCUMENT,
     /* A document that the catalogue lists: after any failure its last copy is used, so a source
      * with such pages keeps all bodies. Its URL is not rewritten. */
-    FC_SOURCE_LACKS_LISTED,
+    FC_SOURCE_PAGE_LISTED,
 };
 
 /* The default result window of Elasticsearch, which GeoNetwork and pygeoapi pass on. */
@@ -44,9 +45,9 @@ enum { FC_HARVESTER_CAPPED_TOTAL = 10000 };
 struct fc_harvester {
     const char *name; /* in source.json */
     /* Relative URLs at which to look for the catalogue from a site's URL; NULL-terminated. */
-    const char *const *places;
+    const char *const *discovery_urls;
     /* Whether this harvester handles the response. */
-    bool (*is)(const struct fc_source_page *page);
+    bool (*recognises)(const struct fc_source_page *page);
     /* Adds the page's statements to the catalogue, which may contain earlier pages. If any page has
      * changed, unchanged pages are read too: the catalogue is assembled from all of them, in the
      * order of discovery. Errors: FC_E_FORMAT if the page is not in this format, with a message in
@@ -59,12 +60,12 @@ struct fc_harvester {
      * If this is NULL, `read` is called twice for each page. During the crawl, the page's
      * `link_sink` is set: `read` reports the next pages to it, validates the page, and may list
      * records in the inventory. After the crawl it is called again to convert them. */
-    void (*next)(const struct fc_catalogue *catalogue, const struct fc_source_page *page,
-                 const struct fc_source_leads *leads);
+    void (*find_next_pages)(const struct fc_catalogue *catalogue, const struct fc_source_page *page,
+                            const struct fc_source_link_sink *leads);
     /* For pages that form a history: reduces them to the current state, after all were read and
      * before their graphs are merged. NULL if the pages already are the catalogue. Fails with
      * FC_E_BOUND or FC_E_NOMEM. */
-    enum fc_err (*settle)(struct fc_catalogue *catalogue);
+    enum fc_err (*reduce_history)(struct fc_catalogue *catalogue);
 
     /* The remaining members are optional. */
 
@@ -80,35 +81,35 @@ struct fc_harvester {
     bool may_cap_total;
     /* The text that precedes a response's timestamp. The timestamp differs each time, and does not
      * count as a change. */
-    const char *stamp;
+    const char *timestamp_prefix;
     /* Whether a page is immutable even though its server does not mark it so. */
-    bool (*is_finished)(const struct fc_source_page *page);
+    bool (*is_immutable)(const struct fc_source_page *page);
     /* The source has documents to publish unchanged (node/ingest/harvesters/signed_documents.h),
      * not statements. */
-    bool documents;
+    bool publishes_documents;
     /* Appends the POST body for a page's URL; if it appends nothing, the page is fetched with GET.
      * With this function, the URLs of next pages keep their fragment, which is not sent but
      * distinguishes pages that share a URL. */
-    enum fc_err (*ask)(const char *url, struct fc_buf *body);
+    enum fc_err (*build_post_body)(const char *url, struct fc_buf *body);
     /* Says what it means if a page after the first is unavailable. By default, part of the
      * catalogue is missing and the rest is usable. */
-    enum fc_source_lack (*without)(const char *url);
+    enum fc_source_page_impact (*missing_page_impact)(const char *url);
     /* Loads the harvester's state from the source's folder. */
-    enum fc_err (*recall)(struct fc_catalogue *catalogue, const char *folder);
+    enum fc_err (*load_state)(struct fc_catalogue *catalogue, const char *folder);
     /* Saves that state before entries are published, and again with `is_complete` once the whole
      * catalogue is published. */
-    enum fc_err (*remember)(const struct fc_catalogue *catalogue, const char *folder,
-                            bool is_complete);
+    enum fc_err (*save_state)(const struct fc_catalogue *catalogue, const char *folder,
+                              bool is_complete);
     /* For incremental harvests: given the source's URL, writes the first URL of a harvest of only
      * the records changed since `since_ms` (Unix time, with an hour of overlap). Returns false if
      * there is no such URL. Such a harvest must announce the source's size, or report deletions, in
      * the inventory. A full harvest still runs the first time, once a day, and while entries are
      * missing. Cannot be combined with `keeps_pages`. */
-    bool (*changes)(const char *url, uint64_t since_ms, char out[FC_FETCH_URL_BYTES]);
+    bool (*changes_url)(const char *url, uint64_t since_ms, char out[FC_FETCH_URL_BYTES]);
     /* Writes the URL of an entry's record, which answers a GET with 200, or with 404 or 410 once
      * the record is gone. Returns false if there is none. The URL is used only if it is on the
      * source's own host. By default, it is the entry's key. */
-    bool (*address)(const char *url, const char *key, char out[FC_FETCH_URL_BYTES]);
+    bool (*record_url)(const char *url, const char *key, char out[FC_FETCH_URL_BYTES]);
     /* Whether the response from a record's URL says that it is gone. Replaces the check of the
      * status. */
     bool (*is_gone)(const struct fc_source_page *page);

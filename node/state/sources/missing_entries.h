@@ -10,6 +10,7 @@
 /* Adds the number of missing entries, the reason and their keys to a harvest's open JSON object. */
 void fc_source_missing_json(struct fc_json *json, char *const *keys, size_t count,
                             const char *reason);
+
 /* Prints the number of missing entries, the reason and the first keys from the last report. Each
  * line begins with `prefix`. Prints nothing if no entry is missing. */
 void fc_source_missing_print(const struct fc_home *home, const struct fc_source *source,

@@ -9,6 +9,7 @@
 #define FC_SOURCE_KEYS            "keys"            /* published to everyone */
 #define FC_SOURCE_RESTRICTED_KEYS "restricted_keys" /* published to the source's group */
 #define FC_SOURCE_BACKUP_KEYS     "backup_keys" /* possibly the source's at the time of a backup */
+
 /* node/ingest/harvest/ownership.h explains these two. */
 #define FC_SOURCE_CLAIMED_KEYS "claimed_keys"
 #define FC_SOURCE_FOREIGN_KEYS "foreign_keys"
@@ -17,12 +18,15 @@
  * empty. Returns FC_E_FORMAT if the file is damaged; also fails with FC_E_IO or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_source_keys_read(const struct fc_home *home, const char *name,
                                             const char *file, struct fc_buf *hashes);
+
 /* Replaces one of those files. Returns the errors of fc_file_write. */
 FC_MUST_USE enum fc_err fc_source_keys_write(const struct fc_home *home, const char *name,
                                              const char *file, struct fc_span hashes);
+
 /* Deletes one of those files, if it exists. Returns the errors of fc_file_remove. */
 FC_MUST_USE enum fc_err fc_source_keys_remove(const struct fc_home *home, const char *name,
                                               const char *file);
+
 /* Finds the participant that the source publishes as. Returns FC_E_MISSING if none has the key, id
  * or name in `source->as`, or an error of fc_config_load. */
 FC_MUST_USE enum fc_err fc_source_participant(const struct fc_home *home,

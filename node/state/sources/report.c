@@ -9,7 +9,7 @@
 enum { REPORT_BYTES_MAX = 16 * 1024 * 1024 };
 static const char file_name[] = "report.json";
 
-enum fc_err fc_source_report(const struct fc_home *home, const char *name, struct fc_buf *out)
+enum fc_err fc_source_read_report(const struct fc_home *home, const char *name, struct fc_buf *out)
 {
     char *path = fc_source_path(home, name, file_name);
     enum fc_err err = path ? fc_file_read(path, REPORT_BYTES_MAX, out) : FC_E_NOMEM;

@@ -21,20 +21,20 @@ enum {
 
 static const char *const outcome_names[] = {
 #define END_NAME(id, name) name,
-    FC_SOURCE_END_TABLE(END_NAME)
+    FC_SOURCE_OUTCOME_TABLE(END_NAME)
 #undef END_NAME
 };
 
-const char *fc_source_end_name(enum fc_source_end end)
+const char *fc_source_outcome_name(enum fc_source_outcome end)
 {
     return outcome_names[end];
 }
 
-static enum fc_source_end parse_outcome(const char *name)
+static enum fc_source_outcome parse_outcome(const char *name)
 {
     for (size_t i = 0; name && i < sizeof outcome_names / sizeof outcome_names[0]; i++)
         if (strcmp(name, outcome_names[i]) == 0)
-            return (enum fc_source_end)i;
+            return (enum fc_source_outcome)i;
     return FC_SOURCE_NEVER;
 }
 
@@ -77,7 +77,7 @@ static void end_restore_pause(struct fc_source *source)
 void fc_source_resume(struct fc_source *source)
 {
     if (source->restored.pause_reason[0])
-        source->restored.accepted |= source->restored.named;
+        source->restored.accepted_risks |= source->restored.named_risks;
     end_restore_pause(source);
 }
 
@@ -86,8 +86,8 @@ void fc_source_confirm_audience(struct fc_source *source, bool is_public)
     if (!source->restored.needs_check)
         return;
     /* The operator's statement replaces any earlier one about the audience. */
-    source->restored.accepted &= FC_RISK_DELETED;
-    source->restored.accepted |= is_public ? FC_RISK_DISCLOSURE : FC_RISK_OTHER_GROUP;
+    source->restored.accepted_risks &= FC_RISK_DELETED;
+    source->restored.accepted_risks |= is_public ? FC_RISK_DISCLOSURE : FC_RISK_OTHER_GROUP;
     if (source->restored.pause_reason[0])
         end_restore_pause(source);
 }
@@ -175,8 +175,8 @@ static void write_restored(struct fc_json *json, const struct fc_source_restored
         return;
     fc_json_object(json, "restored");
     fc_json_bool(json, "resumes_itself", restored->resumes_itself);
-    fc_json_uint(json, "named", restored->named);
-    fc_json_uint(json, "accepted", restored->accepted);
+    fc_json_uint(json, "named", restored->named_risks);
+    fc_json_uint(json, "accepted", restored->accepted_risks);
     fc_json_uint(json, "version", restored->version);
     fc_json_text(json, "pause_reason", restored->pause_reason);
     fc_json_end(json);
@@ -186,8 +186,8 @@ static void read_restored(const struct fc_json_value *value, struct fc_source_re
 {
     restored->needs_check = value != NULL;
     restored->resumes_itself = fc_json_as_bool(fc_json_get(value, "resumes_itself"));
-    restored->named = (unsigned)(fc_state_file_number(value, "named") & FC_RISKS_ALL);
-    restored->accepted = (unsigned)(fc_state_file_number(value, "accepted") & FC_RISKS_ALL);
+    restored->named_risks = (unsigned)(fc_state_file_number(value, "named") & FC_RISKS_ALL);
+    restored->accepted_risks = (unsigned)(fc_state_file_number(value, "accepted") & FC_RISKS_ALL);
     restored->version = fc_state_file_number(value, "version");
     (void)get_text(value, "pause_reason", restored->pause_reason, sizeof restored->pause_reason);
 }
@@ -236,7 +236,8 @@ static void read_credential(const struct fc_json_value *value, struct fc_source 
     (void)get_text(value, "token_file", source->token_file, sizeof source->token_file);
     /* Releases without --public stored credentials in these two places, and published all that they
      * gave access to. */
-    bool has_legacy_credential = source->token_file[0] || fc_login_in(source->catalogue).data;
+    bool has_legacy_credential =
+        source->token_file[0] || fc_url_credentials_find(source->catalogue).data;
     if (!source->token_file[0])
         (void)get_text(value, "private_token_file", source->token_file, sizeof source->token_file);
     fc_token_supply_read(value, &source->token);
@@ -281,10 +282,10 @@ enum fc_err fc_source_write_state(const struct fc_home *home, const struct fc_so
     fc_json_object(json, NULL);
     fc_json_uint(json, "started_ms", source->started_ms);
     fc_json_uint(json, "ended_ms", source->ended_ms);
-    fc_json_uint(json, "good_ms", source->good_ms);
+    fc_json_uint(json, "good_ms", source->last_good_ms);
     fc_json_uint(json, "next_ms", source->next_ms);
     fc_json_uint(json, "failures", source->failures);
-    fc_json_text(json, "end", fc_source_end_name(source->end));
+    fc_json_text(json, "end", fc_source_outcome_name(source->outcome));
     fc_json_text(json, "text", source->text);
 #define PUT_COUNT(id, name) fc_json_uint(json, name, source->counts.id);
     FC_SOURCE_COUNT_TABLE(PUT_COUNT)
@@ -299,11 +300,11 @@ static enum fc_err read_state(const struct fc_home *home, struct fc_source *sour
     enum fc_err err = read_json(home, source->name, "state.json", &value);
     source->started_ms = fc_state_file_number(value, "started_ms");
     source->ended_ms = fc_state_file_number(value, "ended_ms");
-    source->good_ms = fc_state_file_number(value, "good_ms");
+    source->last_good_ms = fc_state_file_number(value, "good_ms");
     source->next_ms = fc_state_file_number(value, "next_ms");
     source->failures = fc_state_file_number(value, "failures");
     (void)get_text(value, "text", source->text, sizeof source->text);
-    source->end = parse_outcome(fc_json_get_text(value, "end"));
+    source->outcome = parse_outcome(fc_json_get_text(value, "end"));
 #define GET_COUNT(id, name) source->counts.id = fc_state_file_number(value, name);
     FC_SOURCE_COUNT_TABLE(GET_COUNT)
 #undef GET_COUNT
@@ -312,7 +313,7 @@ static enum fc_err read_state(const struct fc_home *home, struct fc_source *sour
 }
 
 /* The harvest's flock() cannot be tested without taking it; an open file description lock can. */
-void fc_source_reading_mark(int fd)
+void fc_source_mark_harvesting(int fd)
 {
     struct flock mark = {.l_type = F_WRLCK, .l_whence = SEEK_SET};
     (void)fcntl(fd, F_OFD_SETLK, &mark); /* without it, the harvest shows as interrupted */
@@ -341,9 +342,9 @@ static enum fc_err read_current_state(const struct fc_home *home, struct fc_sour
     char *path = fc_source_path(home, source->name, "lock");
     if (!path)
         return FC_E_NOMEM;
-    source->reading = is_being_harvested(path);
+    source->is_harvesting = is_being_harvested(path);
     free(path);
-    if (!source->reading)
+    if (!source->is_harvesting)
         return read_state(home, source); /* it may have ended a moment ago */
     if (source->failures > 0)
         source->failures--;
@@ -392,17 +393,18 @@ enum fc_err fc_source_list(const struct fc_home *home, struct fc_source **source
     return err;
 }
 
-const char *fc_source_url(const char *url, char out[FC_SOURCE_URL_BYTES_MAX + 1])
+const char *fc_source_display_url(const char *url, char out[FC_SOURCE_URL_BYTES_MAX + 1])
 {
     snprintf(out, FC_SOURCE_URL_BYTES_MAX + 1, "%s", url);
-    fc_login_remove(out);
+    fc_url_credentials_remove(out);
     return out;
 }
 
 static bool is_same_url(const char *a, const char *b)
 {
     char left[FC_SOURCE_URL_BYTES_MAX + 1], right[FC_SOURCE_URL_BYTES_MAX + 1];
-    return strlen(b) < sizeof right && strcmp(fc_source_url(a, left), fc_source_url(b, right)) == 0;
+    return strlen(b) < sizeof right &&
+           strcmp(fc_source_display_url(a, left), fc_source_display_url(b, right)) == 0;
 }
 
 enum fc_err fc_source_find(const struct fc_home *home, const char *text, struct fc_source *source)
@@ -460,8 +462,8 @@ enum fc_err fc_source_remove(const struct fc_home *home, const char *name)
 
 /* -- names and times --------------------------------------------------------------------------- */
 
-enum fc_err fc_source_name(const struct fc_home *home, const char *url,
-                           char name[FC_HOME_NAME_BYTES_MAX + 1])
+enum fc_err fc_source_choose_name(const struct fc_home *home, const char *url,
+                                  char name[FC_HOME_NAME_BYTES_MAX + 1])
 {
     enum { SUFFIX_BYTES = 6 }; /* for "-10000" */
     char base[FC_HOME_NAME_BYTES_MAX + 1 - SUFFIX_BYTES] = "";

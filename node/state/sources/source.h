@@ -24,18 +24,20 @@ enum {
 };
 
 /* Harvest outcomes and their names. */
-#define FC_SOURCE_END_TABLE(X)                                                                     \
+#define FC_SOURCE_OUTCOME_TABLE(X)                                                                 \
     X(NEVER, "never")         /* not harvested yet */                                              \
     X(GOOD, "good")           /* everything was imported */                                        \
     X(UNCHANGED, "unchanged") /* the server reported no change */                                  \
     X(PARTLY, "partly")       /* some values or entries were skipped */                            \
     X(FAILED, "failed")       /* nothing was imported or deleted */
-enum fc_source_end {
-#define FC_SOURCE_END_ENUM(id, name) FC_SOURCE_##id,
-    FC_SOURCE_END_TABLE(FC_SOURCE_END_ENUM)
-#undef FC_SOURCE_END_ENUM
+
+enum fc_source_outcome {
+#define FC_SOURCE_OUTCOME_ENUM(id, name) FC_SOURCE_##id,
+    FC_SOURCE_OUTCOME_TABLE(FC_SOURCE_OUTCOME_ENUM)
+#undef FC_SOURCE_OUTCOME_ENUM
 };
-const char *fc_source_end_name(enum fc_source_end end);
+
+const char *fc_source_outcome_name(enum fc_source_outcome end);
 
 /* Harvest counters and their names. */
 #define FC_SOURCE_COUNT_TABLE(X)                                                                   \
@@ -52,6 +54,7 @@ const char *fc_source_end_name(enum fc_source_end end);
     X(reduced, "reduced")       /* entries published without what only the credential sees */      \
     X(missing, "missing")       /* not in the catalogue but not deleted, for any reason */         \
     X(restricted, "restricted") /* of the entries, those in its group */
+
 struct fc_source_counts {
 #define FC_SOURCE_COUNT_MEMBER(id, name) uint64_t id;
     FC_SOURCE_COUNT_TABLE(FC_SOURCE_COUNT_MEMBER)
@@ -65,6 +68,7 @@ struct fc_source_counts {
     X(PUBLIC, "public")           /* all that its credential sees, by --public */                  \
     X(UNCONFIRMED, "unconfirmed") /* the same, as it was added before that option existed */       \
     X(RESTRICTED, "restricted")   /* nothing is public: all goes to its group */
+
 enum fc_source_access {
 #define FC_SOURCE_ACCESS_ENUM(id, name) FC_SOURCE_##id,
     FC_SOURCE_ACCESS_TABLE(FC_SOURCE_ACCESS_ENUM)
@@ -78,13 +82,14 @@ enum fc_restore_risk {
     FC_RISK_DELETED = 4,     /* bring back deleted entries */
     FC_RISKS_ALL = 7,
 };
+
 /* All zero if the settings are not from a backup, or have been checked. */
 struct fc_source_restored {
     bool needs_check;
-    bool resumes_itself; /* it is paused only until a harvest has found no risk */
-    unsigned named;      /* the risks that `pause_reason` names */
-    unsigned accepted;   /* the risks that the operator has accepted */
-    uint64_t version;    /* its feed's version in the backup */
+    bool resumes_itself;     /* it is paused only until a harvest has found no risk */
+    unsigned named_risks;    /* the risks that `pause_reason` names */
+    unsigned accepted_risks; /* the risks that the operator has accepted */
+    uint64_t version;        /* its feed's version in the backup */
     char pause_reason[FC_SOURCE_TEXT_BYTES]; /* empty unless the restore has paused it */
 };
 
@@ -117,11 +122,11 @@ struct fc_source {
 
     /* Harvest state. */
     uint64_t started_ms, ended_ms; /* of the last harvest, or 0 */
-    uint64_t good_ms;              /* the last complete harvest */
+    uint64_t last_good_ms;         /* the last complete harvest */
     uint64_t next_ms;              /* when the next is due; 0 for at once */
     uint64_t failures;             /* consecutive failed harvests */
-    bool reading;                  /* a harvest has been running since `started_ms` */
-    enum fc_source_end end;
+    bool is_harvesting;            /* a harvest has been running since `started_ms` */
+    enum fc_source_outcome outcome;
     char text[FC_SOURCE_TEXT_BYTES]; /* the last error and its remedy, or empty */
     struct fc_source_counts counts;
 };
@@ -129,17 +134,22 @@ struct fc_source {
 /* Pauses the source until it is resumed. This and the next two functions change only the struct,
  * not the files. */
 void fc_source_pause(struct fc_source *source);
+
 /* If a restore has paused the source, this accepts the risks that were given as the reason. */
 void fc_source_resume(struct fc_source *source);
+
 /* Call it when the operator has stated the audience of a restored source again. */
 void fc_source_confirm_audience(struct fc_source *source, bool is_public);
 
 bool fc_source_has_credential(const struct fc_source *source);
+
 /* Whether all that a credential sees would be published to everyone. */
 bool fc_source_publishes_all(const struct fc_source *source);
+
 /* Returns the group that receives the source's non-public records, or NULL if there are no such
  * records or they are withheld. */
 const char *fc_source_group(const struct fc_source *source);
+
 /* Whether the source may be shown to anyone. It may not if a provider added it, or if it is
  * restricted as a whole. */
 bool fc_source_is_listed(const struct fc_source *source);
@@ -149,17 +159,22 @@ bool fc_source_is_listed(const struct fc_source *source);
  * FC_E_FULL, FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_source_write(const struct fc_home *home, const struct fc_source *source,
                                         bool is_new);
+
 /* Writes the harvest state. */
 FC_MUST_USE enum fc_err fc_source_write_state(const struct fc_home *home,
                                               const struct fc_source *source);
+
 /* Finds a source by name or URL. Errors: FC_E_MISSING; FC_E_FORMAT if its file is damaged. */
 FC_MUST_USE enum fc_err fc_source_find(const struct fc_home *home, const char *text,
                                        struct fc_source *source);
+
 /* Lists all sources by name, skipping damaged ones. The caller frees the array. */
 FC_MUST_USE enum fc_err fc_source_list(const struct fc_home *home, struct fc_source **sources,
                                        size_t *count);
+
 /* Removes the source but not its entries. */
 FC_MUST_USE enum fc_err fc_source_remove(const struct fc_home *home, const char *name);
+
 /* Returns the path of a file in a source's folder, which the caller frees, or NULL if out of
  * memory. */
 char *fc_source_path(const struct fc_home *home, const char *name, const char *file);
@@ -167,9 +182,10 @@ char *fc_source_path(const struct fc_home *home, const char *name, const char *f
 /* Names appear in logs and metrics, so a restricted source is named after this in place of its
  * URL. */
 #define FC_SOURCE_UNNAMED "restricted"
+
 /* Derives an unused source name from a URL, such as "data.example" or "data.example-2". */
-FC_MUST_USE enum fc_err fc_source_name(const struct fc_home *home, const char *url,
-                                       char name[FC_HOME_NAME_BYTES_MAX + 1]);
+FC_MUST_USE enum fc_err fc_source_choose_name(const struct fc_home *home, const char *url,
+                                              char name[FC_HOME_NAME_BYTES_MAX + 1]);
 
 /* When the next harvest is due after one that ended at `now_ms`. Failures are retried sooner than
  * usual, with exponential backoff, but not before the `retry_ms` that the server requested, which
@@ -177,40 +193,49 @@ FC_MUST_USE enum fc_err fc_source_name(const struct fc_home *home, const char *u
 uint64_t fc_source_next_ms(const struct fc_source *source, uint64_t now_ms, uint64_t retry_ms);
 
 /* Copies a URL without its user name and password, so that it may be shown. Returns `out`. */
-const char *fc_source_url(const char *url, char out[FC_SOURCE_URL_BYTES_MAX + 1]);
+const char *fc_source_display_url(const char *url, char out[FC_SOURCE_URL_BYTES_MAX + 1]);
+
 /* Writes the warning for the operator of an FC_SOURCE_UNCONFIRMED source, and returns `out`.
  * Returns NULL for other sources. */
 const char *fc_source_warning(const struct fc_source *source, char out[FC_SOURCE_TEXT_BYTES]);
 enum { FC_SOURCE_PAUSE_TEXT_BYTES = 3 * FC_SOURCE_TEXT_BYTES };
+
 /* Writes why a restore has paused the source, and what to do, and returns `out`. Returns NULL if no
  * restore has paused it. */
 const char *fc_source_pause_text(const struct fc_source *source,
                                  char out[FC_SOURCE_PAUSE_TEXT_BYTES]);
+
 /* Writes a sentence about what the last harvest held back, and returns `out`. Returns NULL if it
  * held nothing back. */
-const char *fc_source_held_back(const struct fc_source *source, char out[FC_SOURCE_TEXT_BYTES]);
+const char *fc_source_held_back_text(const struct fc_source *source,
+                                     char out[FC_SOURCE_TEXT_BYTES]);
 
 /* Writes one source as JSON, without private fields. */
 void fc_source_json(struct fc_json *json, const char *key, const struct fc_source *source);
+
 /* Like fc_source_json, but with the group and the reason for a pause, for the source's operator or
  * provider. */
 void fc_source_json_own(struct fc_json *json, const char *key, const struct fc_source *source);
+
 /* Prepends a harvest (one JSON object) to the report. */
 FC_MUST_USE enum fc_err fc_source_add_report(const struct fc_home *home, const char *name,
                                              struct fc_span harvest);
+
 /* Empties the lists in the report, which quote keys and values, and marks them with
  * "details_erased". An unreadable report is deleted. Returns FC_E_MISSING if there is no report. */
 FC_MUST_USE enum fc_err fc_source_erase_report(const struct fc_home *home, const char *name,
                                                bool *changed);
+
 /* Appends the report's text, {"harvests": [...]}. Returns FC_E_MISSING before the first harvest. */
-FC_MUST_USE enum fc_err fc_source_report(const struct fc_home *home, const char *name,
-                                         struct fc_buf *out);
+FC_MUST_USE enum fc_err fc_source_read_report(const struct fc_home *home, const char *name,
+                                              struct fc_buf *out);
+
 /* Parses the report. The caller frees `*report`. Returns the errors of fc_state_file_load. */
 FC_MUST_USE enum fc_err fc_source_load_report(const struct fc_home *home, const char *name,
                                               struct fc_json_value **report);
 
 /* Marks a source as being harvested. `fd` is its lock file, open for writing. The kernel removes
  * the mark when the file is closed, however the process ends. */
-void fc_source_reading_mark(int fd);
+void fc_source_mark_harvesting(int fd);
 
 #endif

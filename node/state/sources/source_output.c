@@ -43,7 +43,7 @@ const char *fc_source_pause_text(const struct fc_source *source,
     return out;
 }
 
-const char *fc_source_held_back(const struct fc_source *source, char out[FC_SOURCE_TEXT_BYTES])
+const char *fc_source_held_back_text(const struct fc_source *source, char out[FC_SOURCE_TEXT_BYTES])
 {
     const struct fc_source_counts *counts = &source->counts;
     char details[64] = "";
@@ -63,8 +63,8 @@ static void put_members(struct fc_json *json, const struct fc_source *source)
 {
     char url[FC_SOURCE_URL_BYTES_MAX + 1], warning[FC_SOURCE_TEXT_BYTES];
     fc_json_text(json, "name", source->name);
-    fc_json_text(json, "url", fc_source_url(source->url, url));
-    fc_json_text(json, "catalogue", fc_source_url(source->catalogue, url));
+    fc_json_text(json, "url", fc_source_display_url(source->url, url));
+    fc_json_text(json, "catalogue", fc_source_display_url(source->catalogue, url));
     fc_json_text(json, "access", access_names[source->access]);
     fc_json_text(json, "warning", fc_source_warning(source, warning));
     fc_json_text(json, "as", source->as[0] ? source->as : NULL);
@@ -72,12 +72,12 @@ static void put_members(struct fc_json *json, const struct fc_source *source)
     fc_json_bool(json, "paused", source->paused);
     if (source->provider_added)
         fc_json_bool(json, "provider_added", true);
-    fc_json_text(json, "result", fc_source_end_name(source->end));
+    fc_json_text(json, "result", fc_source_outcome_name(source->outcome));
     fc_json_text(json, "problem", source->text[0] ? source->text : NULL);
     fc_json_uint(json, "failures", source->failures);
-    fc_json_time(json, "reading_since", source->reading ? source->started_ms : 0);
+    fc_json_time(json, "reading_since", source->is_harvesting ? source->started_ms : 0);
     fc_json_time(json, "last", source->ended_ms);
-    fc_json_time(json, "good", source->good_ms);
+    fc_json_time(json, "good", source->last_good_ms);
     fc_json_time(json, "next", source->paused ? 0 : source->next_ms);
 #define SHOW_COUNT(id, name) fc_json_uint(json, name, source->counts.id);
     FC_SOURCE_COUNT_TABLE(SHOW_COUNT)

@@ -16,6 +16,7 @@ enum { FC_TOKEN_SETTING_BYTES_MAX = 1000, FC_TOKEN_NAME_BYTES_MAX = 250 };
     X(audience, FC_TOKEN_NAME_BYTES_MAX)                                                           \
     X(scope, FC_TOKEN_SETTING_BYTES_MAX)                                                           \
     X(bearer_access_scope, FC_TOKEN_SETTING_BYTES_MAX)
+
 struct fc_token_supply {
 #define FC_TOKEN_SUPPLY_MEMBER(name, bytes_max) char name[(bytes_max) + 1];
     FC_TOKEN_SUPPLY_TABLE(FC_TOKEN_SUPPLY_MEMBER)
@@ -23,8 +24,10 @@ struct fc_token_supply {
 };
 
 bool fc_token_supply_is_set(const struct fc_token_supply *supply);
+
 /* Writes the member "token" of source.json, if the supply is set. */
 void fc_token_supply_write(struct fc_json *json, const struct fc_token_supply *supply);
+
 /* Reads the member "token" of `source`, the parsed source.json. */
 void fc_token_supply_read(const struct fc_json_value *source, struct fc_token_supply *supply);
 

@@ -8,14 +8,14 @@
 #include "store/util/json/base64.h"
 #include "store/util/url.h"
 
-struct fc_span fc_login_in(const char *url)
+struct fc_span fc_url_credentials_find(const char *url)
 {
     return fc_url_split_typed(url).user;
 }
 
-void fc_login_remove(char *url)
+void fc_url_credentials_remove(char *url)
 {
-    struct fc_span login = fc_login_in(url);
+    struct fc_span login = fc_url_credentials_find(url);
     if (login.data) {
         char *start = url + ((const char *)login.data - url);
         const char *host = start + login.len + 1; /* after the '@' */
@@ -40,9 +40,9 @@ static void decode_login(struct fc_span login, struct fc_buf *out)
         fc_buf_append(out, ":", 1);
 }
 
-enum fc_err fc_login_take(char *url, char header[FC_LOGIN_BYTES])
+enum fc_err fc_url_credentials_extract(char *url, char header[FC_LOGIN_BYTES])
 {
-    struct fc_span login = fc_login_in(url);
+    struct fc_span login = fc_url_credentials_find(url);
     struct fc_buf plain = {0}, encoded = {0};
     if (!login.data)
         return FC_OK;
@@ -54,6 +54,6 @@ enum fc_err fc_login_take(char *url, char header[FC_LOGIN_BYTES])
         err = FC_E_BOUND;
     fc_buf_finish(&plain);
     fc_buf_finish(&encoded);
-    fc_login_remove(url);
+    fc_url_credentials_remove(url);
     return err;
 }

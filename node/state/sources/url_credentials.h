@@ -9,12 +9,14 @@
 enum { FC_LOGIN_BYTES = 2800 }; /* "Basic " and the Base64 of the longest URL */
 
 /* Returns the "user:password" part of a URL, pointing into it. `data` is NULL if it has none. */
-struct fc_span fc_login_in(const char *url);
+struct fc_span fc_url_credentials_find(const char *url);
+
 /* Removes "user:password@" from the URL, in place. */
-void fc_login_remove(char *url);
+void fc_url_credentials_remove(char *url);
+
 /* Removes the user and password from the URL, and writes them as the value of an Authorization
  * header. Leaves `header` unchanged if the URL has none. Returns FC_E_BOUND if they are too long,
  * or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_login_take(char *url, char header[FC_LOGIN_BYTES]);
+FC_MUST_USE enum fc_err fc_url_credentials_extract(char *url, char header[FC_LOGIN_BYTES]);
 
 #endif

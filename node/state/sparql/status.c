@@ -11,13 +11,13 @@
 enum { FILE_BYTES = 256 * 1024, REFUSALS_PRINTED = 5 };
 static const char file_name[] = "sparql.json";
 
-bool fc_sparql_status_same(const struct fc_sparql_status *a, const struct fc_sparql_status *b)
+bool fc_sparql_status_equal(const struct fc_sparql_status *a, const struct fc_sparql_status *b)
 {
     bool same = a->percent == b->percent && a->graphs == b->graphs && a->refused == b->refused &&
-                a->written == b->written && a->failures == b->failures && a->listed == b->listed &&
-                strcmp(a->prefix, b->prefix) == 0 && strcmp(a->error, b->error) == 0 &&
-                strcmp(a->withheld, b->withheld) == 0;
-    for (unsigned i = 0; same && i < a->listed; i++)
+                a->written == b->written && a->failures == b->failures &&
+                a->refusal_count == b->refusal_count && strcmp(a->prefix, b->prefix) == 0 &&
+                strcmp(a->error, b->error) == 0 && strcmp(a->withheld, b->withheld) == 0;
+    for (unsigned i = 0; same && i < a->refusal_count; i++)
         same = strcmp(a->refusals[i].key, b->refusals[i].key) == 0 &&
                strcmp(a->refusals[i].reason, b->refusals[i].reason) == 0;
     return same;
@@ -46,7 +46,7 @@ enum fc_err fc_sparql_status_save(const struct fc_home *home, const struct fc_sp
     fc_json_text(json, "error", status->error[0] ? status->error : NULL);
     fc_json_text(json, "withheld", status->withheld[0] ? status->withheld : NULL);
     fc_json_array(json, "refusals");
-    for (unsigned i = 0; i < status->listed; i++) {
+    for (unsigned i = 0; i < status->refusal_count; i++) {
         fc_json_object(json, NULL);
         fc_json_text(json, "key", status->refusals[i].key);
         fc_json_text(json, "reason", status->refusals[i].reason);

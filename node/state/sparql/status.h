@@ -13,6 +13,7 @@ struct fc_sparql_refusal {
     unsigned shard; /* the mirror's shard that has the entry */
     char key[FC_KEY_BYTES_MAX + 1], reason[FC_SPARQL_TEXT_BYTES];
 };
+
 struct fc_sparql_status {
     uint64_t percent;         /* how much of the catalogue is mirrored */
     uint64_t graphs, refused; /* entries that the store has, and that it refuses */
@@ -21,11 +22,12 @@ struct fc_sparql_status {
     char prefix[FC_CONFIG_GRAPH_PREFIX_BYTES + 1];
     /* The last error, and why entries are being withheld. Each is empty if it does not apply. */
     char error[FC_SPARQL_TEXT_BYTES], withheld[FC_SPARQL_TEXT_BYTES];
-    unsigned listed; /* the number of items in `refusals` */
+    unsigned refusal_count; /* the number of items in `refusals` */
     struct fc_sparql_refusal refusals[FC_SPARQL_REFUSALS_LISTED];
 };
 
-bool fc_sparql_status_same(const struct fc_sparql_status *a, const struct fc_sparql_status *b);
+bool fc_sparql_status_equal(const struct fc_sparql_status *a, const struct fc_sparql_status *b);
+
 /* Fails with FC_E_IO, FC_E_FULL or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_sparql_status_save(const struct fc_home *home,
                                               const struct fc_sparql_status *status);
@@ -33,6 +35,7 @@ void fc_sparql_status_remove(const struct fc_home *home);
 
 /* Whether the last attempt to update the triple store failed. */
 bool fc_sparql_status_is_failing(const struct fc_home *home);
+
 /* These three report the saved status: as lines of `fedcat status`, as the member "sparql" of an
  * open object, and as metrics. They write nothing if there is no file. */
 void fc_sparql_status_print(const struct fc_home *home);

@@ -52,7 +52,7 @@ bool fc_ledger_commits_to(const struct fc_ledger *ledger, const struct fc_carry 
     return false;
 }
 
-bool fc_carry_lists(struct fc_span hashes, const struct fc_hash *hash)
+bool fc_carry_contains(struct fc_span hashes, const struct fc_hash *hash)
 {
     size_t count = hashes.len / 32;
     size_t at = fc_lower_bound(i, count, memcmp(hashes.data + 32 * i, hash->b, 32) < 0);
@@ -61,7 +61,7 @@ bool fc_carry_lists(struct fc_span hashes, const struct fc_hash *hash)
 
 static bool is_carried(const struct slot *carry, const struct fc_hash *record)
 {
-    return fc_carry_lists(carry->fact->held.carry.hashes, record);
+    return fc_carry_contains(carry->fact->held.carry.hashes, record);
 }
 
 /* Whether a record signed under `charter` is in force. `chain_at` counts from 1, so it is also the

@@ -16,6 +16,7 @@
 struct fc_descriptor fc_cut_off_make(const struct fc_key *signer, uint64_t signed_count,
                                      char region[FC_TEXT_BYTES_MAX]);
 bool fc_cut_off_is(const struct fc_descriptor *descriptor);
+
 /* Whether the participant's current feed key has signed a cut-off that is in effect. */
 bool fc_ledger_is_cut_off(const struct fc_ledger *ledger, const struct fc_hash *participant);
 

@@ -17,6 +17,7 @@ enum { FC_RESTART_MARGIN = 1000000 };
  * Returns FC_E_BOUND if no incarnation is left. */
 FC_MUST_USE enum fc_err fc_certificate_recover(const struct fc_ledger *ledger, fc_version held,
                                                struct fc_certificate *certificate);
+
 /* Turns an ordinary renewal into one that restarts the feed. `last_signed` is the last version that
  * the participant's node signed, as `status` reports there. Returns FC_E_ARG if that is not in this
  * certificate's incarnation, and FC_E_BOUND if no incarnation or sequence number is left. */

@@ -17,25 +17,31 @@ struct fc_freeze {
     uint16_t incarnation;     /* of the certificate in force */
     uint64_t floor;           /* that incarnation starts after this sequence number */
 };
+
 /* Returns true, and fills `out`, if the feed's heads must be ranked: it is frozen, or the stored
  * version `held` (0 if none) was rolled back. Otherwise the newer head always wins. */
 bool fc_frozen_by(const struct fc_ledger *ledger, const struct fc_hash *participant,
                   fc_version held, struct fc_freeze *out);
+
 /* Whether the revocation names exactly this head. */
 bool fc_frozen_names(const struct fc_freeze *freeze, const struct fc_hash *head);
+
 /* Whether a stored head was rolled back, so that new nodes will always refuse it. Returns false
  * while governance is disputed or recoveries conflict. */
 bool fc_frozen_out(const struct fc_ledger *ledger, const struct fc_hash *participant,
                    const struct fc_hash *certificate, fc_version version,
                    const struct fc_hash *head);
+
 /* Whether a dispute has taken the charter of this certificate out of force, or its participant is
  * revoked by a record that a rival omits. A pin may undo either, so a node must not give up a head
  * that names it: no other copy of its entries may be left. */
 bool fc_frozen_awaits_pin(const struct fc_ledger *ledger, const struct fc_hash *certificate);
+
 struct fc_frozen_head {
     fc_version version;
     bool named; /* the revocation names this head */
 };
+
 /* Whether a node that holds `b` switches to `a`. In order of preference: the named head; one that
  * no later incarnation rolled back; the lowest version at or above the last valid one; the highest
  * below it. */

@@ -13,19 +13,23 @@ enum fc_imposed {
     FC_IMPOSED_RECOVERY_KEY = 2, /* whatever the feed key is */
     FC_IMPOSED_REPLACED_KEY = 3, /* a feed key that the owner has replaced */
 };
+
 /* Returns "feed_key", "recovery_key" or "replaced_key", or NULL for FC_IMPOSED_NOTHING. */
 const char *fc_imposed_name(enum fc_imposed imposed);
 
 /* A quick test that is false for almost every participant: whether a stored certificate has keys
  * that the owner did not choose, or a recovery is not in force. */
 bool fc_ledger_has_foreign_keys(const struct fc_ledger *ledger, const struct fc_hash *participant);
+
 /* Returns what a certificate's keys would impose, whether or not it is stored or in force. */
 enum fc_imposed fc_ledger_imposes(const struct fc_ledger *ledger,
                                   const struct fc_certificate *certificate);
+
 /* Returns what a stored certificate imposes now, which is nothing unless it is in force. The
  * current certificate also imposes its key if a charter rotation has dropped the recovery that
  * replaced it. */
 enum fc_imposed fc_ledger_imposes_now(const struct fc_ledger *ledger, const struct fc_held *held);
+
 /* How many of the owner's held recoveries name the certificate's feed key. */
 uint32_t fc_ledger_owner_choices(const struct fc_ledger *ledger,
                                  const struct fc_certificate *certificate);

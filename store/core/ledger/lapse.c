@@ -109,7 +109,7 @@ enum fc_err fc_ledger_omitted(const struct fc_ledger *ledger, struct fc_span has
             const struct party *party = fc_ledger_party(ledger->roll, participant_of(held));
             decisive = &fc_party_base(party, &held->certificate)->fact->held;
         }
-        if (!fc_carry_lists(hashes, &decisive->record.hash))
+        if (!fc_carry_contains(hashes, &decisive->record.hash))
             err = append(out, held);
     }
     fc_buf_finish(&needed);

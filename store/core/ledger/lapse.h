@@ -15,23 +15,27 @@ struct fc_decisions {
  * supersedes. There are none while the chain of charters is disputed or lacks a carry list. Can
  * fail with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_ledger_lapsed(const struct fc_ledger *ledger, struct fc_decisions *out);
+
 /* Lists the decisions in force that the next charter would undo if it carried only `hashes`
  * (ascending). A recovery is listed only with the certificate that it extends. Returns the errors
  * of fc_ledger_carry_over. */
 FC_MUST_USE enum fc_err fc_ledger_omitted(const struct fc_ledger *ledger, struct fc_span hashes,
                                           struct fc_decisions *out);
+
 /* Whether the ascending `hashes` of a carry list contain `hash`. */
-bool fc_carry_lists(struct fc_span hashes, const struct fc_hash *hash);
+bool fc_carry_contains(struct fc_span hashes, const struct fc_hash *hash);
 
 /* The held charter that a certificate, revocation or takedown names; NULL if there is none. */
 const struct fc_held *fc_ledger_charter_of(const struct fc_ledger *ledger,
                                            const struct fc_record *record);
+
 /* Appends the same decision under the charter in force, unsigned. A certificate gets the feed key
  * of the latest recovery. Nodes with equal ledgers write equal bytes, so their governors'
  * signatures can be merged. Returns FC_E_ARG if the record is not a decision of the governors,
  * FC_E_FORMAT or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_ledger_reissue(const struct fc_ledger *ledger,
                                           const struct fc_record *record, struct fc_buf *out);
+
 /* A held charter that follows `previous`, the one with the lowest hash; NULL if there is none. */
 const struct fc_held *fc_ledger_successor(const struct fc_ledger *ledger,
                                           const struct fc_hash *previous);

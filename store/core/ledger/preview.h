@@ -11,6 +11,7 @@ enum fc_decision_effect {
     FC_DECISION_SETTLED,   /* no effect: governors have decided otherwise since */
     FC_DECISION_OUTRANKED, /* no effect: a renewal overtook this revocation, perhaps by accident */
 };
+
 /* The record's signatures and charter are ignored. */
 enum fc_decision_effect fc_ledger_effect(const struct fc_ledger *ledger,
                                          const struct fc_record *record);

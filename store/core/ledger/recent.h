@@ -10,10 +10,12 @@ struct fc_ledger_update {       /* a record that was added */
     struct fc_hash participant; /* whom it is about; for a rule set, the federation's id */
     enum fc_record_type type;
 };
+
 struct fc_ledger_updates {
     size_t count;
     struct fc_ledger_update list[FC_LEDGER_UPDATES_KEPT];
 };
+
 /* Lists the updates since the ledger had the id `*seen`, the newest first, and sets that to its
  * current id. Nothing has changed for any other participant or its nodes.
  *

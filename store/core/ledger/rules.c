@@ -73,9 +73,10 @@ struct fc_ruling fc_ledger_ruling(const struct fc_ledger *ledger, const struct f
     return select_rule(ledger->roll, party, key_hash, &at);
 }
 
-enum fc_err fc_ledger_sections(const struct fc_ledger *ledger, const struct fc_hash *participant,
-                               const struct fc_hash *key_hash, uint64_t above,
-                               fc_section_visitor *each, void *ctx)
+enum fc_err fc_ledger_each_section(const struct fc_ledger *ledger,
+                                   const struct fc_hash *participant,
+                                   const struct fc_hash *key_hash, uint64_t above,
+                                   fc_section_visitor *each, void *ctx)
 {
     size_t count;
     struct slot *const *slots =

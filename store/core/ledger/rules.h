@@ -15,17 +15,21 @@ struct fc_ruling {
     struct fc_rule rule;        /* its tag; zero without one */
     uint64_t last_lift;         /* highest serial of a lift that counts, or 0 */
 };
+
 struct fc_ruling fc_ledger_ruling(const struct fc_ledger *ledger, const struct fc_hash *participant,
                                   const struct fc_hash *key_hash);
+
 /* Calls back for each rule for a section whose serial is `above` this one, lapsed ones included. A
  * return other than FC_OK stops and is returned. */
 typedef enum fc_err fc_section_visitor(void *ctx, const struct fc_held *rule, uint64_t serial);
-FC_MUST_USE enum fc_err fc_ledger_sections(const struct fc_ledger *ledger,
-                                           const struct fc_hash *participant,
-                                           const struct fc_hash *key_hash, uint64_t above,
-                                           fc_section_visitor *each, void *ctx);
+FC_MUST_USE enum fc_err fc_ledger_each_section(const struct fc_ledger *ledger,
+                                               const struct fc_hash *participant,
+                                               const struct fc_hash *key_hash, uint64_t above,
+                                               fc_section_visitor *each, void *ctx);
+
 /* Whether a dispute keeps this rule out of force. */
 bool fc_ledger_is_suspended(const struct fc_ledger *ledger, const struct fc_hash *record);
+
 /* The block that covers an entry, by its own key or as a part; or NULL. */
 const struct fc_held *fc_ledger_block(const struct fc_ledger *ledger,
                                       const struct fc_hash *participant, struct fc_span key,
@@ -36,6 +40,7 @@ const struct fc_held *fc_ledger_block(const struct fc_ledger *ledger,
 FC_MUST_USE enum fc_err fc_ledger_rulings(
     const struct fc_ledger *ledger, const struct fc_hash *participant,
     enum fc_err (*each)(void *ctx, const struct fc_ruling *ruling), void *ctx);
+
 /* Whether any rule about the participant is held, in force or not. */
 bool fc_ledger_has_rules(const struct fc_ledger *ledger, const struct fc_hash *participant);
 

@@ -13,6 +13,7 @@ enum fc_trait {
     FC_TRAIT_RENAMED = 1 << 3,      /* its certificates differ in the name or the URL */
     FC_TRAIT_FOREIGN_KEYS = 1 << 4, /* see fc_ledger_has_foreign_keys */
 };
+
 /* The participant's traits as a bit mask; 0 also if it is unknown. */
 unsigned fc_ledger_traits(const struct fc_ledger *ledger, const struct fc_hash *participant);
 
@@ -20,6 +21,7 @@ unsigned fc_ledger_traits(const struct fc_ledger *ledger, const struct fc_hash *
  * `*cursor` at 0. Returns false at the end. */
 bool fc_ledger_next_with_trait(const struct fc_ledger *ledger, enum fc_trait trait, size_t *cursor,
                                struct fc_participant *out);
+
 /* The same for the nodes that several participants claim, in order of key. */
 bool fc_ledger_next_claimed_twice(const struct fc_ledger *ledger, size_t *cursor,
                                   struct fc_node *out);

@@ -12,6 +12,7 @@ struct fc_holder_list {         /* all zero is empty */
     struct fc_arrival_mark mark;
     struct fc_ledger_id ledger;
 };
+
 void fc_holder_list_finish(struct fc_holder_list *list);
 
 /* Call with the same key each time, and with no transaction open. After an error of the store or

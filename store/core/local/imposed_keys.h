@@ -17,24 +17,29 @@ struct fc_imposition {
 FC_MUST_USE enum fc_err fc_imposition_of(struct fc_replica *replica,
                                          const struct fc_held *certificate,
                                          struct fc_imposition *out);
+
 /* Calls back for each marked certificate of a participant, oldest first. A return other than FC_OK
  * stops and is returned. */
 typedef enum fc_err fc_imposition_visitor(void *ctx, const struct fc_imposition *imposition);
 FC_MUST_USE enum fc_err fc_impositions_each(struct fc_replica *replica,
                                             const struct fc_hash *participant,
                                             fc_imposition_visitor *each, void *ctx);
+
 /* The same for all participants. */
 FC_MUST_USE enum fc_err fc_impositions_all(struct fc_replica *replica, fc_imposition_visitor *each,
                                            void *ctx);
+
 /* The participant's latest mark. Renewals of the same keys do not change its date. */
 FC_MUST_USE enum fc_err fc_imposition_latest(struct fc_replica *replica,
                                              const struct fc_hash *participant,
                                              struct fc_imposition *out);
+
 /* Identifies the keys that a certificate sets. A renewal with the same keys has the same id. */
 struct fc_hash fc_imposition_id(const struct fc_certificate *certificate);
 
 /* Whether any mark is not remembered yet. */
 bool fc_impositions_are_new(struct fc_replica *replica);
+
 /* Stores the new marks. Needs the write transaction, and returns the store's errors. Call it only
  * while the records are in sync, because a renewal looks imposed until the recovery before it
  * arrives. */

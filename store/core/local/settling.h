@@ -13,15 +13,18 @@ struct fc_settlement {
     uint64_t next_since_ms;     /* when that one's period began; 0: not yet */
     struct fc_hash awaited;     /* see fc_replica_pin_when_held; zero: none */
 };
+
 /* Reports how far the charters are settled. The records are borrowed from the ledger. Returns the
  * store's errors. */
 FC_MUST_USE enum fc_err fc_settling_state(struct fc_replica *replica, struct fc_settlement *out);
+
 /* Whether a pinned charter has rivals that were not known when it was pinned. */
 bool fc_settling_has_new_rival(struct fc_replica *replica, const struct fc_held *charter,
                                struct fc_hash *rival);
 
 /* Whether fc_settling_run would write anything. */
 bool fc_settling_is_due(struct fc_replica *replica, uint64_t now_ms, uint64_t period_ms);
+
 /* Starts the periods of new charters, and pins those whose period is over. A period of 0 never
  * ends. Call it only while the clock is trusted and the records are in sync. Needs the write
  * transaction, and returns the store's errors. */

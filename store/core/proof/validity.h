@@ -23,6 +23,7 @@ enum fc_proof_validity {
     FC_PROOF_CONTESTED,
     FC_PROOF_INVALID_HEAD,
 };
+
 /* The ledger must be of the proof's federation. */
 enum fc_proof_validity fc_proof_validity(const struct fc_ledger *ledger,
                                          const struct fc_proof *proof);
@@ -37,6 +38,7 @@ enum fc_receipt_validity {
     FC_RECEIPT_KEY_REPLACED,
     FC_RECEIPT_KEY_IMPOSED,
 };
+
 /* Whether a receipt is the word of the member that it names. With a ledger, that must be a member
  * in good standing, and the key its current one. `ledger` may be NULL. */
 enum fc_receipt_validity fc_receipt_validity(const struct fc_ledger *ledger,

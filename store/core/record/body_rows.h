@@ -10,6 +10,7 @@
 #define FIELD(kind, type, member, least, most, ...)                                                \
     {kind,       offsetof(struct type, member), sizeof(((struct type *)0)->member), least, most,   \
      __VA_ARGS__}
+
 /* A HASH may be all zero; HASH_SET and HASH_NAMED must not be. */
 #define HASH(type, member)                FIELD(FC_FIELD_HASH, type, member, 0, 0, #member)
 #define HASH_SET(type, member)            HASH_NAMED(type, member, #member)
@@ -19,6 +20,7 @@
 #define U32(type, member)                 NUMBER(type, member, 0, UINT32_MAX)
 #define U64(type, member, least)          NUMBER(type, member, least, FC_NUMBER_MAX)
 #define FLAG(type, member)                NUMBER(type, member, 0, 1)
+
 /* An enumeration named by `words`; the first word is for the value `least`. */
 #define WORD(type, member, least, most, words)                                                     \
     FIELD(FC_FIELD_NUMBER, type, member, least, most, #member, FC_SHOWN_WORD, words)
@@ -30,6 +32,7 @@
     FIELD(FC_FIELD_TEXT, type, member, least, FC_TEXT_BYTES_MAX, #member)
 #define COUNTRY(type, member)      FIELD(FC_FIELD_COUNTRY, type, member, 0, 0, #member)
 #define BINARY(type, member, most) FIELD(FC_FIELD_BINARY, type, member, 1, most, #member)
+
 /* A list, whose length is in the member `count`. */
 #define MANY(kind, type, member, count, least, most)                                               \
     FIELD(kind, type, member, least, most, #member, .offset_count = offsetof(struct type, count))

@@ -57,8 +57,8 @@ char *fc_part_key(struct fc_span main_key, uint64_t bits, unsigned count)
     return key;
 }
 
-enum fc_err fc_part_named(struct fc_span main_key, struct fc_span document,
-                          enum fc_err (*each)(void *ctx, struct fc_span key), void *ctx)
+enum fc_err fc_part_each_reference(struct fc_span main_key, struct fc_span document,
+                                   enum fc_err (*each)(void *ctx, struct fc_span key), void *ctx)
 {
     enum fc_err err = FC_OK;
     if (document.len == 0)
@@ -87,7 +87,7 @@ static enum fc_err stop_at_first(void *ctx, struct fc_span key)
 
 bool fc_part_has(struct fc_span main_key, struct fc_span document)
 {
-    return fc_part_named(main_key, document, stop_at_first, NULL) == FC_E_AGAIN;
+    return fc_part_each_reference(main_key, document, stop_at_first, NULL) == FC_E_AGAIN;
 }
 
 bool fc_part_next_reference(struct fc_span *text, struct fc_span *digits)

@@ -22,6 +22,7 @@ enum fc_restricted_kind {
 };
 
 enum fc_restricted_kind fc_restricted_kind(struct fc_span key);
+
 /* "offer", "group" or "reading-key"; NULL for FC_RESTRICTED_NONE. */
 const char *fc_restricted_kind_name(enum fc_restricted_kind kind);
 

@@ -4,6 +4,7 @@
 _Static_assert(sizeof(enum fc_revocation_mode) == sizeof(uint32_t), "read as a number");
 
 static const char *const modes[] = {"freeze", "remove"};
+
 static const struct fc_body_field fields[] = {
     HASH_SET(fc_revocation, federation),
     HASH_SET(fc_revocation, charter),

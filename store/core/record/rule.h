@@ -25,15 +25,18 @@ struct fc_rule {
 /* Reads the tag of a takedown's reason; spans borrow from `text`. Returns false if there is none,
  * and `out->reason` is then all of the text. */
 bool fc_rule_read(struct fc_span text, struct fc_rule *out);
+
 /* The same for showing a record to people. Any rule also covers the content that it names, so a
  * lift or a section that names an entry's content is read as a plain takedown. */
 bool fc_rule_shown(const struct fc_takedown *takedown, struct fc_rule *out);
+
 /* Appends the reason with its tag. Returns FC_E_BOUND if that is longer than FC_TEXT_BYTES_MAX,
  * FC_E_ARG if it would be read back as a different rule, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_rule_write(const struct fc_rule *rule, struct fc_buf *out);
 
 /* The commitment in a lift, which matches no content. */
 struct fc_hash fc_rule_no_content(void);
+
 /* Returns the key hash under which an entry is blocked: its own, or for a part its main entry's. */
 struct fc_hash fc_rule_subject(struct fc_span key, const struct fc_hash *key_hash);
 

@@ -9,6 +9,7 @@ struct fc_held_head {
     fc_version version;
     struct fc_hash head_hash;
 };
+
 typedef enum fc_err fc_head_visitor(void *ctx, const struct fc_held_head *head);
 
 /* Like fc_replica_feeds, for the heads of the feeds that are not damaged. A node has these in

@@ -16,6 +16,7 @@ struct job {
     struct fc_precheck_content result;
     struct fc_buf out; /* the content decompressed, or compressed if it came plain */
 };
+
 struct fc_precheck {
     struct fc_thread_pool *pool;
     struct job *jobs;

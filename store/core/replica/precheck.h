@@ -6,13 +6,16 @@
 #include "store/core/replica/priv.h"
 
 struct fc_precheck;
+
 /* Starts checking the puts of `ops` that have a document in `change`, which is borrowed until
  * fc_precheck_end. Returns NULL if there are too few or no threads are available; the caller then
  * checks each entry itself. */
 struct fc_precheck *fc_precheck_begin(const struct fc_change *change, struct fc_ops ops);
+
 /* The same for the items of a sync block that have a document, up to the first malformed item. */
 struct fc_precheck *fc_precheck_begin_block(struct fc_replica *replica, struct fc_span items,
                                             struct fc_span frames);
+
 /* Cancels unfinished jobs and frees `precheck`, which may be NULL. */
 void fc_precheck_end(struct fc_precheck *precheck);
 
@@ -22,6 +25,7 @@ struct fc_precheck_content {
     struct fc_span frame;      /* the compressed content, to be stored */
     struct fc_span plain;      /* its decompressed content */
 };
+
 /* Waits for the next result, in input order. It is valid until the following call. */
 const struct fc_precheck_content *fc_precheck_take(struct fc_precheck *precheck);
 

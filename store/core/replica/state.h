@@ -23,6 +23,7 @@ struct fc_replica_guest {
     void *data;
     void (*destroy)(void *data);
 };
+
 void fc_replica_guest_destroy(struct fc_replica_guest *guest);
 
 struct fc_replica {

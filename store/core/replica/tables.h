@@ -16,6 +16,7 @@ FC_MUST_USE enum fc_err fc_replica_generation_new(struct fc_replica *replica,
                                                   const struct fc_hash *participant,
                                                   uint32_t *generation);
 FC_MUST_USE enum fc_err fc_replica_generation_keep(struct fc_replica *replica, uint32_t generation);
+
 /* Marks a generation's rows for purging by fc_replica_tidy. */
 FC_MUST_USE enum fc_err fc_replica_generation_drop(struct fc_replica *replica, uint32_t generation);
 
@@ -26,6 +27,7 @@ bool fc_load_uses_generation(const struct fc_replica *replica, uint32_t generati
 struct fc_head_key {
     uint8_t b[40];
 };
+
 struct fc_head_key fc_head_key(const struct fc_hash *participant, fc_version version);
 
 /* Splits a value of table HEAD into spans that borrow from it. `ops->data` is NULL if the head was
@@ -39,17 +41,21 @@ FC_MUST_USE enum fc_err fc_replica_arrival_add(struct fc_replica *replica, enum 
                                                const struct fc_hash *subject,
                                                const struct fc_hash *hash, fc_version version,
                                                uint64_t accepted_ms);
+
 /* Gets the time when a feed's current head was accepted, or 0 if that is unknown. */
 FC_MUST_USE enum fc_err fc_replica_arrival_accepted(struct fc_txn *txn,
                                                     const struct fc_hash *participant,
                                                     uint64_t *accepted_ms);
+
 /* Removes a subject from the arrival log. */
 FC_MUST_USE enum fc_err fc_replica_arrival_drop(struct fc_replica *replica,
                                                 enum fc_record_type type,
                                                 const struct fc_hash *subject);
+
 /* Decodes a row of table ARRIVAL, which does not contain the record itself. */
 FC_MUST_USE enum fc_err fc_replica_arrival_parse(struct fc_span key, struct fc_span value,
                                                  struct fc_arrival *out);
+
 /* Sets `arrival->record` to the record's bytes, which are borrowed from the store. */
 FC_MUST_USE enum fc_err fc_replica_arrival_record(struct fc_txn *txn, struct fc_arrival *arrival);
 
@@ -72,10 +78,12 @@ struct fc_entry_put {
     struct fc_span plain; /* the decompressed content if available; otherwise empty */
     bool fresh;           /* the key is new to the generation, and keys come in order */
 };
+
 /* Writes an entry, and updates its content, the tables that index it and the counts in `row`. */
 FC_MUST_USE enum fc_err fc_replica_entry_write(struct fc_replica *replica,
                                                struct fc_replica_row *row,
                                                const struct fc_entry_put *put);
+
 /* Deletes an entry, and logs that among the recent deletes unless `version` is 0. Returns
  * FC_E_MISSING if there is no such entry. */
 FC_MUST_USE enum fc_err fc_replica_entry_delete(struct fc_replica *replica,
@@ -95,9 +103,11 @@ FC_MUST_USE enum fc_err fc_replica_content_commit(struct fc_replica *replica,
 /* Pins a held charter and all before it. An automatic pin leaves existing ones as they are. */
 FC_MUST_USE enum fc_err fc_replica_pin_as(struct fc_replica *replica, const struct fc_hash *charter,
                                           bool automatic);
+
 /* Deletes a record and its arrival from the store, but not from the ledger. */
 FC_MUST_USE enum fc_err fc_replica_drop_record(struct fc_replica *replica,
                                                const struct fc_hash *hash);
+
 /* Builds a new ledger from the stored records and this node's pins. The caller destroys it. */
 FC_MUST_USE enum fc_err fc_replica_ledger_load(struct fc_replica *replica, struct fc_txn *txn,
                                                struct fc_verifier verifier,

@@ -20,7 +20,7 @@ static bool has_hash(struct fc_span piece, const struct fc_hash *hash)
     return fc_hash_eq(&actual, hash);
 }
 
-enum fc_err fc_piece_keep(struct fc_replica *replica, struct fc_span piece)
+enum fc_err fc_piece_store_copy(struct fc_replica *replica, struct fc_span piece)
 {
     assert(replica->txn);
     struct fc_hash hash = fc_piece_hash(piece);
@@ -28,8 +28,8 @@ enum fc_err fc_piece_keep(struct fc_replica *replica, struct fc_span piece)
     return fc_kv_put(replica->txn, FC_TABLE_LOCAL, fc_span(key.b, key.len), piece);
 }
 
-enum fc_err fc_piece_kept(struct fc_replica *replica, const struct fc_hash *hash,
-                          struct fc_buf *out)
+enum fc_err fc_piece_read_copy(struct fc_replica *replica, const struct fc_hash *hash,
+                               struct fc_buf *out)
 {
     struct fc_local_key key = piece_key(hash);
     struct fc_replica_read read;
@@ -57,8 +57,8 @@ static enum fc_err collect_holder(void *ctx, const struct fc_hash *participant,
     return fc_buf_check(ctx);
 }
 
-enum fc_err fc_piece_carried(struct fc_replica *replica, const struct fc_hash *hash,
-                             struct fc_buf *out)
+enum fc_err fc_piece_read_from_feeds(struct fc_replica *replica, const struct fc_hash *hash,
+                                     struct fc_buf *out)
 {
     char key[FC_CARRIER_KEY_BYTES];
     struct fc_hash key_hash = fc_key_hash(fc_carrier_key(hash, key)), holder;
@@ -86,10 +86,10 @@ enum fc_err fc_piece_carried(struct fc_replica *replica, const struct fc_hash *h
 enum fc_err fc_piece_find(struct fc_replica *replica, const struct fc_hash *hash,
                           struct fc_buf *out)
 {
-    enum fc_err err = fc_piece_kept(replica, hash, out);
+    enum fc_err err = fc_piece_read_copy(replica, hash, out);
     if (err != FC_E_MISSING)
         return err;
-    return fc_piece_carried(replica, hash, out);
+    return fc_piece_read_from_feeds(replica, hash, out);
 }
 
 static enum fc_err fetch(void *ctx, const struct fc_hash *hash, struct fc_buf *out)
@@ -142,7 +142,7 @@ static enum fc_err list_section(void *ctx, const struct fc_ruling *ruling)
     struct listing *listing = ctx;
     if (ruling->rule.kind != FC_RULE_SECTION)
         return FC_OK;
-    return list_manifest(listing->replica, &ruling->held->takedown.commitment, fc_piece_kept,
+    return list_manifest(listing->replica, &ruling->held->takedown.commitment, fc_piece_read_copy,
                          listing->hashes);
 }
 
@@ -152,7 +152,7 @@ enum fc_err fc_pieces_in_force(struct fc_replica *replica, struct fc_buf *hashes
     return fc_ledger_rulings(replica->ledger, &replica->federation, list_section, &listing);
 }
 
-enum fc_err fc_pieces_of_counting_rules(struct fc_replica *replica, struct fc_buf *hashes)
+enum fc_err fc_pieces_of_carried_rules(struct fc_replica *replica, struct fc_buf *hashes)
 {
     const size_t count = fc_ledger_record_count(replica->ledger);
     enum fc_err err = FC_OK;

@@ -22,19 +22,22 @@ FC_MUST_USE enum fc_err fc_pieces_in_force(struct fc_replica *replica, struct fc
 
 /* Like fc_pieces_in_force, but includes rules that are carried over and outranked by a higher
  * serial, and also looks for the manifests in feeds. */
-FC_MUST_USE enum fc_err fc_pieces_of_counting_rules(struct fc_replica *replica,
-                                                    struct fc_buf *hashes);
+FC_MUST_USE enum fc_err fc_pieces_of_carried_rules(struct fc_replica *replica,
+                                                   struct fc_buf *hashes);
 
 /* Appends the replica's own copy of a piece or manifest, or returns FC_E_MISSING. */
-FC_MUST_USE enum fc_err fc_piece_kept(struct fc_replica *replica, const struct fc_hash *hash,
-                                      struct fc_buf *out);
+FC_MUST_USE enum fc_err fc_piece_read_copy(struct fc_replica *replica, const struct fc_hash *hash,
+                                           struct fc_buf *out);
+
 /* The same from an entry of a feed, which is how new nodes receive it. */
-FC_MUST_USE enum fc_err fc_piece_carried(struct fc_replica *replica, const struct fc_hash *hash,
-                                         struct fc_buf *out);
+FC_MUST_USE enum fc_err fc_piece_read_from_feeds(struct fc_replica *replica,
+                                                 const struct fc_hash *hash, struct fc_buf *out);
+
 /* Tries the replica's copy, and then the feeds. */
 FC_MUST_USE enum fc_err fc_piece_find(struct fc_replica *replica, const struct fc_hash *hash,
                                       struct fc_buf *out);
+
 /* Stores the replica's copy; needs the write transaction. */
-FC_MUST_USE enum fc_err fc_piece_keep(struct fc_replica *replica, struct fc_span piece);
+FC_MUST_USE enum fc_err fc_piece_store_copy(struct fc_replica *replica, struct fc_span piece);
 
 #endif

@@ -100,7 +100,7 @@ struct fc_privacy_rule fc_privacy_rule(const struct fc_ledger *ledger,
         scan.off_serial = ruling.rule.serial;
     }
 
-    (void)!fc_ledger_sections(ledger, federation, &name, 0, visit_rule, &scan);
+    (void)!fc_ledger_each_section(ledger, federation, &name, 0, visit_rule, &scan);
 
     /* The ledger has lost the rule that this node obeyed last. */
     if (memory->on.serial > 0 && !scan.found_remembered) {

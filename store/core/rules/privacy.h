@@ -11,6 +11,7 @@
 
 /* The section's data. */
 struct fc_span fc_privacy_data(bool on);
+
 /* Whether the takedown is a privacy rule. Sets `*on` unless it names the data of "off". */
 bool fc_privacy_rule_is(const struct fc_takedown *takedown, bool *on);
 
@@ -40,6 +41,7 @@ struct fc_privacy_rule {
      * ledger. */
     const struct fc_held *doubtful;
 };
+
 /* Decides whether the federation is private. */
 struct fc_privacy_rule fc_privacy_rule(const struct fc_ledger *ledger,
                                        const struct fc_hash *federation,

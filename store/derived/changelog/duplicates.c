@@ -41,7 +41,7 @@ static enum fc_err load_activity(struct fc_txn *txn, struct fc_buf *storage,
 }
 
 /* The time row of the activity that this one replaces stays until it expires; readers skip it. */
-enum fc_err fc_duplicate_keep(struct fc_activity_log *log, const struct fc_activity *activity)
+enum fc_err fc_duplicate_put(struct fc_activity_log *log, const struct fc_activity *activity)
 {
     const struct fc_activity_key key = row_key(activity);
     const struct fc_activity_key time = fc_activity_time_key('T', activity->time_us);
@@ -53,9 +53,9 @@ enum fc_err fc_duplicate_keep(struct fc_activity_log *log, const struct fc_activ
     return err;
 }
 
-enum fc_err fc_duplicate_note(struct fc_activity_log *log, const struct fc_activity *last,
-                              const struct fc_hash *participant, const struct fc_entry *shown,
-                              bool existed)
+enum fc_err fc_duplicate_log_change(struct fc_activity_log *log, const struct fc_activity *last,
+                                    const struct fc_hash *participant, const struct fc_entry *shown,
+                                    bool existed)
 {
     struct fc_activity next = {.participant = *participant, .key_hash = last->key_hash};
     enum fc_err err = load_activity(log->replica->txn, &log->row, &next);
@@ -77,10 +77,10 @@ enum fc_err fc_duplicate_note(struct fc_activity_log *log, const struct fc_activ
     }
     next.key = last->key;
     next.time_us = log->mark.last_us = fc_activity_next_us(log);
-    return fc_duplicate_keep(log, &next);
+    return fc_duplicate_put(log, &next);
 }
 
-enum fc_err fc_duplicate_succeed(struct fc_activity_log *log, const struct fc_activity *gone,
+enum fc_err fc_duplicate_promote(struct fc_activity_log *log, const struct fc_activity *gone,
                                  const struct fc_activity *successor)
 {
     const struct fc_activity_key key = row_key(successor);
@@ -89,7 +89,7 @@ enum fc_err fc_duplicate_succeed(struct fc_activity_log *log, const struct fc_ac
     deletion.time_us = log->mark.last_us = fc_activity_next_us(log);
     enum fc_err err = fc_kv_del(log->replica->txn, FC_TABLE_LOCAL, fc_activity_key_span(&key));
     if (err == FC_OK || err == FC_E_MISSING)
-        return fc_duplicate_keep(log, &deletion);
+        return fc_duplicate_put(log, &deletion);
     return err;
 }
 

@@ -26,15 +26,18 @@ struct fc_activity_key {
     uint8_t b[FC_ACTIVITY_PREFIX_BYTES + (2 * sizeof(struct fc_hash))];
     size_t len;
 };
+
 struct fc_activity_key fc_activity_key(char kind, struct fc_span rest);
 struct fc_activity_key fc_activity_time_key(char kind, uint64_t time);
 struct fc_activity_key fc_activity_feed_key(const struct fc_hash *participant, uint64_t time);
 struct fc_activity_key fc_activity_pair_key(char kind, const struct fc_hash *first,
                                             const struct fc_hash *second);
+
 static inline struct fc_span fc_activity_key_span(const struct fc_activity_key *key)
 {
     return fc_span(key->b, key->len);
 }
+
 /* Copies a row to `storage` and unpacks it into `object`, whose spans point into the copy. Returns
  * FC_E_MISSING or FC_E_CORRUPT if the row is absent or malformed. */
 FC_MUST_USE enum fc_err fc_activity_row_read(struct fc_txn *txn, struct fc_activity_key key,
@@ -43,16 +46,16 @@ FC_MUST_USE enum fc_err fc_activity_row_read(struct fc_txn *txn, struct fc_activ
 
 /* The persistent state of the log and its writer. */
 struct fc_activity_mark {
-    uint64_t epoch, arrival; /* how far the arrival log has been read */
-    uint64_t last_us;        /* of the last activity */
-    uint64_t in_part;        /* activities logged in the last part */
-    uint64_t in_volume;      /* parts of the last volume */
-    uint64_t deletions;      /* currently retained */
-    uint64_t forgotten_us;   /* time of the last deletion that was dropped early, or 0 */
-    uint64_t takedowns;      /* the count of local takedowns when last checked */
-    uint64_t reviewed_ms;    /* time of the last full scan */
-    bool review;             /* all feeds must be scanned */
-    bool sweep;              /* all keys must be scanned */
+    uint64_t epoch, arrival;     /* how far the arrival log has been read */
+    uint64_t last_us;            /* of the last activity */
+    uint64_t activities_in_part; /* activities logged in the last part */
+    uint64_t parts_in_volume;    /* parts of the last volume */
+    uint64_t deletions;          /* currently retained */
+    uint64_t forgotten_us;       /* time of the last deletion that was dropped early, or 0 */
+    uint64_t takedowns;          /* the count of local takedowns when last checked */
+    uint64_t reviewed_ms;        /* time of the last full scan */
+    bool needs_review;           /* all feeds must be scanned */
+    bool needs_sweep;            /* all keys must be scanned */
 };
 
 /* Write access to the log for one transaction. */
@@ -62,10 +65,12 @@ struct fc_activity_log {
     uint64_t now_us;
     struct fc_buf row; /* scratch space */
 };
+
 FC_MUST_USE enum fc_err fc_activity_row_write(struct fc_activity_log *log,
                                               struct fc_activity_key key,
                                               const struct fc_member *members, const void *object);
 FC_MUST_USE enum fc_err fc_activity_mark_read(struct fc_txn *txn, struct fc_activity_mark *mark);
+
 /* Stores the log's state, if it has changed. */
 FC_MUST_USE enum fc_err fc_activity_mark_write(struct fc_activity_log *log);
 
@@ -74,32 +79,42 @@ struct fc_activity_last {
     struct fc_activity activity;
     bool shared; /* other participants have, or had, an entry under it too */
 };
+
 /* Reads a key's last activity, whose `key` points into `storage`. Fails like
  * fc_activity_row_read. */
 FC_MUST_USE enum fc_err fc_activity_last(struct fc_txn *txn, const struct fc_hash *key_hash,
                                          struct fc_buf *storage, struct fc_activity_last *last);
-/* Like fc_activities, but within the caller's transaction. */
+
+/* Like fc_activity_each, but within the caller's transaction. */
 FC_MUST_USE enum fc_err fc_activities_in(struct fc_txn *txn, const struct fc_activity_range *range,
                                          enum fc_err (*each)(void *ctx,
                                                              const struct fc_activity *activity),
                                          void *ctx);
+
 /* The timestamp for the next activity. */
 uint64_t fc_activity_next_us(const struct fc_activity_log *log);
+
 /* Logs `next` with a unique timestamp. It replaces `before`, the key's last activity, unless that
  * is NULL. */
-FC_MUST_USE enum fc_err fc_activity_tell(struct fc_activity_log *log,
-                                         const struct fc_activity_last *next,
-                                         const struct fc_activity_last *before);
+FC_MUST_USE enum fc_err fc_activity_append(struct fc_activity_log *log,
+                                           const struct fc_activity_last *next,
+                                           const struct fc_activity_last *before);
+
 /* Sets `last->shared` and stores it, without logging a new activity. */
-FC_MUST_USE enum fc_err fc_activity_share(struct fc_activity_log *log,
-                                          struct fc_activity_last *last);
+FC_MUST_USE enum fc_err fc_activity_set_shared(struct fc_activity_log *log,
+                                               struct fc_activity_last *last);
+
 /* Expires at most `max` old deletions. */
 FC_MUST_USE enum fc_err fc_activity_expire(struct fc_activity_log *log, uint32_t max);
+
 /* Adds up to `max` activities to the index by participant. Sets *more if others remain, as in a log
  * that an older release wrote. */
-FC_MUST_USE enum fc_err fc_activity_index(struct fc_activity_log *log, uint64_t max, bool *more);
+FC_MUST_USE enum fc_err fc_activity_index_by_participant(struct fc_activity_log *log, uint64_t max,
+                                                         bool *more);
+
 /* Makes the next activity start a new part and a new volume. */
-void fc_activity_break(struct fc_activity_log *log);
+void fc_activity_end_volume(struct fc_activity_log *log);
+
 /* Drops empty ranges. */
 FC_MUST_USE enum fc_err fc_activity_prune(struct fc_activity_log *log);
 
@@ -107,35 +122,40 @@ FC_MUST_USE enum fc_err fc_activity_prune(struct fc_activity_log *log);
 
 /* Records the time of receipt for a batch of newly arrived decisions, and sets `*more` if some
  * remain. `*caught_up_us` is the last time that none remained, or 0 if that is unknown. */
-FC_MUST_USE enum fc_err fc_received_note(struct fc_activity_log *log, uint64_t *caught_up_us,
-                                         bool *more);
+FC_MUST_USE enum fc_err fc_received_record_batch(struct fc_activity_log *log,
+                                                 uint64_t *caught_up_us, bool *more);
 
 /* -- duplicates.c ------------------------------------------------------------------------------ */
 
 /* Logs the state of a participant's entry under the key of `last`, if it has changed. `shown` is
  * the entry, or NULL if it is not visible. If `existed` is set, a deletion is logged even if the
  * entry has no row, as in a log that an older release wrote. */
-FC_MUST_USE enum fc_err fc_duplicate_note(struct fc_activity_log *log,
-                                          const struct fc_activity *last,
-                                          const struct fc_hash *participant,
-                                          const struct fc_entry *shown, bool existed);
+FC_MUST_USE enum fc_err fc_duplicate_log_change(struct fc_activity_log *log,
+                                                const struct fc_activity *last,
+                                                const struct fc_hash *participant,
+                                                const struct fc_entry *shown, bool existed);
+
 /* Stores an activity under its existing timestamp, such as a deletion that another participant's
  * entry replaces in the main log. */
-FC_MUST_USE enum fc_err fc_duplicate_keep(struct fc_activity_log *log,
-                                          const struct fc_activity *activity);
+FC_MUST_USE enum fc_err fc_duplicate_put(struct fc_activity_log *log,
+                                         const struct fc_activity *activity);
+
 /* Logs the deletion of `gone`, which represented a key, and drops the duplicate's row of
  * `successor`, which takes its place. */
-FC_MUST_USE enum fc_err fc_duplicate_succeed(struct fc_activity_log *log,
+FC_MUST_USE enum fc_err fc_duplicate_promote(struct fc_activity_log *log,
                                              const struct fc_activity *gone,
                                              const struct fc_activity *successor);
+
 /* Advances `*participant`, which starts as zero, to the next one that has a row for the key.
  * Returns FC_E_MISSING at the end. */
 FC_MUST_USE enum fc_err fc_duplicate_next_holder(struct fc_txn *txn, const struct fc_hash *key_hash,
                                                  struct fc_hash *participant);
+
 /* Reads the first activity after `after_us`. Its time is UINT64_MAX if there is none, and its key
  * points into `storage`. */
 FC_MUST_USE enum fc_err fc_duplicate_after(struct fc_txn *txn, uint64_t after_us,
                                            struct fc_buf *storage, struct fc_activity *out);
+
 /* Expires at most `max` old activities. */
 FC_MUST_USE enum fc_err fc_duplicate_expire(struct fc_activity_log *log, uint32_t max);
 

@@ -11,6 +11,7 @@ enum {
     VOLUME_PARTS = 100,
     STEP_US = 10, /* minimum gap between activities: a hundred per millisecond */
 };
+
 #define DELETIONS_KEPT        (1024u * 1024)
 #define DELETION_KEPT_SECONDS ((uint64_t)365 * 24 * 3600)
 
@@ -51,17 +52,18 @@ struct fc_activity_key fc_activity_pair_key(char kind, const struct fc_hash *fir
 static const struct fc_member mark_members[] = {MARK(epoch, UINT64_MAX),
                                                 MARK(arrival, UINT64_MAX),
                                                 MARK(last_us, UINT64_MAX),
-                                                MARK(in_part, UINT64_MAX),
-                                                MARK(in_volume, UINT64_MAX),
+                                                MARK(activities_in_part, UINT64_MAX),
+                                                MARK(parts_in_volume, UINT64_MAX),
                                                 MARK(deletions, UINT64_MAX),
                                                 MARK(forgotten_us, UINT64_MAX),
                                                 MARK(takedowns, UINT64_MAX),
                                                 MARK(reviewed_ms, UINT64_MAX),
-                                                MARK(review, 1),
-                                                MARK(sweep, 1),
+                                                MARK(needs_review, 1),
+                                                MARK(needs_sweep, 1),
                                                 {0}};
 
 #define LAST(kind, member, max) FC_MEMBER_OF(kind, struct fc_activity_last, member, max)
+
 static const struct fc_member last_members[] = {
     LAST(FC_MEMBER_UINT, activity.time_us, UINT64_MAX),
     LAST(FC_MEMBER_UINT, activity.kind, FC_ACTIVITY_DELETE),
@@ -160,10 +162,10 @@ static enum fc_err save_last_activity(struct fc_activity_log *log,
 
 /* -- appending --------------------------------------------------------------------------------- */
 
-void fc_activity_break(struct fc_activity_log *log)
+void fc_activity_end_volume(struct fc_activity_log *log)
 {
-    log->mark.in_part = PART_ACTIVITIES;
-    log->mark.in_volume = VOLUME_PARTS;
+    log->mark.activities_in_part = PART_ACTIVITIES;
+    log->mark.parts_in_volume = VOLUME_PARTS;
 }
 
 /* Parts start on a millisecond boundary, for clients with no finer resolution: the current part
@@ -173,16 +175,16 @@ static enum fc_err start_part_if_full(struct fc_activity_log *log, uint64_t time
     struct fc_activity_mark *mark = &log->mark;
     bool first = mark->last_us == 0;
     uint64_t from_ms = time_us / 1000;
-    if (!first && (mark->in_part < PART_ACTIVITIES || from_ms == mark->last_us / 1000))
+    if (!first && (mark->activities_in_part < PART_ACTIVITIES || from_ms == mark->last_us / 1000))
         return FC_OK;
 
     enum fc_err err = FC_OK;
-    if (first || mark->in_volume >= VOLUME_PARTS) {
+    if (first || mark->parts_in_volume >= VOLUME_PARTS) {
         err = put_row(log, fc_activity_time_key('v', from_ms), fc_span("", 0));
-        mark->in_volume = 0;
+        mark->parts_in_volume = 0;
     }
-    mark->in_volume++;
-    mark->in_part = 0;
+    mark->parts_in_volume++;
+    mark->activities_in_part = 0;
     if (err != FC_OK)
         return err;
     return put_row(log, fc_activity_time_key('p', from_ms), fc_span("", 0));
@@ -207,8 +209,8 @@ uint64_t fc_activity_next_us(const struct fc_activity_log *log)
     return log->now_us > earliest_us ? log->now_us : earliest_us;
 }
 
-enum fc_err fc_activity_tell(struct fc_activity_log *log, const struct fc_activity_last *next,
-                             const struct fc_activity_last *before)
+enum fc_err fc_activity_append(struct fc_activity_log *log, const struct fc_activity_last *next,
+                               const struct fc_activity_last *before)
 {
     struct fc_activity_last last = *next;
     last.activity.time_us = fc_activity_next_us(log);
@@ -217,7 +219,7 @@ enum fc_err fc_activity_tell(struct fc_activity_log *log, const struct fc_activi
         err = start_part_if_full(log, last.activity.time_us);
 
     log->mark.last_us = last.activity.time_us;
-    log->mark.in_part++;
+    log->mark.activities_in_part++;
     if (err == FC_OK)
         err = put_row(log, fc_activity_time_key('t', last.activity.time_us),
                       fc_span(last.activity.key_hash.b, sizeof last.activity.key_hash.b));
@@ -230,7 +232,7 @@ enum fc_err fc_activity_tell(struct fc_activity_log *log, const struct fc_activi
     return save_last_activity(log, &last);
 }
 
-enum fc_err fc_activity_share(struct fc_activity_log *log, struct fc_activity_last *last)
+enum fc_err fc_activity_set_shared(struct fc_activity_log *log, struct fc_activity_last *last)
 {
     last->shared = true;
     return save_last_activity(log, last);
@@ -325,9 +327,9 @@ enum fc_err fc_activities_in(struct fc_txn *txn, const struct fc_activity_range 
     return fc_kv_scan_end(&scan);
 }
 
-enum fc_err fc_activities(struct fc_replica *replica, const struct fc_activity_range *range,
-                          enum fc_err (*each)(void *ctx, const struct fc_activity *activity),
-                          void *ctx)
+enum fc_err fc_activity_each(struct fc_replica *replica, const struct fc_activity_range *range,
+                             enum fc_err (*each)(void *ctx, const struct fc_activity *activity),
+                             void *ctx)
 {
     struct fc_replica_read read;
     enum fc_err err = fc_replica_read_begin(replica, &read);

@@ -13,6 +13,7 @@
 #include "store/core/replica/replica.h"
 
 enum fc_activity_kind { FC_ACTIVITY_CREATE = 1, FC_ACTIVITY_UPDATE, FC_ACTIVITY_DELETE };
+
 struct fc_activity {
     uint64_t time_us; /* when it was logged, Unix time: unique and increasing */
     enum fc_activity_kind kind;
@@ -23,6 +24,7 @@ struct fc_activity {
 };
 
 enum fc_activity_level { FC_ACTIVITY_VOLUME = 1, FC_ACTIVITY_PART };
+
 /* Activities with from_ms <= time < to_ms. */
 struct fc_activity_range {
     uint64_t from_ms;
@@ -35,14 +37,16 @@ FC_MUST_USE enum fc_err fc_activity_ranges(
     struct fc_replica *replica, enum fc_activity_level level,
     const struct fc_activity_range *within,
     enum fc_err (*each)(void *ctx, const struct fc_activity_range *range), void *ctx);
+
 /* Finds the range of a level that starts at `from_ms`. Returns FC_E_MISSING if there is none, or it
  * has become empty. */
 FC_MUST_USE enum fc_err fc_activity_range_at(struct fc_replica *replica,
                                              enum fc_activity_level level, uint64_t from_ms,
                                              struct fc_activity_range *range);
+
 /* Calls `each` for the activities of a range, in time order. Spans are valid during the
  * callback. */
-FC_MUST_USE enum fc_err fc_activities(
+FC_MUST_USE enum fc_err fc_activity_each(
     struct fc_replica *replica, const struct fc_activity_range *range,
     enum fc_err (*each)(void *ctx, const struct fc_activity *activity), void *ctx);
 

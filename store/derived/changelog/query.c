@@ -34,7 +34,7 @@ static uint64_t time_of(const struct fc_kv_scan *scan)
     return fc_get_be64(scan->key.data + scan->key.len - 8);
 }
 
-enum fc_err fc_activity_index(struct fc_activity_log *log, uint64_t max, bool *more)
+enum fc_err fc_activity_index_by_participant(struct fc_activity_log *log, uint64_t max, bool *more)
 {
     struct fc_txn *txn = log->replica->txn;
     uint64_t time_us;

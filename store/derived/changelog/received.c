@@ -5,6 +5,7 @@
 enum { ARRIVALS_PER_BATCH = 4096, EXACT_WITHIN_US = 60 * 1000 * 1000 };
 
 #define UINT(type, member, max) FC_MEMBER_OF(FC_MEMBER_UINT, type, member, max)
+
 static const struct fc_member received_members[] = {
     UINT(struct fc_received, time_ms, UINT64_MAX), UINT(struct fc_received, exact, 1), {0}};
 static const struct fc_member mark_members[] = {UINT(struct fc_arrival_mark, epoch, UINT64_MAX),
@@ -73,7 +74,8 @@ static enum fc_err record_receipt_once(struct fc_activity_log *log, struct fc_sp
     return fc_activity_row_write(log, key, received_members, &received);
 }
 
-enum fc_err fc_received_note(struct fc_activity_log *log, uint64_t *caught_up_us, bool *more)
+enum fc_err fc_received_record_batch(struct fc_activity_log *log, uint64_t *caught_up_us,
+                                     bool *more)
 {
     const struct fc_activity_key key = fc_activity_key('n', (struct fc_span){0});
     const struct fc_arrival_mark end = fc_replica_arrival_mark(log->replica);

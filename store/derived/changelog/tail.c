@@ -14,7 +14,7 @@ enum fc_err fc_activity_end(struct fc_replica *replica, struct fc_activity_end *
     const uint64_t epoch = fc_replica_arrival_mark(replica).epoch;
     *end = (struct fc_activity_end){.time_us = mark.last_us,
                                     .arrival = {epoch, mark.epoch == epoch ? mark.arrival : 0},
-                                    .scanning = mark.review || mark.sweep};
+                                    .scanning = mark.needs_review || mark.needs_sweep};
     return err == FC_E_MISSING ? FC_OK : err;
 }
 

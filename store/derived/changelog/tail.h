@@ -12,6 +12,7 @@ struct fc_activity_end {
     struct fc_arrival_mark arrival; /* the last arrival that the writer has read */
     bool scanning;                  /* some effects of the arrivals so far are not logged yet */
 };
+
 /* Reads the position at which the log ends. Returns the store's errors. */
 FC_MUST_USE enum fc_err fc_activity_end(struct fc_replica *replica, struct fc_activity_end *end);
 

@@ -20,7 +20,7 @@ enum {
 /* The state of one batch. */
 struct writer {
     struct fc_activity_log log;
-    struct fc_activity_place *position;
+    struct fc_activity_position *position;
     struct fc_buf entry_buf;    /* backs the current entry */
     struct fc_buf activity_buf; /* backs its key's last activity */
     uint32_t budget;            /* entries left to examine */
@@ -92,9 +92,9 @@ static enum fc_err log_removal(struct writer *writer, const struct fc_activity_l
                                  &successor);
     next.shared = next.activity.kind != FC_ACTIVITY_DELETE;
     if (next.shared)
-        err = fc_duplicate_succeed(&writer->log, &before->activity, &next.activity);
+        err = fc_duplicate_promote(&writer->log, &before->activity, &next.activity);
     if (err == FC_OK || err == FC_E_AGAIN)
-        return fc_activity_tell(&writer->log, &next, before);
+        return fc_activity_append(&writer->log, &next, before);
     return err;
 }
 
@@ -108,16 +108,16 @@ static enum fc_err log_shown(struct writer *writer, const struct fc_hash *partic
                                                  .version = entry->version,
                                                  .key = entry->key}};
     if (!before || before->activity.kind == FC_ACTIVITY_DELETE)
-        return fc_activity_tell(&writer->log, &next, before);
+        return fc_activity_append(&writer->log, &next, before);
     /* The first publisher of a key keeps representing it, so that nobody can hide another's entry.
      */
     if (!fc_hash_eq(&before->activity.participant, participant))
-        return before->shared ? FC_OK : fc_activity_share(&writer->log, before);
+        return before->shared ? FC_OK : fc_activity_set_shared(&writer->log, before);
     if (before->activity.version == entry->version)
         return FC_OK;
     next.activity.kind = FC_ACTIVITY_UPDATE;
     next.shared = before->shared;
-    return fc_activity_tell(&writer->log, &next, before);
+    return fc_activity_append(&writer->log, &next, before);
 }
 
 /* Adds the entry to the 'w' rows, which recheck_awaited polls until its content is available. */
@@ -159,7 +159,7 @@ static enum fc_err log_main_entry_update(struct writer *writer, const struct fc_
         return err == FC_E_MISSING || err == FC_E_CORRUPT ? FC_OK : err;
     next = before;
     next.activity.kind = FC_ACTIVITY_UPDATE;
-    return fc_activity_tell(&writer->log, &next, &before);
+    return fc_activity_append(&writer->log, &next, &before);
 }
 
 /* Parts are not logged: the entry that refers to a part changes with it. An awaited part's row has
@@ -194,9 +194,9 @@ static enum fc_err log_duplicate_change(struct writer *writer, const struct fc_h
     if (visibility == CONTENT_PENDING || fc_hash_eq(&before->activity.participant, participant))
         return FC_OK;
     if (visibility == SHOWN && before->activity.kind == FC_ACTIVITY_DELETE)
-        return fc_duplicate_keep(&writer->log, &before->activity);
-    return fc_duplicate_note(&writer->log, &before->activity, participant,
-                             visibility == SHOWN ? entry : NULL, before->shared && !entry);
+        return fc_duplicate_put(&writer->log, &before->activity);
+    return fc_duplicate_log_change(&writer->log, &before->activity, participant,
+                                   visibility == SHOWN ? entry : NULL, before->shared && !entry);
 }
 
 /* Compares a participant's entry with the last activity logged for its key, and logs the
@@ -246,13 +246,13 @@ static enum fc_err load_and_log_change(struct writer *writer, const struct fc_ha
 
 static void schedule_sweep(struct writer *writer)
 {
-    writer->log.mark.sweep = true;
+    writer->log.mark.needs_sweep = true;
     writer->position->swept = (struct fc_hash){0};
 }
 
 static void schedule_review(struct writer *writer)
 {
-    writer->log.mark.review = true;
+    writer->log.mark.needs_review = true;
     writer->position->reviewed = (struct fc_hash){0};
 }
 
@@ -281,6 +281,7 @@ struct feed_progress { /* a feed's state when it was last read */
     fc_version version;
     uint64_t standing;
 };
+
 enum { PROGRESS_BYTES = 20 };
 
 static enum fc_err load_progress(const struct writer *writer, const struct fc_hash *participant,
@@ -299,7 +300,7 @@ static enum fc_err load_progress(const struct writer *writer, const struct fc_ha
 }
 
 static enum fc_err save_progress(const struct writer *writer,
-                                 const struct fc_activity_place *position)
+                                 const struct fc_activity_position *position)
 {
     struct fc_activity_key key = feed_key(&position->participant);
     uint8_t value[PROGRESS_BYTES];
@@ -313,7 +314,7 @@ static enum fc_err save_progress(const struct writer *writer,
 /* Starts reading a feed if it has changed. */
 static enum fc_err start_feed(struct writer *writer, const struct fc_hash *participant)
 {
-    struct fc_activity_place *position = writer->position;
+    struct fc_activity_position *position = writer->position;
     struct fc_replica_row row;
     struct feed_progress feed_progress;
     enum fc_err err = load_progress(writer, participant, &feed_progress);
@@ -344,7 +345,7 @@ static enum fc_err start_feed(struct writer *writer, const struct fc_hash *parti
     if (read_before && !incremental)
         schedule_sweep(writer);
 
-    position->at = incremental ? FC_ACTIVITY_PUTS : FC_ACTIVITY_WHOLE;
+    position->phase = incremental ? FC_ACTIVITY_PUTS : FC_ACTIVITY_ALL_ENTRIES;
     position->participant = *participant;
     position->generation = feed->generation;
     position->version = feed->version;
@@ -358,7 +359,7 @@ static enum fc_err start_feed(struct writer *writer, const struct fc_hash *parti
 /* Continues through a feed's entries in key order. */
 static enum fc_err read_all_entries(struct writer *writer, bool *finished)
 {
-    struct fc_activity_place *position = writer->position;
+    struct fc_activity_position *position = writer->position;
     struct fc_entry_key key = fc_entry_key(position->generation, &position->key_hash);
     struct fc_span from = fc_span(key.b, sizeof key.b);
     struct fc_kv_scan scan = fc_kv_scan_from(txn(writer), FC_TABLE_ENTRY, from, 4);
@@ -381,7 +382,7 @@ static enum fc_err read_all_entries(struct writer *writer, bool *finished)
 /* Continues through the entries added or deleted after a version. */
 static enum fc_err read_since(struct writer *writer, enum fc_table table, bool *finished)
 {
-    struct fc_activity_place *position = writer->position;
+    struct fc_activity_position *position = writer->position;
     struct fc_version_key key =
         fc_version_key(position->generation, position->entry_version, &position->key_hash);
     struct fc_span from = fc_span(key.b, sizeof key.b);
@@ -399,29 +400,30 @@ static enum fc_err read_since(struct writer *writer, enum fc_table table, bool *
 
 static enum fc_err continue_feed(struct writer *writer)
 {
-    struct fc_activity_place *position = writer->position;
+    struct fc_activity_position *position = writer->position;
     struct fc_replica_row row;
     bool finished = false;
     enum fc_err err = fc_replica_row_seen(writer->log.replica, &position->participant, &row);
     if (err == FC_E_MISSING || (err == FC_OK && row.feed.generation != position->generation)) {
-        position->at = FC_ACTIVITY_IDLE; /* it has changed meanwhile, so it is not marked as read */
+        position->phase =
+            FC_ACTIVITY_IDLE; /* it has changed meanwhile, so it is not marked as read */
         return start_feed(writer, &position->participant);
     }
-    if (err == FC_OK && position->at == FC_ACTIVITY_WHOLE)
+    if (err == FC_OK && position->phase == FC_ACTIVITY_ALL_ENTRIES)
         err = read_all_entries(writer, &finished);
     else if (err == FC_OK)
-        err =
-            read_since(writer, position->at == FC_ACTIVITY_PUTS ? FC_TABLE_BYVER : FC_TABLE_DELETED,
-                       &finished);
+        err = read_since(writer,
+                         position->phase == FC_ACTIVITY_PUTS ? FC_TABLE_BYVER : FC_TABLE_DELETED,
+                         &finished);
     if (err != FC_OK || !finished)
         return err;
-    if (position->at == FC_ACTIVITY_PUTS) {
-        position->at = FC_ACTIVITY_DELETES;
+    if (position->phase == FC_ACTIVITY_PUTS) {
+        position->phase = FC_ACTIVITY_DELETES;
         position->entry_version = position->since;
         memset(position->key_hash.b, 0xff, sizeof position->key_hash.b);
         return FC_OK;
     }
-    position->at = FC_ACTIVITY_IDLE;
+    position->phase = FC_ACTIVITY_IDLE;
     return save_progress(writer, position);
 }
 
@@ -488,7 +490,7 @@ static enum fc_err process_next_arrival(struct writer *writer, bool *idle)
         err = process_record(writer, &next.arrival);
     *idle = !next.found;
     /* If the process exits before a feed is finished, its arrival is processed again. */
-    if (err == FC_OK && next.found && writer->position->at == FC_ACTIVITY_IDLE)
+    if (err == FC_OK && next.found && writer->position->phase == FC_ACTIVITY_IDLE)
         mark->arrival = next.arrival.index;
     else if (err == FC_OK && next.found)
         writer->position->arrival = next.arrival.index;
@@ -514,7 +516,7 @@ static enum fc_err review_next_feed(struct writer *writer)
         writer->position->reviewed = row.feed.participant;
         return start_feed(writer, &row.feed.participant);
     }
-    writer->log.mark.review = false;
+    writer->log.mark.needs_review = false;
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
@@ -574,7 +576,7 @@ static enum fc_err sweep(struct writer *writer)
             return err;
         if (!found) {
             *key_hash = (struct fc_hash){0};
-            writer->log.mark.sweep = false;
+            writer->log.mark.needs_sweep = false;
             return FC_OK;
         }
         memcpy(key_hash->b, next.b + FC_ACTIVITY_PREFIX_BYTES, sizeof key_hash->b);
@@ -640,10 +642,10 @@ static void schedule_full_scans(struct writer *writer)
         mark->epoch = replica->state.epoch;
         mark->arrival = 0;
         mark->reviewed_ms = writer->log.now_us / 1000;
-        *writer->position = (struct fc_activity_place){0};
+        *writer->position = (struct fc_activity_position){0};
         if (restored) {
             mark->reviewed_ms = 0;
-            fc_activity_break(&writer->log);
+            fc_activity_end_volume(&writer->log);
         }
     }
     if (mark->takedowns != replica->takedowns_local) {
@@ -659,24 +661,24 @@ static void schedule_full_scans(struct writer *writer)
 
 static enum fc_err process_batch(struct writer *writer, bool *more)
 {
-    struct fc_activity_place *position = writer->position;
+    struct fc_activity_position *position = writer->position;
     struct fc_activity_mark *mark = &writer->log.mark;
     enum fc_err err = FC_OK;
     bool idle = false;
     while (err == FC_OK && writer->budget > 0 && !idle) {
-        if (position->at != FC_ACTIVITY_IDLE) {
+        if (position->phase != FC_ACTIVITY_IDLE) {
             err = continue_feed(writer);
-            if (err == FC_OK && position->at == FC_ACTIVITY_IDLE && position->arrival) {
+            if (err == FC_OK && position->phase == FC_ACTIVITY_IDLE && position->arrival) {
                 mark->arrival = position->arrival;
                 position->arrival = 0;
             }
             continue;
         }
         err = process_next_arrival(writer, &idle);
-        if (err == FC_OK && idle && mark->review) {
+        if (err == FC_OK && idle && mark->needs_review) {
             idle = false;
             err = review_next_feed(writer);
-        } else if (err == FC_OK && idle && mark->sweep) {
+        } else if (err == FC_OK && idle && mark->needs_sweep) {
             idle = false;
             err = sweep(writer);
         }
@@ -685,8 +687,9 @@ static enum fc_err process_batch(struct writer *writer, bool *more)
     return err;
 }
 
-enum fc_err fc_activity_follow(struct fc_replica *replica, struct fc_activity_place *position,
-                               uint64_t now_us, uint32_t entries_max, bool *more)
+enum fc_err fc_activity_write_batch(struct fc_replica *replica,
+                                    struct fc_activity_position *position, uint64_t now_us,
+                                    uint32_t entries_max, bool *more)
 {
     struct writer writer = {
         .log = {.replica = replica, .now_us = now_us}, .position = position, .budget = entries_max};
@@ -699,16 +702,17 @@ enum fc_err fc_activity_follow(struct fc_replica *replica, struct fc_activity_pl
     bool swept = false;
     if (err == FC_OK) {
         schedule_full_scans(&writer);
-        swept = writer.log.mark.sweep;
+        swept = writer.log.mark.needs_sweep;
         err = process_batch(&writer, more);
-        swept = swept && !writer.log.mark.sweep;
+        swept = swept && !writer.log.mark.needs_sweep;
     }
     if (err == FC_OK && !*more)
         err = recheck_awaited(&writer);
     if (err == FC_OK)
-        err = fc_received_note(&writer.log, &position->received_us, more);
+        err = fc_received_record_batch(&writer.log, &position->received_us, more);
     if (err == FC_OK) /* at least as many as this batch has logged */
-        err = fc_activity_index(&writer.log, (uint64_t)entries_max + AWAITED_MAX, more);
+        err = fc_activity_index_by_participant(&writer.log, (uint64_t)entries_max + AWAITED_MAX,
+                                               more);
     if (err == FC_OK)
         err = fc_activity_expire(&writer.log, EXPIRE_MAX);
     if (err == FC_OK)

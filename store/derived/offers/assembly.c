@@ -56,8 +56,8 @@ static enum fc_err extract_statements(struct search *search, const struct fc_sto
 {
     struct fc_document document;
     struct fc_buf packed = {0};
-    enum fc_err err = fc_document_index_cached(search->run->meanings, stored->content, NULL,
-                                               &document, NULL, NULL);
+    enum fc_err err = fc_document_index_cached(search->run->description_cache, stored->content,
+                                               NULL, &document, NULL, NULL);
     if (err != FC_OK)
         return err == FC_E_NOMEM ? err : FC_E_MISSING;
 
@@ -87,9 +87,9 @@ static enum fc_err read_candidate(struct search *search, struct fc_offer_layer *
     if (err != FC_OK)
         return err;
 
-    fc_offer_job_watch(&search->lookups, fc_name_of_key(search->participant, stored.key));
+    fc_offer_job_watch(&search->lookups, fc_offer_name_of_key(search->participant, stored.key));
     if (layer == search->run->layers)
-        fc_offer_job_watch(&search->lookups, fc_name_of_doc(doc));
+        fc_offer_job_watch(&search->lookups, fc_offer_name_of_doc(doc));
     if (!fc_docs_has(layer->active, doc) || stored.entry.state != FC_CONTENT_PRESENT)
         return FC_E_MISSING;
     if (stored.entry.size <= FC_SUPPLEMENT_BYTES_MAX)
@@ -110,7 +110,7 @@ static enum fc_err find_by_key(struct search *search, struct fc_span key, struct
     const struct fc_hash key_hash = fc_key_hash(key);
     enum fc_err err = FC_E_MISSING;
     fc_offer_job_watch(&search->lookups,
-                       fc_name_in_feed(search->participant, fc_get_be32(key_hash.b)));
+                       fc_offer_name_in_feed(search->participant, fc_get_be32(key_hash.b)));
     for (uint32_t i = 0; i < search->run->layer_count && err == FC_E_MISSING; i++) {
         struct fc_offer_layer *layer = &search->run->layers[i];
         struct candidate candidate;
@@ -161,7 +161,8 @@ static enum fc_err find_by_subject(struct search *search, struct target *out)
 {
     struct tally tally = {0};
     enum fc_err err = FC_OK;
-    fc_offer_job_watch(&search->lookups, fc_name_of_subject(search->participant, search->iri));
+    fc_offer_job_watch(&search->lookups,
+                       fc_offer_name_of_subject(search->participant, search->iri));
     for (uint32_t i = 0; i < search->run->layer_count && err == FC_OK; i++)
         err = count_in_layer(search, &search->run->layers[i], &tally);
     const bool supporting = tally.count[false] == 0;
@@ -183,7 +184,7 @@ static enum fc_err search_feed(struct fc_offer_run *run, const struct fc_hash *p
         err = find_by_subject(&search, out);
 
     if (run->layer_count > 1)
-        fc_offer_job_watch(&search.lookups, fc_name_of_feed(participant));
+        fc_offer_job_watch(&search.lookups, fc_offer_name_of_feed(participant));
     if (err == FC_OK)
         err = fc_buf_check(&search.lookups.watched);
     if (err == FC_OK)
@@ -237,14 +238,14 @@ static bool find_linked(void *ctx, const char *iri, struct fc_linked_entry *out)
     return true;
 }
 
-enum fc_err fc_assemble(struct fc_offer_run *run, struct fc_offer_job *job,
-                        const struct fc_stored_entry *stored, struct fc_document *out)
+enum fc_err fc_assembly_describe(struct fc_offer_run *run, struct fc_offer_job *job,
+                                 const struct fc_stored_entry *stored, struct fc_document *out)
 {
     struct assembler assembler = {run, job, stored, FC_OK};
     const struct fc_document_extras extras = {
         .find = find_linked, .ctx = &assembler, .made = &job->supplement};
     const enum fc_err err =
-        fc_document_index_cached(run->meanings, stored->content, &extras, out, NULL, NULL);
+        fc_document_index_cached(run->description_cache, stored->content, &extras, out, NULL, NULL);
     if (err != FC_OK) {
         fc_buf_clear(&job->supplement);
         return err == FC_E_NOMEM ? err : FC_E_JSON;
@@ -254,9 +255,9 @@ enum fc_err fc_assemble(struct fc_offer_run *run, struct fc_offer_job *job,
     return assembler.err;
 }
 
-enum fc_err fc_linked_credentials(struct fc_offer_run *run, struct fc_offer_job *job,
-                                  const struct fc_hash *participant, const char *iri,
-                                  struct fc_signed_credentials *out)
+enum fc_err fc_assembly_linked_credentials(struct fc_offer_run *run, struct fc_offer_job *job,
+                                           const struct fc_hash *participant, const char *iri,
+                                           struct fc_signed_credentials *out)
 {
     struct target *target = NULL;
     struct fc_stored_entry stored;

@@ -121,9 +121,9 @@ static enum fc_err examine_evidence_under(struct fc_attester *attester, struct f
         err = mark_matching(attester, rows, count);
     count = fc_sort_unique(rows, count, sizeof *rows, compare_evidence);
 
-    const size_t held = attester->arena->held;
+    const size_t held = attester->arena->total_bytes;
     for (size_t i = 0; i < count && i < FC_EVIDENCE_EXAMINED_MAX && err == FC_OK; i++) {
-        if (attester->arena->held - held > CARRIER_BYTES_MAX)
+        if (attester->arena->total_bytes - held > CARRIER_BYTES_MAX)
             break;
         const bool has_failed = is_failed_label(&rows[i]);
         if (has_failed)
@@ -141,9 +141,9 @@ static enum fc_err examine_specifications(struct fc_attester *attester)
     const struct fc_desc_strings keys = attester->document->about.assembled_from;
     enum fc_err err = FC_OK;
     for (uint32_t i = 0; i < keys.count && err == FC_OK; i++)
-        if (fc_is_specification(keys.items[i]))
+        if (fc_label_is_specification_key(keys.items[i]))
             err = examine_evidence_under(
-                attester, fc_name_of_key(&attester->stored->participant, keys.items[i]));
+                attester, fc_offer_name_of_key(&attester->stored->participant, keys.items[i]));
     return err;
 }
 
@@ -156,21 +156,22 @@ static enum fc_err examine_offer_names(struct fc_attester *attester)
     const char *id = credential ? credential->id : NULL, *subject = attester->document->subject;
     const struct fc_hash id_hash = fc_key_hash(fc_span_str(id ? id : ""));
 
-    enum fc_err err = id ? examine_evidence_under(attester, fc_name_of_labelled(&id_hash)) : FC_OK;
+    enum fc_err err =
+        id ? examine_evidence_under(attester, fc_offer_name_of_labelled(&id_hash)) : FC_OK;
     if (err == FC_OK)
-        err = examine_evidence_under(attester, fc_name_of_key(participant, stored->key));
+        err = examine_evidence_under(attester, fc_offer_name_of_key(participant, stored->key));
     if (err == FC_OK && id && strcmp(id, stored->key) != 0)
-        err = examine_evidence_under(attester, fc_name_of_key(participant, id));
+        err = examine_evidence_under(attester, fc_offer_name_of_key(participant, id));
     if (err == FC_OK && subject && strcmp(subject, stored->key) != 0)
-        err = examine_evidence_under(attester, fc_name_of_subject(participant, subject));
+        err = examine_evidence_under(attester, fc_offer_name_of_subject(participant, subject));
     if (err == FC_OK)
         err = examine_specifications(attester);
     if (err != FC_OK)
         return err;
-    return examine_evidence_under(attester, fc_name_of_holder(participant));
+    return examine_evidence_under(attester, fc_offer_name_of_holder(participant));
 }
 
-enum fc_err fc_attest(struct fc_attester *attester)
+enum fc_err fc_attest_offer(struct fc_attester *attester)
 {
     enum fc_err err = examine_offer_names(attester);
     if (err == FC_OK)
@@ -187,7 +188,7 @@ enum fc_err fc_attest_holder(struct fc_offer_run *run, const struct fc_hash *hol
     const struct fc_stored_entry placeholder = {.participant = *holder};
     struct fc_attester attester = {
         .run = run, .job = &job, .stored = &placeholder, .arena = &arena};
-    enum fc_err err = examine_evidence_under(&attester, fc_name_of_holder(holder));
+    enum fc_err err = examine_evidence_under(&attester, fc_offer_name_of_holder(holder));
     if (err == FC_OK)
         err = pack_attestations(&attester.found, out);
     fc_buf_finish(&attester.found);

@@ -23,7 +23,8 @@ struct fc_attester {
 };
 
 /* Sets the job's attestations, and adds the names that were looked up to its watch list. */
-FC_MUST_USE enum fc_err fc_attest(struct fc_attester *attester);
+FC_MUST_USE enum fc_err fc_attest_offer(struct fc_attester *attester);
+
 /* Appends to `out` the packed attestations that registers make about a participant itself. */
 FC_MUST_USE enum fc_err fc_attest_holder(struct fc_offer_run *run, const struct fc_hash *holder,
                                          struct fc_buf *out);

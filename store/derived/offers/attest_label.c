@@ -55,7 +55,8 @@ static bool concerns_offer(const struct label_check *check, bool trusted)
             return true;
     }
     for (uint32_t i = 0; i < linked.count && !trusted; i++)
-        if (fc_is_specification(linked.items[i]) && texts_equal(linked.items[i], label->subject))
+        if (fc_label_is_specification_key(linked.items[i]) &&
+            texts_equal(linked.items[i], label->subject))
             return true;
     return !trusted && identifies_offer(attester, label->subject);
 }
@@ -76,7 +77,7 @@ static enum fc_err check_is_trusted_evidence(struct label_check *check,
     if (!fc_list_credential_read(credential, &list))
         err = fc_label_read(credential, attester->arena, &label);
     if (err == FC_OK && credential->issuer) {
-        fc_offer_job_watch(attester->job, fc_name_of_issuer(credential->issuer));
+        fc_offer_job_watch(attester->job, fc_offer_name_of_issuer(credential->issuer));
         err = fc_trust_check(attester->run, credential, &trust);
     }
     *trusted = trust.problem == FC_PROBLEM_NONE;
@@ -94,7 +95,7 @@ static enum fc_err require_listed(struct label_check *check,
     for (uint32_t i = 0;
          i < credentials.count && err == FC_OK && check->result.problem == FC_PROBLEM_NONE; i++) {
         const struct fc_signed_credential *credential = &credentials.items[i];
-        bool accepted = fc_label_lists(&check->label, &credential->digest);
+        bool accepted = fc_label_lists_digest(&check->label, &credential->digest);
         if (!accepted)
             err = check_is_trusted_evidence(check, credential, &accepted);
         if (!accepted)
@@ -118,8 +119,8 @@ static enum fc_err require_linked_listed(struct label_check *check)
         const char *iri = fc_arena_copy(attester->arena, entry.iri);
         const char *key = fc_arena_copy(attester->arena, entry.key);
         if (iri && key)
-            err = fc_linked_credentials(attester->run, NULL, &attester->stored->participant, iri,
-                                        &credentials);
+            err = fc_assembly_linked_credentials(attester->run, NULL,
+                                                 &attester->stored->participant, iri, &credentials);
         else
             err = FC_E_NOMEM;
         if (err == FC_OK)
@@ -153,8 +154,9 @@ static enum fc_err find_tagus_level(struct label_check *check)
             continue;
         lookups++;
         if (!fc_signed_credentials_find(credentials, &item->digest))
-            err = fc_linked_credentials(attester->run, attester->job,
-                                        &attester->stored->participant, item->id, &credentials);
+            err = fc_assembly_linked_credentials(attester->run, attester->job,
+                                                 &attester->stored->participant, item->id,
+                                                 &credentials);
         const struct fc_signed_credential *answers =
             fc_signed_credentials_find(credentials, &item->digest);
         if (answers && identifies_offer(attester, fc_label_assigned_to(answers)))
@@ -176,17 +178,17 @@ static enum fc_err check_status(struct label_check *check, const struct fc_label
         return FC_OK;
     }
 
-    const struct fc_offer_name name = fc_name_of_list(result->issuer, status->list);
-    const enum fc_err err = fc_newest_list_find(check->attester->run, name, &list);
+    const struct fc_offer_name name = fc_offer_name_of_list(result->issuer, status->list);
+    const enum fc_err err = fc_trust_find_newest_list(check->attester->run, name, &list);
     const struct fc_span bits = status->suspension ? list.suspended : list.revoked;
     fc_offer_job_watch(check->attester->job, name);
     if (err != FC_OK || status->index / 8 >= bits.len)
         set_problem(check, FC_PROBLEM_LIST_MISSING, status->list);
-    else if (fc_list_bit(bits, status->index))
+    else if (fc_trust_list_bit(bits, status->index))
         set_problem(check, status->suspension ? FC_PROBLEM_SUSPENDED : FC_PROBLEM_REVOKED,
                     status->list);
     else
-        fc_offer_job_watch(check->attester->job, fc_name_of_bit(name, status->index));
+        fc_offer_job_watch(check->attester->job, fc_offer_name_of_bit(name, status->index));
 
     if (list.until_ms > 0 && (result->until_ms == 0 || list.until_ms < result->until_ms))
         result->until_ms = list.until_ms;
@@ -204,7 +206,7 @@ static void check_provider(struct label_check *check)
     const struct fc_hash *participant = &attester->stored->participant;
     const struct fc_certificate *certificate = fc_offer_run_certificate(attester->run, participant);
     const char *provider = check->offer->issuer;
-    fc_offer_job_watch(attester->job, fc_name_of_feed(participant));
+    fc_offer_job_watch(attester->job, fc_offer_name_of_feed(participant));
     if (!certificate || !provider || !attester->run->checks->speaks_for(certificate->url, provider))
         set_problem(check, FC_PROBLEM_COPY, provider);
     if (texts_equal(provider, check->result.issuer))
@@ -267,7 +269,7 @@ enum fc_err fc_attest_label(struct fc_attester *attester, const struct fc_eviden
                                 .key = carrier->key};
 
     if (credential->issuer)
-        fc_offer_job_watch(attester->job, fc_name_of_issuer(credential->issuer));
+        fc_offer_job_watch(attester->job, fc_offer_name_of_issuer(credential->issuer));
     if (trusted && issuer)
         err = check_trusted_label(&check, issuer);
     fc_buf_append(&attester->found, &check.result, sizeof check.result);

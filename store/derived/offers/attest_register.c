@@ -15,7 +15,7 @@ static bool folded_names_equal(struct fc_span a, struct fc_span b)
 static bool iri_belongs_to_holder(const struct fc_attester *attester,
                                   const struct fc_certificate *holder, const char *iri)
 {
-    return iri && (fc_domain_has(holder->url, fc_span_str(iri)) ||
+    return iri && (fc_url_domain_contains(holder->url, fc_span_str(iri)) ||
                    attester->run->checks->speaks_for(holder->url, iri));
 }
 
@@ -36,7 +36,7 @@ static bool is_own_offer(const struct fc_attester *attester, bool is_named)
     const struct fc_desc_agents providers = attester->document->about.providers;
     const struct fc_certificate *holder =
         fc_offer_run_certificate(attester->run, &attester->stored->participant);
-    fc_offer_job_watch(attester->job, fc_name_of_feed(&attester->stored->participant));
+    fc_offer_job_watch(attester->job, fc_offer_name_of_feed(&attester->stored->participant));
     if (!holder)
         return false;
     for (uint32_t i = 0; i < providers.count; i++)
@@ -71,7 +71,7 @@ enum fc_err fc_attest_register(struct fc_attester *attester, const struct fc_evi
     const char *id = fc_hex_of(&carrier->participant);
     const struct fc_issuer *issuer = fc_issuers_find(&attester->run->issuers, id);
     struct fc_register_row row;
-    fc_offer_job_watch(attester->job, fc_name_of_issuer(id));
+    fc_offer_job_watch(attester->job, fc_offer_name_of_issuer(id));
     const enum fc_err err =
         fc_register_row_read(carrier->entry.key, carrier->content, attester->arena, &row);
     if (err != FC_OK || !issuer || !fc_hash_eq(&row.holder, &attester->stored->participant))

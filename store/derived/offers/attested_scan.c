@@ -10,7 +10,7 @@ struct slice {
     struct fc_kv_cursor *cursor;
 };
 
-enum fc_err fc_scanned_key(const struct fc_scanned *scanned, const char **key)
+enum fc_err fc_attested_item_key(const struct fc_attested_item *scanned, const char **key)
 {
     struct fc_stored_entry stored = {.key = ""};
     enum fc_err err = FC_OK;
@@ -20,7 +20,7 @@ enum fc_err fc_scanned_key(const struct fc_scanned *scanned, const char **key)
     return err;
 }
 
-static enum fc_err report_item(struct slice *slice, struct fc_scanned scanned,
+static enum fc_err report_item(struct slice *slice, struct fc_attested_item scanned,
                                struct fc_span packed)
 {
     scanned.participant = slice->scan->participants;
@@ -39,7 +39,8 @@ static enum fc_err visit_participant(struct slice *slice)
     enum fc_err err = fc_attest_holder(&slice->run, slice->scan->participants, &packed);
     slice->scan->position = 1;
     if (err == FC_OK)
-        err = report_item(slice, (struct fc_scanned){.is_active = true}, fc_buf_span(&packed));
+        err =
+            report_item(slice, (struct fc_attested_item){.is_active = true}, fc_buf_span(&packed));
     fc_buf_finish(&packed);
     return err;
 }
@@ -77,7 +78,8 @@ static enum fc_err visit_offers(struct slice *slice, const struct fc_docs *docs)
         const bool is_active = fc_docs_has(slice->run.layers->active, walk.doc);
         scan->position = walk.doc + 2;
         err = report_item(
-            slice, (struct fc_scanned){.is_offer = true, .is_active = is_active, .doc = walk.doc},
+            slice,
+            (struct fc_attested_item){.is_offer = true, .is_active = is_active, .doc = walk.doc},
             row);
     }
     return err;

@@ -6,7 +6,7 @@
 #include "store/derived/offers/lookup.h"
 
 /* A participant or an offer that the scan visits. It is valid during the callback. */
-struct fc_scanned {
+struct fc_attested_item {
     const struct fc_hash *participant;
     struct fc_attestations attestations;
     bool is_offer;  /* if false, it is the participant, which may have no attestations */
@@ -16,9 +16,11 @@ struct fc_scanned {
     struct fc_arena *arena;
     uint32_t doc;
 };
+
 /* Reads an offer's key, or "" for a participant. It is read on demand because it costs more than
  * all the rest. Returns the store's errors. */
-FC_MUST_USE enum fc_err fc_scanned_key(const struct fc_scanned *scanned, const char **key);
+FC_MUST_USE enum fc_err fc_attested_item_key(const struct fc_attested_item *scanned,
+                                             const char **key);
 
 struct fc_attested_scan {
     const struct fc_hash *participants; /* those still to be scanned; borrowed */
@@ -26,9 +28,10 @@ struct fc_attested_scan {
     uint32_t position;                  /* where to resume in the first one's feed; start with 0 */
     /* Called for each participant, and then for each of its visible offers with attestations.
      * FC_E_AGAIN ends the slice after this one; any other error is returned. */
-    enum fc_err (*each)(void *ctx, const struct fc_scanned *scanned);
+    enum fc_err (*each)(void *ctx, const struct fc_attested_item *scanned);
     void *ctx;
 };
+
 /* Runs one slice, and advances `scan` so that the next call resumes there. */
 FC_MUST_USE enum fc_err fc_attested_scan_run(struct fc_attested_scan *scan,
                                              struct fc_replica *replica);

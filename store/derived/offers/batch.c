@@ -33,14 +33,14 @@ static void clear_results(struct fc_offer_batch *batch)
     fc_offer_sets_finish(&batch->after);
     fc_buf_finish(&batch->facts);
     fc_buf_finish(&batch->uncarried_list);
-    *batch = (struct fc_offer_batch){.meanings = batch->meanings};
+    *batch = (struct fc_offer_batch){.description_cache = batch->description_cache};
 }
 
 void fc_offer_batch_finish(struct fc_offer_batch *batch)
 {
     clear_results(batch);
-    free(batch->meanings);
-    batch->meanings = NULL;
+    free(batch->description_cache);
+    batch->description_cache = NULL;
 }
 
 bool fc_offer_mark(const struct fc_replica *replica, struct fc_offer_mark *mark)
@@ -68,6 +68,7 @@ uint64_t fc_offer_public_changes(const struct fc_replica *replica)
 struct turn {
     uint32_t round, doc;
 };
+
 struct queue {
     struct fc_offer_layer *layer;
     struct fc_buf turns;
@@ -105,7 +106,7 @@ static enum fc_err split_off_feed(struct fc_offer_layer *layer, uint32_t doc,
  * many feeds as can have a turn in this batch. */
 static enum fc_err enqueue_by_feed(struct queue *queue, const struct fc_docs *due)
 {
-    struct fc_docs *remaining = fc_docs_and_of(due, queue->layer->seen);
+    struct fc_docs *remaining = fc_docs_and_of(due, queue->layer->visible);
     struct fc_docs *feeds[FEEDS_PER_BATCH] = {0};
     size_t count = 0;
     uint32_t newest;
@@ -134,7 +135,7 @@ static enum fc_err enqueue_set(struct queue *queue, const struct fc_docs *docs,
     fc_docs_minus(due, except);
     if (fc_docs_count(due) > FEED_TURNS_THRESHOLD) {
         err = enqueue_by_feed(queue, due);
-        fc_docs_minus(due, queue->layer->seen); /* the documents that are gone have no feed */
+        fc_docs_minus(due, queue->layer->visible); /* the documents that are gone have no feed */
     }
     enqueue_docs(queue, due, JOBS_MAX);
     fc_docs_destroy(due);
@@ -181,7 +182,7 @@ static enum fc_err assemble_and_attest(struct fc_offer_run *run, struct fc_offer
     struct fc_document document;
     enum fc_err err = FC_E_JSON;
     if (stored->content.len > 0)
-        err = fc_assemble(run, job, stored, &document);
+        err = fc_assembly_describe(run, job, stored, &document);
     if (err == FC_E_JSON) /* without a document, any earlier evidence ends */
         return fc_evidence_job_run(run, job, NULL, arena);
     if (err != FC_OK)
@@ -192,7 +193,7 @@ static enum fc_err assemble_and_attest(struct fc_offer_run *run, struct fc_offer
         fc_span_eq(stored->entry.media_type, fc_span_str(FC_REGISTER_MEDIA_TYPE));
     err = fc_evidence_job_run(run, job, carries_evidence ? stored : NULL, arena);
     if (err == FC_OK && can_be_attested(&document))
-        err = fc_attest(&(struct fc_attester){
+        err = fc_attest_offer(&(struct fc_attester){
             .run = run, .job = job, .stored = stored, .document = &document, .arena = arena});
     fc_document_finish(&document);
     return err;
@@ -219,7 +220,7 @@ static enum fc_err update_document(struct fc_offer_run *run, struct fc_offer_job
     enum fc_err err = fc_layer_read(layer, job->doc, SIZE_MAX, arena, &stored);
     if (err != FC_OK)
         return err;
-    fc_offer_job_watch(job, fc_name_of_key(&stored.participant, stored.key));
+    fc_offer_job_watch(job, fc_offer_name_of_key(&stored.participant, stored.key));
     err = assemble_and_attest(run, job, &stored, arena);
     if (err == FC_OK)
         err = fc_supplement_get(layer->txn, stored.generation, &stored.entry.key_hash, &supplement);
@@ -233,13 +234,13 @@ static enum fc_err update_document(struct fc_offer_run *run, struct fc_offer_job
 static enum fc_err retire_document(struct fc_offer_run *run, struct fc_offer_job *job,
                                    struct fc_arena *arena)
 {
-    const struct fc_page_table table = fc_watched_table();
+    const struct fc_page_table table = fc_offer_watched_table();
     struct fc_span watched;
     const enum fc_err err = fc_page_get(run->layers[0].txn, &table, job->doc, &watched);
     uint32_t own_name;
     if (watched.len >= sizeof own_name) {
         memcpy(&own_name, watched.data, sizeof own_name);
-        fc_docs_add(run->news.names, own_name);
+        fc_docs_add(run->triggers.names, own_name);
     }
     if (err != FC_OK)
         return err;
@@ -252,7 +253,7 @@ static enum fc_err run_job(struct fc_offer_run *run, struct fc_offer_job *job,
     struct fc_span before = {0};
     fc_arena_clear(arena);
     enum fc_err err;
-    if (fc_docs_has(run->layers[0].seen, job->doc))
+    if (fc_docs_has(run->layers[0].visible, job->doc))
         err = update_document(run, job, arena);
     else
         err = retire_document(run, job, arena);
@@ -291,8 +292,8 @@ static enum fc_err run_jobs(struct fc_offer_batch *batch, struct fc_offer_run *r
         const bool urgent_done = batch->count < count && list[batch->count - 1].round < JOBS_MAX &&
                                  list[batch->count].round >= JOBS_MAX;
         const bool has_new_evidence =
-            fc_docs_count(run->news.urgent_names) > 0 && batch->count >= JOBS_BEFORE_EARLY_END;
-        if (reassembled == REASSEMBLED_MAX || bytes + run->arena.held > BYTES_MAX)
+            fc_docs_count(run->triggers.urgent_names) > 0 && batch->count >= JOBS_BEFORE_EARLY_END;
+        if (reassembled == REASSEMBLED_MAX || bytes + run->arena.total_bytes > BYTES_MAX)
             break;
         if (should_stop && (urgent_done || has_new_evidence || should_stop(ctx)))
             break;
@@ -316,12 +317,12 @@ static enum fc_err compute_batch(struct fc_offer_batch *batch, struct fc_offer_r
                                  void *ctx)
 {
     struct fc_buf turns = {0};
-    batch->writes =
+    batch->needs_storing =
         fc_offer_survey_pending(run, survey) > 0 ||
         fc_docs_count(survey->appeared) + fc_docs_count(survey->vanished) > UNRECORDED_MAX;
-    batch->watchful = survey->watchful;
-    batch->settled = !batch->writes;
-    if (!batch->writes)
+    batch->has_dependencies = survey->has_dependencies;
+    batch->settled = !batch->needs_storing;
+    if (!batch->needs_storing)
         return FC_OK;
 
     enum fc_err err = fc_offer_sets_copy(&survey->stored, &batch->after);
@@ -332,7 +333,7 @@ static enum fc_err compute_batch(struct fc_offer_batch *batch, struct fc_offer_r
     if (err == FC_OK)
         err = run_jobs(batch, run, fc_buf_span(&turns), should_stop, ctx);
     if (err == FC_OK)
-        err = fc_offer_news_spread(run, batch->jobs, batch->count, &batch->after);
+        err = fc_offer_survey_mark_due(run, batch->jobs, batch->count, &batch->after);
     fc_buf_finish(&turns);
 
     /* The batch takes over the survey's sets and facts. */
@@ -342,7 +343,7 @@ static enum fc_err compute_batch(struct fc_offer_batch *batch, struct fc_offer_r
     survey->stored = (struct fc_offer_sets){0};
     survey->facts = (struct fc_buf){0};
     batch->settled = fc_docs_count(batch->after.of[FC_OFFERS_DUE]) == 0;
-    batch->fruitless =
+    batch->changed_nothing =
         !changes_anything(batch) && fc_docs_count(batch->after.of[FC_OFFERS_URGENT]) == 0;
     batch->more = batch->count > 0 || !batch->settled;
     return err;
@@ -363,13 +364,13 @@ enum fc_err fc_offer_batch_compute(struct fc_offer_batch *batch, struct fc_repli
     enum fc_err err = fc_offer_run_open(&run, replica, checks);
     if (err == FC_OK)
         err = fc_offer_survey_make(&run, &survey);
-    if (survey.watchful && !batch->meanings)
-        batch->meanings = calloc(1, sizeof *batch->meanings);
-    run.meanings = batch->meanings;
+    if (survey.has_dependencies && !batch->description_cache)
+        batch->description_cache = calloc(1, sizeof *batch->description_cache);
+    run.description_cache = batch->description_cache;
     if (err == FC_OK)
         err = compute_batch(batch, &run, &survey, should_stop, ctx);
     if (err == FC_OK && !batch->more && !replica->derived)
-        err = fc_uncarried_list_find(&run, &batch->uncarried_list);
+        err = fc_trust_find_uncarried_list(&run, &batch->uncarried_list);
 
     fc_offer_survey_finish(&survey);
     fc_offer_run_close(&run);

@@ -9,22 +9,23 @@
 
 /* The results of one batch. Zero it before its first use; it can be reused until it is finished. */
 struct fc_offer_batch {
-    bool more;      /* another batch is due */
-    bool settled;   /* all that was due when it began is done */
-    bool watchful;  /* the catalogue has links or evidence */
-    bool fruitless; /* it had work, but that changed no offer and no evidence */
+    bool more;             /* another batch is due */
+    bool settled;          /* all that was due when it began is done */
+    bool has_dependencies; /* the catalogue has links or evidence */
+    bool changed_nothing;  /* it had work, but that changed no offer and no evidence */
     /* Once no batch is due, this may hold a status list that no feed carries any more, for the node
      * to publish. */
     struct fc_buf uncarried_list;
     /* Private: */
-    bool writes, facts_changed;
+    bool needs_storing, facts_changed;
     uint64_t epoch;
     struct fc_offer_sets before, after;
     struct fc_buf facts;
     struct fc_offer_job *jobs;
     size_t count;
-    struct fc_desc_cache *meanings;
+    struct fc_desc_cache *description_cache;
 };
+
 void fc_offer_batch_finish(struct fc_offer_batch *batch);
 
 /* Counters that change whenever a replica may need another batch, except when a charter is
@@ -32,6 +33,7 @@ void fc_offer_batch_finish(struct fc_offer_batch *batch);
 struct fc_offer_mark {
     uint64_t epoch, arrivals, documents, side_changes;
 };
+
 /* Reads the counters, from memory only. Returns false if the index is not ready, so that no batch
  * can be computed. */
 bool fc_offer_mark(const struct fc_replica *replica, struct fc_offer_mark *mark);
@@ -41,6 +43,7 @@ static inline bool fc_offer_mark_eq(const struct fc_offer_mark *a, const struct 
     return a->epoch == b->epoch && a->arrivals == b->arrivals && a->documents == b->documents &&
            a->side_changes == b->side_changes;
 }
+
 /* Returns a number that changes whenever a public replica changes in a way that may concern any
  * offer of a private view. */
 uint64_t fc_offer_public_changes(const struct fc_replica *replica);
@@ -52,6 +55,7 @@ FC_MUST_USE enum fc_err fc_offer_batch_compute(struct fc_offer_batch *batch,
                                                struct fc_replica *replica,
                                                const struct fc_issuer_checks *checks,
                                                bool (*should_stop)(void *ctx), void *ctx);
+
 /* Stores the results in a transaction of its own, so none may be open. After a store error, compute
  * the batch again. */
 FC_MUST_USE enum fc_err fc_offer_batch_store(struct fc_offer_batch *batch,

@@ -149,7 +149,7 @@ static void update_sets(struct writer *writer, const struct fc_offer_job *job, u
 
 static enum fc_err write_job(struct writer *writer, const struct fc_offer_job *job)
 {
-    const struct fc_page_table watched = fc_watched_table();
+    const struct fc_page_table watched = fc_offer_watched_table();
     uint32_t doc = job->doc;
     enum fc_err err = job->reassembled ? reindex_entry(writer, job, &doc) : FC_OK;
     const bool moved = doc != job->doc;
@@ -222,9 +222,9 @@ enum fc_err fc_offer_batch_store(struct fc_offer_batch *batch, struct fc_replica
 {
     struct writer writer = {.batch = batch, .replica = replica};
     struct fc_offer_mark mark;
-    if (!batch->writes)
+    if (!batch->needs_storing)
         return FC_OK;
-    batch->writes = false;
+    batch->needs_storing = false;
     if (!fc_offer_mark(replica, &mark) || mark.epoch != batch->epoch) {
         batch->more = true;
         batch->settled = false;

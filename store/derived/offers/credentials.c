@@ -28,13 +28,13 @@ static enum fc_err read_credential(const struct fc_envelope_part *part, struct f
                                    struct fc_buf *text, struct fc_signed_credential *out)
 {
     const struct fc_json_view *signed_json = part->json;
-    struct fc_error fault;
+    struct fc_error error;
     *out = (struct fc_signed_credential){.bytes = part->token, .is_token = part->token.len > 0};
     fc_buf_clear(text);
     enum fc_err err = out->is_token ? load_payload(part->token, arena, text, &signed_json) : FC_OK;
     fc_buf_clear(text);
     if (err == FC_OK)
-        err = fc_jcs_write_view(signed_json, text, &fault);
+        err = fc_jcs_write_view(signed_json, text, &error);
     if (err != FC_OK)
         return err;
 
@@ -138,7 +138,7 @@ enum fc_err fc_signed_credentials_read(struct fc_span document, struct fc_arena 
         return err == FC_E_NOMEM ? err : FC_OK;
 
     struct fc_signed_credential *items =
-        fc_arena_take(arena, envelope.credentials.count * sizeof *items);
+        fc_arena_alloc(arena, envelope.credentials.count * sizeof *items);
     err = items ? FC_OK : FC_E_NOMEM;
     for (const struct fc_envelope_part *part = envelope.credentials.first;
          part && err != FC_E_NOMEM; part = part->next) {

@@ -121,7 +121,7 @@ static enum fc_err find_in_layer(struct fc_offer_layer *layer, struct fc_offer_n
         struct fc_evidence_row row = decode_row(scan.key.data + 2, scan.value.data);
         row.layer = layer;
         row.doc = fc_get_be32(scan.key.data + ROW_KEY_BYTES - 4);
-        if (!fc_docs_has(layer->seen, row.doc))
+        if (!fc_docs_has(layer->visible, row.doc))
             continue;
         if (last && fc_hash_eq(&last->digest, &row.digest)) {
             scan.err = choose_carrier(last, &row, preferred);

@@ -23,8 +23,10 @@ struct fc_evidence_row {
 
 /* Encodes a row and appends it to `list`, a job's evidence. */
 void fc_evidence_append(struct fc_buf *list, const struct fc_evidence_row *row);
+
 /* Decodes the first row of such a list and advances `rest`. Returns false at the end. */
 bool fc_evidence_next(struct fc_span *rest, struct fc_evidence_row *out);
+
 /* Writes or deletes the rows for a document's list; needs the write transaction. */
 FC_MUST_USE enum fc_err fc_evidence_write(struct fc_index *index, uint32_t doc, struct fc_span list,
                                           bool remove);
@@ -32,6 +34,7 @@ FC_MUST_USE enum fc_err fc_evidence_write(struct fc_index *index, uint32_t doc, 
 /* Sets `*exists` if any layer has a row under the name, or any row at all if `name` is NULL. */
 FC_MUST_USE enum fc_err fc_evidence_exists(struct fc_offer_run *run,
                                            const struct fc_offer_name *name, bool *exists);
+
 /* Appends a struct fc_evidence_row for each visible piece of evidence under the name, in the order
  * of their digests, up to `max` from each layer. If several entries carry the same credential, it
  * chooses the one in the feed of `preferred`, or else the first by participant and key hash, so

@@ -32,16 +32,16 @@ static void file_evidence(struct carrier *carrier, struct fc_evidence_row eviden
     const struct fc_hash id_hash = fc_key_hash(fc_span_str(wanted.id ? wanted.id : ""));
     switch (wanted.by) {
     case KEY_ANYWHERE:
-        evidence.name = fc_name_of_labelled(&id_hash);
+        evidence.name = fc_offer_name_of_labelled(&id_hash);
         break;
     case KEY_IN_FEED:
-        evidence.name = fc_name_in_feed(&wanted.participant, fc_get_be32(id_hash.b));
+        evidence.name = fc_offer_name_in_feed(&wanted.participant, fc_get_be32(id_hash.b));
         break;
     case SUBJECT_IN_FEED:
-        evidence.name = fc_name_of_subject(&wanted.participant, wanted.id);
+        evidence.name = fc_offer_name_of_subject(&wanted.participant, wanted.id);
         break;
     case WHOLE_FEED:
-        evidence.name = fc_name_of_holder(&wanted.participant);
+        evidence.name = fc_offer_name_of_holder(&wanted.participant);
         break;
     }
     fc_evidence_append(&carrier->job->evidence, &evidence);
@@ -90,9 +90,9 @@ static size_t collect_set_bits(struct carrier *carrier, struct fc_offer_name lis
     size_t count = 0;
     for (size_t byte = 0; byte < bits.len && count < URGENT_BITS_MAX; byte++) {
         for (size_t index = 8 * byte; bits.data[byte] != 0 && index < 8 * (byte + 1); index++) {
-            if (!fc_list_bit(bits, index))
+            if (!fc_trust_list_bit(bits, index))
                 continue;
-            const uint32_t hash = fc_name_hash(fc_name_of_bit(list, (uint32_t)index));
+            const uint32_t hash = fc_offer_name_hash(fc_offer_name_of_bit(list, (uint32_t)index));
             fc_buf_append(&carrier->revoked, &hash, sizeof hash);
             count++;
         }
@@ -105,7 +105,7 @@ static enum fc_err add_list(struct carrier *carrier, const struct fc_signed_cred
                             const struct fc_list_credential *list, const struct fc_trust *trust)
 {
     const struct fc_evidence_row evidence = {
-        .name = fc_name_of_list(credential->issuer, credential->id),
+        .name = fc_offer_name_of_list(credential->issuer, credential->id),
         .digest = credential->digest,
         .kind = FC_EVIDENCE_LIST,
         .from_ms = trust->from_ms,
@@ -136,7 +136,7 @@ static enum fc_err check_credential(struct carrier *carrier,
         return err == FC_E_FORMAT ? FC_OK : err;
 
     if (credential->issuer)
-        fc_offer_job_watch(carrier->job, fc_name_of_issuer(credential->issuer));
+        fc_offer_job_watch(carrier->job, fc_offer_name_of_issuer(credential->issuer));
     if (!is_list)
         add_label(carrier, credential, &label, &trust);
     else if (trust.problem == FC_PROBLEM_NONE)
@@ -177,7 +177,7 @@ static enum fc_err check_register_row(struct carrier *carrier)
     const char *id = fc_hex_of(&stored->participant);
     const struct fc_issuer *issuer = fc_issuers_find(&carrier->run->issuers, id);
     struct fc_register_row row;
-    fc_offer_job_watch(carrier->job, fc_name_of_issuer(id));
+    fc_offer_job_watch(carrier->job, fc_offer_name_of_issuer(id));
     if (!issuer || carrier->run->layer_count > 1)
         return FC_OK;
 
@@ -211,7 +211,7 @@ static enum fc_err schedule_by_key(const struct key_search *search, uint32_t gen
     uint32_t doc;
     const enum fc_err err = fc_layer_find(search->run->layers, generation, &search->key_hash, &doc);
     if (err == FC_OK)
-        fc_docs_add(search->run->news.urgent_docs, doc);
+        fc_docs_add(search->run->triggers.urgent_docs, doc);
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
@@ -225,7 +225,7 @@ static enum fc_err schedule_by_subject(struct fc_offer_run *run, uint32_t genera
 {
     uint32_t docs[FC_SAME_SUBJECT_MAX], count;
     const enum fc_err err = fc_layer_by_subject(run->layers, generation, subject, docs, &count);
-    fc_docs_add_many(run->news.urgent_docs, docs, count);
+    fc_docs_add_many(run->triggers.urgent_docs, docs, count);
     return err;
 }
 
@@ -235,7 +235,7 @@ static enum fc_err schedule_feed(struct fc_offer_run *run, uint32_t generation)
     const enum fc_err err = fc_layer_feed(run->layers, generation, &docs);
     if (err == FC_OK) {
         fc_docs_minus(docs, run->layers[0].supporting);
-        fc_docs_or(run->news.docs, docs);
+        fc_docs_or(run->triggers.docs, docs);
     }
     fc_docs_destroy(docs);
     return err;
@@ -252,7 +252,7 @@ static enum fc_err schedule_selected(struct fc_offer_run *run, const struct offe
         return err;
     if (wanted->by == SUBJECT_IN_FEED)
         return schedule_by_subject(run, generation,
-                                   fc_name_of_subject(&wanted->participant, wanted->id).id);
+                                   fc_offer_name_of_subject(&wanted->participant, wanted->id).id);
     if (wanted->by == KEY_IN_FEED)
         return schedule_by_key(&search, generation);
     return schedule_feed(run, generation);
@@ -264,9 +264,9 @@ static void schedule_watchers(struct fc_offer_run *run, struct fc_span list)
 {
     struct fc_evidence_row row;
     while (fc_evidence_next(&list, &row)) {
-        const bool affects_many = row.kind == FC_EVIDENCE_LIST || fc_name_is_holder(row.name);
-        fc_docs_add(affects_many ? run->news.names : run->news.urgent_names,
-                    fc_name_hash(row.name));
+        const bool affects_many = row.kind == FC_EVIDENCE_LIST || fc_offer_name_is_holder(row.name);
+        fc_docs_add(affects_many ? run->triggers.names : run->triggers.urgent_names,
+                    fc_offer_name_hash(row.name));
     }
 }
 
@@ -284,7 +284,8 @@ static enum fc_err schedule_affected_offers(struct carrier *carrier)
     schedule_watchers(run, before);
     schedule_watchers(run, fc_buf_span(&job->evidence));
     if (carrier->revoked.len > 0)
-        fc_docs_add_many(run->news.urgent_names, (const uint32_t *)(void *)carrier->revoked.data,
+        fc_docs_add_many(run->triggers.urgent_names,
+                         (const uint32_t *)(void *)carrier->revoked.data,
                          carrier->revoked.len / sizeof(uint32_t));
     const struct offer_selector *wanted =
         (const struct offer_selector *)(void *)carrier->wanted.data;

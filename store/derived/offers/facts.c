@@ -20,7 +20,7 @@ static void add_fact(struct collector *collector, struct fc_offer_name name)
 {
     const struct fc_hash value = fc_hash("fedcat.fact.2", fc_buf_span(&collector->value));
     uint8_t fact[FACT_BYTES];
-    fc_put_be32(fact, fc_name_hash(name));
+    fc_put_be32(fact, fc_offer_name_hash(name));
     memcpy(fact + 4, value.b, FACT_BYTES - 4);
     fc_buf_append(collector->facts, fact, sizeof fact);
     collector->facts->failed |= collector->value.failed;
@@ -33,14 +33,14 @@ static void add_issuer(struct collector *collector, const struct fc_issuer *issu
     if (issuer->is_participant)
         fc_pack_uint(&collector->value,
                      fc_offer_run_in_good_standing(collector->run, &issuer->participant));
-    add_fact(collector, fc_name_of_issuer(issuer->id));
+    add_fact(collector, fc_offer_name_of_issuer(issuer->id));
 }
 
 /* Packs a public feed's stamp with its root instead of its head, so that a heartbeat, which changes
  * only the head, changes no fact. */
 static enum fc_err pack_public_feed(struct collector *collector, const struct fc_hash *participant)
 {
-    struct fc_replica *public = fc_run_public_layer(collector->run)->replica;
+    struct fc_replica *public = fc_offer_run_public_layer(collector->run)->replica;
     struct fc_feed_stamp stamp;
     struct fc_replica_row row;
     enum fc_err err = fc_replica_row_get(public, participant, &row);
@@ -69,7 +69,7 @@ static enum fc_err add_feed_of_view(void *ctx, const struct fc_replica_row *row)
     if (certificate)
         pack_identity(collector, certificate);
     const enum fc_err err = pack_public_feed(collector, participant);
-    add_fact(collector, fc_name_of_feed(participant));
+    add_fact(collector, fc_offer_name_of_feed(participant));
     return err;
 }
 
@@ -82,19 +82,19 @@ static void add_renamed_members(struct collector *collector)
     size_t cursor = 0;
     while (fc_ledger_next_with_trait(ledger, FC_TRAIT_RENAMED, &cursor, &member)) {
         pack_identity(collector, &member.certificate->certificate);
-        add_fact(collector, fc_name_of_feed(&member.id));
+        add_fact(collector, fc_offer_name_of_feed(&member.id));
     }
 }
 
 static enum fc_err add_public_evidence(struct collector *collector)
 {
-    const struct fc_offer_layer *public = fc_run_public_layer(collector->run);
+    const struct fc_offer_layer *public = fc_offer_run_public_layer(collector->run);
     struct fc_offer_counters counters;
     const enum fc_err err = fc_offer_counters_get(public->txn, &counters);
     if (counters.evidence > 0) {
         fc_pack_uint(&collector->value, public->replica->index->epoch);
         fc_pack_uint(&collector->value, counters.evidence);
-        add_fact(collector, fc_name_of_public_evidence());
+        add_fact(collector, fc_offer_name_of_public_evidence());
     }
     if (err != FC_OK)
         return err;

@@ -68,7 +68,8 @@ static bool write_key(const struct fc_json_view *jwk, struct fc_buf *out)
     return true;
 }
 
-enum fc_err fc_key_fingerprint(const struct fc_json_view *jwk, char out[FC_KEY_FINGERPRINT_BYTES])
+enum fc_err fc_issuer_key_fingerprint(const struct fc_json_view *jwk,
+                                      char out[FC_KEY_FINGERPRINT_BYTES])
 {
     struct fc_buf text = {0};
     enum fc_err err = write_key(jwk, &text) ? fc_buf_check(&text) : FC_E_FORMAT;
@@ -209,7 +210,7 @@ static enum fc_err read_keys(const struct fc_json_view *list, const struct fc_js
             return FC_E_FORMAT;
         struct fc_issuer_key *key = &out->keys[out->key_count++];
         key->jwk = fc_json_view_get(keys, fingerprint);
-        const enum fc_err err = fc_key_fingerprint(key->jwk, key->fingerprint);
+        const enum fc_err err = fc_issuer_key_fingerprint(key->jwk, key->fingerprint);
         if (err != FC_OK)
             return err;
         if (strcmp(key->fingerprint, fingerprint) != 0)
@@ -219,33 +220,33 @@ static enum fc_err read_keys(const struct fc_json_view *list, const struct fc_js
 }
 
 static enum fc_err read_issuer(const struct fc_json_view *json, const struct fc_json_view *keys,
-                               struct fc_issuers *issuers, struct fc_error *fault)
+                               struct fc_issuers *issuers, struct fc_error *error)
 {
     static const char *const known[] = {"name", "id", "participant", "schemes", "keys", NULL};
     struct fc_issuer *out = &issuers->items[issuers->count];
     const unsigned number = issuers->count + 1;
     *out = (struct fc_issuer){.name = bounded_text(json, "name", FC_ISSUER_NAME_BYTES_MAX)};
     if (!out->name)
-        return fc_error_set(fault, FC_E_FORMAT, "issuer %u needs a \"name\" of at most %d bytes",
+        return fc_error_set(error, FC_E_FORMAT, "issuer %u needs a \"name\" of at most %d bytes",
                             number, FC_ISSUER_NAME_BYTES_MAX);
     const char *unknown = unknown_member(json, known);
     if (unknown)
-        return fc_error_set(fault, FC_E_FORMAT, "issuer %u has the unknown member \"%.*s\"", number,
+        return fc_error_set(error, FC_E_FORMAT, "issuer %u has the unknown member \"%.*s\"", number,
                             quoted_length(unknown), unknown);
     if (!read_identity(json, out))
-        return fc_error_set(fault, FC_E_FORMAT,
+        return fc_error_set(error, FC_E_FORMAT,
                             "issuer %u needs either a DID of at most %d bytes as its \"id\", with "
                             "\"keys\", or a \"participant\" of 64 lower-case digits",
                             number, FC_ISSUER_ID_BYTES_MAX);
     if (fc_issuers_find(issuers, out->id))
-        return fc_error_set(fault, FC_E_FORMAT, "issuer %u is listed twice", number);
+        return fc_error_set(error, FC_E_FORMAT, "issuer %u is listed twice", number);
     if (!read_schemes(fc_json_view_get(json, "schemes"), out))
-        return fc_error_set(fault, FC_E_FORMAT, "issuer %u needs 1 to %d \"schemes\"", number,
+        return fc_error_set(error, FC_E_FORMAT, "issuer %u needs 1 to %d \"schemes\"", number,
                             FC_ISSUER_SCHEMES_MAX);
     const enum fc_err err =
         out->is_participant ? FC_OK : read_keys(fc_json_view_get(json, "keys"), keys, out);
     if (err == FC_E_FORMAT)
-        return fc_error_set(fault, err,
+        return fc_error_set(error, err,
                             "issuer %u needs 1 to %d \"keys\", each the fingerprint of a public "
                             "key in the section",
                             number, FC_ISSUER_KEYS_MAX);
@@ -255,37 +256,37 @@ static enum fc_err read_issuer(const struct fc_json_view *json, const struct fc_
 }
 
 static enum fc_err read_section(const struct fc_json_view *root, struct fc_issuers *out,
-                                struct fc_error *fault)
+                                struct fc_error *error)
 {
     static const char *const known[] = {"version", "issuers", "keys", NULL};
     const struct fc_json_view *version = fc_json_view_get(root, "version");
     const struct fc_json_view *list = fc_json_view_get(root, "issuers");
     if (!version || version->kind != FC_JSON_INT || fc_json_view_real(version) != VERSION)
-        return fc_error_set(fault, FC_E_FORMAT,
+        return fc_error_set(error, FC_E_FORMAT,
                             "its \"version\" is not %d, the only one that this release reads",
                             VERSION);
     const char *unknown = unknown_member(root, known);
     if (unknown)
-        return fc_error_set(fault, FC_E_FORMAT, "it has the unknown member \"%.*s\"",
+        return fc_error_set(error, FC_E_FORMAT, "it has the unknown member \"%.*s\"",
                             quoted_length(unknown), unknown);
     if (!fc_json_view_is_array(list) || list->count > FC_ISSUERS_MAX)
-        return fc_error_set(fault, FC_E_FORMAT, "\"issuers\" must list at most %d issuers",
+        return fc_error_set(error, FC_E_FORMAT, "\"issuers\" must list at most %d issuers",
                             FC_ISSUERS_MAX);
 
-    out->items = fc_arena_take(&out->arena, (list->count + 1) * sizeof *out->items);
+    out->items = fc_arena_alloc(&out->arena, (list->count + 1) * sizeof *out->items);
     enum fc_err err = out->items ? FC_OK : FC_E_NOMEM;
     for (const struct fc_json_view *item = list->first; item && err == FC_OK; item = item->next)
-        err = read_issuer(item, fc_json_view_get(root, "keys"), out, fault);
+        err = read_issuer(item, fc_json_view_get(root, "keys"), out, error);
     return err;
 }
 
-enum fc_err fc_issuers_parse(struct fc_span data, struct fc_issuers *out, struct fc_error *fault)
+enum fc_err fc_issuers_parse(struct fc_span data, struct fc_issuers *out, struct fc_error *error)
 {
     const struct fc_json_view *root = NULL;
     *out = (struct fc_issuers){0};
-    enum fc_err err = fc_json_view_load(&out->arena, data, true, &root, fault);
+    enum fc_err err = fc_json_view_load(&out->arena, data, true, &root, error);
     if (err == FC_OK)
-        err = read_section(root, out, fault);
+        err = read_section(root, out, error);
     if (err == FC_OK) {
         out->state = FC_ISSUERS_READY;
         return FC_OK;
@@ -369,6 +370,6 @@ enum fc_err fc_issuers_in_force(struct fc_replica *replica, struct fc_issuers *o
     (void)fc_ledger_charter(ledger, &disputed);
     if (err != FC_OK || !disputed)
         return err;
-    return fc_ledger_sections(ledger, &federation, &name, ruling.rule.serial,
-                              narrow_to_later_section, &(struct narrowing){replica, out});
+    return fc_ledger_each_section(ledger, &federation, &name, ruling.rule.serial,
+                                  narrow_to_later_section, &(struct narrowing){replica, out});
 }

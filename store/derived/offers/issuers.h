@@ -9,6 +9,7 @@
 #include "store/util/json/view_load.h"
 
 #define FC_ISSUERS_SECTION "issuers"
+
 enum {
     FC_ISSUERS_MAX = 1000,
     FC_ISSUER_KEYS_MAX = 8,
@@ -22,6 +23,7 @@ struct fc_issuer_key {
     char fingerprint[FC_KEY_FINGERPRINT_BYTES];
     const struct fc_json_view *jwk;
 };
+
 struct fc_issuer {
     const char *name;
     const char *id; /* a DID, or a participant's id in hex */
@@ -39,6 +41,7 @@ enum fc_issuers_state {
     FC_ISSUERS_UNAVAILABLE, /* it has not arrived */
     FC_ISSUERS_MALFORMED,
 };
+
 const char *fc_issuers_state_name(enum fc_issuers_state state); /* as the API shows it */
 
 struct fc_issuers { /* all zero: there are none */
@@ -47,12 +50,14 @@ struct fc_issuers { /* all zero: there are none */
     uint32_t count;
     struct fc_arena arena;
 };
+
 void fc_issuers_finish(struct fc_issuers *issuers);
 
-/* Parses the section's JSON. Returns FC_E_FORMAT, with the reason in `fault` unless that is NULL,
+/* Parses the section's JSON. Returns FC_E_FORMAT, with the reason in `error` unless that is NULL,
  * or FC_E_NOMEM. Finish `out` even after a failure. */
 FC_MUST_USE enum fc_err fc_issuers_parse(struct fc_span data, struct fc_issuers *out,
-                                         struct fc_error *fault);
+                                         struct fc_error *error);
+
 /* Appends the section's data: a line for each issuer, and then the keys. Returns the length of what
  * precedes the keys, which is all that a governor must read. */
 size_t fc_issuers_write(const struct fc_issuer *issuers, uint32_t count, struct fc_buf *out);
@@ -64,12 +69,13 @@ FC_MUST_USE enum fc_err fc_issuers_in_force(struct fc_replica *replica, struct f
 
 /* Returns the issuer with this id, or NULL. `id` may be NULL. */
 const struct fc_issuer *fc_issuers_find(const struct fc_issuers *issuers, const char *id);
+
 /* A permitted scheme includes its editions and levels. */
 bool fc_issuer_may_attest(const struct fc_issuer *issuer, const struct fc_code *scheme);
 
 /* Computes the JWK thumbprint (RFC 7638) of a public key. Returns FC_E_FORMAT if it is not an OKP,
  * EC or RSA key or has a private part, or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_key_fingerprint(const struct fc_json_view *jwk,
-                                           char out[FC_KEY_FINGERPRINT_BYTES]);
+FC_MUST_USE enum fc_err fc_issuer_key_fingerprint(const struct fc_json_view *jwk,
+                                                  char out[FC_KEY_FINGERPRINT_BYTES]);
 
 #endif

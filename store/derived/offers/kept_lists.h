@@ -17,6 +17,7 @@ struct fc_kept_list {
 
 /* Encodes a list and appends it to `lists`, the buffer in which a job collects them. */
 void fc_kept_list_append(struct fc_buf *lists, const struct fc_kept_list *list);
+
 /* Stores the lists in such a buffer, and deletes their older versions. Needs the write
  * transaction. */
 FC_MUST_USE enum fc_err fc_kept_lists_write(struct fc_replica *replica, struct fc_span lists);

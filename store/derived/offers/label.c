@@ -110,7 +110,7 @@ static enum fc_err read_items(const struct fc_signed_credential *credential, str
     if (capacity > FC_LABEL_ITEMS_MAX + 1)
         return FC_OK;
 
-    struct fc_label_item *items = fc_arena_take(arena, (capacity + 1) * sizeof *items);
+    struct fc_label_item *items = fc_arena_alloc(arena, (capacity + 1) * sizeof *items);
     if (!items)
         return FC_E_NOMEM;
     for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++)
@@ -122,7 +122,7 @@ static enum fc_err read_items(const struct fc_signed_credential *credential, str
     return FC_OK;
 }
 
-bool fc_label_lists(const struct fc_label *label, const struct fc_hash *digest)
+bool fc_label_lists_digest(const struct fc_label *label, const struct fc_hash *digest)
 {
     for (uint32_t i = 0; i < label->item_count; i++)
         if (fc_hash_eq(&label->items[i].digest, digest))
@@ -199,7 +199,7 @@ const char *fc_label_assigned_to(const struct fc_signed_credential *credential)
     return member_text_or_id(first_subject(credential), "assignedTo");
 }
 
-bool fc_is_specification(const char *key)
+bool fc_label_is_specification_key(const char *key)
 {
     return fc_span_begins(fc_span_str(key), fc_span_str("urn:ngsi-ld:product-specification:"));
 }

@@ -15,12 +15,14 @@ struct fc_label_item { /* a credential that the label lists */
     bool may_be_offer; /* by the type that the label gives it */
     bool is_level_1;   /* it holds the provider's answers for Tagus level 1 */
 };
+
 /* A credentialStatus entry: the bit in a status list that revokes or suspends the label. */
 struct fc_label_status {
     const char *list; /* the list's URL; NULL if unreadable, so the status is never known */
     uint32_t index;
     bool suspension;
 };
+
 struct fc_label {
     const struct fc_code *scheme;      /* NULL if its level is unknown */
     const char *subject;               /* its subject, or what it is assigned to; may be NULL */
@@ -29,21 +31,25 @@ struct fc_label {
     struct fc_label_status statuses[FC_LABEL_STATUSES_MAX];
     uint32_t status_count;
 };
+
 /* Reads a label into the arena. Returns FC_E_FORMAT if the credential is not a label, or
  * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_label_read(const struct fc_signed_credential *credential,
                                       struct fc_arena *arena, struct fc_label *out);
-bool fc_label_lists(const struct fc_label *label, const struct fc_hash *digest);
+bool fc_label_lists_digest(const struct fc_label *label, const struct fc_hash *digest);
+
 /* If the credential holds a provider's answers for Tagus level 1, returns the id of the offer that
  * they are about. Otherwise returns NULL. */
 const char *fc_label_assigned_to(const struct fc_signed_credential *credential);
+
 /* Whether a key is that of a product specification in DOME, which its labels are about. */
-bool fc_is_specification(const char *key);
+bool fc_label_is_specification_key(const char *key);
 
 struct fc_list_credential {
     const char *encoded;
     bool revocation, suspension; /* its purposes */
 };
+
 /* Reads a status list. Returns false if the credential is not one, or lacks an id or an issuer. */
 bool fc_list_credential_read(const struct fc_signed_credential *credential,
                              struct fc_list_credential *out);

@@ -16,6 +16,7 @@ enum fc_loss_cause {
     FC_LOSS_LINKED,  /* an entry that it uses is edited */
     FC_LOSS_CARRIER, /* the label is removed; it still counts if another feed has a copy */
 };
+
 struct fc_forecast_loss { /* valid during the callback */
     const struct fc_attested_offer *offer;
     const struct fc_attestation *label;
@@ -33,6 +34,7 @@ struct fc_label_forecast {
     enum fc_err (*each)(void *ctx, const struct fc_forecast_loss *loss);
     void *ctx;
 };
+
 /* Reports the losses. Merely reformatting a document invalidates nothing. Returns FC_E_NOMEM or a
  * store error on failure. */
 FC_MUST_USE enum fc_err fc_label_forecast_run(const struct fc_label_forecast *forecast,

@@ -8,8 +8,10 @@
 struct unmerged {
     uint32_t doc, generation, subject;
 };
+
 /* A table of a feed's subjects costs about as much as this many scans of their column. */
 enum { SCANS_BEFORE_TABLE = 32 };
+
 struct feed_subjects {
     uint32_t generation, lookups;
     struct fc_docs *visible;
@@ -36,7 +38,7 @@ static enum fc_err add_unmerged(struct fc_offer_layer *layer, uint32_t doc, stru
     if (err != FC_OK || !fc_index_seen(&feed, terms.version))
         return err == FC_E_MISSING ? FC_E_CORRUPT : err;
 
-    fc_docs_add(layer->seen, doc);
+    fc_docs_add(layer->visible, doc);
     if (terms.status == FC_STATUS_ACTIVE)
         fc_docs_add(layer->active, doc);
     while (fc_terms_next(&terms.items, &tag, &bytes)) {
@@ -59,12 +61,12 @@ static enum fc_err read_merged(struct fc_offer_layer *layer, uint8_t tag, struct
                                struct fc_docs *docs)
 {
     enum fc_err err = FC_OK;
-    for (uint32_t chunk = fc_docs_chunk(layer->seen, 0); chunk != UINT32_MAX && err == FC_OK;
-         chunk = fc_docs_chunk(layer->seen, chunk + 1)) {
+    for (uint32_t chunk = fc_docs_chunk(layer->visible, 0); chunk != UINT32_MAX && err == FC_OK;
+         chunk = fc_docs_chunk(layer->visible, chunk + 1)) {
         const struct fc_index_key key = fc_index_key_item(tag, chunk, value);
         err = fc_index_docs_get(layer->txn, &key, chunk, docs);
     }
-    fc_docs_and(docs, layer->seen);
+    fc_docs_and(docs, layer->visible);
     return err;
 }
 
@@ -72,7 +74,7 @@ static enum fc_err read_sets(struct fc_offer_layer *layer)
 {
     static const uint8_t seen[] = {FC_INDEX_SET, FC_SET_SEEN}, pending = FC_INDEX_PENDING;
     static const uint8_t follow_up = FC_FILTER_FOLLOW_UP, supporting = FC_FILTER_SUPPORTING;
-    enum fc_err err = fc_index_docs_all(layer->txn, fc_span(seen, sizeof seen), layer->seen);
+    enum fc_err err = fc_index_docs_all(layer->txn, fc_span(seen, sizeof seen), layer->visible);
     if (err == FC_OK)
         err = read_merged(layer, FC_TAG_FACET + FC_FACET_STATE,
                           fc_span_str(fc_status_name(FC_STATUS_ACTIVE)), layer->active);
@@ -92,11 +94,11 @@ static enum fc_err read_sets(struct fc_offer_layer *layer)
 enum fc_err fc_layer_open(struct fc_offer_layer *layer, struct fc_replica *replica)
 {
     *layer = (struct fc_offer_layer){.replica = replica,
-                                     .seen = fc_docs_create(),
+                                     .visible = fc_docs_create(),
                                      .active = fc_docs_create(),
                                      .follow_up = fc_docs_create(),
                                      .supporting = fc_docs_create()};
-    if (!layer->seen || !layer->active || !layer->follow_up || !layer->supporting)
+    if (!layer->visible || !layer->active || !layer->follow_up || !layer->supporting)
         return FC_E_NOMEM;
     const enum fc_err err = fc_replica_read_begin(replica, &layer->read);
     if (err != FC_OK)
@@ -114,13 +116,13 @@ void fc_layer_close(struct fc_offer_layer *layer)
     }
     if (layer->txn)
         fc_replica_read_end(&layer->read);
-    fc_docs_destroy(layer->seen);
+    fc_docs_destroy(layer->visible);
     fc_docs_destroy(layer->active);
     fc_docs_destroy(layer->follow_up);
     fc_docs_destroy(layer->supporting);
     fc_buf_finish(&layer->unmerged);
     fc_buf_finish(&layer->subjects);
-    fc_buf_finish(&layer->hold);
+    fc_buf_finish(&layer->scratch);
     *layer = (struct fc_offer_layer){0};
 }
 
@@ -154,12 +156,12 @@ static enum fc_err read_content(struct fc_offer_layer *layer, struct fc_arena *a
     if (err != FC_OK || frame.len == 0)
         return err;
 
-    fc_buf_clear(&layer->hold);
-    err = fc_content_unpack(codec, frame, (size_t)out->entry.size, &layer->hold);
-    if (err != FC_OK || layer->hold.len == 0)
+    fc_buf_clear(&layer->scratch);
+    err = fc_content_unpack(codec, frame, (size_t)out->entry.size, &layer->scratch);
+    if (err != FC_OK || layer->scratch.len == 0)
         return err == FC_E_NOMEM ? err : FC_OK;
-    const char *copy = fc_arena_copy(arena, fc_buf_span(&layer->hold));
-    out->content = fc_span(copy, copy ? layer->hold.len : 0);
+    const char *copy = fc_arena_copy(arena, fc_buf_span(&layer->scratch));
+    out->content = fc_span(copy, copy ? layer->scratch.len : 0);
     return copy ? FC_OK : FC_E_NOMEM;
 }
 
@@ -171,8 +173,8 @@ enum fc_err fc_layer_read(struct fc_offer_layer *layer, uint32_t doc, size_t byt
         return err;
 
     const struct fc_hash key_hash = out->entry.key_hash;
-    fc_buf_clear(&layer->hold);
-    err = fc_entry_get(layer->txn, out->generation, &key_hash, &layer->hold, &out->entry);
+    fc_buf_clear(&layer->scratch);
+    err = fc_entry_get(layer->txn, out->generation, &key_hash, &layer->scratch, &out->entry);
     if (err != FC_OK)
         return err == FC_E_MISSING ? FC_E_CORRUPT : err;
 
@@ -199,7 +201,7 @@ enum fc_err fc_layer_find(struct fc_offer_layer *layer, uint32_t generation,
                           const struct fc_hash *key_hash, uint32_t *doc)
 {
     const enum fc_err err = fc_index_doc_find(layer->txn, generation, key_hash, doc);
-    return err == FC_OK && !fc_docs_has(layer->seen, *doc) ? FC_E_MISSING : err;
+    return err == FC_OK && !fc_docs_has(layer->visible, *doc) ? FC_E_MISSING : err;
 }
 
 enum fc_err fc_layer_feed(struct fc_offer_layer *layer, uint32_t generation, struct fc_docs **docs)
@@ -211,7 +213,7 @@ enum fc_err fc_layer_feed(struct fc_offer_layer *layer, uint32_t generation, str
     if (!*docs)
         return FC_E_NOMEM;
     const enum fc_err err = fc_index_docs_all(layer->txn, fc_index_span(&prefix), *docs);
-    fc_docs_and(*docs, layer->seen);
+    fc_docs_and(*docs, layer->visible);
     for (size_t i = 0; i < count; i++)
         if (unmerged[i].generation == generation)
             fc_docs_add(*docs, unmerged[i].doc);

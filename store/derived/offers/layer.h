@@ -10,16 +10,17 @@ enum { FC_SAME_SUBJECT_MAX = 16 }; /* entries of a feed that are found by one su
 
 struct fc_offer_layer { /* a zeroed layer is closed */
     struct fc_replica *replica;
-    struct fc_txn *txn;   /* a read transaction, through fc_index_view */
-    struct fc_docs *seen; /* the visible documents */
+    struct fc_txn *txn;      /* a read transaction, through fc_index_view */
+    struct fc_docs *visible; /* the visible documents */
     /* Subsets of the visible documents: those with the status active, and those that the analyser
      * marked FC_FILTER_FOLLOW_UP (they need a job) or FC_FILTER_SUPPORTING. */
     struct fc_docs *active, *follow_up, *supporting;
     /* Private: */
     struct fc_replica_read read;
     struct fc_kv_prefix_view side;
-    struct fc_buf unmerged, subjects, hold;
+    struct fc_buf unmerged, subjects, scratch;
 };
+
 /* Opens a snapshot of a replica, whose index must be ready. Close the layer even after a
  * failure. */
 FC_MUST_USE enum fc_err fc_layer_open(struct fc_offer_layer *layer, struct fc_replica *replica);
@@ -32,9 +33,11 @@ struct fc_stored_entry {
     const char *key;
     struct fc_span content; /* empty if it is absent, damaged or left out */
 };
+
 /* Sets only `doc`, `generation`, `participant` and `entry.key_hash`, for a visible document. */
 FC_MUST_USE enum fc_err fc_layer_locate(struct fc_offer_layer *layer, uint32_t doc,
                                         struct fc_stored_entry *out);
+
 /* Reads a whole entry into the arena. A content larger than `bytes_max` is left out. */
 FC_MUST_USE enum fc_err fc_layer_read(struct fc_offer_layer *layer, uint32_t doc, size_t bytes_max,
                                       struct fc_arena *arena, struct fc_stored_entry *out);
@@ -43,16 +46,20 @@ FC_MUST_USE enum fc_err fc_layer_read(struct fc_offer_layer *layer, uint32_t doc
 FC_MUST_USE enum fc_err fc_layer_generation(struct fc_offer_layer *layer,
                                             const struct fc_hash *participant,
                                             uint32_t *generation);
+
 /* Finds an entry's document. Returns FC_E_MISSING if the feed has no such visible entry. */
 FC_MUST_USE enum fc_err fc_layer_find(struct fc_offer_layer *layer, uint32_t generation,
                                       const struct fc_hash *key_hash, uint32_t *doc);
+
 /* Creates the set of a feed's visible documents. The caller destroys it, even after a failure. */
 FC_MUST_USE enum fc_err fc_layer_feed(struct fc_offer_layer *layer, uint32_t generation,
                                       struct fc_docs **docs);
+
 /* Reads the hash (fc_column_of_subject) of a document's subject. It is 0 if the document has no
  * subject, or that is its key. */
 FC_MUST_USE enum fc_err fc_layer_subject(struct fc_offer_layer *layer, uint32_t doc,
                                          uint32_t *subject);
+
 /* Lists a feed's visible documents with this subject hash. There may be more if the list is
  * full. */
 FC_MUST_USE enum fc_err fc_layer_by_subject(struct fc_offer_layer *layer, uint32_t generation,

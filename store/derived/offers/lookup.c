@@ -153,8 +153,8 @@ void fc_offer_extras_finish(struct fc_offer_extras *extras)
     fc_buf_finish(&extras->attestations);
 }
 
-enum fc_err fc_holder_attestations(struct fc_replica *replica, const struct fc_hash *participant,
-                                   struct fc_buf *out)
+enum fc_err fc_offer_holder_attestations(struct fc_replica *replica,
+                                         const struct fc_hash *participant, struct fc_buf *out)
 {
     struct fc_offer_run run;
     if (!is_ready(replica))
@@ -203,7 +203,7 @@ enum fc_err fc_offer_is_pending(struct fc_replica *replica, const struct fc_hash
     if (err == FC_OK)
         err = fc_offer_survey_make(&run, &survey);
     *pending =
-        err == FC_OK && survey.watchful &&
+        err == FC_OK && survey.has_dependencies &&
         (fc_docs_has(survey.appeared, doc) || fc_docs_has(survey.stored.of[FC_OFFERS_FRESH], doc));
     fc_offer_survey_finish(&survey);
     fc_offer_run_close(&run);
@@ -276,10 +276,11 @@ static enum fc_err narrow_to_watchers(struct listing *listing, const struct fc_h
     struct fc_offer_sets sets;
     enum fc_err err = fc_offer_sets_copy(&(struct fc_offer_sets){0}, &sets);
     for (size_t i = 0; i < listing->key_count; i++)
-        fc_docs_add(listing->run.news.names,
-                    fc_name_hash(fc_name_in_feed(participant, fc_get_be32(listing->keys[i].b))));
+        fc_docs_add(listing->run.triggers.names,
+                    fc_offer_name_hash(
+                        fc_offer_name_in_feed(participant, fc_get_be32(listing->keys[i].b))));
     if (err == FC_OK)
-        err = fc_offer_news_spread(&listing->run, NULL, 0, &sets);
+        err = fc_offer_survey_mark_due(&listing->run, NULL, 0, &sets);
     fc_docs_and(docs, sets.of[FC_OFFERS_DUE]);
     fc_offer_sets_finish(&sets);
     return err;
@@ -358,7 +359,7 @@ static enum fc_err append_change(struct fc_offer_layer *layer, const uint8_t *nu
     struct fc_stored_entry stored;
     uint32_t doc;
     memcpy(&doc, number, sizeof doc);
-    if (!fc_docs_has(layer->seen, doc)) /* a later change or arrival reports it */
+    if (!fc_docs_has(layer->visible, doc)) /* a later change or arrival reports it */
         return FC_OK;
     const enum fc_err err = fc_layer_locate(layer, doc, &stored);
     if (err != FC_OK)

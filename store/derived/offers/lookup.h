@@ -12,18 +12,21 @@
 struct fc_offer_extras { /* all zero is empty */
     struct fc_buf supplement, attestations;
 };
+
 /* Replaces the contents of `out`, which the caller finishes. The result is empty if there is no
  * such entry. */
 FC_MUST_USE enum fc_err fc_offer_extras_get(struct fc_replica *replica,
                                             const struct fc_hash *participant,
                                             const struct fc_hash *key_hash,
                                             struct fc_offer_extras *out);
+
 /* Like fc_offer_extras_get, for a known document. `txn` comes from fc_index_view. */
 FC_MUST_USE enum fc_err fc_offer_extras_of_doc(struct fc_replica *replica, struct fc_txn *txn,
                                                uint32_t doc, uint32_t generation,
                                                const struct fc_hash *key_hash,
                                                struct fc_offer_extras *out);
 void fc_offer_extras_finish(struct fc_offer_extras *extras);
+
 static inline struct fc_document_extras fc_offer_extras_view(const struct fc_offer_extras *extras)
 {
     return (struct fc_document_extras){.supplement = fc_buf_span(&extras->supplement),
@@ -31,15 +34,17 @@ static inline struct fc_document_extras fc_offer_extras_view(const struct fc_off
 }
 
 /* Appends to `out` the packed attestations that registers make about a participant itself. */
-FC_MUST_USE enum fc_err fc_holder_attestations(struct fc_replica *replica,
-                                               const struct fc_hash *participant,
-                                               struct fc_buf *out);
+FC_MUST_USE enum fc_err fc_offer_holder_attestations(struct fc_replica *replica,
+                                                     const struct fc_hash *participant,
+                                                     struct fc_buf *out);
 
 struct fc_offers_state {
     uint64_t pending; /* about how many entries are yet to be assembled or checked; 0 is exact */
     enum fc_issuers_state issuers;
 };
+
 FC_MUST_USE enum fc_err fc_offers_state(struct fc_replica *replica, struct fc_offers_state *out);
+
 /* Sets `*pending` if this entry is new, and still to be assembled or checked. */
 FC_MUST_USE enum fc_err fc_offer_is_pending(struct fc_replica *replica,
                                             const struct fc_hash *participant,
@@ -51,12 +56,15 @@ struct fc_attested_offer { /* valid during the callback */
     struct fc_attestations attestations;
     struct fc_span supplement;
 };
+
 /* Any result but FC_OK stops the iteration and is returned. */
 typedef enum fc_err fc_attested_offer_each(void *ctx, const struct fc_attested_offer *offer);
+
 /* Calls `each` for a participant's visible offers that have attestations, valid or not. */
 FC_MUST_USE enum fc_err fc_attested_offers(struct fc_replica *replica,
                                            const struct fc_hash *participant,
                                            fc_attested_offer_each *each, void *ctx);
+
 /* Calls `each` for the offers whose label depends on one of these entries of the feed: the offer's
  * own entry, or one that it links. Only valid labels are considered, but their dates are
  * ignored. */
@@ -72,6 +80,7 @@ struct fc_offer_changes_position {
     uint64_t epoch;
     uint32_t serial, index; /* of the next change */
 };
+
 /* Appends the participant and key hash of up to `max` changed offers, and advances the position.
  * Sets `*more` if others remain. */
 FC_MUST_USE enum fc_err fc_offer_changes(struct fc_replica *replica,

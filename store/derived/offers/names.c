@@ -4,76 +4,78 @@
 #include "store/util/splitmix.h"
 
 enum { SCOPE_DOC = 1, SCOPE_LABELLED, SCOPE_ISSUER, SCOPE_PUBLIC };
+
 /* Names about a participant itself have these ids, and the complement of its feed's scope, so that
  * they differ from the names of entries. A status list's bits use the complement in the same
  * way. */
 enum { ID_HOLDER, ID_FEED };
 
-struct fc_offer_name fc_name_in_feed(const struct fc_hash *participant, uint32_t id)
+struct fc_offer_name fc_offer_name_in_feed(const struct fc_hash *participant, uint32_t id)
 {
     return (struct fc_offer_name){fc_get_be64(participant->b), id};
 }
 
-struct fc_offer_name fc_name_of_key(const struct fc_hash *participant, const char *key)
+struct fc_offer_name fc_offer_name_of_key(const struct fc_hash *participant, const char *key)
 {
     const struct fc_hash hash = fc_key_hash(fc_span_str(key));
-    return fc_name_in_feed(participant, fc_get_be32(hash.b));
+    return fc_offer_name_in_feed(participant, fc_get_be32(hash.b));
 }
 
-struct fc_offer_name fc_name_of_subject(const struct fc_hash *participant, const char *subject)
+struct fc_offer_name fc_offer_name_of_subject(const struct fc_hash *participant,
+                                              const char *subject)
 {
-    return fc_name_in_feed(participant, fc_column_of_subject(fc_span_str(subject)));
+    return fc_offer_name_in_feed(participant, fc_column_of_subject(fc_span_str(subject)));
 }
 
-struct fc_offer_name fc_name_of_holder(const struct fc_hash *participant)
+struct fc_offer_name fc_offer_name_of_holder(const struct fc_hash *participant)
 {
     return (struct fc_offer_name){~fc_get_be64(participant->b), ID_HOLDER};
 }
 
-bool fc_name_is_holder(struct fc_offer_name name)
+bool fc_offer_name_is_holder(struct fc_offer_name name)
 {
     return name.id == ID_HOLDER;
 }
 
-struct fc_offer_name fc_name_of_feed(const struct fc_hash *participant)
+struct fc_offer_name fc_offer_name_of_feed(const struct fc_hash *participant)
 {
     return (struct fc_offer_name){~fc_get_be64(participant->b), ID_FEED};
 }
 
-struct fc_offer_name fc_name_of_issuer(const char *id)
+struct fc_offer_name fc_offer_name_of_issuer(const char *id)
 {
     const struct fc_hash hash = fc_key_hash(fc_span_str(id));
     return (struct fc_offer_name){SCOPE_ISSUER, fc_get_be32(hash.b)};
 }
 
-struct fc_offer_name fc_name_of_public_evidence(void)
+struct fc_offer_name fc_offer_name_of_public_evidence(void)
 {
     return (struct fc_offer_name){SCOPE_PUBLIC, 0};
 }
 
-struct fc_offer_name fc_name_of_doc(uint32_t doc)
+struct fc_offer_name fc_offer_name_of_doc(uint32_t doc)
 {
     return (struct fc_offer_name){SCOPE_DOC, doc};
 }
 
-struct fc_offer_name fc_name_of_labelled(const struct fc_hash *id_hash)
+struct fc_offer_name fc_offer_name_of_labelled(const struct fc_hash *id_hash)
 {
     return (struct fc_offer_name){SCOPE_LABELLED, fc_get_be32(id_hash->b)};
 }
 
-struct fc_offer_name fc_name_of_list(const char *issuer, const char *list)
+struct fc_offer_name fc_offer_name_of_list(const char *issuer, const char *list)
 {
     const struct fc_hash hash =
         fc_hash2("fedcat.status.1", fc_span(issuer, strlen(issuer) + 1), fc_span_str(list));
     return (struct fc_offer_name){fc_get_be64(hash.b), fc_get_be32(hash.b + 8)};
 }
 
-struct fc_offer_name fc_name_of_bit(struct fc_offer_name list, uint32_t index)
+struct fc_offer_name fc_offer_name_of_bit(struct fc_offer_name list, uint32_t index)
 {
     return (struct fc_offer_name){~list.scope, index};
 }
 
-uint32_t fc_name_hash(struct fc_offer_name name)
+uint32_t fc_offer_name_hash(struct fc_offer_name name)
 {
     return (uint32_t)fc_splitmix_scramble(fc_splitmix_scramble(name.scope) + name.id);
 }

@@ -19,6 +19,7 @@ struct fc_page_reader {
     uint32_t doc;        /* these two are set when fc_page_next returns true */
     struct fc_span record;
 };
+
 /* Starts reading a row, which stays borrowed. `key` ends in the page's number. */
 static inline struct fc_page_reader fc_page_reader(struct fc_span key, struct fc_span row,
                                                    unsigned bits)
@@ -26,6 +27,7 @@ static inline struct fc_page_reader fc_page_reader(struct fc_span key, struct fc
     return (struct fc_page_reader){.rest = row,
                                    .first = fc_get_be32(key.data + key.len - 4) << bits};
 }
+
 /* Advances to the next record. Returns false at the end. */
 static inline bool fc_page_next(struct fc_page_reader *reader)
 {
@@ -48,11 +50,14 @@ FC_MUST_USE enum fc_err fc_page_get(struct fc_txn *txn, const struct fc_page_tab
 struct fc_page_writer {
     struct fc_buf changes, bytes;
 };
+
 void fc_page_writer_finish(struct fc_page_writer *writer);
+
 /* Appends `bytes` to the document's new record, which replaces the stored one at the flush. If only
  * empty spans are added, the record is deleted. */
 void fc_page_writer_add(struct fc_page_writer *writer, const struct fc_page_table *table,
                         uint32_t doc, struct fc_span bytes);
+
 /* Writes the changed pages. Needs the write transaction. */
 FC_MUST_USE enum fc_err fc_page_writer_flush(struct fc_page_writer *writer, struct fc_index *index);
 

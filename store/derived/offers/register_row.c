@@ -86,7 +86,7 @@ static enum fc_err read_offers(const struct fc_json_view *list, struct fc_arena 
         return FC_OK;
     if (!fc_json_view_is_array(list) || list->count == 0 || list->count > FC_REGISTER_OFFERS_MAX)
         return FC_E_FORMAT;
-    struct fc_register_offer *offers = fc_arena_take(arena, list->count * sizeof *offers);
+    struct fc_register_offer *offers = fc_arena_alloc(arena, list->count * sizeof *offers);
     if (!offers)
         return FC_E_NOMEM;
     out->offers = offers;

@@ -12,6 +12,7 @@ struct fc_register_offer {
     const char *key;       /* in the holder's feed */
     struct fc_hash sha256; /* of its document when it was listed, or zero if unknown */
 };
+
 struct fc_register_row { /* texts are NUL-terminated, and NULL if they are not stated */
     const char *key;     /* of its entry; required */
     const struct fc_code *scheme;
@@ -26,11 +27,13 @@ struct fc_register_row { /* texts are NUL-terminated, and NULL if they are not s
 
 /* Appends the row's JSON document to `out`. */
 void fc_register_row_write(const struct fc_register_row *row, struct fc_buf *out);
+
 /* Parses the document of the entry with this key into the arena. Returns FC_E_FORMAT if it is not a
  * register row, its id is not `key`, or this release does not know its scheme. May also return
  * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_register_row_read(struct fc_span key, struct fc_span document,
                                              struct fc_arena *arena, struct fc_register_row *out);
+
 /* Converts the row's dates to Unix times. The end is exclusive, and 0 means unbounded. */
 void fc_register_row_period(const struct fc_register_row *row, uint64_t *from_ms,
                             uint64_t *until_ms);

@@ -6,11 +6,11 @@ enum { WATCHED_PAGE_BITS = 6 };
 enum fc_err fc_offer_run_open(struct fc_offer_run *run, struct fc_replica *replica,
                               const struct fc_issuer_checks *checks)
 {
-    struct fc_offer_news *triggers = &run->news;
+    struct fc_offer_triggers *triggers = &run->triggers;
     *run = (struct fc_offer_run){
         .layer_count = replica->derived ? 2 : 1,
         .checks = checks,
-        .news = {fc_docs_create(), fc_docs_create(), fc_docs_create(), fc_docs_create()}};
+        .triggers = {fc_docs_create(), fc_docs_create(), fc_docs_create(), fc_docs_create()}};
     if (!triggers->names || !triggers->urgent_names || !triggers->docs || !triggers->urgent_docs)
         return FC_E_NOMEM;
     enum fc_err err = fc_layer_open(&run->layers[0], replica);
@@ -18,7 +18,7 @@ enum fc_err fc_offer_run_open(struct fc_offer_run *run, struct fc_replica *repli
         err = fc_layer_open(&run->layers[1], replica->source);
     if (err != FC_OK)
         return err;
-    return fc_issuers_in_force(fc_run_public_layer(run)->replica, &run->issuers);
+    return fc_issuers_in_force(fc_offer_run_public_layer(run)->replica, &run->issuers);
 }
 
 void fc_offer_run_close(struct fc_offer_run *run)
@@ -26,10 +26,10 @@ void fc_offer_run_close(struct fc_offer_run *run)
     fc_layer_close(&run->layers[1]);
     fc_layer_close(&run->layers[0]);
     fc_issuers_finish(&run->issuers);
-    fc_docs_destroy(run->news.names);
-    fc_docs_destroy(run->news.urgent_names);
-    fc_docs_destroy(run->news.docs);
-    fc_docs_destroy(run->news.urgent_docs);
+    fc_docs_destroy(run->triggers.names);
+    fc_docs_destroy(run->triggers.urgent_names);
+    fc_docs_destroy(run->triggers.docs);
+    fc_docs_destroy(run->triggers.urgent_docs);
     fc_hash_map_finish(&run->links);
     fc_hash_map_finish(&run->lists);
     fc_arena_finish(&run->arena);
@@ -56,7 +56,7 @@ bool fc_offer_run_in_good_standing(const struct fc_offer_run *run,
 
 void fc_offer_job_watch(struct fc_offer_job *job, struct fc_offer_name name)
 {
-    const uint32_t hash = fc_name_hash(name);
+    const uint32_t hash = fc_offer_name_hash(name);
     fc_buf_append(&job->watched, &hash, sizeof hash);
 }
 
@@ -69,7 +69,7 @@ void fc_offer_job_finish(struct fc_offer_job *job)
     fc_buf_finish(&job->kept_lists);
 }
 
-struct fc_page_table fc_watched_table(void)
+struct fc_page_table fc_offer_watched_table(void)
 {
     return (struct fc_page_table){fc_offer_key(FC_OFFER_ROW_WATCHED), WATCHED_PAGE_BITS};
 }

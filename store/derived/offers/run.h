@@ -9,8 +9,8 @@
 #include "store/derived/offers/pages.h"
 #include "store/util/hash_map.h"
 
-/* What has changed, and so makes jobs due. The sets of names hold fc_name_hash values. */
-struct fc_offer_news {
+/* What has changed, and so makes jobs due. The sets of names hold fc_offer_name_hash values. */
+struct fc_offer_triggers {
     struct fc_docs *names, *urgent_names;
     struct fc_docs *docs, *urgent_docs;
 };
@@ -22,23 +22,27 @@ struct fc_offer_run {
     uint32_t layer_count;
     const struct fc_issuer_checks *checks;
     struct fc_issuers issuers;
-    struct fc_offer_news news;
-    struct fc_desc_cache *meanings;  /* may be NULL */
-    struct fc_arena arena;           /* backs `links` and `lists` */
-    struct fc_hash_map links, lists; /* caches of resolved links and of status lists */
+    struct fc_offer_triggers triggers;
+    struct fc_desc_cache *description_cache; /* may be NULL */
+    struct fc_arena arena;                   /* backs `links` and `lists` */
+    struct fc_hash_map links, lists;         /* caches of resolved links and of status lists */
 };
+
 /* Opens a run on a public replica or an attached view, whose index must be ready. `checks` may be
  * NULL if no job will run. Close the run even after a failure. */
 FC_MUST_USE enum fc_err fc_offer_run_open(struct fc_offer_run *run, struct fc_replica *replica,
                                           const struct fc_issuer_checks *checks);
 void fc_offer_run_close(struct fc_offer_run *run);
-static inline struct fc_offer_layer *fc_run_public_layer(struct fc_offer_run *run)
+
+static inline struct fc_offer_layer *fc_offer_run_public_layer(struct fc_offer_run *run)
 {
     return &run->layers[run->layer_count - 1];
 }
+
 /* Returns a participant's certificate, borrowed from the ledger, or NULL if it is not a member. */
 const struct fc_certificate *fc_offer_run_certificate(const struct fc_offer_run *run,
                                                       const struct fc_hash *participant);
+
 /* Whether a participant's register counts: it is a member, and neither frozen nor contested. */
 bool fc_offer_run_in_good_standing(const struct fc_offer_run *run,
                                    const struct fc_hash *participant);
@@ -46,18 +50,20 @@ bool fc_offer_run_in_good_standing(const struct fc_offer_run *run,
 /* What is to be stored for one document. All of it is empty if the document is gone or hidden. */
 struct fc_offer_job {
     uint32_t doc;
-    struct fc_buf watched;      /* fc_name_hash values: of its own key, then what it looked up */
-    struct fc_buf supplement;   /* store/model/description/supplement.h */
-    struct fc_buf attestations; /* fc_attestation_pack */
-    struct fc_buf evidence;     /* evidence.h */
-    struct fc_buf kept_lists;   /* kept_lists.h */
-    bool reassembled;           /* the supplement differs from the stored one */
+    struct fc_buf watched; /* fc_offer_name_hash values: of its own key, then what it looked up */
+    struct fc_buf supplement;          /* store/model/description/supplement.h */
+    struct fc_buf attestations;        /* fc_attestation_pack */
+    struct fc_buf evidence;            /* evidence.h */
+    struct fc_buf kept_lists;          /* kept_lists.h */
+    bool reassembled;                  /* the supplement differs from the stored one */
     bool reattested, evidence_changed; /* the attestations, or the evidence, differ */
 };
+
 /* Adds a name to the job's watch list, so that the job runs again when what it names changes. */
 void fc_offer_job_watch(struct fc_offer_job *job, struct fc_offer_name name);
 void fc_offer_job_finish(struct fc_offer_job *job);
+
 /* Returns the table that stores the jobs' watch lists. */
-struct fc_page_table fc_watched_table(void);
+struct fc_page_table fc_offer_watched_table(void);
 
 #endif

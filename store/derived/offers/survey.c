@@ -12,7 +12,7 @@ void fc_offer_survey_finish(struct fc_offer_survey *survey)
     fc_offer_sets_finish(&survey->stored);
     fc_docs_destroy(survey->appeared);
     fc_docs_destroy(survey->vanished);
-    fc_docs_destroy(survey->restated);
+    fc_docs_destroy(survey->status_changed);
     fc_buf_finish(&survey->facts);
     *survey = (struct fc_offer_survey){0};
 }
@@ -30,14 +30,14 @@ static enum fc_err compare_documents(const struct fc_offer_layer *layer,
 {
     struct fc_docs *const *stored = out->stored.of;
     struct fc_docs *ended = difference(stored[FC_OFFERS_ACTIVE], layer->active);
-    out->appeared = difference(layer->seen, stored[FC_OFFERS_SEEN]);
-    out->vanished = difference(stored[FC_OFFERS_SEEN], layer->seen);
-    out->restated = difference(layer->active, stored[FC_OFFERS_ACTIVE]);
-    const bool allocated = ended && out->appeared && out->vanished && out->restated;
+    out->appeared = difference(layer->visible, stored[FC_OFFERS_SEEN]);
+    out->vanished = difference(stored[FC_OFFERS_SEEN], layer->visible);
+    out->status_changed = difference(layer->active, stored[FC_OFFERS_ACTIVE]);
+    const bool allocated = ended && out->appeared && out->vanished && out->status_changed;
     if (allocated) {
-        fc_docs_or(out->restated, ended);
-        fc_docs_minus(out->restated, out->appeared);
-        fc_docs_minus(out->restated, out->vanished);
+        fc_docs_or(out->status_changed, ended);
+        fc_docs_minus(out->status_changed, out->appeared);
+        fc_docs_minus(out->status_changed, out->vanished);
     }
     fc_docs_destroy(ended);
     return allocated ? FC_OK : FC_E_NOMEM;
@@ -52,13 +52,13 @@ enum fc_err fc_offer_survey_make(struct fc_offer_run *run, struct fc_offer_surve
     if (err == FC_OK)
         err = compare_documents(layer, out);
     if (err == FC_OK)
-        err = fc_evidence_exists(run, NULL, &out->watchful);
+        err = fc_evidence_exists(run, NULL, &out->has_dependencies);
     if (err != FC_OK)
         return err;
 
-    out->watchful |= fc_docs_count(out->stored.of[FC_OFFERS_TRACKED]) > 0 ||
-                     fc_docs_count_and(out->appeared, layer->follow_up) > 0;
-    if (!out->watchful)
+    out->has_dependencies |= fc_docs_count(out->stored.of[FC_OFFERS_TRACKED]) > 0 ||
+                             fc_docs_count_and(out->appeared, layer->follow_up) > 0;
+    if (!out->has_dependencies)
         return FC_OK;
     err = fc_offer_facts_make(run, &out->facts);
     if (err == FC_OK)
@@ -73,8 +73,9 @@ uint64_t fc_offer_survey_pending(const struct fc_offer_run *run,
     const uint64_t known = fc_docs_count(survey->stored.of[FC_OFFERS_DUE]) +
                            fc_docs_count_and(survey->appeared, run->layers[0].follow_up);
     const bool changed = survey->facts_changed || fc_docs_count(survey->appeared) > 0 ||
-                         fc_docs_count(survey->vanished) > 0 || fc_docs_count(survey->restated) > 0;
-    if (known == 0 && survey->watchful && changed)
+                         fc_docs_count(survey->vanished) > 0 ||
+                         fc_docs_count(survey->status_changed) > 0;
+    if (known == 0 && survey->has_dependencies && changed)
         return 1; /* the changes may make jobs due */
     return known;
 }
@@ -93,11 +94,11 @@ static enum fc_err has_evidence(struct change_scan *scan, const struct fc_stored
                                 uint32_t subject, bool *found)
 {
     const struct fc_hash *participant = &stored->participant;
-    const struct fc_offer_name holder = fc_name_of_holder(participant);
+    const struct fc_offer_name holder = fc_offer_name_of_holder(participant);
     const struct fc_offer_name names[] = {
-        fc_name_of_labelled(&stored->entry.key_hash),
-        fc_name_in_feed(participant, fc_get_be32(stored->entry.key_hash.b)),
-        fc_name_in_feed(participant, subject)};
+        fc_offer_name_of_labelled(&stored->entry.key_hash),
+        fc_offer_name_in_feed(participant, fc_get_be32(stored->entry.key_hash.b)),
+        fc_offer_name_in_feed(participant, subject)};
     enum fc_err err = FC_OK;
     if (scan->generation != stored->generation)
         err = fc_evidence_exists(scan->run, &holder, &scan->is_holder);
@@ -124,10 +125,11 @@ static enum fc_err record_changed_document(struct change_scan *scan, uint32_t do
 
     if (err == FC_OK && scan->has_watchers) {
         const uint32_t key = fc_get_be32(stored.entry.key_hash.b);
-        fc_docs_add(run->news.names, fc_name_hash(fc_name_in_feed(&stored.participant, key)));
+        fc_docs_add(run->triggers.names,
+                    fc_offer_name_hash(fc_offer_name_in_feed(&stored.participant, key)));
         if (subject)
-            fc_docs_add(run->news.names,
-                        fc_name_hash(fc_name_in_feed(&stored.participant, subject)));
+            fc_docs_add(run->triggers.names,
+                        fc_offer_name_hash(fc_offer_name_in_feed(&stored.participant, subject)));
     }
     if (err == FC_OK && scan->has_evidence && !fc_docs_has(due, doc))
         err = has_evidence(scan, &stored, subject, &found);
@@ -142,7 +144,7 @@ static enum fc_err record_changed_documents(struct fc_offer_run *run,
 {
     struct change_scan scan = {
         .run = run, .has_watchers = fc_docs_count(survey->stored.of[FC_OFFERS_TRACKED]) > 0};
-    const struct fc_docs *const changed[] = {survey->appeared, survey->restated};
+    const struct fc_docs *const changed[] = {survey->appeared, survey->status_changed};
     enum fc_err err = fc_evidence_exists(run, NULL, &scan.has_evidence);
     if (!scan.has_watchers && !scan.has_evidence)
         return err;
@@ -152,7 +154,7 @@ static enum fc_err record_changed_documents(struct fc_offer_run *run,
              err == FC_OK && fc_doc_walk_next(&walk);)
             err = record_changed_document(&scan, walk.doc, due);
     for (struct fc_doc_walk walk = {.docs = survey->vanished}; fc_doc_walk_next(&walk);)
-        fc_docs_add(run->news.names, fc_name_hash(fc_name_of_doc(walk.doc)));
+        fc_docs_add(run->triggers.names, fc_offer_name_hash(fc_offer_name_of_doc(walk.doc)));
     return err;
 }
 
@@ -162,12 +164,12 @@ static enum fc_err record_changed_facts(struct fc_offer_run *run,
     struct fc_span before;
     const enum fc_err err =
         fc_offer_row_get(run->layers[0].txn, fc_offer_key(FC_OFFER_ROW_FACTS), &before);
-    fc_offer_facts_compare(before, fc_buf_span(&survey->facts), run->news.names);
+    fc_offer_facts_compare(before, fc_buf_span(&survey->facts), run->triggers.names);
     /* A private view cannot tell which public evidence has changed, so all its documents are
      * due. */
     if (run->layer_count > 1 &&
-        fc_docs_has(run->news.names, fc_name_hash(fc_name_of_public_evidence())))
-        fc_docs_or(run->news.docs, run->layers[0].seen);
+        fc_docs_has(run->triggers.names, fc_offer_name_hash(fc_offer_name_of_public_evidence())))
+        fc_docs_or(run->triggers.docs, run->layers[0].visible);
     return err;
 }
 
@@ -191,14 +193,14 @@ enum fc_err fc_offer_survey_apply(struct fc_offer_run *run, const struct fc_offe
 {
     const struct fc_offer_layer *layer = run->layers;
     struct fc_docs *due = sets->of[FC_OFFERS_DUE];
-    assign_set(sets->of[FC_OFFERS_SEEN], layer->seen);
+    assign_set(sets->of[FC_OFFERS_SEEN], layer->visible);
     assign_set(sets->of[FC_OFFERS_ACTIVE], layer->active);
-    if (!survey->watchful)
+    if (!survey->has_dependencies)
         return FC_OK;
 
     enum fc_err err = add_common(due, survey->appeared, layer->follow_up);
     if (err == FC_OK)
-        err = add_common(due, survey->restated, layer->follow_up);
+        err = add_common(due, survey->status_changed, layer->follow_up);
     if (err == FC_OK)
         err = add_common(due, survey->vanished, sets->of[FC_OFFERS_TRACKED]);
     if (err == FC_OK && survey->facts_changed)
@@ -206,7 +208,7 @@ enum fc_err fc_offer_survey_apply(struct fc_offer_run *run, const struct fc_offe
     if (err == FC_OK)
         err = record_changed_documents(run, survey, due);
     if (err == FC_OK)
-        err = fc_offer_news_spread(run, NULL, 0, sets);
+        err = fc_offer_survey_mark_due(run, NULL, 0, sets);
     if (err != FC_OK)
         return err;
     return add_common(sets->of[FC_OFFERS_FRESH], survey->appeared, due);
@@ -216,8 +218,9 @@ enum fc_err fc_offer_survey_apply(struct fc_offer_run *run, const struct fc_offe
 
 /* Most names have not changed, and a bit filter rules them out faster than the set does. */
 enum { FILTER_BITS = 1 << 16 };
+
 struct matcher {
-    struct fc_offer_news *triggers;
+    struct fc_offer_triggers *triggers;
     uint64_t filter[FILTER_BITS / 64];
 };
 
@@ -225,7 +228,7 @@ struct matcher {
  * skipped. */
 static void match_watch_list(struct matcher *matcher, uint32_t doc, struct fc_span watched)
 {
-    struct fc_offer_news *triggers = matcher->triggers;
+    struct fc_offer_triggers *triggers = matcher->triggers;
     for (size_t at = sizeof(uint32_t); at + sizeof(uint32_t) <= watched.len;
          at += sizeof(uint32_t)) {
         uint32_t name;
@@ -241,7 +244,7 @@ static void match_watch_list(struct matcher *matcher, uint32_t doc, struct fc_sp
 
 static enum fc_err match_stored(struct matcher *matcher, struct fc_txn *txn)
 {
-    const struct fc_page_table table = fc_watched_table();
+    const struct fc_page_table table = fc_offer_watched_table();
     struct fc_kv_scan scan = fc_kv_scan(txn, FC_TABLE_INDEX, fc_index_span(&table.prefix));
     while (fc_kv_scan_next(&scan)) {
         struct fc_page_reader reader = fc_page_reader(scan.key, scan.value, table.bits);
@@ -253,10 +256,10 @@ static enum fc_err match_stored(struct matcher *matcher, struct fc_txn *txn)
     return fc_kv_scan_end(&scan);
 }
 
-enum fc_err fc_offer_news_spread(struct fc_offer_run *run, const struct fc_offer_job *jobs,
-                                 size_t count, struct fc_offer_sets *sets)
+enum fc_err fc_offer_survey_mark_due(struct fc_offer_run *run, const struct fc_offer_job *jobs,
+                                     size_t count, struct fc_offer_sets *sets)
 {
-    struct fc_offer_news *triggers = &run->news;
+    struct fc_offer_triggers *triggers = &run->triggers;
     struct matcher matcher = {.triggers = triggers};
     enum fc_err err = FC_OK;
     fc_docs_or(triggers->names, triggers->urgent_names);

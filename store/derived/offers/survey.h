@@ -8,17 +8,20 @@
 struct fc_offer_survey {         /* all zero is empty */
     struct fc_offer_sets stored; /* as the last batch left them */
     struct fc_docs *appeared, *vanished;
-    struct fc_docs *restated; /* visible then and now, with another status */
-    bool watchful;       /* there are links or evidence, so a change may affect other documents */
-    struct fc_buf facts; /* the current facts; read only if there are links or evidence */
+    struct fc_docs *status_changed; /* visible then and now, with another status */
+    bool has_dependencies; /* there are links or evidence, so a change may affect other documents */
+    struct fc_buf facts;   /* the current facts; read only if there are links or evidence */
     bool facts_changed;
 };
+
 /* Compares the run's snapshot with the stored sets. Finish `out` even after a failure. */
 FC_MUST_USE enum fc_err fc_offer_survey_make(struct fc_offer_run *run, struct fc_offer_survey *out);
 void fc_offer_survey_finish(struct fc_offer_survey *survey);
+
 /* Estimates the number of jobs to come. It is 0 if and only if the stored rows are up to date. */
 uint64_t fc_offer_survey_pending(const struct fc_offer_run *run,
                                  const struct fc_offer_survey *survey);
+
 /* Brings `sets`, a copy of the stored ones, up to date, and marks the affected documents as due. */
 FC_MUST_USE enum fc_err fc_offer_survey_apply(struct fc_offer_run *run,
                                               const struct fc_offer_survey *survey,
@@ -26,8 +29,8 @@ FC_MUST_USE enum fc_err fc_offer_survey_apply(struct fc_offer_run *run,
 
 /* Marks as due the documents that the run's triggers affect, according to the stored watch lists
  * and those of `jobs`. Then clears the triggers. */
-FC_MUST_USE enum fc_err fc_offer_news_spread(struct fc_offer_run *run,
-                                             const struct fc_offer_job *jobs, size_t count,
-                                             struct fc_offer_sets *sets);
+FC_MUST_USE enum fc_err fc_offer_survey_mark_due(struct fc_offer_run *run,
+                                                 const struct fc_offer_job *jobs, size_t count,
+                                                 struct fc_offer_sets *sets);
 
 #endif

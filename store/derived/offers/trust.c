@@ -144,8 +144,8 @@ static enum fc_err copy_bits_to_run(struct fc_offer_run *run, const struct fc_bu
     return bits->failed || (bits->len > 0 && !out->data) ? FC_E_NOMEM : FC_OK;
 }
 
-enum fc_err fc_newest_list_find(struct fc_offer_run *run, struct fc_offer_name name,
-                                struct fc_newest_list *out)
+enum fc_err fc_trust_find_newest_list(struct fc_offer_run *run, struct fc_offer_name name,
+                                      struct fc_newest_list *out)
 {
     const uint64_t parts[] = {name.scope, name.id};
     const struct fc_span key = fc_span(parts, sizeof parts);
@@ -208,7 +208,7 @@ static enum fc_err append_if_uncarried(struct fc_offer_run *run, const struct fc
     return fc_buf_check(out);
 }
 
-enum fc_err fc_uncarried_list_find(struct fc_offer_run *run, struct fc_buf *out)
+enum fc_err fc_trust_find_uncarried_list(struct fc_offer_run *run, struct fc_buf *out)
 {
     struct fc_buf found = {0};
     enum fc_err err = fc_kept_lists_find(run->layers[0].read.txn, NULL, &found);

@@ -9,6 +9,7 @@ struct fc_trust {
     enum fc_attestation_problem problem; /* none, or that of the issuer or the signature */
     uint64_t from_ms, until_ms;          /* valid if there is no problem; 0 means unbounded */
 };
+
 /* Checks that the credential is signed with a key that the governors list for its issuer. The
  * verdict is in `out`; the call fails only with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_trust_check(const struct fc_offer_run *run,
@@ -20,19 +21,22 @@ struct fc_newest_list {
     struct fc_span revoked, suspended;
     uint64_t from_ms, until_ms;
 };
+
 /* Finds the newest version of a status list, among those that feeds carry and those kept locally.
  * Versions with the same date are combined, so that a revocation in any of them counts. The result
  * lives as long as the run. */
-FC_MUST_USE enum fc_err fc_newest_list_find(struct fc_offer_run *run, struct fc_offer_name name,
-                                            struct fc_newest_list *out);
+FC_MUST_USE enum fc_err fc_trust_find_newest_list(struct fc_offer_run *run,
+                                                  struct fc_offer_name name,
+                                                  struct fc_newest_list *out);
+
 /* Tests a bit of a status list, most significant first. `index` must be in range. */
-static inline bool fc_list_bit(struct fc_span bits, size_t index)
+static inline bool fc_trust_list_bit(struct fc_span bits, size_t index)
 {
     return bits.data[index / 8] >> (7 - (index % 8)) & 1;
 }
 
 /* Appends the credential of one kept list for which no feed carries the same or a later version.
  * Appends nothing if there is none. */
-FC_MUST_USE enum fc_err fc_uncarried_list_find(struct fc_offer_run *run, struct fc_buf *out);
+FC_MUST_USE enum fc_err fc_trust_find_uncarried_list(struct fc_offer_run *run, struct fc_buf *out);
 
 #endif

@@ -46,6 +46,7 @@ struct due_entry {
     uint32_t doc, generation;
     struct fc_hash participant, key_hash;
 };
+
 struct plan {
     uint32_t docs[FC_VERDICT_BATCH_ENTRIES];
     struct due_entry list[FC_VERDICT_BATCH_ENTRIES];
@@ -116,7 +117,7 @@ static enum fc_err validate_entry(struct fc_verdict_batch *batch, struct fc_asse
                                   const struct due_entry *due)
 {
     struct fc_assessment result;
-    enum fc_err err = fc_assess(assessor, &due->participant, &due->key_hash, &result);
+    enum fc_err err = fc_assessor_validate(assessor, &due->participant, &due->key_hash, &result);
     if (err != FC_OK)
         return err == FC_E_MISSING ? FC_OK : err;
     struct fc_verdict_item item = {.doc = due->doc,
@@ -125,20 +126,20 @@ static enum fc_err validate_entry(struct fc_verdict_batch *batch, struct fc_asse
                                    .has_parts = result.has_parts};
     err = add_item(batch, &item);
     item.verdict = FC_VERDICT_NONE;
-    for (uint32_t i = 0; i < result.judgement.result_count && err == FC_OK; i++) {
-        item.id = fc_violation_id(&result.judgement.results[i]);
+    for (uint32_t i = 0; i < result.details.result_count && err == FC_OK; i++) {
+        item.id = fc_violation_id(&result.details.results[i]);
         err = add_item(batch, &item);
     }
     return err;
 }
 
-enum fc_err fc_verdict_batch_judge(struct fc_verdict_batch *batch, struct fc_assessor *assessor,
-                                   bool (*should_stop)(void *ctx), void *ctx,
-                                   struct fc_error *fault)
+enum fc_err fc_verdict_batch_validate(struct fc_verdict_batch *batch, struct fc_assessor *assessor,
+                                      bool (*should_stop)(void *ctx), void *ctx,
+                                      struct fc_error *error)
 {
     batch->count = 0;
     batch->more = batch->outdated = false;
-    enum fc_err err = fc_assessor_load(assessor, true, fault);
+    enum fc_err err = fc_assessor_load(assessor, true, error);
     if (err != FC_OK)
         return err;
 
@@ -297,7 +298,7 @@ enum fc_err fc_verdict_catch_up(struct fc_replica *replica)
     enum fc_err err = FC_OK;
     batch.more = fc_assessor_load(&assessor, true, NULL) == FC_OK;
     while (batch.more && err == FC_OK) {
-        err = fc_verdict_batch_judge(&batch, &assessor, NULL, NULL, NULL);
+        err = fc_verdict_batch_validate(&batch, &assessor, NULL, NULL, NULL);
         if (err == FC_OK)
             err = fc_verdict_batch_store(&batch, replica);
     }

@@ -13,6 +13,7 @@ struct fc_verdict_mark {
     struct fc_hash stamp;
     uint64_t arrivals, documents, part_changes;
 };
+
 /* Reads the mark, from memory only. Returns false if there are no rules, or the index is being
  * rebuilt. */
 bool fc_verdict_mark(const struct fc_replica *replica, struct fc_verdict_mark *mark);
@@ -25,15 +26,17 @@ struct fc_verdict_batch {        /* all zero is empty */
     struct fc_verdict_item *items;
     size_t count, cap;
 };
+
 void fc_verdict_batch_finish(struct fc_verdict_batch *batch);
 
 /* Validates the newest entries that are due. `should_stop`, which may be NULL, is called after each
  * entry and can end the batch. Fails if the rules or an entry cannot be loaded
  * (validate_entry.h). */
-FC_MUST_USE enum fc_err fc_verdict_batch_judge(struct fc_verdict_batch *batch,
-                                               struct fc_assessor *assessor,
-                                               bool (*should_stop)(void *ctx), void *ctx,
-                                               struct fc_error *fault);
+FC_MUST_USE enum fc_err fc_verdict_batch_validate(struct fc_verdict_batch *batch,
+                                                  struct fc_assessor *assessor,
+                                                  bool (*should_stop)(void *ctx), void *ctx,
+                                                  struct fc_error *error);
+
 /* Stores the results that still hold, in a transaction of its own, so none may be open. Sets
  * `batch->more` if some were dropped. Returns the store's errors. */
 FC_MUST_USE enum fc_err fc_verdict_batch_store(struct fc_verdict_batch *batch,

@@ -10,11 +10,12 @@
 static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER; /* guards `loading` and `kept` */
 static pthread_cond_t loaded = PTHREAD_COND_INITIALIZER;
 static bool loading;
+
 static struct load_result {
     struct fc_hash hash; /* zero if nothing is cached */
     enum fc_err err;
     struct fc_ruleset *rules;
-    struct fc_error fault;
+    struct fc_error error;
 } kept;
 
 bool fc_ruleset_ruling(const struct fc_ledger *ledger, struct fc_ruleset_ruling *out)
@@ -45,9 +46,9 @@ static void load_rules(struct fc_replica *replica, struct load_result *result)
     struct fc_buf data = {0};
     result->err = fc_rules_section(replica, fc_span_str(FC_RULESET_SECTION), &data);
     if (result->err == FC_OK)
-        result->err = fc_ruleset_create(fc_buf_span(&data), &result->rules, &result->fault);
+        result->err = fc_ruleset_create(fc_buf_span(&data), &result->rules, &result->error);
     else
-        fc_error_set(&result->fault, result->err, "%s", fc_err_text(result->err));
+        fc_error_set(&result->error, result->err, "%s", fc_err_text(result->err));
     fc_buf_finish(&data);
 }
 
@@ -67,7 +68,7 @@ static void load_and_cache(struct fc_replica *replica, struct load_result *resul
 }
 
 enum fc_err fc_ruleset_in_force(struct fc_replica *replica, bool wait, struct fc_ruleset **out,
-                                struct fc_error *fault)
+                                struct fc_error *error)
 {
     struct fc_ruleset_ruling ruling;
     *out = NULL;
@@ -85,8 +86,8 @@ enum fc_err fc_ruleset_in_force(struct fc_replica *replica, bool wait, struct fc
     *out = fc_ruleset_retain(result.rules);
     pthread_mutex_unlock(&mutex);
 
-    if (fault)
-        *fault = result.fault;
+    if (error)
+        *error = result.error;
     return result.err;
 }
 

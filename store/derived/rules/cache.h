@@ -12,6 +12,7 @@ struct fc_ruleset_ruling {
     uint64_t serial;
     struct fc_span reason; /* borrowed from the ledger */
 };
+
 /* Finds which rule set is in force, or returns false if none is. It is cheap, as it reads only the
  * ledger. */
 bool fc_ruleset_ruling(const struct fc_ledger *ledger, struct fc_ruleset_ruling *out);
@@ -21,10 +22,11 @@ bool fc_ruleset_ruling(const struct fc_ledger *ledger, struct fc_ruleset_ruling 
  * for it, or with `wait` false get FC_E_AGAIN.
  *   FC_E_MISSING   the federation has no rule set
  *   FC_E_AGAIN     some of it has not arrived
- *   FC_E_VERSION, FC_E_FORMAT, FC_E_BOUND   this release cannot load it; `fault` (or NULL) says why
+ *   FC_E_VERSION, FC_E_FORMAT, FC_E_BOUND   this release cannot load it; `error` (or NULL) says why
  *   FC_E_NOMEM and errors of the store */
 FC_MUST_USE enum fc_err fc_ruleset_in_force(struct fc_replica *replica, bool wait,
-                                            struct fc_ruleset **out, struct fc_error *fault);
+                                            struct fc_ruleset **out, struct fc_error *error);
+
 /* Drops the cached result. */
 void fc_ruleset_cache_clear(void);
 

@@ -68,8 +68,8 @@ static fc_rdf_id literal_term(struct converter *converter, const struct fc_stmt_
     char number[FC_LD_NUMBER_BYTES];
     const char *text = value->text, *datatype = value->datatype, *implied_datatype = "";
     if (value->kind == FC_STMT_NUMBER) {
-        implied_datatype = fc_ld_number(fc_span_str(text),
-                                        datatype && strcmp(datatype, FC_XSD "double") == 0, number);
+        implied_datatype = fc_ld_format_number(
+            fc_span_str(text), datatype && strcmp(datatype, FC_XSD "double") == 0, number);
         text = number;
     } else if (value->kind != FC_STMT_STRING) {
         implied_datatype = value->kind == FC_STMT_BOOLEAN ? FC_XSD "boolean" : FC_RDF_NS "JSON";
@@ -172,8 +172,8 @@ enum fc_err fc_data_graph_add(struct fc_rdf *graph, const struct fc_statements *
     const size_t count = (size_t)statements->node_count + 1;
     struct converter converter = {
         .graph = graph, .document = document, .next_blank = statements->node_count};
-    converter.queue = (const struct fc_stmt_node **)fc_arena_take(arena, count * sizeof(void *));
-    converter.seen = fc_arena_take(arena, count * sizeof *converter.seen);
+    converter.queue = (const struct fc_stmt_node **)fc_arena_alloc(arena, count * sizeof(void *));
+    converter.seen = fc_arena_alloc(arena, count * sizeof *converter.seen);
     if (!converter.queue || !converter.seen)
         return FC_E_NOMEM;
     memset(converter.seen, 0, count * sizeof *converter.seen);

@@ -5,12 +5,12 @@
 #include "store/util/sorted.h"
 
 static enum fc_err merge_files(const struct fc_ruleset_files *files, enum fc_ruleset_role role,
-                               unsigned kind, struct fc_rdf **graph, struct fc_error *fault)
+                               unsigned kind, struct fc_rdf **graph, struct fc_error *error)
 {
     enum fc_err err = fc_rdf_create(graph);
     for (uint32_t i = 0; i < files->count && err == FC_OK; i++)
         if (files->items[i].role == role && files->items[i].kinds >> kind & 1)
-            err = fc_ruleset_source_read(&files->items[i], *graph, NULL, fault);
+            err = fc_ruleset_file_read(&files->items[i], *graph, NULL, error);
     if (err == FC_OK)
         fc_rdf_sort(*graph);
     return err;
@@ -46,15 +46,15 @@ static enum fc_err list_namespaces(struct fc_ruleset_profile *profile)
 
 enum fc_err fc_ruleset_profile_init(struct fc_ruleset_profile *profile,
                                     const struct fc_ruleset_files *files, unsigned kind,
-                                    struct fc_error *fault)
+                                    struct fc_error *error)
 {
     *profile = (struct fc_ruleset_profile){0};
-    enum fc_err err = merge_files(files, FC_RULESET_SHAPES, kind, &profile->graph, fault);
+    enum fc_err err = merge_files(files, FC_RULESET_SHAPES, kind, &profile->graph, error);
     for (uint32_t i = 0; i < files->count; i++)
         if (files->items[i].role == FC_RULESET_SHAPES && files->items[i].kinds >> kind & 1)
             fc_short_names_learn(&profile->names, files->items[i].content);
     if (err == FC_OK)
-        err = merge_files(files, FC_RULESET_VOCABULARY, kind, &profile->vocabulary, fault);
+        err = merge_files(files, FC_RULESET_VOCABULARY, kind, &profile->vocabulary, error);
     if (err == FC_OK)
         err = list_namespaces(profile);
     if (err != FC_OK)

@@ -19,7 +19,7 @@ struct fc_ruleset_profile {
  * after a failure. */
 FC_MUST_USE enum fc_err fc_ruleset_profile_init(struct fc_ruleset_profile *profile,
                                                 const struct fc_ruleset_files *files, unsigned kind,
-                                                struct fc_error *fault);
+                                                struct fc_error *error);
 void fc_ruleset_profile_finish(struct fc_ruleset_profile *profile);
 
 /* Whether a result is due only to statements that would be in another entry or another document:

@@ -51,11 +51,11 @@ enum fc_err fc_verdict_explain(struct fc_replica *replica, const struct fc_hash 
 
     err = restricted ? FC_OK : fc_assessor_load(&assessor, wait, NULL);
     if (err == FC_OK && !restricted)
-        err = fc_assess(&assessor, participant, key_hash, &result);
+        err = fc_assessor_validate(&assessor, participant, key_hash, &result);
     else if (are_rules_unavailable(err))
         err = fc_verdict_of(replica, participant, key_hash, &result.verdict);
     /* The stored verdict cannot be explained until the rules are loaded. */
-    if (err == FC_OK && !result.judged && result.verdict == FC_VERDICT_NO)
+    if (err == FC_OK && !result.is_validated && result.verdict == FC_VERDICT_NO)
         err = FC_E_AGAIN;
 
     struct fc_json *json = fc_json_create();
@@ -66,8 +66,8 @@ enum fc_err fc_verdict_explain(struct fc_replica *replica, const struct fc_hash 
         fc_json_hash(json, "rules", &ruling.hash);
     else
         fc_json_null(json, "rules");
-    if (result.judged) {
-        fc_judgement_json(json, &result.judgement);
+    if (result.is_validated) {
+        fc_conformance_json(json, &result.details);
     } else {
         fc_json_array(json, "results");
         fc_json_end(json);
@@ -86,6 +86,7 @@ struct row {
     size_t example_count;
     struct fc_buf violation; /* as JSON, of the first example */
 };
+
 struct report {
     struct fc_verdict_sets sets;
     const struct fc_verdict_scope *scope;
@@ -190,15 +191,16 @@ static enum fc_err describe_rows_of_doc(struct report *report, struct fc_assesso
     struct fc_index_doc location;
     enum fc_err err = fc_index_doc_get(report->sets.txn, doc, &location);
     if (err == FC_OK)
-        err = fc_assess(assessor, &report->scope->participant, &location.key_hash, &result);
-    for (uint32_t i = 0; err == FC_OK && i < result.judgement.result_count; i++) {
-        struct fc_violation_id id = fc_violation_id(&result.judgement.results[i]);
+        err = fc_assessor_validate(assessor, &report->scope->participant, &location.key_hash,
+                                   &result);
+    for (uint32_t i = 0; err == FC_OK && i < result.details.result_count; i++) {
+        struct fc_violation_id id = fc_violation_id(&result.details.results[i]);
         for (struct row *row = report->rows; row < report->rows + report->count; row++) {
             if (row->examples[0] != doc || row->violation.len > 0 ||
                 memcmp(row->id.b, id.b, sizeof id.b) != 0)
                 continue;
             struct fc_json *json = fc_json_create();
-            fc_violation_json(json, NULL, &result.judgement.results[i]);
+            fc_violation_json(json, NULL, &result.details.results[i]);
             err = fc_json_write(json, &row->violation);
             fc_json_destroy(json);
         }

@@ -16,7 +16,7 @@ enum {
 };
 
 /* Reports on one entry: "conforms", "rules" and, if it can be validated, the members that
- * fc_judgement_json writes. Returns FC_E_MISSING if there is no such entry, or a freeze hides
+ * fc_conformance_json writes. Returns FC_E_MISSING if there is no such entry, or a freeze hides
  * it. */
 FC_MUST_USE enum fc_err fc_verdict_explain(struct fc_replica *replica,
                                            const struct fc_hash *participant,
@@ -28,6 +28,7 @@ struct fc_verdict_scope {
     const struct fc_span *keys; /* concatenated key hashes to report on, or NULL for all */
     uint32_t rows;              /* 1 to FC_VERDICT_REPORT_ROWS_MAX */
 };
+
 /* Reports on many entries: "rules", "entries", "violations" and "others". Validates at most one
  * entry for each row. */
 FC_MUST_USE enum fc_err fc_verdict_report(struct fc_replica *replica,

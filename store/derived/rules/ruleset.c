@@ -34,9 +34,10 @@ struct iri_list {
     char *items[IRIS];
     uint32_t files[IRIS], count;
 };
+
 struct loader {
     struct fc_ruleset *rules;
-    struct fc_error *fault;
+    struct fc_error *error;
     struct iri_list imports, ontologies;
     bool no_memory;
 };
@@ -126,8 +127,9 @@ static void warn_of_values(struct loader *loader, const struct fc_ruleset_file *
     for (int kind = 0; kind < FC_RDF_DIAGNOSTIC_KINDS; kind++) {
         for (int i = 0; i < FC_RDF_DIAGNOSTIC_KEPT && diagnostics->kept[kind][i].count > 0; i++) {
             const struct fc_rdf_diagnostic *diagnostic = &diagnostics->kept[kind][i];
-            fc_rdf_diagnostic_say((enum fc_rdf_diagnostic_kind)kind, fc_span_str(diagnostic->text),
-                                  fc_span_str(diagnostic->instead), text, sizeof text);
+            fc_rdf_diagnostic_format((enum fc_rdf_diagnostic_kind)kind,
+                                     fc_span_str(diagnostic->text),
+                                     fc_span_str(diagnostic->instead), text, sizeof text);
             warn(loader, "%.*s:%u: %s", (int)file->name.len, (const char *)file->name.data,
                  diagnostic->line, text);
         }
@@ -147,10 +149,10 @@ static enum fc_err check_graph(struct loader *loader, uint32_t index)
     struct fc_rdf *graph = NULL;
     enum fc_err err = fc_rdf_create(&graph);
     if (err == FC_OK)
-        err = fc_ruleset_source_read(file, graph, &diagnostics, loader->fault);
+        err = fc_ruleset_file_read(file, graph, &diagnostics, loader->error);
     if (err == FC_OK) {
         fc_rdf_sort(graph);
-        *counts = fc_ruleset_source_count(graph);
+        *counts = fc_ruleset_file_count(graph);
         collect_imports(loader, index, graph);
         warn_of_values(loader, file, &diagnostics);
     }
@@ -158,7 +160,7 @@ static enum fc_err check_graph(struct loader *loader, uint32_t index)
     if (err == FC_OK && file->role == FC_RULESET_VOCABULARY)
         err = fc_shape_mistakes(graph, warn_of_mistake, loader);
     if (err == FC_OK && counts->statements == 0)
-        err = fc_ruleset_source_fail(file, loader->fault, "it has no statements");
+        err = fc_ruleset_file_fail(file, loader->error, "it has no statements");
     if (file->role == FC_RULESET_SHAPES)
         loader->rules->kinds |= file->kinds;
     else
@@ -174,10 +176,10 @@ static enum fc_err check_context(struct loader *loader, uint32_t index)
     for (uint32_t i = 0; i < index; i++)
         if (files[i].role == FC_RULESET_CONTEXT &&
             fc_ruleset_same_url(files[i].url, files[index].url))
-            return fc_ruleset_source_fail(&files[index], loader->fault,
-                                          "the context %.*s has the same URL",
-                                          (int)files[i].name.len, (const char *)files[i].name.data);
-    return fc_ruleset_source_check_context(&files[index], loader->fault);
+            return fc_ruleset_file_fail(&files[index], loader->error,
+                                        "the context %.*s has the same URL", (int)files[i].name.len,
+                                        (const char *)files[i].name.data);
+    return fc_ruleset_file_check_context(&files[index], loader->error);
 }
 
 static bool have_same_files(const struct fc_ruleset_files *files, unsigned a, unsigned b)
@@ -200,7 +202,7 @@ static enum fc_err compile_kind(struct loader *loader, unsigned kind)
     }
 
     struct fc_ruleset_profile *profile = &rules->owned[kind];
-    enum fc_err err = fc_ruleset_profile_init(profile, &rules->files, kind, loader->fault);
+    enum fc_err err = fc_ruleset_profile_init(profile, &rules->files, kind, loader->error);
     if (err != FC_OK)
         return err;
     rules->profiles[kind] = profile;
@@ -215,7 +217,7 @@ static enum fc_err compile_kind(struct loader *loader, unsigned kind)
 }
 
 static enum fc_err decode_section(struct fc_ruleset *rules, struct fc_span data,
-                                  struct fc_error *fault)
+                                  struct fc_error *error)
 {
     struct fc_buf manifest = {0};
     fc_buf_put(&rules->data, data);
@@ -225,7 +227,7 @@ static enum fc_err decode_section(struct fc_ruleset *rules, struct fc_span data,
     if (err == FC_OK)
         err = fc_ruleset_decode(fc_buf_span(&rules->data), &rules->files);
     if (err != FC_OK) {
-        return fc_error_set(fault, err, "%s",
+        return fc_error_set(error, err, "%s",
                             err == FC_E_VERSION
                                 ? "it was written by a later release: upgrade fedcat"
                                 : "the data is not in the format of a rule set");
@@ -256,19 +258,19 @@ static enum fc_err check_and_compile(struct loader *loader)
     return loader->no_memory ? FC_E_NOMEM : err;
 }
 
-enum fc_err fc_ruleset_create(struct fc_span data, struct fc_ruleset **out, struct fc_error *fault)
+enum fc_err fc_ruleset_create(struct fc_span data, struct fc_ruleset **out, struct fc_error *error)
 {
-    struct loader loader = {.rules = calloc(1, sizeof *loader.rules), .fault = fault};
+    struct loader loader = {.rules = calloc(1, sizeof *loader.rules), .error = error};
     enum fc_err err = FC_E_NOMEM;
-    fault->text[0] = '\0';
+    error->text[0] = '\0';
     if (loader.rules) {
         atomic_init(&loader.rules->references, 1);
-        err = decode_section(loader.rules, data, fault);
+        err = decode_section(loader.rules, data, error);
     }
     if (err == FC_OK)
         err = check_and_compile(&loader);
-    if (err == FC_E_NOMEM || (err != FC_OK && !fault->text[0]))
-        fc_error_set(fault, err, "%s", fc_err_text(err));
+    if (err == FC_E_NOMEM || (err != FC_OK && !error->text[0]))
+        fc_error_set(error, err, "%s", fc_err_text(err));
     if (err != FC_OK)
         fc_ruleset_release(loader.rules);
     *out = err == FC_OK ? loader.rules : NULL;
@@ -348,5 +350,5 @@ enum fc_err fc_ruleset_context(const struct fc_ruleset *rules, struct fc_span ur
             return fc_buf_check(out);
         }
     }
-    return fc_context_published(url, false, out);
+    return fc_contexts_find_built_in(url, false, out);
 }

@@ -10,15 +10,16 @@
 struct fc_ruleset;
 
 /* Copies and compiles the section's data. The caller releases the result. Returns FC_E_VERSION,
- * FC_E_FORMAT, FC_E_BOUND or FC_E_NOMEM, with the reason in `fault`. */
+ * FC_E_FORMAT, FC_E_BOUND or FC_E_NOMEM, with the reason in `error`. */
 FC_MUST_USE enum fc_err fc_ruleset_create(struct fc_span data, struct fc_ruleset **out,
-                                          struct fc_error *fault);
+                                          struct fc_error *error);
 struct fc_ruleset *fc_ruleset_retain(struct fc_ruleset *rules); /* returns it; NULL is fine */
 void fc_ruleset_release(struct fc_ruleset *rules);              /* NULL is fine */
 
 /* The hash of the section's manifest, which the governors sign. */
 struct fc_hash fc_ruleset_hash(const struct fc_ruleset *rules);
 const struct fc_ruleset_files *fc_ruleset_files(const struct fc_ruleset *rules);
+
 /* Returns the kinds of entries that some shapes file applies to, one bit each. */
 unsigned fc_ruleset_kinds(const struct fc_ruleset *rules);
 
@@ -27,8 +28,10 @@ struct fc_ruleset_counts {
     uint32_t node_shapes, property_shapes;
     uint32_t concepts; /* of SKOS */
 };
+
 /* Returns the counts for the file at this index. */
 struct fc_ruleset_counts fc_ruleset_counts(const struct fc_ruleset *rules, uint32_t index);
+
 /* Returns a warning, or NULL past the last one. Warnings report malformed shapes, unchecked
  * constraints and unresolved imports. */
 const char *fc_ruleset_warning(const struct fc_ruleset *rules, uint32_t index);

@@ -28,28 +28,28 @@ static enum fc_rdf_syntax syntax_of(struct fc_span media_type)
     return 0;
 }
 
-enum fc_err fc_ruleset_source_fail(const struct fc_ruleset_file *file, struct fc_error *fault,
-                                   const char *format, ...)
+enum fc_err fc_ruleset_file_fail(const struct fc_ruleset_file *file, struct fc_error *error,
+                                 const char *format, ...)
 {
     va_list arguments;
     va_start(arguments, format);
-    fc_error_vset(fault, FC_E_FORMAT, format, arguments);
+    fc_error_vset(error, FC_E_FORMAT, format, arguments);
     va_end(arguments);
-    return fc_error_set(fault, FC_E_FORMAT, "%.*s: %s", (int)file->name.len,
-                        (const char *)file->name.data, fault->text);
+    return fc_error_set(error, FC_E_FORMAT, "%.*s: %s", (int)file->name.len,
+                        (const char *)file->name.data, error->text);
 }
 
 static enum fc_err parse_rdf(const struct fc_ruleset_file *file, struct fc_rdf *graph,
-                             struct fc_rdf_diagnostics *diagnostics, struct fc_error *fault)
+                             struct fc_rdf_diagnostics *diagnostics, struct fc_error *error)
 {
     char base[FC_RULESET_URL_BYTES_MAX + 1];
     struct fc_error problem;
     const struct fc_span location = file->url.len ? file->url : file->name;
     const enum fc_rdf_syntax syntax = syntax_of(file->media_type);
     if (!syntax)
-        return fc_ruleset_source_fail(file, fault, "its media type is not an RDF syntax");
+        return fc_ruleset_file_fail(file, error, "its media type is not an RDF syntax");
     if (file->url.len > 0 && !fc_rdf_iri_ok(file->url))
-        return fc_ruleset_source_fail(file, fault, "its URL is not an absolute IRI");
+        return fc_ruleset_file_fail(file, error, "its URL is not an absolute IRI");
 
     fc_rdf_format(base, sizeof base, "%s%.*s", file->url.len ? "" : "file:///", (int)location.len,
                   (const char *)location.data);
@@ -57,26 +57,26 @@ static enum fc_err parse_rdf(const struct fc_ruleset_file *file, struct fc_rdf *
     if (err == FC_E_FORMAT || err == FC_E_BOUND) {
         const char *text = problem.text[0] ? problem.text : fc_err_text(err);
         if (problem.line)
-            (void)fc_ruleset_source_fail(file, fault, "line %u: %s", problem.line, text);
+            (void)fc_ruleset_file_fail(file, error, "line %u: %s", problem.line, text);
         else
-            (void)fc_ruleset_source_fail(file, fault, "%s", text);
+            (void)fc_ruleset_file_fail(file, error, "%s", text);
     }
     return err;
 }
 
-enum fc_err fc_ruleset_source_read(const struct fc_ruleset_file *file, struct fc_rdf *graph,
-                                   struct fc_rdf_diagnostics *diagnostics, struct fc_error *fault)
+enum fc_err fc_ruleset_file_read(const struct fc_ruleset_file *file, struct fc_rdf *graph,
+                                 struct fc_rdf_diagnostics *diagnostics, struct fc_error *error)
 {
     struct fc_rdf_diagnostics ignored = {0};
     if (!diagnostics)
         diagnostics = &ignored;
-    enum fc_err err = parse_rdf(file, graph, diagnostics, fault);
+    enum fc_err err = parse_rdf(file, graph, diagnostics, error);
     const struct fc_rdf_diagnostic *unknown = &diagnostics->kept[FC_RDF_DIAGNOSTIC_CONTEXT][0];
     if (err == FC_OK && unknown->count > 0)
-        err = fc_ruleset_source_fail(file, fault,
-                                     "it refers to the context %s, which is not built in: embed "
-                                     "the context, or convert the file to Turtle",
-                                     unknown->text);
+        err = fc_ruleset_file_fail(file, error,
+                                   "it refers to the context %s, which is not built in: embed "
+                                   "the context, or convert the file to Turtle",
+                                   unknown->text);
     fc_rdf_diagnostics_finish(&ignored);
     if (err != FC_OK)
         return err;
@@ -86,34 +86,34 @@ enum fc_err fc_ruleset_source_read(const struct fc_ruleset_file *file, struct fc
 /* Checks that the file is a JSON object with "@context". Sets `*only_context` if it has no other
  * member. */
 static enum fc_err read_context(const struct fc_ruleset_file *file, bool *only_context,
-                                struct fc_error *fault)
+                                struct fc_error *error)
 {
     struct fc_arena arena = {0};
     struct fc_error problem = {0};
     const struct fc_json_view *top = NULL;
     enum fc_err err = fc_json_view_read(&arena, file->content, NULL, &top, &problem);
     if (err != FC_OK && err != FC_E_NOMEM)
-        err = fc_ruleset_source_fail(file, fault, "line %u: %s", problem.line, problem.text);
+        err = fc_ruleset_file_fail(file, error, "line %u: %s", problem.line, problem.text);
     else if (err == FC_OK && !fc_json_view_get(top, "@context"))
-        err = fc_ruleset_source_fail(file, fault, "a context is a JSON object with \"@context\"");
+        err = fc_ruleset_file_fail(file, error, "a context is a JSON object with \"@context\"");
     *only_context = err == FC_OK && !top->first->next;
     fc_arena_finish(&arena);
     return err;
 }
 
-enum fc_err fc_ruleset_source_check_context(const struct fc_ruleset_file *file,
-                                            struct fc_error *fault)
+enum fc_err fc_ruleset_file_check_context(const struct fc_ruleset_file *file,
+                                          struct fc_error *error)
 {
     bool only_context;
     if (!fc_rdf_iri_ok(file->url))
-        return fc_ruleset_source_fail(file, fault,
-                                      "a context needs the URL by which documents refer to it");
+        return fc_ruleset_file_fail(file, error,
+                                    "a context needs the URL by which documents refer to it");
     if (syntax_of(file->media_type) != FC_RDF_JSON_LD)
-        return fc_ruleset_source_fail(file, fault, "a context must be JSON-LD");
+        return fc_ruleset_file_fail(file, error, "a context must be JSON-LD");
     if (file->content.len > FC_CONTEXT_BYTES_MAX)
-        return fc_ruleset_source_fail(file, fault, "a context has at most %d MiB",
-                                      FC_CONTEXT_BYTES_MAX >> 20);
-    return read_context(file, &only_context, fault);
+        return fc_ruleset_file_fail(file, error, "a context has at most %d MiB",
+                                    FC_CONTEXT_BYTES_MAX >> 20);
+    return read_context(file, &only_context, error);
 }
 
 static bool is_node_shape(const struct fc_rdf *graph, const struct fc_rdf_triple *triple)
@@ -123,7 +123,7 @@ static bool is_node_shape(const struct fc_rdf *graph, const struct fc_rdf_triple
             fc_rdf_is(graph, triple->p, FC_RDF_TYPE));
 }
 
-struct fc_ruleset_counts fc_ruleset_source_count(const struct fc_rdf *graph)
+struct fc_ruleset_counts fc_ruleset_file_count(const struct fc_rdf *graph)
 {
     size_t count;
     const struct fc_rdf_triple *triples = fc_rdf_all(graph, &count);
@@ -157,13 +157,13 @@ static bool has_named_subject(const struct fc_rdf *graph)
     return false;
 }
 
-enum fc_err fc_ruleset_source_detect_role(struct fc_ruleset_file *file, struct fc_error *fault)
+enum fc_err fc_ruleset_file_detect_role(struct fc_ruleset_file *file, struct fc_error *error)
 {
     struct fc_rdf *graph = NULL;
     bool only_context = false;
     enum fc_err err = FC_OK;
     if (syntax_of(file->media_type) == FC_RDF_JSON_LD)
-        err = read_context(file, &only_context, fault);
+        err = read_context(file, &only_context, error);
     file->role = FC_RULESET_CONTEXT;
     if (only_context || err == FC_E_NOMEM)
         return err;
@@ -171,10 +171,10 @@ enum fc_err fc_ruleset_source_detect_role(struct fc_ruleset_file *file, struct f
     const bool has_context = err == FC_OK && syntax_of(file->media_type) == FC_RDF_JSON_LD;
     err = fc_rdf_create(&graph);
     if (err == FC_OK)
-        err = fc_ruleset_source_read(file, graph, NULL, fault);
+        err = fc_ruleset_file_read(file, graph, NULL, error);
     if (err == FC_OK) {
         fc_rdf_sort(graph);
-        const struct fc_ruleset_counts counts = fc_ruleset_source_count(graph);
+        const struct fc_ruleset_counts counts = fc_ruleset_file_count(graph);
         if (counts.node_shapes + counts.property_shapes > 0)
             file->role = FC_RULESET_SHAPES;
         else if (!has_context || has_named_subject(graph))

@@ -87,7 +87,7 @@ void fc_ruleset_status_json(struct fc_json *json, const struct fc_ruleset_status
         fc_json_uint(json, "serial", status->ruling.serial);
         fc_json_span(json, "reason", status->ruling.reason);
     }
-    fc_json_text(json, "problem", unusable ? status->fault.text : NULL);
+    fc_json_text(json, "problem", unusable ? status->error.text : NULL);
     kinds_json(json, "kinds", status->rules ? fc_ruleset_kinds(status->rules) : 0);
     warnings_json(json, status->rules);
     files_json(json, status->rules, href);

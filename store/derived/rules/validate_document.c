@@ -16,7 +16,7 @@
 
 enum { DETAIL_BYTES = 512, QUOTED_BYTES = 300 };
 
-struct fc_judge {
+struct fc_document_validator {
     struct fc_ruleset *rules;
     struct fc_isolated_reader reader;
     struct fc_shacl_validator *shacl_by_kind[FC_RULESET_KINDS]; /* made when first needed */
@@ -28,16 +28,16 @@ struct fc_judge {
 
 /* The validation of one entry. Its steps continue until one of them sets `out->outcome`. */
 struct validation {
-    struct fc_judge *validator;
+    struct fc_document_validator *validator;
     const struct fc_judge_input *input;
-    struct fc_judgement *out;
+    struct fc_conformance *out;
     unsigned kind;
     struct fc_hash_map parts; /* the hashes of the keys that were read */
     struct fc_buf content;
     uint64_t bytes; /* of the parts */
 };
 
-const char *fc_judged_name(enum fc_judged outcome)
+const char *fc_conformance_outcome_name(enum fc_conformance_outcome outcome)
 {
     static const char *const names[] = {"", "conforms", "violates", "no_rule", "unchecked"};
     return names[outcome];
@@ -48,9 +48,10 @@ static enum fc_err load_context(void *rules, struct fc_span url, struct fc_buf *
     return fc_ruleset_context(rules, url, text);
 }
 
-enum fc_err fc_judge_create(struct fc_ruleset *rules, struct fc_judge **out)
+enum fc_err fc_document_validator_create(struct fc_ruleset *rules,
+                                         struct fc_document_validator **out)
 {
-    struct fc_judge *validator = calloc(1, sizeof *validator);
+    struct fc_document_validator *validator = calloc(1, sizeof *validator);
     enum fc_err err = validator ? fc_rdf_create(&validator->graph) : FC_E_NOMEM;
     *out = NULL;
     if (err != FC_OK) {
@@ -63,7 +64,7 @@ enum fc_err fc_judge_create(struct fc_ruleset *rules, struct fc_judge **out)
     return FC_OK;
 }
 
-void fc_judge_destroy(struct fc_judge *validator)
+void fc_document_validator_destroy(struct fc_document_validator *validator)
 {
     if (!validator)
         return;
@@ -83,7 +84,7 @@ static void set_unchecked(struct validation *run, const char *reason, const char
 {
     (void)snprintf(run->validator->detail, sizeof run->validator->detail, "%s%.*s%s", prefix,
                    (int)fc_utf8_fit(quoted, QUOTED_BYTES), (const char *)quoted.data, suffix);
-    run->out->outcome = FC_JUDGED_UNCHECKED;
+    run->out->outcome = FC_CONFORMANCE_UNCHECKED;
     run->out->reason = reason;
     run->out->detail = run->validator->detail;
 }
@@ -97,22 +98,22 @@ static void set_limit_exceeded(struct validation *run)
 static enum fc_err read_statements(struct validation *run, struct fc_span content,
                                    struct fc_statements *statements)
 {
-    struct fc_judge *validator = run->validator;
-    struct fc_error fault;
+    struct fc_document_validator *validator = run->validator;
+    struct fc_error error;
     char position[64] = "";
     fc_arena_clear(&validator->scratch);
     enum fc_err err = fc_isolated_reader_read(&validator->reader, content, &validator->scratch,
-                                              statements, &fault);
+                                              statements, &error);
     if (err == FC_OK || err == FC_E_NOMEM)
         return err;
 
-    if (fault.line > 0)
-        (void)snprintf(position, sizeof position, "line %u, column %u: ", fault.line, fault.column);
+    if (error.line > 0)
+        (void)snprintf(position, sizeof position, "line %u, column %u: ", error.line, error.column);
     if (err == FC_E_BOUND)
         set_limit_exceeded(run);
     else
         set_unchecked(run, "unreadable", position,
-                      fc_span_str(fault.text[0] ? fault.text : fc_err_text(err)), "");
+                      fc_span_str(error.text[0] ? error.text : fc_err_text(err)), "");
     return FC_OK;
 }
 
@@ -136,7 +137,7 @@ static enum fc_err find_kind(struct validation *run, const struct fc_statements 
         (strcmp(run->out->kind, "other") == 0 || strcmp(run->out->kind, "credential") == 0);
     const unsigned possible = is_uncertain ? FC_RULESET_EVERY_KIND : 1U << run->kind;
     if (!(fc_ruleset_kinds(run->validator->rules) & possible))
-        run->out->outcome = FC_JUDGED_NO_RULE;
+        run->out->outcome = FC_CONFORMANCE_NO_RULE;
     return FC_OK;
 }
 
@@ -207,7 +208,7 @@ static enum fc_err build_graph(struct validation *run)
     if (err == FC_OK && !run->out->outcome)
         err = add_statements(run, &statements);
     if (err == FC_OK && !run->out->outcome && run->input->part && run->input->key.len > 0)
-        err = fc_part_named(run->input->key, run->input->content, add_part, run);
+        err = fc_part_each_reference(run->input->key, run->input->content, add_part, run);
     if (err == FC_OK && !run->out->outcome && run->parts.table.count > 0)
         fc_rdf_filter(run->validator->graph, is_not_part_link, run);
     return err;
@@ -217,12 +218,12 @@ static enum fc_err build_graph(struct validation *run)
 static enum fc_err collect_results(struct validation *run, const struct fc_ruleset_profile *profile,
                                    const struct fc_shacl_report *report)
 {
-    struct fc_judge *validator = run->validator;
-    struct fc_judgement *out = run->out;
+    struct fc_document_validator *validator = run->validator;
+    struct fc_conformance *out = run->out;
     const size_t capacity =
         report->result_count < FC_JUDGE_RESULTS_MAX ? report->result_count : FC_JUDGE_RESULTS_MAX;
     struct fc_violation *results =
-        fc_arena_take(&validator->results, (capacity + 1) * sizeof *results);
+        fc_arena_alloc(&validator->results, (capacity + 1) * sizeof *results);
     enum fc_err err = results ? FC_OK : FC_E_NOMEM;
     out->results = results;
 
@@ -249,7 +250,7 @@ static enum fc_err collect_results(struct validation *run, const struct fc_rules
 
 static enum fc_err apply_shapes(struct validation *run)
 {
-    struct fc_judge *validator = run->validator;
+    struct fc_document_validator *validator = run->validator;
     const struct fc_ruleset_profile *profile = fc_ruleset_profile(validator->rules, run->kind);
     struct fc_shacl_validator **shacl = &validator->shacl_by_kind[run->kind];
     struct fc_shacl_report report;
@@ -263,19 +264,21 @@ static enum fc_err apply_shapes(struct validation *run)
         return err;
 
     if (run->out->violations > 0)
-        run->out->outcome = FC_JUDGED_VIOLATES;
+        run->out->outcome = FC_CONFORMANCE_VIOLATES;
     else if (report.outcome == FC_SHACL_INCOMPLETE)
         set_limit_exceeded(run);
     else
-        run->out->outcome = report.focus_count > 0 ? FC_JUDGED_CONFORMS : FC_JUDGED_NO_RULE;
+        run->out->outcome =
+            report.focus_count > 0 ? FC_CONFORMANCE_CONFORMS : FC_CONFORMANCE_NO_RULE;
     return FC_OK;
 }
 
-enum fc_err fc_judge_document(struct fc_judge *validator, const struct fc_judge_input *input,
-                              struct fc_judgement *out)
+enum fc_err fc_document_validator_run(struct fc_document_validator *validator,
+                                      const struct fc_judge_input *input,
+                                      struct fc_conformance *out)
 {
     struct validation run = {.validator = validator, .input = input, .out = out};
-    *out = (struct fc_judgement){.kind = "", .reason = "", .detail = ""};
+    *out = (struct fc_conformance){.kind = "", .reason = "", .detail = ""};
     fc_arena_clear(&validator->results);
     enum fc_err err = build_graph(&run);
     if (err == FC_OK && !out->outcome)
@@ -290,9 +293,9 @@ static void text_or_null(struct fc_json *json, const char *key, const char *text
     fc_json_text(json, key, text && text[0] ? text : NULL);
 }
 
-void fc_judgement_json(struct fc_json *json, const struct fc_judgement *result)
+void fc_conformance_json(struct fc_json *json, const struct fc_conformance *result)
 {
-    fc_json_text(json, "verdict", fc_judged_name(result->outcome));
+    fc_json_text(json, "verdict", fc_conformance_outcome_name(result->outcome));
     text_or_null(json, "kind", result->kind);
     text_or_null(json, "reason", result->reason);
     text_or_null(json, "detail", result->detail);
@@ -305,7 +308,8 @@ void fc_judgement_json(struct fc_json *json, const struct fc_judgement *result)
     fc_json_end(json);
 }
 
-bool fc_judgement_fails(const struct fc_judgement *result)
+bool fc_conformance_fails(const struct fc_conformance *result)
 {
-    return result->outcome == FC_JUDGED_VIOLATES || result->outcome == FC_JUDGED_UNCHECKED;
+    return result->outcome == FC_CONFORMANCE_VIOLATES ||
+           result->outcome == FC_CONFORMANCE_UNCHECKED;
 }

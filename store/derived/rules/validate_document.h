@@ -9,21 +9,22 @@
 #include "store/util/json/json.h"
 
 /* Raise this when the same document and rules can give a different result. */
-enum { FC_JUDGE_VERSION = 1 };
+enum { FC_DOCUMENT_VALIDATOR_VERSION = 1 };
 enum { FC_JUDGE_RESULTS_MAX = 200 }; /* further results are counted, but not described */
 enum { FC_JUDGE_PART_BYTES_MAX = 128 * 1024 * 1024 }; /* of all parts of one entry */
 
-enum fc_judged {
-    FC_JUDGED_CONFORMS = 1, /* no result has the severity sh:Violation */
-    FC_JUDGED_VIOLATES,
-    FC_JUDGED_NO_RULE,   /* no shape targets anything in an entry of this kind */
-    FC_JUDGED_UNCHECKED, /* see `reason` */
+enum fc_conformance_outcome {
+    FC_CONFORMANCE_CONFORMS = 1, /* no result has the severity sh:Violation */
+    FC_CONFORMANCE_VIOLATES,
+    FC_CONFORMANCE_NO_RULE,   /* no shape targets anything in an entry of this kind */
+    FC_CONFORMANCE_UNCHECKED, /* see `reason` */
 };
-/* Returns "conforms", "violates", "no_rule" or "unchecked". */
-const char *fc_judged_name(enum fc_judged outcome);
 
-struct fc_judgement { /* valid until the validator's next document */
-    enum fc_judged outcome;
+/* Returns "conforms", "violates", "no_rule" or "unchecked". */
+const char *fc_conformance_outcome_name(enum fc_conformance_outcome outcome);
+
+struct fc_conformance { /* valid until the validator's next document */
+    enum fc_conformance_outcome outcome;
     const char *kind; /* of the entry, as the rules see it; "" if it cannot be read */
     /* Why the document is unchecked: "unreadable", "unknown_context", "missing_part" or "limit". It
      * is "" for any other outcome. */
@@ -47,20 +48,22 @@ struct fc_judge_input {
 
 /* A validator belongs to one thread at a time, and holds a reference to the rules. Reuse it for
  * many documents, because it caches compiled contexts. Creating one fails only with FC_E_NOMEM. */
-struct fc_judge;
-FC_MUST_USE enum fc_err fc_judge_create(struct fc_ruleset *rules, struct fc_judge **out);
-void fc_judge_destroy(struct fc_judge *validator); /* NULL is fine */
+struct fc_document_validator;
+FC_MUST_USE enum fc_err fc_document_validator_create(struct fc_ruleset *rules,
+                                                     struct fc_document_validator **out);
+void fc_document_validator_destroy(struct fc_document_validator *validator); /* NULL is fine */
 
 /* Validates a document. Any content gives a result; the call fails only with FC_E_NOMEM or another
  * error from `input->part`. */
-FC_MUST_USE enum fc_err fc_judge_document(struct fc_judge *validator,
-                                          const struct fc_judge_input *input,
-                                          struct fc_judgement *out);
+FC_MUST_USE enum fc_err fc_document_validator_run(struct fc_document_validator *validator,
+                                                  const struct fc_judge_input *input,
+                                                  struct fc_conformance *out);
 
 /* Writes the members "verdict", "kind", "reason", "detail", "violations", "warnings", "external"
  * and "results" into an open object. */
-void fc_judgement_json(struct fc_json *json, const struct fc_judgement *result);
+void fc_conformance_json(struct fc_json *json, const struct fc_conformance *result);
+
 /* Whether strict publishing refuses the document: it violates the rules or cannot be checked. */
-bool fc_judgement_fails(const struct fc_judgement *result);
+bool fc_conformance_fails(const struct fc_conformance *result);
 
 #endif

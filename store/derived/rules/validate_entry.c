@@ -6,8 +6,8 @@
 
 void fc_assessor_finish(struct fc_assessor *assessor)
 {
-    fc_judge_destroy(assessor->judge);
-    assessor->judge = NULL;
+    fc_document_validator_destroy(assessor->validator);
+    assessor->validator = NULL;
     fc_buf_finish(&assessor->content);
     fc_buf_finish(&assessor->row);
 }
@@ -26,7 +26,7 @@ void fc_assessor_leave(struct fc_assessor *assessor)
         fc_reader_end(assessor->reader);
 }
 
-enum fc_err fc_assessor_load(struct fc_assessor *assessor, bool wait, struct fc_error *fault)
+enum fc_err fc_assessor_load(struct fc_assessor *assessor, bool wait, struct fc_error *error)
 {
     struct fc_ruleset_ruling ruling;
     struct fc_ruleset *rules = NULL;
@@ -34,16 +34,16 @@ enum fc_err fc_assessor_load(struct fc_assessor *assessor, bool wait, struct fc_
     enum fc_err err = fc_assessor_enter(assessor, &replica);
     if (err != FC_OK)
         return err;
-    if (!assessor->judge || !fc_ruleset_ruling(fc_replica_ledger(replica), &ruling) ||
+    if (!assessor->validator || !fc_ruleset_ruling(fc_replica_ledger(replica), &ruling) ||
         !fc_hash_eq(&ruling.hash, &assessor->rules)) {
-        fc_judge_destroy(assessor->judge);
-        assessor->judge = NULL;
-        err = fc_ruleset_in_force(replica, wait, &rules, fault);
+        fc_document_validator_destroy(assessor->validator);
+        assessor->validator = NULL;
+        err = fc_ruleset_in_force(replica, wait, &rules, error);
     }
     fc_assessor_leave(assessor);
     if (err == FC_OK && rules) {
         assessor->rules = fc_ruleset_hash(rules);
-        err = fc_judge_create(rules, &assessor->judge);
+        err = fc_document_validator_create(rules, &assessor->validator);
     }
     fc_ruleset_release(rules);
     return err;
@@ -89,23 +89,23 @@ static enum fc_err read_entry(struct fc_assessor *assessor, const struct fc_hash
     return FC_OK;
 }
 
-static enum fc_verdict verdict_of(enum fc_judged outcome)
+static enum fc_verdict verdict_of(enum fc_conformance_outcome outcome)
 {
     switch (outcome) {
-    case FC_JUDGED_CONFORMS:
+    case FC_CONFORMANCE_CONFORMS:
         return FC_VERDICT_YES;
-    case FC_JUDGED_VIOLATES:
+    case FC_CONFORMANCE_VIOLATES:
         return FC_VERDICT_NO;
-    case FC_JUDGED_NO_RULE:
+    case FC_CONFORMANCE_NO_RULE:
         return FC_VERDICT_NO_RULE;
-    case FC_JUDGED_UNCHECKED:
+    case FC_CONFORMANCE_UNCHECKED:
         break;
     }
     return FC_VERDICT_UNCHECKED;
 }
 
-enum fc_err fc_assess(struct fc_assessor *assessor, const struct fc_hash *participant,
-                      const struct fc_hash *key_hash, struct fc_assessment *out)
+enum fc_err fc_assessor_validate(struct fc_assessor *assessor, const struct fc_hash *participant,
+                                 const struct fc_hash *key_hash, struct fc_assessment *out)
 {
     struct part_reader parts = {assessor, participant, false};
     struct fc_entry entry;
@@ -120,12 +120,12 @@ enum fc_err fc_assess(struct fc_assessor *assessor, const struct fc_hash *partic
 
     const struct fc_judge_input input = {fc_buf_span(&assessor->content), entry.key, read_part,
                                          &parts};
-    err = fc_judge_document(assessor->judge, &input, &out->judgement);
+    err = fc_document_validator_run(assessor->validator, &input, &out->details);
     if (err != FC_OK)
         return err;
-    out->judged = true;
+    out->is_validated = true;
     out->has_parts = parts.was_called;
-    out->verdict = verdict_of(out->judgement.outcome);
+    out->verdict = verdict_of(out->details.outcome);
     return FC_OK;
 }
 

@@ -13,10 +13,11 @@
 struct fc_assessor {
     struct fc_replica *replica;
     struct fc_reader *reader;
-    struct fc_judge *judge;
+    struct fc_document_validator *validator;
     struct fc_hash rules; /* the hash of the rule set that is loaded */
     struct fc_buf content, row;
 };
+
 void fc_assessor_finish(struct fc_assessor *assessor);
 
 /* Provides the replica to read until fc_assessor_leave. Fails like fc_reader_begin. */
@@ -27,24 +28,28 @@ void fc_assessor_leave(struct fc_assessor *assessor);
 /* Loads the rules in force, unless they are loaded already. Waits and fails like
  * fc_ruleset_in_force. */
 FC_MUST_USE enum fc_err fc_assessor_load(struct fc_assessor *assessor, bool wait,
-                                         struct fc_error *fault);
+                                         struct fc_error *error);
 
 struct fc_assessment { /* valid until the assessor's next entry */
     enum fc_verdict verdict;
-    bool judged;    /* the content was available, so the detailed result is set */
-    bool has_parts; /* it depends on other entries of the feed */
-    struct fc_judgement judgement;
+    bool is_validated; /* the content was available, so the detailed result is set */
+    bool has_parts;    /* it depends on other entries of the feed */
+    struct fc_conformance details;
 };
+
 /* Validates an entry, after fc_assessor_load. Returns FC_E_MISSING if there is no such entry,
  * FC_E_NOMEM, or a store error. */
-FC_MUST_USE enum fc_err fc_assess(struct fc_assessor *assessor, const struct fc_hash *participant,
-                                  const struct fc_hash *key_hash, struct fc_assessment *out);
+FC_MUST_USE enum fc_err fc_assessor_validate(struct fc_assessor *assessor,
+                                             const struct fc_hash *participant,
+                                             const struct fc_hash *key_hash,
+                                             struct fc_assessment *out);
 
 /* Identifies the rule that a violation breaks, the same for all entries. Its first byte is 0 for
  * the severity sh:Violation. */
 struct fc_violation_id {
     uint8_t b[FC_VIOLATION_ID_BYTES];
 };
+
 struct fc_violation_id fc_violation_id(const struct fc_violation *violation);
 
 #endif

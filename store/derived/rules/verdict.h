@@ -15,10 +15,12 @@ enum fc_verdict {
     FC_VERDICT_UNCHECKED, /* its content is withheld, or cannot be checked */
     FC_VERDICT_PENDING,   /* not yet validated under the rules in force */
 };
+
 enum { FC_VERDICTS = FC_VERDICT_PENDING + 1 };
 
 /* "yes", "no", "no_rule", "unchecked", "pending"; NULL for FC_VERDICT_NONE. */
 const char *fc_verdict_name(enum fc_verdict verdict);
+
 /* Parses a verdict's name, in any case and with '-' for '_'. Also accepts "true", "false", "1" and
  * "0". Returns FC_VERDICT_NONE for an unknown name. */
 enum fc_verdict fc_verdict_find(struct fc_span name);
@@ -32,8 +34,10 @@ struct fc_verdict_counts {
     struct fc_hash rules; /* zero if there are no rules; then nothing is counted */
     uint64_t entries[FC_VERDICTS];
 };
+
 /* Counts the verdicts of all entries that searches find. Returns the store's errors. */
 FC_MUST_USE enum fc_err fc_verdict_count(struct fc_replica *replica, struct fc_verdict_counts *out);
+
 /* Writes "rules" and "entries" into an open object. */
 void fc_verdict_counts_json(struct fc_json *json, const struct fc_verdict_counts *counts);
 

@@ -11,7 +11,7 @@ static struct fc_hash stamp_of(const struct fc_hash *rules, const struct fc_inde
     struct fc_hasher hasher;
     uint8_t numbers[12];
     fc_put_be64(numbers, index->epoch);
-    fc_put_be32(numbers + 8, FC_JUDGE_VERSION);
+    fc_put_be32(numbers + 8, FC_DOCUMENT_VALIDATOR_VERSION);
     fc_hasher_init(&hasher, "fedcat.verdict.1");
     fc_hasher_add(&hasher, fc_span(rules->b, sizeof rules->b));
     fc_hasher_add(&hasher, fc_span(numbers, sizeof numbers));

@@ -18,10 +18,12 @@ struct fc_verdict_sets { /* must not be moved */
     struct fc_replica_read read;
     struct fc_kv_prefix_view side;
 };
+
 /* Opens the sets in a read transaction, unless there are no rules. End them even after a
  * failure. */
 FC_MUST_USE enum fc_err fc_verdict_sets_begin(struct fc_verdict_sets *sets,
                                               struct fc_replica *replica);
+
 /* Opens the sets in the caller's transaction, which comes from fc_index_view. Do not end them. */
 FC_MUST_USE enum fc_err fc_verdict_sets_within(struct fc_verdict_sets *sets,
                                                struct fc_replica *replica, struct fc_txn *txn);
@@ -34,12 +36,15 @@ bool fc_verdict_stamp(const struct fc_replica *replica, struct fc_hash *stamp);
 /* Reads one document's verdict. */
 FC_MUST_USE enum fc_err fc_verdict_sets_of(const struct fc_verdict_sets *sets, uint32_t doc,
                                            enum fc_verdict *out);
+
 /* Adds the documents that searches find: those of one generation, or of all if it is 0. */
 FC_MUST_USE enum fc_err fc_verdict_sets_visible(const struct fc_verdict_sets *sets,
                                                 uint32_t generation, struct fc_docs *docs);
+
 /* Keeps those of `docs` that have this verdict. */
 FC_MUST_USE enum fc_err fc_verdict_sets_keep(const struct fc_verdict_sets *sets,
                                              enum fc_verdict verdict, struct fc_docs *docs);
+
 /* Keeps those of `docs` that need validating: the pending ones, except those that wait for their
  * content. */
 FC_MUST_USE enum fc_err fc_verdict_sets_keep_due(const struct fc_verdict_sets *sets,

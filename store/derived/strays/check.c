@@ -147,9 +147,9 @@ static enum fc_err check_belongs_to_dataset(struct fc_stray_check *check,
     struct fc_entry main_entry;
     if (!fc_part_can_belong_to(key))
         return FC_OK;
-    fc_buf_clear(&check->hold);
-    const enum fc_err err =
-        fc_replica_entry(check->replica, check->participant, &key_hash, &check->hold, &main_entry);
+    fc_buf_clear(&check->entry_buf);
+    const enum fc_err err = fc_replica_entry(check->replica, check->participant, &key_hash,
+                                             &check->entry_buf, &main_entry);
     if (err != FC_OK)
         return err;
     if (main_entry.state == FC_CONTENT_PRESENT)
@@ -165,7 +165,7 @@ static enum fc_err read_pieces(struct fc_stray_check *check)
     if (check->has_pieces)
         return FC_OK;
     check->has_pieces = true;
-    const enum fc_err err = fc_pieces_of_counting_rules(check->replica, &check->pieces);
+    const enum fc_err err = fc_pieces_of_carried_rules(check->replica, &check->pieces);
     check->piece_count =
         fc_sort_unique(check->pieces.data, check->pieces.len / sizeof(struct fc_hash),
                        sizeof(struct fc_hash), fc_compare_hashes);
@@ -232,7 +232,7 @@ enum fc_err fc_stray_check_part(struct fc_stray_check *check, const struct fc_en
 
 void fc_stray_check_finish(struct fc_stray_check *check)
 {
-    fc_buf_finish(&check->hold);
+    fc_buf_finish(&check->entry_buf);
     fc_buf_finish(&check->document);
     fc_buf_finish(&check->references);
     fc_buf_finish(&check->pieces);

@@ -9,13 +9,14 @@ struct fc_stray_check {
     struct fc_replica *replica;
     const struct fc_hash *participant;
     struct fc_strays_budget *budget;
-    struct fc_buf hold, document, references; /* scratch space */
+    struct fc_buf entry_buf, document, references; /* scratch space */
     /* The sorted hashes of the pieces that rules name. They are read when the first part needs
      * them. */
     bool has_pieces;
     struct fc_buf pieces;
     size_t piece_count;
 };
+
 void fc_stray_check_finish(struct fc_stray_check *check);
 
 /* Tests a part, and charges the budget. Returns FC_E_AGAIN if the budget is already used up, or a

@@ -78,7 +78,7 @@ static enum fc_err walk_rows(struct walk *walk, const struct fc_part_row *rows, 
 
 static enum fc_err step_by_index(struct walk *walk)
 {
-    const struct fc_part_row last = {walk->cursor->whole, walk->cursor->part};
+    const struct fc_part_row last = {walk->cursor->main_entry, walk->cursor->part};
     const bool has_begun = walk->cursor->order != FC_STRAYS_AT_START;
     struct fc_buf rows = {0};
     enum fc_err err = read_rows(&walk->check, has_begun ? &last : NULL, STEP_PARTS, &rows);

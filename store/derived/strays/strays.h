@@ -39,7 +39,7 @@ struct fc_strays_cursor {
         FC_STRAYS_BY_ENTRY, /* H(key), while the search index is built */
     } order;
     /* The key hashes of the last part that was tested (`part`) and of its main entry. */
-    struct fc_hash whole, part;
+    struct fc_hash main_entry, part;
 };
 
 /* Tests the next few thousand parts of a feed, calls `each` for the strays, and advances the

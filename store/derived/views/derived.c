@@ -72,8 +72,8 @@ enum fc_err fc_derived_delete(struct fc_replica *derived, const struct fc_hash *
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
-enum fc_err fc_derived_settle(struct fc_replica *derived, struct fc_replica *source,
-                              const struct fc_hash *participant)
+enum fc_err fc_derived_sync_visibility(struct fc_replica *derived, struct fc_replica *source,
+                                       const struct fc_hash *participant)
 {
     assert(derived->txn);
     struct fc_replica_row row, original;

@@ -18,13 +18,16 @@ void fc_derived_attach(struct fc_replica *derived, struct fc_replica *source);
 FC_MUST_USE enum fc_err fc_derived_put(struct fc_replica *derived,
                                        const struct fc_hash *participant,
                                        const struct fc_entry *entry, struct fc_span document);
+
 /* Deletes an entry, if it exists. Needs the write transaction. */
 FC_MUST_USE enum fc_err fc_derived_delete(struct fc_replica *derived,
                                           const struct fc_hash *participant,
                                           const struct fc_hash *key_hash);
+
 /* Attaches the source, and hides or shows a feed's entries as the source does. Needs the write
  * transaction. */
-FC_MUST_USE enum fc_err fc_derived_settle(struct fc_replica *derived, struct fc_replica *source,
-                                          const struct fc_hash *participant);
+FC_MUST_USE enum fc_err fc_derived_sync_visibility(struct fc_replica *derived,
+                                                   struct fc_replica *source,
+                                                   const struct fc_hash *participant);
 
 #endif

@@ -9,13 +9,16 @@
 /* Returns an in-memory counter that rises when stamps may have changed without a new head in the
  * arrival log. */
 uint64_t fc_derived_side_changes(const struct fc_replica *source);
+
 /* Appends the ids of all feeds, in order. */
 FC_MUST_USE enum fc_err fc_derived_source_feeds(struct fc_replica *source, struct fc_buf *ids);
+
 /* Like fc_replica_entry, but returns FC_E_MISSING for a damaged row. */
 FC_MUST_USE enum fc_err fc_derived_source_entry(struct fc_replica *source,
                                                 const struct fc_hash *participant,
                                                 const struct fc_hash *key_hash,
                                                 struct fc_buf *storage, struct fc_entry *out);
+
 /* Whether the source would withhold an entry with this key and key hash. */
 FC_MUST_USE enum fc_err fc_derived_source_withholds(struct fc_replica *source,
                                                     const struct fc_hash *participant,
@@ -26,10 +29,12 @@ struct fc_change_scan {
     fc_version since;                   /* 0 selects all entries */
     bool (*wanted)(struct fc_span key); /* if NULL, the deleted entries are scanned instead */
 };
+
 struct fc_change_cursor { /* the last row that was read; all zero at first */
     fc_version version;
     struct fc_hash key_hash;
 };
+
 /* Moves `cursor` to the next wanted entry that changed after version `since`, and adds the number
  * of rows read to `*rows`. Returns FC_E_AGAIN if there is none among the next few hundred rows, and
  * FC_E_MISSING at the end. */

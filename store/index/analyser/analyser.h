@@ -14,21 +14,24 @@
 #include "store/util/text/words.h"
 
 /* Cache of normalised facet values, which repeat often in catalogues. */
-enum { FC_FACET_VALUES = 128, FC_FACET_SAID_BYTES = 48 };
+enum { FC_FACET_VALUE_SLOTS = 128, FC_FACET_INPUT_BYTES = 48 };
+
 struct fc_facet_value {
-    uint8_t facet, said_len, len; /* a free slot has an empty input */
-    char said[FC_FACET_SAID_BYTES], value[FC_INDEX_VALUE_BYTES];
+    uint8_t facet, input_len, len; /* a free slot has an empty input */
+    char input[FC_FACET_INPUT_BYTES], value[FC_INDEX_VALUE_BYTES];
 };
+
 struct fc_facet_values { /* a zeroed struct is an empty cache */
-    struct fc_facet_value known[FC_FACET_VALUES];
+    struct fc_facet_value slots[FC_FACET_VALUE_SLOTS];
 };
 
 /* Cache of fc_index_equal_term, a cryptographic hash, for the providers of a catalogue. */
-enum { FC_INDEX_EQUAL_BYTES = 17, FC_EQUAL_TERMS = 128, FC_EQUAL_SAID_BYTES = 174 };
+enum { FC_INDEX_EQUAL_BYTES = 17, FC_EQUAL_TERM_SLOTS = 128, FC_EQUAL_INPUT_BYTES = 174 };
+
 struct fc_equal_terms { /* a zeroed struct is an empty cache */
     struct fc_equal_term {
-        uint8_t said_len, said[FC_EQUAL_SAID_BYTES], term[FC_INDEX_EQUAL_BYTES];
-    } known[FC_EQUAL_TERMS];
+        uint8_t input_len, input[FC_EQUAL_INPUT_BYTES], term[FC_INDEX_EQUAL_BYTES];
+    } slots[FC_EQUAL_TERM_SLOTS];
 };
 
 /* Each thread has its own analyser. The results in `terms` and `words` are valid until it analyses
@@ -50,6 +53,7 @@ struct fc_analyser {
     struct fc_equal_terms providers;
     struct fc_words_known words_known;
 };
+
 FC_MUST_USE enum fc_err fc_analyser_create(struct fc_analyser **analyser);
 void fc_analyser_destroy(struct fc_analyser *analyser); /* NULL is fine */
 
@@ -58,21 +62,25 @@ void fc_analyser_destroy(struct fc_analyser *analyser); /* NULL is fine */
 FC_MUST_USE enum fc_err fc_analyse(struct fc_analyser *analyser, uint32_t generation,
                                    const struct fc_entry *entry, struct fc_span plain,
                                    struct fc_span supplement);
+
 /* Like fc_analyse, for content that is compressed as in the store. A damaged frame counts as no
  * content. */
 FC_MUST_USE enum fc_err fc_analyse_frame(struct fc_analyser *analyser, uint32_t generation,
                                          const struct fc_entry *entry, struct fc_span frame,
                                          struct fc_span supplement);
+
 /* Like fc_analyse_frame, but the terms of the text tiers go unstemmed into analyser->words, so that
  * a bulk load can stem each distinct word only once. */
 FC_MUST_USE enum fc_err fc_analyse_apart(struct fc_analyser *analyser, uint32_t generation,
                                          const struct fc_entry *entry, struct fc_span frame,
                                          struct fc_span supplement);
+
 struct fc_analysed_word {
     enum fc_document_tier tier;
     int language; /* as in fc_stem, or -1 if the word is not to be stemmed */
     struct fc_span text;
 };
+
 /* Reads the next word of analyser->words and advances `words`, or returns false at the end. A word
  * is stored as one byte each for its tier, language and length, followed by its text. */
 static inline bool fc_analysed_word_next(struct fc_span *words, struct fc_analysed_word *word)
@@ -94,36 +102,46 @@ enum fc_term {
     FC_TERM_LANGUAGE = 4, /* has texts in the language whose fc_stem number follows */
     FC_TERM_PAIR = 5,     /* two neighbouring words (store/index/thesaurus/pairs.h) */
 };
+
 enum { FC_TERM_TRUNCATED = 0xff }; /* after FC_TERM_LANGUAGE: not all its words are indexed */
+
 enum {
     FC_INDEX_PLACE_BYTES = FC_INDEX_EQUAL_BYTES + 3, /* optionally ends in a country code */
     FC_INDEX_EQUAL_TEXT_MAX = 2048,
 };
+
 static inline bool fc_term_is_word(struct fc_span term)
 {
     return term.data[0] > FC_TERM_PAIR;
 }
+
 static inline void fc_index_pair_term(uint64_t pair, uint8_t out[FC_PAIR_TERM_BYTES])
 {
     fc_put_be64(out, (uint64_t)FC_TERM_PAIR << 56 | pair);
 }
+
 /* Makes the FC_TERM_EQUAL term for a value, from the hash of its folded text. */
 void fc_index_equal_term(struct fc_span value, uint8_t out[FC_INDEX_EQUAL_BYTES]);
+
 /* Like fc_index_equal_term, using the cache. */
 void fc_equal_terms_get(struct fc_equal_terms *terms, struct fc_span value,
                         uint8_t out[FC_INDEX_EQUAL_BYTES]);
+
 /* Normalises a facet value for storage and comparison; returns its length. */
 size_t fc_index_facet_value(enum fc_facet facet, struct fc_span text,
                             char out[FC_INDEX_VALUE_BYTES]);
+
 /* Like fc_index_facet_value, using the cache. */
 size_t fc_facet_values_get(struct fc_facet_values *values, enum fc_facet facet, struct fc_span text,
                            char out[FC_INDEX_VALUE_BYTES]);
+
 /* Converts an RFC 3339 date or time to days since 1970-01-01. Returns false if it is invalid. */
 bool fc_index_day(struct fc_span text, int32_t *day);
 
 /* Appends an item to analyser->terms, which records a failed allocation. Returns false if the entry
  * already has the item. It does not count towards the limit on a document's words. */
 bool fc_analyser_add_once(struct fc_analyser *analyser, uint8_t tag, struct fc_span bytes);
+
 /* Appends all of the document's facet values and filter terms in the same way. */
 void fc_filter_terms_add(struct fc_analyser *analyser, const struct fc_document *document);
 

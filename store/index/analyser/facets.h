@@ -134,6 +134,7 @@ struct fc_facet_definition {
       "`yes` for the restricted offers that you are signed in to read, `no` for "                  \
       "public entries",                                                                            \
       .number = 18, .values = "yes, no")
+
 /* clang-format on */
 
 enum fc_facet {
@@ -141,6 +142,7 @@ enum fc_facet {
     FC_FACET_TABLE(FC_FACET_ENUM)
 #undef FC_FACET_ENUM
 };
+
 enum {
     FC_FACETS_INDEXED = FC_FACET_CONFORMS, /* those whose values are terms of a document */
     FC_FACETS = FC_FACET_RESTRICTED + 1,
@@ -148,8 +150,10 @@ enum {
 };
 
 extern const struct fc_facet_definition fc_facets[FC_FACETS];
+
 /* Returns the facet with this protocol number, or FC_FACETS if there is none. */
 enum fc_facet fc_facet_numbered(uint64_t number);
+
 /* Converts a set of facets, a bit each, to the set of their numbers and back. */
 uint32_t fc_facets_to_numbers(uint32_t facets);
 uint32_t fc_facets_from_numbers(uint32_t numbers);

@@ -25,16 +25,21 @@ enum fc_filter_term {
     FC_FILTER_SUPPORTING, /* no value: an address, a price, a label or the like */
     FC_FILTER_FOLLOW_UP,  /* no value: store/derived/offers has to read it */
 };
+
 #define FC_ANY_CURRENCY "*" /* the currency of a free offer */
+
 /* A box in the units of the columns for west, south, east and north. */
 struct fc_column_box {
     uint32_t west, south, east, north;
 };
+
 struct fc_column_box fc_column_of_box(const struct fc_bbox *box);
+
 struct fc_filter_item {
     size_t len;
     uint8_t bytes[1 + FC_INDEX_VALUE_BYTES];
 };
+
 /* Makes an FC_TAG_FILTER item. `value` has at most FC_INDEX_VALUE_BYTES. */
 struct fc_filter_item fc_filter_item(unsigned kind, struct fc_span value);
 
@@ -43,20 +48,25 @@ struct fc_lapse {
     uint64_t scheme;     /* fc_lapse_scheme of the facet's normalised value */
     int32_t first, last; /* days since 1970; INT32_MIN and INT32_MAX if it is open */
 };
+
 uint64_t fc_lapse_scheme(struct fc_span value);
+
 /* A lapse's item is its kind (1 byte), scheme (8), sort key (4) and last day (4). The first two are
  * its prefix. A lapse with an open start is of the kind FC_FILTER_NOT_YET and sorts by its last
  * day, descending. The others are FC_FILTER_ENDED and sort by their first day. */
 enum { FC_LAPSE_PREFIX_BYTES = 9 };
 struct fc_filter_item fc_lapse_item(const struct fc_lapse *lapse);
+
 /* Decodes an item. Returns false if it is not a lapse. */
 bool fc_lapse_read(struct fc_span item, struct fc_lapse *lapse);
 
 /* Looks a text up in the facet's code list. Returns NULL if it is not there, or there is no
  * list. */
 const struct fc_code *fc_facet_code(enum fc_facet facet, struct fc_span text);
+
 /* Returns the part of a text that names the value. For most IRIs, that is the last segment. */
 struct fc_span fc_facet_text(enum fc_facet facet, struct fc_span text);
+
 /* A text that is too long for the index is cut, and ends in a hash of all of it so that it stays
  * distinct. Returns `text`, or the shortened text in `out`. */
 struct fc_span fc_facet_shorten(struct fc_span text, char out[FC_INDEX_VALUE_BYTES]);
@@ -65,9 +75,11 @@ struct fc_span fc_facet_shorten(struct fc_span text, char out[FC_INDEX_VALUE_BYT
 enum { FC_COLUMN_TURN = 360 * 1000 * 1000 };   /* 360 degrees */
 uint32_t fc_column_of_degrees(double degrees); /* -180 to 540, in millionths */
 uint32_t fc_column_of_price(double amount);    /* not negative; seven significant digits */
+
 /* Returns a value that sorts by unit, then by currency, then by amount, and after
  * fc_column_of_price(0). Returns 0 if the unit or the currency cannot be sorted. */
 uint32_t fc_column_of_price_order(enum fc_price_unit unit, const char *currency, double amount);
+
 /* Returns the column for prices in this unit, or FC_COLUMN_PRICE if the unit has none of its
  * own. */
 enum fc_column fc_column_of_unit(enum fc_price_unit unit);

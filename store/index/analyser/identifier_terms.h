@@ -11,6 +11,7 @@
 /* These return column values, which are never 0. */
 uint32_t fc_column_of_sha256(const struct fc_hash *sha256);
 uint32_t fc_column_of_subject(struct fc_span subject);
+
 /* Makes the FC_TAG_FILTER item for a credential's issuer. */
 struct fc_filter_item fc_issuer_item(struct fc_span issuer);
 

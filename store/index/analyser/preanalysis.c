@@ -13,17 +13,20 @@ struct result_header {
     struct fc_hash key_hash;
     uint32_t languages, row_len, terms_len, words_len;
 };
+
 struct block {
     struct block *next;
     size_t len, cap;
     uint8_t data[];
 };
+
 struct queue { /* one generation's entries, in arrival order */
     struct queue *next;
     uint32_t generation;
     struct block *first, *last;
     size_t read_offset; /* in the first block */
 };
+
 struct fc_preanalysis {
     struct fc_team *pool; /* the thread pool that analyses */
     struct queue *queues;

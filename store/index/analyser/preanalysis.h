@@ -7,6 +7,7 @@
 #include "store/index/analyser/team.h"
 
 struct fc_preanalysis;
+
 /* `analyser` belongs to the caller's thread, and must outlive the result. Returns NULL if out of
  * memory. */
 struct fc_preanalysis *fc_preanalysis_create(struct fc_analyser *analyser);
@@ -16,14 +17,17 @@ void fc_preanalysis_destroy(struct fc_preanalysis *preanalysis); /* NULL is fine
  * key hash order. Fails with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_preanalysis_put(struct fc_preanalysis *preanalysis, uint32_t generation,
                                            const struct fc_entry *entry, struct fc_span plain);
+
 /* Takes the result for an entry; call it in key hash order too. `*found` is false if there is none,
  * or if the entry's row has changed since. `terms` is valid until the next call. Fails with
  * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_preanalysis_take(struct fc_preanalysis *preanalysis, uint32_t generation,
                                             const struct fc_hash *key_hash, struct fc_span row,
                                             struct fc_team_terms *terms, bool *found);
+
 /* Discards the results of a generation. */
 void fc_preanalysis_forget(struct fc_preanalysis *preanalysis, uint32_t generation);
+
 /* Whether all generations have been discarded. */
 bool fc_preanalysis_is_idle(const struct fc_preanalysis *preanalysis);
 

@@ -41,7 +41,7 @@ uint32_t fc_read_ahead_generation(const struct fc_read_ahead *ahead)
     return ahead->generation;
 }
 
-bool fc_read_ahead_full(const struct fc_read_ahead *ahead)
+bool fc_read_ahead_is_full(const struct fc_read_ahead *ahead)
 {
     return fc_team_full(ahead->pool);
 }

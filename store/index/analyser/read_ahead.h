@@ -8,6 +8,7 @@
 #include "store/kv/core/kv.h"
 
 struct fc_read_ahead;
+
 /* `analyser` belongs to the caller's thread, and must outlive the result. `is_wanted` selects
  * entries by their key. Returns NULL if out of memory. */
 struct fc_read_ahead *fc_read_ahead_create(struct fc_analyser *analyser,
@@ -16,11 +17,13 @@ void fc_read_ahead_destroy(struct fc_read_ahead *ahead); /* NULL is fine */
 
 /* The first generation that has not been read to its end. */
 uint32_t fc_read_ahead_generation(const struct fc_read_ahead *ahead);
-bool fc_read_ahead_full(const struct fc_read_ahead *ahead);
+bool fc_read_ahead_is_full(const struct fc_read_ahead *ahead);
+
 /* Submits the entries above `after` that have not been read yet, until the queue is full.
  * `generation` is at least fc_read_ahead_generation. Returns the store's errors, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_read_ahead_read(struct fc_read_ahead *ahead, struct fc_txn *txn,
                                            uint32_t generation, const struct fc_hash *after);
+
 /* Takes the result for an entry, and drops those of earlier entries. `*found` is false if there is
  * none, or if the entry's row has changed since. `terms` is valid until the next call. Fails with
  * FC_E_NOMEM. */

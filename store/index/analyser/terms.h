@@ -12,6 +12,7 @@ enum {
     FC_INDEX_NAME_BYTES = 32,     /* of a folded name, for lookup */
     FC_INDEX_WRITTEN_BYTES = 255, /* of a name as written, for sorting */
 };
+
 /* Added to days since 1970, so that earlier days are positive too. */
 #define FC_DAY_ZERO 0x40000000
 
@@ -38,6 +39,7 @@ enum fc_column {
     FC_COLUMN_SHA256,      /* fc_column_of_sha256 */
     FC_COLUMN_SUBJECT,     /* fc_column_of_subject */
 };
+
 enum { FC_COLUMNS = FC_COLUMN_SUBJECT + 1 };
 
 /* Encoded terms are a header followed by items. The header is the generation (4 bytes), version
@@ -52,7 +54,9 @@ enum {
     FC_TAG_NUMBER = 0x33, /* a column and its value, 32 bits */
     FC_TERMS_HEAD = 21,   /* the size of the header */
 };
+
 _Static_assert(FC_TAG_FACET + FC_FACETS_INDEXED <= FC_TAG_FILTER, "every facet has a tag");
+
 struct fc_terms {
     uint32_t generation;
     fc_version version;
@@ -60,12 +64,16 @@ struct fc_terms {
     uint32_t from, until; /* the validity, in days + FC_DAY_ZERO, or 0 if not specified */
     struct fc_span items;
 };
+
 /* Decodes the header; `out->items` points into `row`. Fails with FC_E_CORRUPT. */
 FC_MUST_USE enum fc_err fc_terms_parse(struct fc_span row, struct fc_terms *out);
+
 /* Encodes the header. */
 void fc_terms_head(uint8_t out[FC_TERMS_HEAD], const struct fc_terms *terms);
+
 /* Extracts the value of every column. */
 void fc_terms_columns(const struct fc_terms *terms, uint32_t values[FC_COLUMNS]);
+
 /* These two append an item. A failed allocation is recorded in the buffer. */
 static inline void fc_terms_add_item(struct fc_buf *terms, uint8_t tag, const void *bytes,
                                      size_t len)
@@ -78,9 +86,12 @@ static inline void fc_terms_add_item(struct fc_buf *terms, uint8_t tag, const vo
     if (len > 0)
         memcpy(to + 2, bytes, len);
 }
+
 void fc_terms_add_number(struct fc_buf *terms, enum fc_column column, uint32_t value);
+
 /* Decodes an FC_TAG_NUMBER item into its column's element of `values`. */
 void fc_terms_number(struct fc_span bytes, uint32_t values[FC_COLUMNS]);
+
 /* Reads the next item and advances `items`, or returns false at the end. */
 bool fc_terms_next(struct fc_span *items, uint8_t *tag, struct fc_span *bytes);
 

@@ -21,14 +21,14 @@ void fc_index_equal_term(struct fc_span value, uint8_t out[FC_INDEX_EQUAL_BYTES]
 void fc_equal_terms_get(struct fc_equal_terms *terms, struct fc_span value,
                         uint8_t out[FC_INDEX_EQUAL_BYTES])
 {
-    if (value.len == 0 || value.len > FC_EQUAL_SAID_BYTES) {
+    if (value.len == 0 || value.len > FC_EQUAL_INPUT_BYTES) {
         fc_index_equal_term(value, out);
         return;
     }
-    struct fc_equal_term *slot = &terms->known[fc_quick_hash(0, value) % FC_EQUAL_TERMS];
-    if (!fc_span_eq(fc_span(slot->said, slot->said_len), value)) {
-        slot->said_len = (uint8_t)value.len;
-        memcpy(slot->said, value.data, value.len);
+    struct fc_equal_term *slot = &terms->slots[fc_quick_hash(0, value) % FC_EQUAL_TERM_SLOTS];
+    if (!fc_span_eq(fc_span(slot->input, slot->input_len), value)) {
+        slot->input_len = (uint8_t)value.len;
+        memcpy(slot->input, value.data, value.len);
         fc_index_equal_term(value, slot->term);
     }
     memcpy(out, slot->term, FC_INDEX_EQUAL_BYTES);
@@ -50,7 +50,7 @@ size_t fc_index_facet_value(enum fc_facet facet, struct fc_span text,
         text = fc_facet_text(facet, text);
     else if (facet == FC_FACET_COUNTRY)
         code = fc_country_find(text);
-    else if (facet == FC_FACET_THEME && fc_may_be_named(text))
+    else if (facet == FC_FACET_THEME && fc_concepts_may_name_value(text))
         code = fc_theme_find(text);
     size_t len = fc_fold(code ? fc_span_str(code) : fc_facet_shorten(text, shortened), out,
                          FC_INDEX_VALUE_BYTES);
@@ -73,14 +73,14 @@ bool fc_index_day(struct fc_span text, int32_t *day)
 size_t fc_facet_values_get(struct fc_facet_values *values, enum fc_facet facet, struct fc_span text,
                            char out[FC_INDEX_VALUE_BYTES])
 {
-    if (text.len == 0 || text.len > FC_FACET_SAID_BYTES)
+    if (text.len == 0 || text.len > FC_FACET_INPUT_BYTES)
         return fc_index_facet_value(facet, text, out);
-    struct fc_facet_value *slot = &values->known[fc_quick_hash(facet, text) % FC_FACET_VALUES];
-    if (slot->facet != (uint8_t)facet || slot->said_len != text.len ||
-        memcmp(slot->said, text.data, text.len) != 0) {
+    struct fc_facet_value *slot = &values->slots[fc_quick_hash(facet, text) % FC_FACET_VALUE_SLOTS];
+    if (slot->facet != (uint8_t)facet || slot->input_len != text.len ||
+        memcmp(slot->input, text.data, text.len) != 0) {
         slot->facet = (uint8_t)facet;
-        slot->said_len = (uint8_t)text.len;
-        memcpy(slot->said, text.data, text.len);
+        slot->input_len = (uint8_t)text.len;
+        memcpy(slot->input, text.data, text.len);
         slot->len = (uint8_t)fc_index_facet_value(facet, text, slot->value);
     }
     memcpy(out, slot->value, FC_INDEX_VALUE_BYTES);

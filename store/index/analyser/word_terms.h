@@ -8,25 +8,31 @@
 /* Appended to the stem of a part ("haus" in "Parkhaus"), so that exact word searches do not match
  * it. */
 enum { FC_TERM_PART = 1 };
+
 /* The same for the less certain parts of fc_compound_ends, which match only in titles and keywords.
  */
 enum { FC_TERM_END = 2 };
+
 /* Appended to a word of a URL inside a text, which is found as typed but not as a synonym. */
 enum { FC_TERM_IN_URL = 3 };
 
 enum { FC_WORD_TERMS_MAX = 1 + FC_COMPOUND_PARTS_MAX };
+
 struct fc_word_terms {
     uint8_t len[FC_WORD_TERMS_MAX];
     char text[FC_WORD_TERMS_MAX][FC_WORD_BYTES_MAX + 1];
 };
+
 /* Derives the terms of a folded word, other than the word itself, and returns their number. */
 size_t fc_word_terms(struct fc_stemmer *stemmer, int language, struct fc_span word,
                      struct fc_word_terms *out);
+
 /* An upper limit on a word's terms, from its length. */
 uint32_t fc_word_terms_max(int language, size_t len);
 
 /* Cache of words and their terms, since texts repeat the same words. */
 enum { FC_WORDS_KNOWN = 8 * 1024, FC_KNOWN_WORD_BYTES = 48 };
+
 struct fc_word_known {
     uint32_t hash;
     int8_t language;
@@ -36,9 +42,11 @@ struct fc_word_known {
     uint32_t stamp;
     char text[FC_KNOWN_WORD_BYTES]; /* the word and its terms, concatenated */
 };
+
 struct fc_words_known { /* a zeroed struct is an empty cache */
     struct fc_word_known words[FC_WORDS_KNOWN];
 };
+
 /* Returns the word's cache slot, which is filled on a miss and valid until the next call. Returns
  * NULL if the word and its terms are too long to cache. */
 struct fc_word_known *fc_word_know(struct fc_words_known *cache, struct fc_stemmer *stemmer,

@@ -15,7 +15,7 @@ enum fc_err fc_doc_pages_close(struct fc_doc_pages *pages, struct fc_index *inde
     const struct fc_span row = fc_index_doc_page_row(pages->page, scratch);
     if (row.len > 0)
         return fc_index_row_put(index, &key, row);
-    if (!pages->held)
+    if (!pages->is_stored)
         return FC_OK;
     return fc_index_row_del(index, &key);
 }
@@ -34,8 +34,8 @@ static enum fc_err open_page_of(struct fc_doc_pages *pages, struct fc_index *ind
     if (err != FC_OK && err != FC_E_MISSING)
         return err;
 
-    pages->held = err == FC_OK;
-    if (!pages->held)
+    pages->is_stored = err == FC_OK;
+    if (!pages->is_stored)
         memset(pages->page, 0, sizeof pages->page);
     else if (fc_index_doc_page_expand(row, pages->page) != FC_OK)
         return FC_E_CORRUPT;

@@ -32,17 +32,22 @@ static inline uint32_t fc_facet_columns_code(const uint8_t *doc, unsigned facet)
 {
     return (uint32_t)(doc[2 * facet] | doc[2 * facet + 1] << 8);
 }
+
 /* Returns the value number at index `i` of a list from fc_facet_columns_list. */
 static inline uint32_t fc_facet_columns_number(struct fc_span numbers, size_t i)
 {
     const uint8_t *at = numbers.data + 4 * i;
     return (uint32_t)at[0] | (uint32_t)at[1] << 8 | (uint32_t)at[2] << 16 | (uint32_t)at[3] << 24;
 }
+
 struct fc_index_key fc_facet_columns_key(uint32_t doc);
+
 /* Basic validation of a row; lists are checked as they are read. */
 bool fc_facet_columns_valid(struct fc_span row);
+
 /* The slow path of fc_facet_columns_doc. `place` is the document's position in its page. */
 const uint8_t *fc_facet_columns_sparse_doc(struct fc_span row, uint32_t place);
+
 /* Returns a document's codes in a valid row. They are all 0 if the row does not have the
  * document. */
 static inline const uint8_t *fc_facet_columns_doc(struct fc_span row, uint32_t doc)
@@ -52,6 +57,7 @@ static inline const uint8_t *fc_facet_columns_doc(struct fc_span row, uint32_t d
                ? row.data + ((size_t)FC_FACET_COLUMNS_DOC_BYTES * place)
                : fc_facet_columns_sparse_doc(row, place);
 }
+
 /* Finds the list for a code of FC_FACET_COLUMNS_FAR or more. `*numbers` points into the row, and
  * has 4 bytes per number. Returns FC_E_CORRUPT if the list is malformed. */
 FC_MUST_USE enum fc_err fc_facet_columns_list(struct fc_span row, uint32_t code,
@@ -59,6 +65,7 @@ FC_MUST_USE enum fc_err fc_facet_columns_list(struct fc_span row, uint32_t code,
 
 /* Resets `page` to an empty page for writing. Returns FC_E_NOMEM on failure. */
 FC_MUST_USE enum fc_err fc_facet_columns_clear(struct fc_buf *page, unsigned scale);
+
 /* Sets one document's values for a facet. Returns FC_E_BOUND if the page needs a larger scale, or
  * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_facet_columns_set(struct fc_buf *page, uint32_t place, unsigned facet,
@@ -74,8 +81,10 @@ FC_MUST_USE enum fc_err fc_facet_columns_put_state(struct fc_index *index, uint3
 /* -- values' numbers ----------------------------------------------------------------------------*/
 
 struct fc_index_key fc_value_key_number(unsigned facet, uint32_t number);
+
 /* Finds the highest number among the facet's values, or 0 if it has none. */
 FC_MUST_USE enum fc_err fc_value_last_number(struct fc_txn *txn, unsigned facet, uint32_t *number);
+
 /* Records that a FACET row was created or deleted: `had` and `has` say whether it exists before and
  * after. A value keeps its `*number` while it has any row. Needs the write transaction. */
 FC_MUST_USE enum fc_err fc_value_note(struct fc_index *index, unsigned facet, struct fc_span value,

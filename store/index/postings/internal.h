@@ -12,6 +12,7 @@ struct fc_held_names {
     struct fc_buf keys;
     size_t written; /* the number of keys written so far */
 };
+
 void fc_held_names_finish(struct fc_held_names *names);
 
 /* Finds the name among a document's encoded terms, and buffers its row. Returns FC_E_NOMEM on
@@ -19,6 +20,7 @@ void fc_held_names_finish(struct fc_held_names *names);
 FC_MUST_USE enum fc_err fc_held_names_add(struct fc_held_names *names, uint32_t doc,
                                           struct fc_span terms);
 void fc_held_names_sort(struct fc_held_names *names);
+
 /* Writes up to `rows_max` rows. Sets `*more` if rows remain, and otherwise empties `names`. Needs
  * the write transaction. */
 FC_MUST_USE enum fc_err fc_held_names_write(struct fc_held_names *names, struct fc_index *index,
@@ -30,11 +32,13 @@ FC_MUST_USE enum fc_err fc_held_names_write(struct fc_held_names *names, struct 
 struct fc_bulk;
 FC_MUST_USE enum fc_err fc_bulk_create(struct fc_index *index, struct fc_bulk **bulk);
 void fc_bulk_destroy(struct fc_bulk *bulk); /* NULL is fine */
+
 /* Buffers up to `max` entries of a staged or filling generation that are not indexed yet. Stops
  * early if the buffer is full, or if no entry is left, which sets `*done`. Follow it with
  * fc_bulk_write. */
 FC_MUST_USE enum fc_err fc_bulk_add(struct fc_bulk *bulk, uint32_t generation, uint32_t max,
                                     uint32_t *added, bool *done);
+
 /* Collects one entry as the next document, unless it is being deleted. Write when the buffer is
  * full. */
 FC_MUST_USE enum fc_err fc_bulk_put(struct fc_bulk *bulk, struct fc_team_entry entry);
@@ -48,9 +52,11 @@ void fc_bulk_for_rebuild(struct fc_bulk *bulk, struct fc_read_ahead *ahead,
                          struct fc_held_names *names);
 bool fc_bulk_full(const struct fc_bulk *bulk);
 FC_MUST_USE enum fc_err fc_bulk_write_documents(struct fc_bulk *bulk);
+
 /* Sorts the words. It does not use the index, so it may run on another thread. */
 FC_MUST_USE enum fc_err fc_bulk_words_begin(struct fc_bulk *bulk, struct fc_stemmer *stemmer);
 FC_MUST_USE enum fc_err fc_bulk_words_write(struct fc_bulk *bulk, uint32_t words_max, bool *more);
+
 /* Buffers the words and names of up to `max` documents again, after a restart or an abort has lost
  * them. Advances `*doc` towards `end`. */
 FC_MUST_USE enum fc_err fc_bulk_recall(struct fc_bulk *bulk, uint32_t *doc, uint32_t end,
@@ -62,7 +68,7 @@ FC_MUST_USE enum fc_err fc_bulk_recall(struct fc_bulk *bulk, uint32_t *doc, uint
  * below need the write transaction. */
 struct fc_doc_pages {
     /* `is_stored` says whether the open page already has a row in the store. */
-    bool open, held;
+    bool open, is_stored;
     uint32_t number;
     uint8_t page[FC_DOC_PAGE_BYTES];
 };
@@ -71,9 +77,11 @@ struct fc_doc_pages {
 FC_MUST_USE enum fc_err fc_doc_pages_add(struct fc_doc_pages *pages, struct fc_index *index,
                                          uint32_t generation, uint32_t doc,
                                          const struct fc_hash *key_hash, struct fc_span terms);
+
 /* Removes a document, except for its ENTRY row, which is left to the caller. */
 FC_MUST_USE enum fc_err fc_doc_pages_remove(struct fc_doc_pages *pages, struct fc_index *index,
                                             uint32_t doc);
+
 /* Writes the open page. Call it within the transaction, before anything else reads or writes
  * documents. */
 FC_MUST_USE enum fc_err fc_doc_pages_close(struct fc_doc_pages *pages, struct fc_index *index);
@@ -99,17 +107,22 @@ struct fc_fill_step {
  * four need the write transaction. */
 FC_MUST_USE enum fc_err fc_index_clear(struct fc_index *index, struct fc_fill_step *step,
                                        bool *more);
+
 /* Starts on a cleared table; register current and incoming generations in the same transaction. */
 FC_MUST_USE enum fc_err fc_index_fill_begin(struct fc_index *index, uint64_t epoch);
+
 /* Registers a feed's current generation. `aside` says that the feed is set aside, and so hidden. */
 FC_MUST_USE enum fc_err fc_index_fill_feed(struct fc_index *index, uint32_t generation,
                                            const struct fc_hash *participant,
                                            const struct fc_ledger *ledger, bool aside);
+
 /* Registers the generation of a full sync that has staged `entries` entries so far. */
 FC_MUST_USE enum fc_err fc_index_fill_load(struct fc_index *index, uint32_t generation,
                                            const struct fc_hash *participant, uint64_t entries);
+
 /* Indexes the next entries; index->filling is set if there are more. */
 FC_MUST_USE enum fc_err fc_index_fill(struct fc_index *index, struct fc_fill_step *step);
+
 /* Whether a chunk is being sorted on another thread, so that there is nothing to write. That
  * happens only after a step with `has_time`. Needs no transaction. */
 bool fc_index_fill_waits(const struct fc_index *index);
@@ -119,11 +132,13 @@ bool fc_index_fill_waits(const struct fc_index *index);
 /* Whether fc_purge_row_put may be used for `old`. Its rows are kept few and small, because a single
  * thread analyses them. */
 bool fc_purge_row_fits(const struct fc_index *index, const struct fc_entry *old);
+
 /* Queues a document for purging like fc_index_purge_later, but stores its entry and content instead
  * of its terms. Overwrites `scratch`. Needs the write transaction. */
 FC_MUST_USE enum fc_err fc_purge_row_put(struct fc_index *index, uint32_t generation, uint32_t doc,
                                          const struct fc_entry *old, struct fc_span frame,
                                          struct fc_buf *scratch);
+
 /* Replaces `*row`, a PURGED row of either form, with its terms. They are valid until the index's
  * analyser is used again. Returns FC_E_CORRUPT or FC_E_NOMEM on failure. */
 FC_MUST_USE enum fc_err fc_purge_row_terms(struct fc_index *index, struct fc_span *row);

@@ -15,6 +15,7 @@ enum {
     INFO_BYTES = 41,
     INFO_FILLING_BYTES = 49, /* during a rebuild, `held_from` and `held_to` follow */
 };
+
 enum { ROLE_SHIFT = 4 };
 enum build_state { STALE, COMPLETE, FILLING }; /* any other stored value also means stale */
 

@@ -14,12 +14,15 @@ extern const struct fc_replica_observer fc_search_index;
  * FILLING: the rebuild has begun. It resumes in whichever process opens the store next. */
 enum fc_index_state { FC_INDEX_NONE, FC_INDEX_STALE, FC_INDEX_FILLING, FC_INDEX_READY };
 enum fc_index_state fc_replica_index_state(const struct fc_replica *replica);
+
 /* The phase of an online rebuild. While a ready index keeps serving queries, a second one is filled
  * and then replaces it; finally the old one is cleared. This also resumes after a restart. */
 enum fc_index_renewal { FC_RENEWAL_NONE, FC_RENEWAL_FILLING, FC_RENEWAL_CLEARING };
 enum fc_index_renewal fc_replica_index_renewal(const struct fc_replica *replica);
+
 /* Returns the number of unmerged entries, which searches must read one by one. */
 uint32_t fc_replica_index_waiting(const struct fc_replica *replica);
+
 /* Returns the approximate number of unmerged entries, or 0 if the index is stale. Commits merge
  * those beyond FC_INDEX_PENDING_MAX. */
 uint32_t fc_replica_unmerged(const struct fc_replica *replica);
@@ -30,10 +33,13 @@ FC_MUST_USE enum fc_err fc_replica_index_merge(struct fc_replica *replica, bool 
 
 /* Starts a second index, to be cleared and filled. The active index must be complete. */
 FC_MUST_USE enum fc_err fc_indexes_begin_next(struct fc_replica *replica);
+
 /* Activates the second index, which must be complete, and retires the first for clearing. */
 void fc_indexes_change_places(struct fc_replica *replica);
+
 /* Discards the second index once it needs no more work. */
 FC_MUST_USE enum fc_err fc_indexes_end_second(struct fc_replica *replica);
+
 /* Resets to a single index. With `complete`, which is for an empty store, it is ready. Otherwise it
  * is stale, for when neither index can be trusted. */
 FC_MUST_USE enum fc_err fc_indexes_reset(struct fc_replica *replica, bool complete);

@@ -9,7 +9,9 @@
 struct fc_part_row {
     struct fc_hash whole, part; /* the key hashes of the main entry and of the part */
 };
+
 struct fc_part_row fc_part_row_of(const struct fc_entry *part);
+
 /* Decodes a row's key. Returns FC_E_CORRUPT if it is not that of a part row. */
 FC_MUST_USE enum fc_err fc_part_row_parse(struct fc_span key, uint32_t *generation,
                                           struct fc_part_row *out);
@@ -19,6 +21,7 @@ FC_MUST_USE enum fc_err fc_part_row_put(struct fc_index *index, uint32_t generat
                                         const struct fc_entry *part);
 FC_MUST_USE enum fc_err fc_part_row_delete(struct fc_index *index, uint32_t generation,
                                            const struct fc_entry *part);
+
 /* Deletes at most `*left` rows of a generation, and subtracts their number. */
 FC_MUST_USE enum fc_err fc_part_rows_purge(struct fc_index *index, uint32_t generation,
                                            uint32_t *left);

@@ -12,21 +12,28 @@
  * until the index is ready and no renewal is under way. The replica may be used freely between
  * steps. */
 FC_MUST_USE enum fc_err fc_replica_index_build(struct fc_replica *replica, uint32_t entries_max);
+
 /* Begins a renewal, unless a rebuild is already under way. */
 FC_MUST_USE enum fc_err fc_replica_index_renew(struct fc_replica *replica);
+
 /* Marks the index as stale, so that it has to be rebuilt. */
 FC_MUST_USE enum fc_err fc_replica_index_discard(struct fc_replica *replica);
+
 /* Whether the index has used up `count` document numbers, mostly on documents that are gone. A
  * rebuild numbers the documents from 0 again. */
 bool fc_replica_index_has_numbered(struct fc_replica *replica, uint32_t count);
+
 struct fc_index_progress {
     uint64_t done, total; /* approximate numbers of entries */
 };
+
 FC_MUST_USE enum fc_err fc_replica_index_progress(struct fc_replica *replica,
                                                   struct fc_index_progress *at);
+
 /* Reports the progress of the second index, while a renewal fills it. */
 FC_MUST_USE enum fc_err fc_replica_renewal_progress(struct fc_replica *replica,
                                                     struct fc_index_progress *at);
+
 /* Runs a complete rebuild in one call, and reports to `progress` along the way. */
 FC_MUST_USE enum fc_err fc_replica_reindex(struct fc_replica *replica,
                                            void (*progress)(void *ctx,
@@ -37,6 +44,7 @@ FC_MUST_USE enum fc_err fc_replica_reindex(struct fc_replica *replica,
  * commits once that returns false. Work that cannot be divided runs on a background thread. */
 FC_MUST_USE enum fc_err fc_replica_index_build_while(struct fc_replica *replica,
                                                      bool (*has_time)(void *ctx), void *ctx);
+
 /* Whether the rebuild is waiting for its background thread. Meanwhile, steps return at once. */
 bool fc_replica_index_build_waits(const struct fc_replica *replica);
 

@@ -11,6 +11,7 @@
 #include "store/util/thread_pool.h"
 
 enum { SLICE_ENTRIES = 64 };
+
 /* How many cleared rows, written words or written names take about as long as indexing one
  * entry. */
 enum { CLEARED_PER_ENTRY = 16, WORDS_PER_ENTRY = 16, NAMES_PER_ENTRY = 4 };
@@ -226,7 +227,7 @@ bool fc_index_fill_waits(const struct fc_index *index)
 static enum fc_err read_ahead(struct fc_index *index, struct fc_read_ahead *ahead)
 {
     enum fc_err err = FC_OK;
-    while (err == FC_OK && !fc_read_ahead_full(ahead)) {
+    while (err == FC_OK && !fc_read_ahead_is_full(ahead)) {
         struct fc_index_generation row;
         uint32_t generation = fc_read_ahead_generation(ahead);
         generation = generation > index->filled_below ? generation : index->filled_below;

@@ -44,6 +44,7 @@ enum fc_index_row {
     FC_INDEX_WORDS = 'o',    /* term -> struct fc_word_places; the dictionary */
     FC_INDEX_POSTINGS = 'p', /* chunk, tier, term -> documents */
 };
+
 enum { FC_COLUMN_PAGE = 480 }; /* see store/index/postings/column_pages.h */
 
 /* The stored sets: the documents that searches may return, and those marked as contested. */
@@ -52,6 +53,7 @@ enum fc_docs_set { FC_SET_SEEN, FC_SET_CONTESTED };
 /* A generation is STAGED during its full sync, HELD while it is its feed's current copy, and
  * DROPPED until it is purged. */
 enum fc_generation_state { FC_GENERATION_STAGED, FC_GENERATION_HELD, FC_GENERATION_DROPPED };
+
 struct fc_index_generation {
     struct fc_hash participant;
     enum fc_generation_state state;
@@ -71,20 +73,25 @@ struct fc_index_key {
     size_t len;
     uint8_t b[FC_KV_KEY_BYTES_MAX];
 };
+
 static inline struct fc_span fc_index_span(const struct fc_index_key *key)
 {
     return fc_span(key->b, key->len);
 }
+
 /* Returns the key for any kind of row that is keyed by one number: a document, page or
  * generation. */
 struct fc_index_key fc_index_key_doc(uint8_t kind, uint32_t doc);
 struct fc_index_key fc_index_key_entry(uint32_t generation, const struct fc_hash *key_hash);
+
 /* Returns the key of a POSTINGS row if `tag` is a tier, or of a FACET row if it is a facet's
  * tag. */
 struct fc_index_key fc_index_key_item(uint8_t tag, uint32_t chunk, struct fc_span bytes);
+
 /* Like fc_index_key_item, but avoids copying the key: a merge makes hundreds for each document. */
 void fc_index_key_item_at(struct fc_index_key *key, uint8_t tag, uint32_t chunk,
                           struct fc_span bytes);
+
 /* Returns the key of a MERGED row. */
 struct fc_index_key fc_index_key_generation(uint32_t generation, uint32_t chunk);
 struct fc_index_key fc_index_key_set(enum fc_docs_set set, uint32_t chunk);
@@ -98,6 +105,7 @@ FC_MUST_USE enum fc_err fc_index_row_get(struct fc_txn *txn, const struct fc_ind
                                          struct fc_span *row);
 FC_MUST_USE enum fc_err fc_index_row_put(struct fc_index *index, const struct fc_index_key *key,
                                          struct fc_span row);
+
 /* Succeeds even if there is no such row. */
 FC_MUST_USE enum fc_err fc_index_row_del(struct fc_index *index, const struct fc_index_key *key);
 FC_MUST_USE enum fc_err fc_index_generation_parse(struct fc_span row,
@@ -108,6 +116,7 @@ FC_MUST_USE enum fc_err fc_index_generation_get(struct fc_txn *txn, uint32_t gen
 /* Sets `contested` and `seen_max` in `row` from the participant's standing in the ledger. `aside`
  * says that the feed is set aside, which hides all its entries. */
 void fc_index_judge(const struct fc_ledger *ledger, bool aside, struct fc_index_generation *row);
+
 /* A document's slot in a DOCS row. */
 struct fc_index_doc {
     uint32_t generation;
@@ -115,12 +124,15 @@ struct fc_index_doc {
     struct fc_span name; /* folded, and at most FC_INDEX_NAME_BYTES long */
     bool written;        /* a WRITTEN_NAME row has more of the name */
 };
+
 /* A DOCS row is an array of slots that fits one page of the store. So there are few rows, and a
  * document is found by its position. A row with few documents is sparse: it has only their slots,
  * each preceded by its position. */
 enum { FC_DOC_PAGE = 59, FC_DOC_PAGE_BYTES = 4071 };
+
 /* Returns the key of the DOCS row that holds `doc`. */
 struct fc_index_key fc_index_key_page(uint32_t doc);
+
 /* Reads a document from its DOCS row, into which `out->name` points. Returns FC_E_MISSING if the
  * slot is empty, or FC_E_CORRUPT. */
 FC_MUST_USE enum fc_err fc_index_doc_parse(struct fc_span row, uint32_t doc,
@@ -129,6 +141,7 @@ void fc_index_doc_prefetch(struct fc_span row, uint32_t doc);
 
 FC_MUST_USE enum fc_err fc_index_doc_get(struct fc_txn *txn, uint32_t doc,
                                          struct fc_index_doc *out);
+
 /* Finds an entry's document number. Returns FC_E_MISSING if the entry is not indexed. */
 FC_MUST_USE enum fc_err fc_index_doc_find(struct fc_txn *txn, uint32_t generation,
                                           const struct fc_hash *key_hash, uint32_t *doc);
@@ -145,6 +158,7 @@ FC_MUST_USE enum fc_err fc_index_docs_patch(struct fc_index *index, const struct
 /* Adds to `docs` the documents of all rows whose key is `prefix` followed by a chunk number. */
 FC_MUST_USE enum fc_err fc_index_docs_read(struct fc_kv_cursor *cursor, struct fc_span prefix,
                                            struct fc_docs *docs);
+
 /* Like fc_index_docs_read, but opens its own cursor. */
 FC_MUST_USE enum fc_err fc_index_docs_all(struct fc_txn *txn, struct fc_span prefix,
                                           struct fc_docs *docs);
@@ -156,11 +170,13 @@ struct fc_word_places {
     uint8_t tiers;   /* one bit per tier */
     uint64_t chunks; /* one bit per chunk number, modulo 64 */
 };
+
 /* Returns a chunk's bit in `fc_word_places.chunks`. */
 static inline uint64_t fc_word_chunk(uint32_t chunk)
 {
     return 1ull << (chunk & 63);
 }
+
 FC_MUST_USE enum fc_err fc_word_places_parse(struct fc_span row, struct fc_word_places *out);
 FC_MUST_USE enum fc_err fc_word_places_get(struct fc_txn *txn, struct fc_span word,
                                            struct fc_word_places *out);

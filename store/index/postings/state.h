@@ -9,6 +9,7 @@
  * uses the keys of rows.h as they are. The index on the "other side" prefixes them with this
  * byte. */
 enum { FC_INDEX_OTHER_SIDE = 0x80 };
+
 enum fc_index_role {
     /* The active index, which is queried once it is complete. On the other side it is always
      * complete. */
@@ -72,6 +73,7 @@ static inline struct fc_txn *fc_index_view(const struct fc_index *index, struct 
                ? fc_kv_prefix_view(side, txn, FC_TABLE_INDEX, FC_INDEX_OTHER_SIDE)
                : txn;
 }
+
 /* Whether updates are skipped, because the index is absent or stale. */
 static inline bool fc_index_idle(const struct fc_index *index)
 {

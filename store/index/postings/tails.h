@@ -24,6 +24,7 @@ static inline bool fc_tail_is_possible(struct fc_span key, struct fc_span row)
     return row.len >= FC_TAIL_AFTER_BYTES && key.data[0] == FC_INDEX_POSTINGS && key.len > 4 &&
            fc_term_is_word(fc_span(key.data + 4, 1));
 }
+
 /* These convert between the key of a postings row, or a prefix of it, and that of its tail. */
 struct fc_index_key fc_tail_key(struct fc_span postings_key);
 struct fc_index_key fc_tail_postings_key(struct fc_span tail_key);
@@ -32,6 +33,7 @@ struct fc_index_key fc_tail_postings_key(struct fc_span tail_key);
  * empty if there is none. */
 FC_MUST_USE enum fc_err fc_tail_get(struct fc_txn *txn, struct fc_span key, struct fc_span row,
                                     struct fc_span *tail);
+
 /* Finds the first chunk that has tails, or UINT32_MAX if none has. */
 FC_MUST_USE enum fc_err fc_tails_first_chunk(struct fc_txn *txn, uint32_t *chunk);
 
@@ -41,11 +43,13 @@ struct fc_docs_change {
     const uint32_t *out, *in; /* `out` is removed first, then `in` is added */
     size_t out_count, in_count;
 };
+
 /* Applies a change to a row of documents, or to its tail. `row` is the stored value, or empty if
  * there is none. Sets `*remains` if the row exists afterwards. Needs the write transaction. */
 FC_MUST_USE enum fc_err fc_tail_patch(struct fc_index *index, struct fc_span key,
                                       struct fc_span row, const struct fc_docs_change *change,
                                       bool *remains);
+
 /* Merges a batch of the tails in full chunks, so that searches need not look for any there. Sets
  * `*more` if some may be left. Needs the write transaction. */
 FC_MUST_USE enum fc_err fc_tails_merge_old(struct fc_index *index, bool *more);

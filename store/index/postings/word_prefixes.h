@@ -23,16 +23,20 @@ enum {
 
 /* Returns the key of a chunk's status row. */
 struct fc_index_key fc_word_prefixes_key(uint32_t chunk);
+
 /* Whether a status row says that the prefixes cover all merged documents of the chunk. */
 bool fc_word_prefixes_whole(struct fc_span row);
+
 /* Returns the common start of the keys of all prefixes that begin with `prefix`. */
 struct fc_index_key fc_word_prefixes_key_from(uint32_t chunk, uint8_t tier, struct fc_span prefix);
 
 /* Records how many documents were merged into a chunk, and how many were purged from it. */
 FC_MUST_USE enum fc_err fc_word_prefixes_note(struct fc_index *index, uint32_t chunk,
                                               uint32_t merged, uint32_t purged);
+
 /* Writes a chunk's prefixes if that is now worthwhile. */
 FC_MUST_USE enum fc_err fc_word_prefixes_settle(struct fc_index *index, uint32_t chunk);
+
 /* Does the work of fc_word_prefixes_settle over several transactions, during which no word of the
  * chunk may be purged. */
 struct fc_word_prefixes_writer {
@@ -41,12 +45,15 @@ struct fc_word_prefixes_writer {
     uint8_t tier;             /* FC_TIERS if finished, or if not worthwhile */
     struct fc_index_key next; /* the tier's next postings row; empty at its start */
 };
+
 FC_MUST_USE enum fc_err fc_word_prefixes_begin(struct fc_index *index, uint32_t chunk,
                                                struct fc_word_prefixes_writer *writer);
+
 /* Writes the prefixes of about `rows_max` postings rows, and sets `*more` if rows remain. */
 FC_MUST_USE enum fc_err fc_word_prefixes_write_some(struct fc_index *index,
                                                     struct fc_word_prefixes_writer *writer,
                                                     uint32_t rows_max, bool *more);
+
 /* Rewrites the chunk's prefixes, if it has any, without the documents and words that were purged.
  * It is not for use during a rebuild. */
 FC_MUST_USE enum fc_err fc_word_prefixes_refresh(struct fc_index *index, uint32_t chunk);

@@ -53,18 +53,21 @@ struct concept
     char *see, *broader;   /* names of concepts, as written; may be NULL */
     bool specific, general;
 };
+
 /* A word or phrase of a concept. struct fc_concept_word explains the flags. */
 struct word {
     uint64_t hash, terms; /* the hashes of its stems, and of its index terms */
     uint32_t text, concept, language, line;
     bool loose, related, variant;
 };
+
 /* A single folded word, in a slot of a hash table. */
 struct form {
     uint32_t text;           /* its offset plus 1, or 0 in a free slot */
     uint32_t languages;      /* in which it occurs in a concept */
     uint32_t stop_languages; /* in which it is a stop word */
 };
+
 struct table {
     struct concept *concepts;
     struct word *words;
@@ -482,7 +485,7 @@ static void put_forms(const struct table *table, bool stop_words, struct fc_buf 
         if (!form->text || !languages_of(form, stop_words))
             continue;
         uint64_t hash = fc_concept_hash(text_of(table, form->text - 1));
-        uint32_t slot = fc_concept_slot(hash, *slots), fingerprint = fc_concept_mark(hash);
+        uint32_t slot = fc_concept_slot(hash, *slots), fingerprint = fc_concept_fingerprint(hash);
         while (rows[slot].fingerprint && rows[slot].fingerprint != fingerprint)
             slot = (slot + 1) % *slots;
         rows[slot].fingerprint = fingerprint;
@@ -518,7 +521,7 @@ static void add_names(struct name_set *names, const char *list)
         uint32_t slot = fc_concept_slot(hash, names->slots);
         while (names->fingerprints[slot])
             slot = (slot + 1) % names->slots;
-        names->fingerprints[slot] = fc_concept_mark(hash);
+        names->fingerprints[slot] = fc_concept_fingerprint(hash);
     }
 }
 
@@ -575,7 +578,7 @@ static void put_table(struct table *table, struct fc_buf *out, uint32_t counts[F
     counts[FC_CONCEPTS_WORDS] = table->word_count;
     counts[FC_CONCEPTS_STEMS] = table->stem_slots;
     put_forms(table, false, &forms, &counts[FC_CONCEPTS_FORMS]);
-    put_forms(table, true, &stop_words, &counts[FC_CONCEPTS_SMALL]);
+    put_forms(table, true, &stop_words, &counts[FC_CONCEPTS_STOP_WORDS]);
     put_texts(table, &texts);
 
     for (uint32_t i = 0; i < table->concept_count; i++)
@@ -585,7 +588,7 @@ static void put_table(struct table *table, struct fc_buf *out, uint32_t counts[F
     for (uint32_t i = 0; i < table->stem_slots; i++) {
         uint32_t stored = table->stems[i]; /* the word's index plus 1 */
         put_number(out, stored, 3);
-        put_number(out, stored ? fc_concept_mark(table->words[stored - 1].hash) : 0, 1);
+        put_number(out, stored ? fc_concept_fingerprint(table->words[stored - 1].hash) : 0, 1);
     }
 
     fc_buf_append(out, forms.data, forms.len);
@@ -627,7 +630,7 @@ static size_t format_define(char *text, size_t size, const char *name, const uin
 static bool write_header(const char *table, struct fc_span bytes, uint32_t stemmer,
                          const uint32_t counts[FC_CONCEPTS_TEXTS])
 {
-    static const uint32_t sizes[] = FC_CONCEPTS_SIZES;
+    static const uint32_t sizes[] = FC_CONCEPTS_ROW_BYTES;
     uint32_t starts[FC_CONCEPTS_TEXTS + 1] = {0};
     char path[4096], text[1024];
     uint64_t sum = fc_fnv(FC_FNV_BASIS, bytes);

@@ -26,6 +26,7 @@ static const struct {
     {"hu", {"i"}},
     {"et", {NULL}},
 };
+
 enum { COMPOUNDING = sizeof compounding / sizeof compounding[0] };
 
 /* Returns the language's index in `compounding`, or -1. */
@@ -57,7 +58,7 @@ static bool is_known_word(const struct splitter *splitter, struct fc_span word)
     struct fc_concept_word found;
     uint32_t at = 0;
     struct fc_known_word known = fc_known_word(word);
-    if ((known.languages | known.small) & 1u << splitter->language)
+    if ((known.languages | known.stop_languages) & 1u << splitter->language)
         return true;
     struct fc_phrase_stems stems;
     fc_concept_stems(splitter->stemmer, splitter->language, word, &stems);
@@ -90,7 +91,7 @@ static bool look_up_prefixes(const struct splitter *splitter, struct fc_span wor
     uint32_t any = 0;
     if (word.len < SHORTEST_PART + SHORTEST_REST)
         return false;
-    fc_known_beginnings(word, SHORTEST_PART, word.len - SHORTEST_REST, prefix_languages);
+    fc_known_prefixes(word, SHORTEST_PART, word.len - SHORTEST_REST, prefix_languages);
     for (size_t len = SHORTEST_PART; len + SHORTEST_REST <= word.len; len++)
         any |= prefix_languages[len];
     return any & 1u << splitter->language;

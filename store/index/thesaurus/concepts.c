@@ -36,15 +36,15 @@ static uint16_t read_be16(const uint8_t *row)
 
 /* -- parts of the table ------------------------------------------------------------------------ */
 
-static inline uint32_t count_of(enum fc_concepts_part section)
+static inline uint32_t count_of(enum fc_concepts_section section)
 {
     static const uint32_t counts[] = FC_CONCEPTS_COUNTS;
     return counts[section];
 }
 
-static inline const uint8_t *row_of(enum fc_concepts_part section, uint32_t number)
+static inline const uint8_t *row_of(enum fc_concepts_section section, uint32_t number)
 {
-    static const uint32_t sizes[] = FC_CONCEPTS_SIZES, starts[] = FC_CONCEPTS_STARTS;
+    static const uint32_t sizes[] = FC_CONCEPTS_ROW_BYTES, starts[] = FC_CONCEPTS_STARTS;
     return fc_concepts_table + starts[section] + (size_t)sizes[section] * number;
 }
 
@@ -55,7 +55,7 @@ static inline uint32_t next_slot(uint32_t slot, uint32_t slots)
 
 static struct fc_span text_at(const uint8_t *offset_field)
 {
-    const uint8_t *text = row_of(FC_CONCEPTS_TEXTS, fc_concept_number(offset_field));
+    const uint8_t *text = row_of(FC_CONCEPTS_TEXTS, fc_concept_read_be24(offset_field));
     return fc_span(text + 1, text[0]);
 }
 
@@ -104,7 +104,7 @@ bool fc_concept_word(uint16_t concept, uint32_t number, struct fc_concept_word *
     const uint8_t *row = row_of(FC_CONCEPTS_ROWS, concept);
     if (number >= row[CONCEPT_WORD_COUNT])
         return false;
-    read_word(fc_concept_number(row + CONCEPT_FIRST_WORD) + number, out);
+    read_word(fc_concept_read_be24(row + CONCEPT_FIRST_WORD) + number, out);
     return true;
 }
 
@@ -133,11 +133,11 @@ bool fc_concept_find(struct fc_stemmer *stemmer, int language, struct fc_span st
     uint32_t slots = count_of(FC_CONCEPTS_STEMS), first = fc_concept_slot(hash, slots);
     for (;;) {
         const uint8_t *row = row_of(FC_CONCEPTS_STEMS, (first + *at) % slots);
-        uint32_t word = fc_concept_number(row);
+        uint32_t word = fc_concept_read_be24(row);
         if (word == 0)
             return false;
         (*at)++;
-        if (row[STEM_FINGERPRINT] != (uint8_t)fc_concept_mark(hash))
+        if (row[STEM_FINGERPRINT] != (uint8_t)fc_concept_fingerprint(hash))
             continue;
         read_word(word - 1, out);
         if (out->language != language)
@@ -158,27 +158,28 @@ static uint64_t add_stem(uint64_t hash, struct fc_span stem, bool first)
 
 void fc_concept_phrase_add(struct fc_concept_phrase *phrase, struct fc_span stem, bool is_stop)
 {
-    phrase->whole = add_stem(phrase->whole, stem, phrase->small + phrase->others == 0);
+    phrase->hash_all =
+        add_stem(phrase->hash_all, stem, phrase->stop_words + phrase->content_words == 0);
     if (is_stop) {
-        phrase->small++;
+        phrase->stop_words++;
     } else {
-        phrase->kept = add_stem(phrase->kept, stem, phrase->others == 0);
-        phrase->others++;
+        phrase->hash_content = add_stem(phrase->hash_content, stem, phrase->content_words == 0);
+        phrase->content_words++;
     }
 }
 
 /* Must match how store/index/thesaurus/phrase.c joins stems. */
-bool fc_concept_phrase_may_be(const struct fc_concept_phrase *phrase, int language)
+bool fc_concept_phrase_may_exist(const struct fc_concept_phrase *phrase, int language)
 {
-    bool keeps_stop_words = phrase->small > 0 && phrase->others < 2;
-    uint64_t hash = fc_concept_hash_end(keeps_stop_words ? phrase->whole : phrase->kept);
+    bool keeps_stop_words = phrase->stop_words > 0 && phrase->content_words < 2;
+    uint64_t hash = fc_concept_hash_end(keeps_stop_words ? phrase->hash_all : phrase->hash_content);
     uint32_t slots = count_of(FC_CONCEPTS_STEMS);
     for (uint32_t slot = fc_concept_slot(hash, slots);; slot = next_slot(slot, slots)) {
         const uint8_t *row = row_of(FC_CONCEPTS_STEMS, slot);
-        uint32_t word = fc_concept_number(row);
+        uint32_t word = fc_concept_read_be24(row);
         if (word == 0)
             return false;
-        if (row[STEM_FINGERPRINT] != (uint8_t)fc_concept_mark(hash))
+        if (row[STEM_FINGERPRINT] != (uint8_t)fc_concept_fingerprint(hash))
             continue;
         uint8_t flags = row_of(FC_CONCEPTS_WORDS, word - 1)[WORD_FLAGS];
         if ((flags & FC_CONCEPT_WORD_LANGUAGE_MASK) == (uint8_t)language)
@@ -194,7 +195,7 @@ static bool is_related_to(const struct fc_concept *from, uint16_t to)
     return false;
 }
 
-bool fc_concept_kind(uint16_t concept, uint16_t *at)
+bool fc_concept_next_subtype(uint16_t concept, uint16_t *at)
 {
     while (*at < fc_concept_count() &&
            read_be16(row_of(FC_CONCEPTS_ROWS, *at) + CONCEPT_BROADER) != concept)
@@ -202,7 +203,7 @@ bool fc_concept_kind(uint16_t concept, uint16_t *at)
     return *at < fc_concept_count();
 }
 
-bool fc_concept_narrower(uint16_t concept, uint16_t *at)
+bool fc_concept_next_narrower(uint16_t concept, uint16_t *at)
 {
     for (uint32_t i = *at; i < count_of(FC_CONCEPTS_ROWS); i++) {
         const uint8_t *row = row_of(FC_CONCEPTS_ROWS, i);
@@ -227,16 +228,16 @@ bool fc_concepts_are_near(uint16_t a, uint16_t b)
 /* -- single words ------------------------------------------------------------------------------ */
 
 /* Looks up a word's hash in one of the two sections that map words to sets of languages. */
-static inline uint32_t languages_of(enum fc_concepts_part section, uint64_t hash)
+static inline uint32_t languages_of(enum fc_concepts_section section, uint64_t hash)
 {
     uint32_t slots = count_of(section);
     for (uint32_t slot = fc_concept_slot(hash, slots);; slot = next_slot(slot, slots)) {
         const uint8_t *row = row_of(section, slot);
-        uint32_t fingerprint = fc_concept_number4(row);
+        uint32_t fingerprint = fc_concept_read_be32(row);
         if (fingerprint == 0)
             return 0;
-        if (fingerprint == fc_concept_mark(hash))
-            return fc_concept_number4(row + FORM_LANGUAGES);
+        if (fingerprint == fc_concept_fingerprint(hash))
+            return fc_concept_read_be32(row + FORM_LANGUAGES);
     }
 }
 
@@ -248,14 +249,14 @@ static uint64_t prefetch_word(struct fc_span word)
     __builtin_prefetch(
         row_of(FC_CONCEPTS_FORMS, fc_concept_slot(hash, count_of(FC_CONCEPTS_FORMS))));
     __builtin_prefetch(
-        row_of(FC_CONCEPTS_SMALL, fc_concept_slot(hash, count_of(FC_CONCEPTS_SMALL))));
+        row_of(FC_CONCEPTS_STOP_WORDS, fc_concept_slot(hash, count_of(FC_CONCEPTS_STOP_WORDS))));
     return hash;
 }
 
 static struct fc_known_word known_by_hash(uint64_t hash)
 {
     return (struct fc_known_word){languages_of(FC_CONCEPTS_FORMS, hash),
-                                  languages_of(FC_CONCEPTS_SMALL, hash)};
+                                  languages_of(FC_CONCEPTS_STOP_WORDS, hash)};
 }
 
 struct fc_known_word fc_known_word(struct fc_span word)
@@ -265,10 +266,10 @@ struct fc_known_word fc_known_word(struct fc_span word)
 
 uint32_t fc_small_word(struct fc_span word)
 {
-    return languages_of(FC_CONCEPTS_SMALL, fc_concept_hash(word));
+    return languages_of(FC_CONCEPTS_STOP_WORDS, fc_concept_hash(word));
 }
 
-void fc_known_beginnings(struct fc_span word, size_t from, size_t to, uint32_t languages[])
+void fc_known_prefixes(struct fc_span word, size_t from, size_t to, uint32_t languages[])
 {
     uint64_t hash = FC_FNV_BASIS;
     for (size_t len = 1; len <= to; len++) {
@@ -289,15 +290,15 @@ void fc_pair_prefetch(uint64_t pair)
     __builtin_prefetch(row_of(FC_CONCEPTS_PAIRS, fc_pair_bit(pair) / 8));
 }
 
-bool fc_may_be_named(struct fc_span text)
+bool fc_concepts_may_name_value(struct fc_span text)
 {
     uint64_t hash = fc_concept_hash_words(text);
     uint32_t slots = count_of(FC_CONCEPTS_NAMES);
     for (uint32_t slot = fc_concept_slot(hash, slots);; slot = next_slot(slot, slots)) {
-        uint32_t fingerprint = fc_concept_number4(row_of(FC_CONCEPTS_NAMES, slot));
+        uint32_t fingerprint = fc_concept_read_be32(row_of(FC_CONCEPTS_NAMES, slot));
         if (fingerprint == 0)
             return false;
-        if (fingerprint == fc_concept_mark(hash))
+        if (fingerprint == fc_concept_fingerprint(hash))
             return true;
     }
 }
@@ -324,7 +325,7 @@ void fc_language_guess_add(struct fc_language_guess *guess, struct fc_span text)
         hashes[words++] = prefetch_word(fc_span(word.text, word.len));
     for (size_t i = 0; i < words; i++) {
         struct fc_known_word known = known_by_hash(hashes[i]);
-        fc_language_guess_count(guess, known.small | known.languages);
+        fc_language_guess_count(guess, known.stop_languages | known.languages);
     }
 }
 

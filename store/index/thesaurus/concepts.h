@@ -24,6 +24,7 @@ struct fc_concept {
     bool general;        /* usually qualifies a query's subject: "monthly", "map" */
     uint16_t near[FC_CONCEPT_NEAR_MAX]; /* related concepts, padded with FC_CONCEPT_NONE */
 };
+
 struct fc_concept_word {
     struct fc_span text; /* as written */
     uint16_t concept;
@@ -34,65 +35,84 @@ struct fc_concept_word {
 };
 
 uint16_t fc_concept_count(void);
+
 /* A checksum of the table. It changes whenever the words that affect indexing do. */
 uint32_t fc_concepts_sum(void);
+
 /* Whether the table was built with this stemmer. If not, words whose stems differ are not found. */
 bool fc_concepts_fit(struct fc_stemmer *stemmer);
 struct fc_concept fc_concept(uint16_t concept);
+
 /* Gets one of a concept's words, numbered from 0. Returns false after the last. */
 bool fc_concept_word(uint16_t concept, uint32_t number, struct fc_concept_word *out);
+
 /* Computes a text's lookup key in a language, for fc_concept_find. */
 void fc_concept_stems(struct fc_stemmer *stemmer, int language, struct fc_span text,
                       struct fc_phrase_stems *out);
+
 /* The index terms for a text: one for each stem. */
 void fc_concept_terms(struct fc_stemmer *stemmer, int language, struct fc_span text,
                       struct fc_phrase_stems *out);
+
 /* Iterates over the words whose lookup key is `stems`. `*at` must start at 0. Returns false after
  * the last. */
 bool fc_concept_find(struct fc_stemmer *stemmer, int language, struct fc_span stems, uint32_t *at,
                      struct fc_concept_word *out);
+
 /* Builds a phrase key in one language, stem by stem; all zero is empty. */
 struct fc_concept_phrase {
-    uint64_t whole, kept;  /* hashes, with and without stop words */
-    uint8_t small, others; /* the numbers of stop words and of other words */
+    uint64_t hash_all, hash_content;   /* hashes, with and without stop words */
+    uint8_t stop_words, content_words; /* the numbers of stop words and of other words */
 };
+
 void fc_concept_phrase_add(struct fc_concept_phrase *phrase, struct fc_span stem,
                            bool is_stop_word);
+
 /* Fast filter: whether the key may be in the table. Most are not, and a full lookup is slower. */
-bool fc_concept_phrase_may_be(const struct fc_concept_phrase *phrase, int language);
+bool fc_concept_phrase_may_exist(const struct fc_concept_phrase *phrase, int language);
+
 /* Advances `*at` to the first concept, from `*at` on, that names `concept` as its broader one.
  * Returns false if there is none. */
-bool fc_concept_kind(uint16_t concept, uint16_t *at);
+bool fc_concept_next_subtype(uint16_t concept, uint16_t *at);
+
 /* Advances `*at` to the first specific concept, from `*at` on, whose first related one is
  * `concept`. Returns false if there is none. */
-bool fc_concept_narrower(uint16_t concept, uint16_t *at);
+bool fc_concept_next_narrower(uint16_t concept, uint16_t *at);
+
 /* Whether one is related to the other, or both to a third. */
 bool fc_concepts_are_near(uint16_t a, uint16_t b);
 
 /* The languages in which a folded word is in the table, and those in which it is a stop word
  * ("für", "the"). Both sets are empty for an unknown word. */
 struct fc_known_word {
-    uint32_t languages, small;
+    uint32_t languages, stop_languages;
 };
+
 struct fc_known_word fc_known_word(struct fc_span word);
+
 /* Returns the languages in which a folded word is a stop word. */
 uint32_t fc_small_word(struct fc_span word);
+
 /* For each length from `from` to `to`, sets languages[length] to the languages in which that prefix
  * of the word is in the table. */
-void fc_known_beginnings(struct fc_span word, size_t from, size_t to, uint32_t languages[]);
+void fc_known_prefixes(struct fc_span word, size_t from, size_t to, uint32_t languages[]);
+
 /* Fast filter: whether a text may name a country, theme, language or kind
  * (store/model/document/country.h, store/util/text/theme.h, value_name.h). Most do not, and those
  * lookups are slower. */
-bool fc_may_be_named(struct fc_span text);
+bool fc_concepts_may_name_value(struct fc_span text);
 
 /* Language detection for untagged text, from its stop words ("für", "avec") and thesaurus words. */
 struct fc_language_guess { /* starts as all zero */
     uint32_t scores[FC_STEM_LANGUAGES];
     uint32_t words; /* read so far; only the first hundred count */
 };
+
 void fc_language_guess_add(struct fc_language_guess *guess, struct fc_span text);
+
 /* Counts one word that exists in this set of languages. */
 void fc_language_guess_count(struct fc_language_guess *guess, uint32_t languages);
+
 /* Returns the most likely language, or the default language if there is no evidence for another. */
 int fc_language_guess_end(const struct fc_language_guess *guess);
 

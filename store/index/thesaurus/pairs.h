@@ -44,6 +44,7 @@ static inline uint32_t fc_pair_bit(uint64_t pair)
 
 /* Whether the pair is in its language's filter, and so gets an index term. */
 bool fc_pair_is_indexed(uint64_t pair);
+
 /* Prefetches the memory that fc_pair_is_indexed will read. */
 void fc_pair_prefetch(uint64_t pair);
 

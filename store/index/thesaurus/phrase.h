@@ -14,12 +14,14 @@ struct fc_phrase_stems {
     char text[FC_PHRASE_BYTES_MAX];    /* stems separated by spaces */
     uint32_t halves[FC_PHRASE_HALVES]; /* fc_pair_half of the first words */
 };
+
 enum fc_phrase_form {
     FC_PHRASE_STEMS,
     /* The index terms. A word whose stem is too ambiguous stays unstemmed: the Finnish "lapsi" and
      * "Lappi" both stem to "lap". */
     FC_PHRASE_TERMS,
 };
+
 /* Computes the key of `text` in the given form. `is_stop_word` is called with folded words. */
 void fc_phrase_stems(struct fc_stemmer *stemmer, int language, struct fc_span text,
                      enum fc_phrase_form form,

@@ -11,7 +11,7 @@
 
 /* The sections in file order, and the fields of their rows with sizes in bytes. The hash tables use
  * linear probing, and a slot whose first field is 0 is free. */
-enum fc_concepts_part {
+enum fc_concepts_section {
     /* The concepts: offset of the name (3), index of the first word (3), number of words (1),
      * subject field and flags (1), related concepts (8 times 2), broader concept (2). */
     FC_CONCEPTS_ROWS,
@@ -22,7 +22,7 @@ enum fc_concepts_part {
     /* Hash table by folded word: fingerprint (4), the set of languages that have the word (4). */
     FC_CONCEPTS_FORMS,
     /* The same layout, with the languages in which the word is a stop word. */
-    FC_CONCEPTS_SMALL,
+    FC_CONCEPTS_STOP_WORDS,
     /* Hash set of the names of countries, themes, languages and kinds: fingerprint (4). */
     FC_CONCEPTS_NAMES,
     /* The bytes of the Bloom filters (store/index/thesaurus/pairs.h). */
@@ -30,7 +30,8 @@ enum fc_concepts_part {
     /* The bytes of the strings. */
     FC_CONCEPTS_TEXTS,
 };
-#define FC_CONCEPTS_SIZES {26, 6, 4, 8, 8, 4, 1, 1} /* of a row, by section */
+
+#define FC_CONCEPTS_ROW_BYTES {26, 6, 4, 8, 8, 4, 1, 1} /* of a row, by section */
 
 /* The bits of a concept's flags byte, and of a word's. concepts.h explains the flags. */
 enum {
@@ -38,6 +39,7 @@ enum {
     FC_CONCEPT_FLAG_GENERAL = 0x40,
     FC_CONCEPT_FLAG_SPECIFIC = 0x80,
 };
+
 enum {
     FC_CONCEPT_WORD_LANGUAGE_MASK = 0x1f,
     FC_CONCEPT_WORD_RELATED = 0x20,
@@ -53,18 +55,22 @@ static inline uint64_t fc_concept_hash_end(uint64_t hash)
     hash = (hash ^ hash >> 32) * 0xff51afd7ed558ccdu;
     return hash ^ hash >> 29;
 }
+
 static inline uint64_t fc_concept_hash(struct fc_span text)
 {
     return fc_concept_hash_end(fc_fnv(FC_FNV_BASIS, text));
 }
+
 static inline uint32_t fc_concept_slot(uint64_t hash, uint32_t slots)
 {
     return (uint32_t)(hash >> 32) % slots;
 }
-static inline uint32_t fc_concept_mark(uint64_t hash) /* never 0, which marks a free slot */
+
+static inline uint32_t fc_concept_fingerprint(uint64_t hash) /* never 0, which marks a free slot */
 {
     return (uint32_t)hash ? (uint32_t)hash : 1;
 }
+
 /* Hashes a text's words joined by single spaces, whatever separates them. */
 static inline uint64_t fc_concept_hash_words(struct fc_span text)
 {
@@ -80,13 +86,14 @@ static inline uint64_t fc_concept_hash_words(struct fc_span text)
     return fc_concept_hash_end(hash);
 }
 
-static inline uint32_t fc_concept_number(const uint8_t *bytes)
+static inline uint32_t fc_concept_read_be24(const uint8_t *bytes)
 {
     return (uint32_t)bytes[0] << 16 | (uint32_t)bytes[1] << 8 | bytes[2];
 }
-static inline uint32_t fc_concept_number4(const uint8_t *bytes)
+
+static inline uint32_t fc_concept_read_be32(const uint8_t *bytes)
 {
-    return (uint32_t)bytes[0] << 24 | fc_concept_number(bytes + 1);
+    return (uint32_t)bytes[0] << 24 | fc_concept_read_be24(bytes + 1);
 }
 
 #endif

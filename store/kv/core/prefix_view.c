@@ -30,7 +30,7 @@ static struct fc_span add_prefix(uint8_t prefix, struct fc_span key, struct key_
 static struct fc_span inner_key(const struct fc_kv_prefix_view *view, enum fc_table table,
                                 struct fc_span key, struct key_buf *buf)
 {
-    return table == view->table ? add_prefix(view->byte, key, buf) : key;
+    return table == view->table ? add_prefix(view->prefix, key, buf) : key;
 }
 
 static enum fc_err view_get(struct fc_txn *txn, enum fc_table table, struct fc_span key,
@@ -79,7 +79,7 @@ static struct fc_span prefixed_key_at(const void *ctx, size_t index,
 static void view_prefetch(struct fc_txn *txn, enum fc_table table, const struct fc_kv_keys *plain)
 {
     const struct fc_kv_prefix_view *view = (const struct fc_kv_prefix_view *)txn;
-    const struct prefetch_keys keys = {plain, view->byte};
+    const struct prefetch_keys keys = {plain, view->prefix};
     const struct fc_kv_keys prefixed = {plain->count, &keys, prefixed_key_at};
     fc_kv_prefetch(view->whole, table, table == view->table ? &prefixed : plain);
 }
@@ -100,7 +100,7 @@ static enum fc_err view_cursor_open(struct fc_txn *txn, enum fc_table table,
     struct cursor *cursor = malloc(sizeof *cursor);
     if (!cursor)
         return FC_E_NOMEM;
-    *cursor = (struct cursor){.base.ops = &view_ops, .prefix = view->byte};
+    *cursor = (struct cursor){.base.ops = &view_ops, .prefix = view->prefix};
     enum fc_err err = fc_kv_cursor_open(view->whole, table, &cursor->inner);
     if (err == FC_OK)
         *out = &cursor->base;

@@ -9,8 +9,9 @@ struct fc_kv_prefix_view {
     struct fc_txn base;
     struct fc_txn *whole; /* the transaction that is wrapped */
     enum fc_table table;
-    uint8_t byte; /* must be less than UINT8_MAX */
+    uint8_t prefix; /* must be less than UINT8_MAX */
 };
+
 /* Initialises `view` and returns it as a transaction, which supports reads, writes and cursors as
  * long as `view` and `inner` exist. Commit or abort only `inner`, after closing the cursors. The
  * maximum key length is one byte less than usual. */

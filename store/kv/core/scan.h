@@ -28,14 +28,18 @@ struct fc_kv_scan {
 /* Starts a scan of all rows whose keys begin with `prefix`, which is borrowed until the scan
  * ends. */
 struct fc_kv_scan fc_kv_scan(struct fc_txn *txn, enum fc_table table, struct fc_span prefix);
+
 /* Starts a scan at the key `from`. It continues while keys have the same length as `from`, and the
  * same first `prefix_len` bytes. */
 struct fc_kv_scan fc_kv_scan_from(struct fc_txn *txn, enum fc_table table, struct fc_span from,
                                   size_t prefix_len);
+
 /* Like fc_kv_scan, but with the caller's cursor, which stays open. */
 struct fc_kv_scan fc_kv_scan_with(struct fc_kv_cursor *cursor, struct fc_span prefix);
+
 /* Moves to the next row. Returns false at the end, or after an error. */
 bool fc_kv_scan_next(struct fc_kv_scan *scan);
+
 /* Deletes the current row; an error ends the scan. Not allowed in a scan from fc_kv_scan_with. */
 void fc_kv_scan_del(struct fc_kv_scan *scan);
 FC_MUST_USE enum fc_err fc_kv_scan_end(struct fc_kv_scan *scan);

@@ -10,8 +10,10 @@ struct fc_journal_change {
     struct fc_span key; /* 1 to 255 bytes */
     struct fc_span value;
 };
+
 /* Appends a change. Sets `changes->failed` if there are too many changes or memory runs out. */
 void fc_journal_change_add(struct fc_buf *changes, const struct fc_journal_change *change);
+
 /* Decodes the first change and advances `*changes` past it. `change` points into those bytes.
  * Returns false if none is left, or if it is malformed. */
 bool fc_journal_change_take(struct fc_span *changes, struct fc_journal_change *change);

@@ -22,9 +22,11 @@
 
 /* The file is extended with zeros: syncs are fastest on blocks that were written before. */
 enum { GROWTH_BYTES = 128 * 1024 };
+
 /* With less free disk space, commits bypass the journal, because replaying them after a crash needs
  * space. */
 enum { FREE_BYTES_MIN = 64 * 1024 * 1024 };
+
 /* A batch is contiguous. Two of them fit in the file, since one is synced while the next grows. */
 enum { BATCH_BYTES = FC_JOURNAL_FILE_BYTES_MAX / 16 * 7 };
 
@@ -221,7 +223,7 @@ static void release_commits(struct fc_journal *journal, uint32_t count)
 {
     for (uint32_t i = 0; i < count; i++)
         if (journal->commits[i].pin)
-            journal->store.release(journal->commits[i].pin);
+            journal->store.unpin(journal->commits[i].pin);
     journal->count -= count;
     memmove(journal->commits, journal->commits + count, journal->count * sizeof *journal->commits);
 }
@@ -240,7 +242,7 @@ void fc_journal_destroy(struct fc_journal *journal)
 
 static int pin_last_commit(const struct fc_journal *journal, struct commit *commit)
 {
-    int rc = journal->store.hold(journal->store.ctx, &commit->state, &commit->pin);
+    int rc = journal->store.pin(journal->store.ctx, &commit->state, &commit->pin);
     if (rc != 0)
         commit->pin = NULL;
     return rc;

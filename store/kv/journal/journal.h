@@ -36,15 +36,17 @@ struct fc_journal_store {
     void *ctx;
     /* Returns the state after the last commit, and pins the pages of that and later commits until
      * `*held` is released. */
-    int (*hold)(void *ctx, struct fc_journal_state *state, void **held);
-    void (*release)(void *held);
+    int (*pin)(void *ctx, struct fc_journal_state *state, void **held);
+    void (*unpin)(void *held);
     /* Writes the mark into the store's file, without a sync. */
     int (*mark)(int fd, enum fc_journal_mark mark);
 };
 
 struct fc_journal;
+
 /* Creates the journal of a store that has no journal file. Returns NULL when out of memory. */
 struct fc_journal *fc_journal_create(const struct fc_journal_store *store);
+
 /* Frees the journal and leaves its file as it is, like a crash. Accepts NULL. */
 void fc_journal_destroy(struct fc_journal *journal);
 
@@ -53,6 +55,7 @@ void fc_journal_destroy(struct fc_journal *journal);
  * not commit. */
 FC_MUST_USE int fc_journal_begin(struct fc_journal *journal, const struct fc_buf *changes,
                                  bool *journalled);
+
 /* Call after the store has tried to commit, unless fc_journal_begin failed. */
 void fc_journal_end(struct fc_journal *journal, bool committed);
 
@@ -65,6 +68,7 @@ FC_MUST_USE int fc_journal_defer(struct fc_journal *journal, const struct fc_buf
 /* Syncs the store, removes the journal file and the mark, and releases all pinned pages. With an
  * uncommitted batch, the journal fails instead. */
 FC_MUST_USE int fc_journal_settle(struct fc_journal *journal);
+
 /* Whether a sync has failed, so that nothing more can be committed. The file then holds exactly
  * what was committed: destroy the journal and reopen the store. */
 bool fc_journal_failed(const struct fc_journal *journal);
@@ -72,6 +76,7 @@ bool fc_journal_failed(const struct fc_journal *journal);
 /* Reads the journal of a store that was not closed; `contents->last` is 0 if there is none. Finish
  * `contents` even on failure. */
 FC_MUST_USE int fc_journal_read(const char *dir, struct fc_journal_left *contents);
+
 /* Removes the journal file durably. Call once the store has all its commits on disk, and before any
  * other commit. */
 FC_MUST_USE int fc_journal_remove(const char *dir);

@@ -38,7 +38,7 @@ static struct fc_overlay_node *create_node(struct fc_overlay *overlay, struct fc
 {
     struct fc_overlay_node *node;
     size_t bytes = sizeof *node + levels * sizeof node->next[0];
-    node = fc_arena_take(&overlay->arena, bytes + key.len);
+    node = fc_arena_alloc(&overlay->arena, bytes + key.len);
     if (!node)
         return NULL;
     node->key = fc_span(memcpy((uint8_t *)node + bytes, key.data, key.len), key.len);
@@ -129,7 +129,7 @@ enum fc_err fc_overlay_write(struct fc_overlay *overlay, enum fc_table table,
                              const struct fc_overlay_row *row)
 {
     struct fc_overlay_node *node = find_or_insert(overlay, table, row->key);
-    struct version *version = fc_arena_take(&overlay->arena, sizeof *version + row->value.len);
+    struct version *version = fc_arena_alloc(&overlay->arena, sizeof *version + row->value.len);
     if (!node || !version)
         return FC_E_NOMEM;
 
@@ -163,7 +163,7 @@ void fc_overlay_abort(struct fc_overlay *overlay)
 
 size_t fc_overlay_bytes(const struct fc_overlay *overlay)
 {
-    return overlay->arena.held;
+    return overlay->arena.total_bytes;
 }
 
 /* Returns a node's row as of a commit. The row's `node` is NULL if it did not exist yet. */

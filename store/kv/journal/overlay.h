@@ -9,12 +9,14 @@
 #include "store/kv/core/kv.h"
 
 struct fc_overlay;
+
 /* Creates an overlay with one reference. Returns NULL when out of memory. */
 struct fc_overlay *fc_overlay_create(void);
 struct fc_overlay *fc_overlay_retain(struct fc_overlay *overlay);
 void fc_overlay_release(struct fc_overlay *overlay); /* NULL is fine */
 
 struct fc_overlay_node;
+
 struct fc_overlay_row {
     struct fc_span key, value;
     bool deleted;
@@ -38,13 +40,16 @@ struct fc_overlay_view {
     /* The last commit that is visible. The writer may name its next one, to see its own writes. */
     uint32_t commit;
 };
+
 struct fc_overlay_row fc_overlay_get(struct fc_overlay_view view, enum fc_table table,
                                      struct fc_span key);
+
 /* The first row at or after `key`. */
 struct fc_overlay_row fc_overlay_seek(struct fc_overlay_view view, enum fc_table table,
                                       struct fc_span key);
 struct fc_overlay_row fc_overlay_next(struct fc_overlay_view view,
                                       const struct fc_overlay_row *row);
+
 /* The last row before `key`; an empty key means the last of all. */
 struct fc_overlay_row fc_overlay_before(struct fc_overlay_view view, enum fc_table table,
                                         struct fc_span key);

@@ -14,6 +14,7 @@ enum {
     CHANGES_OFFSET = HEAD_OFFSET + FC_JOURNAL_HEAD_BYTES,
     PART_FACTOR = 256,
 };
+
 _Static_assert((int)FC_JOURNAL_COMMITS_MAX < (int)PART_FACTOR, "the distance to the base fits");
 
 static struct fc_hash checksum(const uint8_t *header, struct fc_span changes)

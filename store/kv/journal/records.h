@@ -49,6 +49,7 @@ struct fc_journal_left {
     bool batched;    /* some of these records are parts; the last batch need not be closed */
     struct fc_buf changes[FC_JOURNAL_COMMITS_MAX]; /* from the base on; empty for a missing one */
 };
+
 /* Parses a journal file, which may contain any bytes. Fails only with FC_E_NOMEM. Finish `contents`
  * even then. */
 FC_MUST_USE enum fc_err fc_journal_records_read(struct fc_span file,

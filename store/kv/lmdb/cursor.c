@@ -7,7 +7,7 @@
 
 static void end_scan(struct lmdb_cursor *cursor)
 {
-    if (cursor->steps == PASS_STEPS)
+    if (cursor->steps == SCAN_STEPS)
         fc_lmdb_advice_pass(&cursor->txn->lmdb->advice, false);
     cursor->steps = 0;
 }
@@ -97,7 +97,7 @@ static enum fc_err return_deferred_row(struct lmdb_cursor *cursor, const struct 
 static enum fc_err merge_forward(struct lmdb_cursor *cursor, int rc, MDB_val key, MDB_val data,
                                  struct fc_span *found, struct fc_span *value)
 {
-    struct fc_overlay_row *row = &cursor->ahead;
+    struct fc_overlay_row *row = &cursor->next_deferred;
     while (row->node && (!rc || rc == MDB_NOTFOUND)) {
         /* At the end of the file's rows, the deferred row comes first. */
         int order = rc ? 1 : fc_span_cmp(span(key), row->key);
@@ -120,11 +120,11 @@ static enum fc_err merge_forward(struct lmdb_cursor *cursor, int rc, MDB_val key
 static void seek_in_overlay(struct lmdb_cursor *cursor, struct fc_span key, bool after)
 {
     struct fc_overlay_view view = cursor->txn->view;
-    cursor->ahead.node = NULL;
+    cursor->next_deferred.node = NULL;
     if (view.overlay)
-        cursor->ahead = fc_overlay_seek(view, cursor->table, key);
-    if (after && cursor->ahead.node && fc_span_eq(cursor->ahead.key, key))
-        cursor->ahead = fc_overlay_next(view, &cursor->ahead);
+        cursor->next_deferred = fc_overlay_seek(view, cursor->table, key);
+    if (after && cursor->next_deferred.node && fc_span_eq(cursor->next_deferred.key, key))
+        cursor->next_deferred = fc_overlay_next(view, &cursor->next_deferred);
 }
 
 enum fc_err fc_lmdb_seek(struct fc_kv_cursor *base, struct fc_span key, struct fc_span *found,
@@ -153,9 +153,9 @@ enum fc_err fc_lmdb_next(struct fc_kv_cursor *base, struct fc_span *found, struc
 
     MDB_val file_key = {0}, file_value = {0};
     int rc;
-    if (cursor->steps < PASS_STEPS) {
+    if (cursor->steps < SCAN_STEPS) {
         cursor->steps++;
-        if (cursor->steps == PASS_STEPS)
+        if (cursor->steps == SCAN_STEPS)
             fc_lmdb_advice_pass(&cursor->txn->lmdb->advice, true);
     }
 

@@ -19,6 +19,7 @@ struct fc_lmdb_deferred {
     uint64_t offset;               /* added to a commit number of the file to get ours */
     int64_t added[FC_TABLE_COUNT]; /* the overlay's net change in each table's row count */
 };
+
 void fc_lmdb_deferred_init(struct fc_lmdb_deferred *deferred);
 void fc_lmdb_deferred_finish(struct fc_lmdb_deferred *deferred);
 
@@ -31,12 +32,15 @@ bool fc_lmdb_deferred_view(struct fc_lmdb_deferred *deferred, uint64_t in_file,
 /* Starts an overlay over the file's last commit, and returns a reference that the caller releases.
  * Returns NULL when out of memory. */
 struct fc_overlay *fc_lmdb_deferred_begin(struct fc_lmdb_deferred *deferred, uint64_t in_file);
+
 /* Makes the writes to the overlay visible to readers. `added` is their net change in each table's
  * row count. */
 void fc_lmdb_deferred_commit(struct fc_lmdb_deferred *deferred,
                              const int64_t added[FC_TABLE_COUNT]);
+
 /* Drops the overlay after its rows were written to the file, where they took `commits` commits. */
 void fc_lmdb_deferred_flushed(struct fc_lmdb_deferred *deferred, uint32_t commits);
+
 /* Continues the numbering after a switch to a new file. There must be no overlay. */
 void fc_lmdb_deferred_renumber(struct fc_lmdb_deferred *deferred, uint64_t offset);
 

@@ -14,6 +14,7 @@
 #include "store/util/os/path.h"
 
 static const uint64_t map_bytes_min = (uint64_t)256 << 10;
+
 /* Enough map space for a full journal, even if each change takes a page. */
 static const uint64_t replay_map_bytes = (uint64_t)2 << 30;
 
@@ -142,8 +143,8 @@ static enum fc_err start_journal(struct lmdb *lmdb)
 {
     struct fc_journal_store store = {.dir = lmdb->dir,
                                      .ctx = lmdb,
-                                     .hold = pin_last_commit,
-                                     .release = unpin_commit,
+                                     .pin = pin_last_commit,
+                                     .unpin = unpin_commit,
                                      .mark = fc_lmdb_pages_mark};
     int rc = mdb_env_get_fd(lmdb->env, &store.fd);
     assert(!rc);
@@ -151,7 +152,7 @@ static enum fc_err start_journal(struct lmdb *lmdb)
     return lmdb->journal ? FC_OK : FC_E_NOMEM;
 }
 
-int fc_lmdb_apply(const struct lmdb *lmdb, MDB_txn *txn, struct fc_span changes)
+int fc_lmdb_apply_changes(const struct lmdb *lmdb, MDB_txn *txn, struct fc_span changes)
 {
     struct fc_journal_change change;
     int rc = 0;
@@ -174,7 +175,7 @@ static int replay_commit(const struct lmdb *lmdb, struct fc_span changes)
     int rc = mdb_txn_begin(lmdb->env, NULL, 0, &txn);
     if (rc)
         return rc;
-    rc = fc_lmdb_apply(lmdb, txn, changes);
+    rc = fc_lmdb_apply_changes(lmdb, txn, changes);
     if (!rc)
         return mdb_txn_commit(txn);
     mdb_txn_abort(txn);
@@ -212,8 +213,8 @@ static enum fc_err replay_journal(struct lmdb *lmdb, const struct fc_lmdb_recove
         err = grow_for_replay(lmdb);
     if (!err)
         err = fc_lmdb_translate(mdb_txn_begin(lmdb->env, NULL, MDB_RDONLY, &base));
-    for (uint32_t i = 0; i < recovery->redo && !err; i++)
-        err = fc_lmdb_translate(replay_commit(lmdb, fc_buf_span(&recovery->left.changes[i])));
+    for (uint32_t i = 0; i < recovery->replay_count && !err; i++)
+        err = fc_lmdb_translate(replay_commit(lmdb, fc_buf_span(&recovery->journal.changes[i])));
     mdb_txn_abort(base);
     fc_lmdb_close_env(lmdb);
     return err == FC_E_IO && fc_lmdb_is_full(lmdb->dir) ? FC_E_FULL : err;
@@ -250,7 +251,7 @@ static enum fc_err replay_into_overlay(struct lmdb *lmdb, MDB_txn *base, struct 
 static enum fc_err open_unreplayed(struct lmdb *lmdb, const struct fc_lmdb_recovery *recovery)
 {
     MDB_txn *base = NULL;
-    enum fc_err err = fc_lmdb_pages_return(recovery->fd, recovery->left.base.head, true);
+    enum fc_err err = fc_lmdb_pages_return(recovery->fd, recovery->journal.base.head, true);
     if (!err)
         err = open_base(lmdb, recovery);
     if (!err)
@@ -262,8 +263,8 @@ static enum fc_err open_unreplayed(struct lmdb *lmdb, const struct fc_lmdb_recov
     lmdb->unreplayed = true;
     lmdb->flush_error = ENOSPC;
     err = overlay ? FC_OK : FC_E_NOMEM;
-    for (uint32_t i = 0; i < recovery->redo && !err; i++)
-        err = replay_into_overlay(lmdb, base, fc_buf_span(&recovery->left.changes[i]));
+    for (uint32_t i = 0; i < recovery->replay_count && !err; i++)
+        err = replay_into_overlay(lmdb, base, fc_buf_span(&recovery->journal.changes[i]));
     fc_overlay_release(overlay);
     mdb_txn_abort(base);
     return err;
@@ -279,7 +280,7 @@ static enum fc_err recover(struct lmdb *lmdb, struct fc_lmdb_damage *damage)
     lmdb->flush_error = 0;
 
     enum fc_err err = fc_lmdb_recovery_begin(&recovery, lmdb->dir, damage);
-    bool replays = !err && recovery.redo > 0;
+    bool replays = !err && recovery.replay_count > 0;
     if (replays)
         err = replay_journal(lmdb, &recovery);
     if (!err)

@@ -80,5 +80,5 @@ bool fc_lmdb_can_defer(const struct lmdb *lmdb)
     const struct fc_overlay *overlay = lmdb->deferred.view.overlay;
     return lmdb->defers && lmdb->direct_left == 0 && !lmdb->written && !lmdb->unreplayed &&
            (!overlay || fc_overlay_bytes(overlay) < OVERLAY_BYTES) &&
-           fc_lmdb_has_room(lmdb, FLUSH_ROOM_BYTES);
+           fc_lmdb_has_room(lmdb, FLUSH_FREE_BYTES);
 }

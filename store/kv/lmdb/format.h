@@ -24,6 +24,7 @@ struct page_header {
         uint32_t pages;     /* in an overflow page: how many pages the value takes */
     } u;
 };
+
 enum { PAGE_BRANCH = 1, PAGE_LEAF = 2, PAGE_OVERFLOW = 4, PAGE_META = 8 };
 
 /* In a leaf, `low` and `high` are the halves of the value's size. In a branch, `low`, `high` and
@@ -34,8 +35,10 @@ struct node_header {
     uint16_t flags;
     uint16_t key_len;
 };
+
 /* Node flags: the value is in overflow pages; the value is a struct table. */
 enum { NODE_BIG = 1, NODE_TABLE = 2 };
+
 /* Flags for a table's key order and value storage; higher bits are environment flags. */
 enum { TABLE_KIND = 0x7f, TABLE_INTEGER_KEYS = 8 };
 

@@ -16,9 +16,11 @@
 
 /* FORMAT is the version of the table layout. */
 enum { FORMAT = 1, READERS_MAX = 1024 };
+
 /* After this many steps of a cursor, or writes in a transaction, the access counts as a scan, for
  * which read-ahead is turned on (madvise.h). */
-enum { PASS_STEPS = 256, PASS_CHANGES = 1024 };
+enum { SCAN_STEPS = 256, SCAN_CHANGES = 1024 };
+
 enum {
     /* A transaction with more changes than this is not deferred. */
     DEFERRED_CHANGES_BYTES = 64 * 1024,
@@ -26,7 +28,7 @@ enum {
     /* The overlay is flushed at this size, which only aborted writes can make it reach. */
     OVERLAY_BYTES = 8 * 1024 * 1024,
     /* The free map space that deferring needs, because the map cannot grow before the flush. */
-    FLUSH_ROOM_BYTES = 32 * 1024 * 1024
+    FLUSH_FREE_BYTES = 32 * 1024 * 1024
 };
 
 static const uint64_t map_bytes_default = (uint64_t)1 << 30;
@@ -124,11 +126,11 @@ struct lmdb_cursor {
     LIST_ENTRY(lmdb_cursor) link;
     MDB_cursor *cursor;
     enum fc_table table;
-    struct fc_overlay_row ahead; /* while `on_row`: the first deferred row after the key */
+    struct fc_overlay_row next_deferred; /* while `on_row`: the first deferred row after the key */
     /* LMDB's cursor is on `key`, provided that `changes` still equals the transaction's. */
     bool on_row;
     uint64_t changes;
-    uint32_t steps; /* calls of fc_lmdb_next since the last seek, up to PASS_STEPS */
+    uint32_t steps; /* calls of fc_lmdb_next since the last seek, up to SCAN_STEPS */
     size_t key_len; /* 0 before the first row */
     uint8_t key[FC_KV_KEY_BYTES_MAX]; /* the current position */
 };
@@ -160,12 +162,16 @@ enum fc_err fc_lmdb_translate(int rc);
 
 uint64_t fc_lmdb_used_bytes(const struct lmdb *lmdb);
 uint64_t fc_lmdb_map_limit(const struct lmdb *lmdb);
+
 /* Turns off read-ahead once the store is large (madvise.h). No transaction may be open. */
 void fc_lmdb_advise(struct lmdb *lmdb);
+
 /* Whether the map has `bytes` free, plus a safety margin. */
 bool fc_lmdb_has_room(const struct lmdb *lmdb, uint64_t bytes);
+
 /* Doubles the map until it has `bytes` and the margin free, or reaches its limit. */
 enum fc_err fc_lmdb_grow_for(struct lmdb *lmdb, uint64_t bytes);
+
 /* Doubles the map if a transaction ran out of space and none is open now. */
 enum fc_err fc_lmdb_grow_when_idle(struct lmdb *lmdb);
 
@@ -183,20 +189,24 @@ void fc_lmdb_admit_readers(struct lmdb *lmdb);
 int fc_lmdb_put_format(MDB_txn *txn);
 
 /* Applies changes in the journal's encoding to `txn`. */
-int fc_lmdb_apply(const struct lmdb *lmdb, MDB_txn *txn, struct fc_span changes);
+int fc_lmdb_apply_changes(const struct lmdb *lmdb, MDB_txn *txn, struct fc_span changes);
 void fc_lmdb_close_env(struct lmdb *lmdb);
+
 /* Waits for the readers to leave and closes the environment. They stay locked out until
  * fc_lmdb_resume. */
 void fc_lmdb_suspend(struct lmdb *lmdb);
+
 /* Opens the environment again, with recovery, and lets the readers back in even if that fails. */
 enum fc_err fc_lmdb_resume(struct lmdb *lmdb);
 enum fc_err fc_lmdb_reopen(struct lmdb *lmdb);
+
 /* Whether the environment must be reopened before it can be used. */
 bool fc_lmdb_is_unusable(const struct lmdb *lmdb);
 
 /* Locks the store's directory, creates the data file if needed and allowed, and opens it with
  * recovery. `damage` may be NULL. */
 enum fc_err fc_lmdb_open_dir(struct lmdb *lmdb, bool create, struct fc_lmdb_damage *damage);
+
 /* Applies and removes the changes that follow the pages of a copy, if there are any. Not synced. */
 enum fc_err fc_lmdb_complete_copy(const char *file);
 uint64_t fc_lmdb_first_map_bytes(const struct fc_kv_lmdb_config *config);
@@ -205,8 +215,10 @@ uint64_t fc_lmdb_first_map_bytes(const struct fc_kv_lmdb_config *config);
 
 /* Stores a row. An append that turns out not to be at the table's end becomes an ordinary put. */
 int fc_lmdb_put_row(MDB_txn *txn, MDB_dbi table, const struct fc_overlay_row *row);
+
 /* Writes all deferred commits to the data file as one commit. */
 int fc_lmdb_flush(struct lmdb *lmdb);
+
 /* Flushes. If LMDB has given up the environment or the map is too small, reopens the store, which
  * replays the journal instead. */
 enum fc_err fc_lmdb_flush_or_replay(struct lmdb *lmdb);
@@ -233,15 +245,18 @@ void fc_lmdb_abort(struct fc_txn *base);
 enum fc_err fc_lmdb_commit(struct fc_txn *base);
 enum fc_err fc_lmdb_get(struct fc_txn *base, enum fc_table table, struct fc_span key,
                         struct fc_span *value);
+
 /* In a write transaction, this prefetches the rows as they were last committed. */
 void fc_lmdb_prefetch_rows(struct fc_txn *base, enum fc_table table, const struct fc_kv_keys *keys);
 enum fc_err fc_lmdb_put(struct fc_txn *base, enum fc_table table, struct fc_span key,
                         struct fc_span value, bool append);
 enum fc_err fc_lmdb_del(struct fc_txn *base, enum fc_table table, struct fc_span key);
 enum fc_err fc_lmdb_clear(struct fc_txn *base, enum fc_table table);
+
 /* Sets a savepoint, or returns false. That works only before the first write, when rolling back
  * just means beginning the transaction again. */
 bool fc_lmdb_mark(struct fc_txn *base);
+
 /* Ends the savepoint, and with `undo` rolls back to it. */
 enum fc_err fc_lmdb_unmark(struct fc_txn *base, bool undo);
 

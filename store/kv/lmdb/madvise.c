@@ -17,10 +17,10 @@ void fc_lmdb_advice_finish(struct fc_lmdb_advice *advice)
 static void apply_advice(const struct fc_lmdb_advice *advice)
 {
     if (advice->map)
-        (void)madvise(advice->map, advice->bytes, advice->passes > 0 ? MADV_NORMAL : MADV_RANDOM);
+        (void)madvise(advice->map, advice->bytes, advice->scans > 0 ? MADV_NORMAL : MADV_RANDOM);
 }
 
-void fc_lmdb_advice_map(struct fc_lmdb_advice *advice, void *map, size_t bytes)
+void fc_lmdb_advice_set_map(struct fc_lmdb_advice *advice, void *map, size_t bytes)
 {
     pthread_mutex_lock(&advice->mutex);
     advice->map = map;
@@ -29,7 +29,7 @@ void fc_lmdb_advice_map(struct fc_lmdb_advice *advice, void *map, size_t bytes)
     pthread_mutex_unlock(&advice->mutex);
 }
 
-void *fc_lmdb_advice_mapped(struct fc_lmdb_advice *advice)
+void *fc_lmdb_advice_get_map(struct fc_lmdb_advice *advice)
 {
     pthread_mutex_lock(&advice->mutex);
     void *map = advice->map;
@@ -40,12 +40,12 @@ void *fc_lmdb_advice_mapped(struct fc_lmdb_advice *advice)
 void fc_lmdb_advice_pass(struct fc_lmdb_advice *advice, bool begins)
 {
     pthread_mutex_lock(&advice->mutex);
-    const bool was_scanning = advice->passes > 0;
+    const bool was_scanning = advice->scans > 0;
     if (begins)
-        advice->passes++;
+        advice->scans++;
     else
-        advice->passes--;
-    if ((advice->passes > 0) != was_scanning)
+        advice->scans--;
+    if ((advice->scans > 0) != was_scanning)
         apply_advice(advice);
     pthread_mutex_unlock(&advice->mutex);
 }

@@ -55,7 +55,7 @@ void fc_lmdb_advise(struct lmdb *lmdb)
         uint8_t *page = (uint8_t *)value.mv_data - (uintptr_t)value.mv_data % page_bytes;
         memcpy(&page_number, page, sizeof page_number);
         if (page_number < fc_lmdb_used_bytes(lmdb) / page_bytes)
-            fc_lmdb_advice_map(&lmdb->advice, page - page_number * page_bytes, lmdb->map_bytes);
+            fc_lmdb_advice_set_map(&lmdb->advice, page - page_number * page_bytes, lmdb->map_bytes);
     }
     mdb_txn_abort(txn);
     lmdb->advised = true;
@@ -64,7 +64,7 @@ void fc_lmdb_advise(struct lmdb *lmdb)
 void fc_lmdb_lock_out_readers(struct lmdb *lmdb)
 {
     fc_lmdb_gate_shut(&lmdb->gate);
-    fc_lmdb_advice_map(&lmdb->advice, NULL, 0);
+    fc_lmdb_advice_set_map(&lmdb->advice, NULL, 0);
     lmdb->advised = false;
     pthread_mutex_lock(&lmdb->readers_mutex);
 }

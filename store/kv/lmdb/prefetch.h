@@ -16,6 +16,7 @@ struct fc_lmdb_map {
     uint32_t page_bytes; /* equal to the system's page size */
     uint64_t pages;      /* in use */
 };
+
 /* Prefetches the pages of the rows with these keys. `row` is their table's row in LMDB's main
  * database, from a commit whose pages do not change meanwhile. */
 void fc_lmdb_prefetch(const struct fc_lmdb_map *map, struct fc_span row,

@@ -52,7 +52,7 @@ static enum fc_err read_files(struct fc_lmdb_recovery *recovery, struct fc_journ
         err = fc_lmdb_pages_head(recovery->fd, &newest->number, newest->head);
     if (err)
         return err;
-    return fc_lmdb_errno(fc_journal_read(recovery->dir, &recovery->left));
+    return fc_lmdb_errno(fc_journal_read(recovery->dir, &recovery->journal));
 }
 
 /* Whether the journal's latest record reaches the data file's newest commit. */
@@ -67,16 +67,17 @@ static bool journal_covers(const struct fc_journal_left *journal, uint64_t newes
 static bool needs_journal(const struct fc_lmdb_recovery *recovery, uint64_t newest)
 {
     return recovery->mark == FC_JOURNAL_NEEDED ||
-           (recovery->mark == FC_JOURNAL_NONE && journal_covers(&recovery->left, newest));
+           (recovery->mark == FC_JOURNAL_NONE && journal_covers(&recovery->journal, newest));
 }
 
 static enum fc_err roll_back_to_base(struct fc_lmdb_recovery *recovery)
 {
     enum fc_err err = fc_lmdb_recovery_mark(recovery);
     recovery->mark = FC_JOURNAL_NEEDED;
-    recovery->redo = recovery->left.intact;
+    recovery->replay_count = recovery->journal.intact;
     if (!err)
-        err = fc_lmdb_pages_return(recovery->fd, recovery->left.base.head, recovery->redo > 0);
+        err = fc_lmdb_pages_return(recovery->fd, recovery->journal.base.head,
+                                   recovery->replay_count > 0);
     if (err)
         return err;
     return sync_data(recovery);
@@ -93,7 +94,7 @@ static enum fc_err roll_back_to_base(struct fc_lmdb_recovery *recovery)
 static enum fc_err choose_commit(const struct fc_lmdb_recovery *recovery,
                                  const struct fc_journal_state *newest, bool *to_base)
 {
-    const struct fc_journal_left *journal = &recovery->left;
+    const struct fc_journal_left *journal = &recovery->journal;
     *to_base = journal_covers(journal, newest->number);
     enum fc_err err = fc_lmdb_pages_check_head(
         recovery->fd, *to_base ? journal->base.head : newest->head, FC_LMDB_PAGES_ALL);
@@ -121,7 +122,7 @@ static void report_lost_changes(const struct fc_journal_left *journal,
 static enum fc_err repair(struct fc_lmdb_recovery *recovery, const struct fc_journal_state *newest,
                           struct fc_lmdb_damage *damage)
 {
-    const struct fc_journal_left *journal = &recovery->left;
+    const struct fc_journal_left *journal = &recovery->journal;
     bool to_base = false;
     enum fc_err err = choose_commit(recovery, newest, &to_base);
     if (!err)
@@ -148,7 +149,7 @@ enum fc_err fc_lmdb_repair_end(const char *dir)
 enum fc_err fc_lmdb_recovery_begin(struct fc_lmdb_recovery *recovery, const char *dir,
                                    struct fc_lmdb_damage *damage)
 {
-    const struct fc_journal_left *journal = &recovery->left;
+    const struct fc_journal_left *journal = &recovery->journal;
     struct fc_lmdb_damage unreported = {0};
     struct fc_journal_state newest = {0};
     *recovery = (struct fc_lmdb_recovery){.dir = dir, .fd = -1};
@@ -190,7 +191,7 @@ enum fc_err fc_lmdb_recovery_end(struct fc_lmdb_recovery *recovery)
 {
     bool marked = recovery->mark != FC_JOURNAL_NONE;
     /* Sync even without a replay: the last process may have ended just after an unsynced commit. */
-    enum fc_err err = marked || recovery->left.last > 0 ? sync_data(recovery) : FC_OK;
+    enum fc_err err = marked || recovery->journal.last > 0 ? sync_data(recovery) : FC_OK;
     if (!err && marked)
         err = set_mark(recovery, FC_JOURNAL_IDLE);
     if (!err)
@@ -204,5 +205,5 @@ void fc_lmdb_recovery_finish(struct fc_lmdb_recovery *recovery)
 {
     if (recovery->fd >= 0)
         close(recovery->fd);
-    fc_journal_left_finish(&recovery->left);
+    fc_journal_left_finish(&recovery->journal);
 }

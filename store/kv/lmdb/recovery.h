@@ -25,6 +25,7 @@ struct fc_lmdb_damage {
     uint64_t kept;  /* number of the last good commit */
     uint64_t lost;  /* commits after it */
 };
+
 /* Ends a repair. Until then the store opens only with `repair`, so that a crash cannot make the
  * caller skip whatever else a rollback requires. Fails with FC_E_IO or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_lmdb_repair_end(const char *dir);
@@ -33,18 +34,21 @@ struct fc_lmdb_recovery {
     const char *dir;
     int fd; /* of the data file */
     enum fc_journal_mark mark;
-    struct fc_journal_left left; /* the parsed journal */
-    uint32_t redo;               /* how many of its records the caller has to replay */
+    struct fc_journal_left journal; /* the parsed journal */
+    uint32_t replay_count;          /* how many of its records the caller has to replay */
 };
+
 /* Rolls the data file back to the commit from which the replay starts. `damage` may be NULL. Finish
  * `recovery` even on failure. Fails with FC_E_CORRUPT, FC_E_VERSION, FC_E_LOCKED, FC_E_FULL,
  * FC_E_IO or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_lmdb_recovery_begin(struct fc_lmdb_recovery *recovery, const char *dir,
                                                struct fc_lmdb_damage *damage);
+
 /* LMDB refuses a marked file. So remove the mark before it opens the file for the replay, and set
  * it again afterwards. */
 FC_MUST_USE enum fc_err fc_lmdb_recovery_unmark(const struct fc_lmdb_recovery *recovery);
 FC_MUST_USE enum fc_err fc_lmdb_recovery_mark(const struct fc_lmdb_recovery *recovery);
+
 /* Syncs the data file, then removes the journal and the mark. */
 FC_MUST_USE enum fc_err fc_lmdb_recovery_end(struct fc_lmdb_recovery *recovery);
 void fc_lmdb_recovery_finish(struct fc_lmdb_recovery *recovery);

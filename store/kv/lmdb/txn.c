@@ -97,7 +97,7 @@ enum fc_err fc_lmdb_begin(struct fc_kv *kv, bool write, struct fc_txn **txn)
 static void free_txn(struct lmdb_txn *txn)
 {
     struct lmdb *lmdb = txn->lmdb;
-    if (txn->changes >= PASS_CHANGES)
+    if (txn->changes >= SCAN_CHANGES)
         fc_lmdb_advice_pass(&lmdb->advice, false);
     lmdb->open--;
     if (txn->defers && txn->view.overlay)
@@ -140,7 +140,7 @@ static enum fc_err stop_deferring(struct lmdb_txn *txn)
     if (rc)
         return fail_txn(txn, rc);
 
-    rc = fc_lmdb_apply(lmdb, direct, fc_buf_span(&lmdb->changes));
+    rc = fc_lmdb_apply_changes(lmdb, direct, fc_buf_span(&lmdb->changes));
     for (struct lmdb_cursor *cursor = LIST_FIRST(&txn->cursors); cursor;
          cursor = LIST_NEXT(cursor, link)) {
         mdb_cursor_close(cursor->cursor);
@@ -240,7 +240,7 @@ enum fc_err fc_lmdb_get(struct fc_txn *base, enum fc_table table, struct fc_span
 void fc_lmdb_prefetch_rows(struct fc_txn *base, enum fc_table table, const struct fc_kv_keys *keys)
 {
     const struct lmdb_txn *txn = (const struct lmdb_txn *)base;
-    struct fc_lmdb_map map = {.data = fc_lmdb_advice_mapped(&txn->lmdb->advice)};
+    struct fc_lmdb_map map = {.data = fc_lmdb_advice_get_map(&txn->lmdb->advice)};
     MDB_val row, name = val(fc_span_str(table_names[table]));
     if (!map.data || mdb_get(txn->txn, txn->lmdb->names, &name, &row))
         return;
@@ -251,7 +251,7 @@ void fc_lmdb_prefetch_rows(struct fc_txn *base, enum fc_table table, const struc
 
 static void count_change(struct lmdb_txn *txn)
 {
-    if (++txn->changes == PASS_CHANGES)
+    if (++txn->changes == SCAN_CHANGES)
         fc_lmdb_advice_pass(&txn->lmdb->advice, true);
 }
 
@@ -345,7 +345,7 @@ enum fc_err fc_lmdb_clear(struct fc_txn *base, enum fc_table table)
     /* Dropping reads the whole table, so count enough changes to turn on read-ahead. */
     do
         count_change(txn);
-    while (txn->changes < PASS_CHANGES);
+    while (txn->changes < SCAN_CHANGES);
     /* The journal cannot express this. Treat it as too many changes, so that the commit syncs the
      * data file. */
     if (txn->lmdb->journal)
@@ -372,7 +372,7 @@ enum fc_err fc_lmdb_unmark(struct fc_txn *base, bool undo)
         return txn->failed;
     assert(LIST_EMPTY(&txn->cursors));
 
-    if (txn->changes >= PASS_CHANGES)
+    if (txn->changes >= SCAN_CHANGES)
         fc_lmdb_advice_pass(&txn->lmdb->advice, false);
     txn->changes = 0;
     fc_buf_clear(&txn->lmdb->changes);

@@ -273,7 +273,7 @@ const struct fc_code *fc_code_read_license_name(const struct fc_code_key *key, s
     return license_of(&parsed);
 }
 
-const struct fc_code *fc_code_next(enum fc_code_list list, size_t *position)
+const struct fc_code *fc_code_next_with_iri(enum fc_code_list list, size_t *position)
 {
     while (*position < sizeof rows / sizeof rows[0]) {
         const struct fc_code *code = &rows[(*position)++].code;

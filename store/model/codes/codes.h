@@ -13,7 +13,7 @@ enum fc_code_list {
     FC_CODES_ACCESS,       /* the EU access right table: "PUBLIC", "RESTRICTED", "NON_PUBLIC" */
     FC_CODES_LEGISLATION,  /* EU acts by year and number: "2023/138" */
     FC_CODES_HVD_CATEGORY, /* high-value datasets: "geospatial", "mobility", ... */
-    FC_CODES_LICENSE_WORD, /* words in terms of use, for fc_licenses_in */
+    FC_CODES_LICENSE_WORD, /* words in terms of use, for fc_license_mentions_add */
     FC_CODES_SCHEME,       /* certification schemes, and their editions: "iso-27001:2022" */
     FC_CODES_CATEGORY,     /* service categories: "object-storage" */
     FC_CODES_LIFECYCLE,    /* statuses of offers that are not current: "withdrawn" */
@@ -33,16 +33,22 @@ struct fc_code {
 /* Returns the code that the whole text names, or NULL. Thread-safe, and fast enough to call for
  * every value. */
 const struct fc_code *fc_code_find(enum fc_code_list list, struct fc_span text);
+
 /* Whether `code` is a version of the family `broader`. */
 bool fc_code_narrows(const struct fc_code *code, const struct fc_code *broader);
+
 /* Returns the code of the code's family, or NULL if it has none. */
 const struct fc_code *fc_code_broader(enum fc_code_list list, const struct fc_code *code);
+
 /* The scheme that a code of FC_CODES_SCHEME is an edition of, else the code itself. */
 const struct fc_code *fc_code_without_edition(const struct fc_code *scheme);
+
 /* Iterates over all codes of a list, in the order of its file. `*position` starts at 0. */
 const struct fc_code *fc_code_each(enum fc_code_list list, size_t *position);
+
 /* Iterates over the codes of a list that have an IRI. `*position` starts at 0; NULL ends it. */
-const struct fc_code *fc_code_next(enum fc_code_list list, size_t *position);
+const struct fc_code *fc_code_next_with_iri(enum fc_code_list list, size_t *position);
+
 /* Changes whenever a result of fc_code_find may; part of the index version. */
 uint64_t fc_codes_version(void);
 

@@ -18,6 +18,7 @@ struct geoname {
     const char *name; /* NULL if the place is the country itself */
     const char *nuts; /* a city's regions of level 2, separated by a blank; may be NULL */
 };
+
 /* GeoNames numbered its first places country by country, so a range of ids implies a country. */
 struct id_range {
     uint32_t first, last;
@@ -27,6 +28,7 @@ struct id_range {
 static const struct geoname geonames_by_id[] = {
 #include "places.inc"
 };
+
 static const struct id_range id_ranges[] = {
 #include "place_ranges.inc"
 };
@@ -45,6 +47,7 @@ enum {
     CITIES = sizeof geonames_by_id / sizeof geonames_by_id[0],
     REGIONS = sizeof regions / sizeof regions[0]
 };
+
 /* The lengths of NUTS codes ("DE2", "DE21") and of the key of a German state ("09"). */
 enum { NUTS_1_LEN = 3, NUTS_2_LEN = 4, STATE_KEY_LEN = 2 };
 
@@ -194,7 +197,7 @@ static bool is_nuts_code(const char *code)
            fc_ascii_upper(code[1]);
 }
 
-void fc_gazetteer_each_meant(struct fc_span text,
+void fc_gazetteer_each_match(struct fc_span text,
                              void (*each)(void *ctx, const struct fc_gazetteer_place *place),
                              void *ctx)
 {

@@ -9,7 +9,9 @@
 struct fc_gazetteer_region {
     const char *code, *name;
 };
+
 enum { FC_GAZETTEER_REGIONS = 4 }; /* two levels, in two editions of NUTS */
+
 /* The strings are static, and NULL if unknown. */
 struct fc_gazetteer_place {
     const char *country;                                      /* ISO 3166-1 alpha-2 */
@@ -21,11 +23,13 @@ struct fc_gazetteer_place {
 
 /* Returns all zeros if nothing is known about the IRI. */
 struct fc_gazetteer_place fc_gazetteer_find(const char *iri);
+
 /* Calls `each` for the place that a text is the IRI or the NUTS code of, or for all cities and
  * regions with that name. */
-void fc_gazetteer_each_meant(struct fc_span text,
+void fc_gazetteer_each_match(struct fc_span text,
                              void (*each)(void *ctx, const struct fc_gazetteer_place *place),
                              void *ctx);
+
 /* Iterates over the alternatives in a name such as "Attiki / Αττική", advancing `*names`, which may
  * be NULL. Returns false after the last one. */
 bool fc_gazetteer_next_name(const char **names, struct fc_span *name);

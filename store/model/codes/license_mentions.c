@@ -111,7 +111,7 @@ static bool is_negated_after(struct fc_word_reader reader)
     return false;
 }
 
-void fc_licenses_in(struct fc_span text, struct fc_license_mentions *found)
+void fc_license_mentions_add(struct fc_span text, struct fc_license_mentions *found)
 {
     const struct fc_code *code = fc_code_find(FC_CODES_LICENSE, text);
     if (code) {

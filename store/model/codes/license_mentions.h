@@ -12,8 +12,9 @@ struct fc_license_mentions {
     /* Not NULL if the text also restricts the use in words: "all rights reserved". */
     const struct fc_code *restriction;
 };
+
 /* Adds the licences that a text mentions to `found`. An open licence that its sentence denies is
  * left out. Thread-safe. */
-void fc_licenses_in(struct fc_span text, struct fc_license_mentions *found);
+void fc_license_mentions_add(struct fc_span text, struct fc_license_mentions *found);
 
 #endif

@@ -24,6 +24,7 @@ struct fc_code_slot {
     uint16_t row;
     uint8_t list; /* enum fc_code_list */
 };
+
 enum { FC_CODE_SLOTS = 1 << 14 };
 
 /* Where linear probing starts, from the FNV-1a hash of a key. */
@@ -35,11 +36,13 @@ static inline size_t fc_code_slot_of(uint64_t hash, enum fc_code_list list)
 /* A text reduced to its folded letters and digits, so that "CC BY 4.0", "cc-by-4.0" and "CC_BY_4_0"
  * are equal. A phrase may end where a word does, and between a letter and a digit. */
 enum { FC_CODE_KEY_BYTES = 256 };
+
 struct fc_code_key {
     size_t len;
     char text[FC_CODE_KEY_BYTES];
     bool ends[FC_CODE_KEY_BYTES]; /* a phrase may end with this byte */
 };
+
 /* Makes the key of a text, dropping a URL's scheme and "www.". Returns false if the text has no
  * words or is too long. */
 bool fc_code_key_make(struct fc_span text, struct fc_code_key *key);

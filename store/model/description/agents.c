@@ -23,10 +23,10 @@ static const char *country_of(struct fc_describer *describer, struct fc_desc_obj
     const char *country = inner ? country_within(describer, inner, levels - 1) : NULL;
     if (!country &&
         (object->property == FC_PROP_COUNTRY || object->property == FC_PROP_JURISDICTION))
-        country = country_named(fc_desc_first(describer, inner, FC_PROP_TITLE));
+        country = country_named(fc_desc_first_scalar(describer, inner, FC_PROP_TITLE));
     if (!country)
         country = country_named(fc_desc_scalar(describer, object));
-    object->taken = country != NULL;
+    object->is_used = country != NULL;
     return country;
 }
 
@@ -38,7 +38,7 @@ static const char *country_within(struct fc_describer *describer, const struct f
     for (const enum fc_property *property =
              FC_PROPS(FC_PROP_ADDRESS, FC_PROP_COUNTRY, FC_PROP_HEADQUARTERS, FC_PROP_LOCATION);
          *property; property++) {
-        struct fc_desc_objects objects = fc_desc_all(describer, node, *property);
+        struct fc_desc_objects objects = fc_desc_objects_of(describer, node, *property);
         for (uint32_t i = 0; !country && i < objects.count; i++)
             country = country_of(describer, &objects.items[i], levels);
     }
@@ -69,7 +69,7 @@ static const char *first_valid_contact(struct fc_describer *describer,
                                        const struct fc_desc_node *node, enum fc_property property,
                                        const char *(*normalise)(const char *, char *))
 {
-    struct fc_desc_objects objects = fc_desc_all(describer, node, property);
+    struct fc_desc_objects objects = fc_desc_objects_of(describer, node, property);
     const char *found = NULL;
     for (uint32_t i = 0; !found && i < objects.count; i++)
         found =
@@ -108,7 +108,8 @@ static void read_agent_node(struct fc_describer *describer, const struct fc_desc
         agent->names = organisation_of(describer, node->source);
     agent->names = agent->names.count > 0 ? agent->names : fc_desc_names(describer, node);
     if (agent->names.count == 0) {
-        fc_desc_add_texts(describer, &names, fc_desc_best(describer, node, FC_PROP_CONTACT_NAME));
+        fc_desc_add_texts(describer, &names,
+                          fc_desc_preferred_objects(describer, node, FC_PROP_CONTACT_NAME));
         agent->names = fc_desc_texts_of(describer, &names);
     }
     agent->country = fc_desc_country(describer, node);
@@ -127,7 +128,7 @@ static const struct fc_desc_node *agent_node(struct fc_describer *describer,
     const struct fc_desc_node *node = fc_desc_node_of(describer, object);
     if (fc_desc_has(node, FC_PROP_TITLE) || fc_desc_has(node, FC_PROP_LEGAL_NAME))
         return node;
-    struct fc_desc_objects inner = fc_desc_all(describer, node, FC_PROP_CREDENTIAL_SUBJECT);
+    struct fc_desc_objects inner = fc_desc_objects_of(describer, node, FC_PROP_CREDENTIAL_SUBJECT);
     if (inner.count == 1 && inner.items[0].node && inner.items[0].node != describer->main)
         return inner.items[0].node;
     return node;
@@ -142,10 +143,10 @@ static bool is_identified(const struct fc_desc_agent *agent)
  * both. The provider's name is then the legal name, or a name besides the preferred title. */
 static void read_shared_node(struct fc_describer *describer, struct fc_desc_agent *agent)
 {
-    struct fc_desc_objects titles = fc_desc_all(describer, describer->main, FC_PROP_TITLE);
+    struct fc_desc_objects titles = fc_desc_objects_of(describer, describer->main, FC_PROP_TITLE);
     struct fc_desc_list names = {0};
     fc_desc_add_texts(describer, &names,
-                      fc_desc_best(describer, describer->main, FC_PROP_LEGAL_NAME));
+                      fc_desc_preferred_objects(describer, describer->main, FC_PROP_LEGAL_NAME));
     bool has_legal_name = names.count > 0;
     for (uint32_t i = 1; !has_legal_name && i < titles.count; i++)
         if (titles.items[i].rank != titles.items[0].rank)
@@ -171,7 +172,7 @@ static struct fc_desc_agent read_agent(struct fc_describer *describer,
             agent.email = normalise_contact(describer, text, fc_contact_email);
         if (!agent.phone)
             agent.phone = normalise_contact(describer, text, fc_contact_phone);
-        agent.url = !node && fc_desc_is_web(text) ? text : agent.url;
+        agent.url = !node && fc_desc_is_web_url(text) ? text : agent.url;
     }
     if (!is_identified(&agent) && object->text) {
         struct fc_desc_list names = {0};
@@ -188,15 +189,15 @@ static struct fc_desc_agents responsible_parties(struct fc_describer *describer)
     static const char *const roles[] = {"seller",           "publisher",   "provider",
                                         "resourceProvider", "owner",       "supplier",
                                         "vendor",           "distributor", "custodian"};
-    struct fc_desc_objects parties = fc_desc_all(describer, describer->main, FC_PROP_PARTY);
+    struct fc_desc_objects parties = fc_desc_objects_of(describer, describer->main, FC_PROP_PARTY);
     struct fc_desc_list agents = {0};
     for (size_t k = 0; agents.count == 0 && k < sizeof roles / sizeof roles[0]; k++) {
         for (uint32_t i = 0; i < parties.count; i++) {
-            const char *role = fc_desc_first(describer, parties.items[i].node, FC_PROP_ROLE);
+            const char *role = fc_desc_first_scalar(describer, parties.items[i].node, FC_PROP_ROLE);
             if (!role || strcasecmp(fc_iri_local(role), roles[k]) != 0)
                 continue;
             struct fc_desc_objects inner =
-                fc_desc_all(describer, parties.items[i].node, FC_PROP_VALUE);
+                fc_desc_objects_of(describer, parties.items[i].node, FC_PROP_VALUE);
             struct fc_desc_agent agent =
                 read_agent(describer, inner.count > 0 ? inner.items : &parties.items[i]);
             if (is_identified(&agent))
@@ -241,7 +242,7 @@ static void order_authors(struct fc_describer *describer, struct fc_desc_agent *
 
 static struct fc_desc_agents read_agents(struct fc_describer *describer, enum fc_property property)
 {
-    struct fc_desc_objects objects = fc_desc_all(describer, describer->main, property);
+    struct fc_desc_objects objects = fc_desc_objects_of(describer, describer->main, property);
     struct fc_desc_list agents = {0};
     for (uint32_t i = 0; i < objects.count; i++) {
         struct fc_desc_agent agent = read_agent(describer, &objects.items[i]);
@@ -322,29 +323,32 @@ static void choose_provider(struct fc_describer *describer, struct fc_desc_agent
 
 static const char *address_part(struct fc_describer *describer, enum fc_property property)
 {
-    struct fc_desc_objects addresses = fc_desc_all(describer, describer->main, FC_PROP_ADDRESS);
+    struct fc_desc_objects addresses =
+        fc_desc_objects_of(describer, describer->main, FC_PROP_ADDRESS);
     const char *text = NULL;
     if (addresses.count == 0)
-        addresses = fc_desc_all(describer, describer->main, FC_PROP_HEADQUARTERS);
+        addresses = fc_desc_objects_of(describer, describer->main, FC_PROP_HEADQUARTERS);
     for (uint32_t i = 0; !text && i < addresses.count; i++)
-        text = fc_desc_first(describer, fc_desc_node_of(describer, &addresses.items[i]), property);
+        text = fc_desc_first_scalar(describer, fc_desc_node_of(describer, &addresses.items[i]),
+                                    property);
     return text;
 }
 
 static void describe_participant(struct fc_describer *describer)
 {
     struct fc_description *about = describer->about;
-    struct fc_desc_objects objects = fc_desc_all(describer, describer->main, FC_PROP_REGISTRATION);
+    struct fc_desc_objects objects =
+        fc_desc_objects_of(describer, describer->main, FC_PROP_REGISTRATION);
     struct fc_desc_list numbers = {0};
     about->street = address_part(describer, FC_PROP_STREET);
     about->postcode = address_part(describer, FC_PROP_POSTCODE);
     about->locality = address_part(describer, FC_PROP_LOCALITY);
     for (uint32_t i = 0; i < objects.count; i++) {
         const struct fc_desc_node *node = fc_desc_node_of(describer, &objects.items[i]);
-        const char *number = node ? fc_desc_first(describer, node, FC_PROP_REGISTRATION)
+        const char *number = node ? fc_desc_first_scalar(describer, node, FC_PROP_REGISTRATION)
                                   : fc_desc_text(describer, &objects.items[i]);
         fc_desc_add_string(describer, &numbers,
-                           number ? number : fc_desc_first(describer, node, FC_PROP_VALUE));
+                           number ? number : fc_desc_first_scalar(describer, node, FC_PROP_VALUE));
     }
     about->registration_numbers = fc_desc_strings_of(describer, &numbers);
 }
@@ -355,7 +359,7 @@ static void use_provider_as_contact(struct fc_describer *describer)
     const struct fc_desc_agent *provider = &describer->about->provider;
     if (describer->about->contacts.count > 0 || !(provider->email || provider->phone))
         return;
-    struct fc_desc_agent *contact = fc_desc_take(describer, sizeof *contact);
+    struct fc_desc_agent *contact = fc_desc_alloc(describer, sizeof *contact);
     if (contact) {
         *contact = (struct fc_desc_agent){.email = provider->email, .phone = provider->phone};
         describer->about->contacts = (struct fc_desc_agents){contact, 1};

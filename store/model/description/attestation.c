@@ -4,6 +4,7 @@
 #include "store/util/pack.h"
 
 #define PROBLEM(id, name, ends) {name, ends},
+
 static const struct {
     const char *name;
     bool ends;
@@ -110,7 +111,7 @@ enum fc_err fc_attestations_unpack(struct fc_span bytes, struct fc_arena *arena,
     if (in.err != FC_OK)
         return FC_E_FORMAT;
 
-    struct fc_attestation *items = fc_arena_take(arena, count * sizeof *items);
+    struct fc_attestation *items = fc_arena_alloc(arena, count * sizeof *items);
     if (!items)
         return FC_E_NOMEM;
     fc_unpack_init(&in, bytes);

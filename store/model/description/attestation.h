@@ -36,7 +36,9 @@ enum fc_attestation_problem {
     FC_ATTESTATION_PROBLEM_TABLE(FC_PROBLEM_ID)
 #undef FC_PROBLEM_ID
 };
+
 enum { FC_ATTESTATION_PROBLEMS = FC_PROBLEM_ISSUER_UNKNOWN + 1 };
+
 /* Returns NULL for FC_PROBLEM_NONE. */
 const char *fc_attestation_problem_name(enum fc_attestation_problem problem);
 
@@ -45,6 +47,7 @@ enum fc_attestation_kind {
     FC_ATTESTATION_REGISTER, /* a row of a register that names the offer */
     FC_ATTESTATION_PROVIDER, /* a row that names only the offer's provider */
 };
+
 const char *fc_attestation_kind_name(enum fc_attestation_kind kind);
 
 /* The texts are borrowed, NUL-terminated, and NULL if they are not stated. */
@@ -62,6 +65,7 @@ struct fc_attestation {
     struct fc_hash participant;   /* with `key`, identifies the entry that has the label or row */
     const char *key;
 };
+
 struct fc_attestations {
     const struct fc_attestation *items; /* those without a problem first */
     uint32_t count;
@@ -74,13 +78,16 @@ enum fc_attestation_state {
     FC_ATTESTATION_ENDED,   /* it has a problem that `ends` it */
     FC_ATTESTATION_INVALID, /* it has any other problem */
 };
+
 enum fc_attestation_state fc_attestation_state(const struct fc_attestation *attestation,
                                                uint64_t now_ms);
+
 /* Returns the name that the API uses. */
 const char *fc_attestation_state_name(enum fc_attestation_state state);
 
 /* Appends the attestation as a MessagePack array. A list is stored as such arrays in a row. */
 void fc_attestation_pack(const struct fc_attestation *attestation, struct fc_buf *out);
+
 /* Reads such a list into the arena. Fails with FC_E_FORMAT or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_attestations_unpack(struct fc_span bytes, struct fc_arena *arena,
                                                struct fc_attestations *out);

@@ -41,12 +41,13 @@ void fc_describe_categories(struct fc_describer *describer)
         add_category(describer, &categories,
                      about->credential->types[i].local); /* as in Gaia-X Loire */
 
-    struct fc_desc_objects stated = fc_desc_all(describer, describer->main, FC_PROP_CATEGORY);
+    struct fc_desc_objects stated =
+        fc_desc_objects_of(describer, describer->main, FC_PROP_CATEGORY);
     for (uint32_t i = 0; i < stated.count; i++) {
         struct fc_desc_value value;
         if (fc_desc_value(describer, &stated.items[i], FC_DESC_NO_CODES, &value))
             add_value(describer, &categories, &value);
-        stated.items[i].taken = false; /* its own words are searched too */
+        stated.items[i].is_used = false; /* its own words are searched too */
     }
 
     for (uint32_t i = 0; i < about->themes.count; i++)
@@ -59,11 +60,11 @@ const struct fc_code *fc_desc_lifecycle(struct fc_describer *describer,
 {
     if (describer->dialect == &fc_vocabulary_ocean && node && node == describer->main)
         return fc_ocean_lifecycle(node->source);
-    struct fc_desc_objects objects = fc_desc_best(describer, node, FC_PROP_LIFECYCLE);
+    struct fc_desc_objects objects = fc_desc_preferred_objects(describer, node, FC_PROP_LIFECYCLE);
     const struct fc_code *found = NULL;
     for (uint32_t i = 0; !found && i < objects.count; i++) {
         const char *text = fc_desc_scalar(describer, &objects.items[i]);
-        objects.items[i].taken = false;
+        objects.items[i].is_used = false;
         if (text)
             found = fc_desc_cache_code(describer->cache, FC_CODES_LIFECYCLE, fc_span_str(text));
         if (text && !found && fc_iri_ok(text))

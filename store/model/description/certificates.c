@@ -18,7 +18,7 @@ static const struct fc_code *find_scheme(struct fc_describer *describer, struct 
 
 static struct fc_desc_value value_named(struct fc_describer *describer, const char *text)
 {
-    struct fc_desc_text *label = text ? fc_desc_take(describer, sizeof *label) : NULL;
+    struct fc_desc_text *label = text ? fc_desc_alloc(describer, sizeof *label) : NULL;
     if (!label)
         return (struct fc_desc_value){0};
     *label = (struct fc_desc_text){text, NULL};
@@ -103,9 +103,9 @@ static void add_claim(struct fc_describer *describer, struct claims *claims,
 
 static const char *auditor_of(struct fc_describer *describer, const struct fc_desc_node *node)
 {
-    struct fc_desc_objects objects = fc_desc_all(describer, node, FC_PROP_AUDITOR);
+    struct fc_desc_objects objects = fc_desc_objects_of(describer, node, FC_PROP_AUDITOR);
     if (objects.count == 0)
-        objects = fc_desc_all(describer, node, FC_PROP_ISSUER);
+        objects = fc_desc_objects_of(describer, node, FC_PROP_ISSUER);
     if (objects.count == 0)
         return NULL;
     const struct fc_desc_texts names =
@@ -117,9 +117,9 @@ static bool is_inactive(struct fc_describer *describer, const struct fc_desc_nod
 {
     static const char *const words[] = {"CertificationInactive", "inactive", "expired", "revoked",
                                         "suspended"};
-    const char *status = fc_desc_first(describer, node, FC_PROP_CERTIFICATE_STATUS);
+    const char *status = fc_desc_first_scalar(describer, node, FC_PROP_CERTIFICATE_STATUS);
     if (!status)
-        status = fc_desc_first(describer, node, FC_PROP_LIFECYCLE);
+        status = fc_desc_first_scalar(describer, node, FC_PROP_LIFECYCLE);
     if (!status)
         return false;
     const char *colon = strrchr(fc_iri_local(status), ':');
@@ -133,7 +133,7 @@ static bool is_inactive(struct fc_describer *describer, const struct fc_desc_nod
 static void read_dates(struct fc_describer *describer, const struct fc_desc_node *node,
                        struct fc_desc_certificate *out)
 {
-    struct fc_desc_objects periods = fc_desc_all(describer, node, FC_PROP_VALIDITY);
+    struct fc_desc_objects periods = fc_desc_objects_of(describer, node, FC_PROP_VALIDITY);
     const struct fc_desc_node *period = periods.count > 0 ? periods.items[0].node : node;
     out->valid_from = fc_desc_read_date(describer, node, FC_PROP_VALID_FROM, false);
     out->valid_until = fc_desc_read_date(describer, node, FC_PROP_VALID_UNTIL, true);
@@ -151,13 +151,13 @@ static void add_stated(struct fc_describer *describer, struct claims *claims,
     if (!fc_desc_value(describer, object, FC_DESC_NO_CODES, &certificate.name))
         return;
     if (node && node != describer->main) {
-        certificate.url = fc_desc_first(describer, node, FC_PROP_URL);
+        certificate.url = fc_desc_first_scalar(describer, node, FC_PROP_URL);
         certificate.auditor = auditor_of(describer, node);
         certificate.inactive = is_inactive(describer, node);
         read_dates(describer, node, &certificate);
     }
-    if (!fc_desc_is_web(certificate.url))
-        certificate.url = fc_desc_is_web(certificate.name.iri) ? certificate.name.iri : NULL;
+    if (!fc_desc_is_web_url(certificate.url))
+        certificate.url = fc_desc_is_web_url(certificate.name.iri) ? certificate.name.iri : NULL;
     add_claim(describer, claims, certificate);
 }
 
@@ -180,8 +180,9 @@ static void add_characteristic(struct fc_describer *describer, struct claims *cl
                                const struct fc_desc_node *node)
 {
     static const char prefix[] = "Compliance:";
-    struct fc_desc_objects titles = fc_desc_all(describer, node, FC_PROP_TITLE);
-    struct fc_desc_objects values = fc_desc_all(describer, node, FC_PROP_CHARACTERISTIC_VALUE);
+    struct fc_desc_objects titles = fc_desc_objects_of(describer, node, FC_PROP_TITLE);
+    struct fc_desc_objects values =
+        fc_desc_objects_of(describer, node, FC_PROP_CHARACTERISTIC_VALUE);
     const char *name = titles.count > 0 ? titles.items[0].text : NULL;
     if (!name || values.count == 0)
         return;
@@ -189,10 +190,10 @@ static void add_characteristic(struct fc_describer *describer, struct claims *cl
         name += strlen(prefix);
     struct fc_desc_certificate certificate = {.scheme = find_scheme(describer, fc_span_str(name))};
     const char *value = certificate.scheme ? fc_desc_scalar(describer, values.items) : NULL;
-    if (!fc_desc_is_web(value) && fc_desc_flag(value) != FC_DESC_YES)
+    if (!fc_desc_is_web_url(value) && fc_desc_flag(value) != FC_DESC_YES)
         return;
     certificate.name = value_named(describer, name);
-    certificate.url = fc_desc_is_web(value) ? value : NULL;
+    certificate.url = fc_desc_is_web_url(value) ? value : NULL;
     read_dates(describer, node, &certificate);
     add_claim(describer, claims, certificate);
 }
@@ -253,13 +254,14 @@ static int compare_certificates(const void *a, const void *b)
 void fc_describe_certificates(struct fc_describer *describer)
 {
     struct claims claims = {0};
-    struct fc_desc_objects objects = fc_desc_all(describer, describer->main, FC_PROP_LABEL_LEVEL);
+    struct fc_desc_objects objects =
+        fc_desc_objects_of(describer, describer->main, FC_PROP_LABEL_LEVEL);
     for (uint32_t i = 0; i < objects.count; i++)
         add_label_level(describer, &claims, &objects.items[i]);
-    objects = fc_desc_all(describer, describer->main, FC_PROP_CERTIFICATION);
+    objects = fc_desc_objects_of(describer, describer->main, FC_PROP_CERTIFICATION);
     for (uint32_t i = 0; i < objects.count; i++)
         add_stated(describer, &claims, &objects.items[i]);
-    objects = fc_desc_all(describer, describer->main, FC_PROP_CHARACTERISTIC);
+    objects = fc_desc_objects_of(describer, describer->main, FC_PROP_CHARACTERISTIC);
     for (uint32_t i = 0; i < objects.count; i++)
         add_characteristic(describer, &claims, fc_desc_node_of(describer, &objects.items[i]));
     if (fc_desc_has(describer->main, FC_PROP_CERTIFIED_FLAG))

@@ -173,14 +173,14 @@ enum fc_price_unit fc_price_unit_find(struct fc_span text)
 static const char *quantity_of(struct fc_describer *describer, const struct fc_desc_node *node,
                                enum fc_property property)
 {
-    struct fc_desc_objects objects = fc_desc_all(describer, node, property);
+    struct fc_desc_objects objects = fc_desc_objects_of(describer, node, property);
     const struct fc_desc_node *quantity = objects.count > 0 ? objects.items[0].node : NULL;
-    const char *unit = fc_desc_first(describer, quantity, FC_PROP_PRICE_UNIT);
+    const char *unit = fc_desc_first_scalar(describer, quantity, FC_PROP_PRICE_UNIT);
     if (!unit)
-        unit = fc_desc_first(describer, quantity, FC_PROP_UNIT);
+        unit = fc_desc_first_scalar(describer, quantity, FC_PROP_UNIT);
     if (!unit)
-        return fc_desc_first(describer, node, property);
-    const char *count = fc_desc_first(describer, quantity, FC_PROP_VALUE);
+        return fc_desc_first_scalar(describer, node, property);
+    const char *count = fc_desc_first_scalar(describer, quantity, FC_PROP_VALUE);
     double number = 1;
     if (!count || (fc_decimal_read(fc_span_str(count), &number) && number == 1))
         return unit;
@@ -193,7 +193,7 @@ static const char *written_unit_of(struct fc_describer *describer, const struct 
     const char *unit = quantity_of(describer, node, FC_PROP_PRICE_UNIT);
     const char *quantity = quantity_of(describer, node, FC_PROP_PRICE_QUANTITY);
     const char *period = quantity_of(describer, node, FC_PROP_PRICE_PERIOD);
-    const char *periods = fc_desc_first(describer, node, FC_PROP_PRICE_PERIODS);
+    const char *periods = fc_desc_first_scalar(describer, node, FC_PROP_PRICE_PERIODS);
 
     if (period &&
         parse_period_count(fc_span_str(period)) > 0) /* the length of a contract, in `unit` */
@@ -226,17 +226,17 @@ static const char *written_unit_of(struct fc_describer *describer, const struct 
 static void read_amount(struct fc_describer *describer, const struct fc_desc_node *node,
                         unsigned levels, struct fc_desc_charge *out)
 {
-    struct fc_desc_objects amounts = fc_desc_all(describer, node, FC_PROP_PRICE);
+    struct fc_desc_objects amounts = fc_desc_objects_of(describer, node, FC_PROP_PRICE);
     for (uint32_t i = 0; !out->amount && i < amounts.count; i++) {
         const struct fc_desc_node *money = amounts.items[i].node;
         if (!money) {
             out->amount = fc_desc_text(describer, &amounts.items[i]);
             continue;
         }
-        out->amount = fc_desc_first(describer, money, FC_PROP_VALUE);
-        out->currency =
-            fc_desc_first(describer, money,
-                          fc_desc_has(money, FC_PROP_CURRENCY) ? FC_PROP_CURRENCY : FC_PROP_UNIT);
+        out->amount = fc_desc_first_scalar(describer, money, FC_PROP_VALUE);
+        out->currency = fc_desc_first_scalar(describer, money,
+                                             fc_desc_has(money, FC_PROP_CURRENCY) ? FC_PROP_CURRENCY
+                                                                                  : FC_PROP_UNIT);
         out->written_unit = written_unit_of(describer, money);
         if (!out->amount && levels > 0)
             read_amount(describer, money, levels - 1, out);
@@ -261,9 +261,10 @@ struct fc_desc_charge fc_desc_read_charge(struct fc_describer *describer,
 {
     struct fc_desc_charge charge = {0};
     read_amount(describer, node, AMOUNT_LEVELS, &charge);
-    const char *type = fc_desc_first(describer, node, FC_PROP_PRICE_TYPE);
+    const char *type = fc_desc_first_scalar(describer, node, FC_PROP_PRICE_TYPE);
     const struct fc_code *term = type ? find_price_term(fc_span_str(type)) : NULL;
-    const struct fc_desc_charge own = {.currency = fc_desc_first(describer, node, FC_PROP_CURRENCY),
+    const struct fc_desc_charge own = {.currency =
+                                           fc_desc_first_scalar(describer, node, FC_PROP_CURRENCY),
                                        .written_unit = written_unit_of(describer, node),
                                        .type = type_of(term)};
     fc_desc_charge_inherit(&charge, &own);
@@ -271,7 +272,7 @@ struct fc_desc_charge fc_desc_read_charge(struct fc_describer *describer,
     if (is_on_request(term) && !has_nonzero_amount)
         charge.amount = "on request";
     if (node != describer->main && charge.amount)
-        charge.name = fc_desc_first(describer, node, FC_PROP_TITLE);
+        charge.name = fc_desc_first_scalar(describer, node, FC_PROP_TITLE);
     return charge;
 }
 

@@ -13,7 +13,7 @@ static const struct fc_code *find_code(struct fc_describer *describer, int list,
 static struct fc_desc_texts one_label(struct fc_describer *describer, const char *text,
                                       const char *language)
 {
-    struct fc_desc_text *label = text ? fc_desc_take(describer, sizeof *label) : NULL;
+    struct fc_desc_text *label = text ? fc_desc_alloc(describer, sizeof *label) : NULL;
     if (!label)
         return (struct fc_desc_texts){0};
     *label = (struct fc_desc_text){text, language};
@@ -29,7 +29,7 @@ static void read_value_node(struct fc_describer *describer, const struct fc_desc
                  FC_PROP_AUDIENCE, FC_PROP_CERTIFICATION, FC_PROP_COUNTRY, FC_PROP_LOCALITY);
     out->labels = fc_desc_names(describer, node);
     for (; *property; property++) {
-        struct fc_desc_objects objects = fc_desc_best(describer, node, *property);
+        struct fc_desc_objects objects = fc_desc_preferred_objects(describer, node, *property);
         const char *text = objects.count > 0 ? fc_desc_scalar(describer, objects.items) : NULL;
         if (!out->code)
             out->code = find_code(describer, list, text);
@@ -38,7 +38,7 @@ static void read_value_node(struct fc_describer *describer, const struct fc_desc
         else if (text && out->labels.count == 0)
             out->labels = one_label(describer, text, objects.items[0].language);
         else if (text)
-            objects.items[0].taken = false;
+            objects.items[0].is_used = false;
     }
     if (out->labels.count == 0 && !out->iri)
         out->labels = fc_desc_descriptions(describer, node);
@@ -56,11 +56,11 @@ static const struct fc_code *duration_code(struct fc_describer *describer,
                  {FC_PROP_WEEKS, "P", "W"},
                  {FC_PROP_DAYS, "P", "D"},
                  {FC_PROP_HOURS, "PT", "H"}};
-    struct fc_desc_objects inner = fc_desc_all(describer, node, FC_PROP_VALUE);
+    struct fc_desc_objects inner = fc_desc_objects_of(describer, node, FC_PROP_VALUE);
     if (inner.count > 0 && inner.items[0].node)
         node = inner.items[0].node;
     for (size_t i = 0; i < sizeof units / sizeof units[0]; i++) {
-        const char *count = fc_desc_first(describer, node, units[i].property);
+        const char *count = fc_desc_first_scalar(describer, node, units[i].property);
         size_t integer_len = count ? strcspn(count, ".") : 0;
         /* Only a positive whole number will do: "3" or "3.0". */
         if (integer_len > 0 && count[0] != '0' &&
@@ -77,7 +77,7 @@ static const struct fc_code *duration_code(struct fc_describer *describer,
 static const struct fc_code *license_by_type(struct fc_describer *describer,
                                              const struct fc_desc_node *node)
 {
-    const struct fc_desc_objects types = fc_desc_all(describer, node, FC_PROP_NATURE);
+    const struct fc_desc_objects types = fc_desc_objects_of(describer, node, FC_PROP_NATURE);
     const struct fc_code *found = NULL;
     for (uint32_t i = 0; i < types.count && (!found || found->open); i++) {
         const struct fc_code *code =
@@ -130,18 +130,18 @@ bool fc_desc_value(struct fc_describer *describer, struct fc_desc_object *object
                    struct fc_desc_value *out)
 {
     struct fc_desc_node *node = object->node ? object->node : fc_desc_node_of(describer, object);
-    if (node && node->value && node->value_list == list) {
-        *out = *node->value;
+    if (node && node->cached_value && node->cached_value_list == list) {
+        *out = *node->cached_value;
         if (out->labels.count > 0 && !out->iri)
             describer->budget -=
                 (int64_t)strlen(out->labels.items[0].text) / FC_DESC_BYTES_PER_COST;
     } else {
         *out = read_value(describer, object, node, list);
-        struct fc_desc_value *cached = node ? fc_desc_take(describer, sizeof *cached) : NULL;
+        struct fc_desc_value *cached = node ? fc_desc_alloc(describer, sizeof *cached) : NULL;
         if (cached) {
             *cached = *out;
-            node->value = cached;
-            node->value_list = list;
+            node->cached_value = cached;
+            node->cached_value_list = list;
         }
     }
     return out->code || out->iri || out->labels.count > 0;
@@ -193,7 +193,7 @@ struct fc_desc_values fc_desc_read_values(struct fc_describer *describer,
     if (!fc_desc_has(node, property))
         return (struct fc_desc_values){0};
     struct fc_desc_list values = {0};
-    fc_desc_add_values(describer, &values, fc_desc_all(describer, node, property), list);
+    fc_desc_add_values(describer, &values, fc_desc_objects_of(describer, node, property), list);
     return fc_desc_values_of(describer, &values);
 }
 
@@ -257,7 +257,7 @@ static bool add_named_licenses(struct fc_describer *describer, struct fc_desc_li
         const struct fc_span text = fc_span_str(value.labels.items[i].text);
         describer->budget -= (int64_t)text.len / 8; /* scanning a text costs more than reading it */
         if (!value.code || !find_code(describer, FC_CODES_LICENSE, value.labels.items[i].text))
-            fc_licenses_in(text, &found);
+            fc_license_mentions_add(text, &found);
     }
     if (found.restriction)
         describer->restriction = found.restriction;
@@ -278,8 +278,8 @@ static bool add_named_licenses(struct fc_describer *describer, struct fc_desc_li
 struct fc_desc_values fc_desc_licenses(struct fc_describer *describer,
                                        const struct fc_desc_node *node)
 {
-    struct fc_desc_objects stated = fc_desc_all(describer, node, FC_PROP_LICENSE);
-    struct fc_desc_objects rights = fc_desc_all(describer, node, FC_PROP_RIGHTS);
+    struct fc_desc_objects stated = fc_desc_objects_of(describer, node, FC_PROP_LICENSE);
+    struct fc_desc_objects rights = fc_desc_objects_of(describer, node, FC_PROP_RIGHTS);
     struct fc_desc_list preferred = {0};
     struct fc_desc_list values = {0};
     struct fc_desc_value value;
@@ -310,12 +310,12 @@ struct fc_desc_values fc_desc_formats(struct fc_describer *describer,
                                       const struct fc_desc_node *node)
 {
     struct fc_desc_list values = {0};
-    add_preferred(describer, &values, fc_desc_all(describer, node, FC_PROP_FORMAT),
+    add_preferred(describer, &values, fc_desc_objects_of(describer, node, FC_PROP_FORMAT),
                   FC_CODES_FORMAT);
     if (!has_code(&values)) {
         /* A named format is more exact than a media type such as application/zip. */
         struct fc_desc_list types = {0};
-        add_preferred(describer, &types, fc_desc_all(describer, node, FC_PROP_MEDIA_TYPE),
+        add_preferred(describer, &types, fc_desc_objects_of(describer, node, FC_PROP_MEDIA_TYPE),
                       FC_CODES_FORMAT);
         const struct fc_desc_value *items = types.items;
         for (uint32_t i = 0, format_count = values.count; i < types.count; i++)

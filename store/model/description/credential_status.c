@@ -9,8 +9,8 @@
 static const char *index_of(struct fc_describer *describer, const struct fc_desc_node *entry)
 {
     enum { INDEX_DIGITS = 31 };
-    const char *index = fc_desc_first(describer, entry, FC_PROP_STATUS_INDEX);
-    const char *size = fc_desc_first(describer, entry, FC_PROP_STATUS_SIZE);
+    const char *index = fc_desc_first_scalar(describer, entry, FC_PROP_STATUS_INDEX);
+    const char *size = fc_desc_first_scalar(describer, entry, FC_PROP_STATUS_SIZE);
     bool is_number =
         index && index[strspn(index, "0123456789")] == '\0' && strlen(index) <= INDEX_DIGITS;
     return is_number && (!size || strcmp(size, "1") == 0) ? index : "-";
@@ -30,12 +30,12 @@ static bool add_entry(struct fc_describer *describer, struct fc_desc_list *texts
     for (const enum fc_property *property = FC_PROPS(FC_PROP_STATUS_PURPOSE, FC_PROP_STATUS_LIST,
                                                      FC_PROP_STATUS_INDEX, FC_PROP_STATUS_SIZE);
          *property; property++) {
-        if (fc_desc_all(describer, entry, *property).count > 1)
+        if (fc_desc_objects_of(describer, entry, *property).count > 1)
             return false;
     }
 
-    const char *purpose = fc_desc_first(describer, entry, FC_PROP_STATUS_PURPOSE);
-    const char *list = fc_desc_first(describer, entry, FC_PROP_STATUS_LIST);
+    const char *purpose = fc_desc_first_scalar(describer, entry, FC_PROP_STATUS_PURPOSE);
+    const char *list = fc_desc_first_scalar(describer, entry, FC_PROP_STATUS_LIST);
     if (!purpose || (strcmp(purpose, "revocation") != 0 && strcmp(purpose, "suspension") != 0))
         return true;
     if (!list || !fc_iri_ok(list) || !issuer || !fc_iri_ok(issuer))
@@ -58,8 +58,8 @@ struct fc_desc_strings fc_summary_statuses(struct fc_describer *describer)
             &describer->nodes[describer->statements->credentials[i]->number];
         if (!fc_desc_has(credential, FC_PROP_STATUS))
             continue;
-        struct fc_desc_objects entries = fc_desc_all(describer, credential, FC_PROP_STATUS);
-        const char *issuer = fc_desc_first(describer, credential, FC_PROP_ISSUER);
+        struct fc_desc_objects entries = fc_desc_objects_of(describer, credential, FC_PROP_STATUS);
+        const char *issuer = fc_desc_first_scalar(describer, credential, FC_PROP_ISSUER);
         for (uint32_t k = 0; k < entries.count; k++) {
             bool fits = i < FC_DOCUMENT_SUBJECTS_MAX && texts.count < FC_STATUS_ENTRIES_MAX;
             if (!fits || !add_entry(describer, &texts, entries.items[k].node, issuer))
@@ -68,7 +68,7 @@ struct fc_desc_strings fc_summary_statuses(struct fc_describer *describer)
         /* Without budget, entries may have been missed. With several issuers, they are ambiguous.
          */
         if (complete && (describer->budget <= 0 ||
-                         fc_desc_all(describer, credential, FC_PROP_ISSUER).count > 1))
+                         fc_desc_objects_of(describer, credential, FC_PROP_ISSUER).count > 1))
             complete = false;
     }
     if (!complete)

@@ -81,7 +81,7 @@ const char *fc_desc_iso_date(struct fc_describer *describer, const char *text)
 /* Returns the text of a literal, or of an OWL-Time instant. */
 static const char *date_text(struct fc_describer *describer, struct fc_desc_object *object)
 {
-    const char *text = fc_desc_first(describer, object->node, FC_PROP_INSTANT);
+    const char *text = fc_desc_first_scalar(describer, object->node, FC_PROP_INSTANT);
     return text ? text : fc_desc_scalar(describer, object);
 }
 
@@ -95,7 +95,7 @@ static void warn_no_date(struct fc_describer *describer, const char *text)
 const char *fc_desc_read_date(struct fc_describer *describer, const struct fc_desc_node *node,
                               enum fc_property property, bool latest)
 {
-    struct fc_desc_objects objects = fc_desc_all(describer, node, property);
+    struct fc_desc_objects objects = fc_desc_objects_of(describer, node, property);
     const char *best = NULL;
     for (uint32_t i = 0; i < objects.count; i++) {
         if (best && objects.items[i].rank != objects.items[i - 1].rank)
@@ -145,7 +145,7 @@ static struct fc_desc_period period_of(struct fc_describer *describer,
     struct fc_desc_period period = period_of_node(describer, object->node);
     if (!period.start && !period.end) {
         period = parse_period(describer, fc_desc_scalar(describer, object));
-        object->taken = period.start || period.end;
+        object->is_used = period.start || period.end;
     }
     return period;
 }
@@ -162,7 +162,7 @@ static int compare_periods(const void *a, const void *b)
  * directly. */
 static void describe_periods(struct fc_describer *describer, struct fc_desc_period own)
 {
-    struct fc_desc_objects objects = fc_desc_all(describer, describer->main, FC_PROP_PERIOD);
+    struct fc_desc_objects objects = fc_desc_objects_of(describer, describer->main, FC_PROP_PERIOD);
     struct fc_desc_list periods = {0};
     for (uint32_t i = 0; i < objects.count; i++) {
         struct fc_desc_period period = period_of(describer, &objects.items[i]);
@@ -199,7 +199,8 @@ void fc_describe_dates(struct fc_describer *describer)
      * validity. */
     struct fc_desc_period own = period_of_node(describer, describer->main);
     struct fc_desc_period valid = is_dataset ? (struct fc_desc_period){0} : own;
-    struct fc_desc_objects stated = fc_desc_all(describer, describer->main, FC_PROP_VALIDITY);
+    struct fc_desc_objects stated =
+        fc_desc_objects_of(describer, describer->main, FC_PROP_VALIDITY);
     if (stated.count > 0) {
         valid = period_of(describer, stated.items);
         valid.start = valid.start == valid.end ? NULL : valid.start; /* one date is the end */

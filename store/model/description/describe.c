@@ -26,7 +26,7 @@ static void split_keywords(struct fc_describer *describer, struct fc_desc_list *
 static void add_keywords(struct fc_describer *describer, struct fc_desc_list *keywords,
                          enum fc_property property)
 {
-    struct fc_desc_objects objects = fc_desc_all(describer, describer->main, property);
+    struct fc_desc_objects objects = fc_desc_objects_of(describer, describer->main, property);
     for (uint32_t i = 0; i < objects.count; i++) {
         struct fc_desc_object *object = &objects.items[i];
         struct fc_desc_value value;
@@ -45,12 +45,12 @@ static void add_keywords(struct fc_describer *describer, struct fc_desc_list *ke
 static struct fc_desc_texts titles_of(struct fc_describer *describer)
 {
     struct fc_desc_objects legal_names =
-        fc_desc_all(describer, describer->main, FC_PROP_LEGAL_NAME);
+        fc_desc_objects_of(describer, describer->main, FC_PROP_LEGAL_NAME);
     struct fc_desc_list titles = {0};
     if (legal_names.count > 0 && fc_document_is_offer(fc_span_str(describer->about->kind))) {
         fc_desc_add_texts(describer, &titles,
-                          fc_desc_best(describer, describer->main, FC_PROP_TITLE));
-        if (titles.count > 0 || legal_names.items[0].taken)
+                          fc_desc_preferred_objects(describer, describer->main, FC_PROP_TITLE));
+        if (titles.count > 0 || legal_names.items[0].is_used)
             return fc_desc_texts_of(describer, &titles);
     }
     return fc_desc_names(describer, describer->main);
@@ -75,9 +75,9 @@ static void describe_texts(struct fc_describer *describer)
     for (const enum fc_property *property =
              FC_PROPS(FC_PROP_ALTERNATIVE_TITLE, FC_PROP_LEGAL_NAME, FC_PROP_TITLE, FC_PROP_LABEL);
          *property; property++) {
-        struct fc_desc_objects objects = fc_desc_all(describer, describer->main, *property);
+        struct fc_desc_objects objects = fc_desc_objects_of(describer, describer->main, *property);
         for (uint32_t i = 0; i < objects.count; i++)
-            if (!objects.items[i].taken)
+            if (!objects.items[i].is_used)
                 fc_desc_add_texts(describer, &names,
                                   (struct fc_desc_objects){&objects.items[i], 1});
     }
@@ -95,7 +95,7 @@ static void describe_texts(struct fc_describer *describer)
 static struct fc_desc_strings read_scalars(struct fc_describer *describer,
                                            enum fc_property property)
 {
-    struct fc_desc_objects objects = fc_desc_all(describer, describer->main, property);
+    struct fc_desc_objects objects = fc_desc_objects_of(describer, describer->main, property);
     struct fc_desc_list list = {0};
     for (uint32_t i = 0; i < objects.count; i++) {
         struct fc_desc_object *object = &objects.items[i];
@@ -103,7 +103,8 @@ static struct fc_desc_strings read_scalars(struct fc_describer *describer,
         if (!text)
             text = fc_desc_scalar(describer, object);
         fc_desc_add_string(describer, &list,
-                           text ? text : fc_desc_first(describer, object->node, FC_PROP_URL));
+                           text ? text
+                                : fc_desc_first_scalar(describer, object->node, FC_PROP_URL));
     }
     return fc_desc_strings_of(describer, &list);
 }
@@ -113,7 +114,8 @@ static struct fc_desc_strings read_scalars(struct fc_describer *describer,
 static bool find_personal_data(struct fc_describer *describer, struct fc_desc_node *node, void *ctx)
 {
     enum fc_desc_flag *result = ctx;
-    enum fc_desc_flag flag = fc_desc_flag(fc_desc_first(describer, node, FC_PROP_PERSONAL_DATA));
+    enum fc_desc_flag flag =
+        fc_desc_flag(fc_desc_first_scalar(describer, node, FC_PROP_PERSONAL_DATA));
     if (flag > *result)
         *result = flag;
     return flag != FC_DESC_UNKNOWN;
@@ -125,14 +127,15 @@ static struct fc_desc_values inherited_values(struct fc_describer *describer,
                                               enum fc_property property, int list)
 {
     struct fc_desc_list values = {0};
-    fc_desc_add_values(describer, &values, fc_desc_all(describer, describer->main, property), list);
+    fc_desc_add_values(describer, &values, fc_desc_objects_of(describer, describer->main, property),
+                       list);
     bool own_values_suffice = values.count > 0 && property != FC_PROP_LEGISLATION;
     for (uint32_t i = 0; !own_values_suffice && i < describer->about->distribution_count; i++) {
         const struct fc_stmt_node *node = describer->about->distributions[i].node;
         if (node)
-            fc_desc_add_values(describer, &values,
-                               fc_desc_all(describer, &describer->nodes[node->number], property),
-                               list);
+            fc_desc_add_values(
+                describer, &values,
+                fc_desc_objects_of(describer, &describer->nodes[node->number], property), list);
     }
     return fc_desc_values_of(describer, &values);
 }
@@ -172,10 +175,11 @@ static void describe_rights(struct fc_describer *describer)
 static void add_data_standards(struct fc_describer *describer, struct fc_desc_list *standards,
                                const struct fc_desc_node *node)
 {
-    const struct fc_desc_objects stated = fc_desc_all(describer, node, FC_PROP_DATA_STANDARD);
+    const struct fc_desc_objects stated =
+        fc_desc_objects_of(describer, node, FC_PROP_DATA_STANDARD);
     for (uint32_t i = 0; i < stated.count; i++) {
         const struct fc_desc_objects inner =
-            fc_desc_all(describer, stated.items[i].node, FC_PROP_STANDARD);
+            fc_desc_objects_of(describer, stated.items[i].node, FC_PROP_STANDARD);
         struct fc_desc_object *standard = inner.count > 0 ? inner.items : &stated.items[i];
         struct fc_desc_value value;
         if (!fc_desc_value(describer, standard, FC_CODES_FORMAT, &value))
@@ -191,7 +195,8 @@ static struct fc_desc_values standards_of(struct fc_describer *describer)
 {
     struct fc_desc_list standards = {0};
     fc_desc_add_values(describer, &standards,
-                       fc_desc_all(describer, describer->main, FC_PROP_STANDARD), FC_DESC_NO_CODES);
+                       fc_desc_objects_of(describer, describer->main, FC_PROP_STANDARD),
+                       FC_DESC_NO_CODES);
     add_data_standards(describer, &standards, describer->main);
     for (uint32_t i = 0; i < describer->about->distribution_count; i++) {
         const struct fc_stmt_node *node = describer->about->distributions[i].node;
@@ -207,7 +212,7 @@ static void describe_values(struct fc_describer *describer)
     const struct fc_desc_node *node = describer->main;
     about->identifiers = read_scalars(describer, FC_PROP_IDENTIFIER);
     about->sources = read_scalars(describer, FC_PROP_SOURCE);
-    about->version = fc_desc_first(describer, node, FC_PROP_VERSION);
+    about->version = fc_desc_first_scalar(describer, node, FC_PROP_VERSION);
     describe_rights(describer);
     about->languages = inherited_values(describer, FC_PROP_LANGUAGE, FC_CODES_LANGUAGE);
     about->legislation = inherited_values(describer, FC_PROP_LEGISLATION, FC_CODES_LEGISLATION);
@@ -226,7 +231,7 @@ static void describe_values(struct fc_describer *describer)
                                           .read = find_personal_data,
                                           .ctx = &about->personal_data,
                                           .hops = 3,
-                                          .all = true};
+                                          .find_all = true};
     fc_desc_search_resources(describer, &search);
 }
 
@@ -245,7 +250,7 @@ static bool has_language(struct fc_desc_texts texts, const char *code)
  * which normalises their tags. */
 static const char *translated_from(struct fc_describer *describer)
 {
-    struct fc_desc_objects titles = fc_desc_all(describer, describer->main, FC_PROP_TITLE);
+    struct fc_desc_objects titles = fc_desc_objects_of(describer, describer->main, FC_PROP_TITLE);
     for (uint32_t i = 0; i < titles.count; i++) {
         const char *source =
             titles.items[i].language ? strstr(titles.items[i].language, "-t-") : NULL;
@@ -276,7 +281,8 @@ static const char *own_language(struct fc_describer *describer)
     struct fc_desc_texts texts = about->titles;
     if (texts.count == 0 || !texts.items[0].language)
         texts = about->descriptions;
-    struct fc_desc_objects stated = fc_desc_all(describer, describer->main, FC_PROP_LANGUAGE);
+    struct fc_desc_objects stated =
+        fc_desc_objects_of(describer, describer->main, FC_PROP_LANGUAGE);
     bool ordered = stated.count > 0 && stated.items[0].position > 0;
     const char *best = NULL;
     unsigned best_score = 0;

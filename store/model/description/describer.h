@@ -25,15 +25,17 @@ struct fc_desc_object {
     uint32_t len;              /* of the text or the node's id, as written */
     uint16_t rank;             /* among synonyms of the property, the lowest is preferred */
     uint8_t property;          /* enum fc_property */
-    bool taken;                /* a field has used it, so it is left out of `other_texts` */
-    bool plain;                /* `text` has been converted to plain text */
+    bool is_used;              /* a field has used it, so it is left out of `other_texts` */
+    bool is_plain_text;        /* `text` has been converted to plain text */
 };
+
 struct fc_desc_objects {
     struct fc_desc_object *items;
     uint32_t count;
 };
 
 enum { FC_DESC_FINGERPRINT_LEVELS = 4, FC_DESC_PROPERTY_WORDS = (FC_PROP_COUNT + 63) / 64 };
+
 struct fc_desc_node {
     const struct fc_stmt_node *source;
     struct fc_desc_objects objects; /* by property, then by rank, then in canonical order */
@@ -41,27 +43,27 @@ struct fc_desc_node {
     /* Hashes of its statements to each depth, by which blank nodes are sorted; 0 until computed. */
     uint64_t fingerprints[FC_DESC_FINGERPRINT_LEVELS];
     enum fc_term_class class;
-    uint32_t visit; /* equals the describer's once the current traversal has reached it */
-    bool located;   /* hosting.c has visited it and found where it is */
-    bool subject;   /* it is among the document's subjects */
-    bool hidden;    /* its texts are not searched */
-    bool listed;    /* it has been added to the distributions */
+    uint32_t visit_mark; /* equals the describer's once the current traversal has reached it */
+    bool located;        /* hosting.c has visited it and found where it is */
+    bool is_subject;     /* it is among the document's subjects */
+    bool is_hidden;      /* its texts are not searched */
+    bool is_listed;      /* it has been added to the distributions */
 
     /* A language map or an NGSI-LD wrapper is replaced by its values where it is first used. */
-    bool language_map;
-    const struct fc_stmt_value *wrapped; /* a wrapper's values; else NULL */
-    const struct fc_stmt_value *owner;   /* the reference that was replaced; else NULL */
+    bool is_language_map;
+    const struct fc_stmt_value *wrapped;    /* a wrapper's values; else NULL */
+    const struct fc_stmt_value *inlined_at; /* the reference that was replaced; else NULL */
 
     /* The last results of reading it as a value (with that code list) and as a policy, or NULL. */
-    const struct fc_desc_value *value;
-    int value_list;
-    const struct fc_desc_policy *policy;
+    const struct fc_desc_value *cached_value;
+    int cached_value_list;
+    const struct fc_desc_policy *cached_policy;
 };
 
 /* A growing array of items of any one type. Initialise it with zeros. */
 struct fc_desc_list {
     void *items;
-    uint32_t count, room;
+    uint32_t count, capacity;
 };
 
 struct fc_describer {
@@ -81,7 +83,7 @@ struct fc_describer {
      * reading an object spends budget, which starts in proportion to the document's size. Once it
      * is used up, readers find no more objects. */
     int64_t budget;
-    uint32_t visit; /* increment it to start a traversal with no node visited */
+    uint32_t visit_mark; /* increment it to start a traversal with no node visited */
     /* A restriction found in the wording of a licence or of rights, or NULL. */
     const struct fc_code *restriction;
     bool failed; /* out of memory */
@@ -102,25 +104,31 @@ static inline bool fc_desc_spend_budget(struct fc_describer *describer)
 
 /* -- memory and lists (lists.c) ---------------------------------------------------------------- */
 
-void *fc_desc_take(struct fc_describer *describer, size_t bytes);
+void *fc_desc_alloc(struct fc_describer *describer, size_t bytes);
 char *fc_desc_copy(struct fc_describer *describer, const char *text, size_t len);
 char *fc_desc_printf(struct fc_describer *describer, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
+
 /* `bytes` is the size of one item. */
 void fc_desc_append(struct fc_describer *describer, struct fc_desc_list *list, const void *item,
                     size_t bytes);
+
 /* Appends the pointer, not a copy. Skips NULL. */
 void fc_desc_add_string(struct fc_describer *describer, struct fc_desc_list *list,
                         const char *text);
+
 /* Removes duplicates; the first of each keeps its place. */
 void fc_desc_unique(struct fc_describer *describer, struct fc_desc_list *list, size_t bytes,
                     int (*compare)(const void *, const void *));
 int fc_desc_compare(const char *a, const char *b); /* strcmp, with NULL last */
+
 /* Compares two struct fc_desc_text. */
 int fc_desc_compare_texts(const void *a, const void *b);
+
 /* Returns NULL if there are no strings. */
 const char *fc_desc_join(struct fc_describer *describer, struct fc_desc_strings strings,
                          const char *separator);
+
 /* These remove duplicates from a list, and return its items with their type. */
 struct fc_desc_strings fc_desc_strings_of(struct fc_describer *describer,
                                           struct fc_desc_list *list);
@@ -131,20 +139,28 @@ struct fc_desc_values fc_desc_values_of(struct fc_describer *describer, struct f
 
 /* Builds `nodes` from the statements, and sets the budget. */
 void fc_desc_map_nodes(struct fc_describer *describer);
+
 /* The same after the statements have changed. On failure there is no main subject. */
-void fc_desc_map_again(struct fc_describer *describer);
+void fc_desc_remap_nodes(struct fc_describer *describer);
+
 /* Adds to a node the objects of its sections: nested nodes whose members count as its own. */
 void fc_desc_merge_sections(struct fc_describer *describer, struct fc_desc_node *node);
+
 static inline bool fc_desc_has(const struct fc_desc_node *node, enum fc_property property)
 {
     return node && (node->properties[property / 64] >> (property % 64) & 1);
 }
+
 /* Returns the node's objects with this meaning, those of the preferred synonym first. */
-struct fc_desc_objects fc_desc_all(struct fc_describer *describer, const struct fc_desc_node *node,
-                                   enum fc_property property);
+struct fc_desc_objects fc_desc_objects_of(struct fc_describer *describer,
+                                          const struct fc_desc_node *node,
+                                          enum fc_property property);
+
 /* Returns only the objects of the most preferred synonym that is not empty. */
-struct fc_desc_objects fc_desc_best(struct fc_describer *describer, const struct fc_desc_node *node,
-                                    enum fc_property property);
+struct fc_desc_objects fc_desc_preferred_objects(struct fc_describer *describer,
+                                                 const struct fc_desc_node *node,
+                                                 enum fc_property property);
+
 /* The node that an object is, or that its text is the id of. NULL if nothing is stated about it. */
 struct fc_desc_node *fc_desc_node_of(struct fc_describer *describer, struct fc_desc_object *object);
 
@@ -152,17 +168,20 @@ struct fc_desc_node *fc_desc_node_of(struct fc_describer *describer, struct fc_d
 #define FC_PROPS(...) ((const enum fc_property[]){__VA_ARGS__, FC_PROP_OTHER})
 
 /* Calls `read` for the node and, unless that returns true, for the nodes that it refers to by the
- * properties `via`, up to `hops` away. With `all` it goes on to the other nodes after a success. */
+ * properties `via`, up to `hops` away. With `find_all` it goes on to the other nodes after a
+ * success. */
 struct fc_desc_search {
     const enum fc_property *via;
     bool (*read)(struct fc_describer *describer, struct fc_desc_node *node, void *ctx);
     void *ctx;
     unsigned hops;
-    bool all;
+    bool find_all;
 };
+
 /* Returns whether `read` returned true for any node. */
 bool fc_desc_search(struct fc_describer *describer, struct fc_desc_node *node,
                     const struct fc_desc_search *search);
+
 /* Searches from the main subject, else from the resources that its issuer states beside it: before
  * 2024, a Gaia-X offering did not refer to its resources. */
 void fc_desc_search_resources(struct fc_describer *describer, const struct fc_desc_search *search);
@@ -171,31 +190,40 @@ void fc_desc_search_resources(struct fc_describer *describer, const struct fc_de
 
 /* Returns a literal as trimmed plain text, or NULL if it is empty or the object is a node. */
 const char *fc_desc_text(struct fc_describer *describer, struct fc_desc_object *object);
+
 /* Returns a literal's text, else a node's value (such as rdf:value), else its id. */
 const char *fc_desc_scalar(struct fc_describer *describer, struct fc_desc_object *object);
+
 /* Returns the first scalar that the property has. */
-const char *fc_desc_first(struct fc_describer *describer, const struct fc_desc_node *node,
-                          enum fc_property property);
+const char *fc_desc_first_scalar(struct fc_describer *describer, const struct fc_desc_node *node,
+                                 enum fc_property property);
 const char *fc_desc_id(const struct fc_desc_node *node); /* NULL for a blank node */
+
 /* Returns the object as an IRI, with any prefix expanded, or NULL if it is not one. */
 const char *fc_desc_iri(struct fc_describer *describer, struct fc_desc_object *object);
-bool fc_desc_is_web(const char *text);
+bool fc_desc_is_web_url(const char *text);
+
 /* Normalises a language tag: "DEU" becomes "de", and "PT-br" becomes "pt-BR". At most one subtag is
  * kept. Returns NULL for NULL, "und" or an invalid tag. */
 const char *fc_desc_language_tag(struct fc_describer *describer, const char *tag);
+
 /* Appends a struct fc_desc_text for each text in the objects. */
 void fc_desc_add_texts(struct fc_describer *describer, struct fc_desc_list *texts,
                        struct fc_desc_objects objects);
+
 /* Returns the node's legal names, else its titles, else its labels. */
 struct fc_desc_texts fc_desc_names(struct fc_describer *describer, const struct fc_desc_node *node);
 struct fc_desc_texts fc_desc_descriptions(struct fc_describer *describer,
                                           const struct fc_desc_node *node);
+
 /* Appends the URL or other address that each object of the properties is or contains. */
 void fc_desc_add_addresses(struct fc_describer *describer, struct fc_desc_list *strings,
                            const struct fc_desc_node *node, const enum fc_property *properties,
                            bool web_only);
+
 /* Whether the URL of one of the document's contexts or namespaces contains `part`. */
-bool fc_desc_names_context(const struct fc_statements *statements, const char *part);
+bool fc_desc_uses_context(const struct fc_statements *statements, const char *part);
+
 /* Parses "true", "yes", "1" and their opposites. `text` may be NULL. */
 enum fc_desc_flag fc_desc_flag(const char *text);
 
@@ -203,11 +231,13 @@ enum fc_desc_flag fc_desc_flag(const char *text);
 
 /* Below, `list` is an enum fc_code_list or this. */
 enum { FC_DESC_NO_CODES = -1 };
+
 /* Reads an object's code, IRI and labels. Returns false if it has none of them. */
 bool fc_desc_value(struct fc_describer *describer, struct fc_desc_object *object, int list,
                    struct fc_desc_value *out);
 void fc_desc_add_values(struct fc_describer *describer, struct fc_desc_list *values,
                         struct fc_desc_objects objects, int list);
+
 /* Appends only the values that are in the code list. */
 void fc_desc_add_coded(struct fc_describer *describer, struct fc_desc_list *values,
                        struct fc_desc_objects objects, int list);
@@ -231,12 +261,14 @@ const char *fc_desc_iso_date(struct fc_describer *describer, const char *text);
 
 struct fc_desc_policies fc_desc_read_policies(struct fc_describer *describer,
                                               const struct fc_desc_node *node);
+
 /* The rules of all the policies, as one list of short texts. */
 struct fc_desc_strings fc_desc_conditions(struct fc_describer *describer,
                                           struct fc_desc_policies policies);
 
 /* Returns the country code of the node's address. */
 const char *fc_desc_country(struct fc_describer *describer, const struct fc_desc_node *node);
+
 /* Returns the country code of an object that is an address or a country's name. */
 const char *fc_desc_country_of(struct fc_describer *describer, struct fc_desc_object *object);
 
@@ -250,8 +282,10 @@ bool fc_desc_is_part_of_offer(const struct fc_describer *describer);
 /* Reads the price that the node itself states. Its amount may be missing. */
 struct fc_desc_charge fc_desc_read_charge(struct fc_describer *describer,
                                           const struct fc_desc_node *node);
+
 /* Gives a charge the currency, unit and type of another, where it has none. */
 void fc_desc_charge_inherit(struct fc_desc_charge *charge, const struct fc_desc_charge *from);
+
 /* Reads the amount as a number, and derives what the document leaves implicit. */
 void fc_desc_charge_complete(struct fc_describer *describer, struct fc_desc_charge *charge);
 
@@ -260,6 +294,7 @@ void fc_desc_charge_complete(struct fc_describer *describer, struct fc_desc_char
 /* Sets the kind by which signed rules validate an entry, and the subject that has it (subject.c).
  * All releases must agree on it, so corrections go into fc_describe_subject. */
 void fc_describe_kind(struct fc_describer *describer);
+
 /* Chooses the main subject and its issuer. */
 void fc_describe_subject(struct fc_describer *describer);
 void fc_describe_links(struct fc_describer *describer); /* before all that follows */
@@ -291,17 +326,22 @@ enum {
     FC_SUMMARY_FIELD_BYTES_MAX = 2048,
     FC_SUMMARY_DESCRIPTION_BYTES_MAX = 16 * 1024,
 };
+
 /* Returns the text itself, or a truncated copy if it is too long. Accepts NULL. */
 char *fc_summary_text(struct fc_describer *describer, const char *text, size_t bytes_max);
+
 /* Returns a value's label, preferably in English, else its IRI, else its code. */
 const char *fc_summary_label(const struct fc_describer *describer,
                              const struct fc_desc_value *value);
+
 /* These fill in the members that the index needs, and the remaining ones. */
 void fc_summary_fill_indexed(struct fc_describer *describer, struct fc_document *out);
 void fc_summary_fill_rest(struct fc_describer *describer, struct fc_document *out);
+
 /* Sets `out->facts`. For a `stored` entry, they include those that only search results and status
  * checks use. */
 void fc_summary_facts(struct fc_describer *describer, struct fc_document *out, bool stored);
+
 /* Returns the texts of the FC_FIELD_STATUS facts (credential_status.c). */
 struct fc_desc_strings fc_summary_statuses(struct fc_describer *describer);
 

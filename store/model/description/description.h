@@ -21,6 +21,7 @@ struct fc_desc_agent { /* an organisation, a person or a contact point */
     const char *email, *phone, *url; /* safe to link to (store/model/document/contact.h) */
     const struct fc_stmt_node *node; /* its statements, or NULL if it is only named */
 };
+
 struct fc_desc_agents {
     const struct fc_desc_agent *items;
     uint32_t count;
@@ -147,19 +148,25 @@ struct fc_description {
  * preferred one first: "fr-CH,de". English follows them, then the document's `own` language, then
  * untagged texts. Without a reader, English comes after those two. Any argument may be NULL. */
 unsigned fc_desc_language_rank(const char *language, const char *reader, const char *own);
+
 /* The first text of the best rank. Returns NULL if there are no texts. */
 const struct fc_desc_text *fc_desc_text_for(struct fc_desc_texts texts, const char *reader,
                                             const char *own);
+
 /* What to show for a value: the name of its code, else a label as above, else its IRI. */
 const char *fc_desc_value_name(const struct fc_desc_value *value, const char *reader,
                                const char *own);
+
 /* The EU data theme that a theme's IRI or label names, as "envi" for ".../sector/medio-ambiente";
  * else NULL. */
 const char *fc_desc_data_theme(const struct fc_desc_value *theme);
+
 /* Whether a warning should be dropped if an offer links to the entry. */
 bool fc_desc_warning_is_void_if_linked(const char *warning);
+
 /* Whether it states any of the terms for leaving. */
 bool fc_desc_has_exit_terms(const struct fc_description *about);
+
 /* Where to get a distribution: its download URL, else its access URL, else its own IRI if that is
  * a web address. May be NULL. */
 const char *fc_desc_distribution_url(const struct fc_desc_distribution *distribution);

@@ -97,15 +97,15 @@ static struct fc_desc_distribution read_distribution(struct fc_describer *descri
     out.formats = fc_desc_formats(describer, node);
     if (out.formats.count == 0) { /* a service names its protocol, such as WMS, as a standard */
         struct fc_desc_list protocols = {0};
-        fc_desc_add_coded(describer, &protocols, fc_desc_all(describer, node, FC_PROP_STANDARD),
-                          FC_CODES_FORMAT);
+        fc_desc_add_coded(describer, &protocols,
+                          fc_desc_objects_of(describer, node, FC_PROP_STANDARD), FC_CODES_FORMAT);
         out.formats = fc_desc_values_of(describer, &protocols);
     }
     out.licenses = fc_desc_licenses(describer, node);
     out.policies = fc_desc_read_policies(describer, node);
     out.conditions = fc_desc_conditions(describer, out.policies);
     out.lifecycle = fc_desc_lifecycle(describer, node);
-    out.bytes = parse_size(fc_desc_first(describer, node, FC_PROP_SIZE));
+    out.bytes = parse_size(fc_desc_first_scalar(describer, node, FC_PROP_SIZE));
     out.modified = fc_desc_read_date(describer, node, FC_PROP_MODIFIED, true);
     return out;
 }
@@ -117,12 +117,12 @@ static void add_distributions(struct fc_describer *describer, struct fc_desc_lis
         struct fc_desc_node *node = fc_desc_node_of(describer, &objects.items[i]);
         struct fc_desc_node *marked = node ? node : objects.items[i].node;
         const char *iri = fc_desc_iri(describer, &objects.items[i]);
-        objects.items[i].taken = iri != NULL;
+        objects.items[i].is_used = iri != NULL;
         const bool is_usable = node ? node != describer->main : iri != NULL;
-        if (!is_usable || (marked && marked->listed))
+        if (!is_usable || (marked && marked->is_listed))
             continue;
         if (marked)
-            marked->listed = true;
+            marked->is_listed = true;
         struct fc_desc_distribution distribution = read_distribution(describer, node, iri, service);
         fc_desc_append(describer, list, &distribution, sizeof distribution);
     }
@@ -175,9 +175,9 @@ static int compare_sort_keys(const void *a, const void *b)
 static void sort_distributions(struct fc_describer *describer, struct fc_desc_distribution *items,
                                uint32_t count, bool by_rank)
 {
-    struct sort_key *order = count > 1 ? fc_desc_take(describer, count * sizeof *order) : NULL;
+    struct sort_key *order = count > 1 ? fc_desc_alloc(describer, count * sizeof *order) : NULL;
     struct fc_desc_distribution *sorted =
-        order ? fc_desc_take(describer, count * sizeof *sorted) : NULL;
+        order ? fc_desc_alloc(describer, count * sizeof *sorted) : NULL;
     if (!sorted)
         return;
     for (uint32_t i = 0; i < count; i++) {
@@ -215,7 +215,7 @@ static void add_services_serving(struct fc_describer *describer, struct fc_desc_
     struct fc_desc_list services = {0};
     for (uint32_t i = 0; i < describer->statements->node_count; i++) {
         struct fc_desc_objects served =
-            fc_desc_all(describer, &describer->nodes[i], FC_PROP_SERVES);
+            fc_desc_objects_of(describer, &describer->nodes[i], FC_PROP_SERVES);
         for (uint32_t k = 0; k < served.count; k++) {
             struct fc_desc_object service = {.node = &describer->nodes[i]};
             if (served.items[k].node == dataset)
@@ -259,9 +259,9 @@ static void add_services_of(struct fc_describer *describer, struct fc_desc_list 
     const struct fc_stmt_node *node = ((struct fc_desc_distribution *)list->items)[number].node;
     uint32_t before = list->count;
     if (node)
-        add_distributions(describer, list,
-                          fc_desc_all(describer, &describer->nodes[node->number], FC_PROP_SERVICE),
-                          true);
+        add_distributions(
+            describer, list,
+            fc_desc_objects_of(describer, &describer->nodes[node->number], FC_PROP_SERVICE), true);
     struct fc_desc_distribution *items = list->items;
     if (list->count == before + 1 && service_repeats_file(&items[before], &items[number])) {
         struct fc_desc_list formats = {0};
@@ -292,7 +292,7 @@ static void warn_of_relative_urls(struct fc_describer *describer)
 static void list_distributions(struct fc_describer *describer)
 {
     const struct fc_desc_node *dataset = dataset_of(describer);
-    struct fc_desc_objects files = fc_desc_all(describer, dataset, FC_PROP_DISTRIBUTION);
+    struct fc_desc_objects files = fc_desc_objects_of(describer, dataset, FC_PROP_DISTRIBUTION);
     struct fc_desc_list list = {0};
     add_distributions(describer, &list, files, false);
     if (list.count > 1 && files.items[0].position == 0)
@@ -305,7 +305,8 @@ static void list_distributions(struct fc_describer *describer)
 
     uint32_t file_count = list.count;
     if (!describer->statements->did || describer->dialect)
-        add_distributions(describer, &list, fc_desc_all(describer, dataset, FC_PROP_SERVICE), true);
+        add_distributions(describer, &list, fc_desc_objects_of(describer, dataset, FC_PROP_SERVICE),
+                          true);
     for (uint32_t i = 0; i < file_count; i++)
         add_services_of(describer, &list, i);
     add_services_serving(describer, &list, dataset);
@@ -371,7 +372,7 @@ static void describe_addresses(struct fc_describer *describer)
     struct fc_description *about = describer->about;
     const enum fc_property *via = FC_PROPS(FC_PROP_ENDPOINT, FC_PROP_SERVICE, FC_PROP_DISTRIBUTION);
     struct fc_desc_list documentation = {0};
-    bool is_dataspace_document = fc_desc_names_context(describer->statements, "w3id.org/dspace");
+    bool is_dataspace_document = fc_desc_uses_context(describer->statements, "w3id.org/dspace");
     about->endpoints = read_addresses(describer, describer->main,
                                       FC_PROPS(FC_PROP_ENDPOINT, FC_PROP_ACCESS_URL), false);
     about->homepages = read_addresses(
@@ -379,7 +380,7 @@ static void describe_addresses(struct fc_describer *describer)
         FC_PROPS(FC_PROP_LANDING_PAGE, FC_PROP_HOMEPAGE, FC_PROP_URL, FC_PROP_PAGE), true);
 
     const struct fc_desc_search for_documentation = {
-        .via = via, .read = add_documentation, .ctx = &documentation, .hops = 3, .all = true};
+        .via = via, .read = add_documentation, .ctx = &documentation, .hops = 3, .find_all = true};
     fc_desc_search(describer, describer->main, &for_documentation);
     about->documentation = fc_desc_strings_of(describer, &documentation);
 
@@ -420,7 +421,7 @@ static void add_restrictions_if_all_open(struct fc_describer *describer,
             .read = add_closed_licenses,
             .ctx = licenses,
             .hops = 2,
-            .all = true};
+            .find_all = true};
         fc_desc_search(describer, describer->main, &search);
     }
     for (uint32_t i = 0; i < describer->statements->node_count; i++) {
@@ -458,7 +459,7 @@ void fc_describe_distributions(struct fc_describer *describer)
             .read = add_licenses,
             .ctx = &licenses,
             .hops = 2,
-            .all = true};
+            .find_all = true};
         if (!fc_desc_search(describer, describer->main, &search))
             add_licenses(describer, describer->credential, &licenses);
     }

@@ -41,12 +41,12 @@ static const char *wrapping_member(const struct fc_stmt_node *root)
     return NULL;
 }
 
-static enum fc_err check_key(const struct fc_statements *statements, struct fc_error *fault)
+static enum fc_err check_key(const struct fc_statements *statements, struct fc_error *error)
 {
     const char *key = statements->key;
     const char *member = key ? NULL : wrapping_member(statements->root);
     if (member) {
-        return fc_error_set(fault, FC_E_SUBJECT,
+        return fc_error_set(error, FC_E_SUBJECT,
                             "no identifier: the description is inside the member \"%.*s\"; publish "
                             "only that member's value",
                             (int)fc_utf8_fit(fc_span_str(member), 60), member);
@@ -54,21 +54,21 @@ static enum fc_err check_key(const struct fc_statements *statements, struct fc_e
     if (!key) {
         bool is_credential =
             strncmp(statements->media_type, "application/v", strlen("application/v")) == 0;
-        return fc_error_set(fault, FC_E_SUBJECT,
+        return fc_error_set(error, FC_E_SUBJECT,
                             "no identifier: give %s, that is an IRI such as https://... or did:...",
                             is_credential
                                 ? "the credential an \"id\", or its subject an \"id\""
                                 : "the document an \"@id\", or a \"url\" or \"identifier\"");
     }
     if (strlen(key) > FC_KEY_BYTES_MAX) {
-        return fc_error_set(fault, FC_E_BOUND, "the identifier has %zu bytes; the limit is %d",
+        return fc_error_set(error, FC_E_BOUND, "the identifier has %zu bytes; the limit is %d",
                             strlen(key), FC_KEY_BYTES_MAX);
     }
     return FC_OK;
 }
 
 static enum fc_err describe(const struct request *request, struct fc_document *out,
-                            struct fc_error *fault)
+                            struct fc_error *error)
 {
     struct fc_describer describer = {.arena = &out->arena,
                                      .cache = request->cache,
@@ -95,47 +95,47 @@ static enum fc_err describe(const struct request *request, struct fc_document *o
         fc_summary_facts(&describer, out, request->stored);
 
     if (describer.failed)
-        return fc_error_set(fault, fc_arena_fault(&out->arena), "out of memory");
+        return fc_error_set(error, fc_arena_error(&out->arena), "out of memory");
     if (request->each)
         fc_desc_each_search_text(&out->about, request->each, request->ctx);
     return FC_OK;
 }
 
 static enum fc_err read_document(const struct request *request, struct fc_span bytes,
-                                 struct fc_document *out, struct fc_error *fault)
+                                 struct fc_document *out, struct fc_error *error)
 {
     struct fc_statements_options options = {.strict = !request->stored};
-    fc_error_clear(fault);
+    fc_error_clear(error);
     *out = (struct fc_document){.proof = "none"};
-    enum fc_err err = fc_statements_read(bytes, &options, &out->arena, &out->statements, fault);
+    enum fc_err err = fc_statements_read(bytes, &options, &out->arena, &out->statements, error);
     if (err == FC_OK && !request->stored)
-        err = check_key(&out->statements, fault);
+        err = check_key(&out->statements, error);
     if (err == FC_OK)
-        err = describe(request, out, fault);
+        err = describe(request, out, error);
     if (err != FC_OK)
         fc_document_finish(out);
     return err;
 }
 
-enum fc_err fc_document_read(struct fc_span bytes, struct fc_document *out, struct fc_error *fault)
+enum fc_err fc_document_read(struct fc_span bytes, struct fc_document *out, struct fc_error *error)
 {
-    return read_document(&(struct request){0}, bytes, out, fault);
+    return read_document(&(struct request){0}, bytes, out, error);
 }
 
 enum fc_err fc_document_identify(struct fc_span bytes, struct fc_document *out,
-                                 struct fc_error *fault)
+                                 struct fc_error *error)
 {
     struct fc_envelope envelope;
     struct fc_statements statements = {0};
-    fc_error_clear(fault);
+    fc_error_clear(error);
     *out = (struct fc_document){.proof = "none"};
-    enum fc_err err = fc_envelope_open(bytes, true, &out->arena, &envelope, fault);
+    enum fc_err err = fc_envelope_open(bytes, true, &out->arena, &envelope, error);
     if (err == FC_OK)
         err = fc_envelope_identify(&envelope, &out->arena, &statements);
     if (err == FC_OK)
-        err = check_key(&statements, fault);
-    if (err == FC_E_NOMEM && fault)
-        *fault = (struct fc_error){.text = "out of memory"};
+        err = check_key(&statements, error);
+    if (err == FC_E_NOMEM && error)
+        *error = (struct fc_error){.text = "out of memory"};
     if (err != FC_OK) {
         fc_document_finish(out);
         return err;
@@ -151,9 +151,9 @@ enum fc_err fc_document_identify(struct fc_span bytes, struct fc_document *out,
 }
 
 enum fc_err fc_document_describe(struct fc_span bytes, struct fc_document *out,
-                                 struct fc_error *fault)
+                                 struct fc_error *error)
 {
-    return read_document(&(struct request){.with_facts = true}, bytes, out, fault);
+    return read_document(&(struct request){.with_facts = true}, bytes, out, error);
 }
 
 enum fc_err fc_document_describe_with(struct fc_span bytes, const struct fc_document_extras *extras,
@@ -209,10 +209,10 @@ enum fc_err fc_document_show_cached(struct fc_desc_cache *cache, struct fc_span 
 }
 
 enum fc_err fc_document_check(struct fc_desc_cache *cache, struct fc_span bytes,
-                              struct fc_document *out, struct fc_error *fault)
+                              struct fc_document *out, struct fc_error *error)
 {
     return read_document(&(struct request){.cache = cache, .summary = IDENTITY_ONLY}, bytes, out,
-                         fault);
+                         error);
 }
 
 void fc_document_finish(struct fc_document *document)

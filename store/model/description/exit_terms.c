@@ -38,7 +38,7 @@ static void add_text(struct fc_describer *describer, struct fc_desc_object *obje
                      struct fc_desc_list terms[FC_EXIT_TERMS])
 {
     const char *text = fc_desc_text(describer, object);
-    if (fc_desc_is_web(text))
+    if (fc_desc_is_web_url(text))
         fc_desc_add_string(describer, &terms[FC_EXIT_TERM_DOCUMENTATION], text);
     else if (text && fc_desc_flag(text) == FC_DESC_UNKNOWN && !fc_desc_iri(describer, object))
         fc_desc_add_string(describer, &terms[FC_EXIT_TERM_MEANS], text);
@@ -47,7 +47,8 @@ static void add_text(struct fc_describer *describer, struct fc_desc_object *obje
 void fc_describe_exit_terms(struct fc_describer *describer)
 {
     struct fc_desc_list terms[FC_EXIT_TERMS] = {0};
-    struct fc_desc_objects objects = fc_desc_all(describer, describer->main, FC_PROP_PORTABILITY);
+    struct fc_desc_objects objects =
+        fc_desc_objects_of(describer, describer->main, FC_PROP_PORTABILITY);
     if (objects.count == 0 && strcmp(describer->about->kind, "service") != 0)
         return;
     add_terms(describer, describer->main, terms);

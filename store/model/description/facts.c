@@ -105,7 +105,8 @@ static void add_date(struct facts *facts, enum fc_document_field field, const ch
                      enum fc_property property)
 {
     add_fact(facts, field,
-             date ? date : fc_desc_first(facts->describer, facts->describer->main, property));
+             date ? date
+                  : fc_desc_first_scalar(facts->describer, facts->describer->main, property));
 }
 
 static void add_contact(struct facts *facts)
@@ -125,7 +126,7 @@ static void add_contact(struct facts *facts)
             first.phone = contact->phone;
         if (contact->url)
             first.url = contact->url;
-        page = fc_desc_is_web(contact->iri) ? contact->iri : page;
+        page = fc_desc_is_web_url(contact->iri) ? contact->iri : page;
     }
     add_fact(facts, FC_FACT_CONTACT, name);
     add_fact(facts, FC_FACT_EMAIL, first.email);

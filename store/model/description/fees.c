@@ -13,9 +13,10 @@ struct fees {
 static void read_fees(struct fc_describer *describer, const struct fc_desc_node *node,
                       struct fees *fees)
 {
-    const struct fc_desc_objects rights = fc_desc_all(describer, node, FC_PROP_RIGHTS);
+    const struct fc_desc_objects rights = fc_desc_objects_of(describer, node, FC_PROP_RIGHTS);
     for (uint32_t i = 0; i < rights.count; i++) {
-        struct fc_desc_objects types = fc_desc_all(describer, rights.items[i].node, FC_PROP_NATURE);
+        struct fc_desc_objects types =
+            fc_desc_objects_of(describer, rights.items[i].node, FC_PROP_NATURE);
         if (types.count == 0)
             types = (struct fc_desc_objects){&rights.items[i], 1};
         for (uint32_t k = 0; k < types.count; k++) {

@@ -70,7 +70,7 @@ static const char *text_of(struct fc_describer *describer, struct fc_desc_object
     for (const enum fc_property *property =
              FC_PROPS(FC_PROP_COUNTRY, FC_PROP_LOCALITY, FC_PROP_TITLE);
          !text && *property; property++)
-        text = fc_desc_first(describer, node, *property);
+        text = fc_desc_first_scalar(describer, node, *property);
     return text ? text : fc_desc_id(node);
 }
 
@@ -91,7 +91,7 @@ static void add_site(struct fc_describer *describer, struct sites *sites,
     } else if (!add_countries(describer, sites, text)) {
         sites->incomplete = true;
         if (is_sentence(text))
-            object->taken = false; /* leave it to the full-text search */
+            object->is_used = false; /* leave it to the full-text search */
         else
             fc_desc_add_string(describer, is_site_code(text) ? &sites->codes : &sites->places,
                                text);
@@ -107,7 +107,7 @@ static bool add_sites_of(struct fc_describer *describer, struct sites *sites,
     for (const enum fc_property *property =
              FC_PROPS(FC_PROP_HOSTING, FC_PROP_LOCATION, FC_PROP_COUNTRY, FC_PROP_ADDRESS);
          *property; property++) {
-        struct fc_desc_objects objects = fc_desc_all(describer, node, *property);
+        struct fc_desc_objects objects = fc_desc_objects_of(describer, node, *property);
         if (objects.count == 0 || (*property == FC_PROP_ADDRESS && !is_resource))
             continue;
         for (uint32_t i = 0; i < objects.count; i++)
@@ -148,7 +148,8 @@ static bool follow_link(struct fc_describer *describer, struct sites *sites,
     }
     if (node == describer->main)
         return false;
-    const bool visited = node->visit == describer->visit; /* then its sites have been added */
+    const bool visited =
+        node->visit_mark == describer->visit_mark; /* then its sites have been added */
     const bool located = visited ? node->located : visit_node(describer, sites, node, hops - 1);
     if (!located && (is_host || is_physical(node)))
         sites->incomplete = true;
@@ -161,14 +162,14 @@ static bool follow_link(struct fc_describer *describer, struct sites *sites,
 static bool visit_node(struct fc_describer *describer, struct sites *sites,
                        struct fc_desc_node *node, unsigned hops)
 {
-    node->visit = describer->visit;
+    node->visit_mark = describer->visit_mark;
     node->located = add_sites_of(describer, sites, node);
     if (node->located && node != describer->main)
         return true;
     for (const enum fc_property *property =
              FC_PROPS(FC_PROP_HOSTED_ON, FC_PROP_PART, FC_PROP_SERVICE);
          *property; property++) {
-        struct fc_desc_objects links = fc_desc_all(describer, node, *property);
+        struct fc_desc_objects links = fc_desc_objects_of(describer, node, *property);
         for (uint32_t i = 0; i < links.count; i++)
             if (follow_link(describer, sites, &links.items[i], hops))
                 node->located = true;
@@ -187,7 +188,7 @@ static void visit_unlinked(struct fc_describer *describer, struct sites *sites)
         struct fc_desc_node *node = &describer->nodes[subject->node->number];
         const bool is_resource =
             node->class == FC_CLASS_RESOURCE || node->class == FC_CLASS_ACCESS_POINT;
-        if (!is_resource || node->visit == describer->visit ||
+        if (!is_resource || node->visit_mark == describer->visit_mark ||
             fc_stmt_issuer_bit(subject->credential) != issuer)
             continue;
         if (!visit_node(describer, sites, node, SITE_HOPS_MAX) && is_physical(node))
@@ -200,7 +201,7 @@ void fc_describe_hosting(struct fc_describer *describer)
     struct sites sites = {0};
     if (!fc_document_is_offer(fc_span_str(describer->about->kind)))
         return;
-    describer->visit++;
+    describer->visit_mark++;
     if (!visit_node(describer, &sites, describer->main, SITE_HOPS_MAX))
         visit_unlinked(describer, &sites);
     describer->about->hosting = fc_desc_strings_of(describer, &sites.places);

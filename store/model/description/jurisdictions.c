@@ -32,7 +32,7 @@ static const char *country_of(struct fc_describer *describer, struct fc_desc_obj
     const char *text = object->node ? NULL : object->text;
     const char *code = text ? fc_country_of_site(fc_span_str(text)) : NULL;
     if (code || (text && fc_country_named(fc_span_str(text)))) { /* "Europe" stays unknown */
-        object->taken = code != NULL;
+        object->is_used = code != NULL;
         return code;
     }
     return fc_desc_country_of(describer, object);
@@ -46,12 +46,13 @@ static bool add_countries(struct collector *collector, const struct fc_desc_node
 {
     bool stated = false;
     for (; *properties; properties++) {
-        struct fc_desc_objects objects = fc_desc_all(collector->describer, node, *properties);
+        struct fc_desc_objects objects =
+            fc_desc_objects_of(collector->describer, node, *properties);
         for (uint32_t i = 0; i < objects.count; i++) {
             stated = true;
             if (is_none(&objects.items[i]) && !jurisdiction.party) {
                 collector->none |= 1U << jurisdiction.role;
-                objects.items[i].taken = true;
+                objects.items[i].is_used = true;
             } else {
                 jurisdiction.country = country_of(collector->describer, &objects.items[i]);
                 add_jurisdiction(collector, jurisdiction);
@@ -76,15 +77,15 @@ static void add_parties(struct collector *collector, const struct fc_desc_node *
                         enum fc_property property, enum fc_jurisdiction_role role, unsigned hops)
 {
     struct fc_describer *describer = collector->describer;
-    struct fc_desc_objects links = fc_desc_all(describer, from, property);
+    struct fc_desc_objects links = fc_desc_objects_of(describer, from, property);
     for (uint32_t i = 0; i < links.count; i++) {
         struct fc_desc_node *node = fc_desc_node_of(describer, &links.items[i]);
         if (is_none(&links.items[i])) {
             collector->none |= 1U << role;
-            links.items[i].taken = true;
+            links.items[i].is_used = true;
             continue;
         }
-        if (node && node->visit == describer->visit)
+        if (node && node->visit_mark == describer->visit_mark)
             continue;
 
         const struct fc_desc_jurisdiction jurisdiction = {
@@ -94,7 +95,7 @@ static void add_parties(struct collector *collector, const struct fc_desc_node *
             continue;
         }
 
-        node->visit = describer->visit;
+        node->visit_mark = describer->visit_mark;
         const bool located = add_countries(
             collector, node,
             FC_PROPS(FC_PROP_JURISDICTION, FC_PROP_ADDRESS, FC_PROP_HEADQUARTERS, FC_PROP_COUNTRY),
@@ -112,7 +113,7 @@ static void add_parties(struct collector *collector, const struct fc_desc_node *
 static void add_chain(struct collector *collector, const struct fc_desc_node *from,
                       enum fc_property property, enum fc_jurisdiction_role role)
 {
-    collector->describer->visit++;
+    collector->describer->visit_mark++;
     add_parties(collector, from, property, role, CHAIN_HOPS_MAX);
 }
 
@@ -164,7 +165,8 @@ static void add_governing_law(struct collector *collector)
     add_countries(collector, describer->main, FC_PROPS(FC_PROP_JURISDICTION), law);
     for (const enum fc_property *property = FC_PROPS(FC_PROP_LEGAL_DOCUMENT, FC_PROP_TERMS);
          *property; property++) {
-        struct fc_desc_objects documents = fc_desc_all(describer, describer->main, *property);
+        struct fc_desc_objects documents =
+            fc_desc_objects_of(describer, describer->main, *property);
         for (uint32_t i = 0; i < documents.count; i++)
             add_countries(collector, fc_desc_node_of(describer, &documents.items[i]),
                           FC_PROPS(FC_PROP_JURISDICTION), law);

@@ -16,6 +16,7 @@ enum link_rule {
     OPTIONAL,     /* often a mere web address or name, so a miss is not reported */
     REQUIRED,     /* a miss is reported as unresolved */
 };
+
 static const uint8_t rules[FC_PROP_COUNT] = {
     [FC_PROP_DISTRIBUTION] = PASS_THROUGH,
     [FC_PROP_CREDENTIAL_SUBJECT] = PASS_THROUGH,
@@ -68,7 +69,7 @@ struct assembly {
  * the name and the like of what they refer to. */
 static bool is_reference(const struct fc_desc_node *node)
 {
-    if (node->subject)
+    if (node->is_subject)
         return false;
     if (fc_stmt_has_type_named(node->source, "Relationship"))
         return true;
@@ -150,14 +151,14 @@ static void find_links(struct assembly *assembly, struct fc_desc_node *from, uns
 {
     enum { DEPTH_MAX = 32 };
     struct fc_describer *describer = assembly->describer;
-    from->visit = describer->visit;
+    from->visit_mark = describer->visit_mark;
     for (uint32_t i = 0; i < from->objects.count && depth < DEPTH_MAX; i++) {
         struct fc_desc_object *object = &from->objects.items[i];
         if (!should_follow(assembly, object->property))
             continue;
         struct fc_desc_node *node =
             object->node ? object->node : fc_desc_node_of(describer, object);
-        if (node && node->visit == describer->visit)
+        if (node && node->visit_mark == describer->visit_mark)
             continue;
         if (rules[object->property] != PASS_THROUGH)
             queue_link(assembly, object, node);
@@ -270,7 +271,7 @@ static bool take_step(struct assembly *assembly, unsigned step)
     struct fc_describer *describer = assembly->describer;
     const uint32_t grafts_before = assembly->graft_count, tried_before = assembly->tried.count;
     assembly->pending.count = 0;
-    describer->visit++;
+    describer->visit_mark++;
     find_links(assembly, describer->main, 0);
     struct link *links = assembly->pending.items;
     if (assembly->pending.count > 1)
@@ -290,14 +291,14 @@ static bool take_step(struct assembly *assembly, unsigned step)
     }
 
     if (assembly->graft_count > grafts_before)
-        fc_desc_map_again(describer);
+        fc_desc_remap_nodes(describer);
     return assembly->graft_count > grafts_before && describer->main;
 }
 
 static void add_linked_issuers(struct assembly *assembly)
 {
     struct fc_describer *describer = assembly->describer;
-    const char *own = fc_desc_first(describer, describer->credential, FC_PROP_ISSUER);
+    const char *own = fc_desc_first_scalar(describer, describer->credential, FC_PROP_ISSUER);
     const struct fc_desc_strings linked = fc_desc_strings_of(describer, &assembly->issuers);
     struct fc_desc_list all = {0};
     for (uint32_t i = 0; i < describer->about->other_issuers.count; i++)

@@ -8,9 +8,9 @@
 
 enum { BYTES_PER_COST = 16 }; /* composing this much text spends one unit of the budget */
 
-void *fc_desc_take(struct fc_describer *describer, size_t bytes)
+void *fc_desc_alloc(struct fc_describer *describer, size_t bytes)
 {
-    void *memory = fc_arena_take(describer->arena, bytes);
+    void *memory = fc_arena_alloc(describer->arena, bytes);
     describer->failed = describer->failed || !memory;
     return memory;
 }
@@ -33,7 +33,7 @@ char *fc_desc_printf(struct fc_describer *describer, const char *format, ...)
         describer->budget -= len / BYTES_PER_COST;
         return fc_desc_copy(describer, short_text, (size_t)len);
     }
-    char *text = len < 0 ? NULL : fc_desc_take(describer, (size_t)len + 1);
+    char *text = len < 0 ? NULL : fc_desc_alloc(describer, (size_t)len + 1);
     if (text) {
         describer->budget -= len / BYTES_PER_COST;
         va_start(args, format);
@@ -46,15 +46,15 @@ char *fc_desc_printf(struct fc_describer *describer, const char *format, ...)
 void fc_desc_append(struct fc_describer *describer, struct fc_desc_list *list, const void *item,
                     size_t bytes)
 {
-    if (list->count == list->room) {
-        uint32_t capacity = list->room ? list->room * 2 : 2;
-        void *items = fc_desc_take(describer, capacity * bytes);
+    if (list->count == list->capacity) {
+        uint32_t capacity = list->capacity ? list->capacity * 2 : 2;
+        void *items = fc_desc_alloc(describer, capacity * bytes);
         if (!items)
             return;
         if (list->count > 0)
             memcpy(items, list->items, list->count * bytes);
         list->items = items;
-        list->room = capacity;
+        list->capacity = capacity;
     }
     memcpy((char *)list->items + (list->count * bytes), item, bytes);
     list->count++;
@@ -91,8 +91,8 @@ static int compare_positions(const void *a, const void *b, void *ctx)
 static bool *find_repeats(struct fc_describer *describer, struct comparison *comparison,
                           uint32_t count)
 {
-    uint32_t *order = fc_desc_take(describer, count * sizeof *order);
-    bool *repeats = fc_desc_take(describer, count * sizeof *repeats);
+    uint32_t *order = fc_desc_alloc(describer, count * sizeof *order);
+    bool *repeats = fc_desc_alloc(describer, count * sizeof *repeats);
     if (!order || !repeats)
         return NULL;
     for (uint32_t i = 0; i < count; i++)
@@ -190,7 +190,7 @@ const char *fc_desc_join(struct fc_describer *describer, struct fc_desc_strings 
         return strings.count > 0 ? strings.items[0] : NULL;
     for (uint32_t i = 0; i < strings.count; i++)
         bytes += strlen(strings.items[i]) + strlen(separator);
-    char *text = fc_desc_take(describer, bytes);
+    char *text = fc_desc_alloc(describer, bytes);
     char *end = text;
     for (uint32_t i = 0; text && i < strings.count; i++) {
         if (i > 0)

@@ -3,8 +3,9 @@
 #include "store/model/description/describer.h"
 #include "store/util/sorted.h"
 
-struct fc_desc_objects fc_desc_all(struct fc_describer *describer, const struct fc_desc_node *node,
-                                   enum fc_property property)
+struct fc_desc_objects fc_desc_objects_of(struct fc_describer *describer,
+                                          const struct fc_desc_node *node,
+                                          enum fc_property property)
 {
     if (!fc_desc_has(node, property))
         return (struct fc_desc_objects){0};
@@ -16,10 +17,11 @@ struct fc_desc_objects fc_desc_all(struct fc_describer *describer, const struct 
     return (struct fc_desc_objects){items + first, (uint32_t)(end - first)};
 }
 
-struct fc_desc_objects fc_desc_best(struct fc_describer *describer, const struct fc_desc_node *node,
-                                    enum fc_property property)
+struct fc_desc_objects fc_desc_preferred_objects(struct fc_describer *describer,
+                                                 const struct fc_desc_node *node,
+                                                 enum fc_property property)
 {
-    struct fc_desc_objects all = fc_desc_all(describer, node, property);
+    struct fc_desc_objects all = fc_desc_objects_of(describer, node, property);
     while (all.count > 0 && !all.items[0].node && all.items[0].len == 0)
         all = (struct fc_desc_objects){all.items + 1, all.count - 1};
     while (all.count > 1 && all.items[all.count - 1].rank != all.items[0].rank)
@@ -41,15 +43,15 @@ struct fc_desc_node *fc_desc_node_of(struct fc_describer *describer, struct fc_d
 static bool search_from(struct fc_describer *describer, struct fc_desc_node *node,
                         const struct fc_desc_search *search, unsigned hops)
 {
-    if (!node || node->visit == describer->visit)
+    if (!node || node->visit_mark == describer->visit_mark)
         return false;
-    node->visit = describer->visit;
+    node->visit_mark = describer->visit_mark;
     if (search->read(describer, node, search->ctx))
         return true;
     bool found = false;
     for (const enum fc_property *via = search->via; hops > 0 && *via; via++) {
-        struct fc_desc_objects objects = fc_desc_all(describer, node, *via);
-        for (uint32_t i = 0; i < objects.count && (search->all || !found); i++)
+        struct fc_desc_objects objects = fc_desc_objects_of(describer, node, *via);
+        for (uint32_t i = 0; i < objects.count && (search->find_all || !found); i++)
             if (search_from(describer, fc_desc_node_of(describer, &objects.items[i]), search,
                             hops - 1))
                 found = true;
@@ -60,7 +62,7 @@ static bool search_from(struct fc_describer *describer, struct fc_desc_node *nod
 bool fc_desc_search(struct fc_describer *describer, struct fc_desc_node *node,
                     const struct fc_desc_search *search)
 {
-    describer->visit++;
+    describer->visit_mark++;
     return search_from(describer, node, search, search->hops);
 }
 

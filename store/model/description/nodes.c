@@ -169,15 +169,16 @@ static void add_objects(struct mapping *mapping, const struct fc_stmt_value *val
             value->kind == FC_STMT_NODE ? &mapping->describer->nodes[value->node->number] : NULL;
         if (value->kind == FC_STMT_LIST) {
             add_objects(mapping, value->items, language, true);
-        } else if (node && node->language_map && !language &&
-                   (!node->owner || node->owner == value)) {
-            node->owner = value; /* so that a shared map is copied only once */
+        } else if (node && node->is_language_map && !language &&
+                   (!node->inlined_at || node->inlined_at == value)) {
+            node->inlined_at = value; /* so that a shared map is copied only once */
             for (const struct fc_stmt_property *p = value->node->properties; p; p = p->next) {
                 bool tagged = p->name.local[0] != '@' && strcmp(p->name.local, "und") != 0;
                 add_objects(mapping, p->values, tagged ? p->name.local : "", ordered);
             }
-        } else if (node && node->wrapped && !language && (!node->owner || node->owner == value)) {
-            node->owner = value;
+        } else if (node && node->wrapped && !language &&
+                   (!node->inlined_at || node->inlined_at == value)) {
+            node->inlined_at = value;
             add_objects(mapping, node->wrapped, "", ordered);
         } else if (!mapping->node) {
             mapping->count++;
@@ -224,7 +225,8 @@ static void map_properties(struct fc_describer *describer, struct fc_desc_node *
         else
             add_objects(&mapping, p->values, NULL, false);
     node->objects.items =
-        mapping.count ? fc_desc_take(describer, mapping.count * sizeof *node->objects.items) : NULL;
+        mapping.count ? fc_desc_alloc(describer, mapping.count * sizeof *node->objects.items)
+                      : NULL;
     if (!node->objects.items)
         return;
 
@@ -257,10 +259,10 @@ static void map_classes(struct fc_describer *describer, struct fc_desc_node *nod
     const struct fc_stmt_node *source = node->source;
     for (uint32_t i = 0; i < source->type_count; i++)
         add_class(describer, node, &source->types[i]);
-    struct fc_desc_objects types = fc_desc_all(describer, node, FC_PROP_TYPE);
+    struct fc_desc_objects types = fc_desc_objects_of(describer, node, FC_PROP_TYPE);
     for (uint32_t i = 0; i < types.count; i++) {
         const char *iri = id_or_text(&types.items[i]);
-        types.items[i].taken = true;
+        types.items[i].is_used = true;
         if (iri)
             add_class(describer, node, &(struct fc_stmt_name){iri, fc_iri_local(iri)});
     }
@@ -270,7 +272,7 @@ void fc_desc_map_nodes(struct fc_describer *describer)
 {
     uint32_t count = describer->statements->node_count;
     describer->budget = BUDGET_BASE;
-    describer->nodes = fc_desc_take(describer, (count + 1) * sizeof *describer->nodes);
+    describer->nodes = fc_desc_alloc(describer, (count + 1) * sizeof *describer->nodes);
     if (!describer->nodes)
         return;
     memset(describer->nodes, 0, count * sizeof *describer->nodes);
@@ -278,12 +280,12 @@ void fc_desc_map_nodes(struct fc_describer *describer)
         struct fc_desc_node *node = &describer->nodes[i];
         node->source = describer->statements->nodes[i];
         node->class = FC_CLASS_UNKNOWN;
-        node->language_map = is_language_map(node->source);
+        node->is_language_map = is_language_map(node->source);
         node->wrapped = wrapped_values(node->source);
     }
 
     for (uint32_t i = 0; i < describer->statements->subject_count; i++)
-        describer->nodes[describer->statements->subjects[i].node->number].subject = true;
+        describer->nodes[describer->statements->subjects[i].node->number].is_subject = true;
     for (uint32_t i = 0; !describer->failed && i < count; i++)
         if (describer->nodes[i].source->properties)
             map_properties(describer, &describer->nodes[i]);
@@ -292,7 +294,7 @@ void fc_desc_map_nodes(struct fc_describer *describer)
             map_classes(describer, &describer->nodes[i]);
 }
 
-void fc_desc_map_again(struct fc_describer *describer)
+void fc_desc_remap_nodes(struct fc_describer *describer)
 {
     const struct fc_stmt_node *main = describer->main->source;
     const struct fc_stmt_node *credential =
@@ -313,11 +315,11 @@ static void move_objects(struct fc_describer *describer, struct fc_desc_list *li
         struct fc_desc_object object = from->objects.items[i];
         object.rank = (uint16_t)(object.rank + rank_offset);
         fc_desc_append(describer, list, &object, sizeof object);
-        from->objects.items[i].taken = true;
+        from->objects.items[i].is_used = true;
     }
     for (size_t i = 0; i < FC_DESC_PROPERTY_WORDS; i++)
         to->properties[i] |= from->properties[i];
-    from->visit = describer->visit;
+    from->visit_mark = describer->visit_mark;
 }
 
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by the levels */
@@ -327,23 +329,23 @@ static void move_sections(struct fc_describer *describer, struct fc_desc_list *l
     enum { SECTION_RANK = 0x4000 }; /* after all of the node's own */
     for (uint32_t i = 0; i < sections.count; i++) {
         struct fc_desc_node *section = sections.items[i].node;
-        if (!section || section->visit == describer->visit)
+        if (!section || section->visit_mark == describer->visit_mark)
             continue;
         move_objects(describer, list, to, section, SECTION_RANK);
         if (levels > 1)
-            move_sections(describer, list, to, fc_desc_all(describer, section, FC_PROP_SECTION),
-                          levels - 1);
+            move_sections(describer, list, to,
+                          fc_desc_objects_of(describer, section, FC_PROP_SECTION), levels - 1);
     }
 }
 
 void fc_desc_merge_sections(struct fc_describer *describer, struct fc_desc_node *node)
 {
     const unsigned levels = describer->dialect ? 2 : 1; /* ENVITED-X has sections within sections */
-    struct fc_desc_objects sections = fc_desc_all(describer, node, FC_PROP_SECTION);
+    struct fc_desc_objects sections = fc_desc_objects_of(describer, node, FC_PROP_SECTION);
     struct fc_desc_list list = {0};
     if (sections.count == 0)
         return;
-    describer->visit++;
+    describer->visit_mark++;
     move_objects(describer, &list, node, node, 0);
     move_sections(describer, &list, node, sections, levels);
     node->objects = (struct fc_desc_objects){list.items, list.count};

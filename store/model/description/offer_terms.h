@@ -16,6 +16,7 @@ struct fc_desc_certificate {
     int32_t first_day, last_day; /* since 1970, both included; INT32_MIN and INT32_MAX if open */
     bool inactive;               /* the document itself says so */
 };
+
 struct fc_desc_certificates {
     const struct fc_desc_certificate *items;
     uint32_t count;
@@ -27,15 +28,19 @@ enum fc_desc_validity {
     FC_VALIDITY_NOT_YET,
     FC_VALIDITY_INACTIVE
 };
+
 enum fc_desc_validity fc_desc_certificate_state(const struct fc_desc_certificate *certificate,
                                                 uint64_t now_ms);
 const char *fc_desc_validity_name(enum fc_desc_validity state);
+
 /* Returns the state of a period between two ISO 8601 dates, either of which may be NULL. An end
  * without a time includes its whole day, month or year. */
 enum fc_desc_validity fc_desc_period_state(const char *from, const char *until, uint64_t now_ms);
+
 /* Gives the first or last day that a date such as "2026-03" covers, in days since 1970. Returns
  * false if it is NULL or not a date. */
 bool fc_desc_day(const char *date, bool last, int32_t *day);
+
 /* The same for its first or last millisecond. */
 bool fc_desc_moment(const char *date, bool last, int64_t *ms);
 
@@ -49,11 +54,13 @@ bool fc_desc_moment(const char *date, bool last, int64_t *ms);
     X(SUBCONTRACTOR, "subcontractor")                                                              \
     X(TRANSFER, "transfer")                                                                        \
     X(LAW, "governing_law")
+
 enum fc_jurisdiction_role {
 #define FC_JURISDICTION_ID(id, name) FC_JURISDICTION_##id,
     FC_JURISDICTION_ROLE_TABLE(FC_JURISDICTION_ID)
 #undef FC_JURISDICTION_ID
 };
+
 enum { FC_JURISDICTION_ROLES = FC_JURISDICTION_LAW + 1 };
 const char *fc_jurisdiction_role_name(enum fc_jurisdiction_role role);
 
@@ -62,6 +69,7 @@ struct fc_desc_jurisdiction {
     const char *country; /* a code, "EU" or "EEA"; NULL if unknown */
     const char *party;   /* the name of the parent or subcontractor; may be NULL */
 };
+
 struct fc_desc_jurisdictions {
     const struct fc_desc_jurisdiction *items; /* sorted by role */
     uint32_t count;
@@ -84,11 +92,13 @@ struct fc_desc_jurisdictions {
     X(DELETION_TIME, "deletion_time")                                                              \
     X(DELETION_METHODS, "deletion_methods")                                                        \
     X(DOCUMENTATION, "documentation")
+
 enum fc_exit_term {
 #define FC_EXIT_TERM_ID(id, name) FC_EXIT_TERM_##id,
     FC_EXIT_TERM_TABLE(FC_EXIT_TERM_ID)
 #undef FC_EXIT_TERM_ID
 };
+
 enum { FC_EXIT_TERMS = FC_EXIT_TERM_DOCUMENTATION + 1 };
 const char *fc_exit_term_name(enum fc_exit_term term);
 
@@ -106,7 +116,9 @@ enum fc_price_unit {
     FC_PER_NOTHING, /* it has neither a unit nor a period */
     FC_PER_OTHER,
 };
+
 enum { FC_PRICE_UNITS = FC_PER_NOTHING }; /* those that a filter can name */
+
 /* Parses a unit such as "month", "GB-month" or "pro Stunde". */
 enum fc_price_unit fc_price_unit_find(struct fc_span text);
 
@@ -123,20 +135,25 @@ struct fc_desc_charge { /* a component of a plan */
     double value;             /* of the amount, if it `is_number` */
     bool is_number, on_request;
 };
+
 /* A buyer who chooses a plan pays all of its charges. */
 struct fc_desc_plan {
     const char *name;
     const struct fc_desc_charge *charges;
     uint32_t count;
 };
+
 struct fc_desc_plans { /* alternatives */
     const struct fc_desc_plan *items;
     uint32_t count;
 };
+
 /* Whether `charge` points to one of the plan's charges. */
 bool fc_desc_plan_has(const struct fc_desc_plan *plan, const struct fc_desc_charge *charge);
+
 /* Whether the plan has charges, and all their amounts are numbers. */
 bool fc_desc_plan_is_known(const struct fc_desc_plan *plan);
+
 /* Whether the plan is known, and all its amounts are zero. */
 bool fc_desc_plan_is_free(const struct fc_desc_plan *plan);
 
@@ -148,6 +165,7 @@ enum fc_constraint_logic {
     FC_CONSTRAINT_OR,
     FC_CONSTRAINT_XONE /* exactly one operand must hold */
 };
+
 /* A simple constraint compares `left` with `right`. The others combine `count` operands. */
 struct fc_desc_constraint {
     enum fc_constraint_logic logic;
@@ -156,6 +174,7 @@ struct fc_desc_constraint {
     const struct fc_desc_constraint *operands;
     uint32_t count;
 };
+
 const char *fc_constraint_logic_name(enum fc_constraint_logic logic); /* "and", "or", "xone" */
 
 struct fc_desc_rule {
@@ -164,11 +183,13 @@ struct fc_desc_rule {
     struct fc_desc_constraint constraint; /* FC_CONSTRAINT_AND, perhaps without operands */
     struct fc_desc_strings texts;         /* one for each operand: "permission use purpose eq x" */
 };
+
 struct fc_desc_policy {
     const struct fc_desc_rule *rules;
     uint32_t count;
     bool alternative; /* a buyer chooses one of these; the other policies always apply */
 };
+
 struct fc_desc_policies {
     const struct fc_desc_policy *items;
     uint32_t count;

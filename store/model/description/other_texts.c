@@ -38,9 +38,9 @@ static bool is_prose(const char *text)
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by the levels */
 static void hide_from_search(struct fc_desc_node *node, unsigned levels)
 {
-    if (!node || node->subject || node->hidden)
+    if (!node || node->is_subject || node->is_hidden)
         return;
-    node->hidden = true;
+    node->is_hidden = true;
     for (uint32_t i = 0; levels > 0 && i < node->objects.count; i++) {
         struct fc_desc_node *inner = node->objects.items[i].node;
         if (inner && !inner->source->id)
@@ -95,7 +95,7 @@ void fc_describe_other_texts(struct fc_describer *describer)
         for (const enum fc_property *property = FC_PROPS(FC_PROP_IGNORED, FC_PROP_STATUS);
              *property; property++) {
             struct fc_desc_objects ignored =
-                fc_desc_all(describer, &describer->nodes[i], *property);
+                fc_desc_objects_of(describer, &describer->nodes[i], *property);
             for (uint32_t k = 0; k < ignored.count; k++)
                 hide_from_search(ignored.items[k].node, HIDDEN_LEVELS);
         }
@@ -103,9 +103,10 @@ void fc_describe_other_texts(struct fc_describer *describer)
 
     for (uint32_t i = 0; i < describer->statements->node_count; i++) {
         const struct fc_desc_node *node = &describer->nodes[i];
-        for (uint32_t k = 0; !node->hidden && !node->owner && k < node->objects.count; k++) {
+        for (uint32_t k = 0; !node->is_hidden && !node->inlined_at && k < node->objects.count;
+             k++) {
             struct fc_desc_object *object = &node->objects.items[k];
-            if (!object->taken && object->text && is_searched(object->property) &&
+            if (!object->is_used && object->text && is_searched(object->property) &&
                 is_prose(object->text)) {
                 fc_desc_add_texts(describer, &texts, (struct fc_desc_objects){object, 1});
             }

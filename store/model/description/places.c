@@ -14,7 +14,7 @@ static bool add_geometry(struct fc_describer *describer, struct fc_desc_list *ar
 {
     struct fc_bbox single;
     const size_t count = text ? fc_bbox_parts(fc_span_str(text), &single, 1) : 0;
-    struct fc_bbox *parts = count > 1 ? fc_desc_take(describer, count * sizeof *parts) : &single;
+    struct fc_bbox *parts = count > 1 ? fc_desc_alloc(describer, count * sizeof *parts) : &single;
     if (count > 1 && parts)
         (void)fc_bbox_parts(fc_span_str(text), parts, count);
     for (size_t i = 0; parts && i < count; i++)
@@ -100,7 +100,7 @@ static void add_areas(struct fc_describer *describer, struct fc_desc_list *areas
 static bool add_node_geometry(struct fc_describer *describer, struct fc_desc_list *areas,
                               const struct fc_desc_node *node, unsigned levels)
 {
-    struct fc_desc_objects objects = fc_desc_all(describer, node, FC_PROP_GEOMETRY);
+    struct fc_desc_objects objects = fc_desc_objects_of(describer, node, FC_PROP_GEOMETRY);
     struct fc_desc_list kept = {0};
     for (uint32_t i = 0, end; i < objects.count && describer->budget > 0; i = end) {
         struct fc_desc_list found = {0};
@@ -108,7 +108,7 @@ static bool add_node_geometry(struct fc_describer *describer, struct fc_desc_lis
         for (end = i; end < objects.count && objects.items[end].rank == objects.items[i].rank;
              end++) {
             struct fc_desc_object *object = &objects.items[end];
-            object->taken = true;
+            object->is_used = true;
             if (is_number(object))
                 numbers++;
             else if (!object->node)
@@ -128,9 +128,9 @@ static bool add_node_geometry(struct fc_describer *describer, struct fc_desc_lis
     add_areas(describer, areas, &kept);
 
     const bool has_point =
-        add_point(describer, areas, fc_desc_first(describer, node, FC_PROP_LONGITUDE),
-                  fc_desc_first(describer, node, FC_PROP_LATITUDE));
-    const char *centroid = fc_desc_first(describer, node, FC_PROP_CENTROID);
+        add_point(describer, areas, fc_desc_first_scalar(describer, node, FC_PROP_LONGITUDE),
+                  fc_desc_first_scalar(describer, node, FC_PROP_LATITUDE));
+    const char *centroid = fc_desc_first_scalar(describer, node, FC_PROP_CENTROID);
     return kept.count > 0 || has_point || add_geometry(describer, areas, centroid);
 }
 
@@ -146,7 +146,7 @@ static void complete_labels(struct fc_describer *describer, struct fc_desc_value
         place->iri ? fc_gazetteer_find(place->iri) : (struct fc_gazetteer_place){0};
     if (known.name) {
         struct fc_desc_text *name =
-            place->labels.count == 0 ? fc_desc_take(describer, sizeof *name) : NULL;
+            place->labels.count == 0 ? fc_desc_alloc(describer, sizeof *name) : NULL;
         if (name) {
             *name = (struct fc_desc_text){known.name, NULL};
             place->labels = (struct fc_desc_texts){name, 1};
@@ -183,7 +183,7 @@ static void add_place(struct fc_describer *describer, struct fc_desc_object *obj
     struct fc_desc_value place;
     if (!node && (add_corners(describer, areas, object->text) ||
                   add_geometry(describer, areas, object->text))) {
-        object->taken = true;
+        object->is_used = true;
         return;
     }
     bool has_geometry = node && add_node_geometry(describer, areas, node, GEOMETRY_LEVELS);
@@ -203,8 +203,10 @@ static bool scope_is_place(const struct fc_desc_object *scope)
 
 void fc_describe_places(struct fc_describer *describer)
 {
-    const struct fc_desc_objects objects = fc_desc_all(describer, describer->main, FC_PROP_PLACE);
-    const struct fc_desc_objects scopes = fc_desc_all(describer, describer->main, FC_PROP_SCOPE);
+    const struct fc_desc_objects objects =
+        fc_desc_objects_of(describer, describer->main, FC_PROP_PLACE);
+    const struct fc_desc_objects scopes =
+        fc_desc_objects_of(describer, describer->main, FC_PROP_SCOPE);
     struct fc_desc_list places = {0};
     struct fc_desc_list areas = {0};
     for (uint32_t i = 0; i < objects.count && describer->budget > 0; i++)
@@ -216,7 +218,7 @@ void fc_describe_places(struct fc_describer *describer)
         add_node_geometry(describer, &areas, describer->main, GEOMETRY_LEVELS);
 
     fc_desc_unique(describer, &areas, sizeof(struct fc_bbox), compare_areas);
-    struct fc_bbox *box = areas.count > 0 ? fc_desc_take(describer, sizeof *box) : NULL;
+    struct fc_bbox *box = areas.count > 0 ? fc_desc_alloc(describer, sizeof *box) : NULL;
     if (box)
         *box = fc_bbox_around(areas.items, areas.count);
     describer->about->areas = areas.items;

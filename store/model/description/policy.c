@@ -33,7 +33,7 @@ static const char *name_of(struct fc_describer *describer, struct fc_desc_object
 static const char *first_name(struct fc_describer *describer, const struct fc_desc_node *node,
                               enum fc_property property)
 {
-    struct fc_desc_objects objects = fc_desc_all(describer, node, property);
+    struct fc_desc_objects objects = fc_desc_objects_of(describer, node, property);
     return objects.count > 0 ? name_of(describer, objects.items) : NULL;
 }
 
@@ -42,7 +42,8 @@ static const char *first_name(struct fc_describer *describer, const struct fc_de
 static struct fc_desc_strings right_operand(struct fc_describer *describer,
                                             const struct fc_desc_node *constraint)
 {
-    struct fc_desc_objects objects = fc_desc_all(describer, constraint, FC_PROP_RIGHT_OPERAND);
+    struct fc_desc_objects objects =
+        fc_desc_objects_of(describer, constraint, FC_PROP_RIGHT_OPERAND);
     struct fc_desc_list names = {0};
     for (uint32_t i = 0; i < objects.count; i++)
         fc_desc_add_string(describer, &names, name_of(describer, &objects.items[i]));
@@ -94,8 +95,9 @@ static void add_constraints(struct fc_describer *describer, struct fc_desc_list 
                   {FC_PROP_ANY_OF, FC_CONSTRAINT_OR},
                   {FC_PROP_ONE_OF, FC_CONSTRAINT_XONE}};
     for (size_t i = 0; i < sizeof groups / sizeof groups[0]; i++) {
-        const struct fc_desc_constraint group = read_group(
-            describer, fc_desc_all(describer, node, groups[i].property), groups[i].logic, levels);
+        const struct fc_desc_constraint group =
+            read_group(describer, fc_desc_objects_of(describer, node, groups[i].property),
+                       groups[i].logic, levels);
         add_operand(describer, operands, FC_CONSTRAINT_AND, &group);
     }
 }
@@ -167,7 +169,7 @@ static void add_rules(struct fc_describer *describer, struct fc_desc_list *list,
 {
     for (uint32_t i = 0; i < rules.count; i++) {
         const struct fc_desc_node *node = rules.items[i].node;
-        struct fc_desc_objects actions = fc_desc_all(describer, node, FC_PROP_ACTION);
+        struct fc_desc_objects actions = fc_desc_objects_of(describer, node, FC_PROP_ACTION);
         for (uint32_t k = 0; k < actions.count && describer->budget > 0; k++) {
             struct fc_desc_rule rule = {.kind = kind,
                                         .action = name_of(describer, &actions.items[k])};
@@ -183,26 +185,26 @@ static void add_rules(struct fc_describer *describer, struct fc_desc_list *list,
         }
         if (levels > 0)
             add_rules(describer, list, "obligation",
-                      fc_desc_all(describer, node, FC_PROP_OBLIGATION), levels - 1);
+                      fc_desc_objects_of(describer, node, FC_PROP_OBLIGATION), levels - 1);
     }
 }
 
 static struct fc_desc_policy policy_of(struct fc_describer *describer, struct fc_desc_node *node)
 {
     struct fc_desc_list rules = {0};
-    if (node->policy)
-        return *node->policy;
-    add_rules(describer, &rules, "permission", fc_desc_all(describer, node, FC_PROP_PERMISSION),
-              NESTED_LEVELS_MAX);
-    add_rules(describer, &rules, "prohibition", fc_desc_all(describer, node, FC_PROP_PROHIBITION),
-              NESTED_LEVELS_MAX);
-    add_rules(describer, &rules, "obligation", fc_desc_all(describer, node, FC_PROP_OBLIGATION),
-              NESTED_LEVELS_MAX);
+    if (node->cached_policy)
+        return *node->cached_policy;
+    add_rules(describer, &rules, "permission",
+              fc_desc_objects_of(describer, node, FC_PROP_PERMISSION), NESTED_LEVELS_MAX);
+    add_rules(describer, &rules, "prohibition",
+              fc_desc_objects_of(describer, node, FC_PROP_PROHIBITION), NESTED_LEVELS_MAX);
+    add_rules(describer, &rules, "obligation",
+              fc_desc_objects_of(describer, node, FC_PROP_OBLIGATION), NESTED_LEVELS_MAX);
     const struct fc_desc_policy policy = {.rules = rules.items, .count = rules.count};
-    struct fc_desc_policy *cached = fc_desc_take(describer, sizeof *cached);
+    struct fc_desc_policy *cached = fc_desc_alloc(describer, sizeof *cached);
     if (cached) {
         *cached = policy;
-        node->policy = cached;
+        node->cached_policy = cached;
     }
     return policy;
 }
@@ -249,7 +251,7 @@ static bool is_offer(const struct fc_desc_node *asset, const struct fc_desc_node
 struct fc_desc_policies fc_desc_read_policies(struct fc_describer *describer,
                                               const struct fc_desc_node *node)
 {
-    struct fc_desc_objects objects = fc_desc_all(describer, node, FC_PROP_POLICY);
+    struct fc_desc_objects objects = fc_desc_objects_of(describer, node, FC_PROP_POLICY);
     struct fc_desc_list list = {0};
     uint32_t offer_count = 0;
     for (uint32_t i = 0; i < objects.count && describer->budget > 0; i++) {
@@ -291,10 +293,11 @@ struct fc_desc_strings fc_desc_conditions(struct fc_describer *describer,
 
 static const char *offer_id(struct fc_describer *describer)
 {
-    struct fc_desc_objects policies = fc_desc_all(describer, describer->main, FC_PROP_POLICY);
+    struct fc_desc_objects policies =
+        fc_desc_objects_of(describer, describer->main, FC_PROP_POLICY);
     for (uint32_t i = 0; i < policies.count; i++) {
         struct fc_desc_object *policy = &policies.items[i];
-        const char *id = fc_desc_first(describer, policy->node, FC_PROP_POLICY_ID);
+        const char *id = fc_desc_first_scalar(describer, policy->node, FC_PROP_POLICY_ID);
         if (!id)
             id = fc_desc_iri(describer, policy);
         /* Connectors also make ids of three Base64 words, which are not IRIs. */
@@ -302,7 +305,7 @@ static const char *offer_id(struct fc_describer *describer)
             id = fc_desc_scalar(describer, policy);
         if (id && strchr(id, ':') && !strpbrk(id, " \n{"))
             return id;
-        policy->taken = false;
+        policy->is_used = false;
     }
     return NULL;
 }
@@ -317,7 +320,7 @@ static bool is_hash(const char *text)
 static struct fc_desc_strings terms_of(struct fc_describer *describer,
                                        const struct fc_desc_node *node)
 {
-    struct fc_desc_objects objects = fc_desc_all(describer, node, FC_PROP_TERMS);
+    struct fc_desc_objects objects = fc_desc_objects_of(describer, node, FC_PROP_TERMS);
     struct fc_desc_list stated = {0};
     struct fc_desc_list terms = {0};
     fc_desc_add_addresses(describer, &stated, node, FC_PROPS(FC_PROP_TERMS), false);
@@ -327,8 +330,9 @@ static struct fc_desc_strings terms_of(struct fc_describer *describer,
             fc_desc_add_string(describer, &terms, text);
     }
     for (uint32_t i = 0; stated.count == 0 && i < objects.count; i++)
-        fc_desc_add_string(describer, &terms,
-                           fc_desc_first(describer, objects.items[i].node, FC_PROP_DESCRIPTION));
+        fc_desc_add_string(
+            describer, &terms,
+            fc_desc_first_scalar(describer, objects.items[i].node, FC_PROP_DESCRIPTION));
     return fc_desc_strings_of(describer, &terms);
 }
 

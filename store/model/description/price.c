@@ -84,7 +84,7 @@ static void plan_loose_charges(struct fc_describer *describer, struct fc_desc_li
         }
         if (!all[i].amount || !cheapest.items)
             continue;
-        struct fc_desc_charge *charges = fc_desc_take(describer, cheapest.count * sizeof *charges);
+        struct fc_desc_charge *charges = fc_desc_alloc(describer, cheapest.count * sizeof *charges);
         if (charges) {
             memcpy(charges, cheapest.items, cheapest.count * sizeof *charges);
             charges[kind] = all[i];
@@ -152,7 +152,8 @@ static void read_linked(struct fc_describer *describer, struct fc_desc_objects l
             read_prices(describer, node, own, levels - 1, &offer);
             if (offer.loose.count > 0)
                 plan_loose_charges(describer, &offer.loose,
-                                   fc_desc_first(describer, node, FC_PROP_TITLE), &offer.plans);
+                                   fc_desc_first_scalar(describer, node, FC_PROP_TITLE),
+                                   &offer.plans);
             out->plans = offer.plans;
         } else if (node && levels > 0) {
             read_prices(describer, node, own, levels - 1, out);
@@ -192,19 +193,20 @@ static void read_prices(struct fc_describer *describer, const struct fc_desc_nod
     fc_desc_charge_inherit(&own, repeats_outer ? outer : &currency_only);
 
     /* The components of a bundle are all due, so they form one plan. */
-    read_linked(describer, fc_desc_all(describer, node, FC_PROP_PRICE_COMPONENT), &own, levels,
-                &bundle);
+    read_linked(describer, fc_desc_objects_of(describer, node, FC_PROP_PRICE_COMPONENT), &own,
+                levels, &bundle);
     const struct fc_desc_plan *nested = bundle.plans.items;
     for (uint32_t i = 0; i < bundle.plans.count; i++)
         append_all(describer, &bundle.loose, nested[i].charges, nested[i].count, sizeof own);
     if (bundle.loose.count > 0)
-        add_plan(describer, &inner.plans, fc_desc_first(describer, node, FC_PROP_TITLE),
+        add_plan(describer, &inner.plans, fc_desc_first_scalar(describer, node, FC_PROP_TITLE),
                  bundle.loose);
     const bool is_bundle = inner.plans.count > 0; /* its own price is a total at best */
 
     for (const enum fc_property *property = FC_PROPS(FC_PROP_PLAN, FC_PROP_OFFER, FC_PROP_PRICING);
          *property; property++)
-        read_linked(describer, fc_desc_all(describer, node, *property), &own, levels, &inner);
+        read_linked(describer, fc_desc_objects_of(describer, node, *property), &own, levels,
+                    &inner);
     if (own.amount && !is_bundle && !is_repeated(describer, &inner, own))
         add_charge(describer, &inner.loose, own);
 
@@ -215,14 +217,14 @@ static void read_prices(struct fc_describer *describer, const struct fc_desc_nod
 /* Adds the "payAmount" of a duty to pay (ODRL 2.2, section 3.3) to the charges at `ctx`. */
 static bool find_payment(struct fc_describer *describer, struct fc_desc_node *node, void *ctx)
 {
-    const char *left = fc_desc_first(describer, node, FC_PROP_LEFT_OPERAND);
+    const char *left = fc_desc_first_scalar(describer, node, FC_PROP_LEFT_OPERAND);
     if (!left || strcmp(fc_iri_local(left), "payAmount") != 0)
         return false;
     struct fc_desc_charge charge = {
-        .amount = fc_desc_first(describer, node, FC_PROP_RIGHT_OPERAND),
-        .currency = fc_desc_first(describer, describer->main, FC_PROP_CURRENCY)};
+        .amount = fc_desc_first_scalar(describer, node, FC_PROP_RIGHT_OPERAND),
+        .currency = fc_desc_first_scalar(describer, describer->main, FC_PROP_CURRENCY)};
     if (!charge.currency)
-        charge.currency = fc_desc_first(describer, node, FC_PROP_UNIT);
+        charge.currency = fc_desc_first_scalar(describer, node, FC_PROP_UNIT);
     if (charge.amount)
         add_charge(describer, ctx, charge);
     return charge.amount != NULL;
@@ -246,7 +248,7 @@ static struct fc_desc_list read_plans(struct fc_describer *describer)
             FC_PROPS(FC_PROP_POLICY, FC_PROP_PERMISSION, FC_PROP_OBLIGATION, FC_PROP_CONSTRAINT,
                      FC_PROP_ACTION);
         const struct fc_desc_search search = {
-            .via = via, .read = find_payment, .ctx = &prices.loose, .hops = 6, .all = true};
+            .via = via, .read = find_payment, .ctx = &prices.loose, .hops = 6, .find_all = true};
         fc_desc_search(describer, describer->main, &search);
     }
 
@@ -328,7 +330,7 @@ static bool read_free_flag(struct fc_describer *describer, struct fc_desc_node *
 {
     struct fc_description *about = describer->about;
     enum fc_desc_flag *flag = ctx;
-    const char *type = fc_desc_first(describer, node, FC_PROP_PRICE_TYPE);
+    const char *type = fc_desc_first_scalar(describer, node, FC_PROP_PRICE_TYPE);
     const char *amount = about->main_charge ? about->main_charge->amount : NULL;
     bool has_cost = amount && strpbrk(amount, "123456789");
     bool is_free = type && strcasecmp(type, "free") == 0;
@@ -345,14 +347,15 @@ static bool read_free_flag(struct fc_describer *describer, struct fc_desc_node *
     if (is_free && !has_cost)
         *flag = FC_DESC_YES;
     else
-        *flag = fc_desc_flag(fc_desc_first(describer, node, FC_PROP_FREE));
+        *flag = fc_desc_flag(fc_desc_first_scalar(describer, node, FC_PROP_FREE));
     return *flag != FC_DESC_UNKNOWN;
 }
 
 /* Returns the URL or text of the pricing information, or NULL. */
 static const char *details_of(struct fc_describer *describer)
 {
-    struct fc_desc_objects objects = fc_desc_all(describer, describer->main, FC_PROP_PRICING);
+    struct fc_desc_objects objects =
+        fc_desc_objects_of(describer, describer->main, FC_PROP_PRICING);
     struct fc_desc_list addresses = {0};
     fc_desc_add_addresses(describer, &addresses, describer->main, FC_PROPS(FC_PROP_PRICING), false);
     if (objects.count == 0)
@@ -362,7 +365,7 @@ static const char *details_of(struct fc_describer *describer)
         if (fc_iri_ok(address) || !fc_desc_has(objects.items[0].node, FC_PROP_URL))
             return address;
     }
-    return fc_desc_first(describer, objects.items[0].node, FC_PROP_DESCRIPTION);
+    return fc_desc_first_scalar(describer, objects.items[0].node, FC_PROP_DESCRIPTION);
 }
 
 static bool mentions_price(const struct fc_desc_node *node)

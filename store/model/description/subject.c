@@ -6,6 +6,7 @@
 #include "store/util/ascii.h"
 
 #define ROW(id, kind, rank, dcat) {kind, rank},
+
 static const struct {
     const char *kind;
     unsigned rank;
@@ -19,7 +20,7 @@ static enum fc_term_class class_of(const struct fc_desc_node *node,
     /* If the credential is itself a subject, as under a compliance credential, its class may have
      * been stated by that other credential, and is ignored. */
     enum fc_term_class credential_class =
-        credential && !credential->subject ? credential->class : FC_CLASS_UNKNOWN;
+        credential && !credential->is_subject ? credential->class : FC_CLASS_UNKNOWN;
     /* A compliance credential is not the service that it names. Until October 2022, Gaia-X put the
      * subject's class on the credential. */
     if (credential_class == FC_CLASS_COMPLIANCE ||
@@ -179,7 +180,7 @@ static void keep_to_one_issuer(struct fc_describer *describer)
         if ((other_issuers & (1U << i)) && statements->issuers[i][0])
             fc_desc_add_string(describer, &names, statements->issuers[i]);
     describer->about->other_issuers = fc_desc_strings_of(describer, &names);
-    fc_desc_map_again(describer);
+    fc_desc_remap_nodes(describer);
 }
 
 /* -- kinds that signed rules do not know ------------------------------------------------------- */
@@ -278,7 +279,7 @@ static void correct_kind(struct fc_describer *describer)
         describer->about->kind = classes[class].kind;
     }
     if (describer->dialect)
-        fc_desc_map_again(describer);
+        fc_desc_remap_nodes(describer);
 }
 
 void fc_describe_subject(struct fc_describer *describer)

@@ -142,16 +142,16 @@ static const char *format_of(const struct fc_describer *describer)
     if (!describer->main)
         return "json";
     if (describer->credential)
-        return fc_desc_names_context(statements, "2018/credentials/v1") ? "tagus" : "loire";
-    if (is_dcat[describer->class] || fc_desc_names_context(statements, "ns/dcat#") ||
-        fc_desc_names_context(statements, "w3id.org/dspace")) {
+        return fc_desc_uses_context(statements, "2018/credentials/v1") ? "tagus" : "loire";
+    if (is_dcat[describer->class] || fc_desc_uses_context(statements, "ns/dcat#") ||
+        fc_desc_uses_context(statements, "w3id.org/dspace")) {
         return "dcat";
     }
-    if (fc_desc_names_context(statements, "trustframework#") ||
-        fc_desc_names_context(statements, "registry.gaia-x.eu")) {
+    if (fc_desc_uses_context(statements, "trustframework#") ||
+        fc_desc_uses_context(statements, "registry.gaia-x.eu")) {
         return "tagus";
     }
-    bool is_gaia_x = fc_desc_names_context(statements, "w3id.org/gaia-x");
+    bool is_gaia_x = fc_desc_uses_context(statements, "w3id.org/gaia-x");
     for (uint32_t i = 0; i < describer->main->source->type_count; i++) {
         const char *iri = describer->main->source->types[i].iri;
         is_gaia_x = is_gaia_x || (iri && strstr(iri, "w3id.org/gaia-x"));
@@ -164,9 +164,9 @@ static char *validity_of(struct fc_describer *describer, const char *date,
                          const enum fc_property *properties)
 {
     for (; !date && *properties; properties++) {
-        date = fc_desc_first(describer, describer->credential, *properties);
+        date = fc_desc_first_scalar(describer, describer->credential, *properties);
         if (!date)
-            date = fc_desc_first(describer, describer->main, *properties);
+            date = fc_desc_first_scalar(describer, describer->main, *properties);
     }
     return field_text(describer, date);
 }
@@ -183,8 +183,8 @@ void fc_summary_fill_indexed(struct fc_describer *describer, struct fc_document 
         fc_summary_text(describer, iri_of(describer, describer->main), FC_CONTENT_BYTES_MAX);
     out->name = field_text(describer, text_in_own_language(describer, about->titles));
     out->language = field_text(describer, about->language);
-    out->issuer =
-        field_text(describer, fc_desc_first(describer, describer->credential, FC_PROP_ISSUER));
+    out->issuer = field_text(
+        describer, fc_desc_first_scalar(describer, describer->credential, FC_PROP_ISSUER));
     out->provider = field_text(describer, about->provider.iri);
     out->provider_name =
         field_text(describer, text_in_own_language(describer, about->provider.names));

@@ -22,7 +22,9 @@ struct fc_linked_entry {
     /* Packed as in store/model/document/graft.h. Empty if a limit left them out. */
     struct fc_span statements;
 };
+
 void fc_supplement_append(struct fc_buf *supplement, const struct fc_linked_entry *entry);
+
 /* Reads the first entry, which borrows from `*rest`, and moves past it. Returns false at the end,
  * or if the entry is malformed, in which case `rest->len` is not 0. */
 bool fc_supplement_next(struct fc_span *rest, struct fc_linked_entry *out);

@@ -76,9 +76,9 @@ static const char *address_text(struct fc_describer *describer)
 {
     struct fc_desc_list parts = {0};
     fc_desc_add_string(describer, &parts,
-                       fc_desc_first(describer, describer->main, FC_PROP_STREET));
+                       fc_desc_first_scalar(describer, describer->main, FC_PROP_STREET));
     fc_desc_add_string(describer, &parts,
-                       fc_desc_first(describer, describer->main, FC_PROP_LOCALITY));
+                       fc_desc_first_scalar(describer, describer->main, FC_PROP_LOCALITY));
     if (parts.count > 0)
         fc_desc_add_string(describer, &parts, describer->about->country);
     return fc_desc_join(describer, fc_desc_strings_of(describer, &parts), ", ");
@@ -143,7 +143,7 @@ void fc_describe_supporting(struct fc_describer *describer)
     if (!about->is_supporting || about->titles.count > 0)
         return;
     const char *text = substitute_title(describer);
-    struct fc_desc_text *title = text ? fc_desc_take(describer, sizeof *title) : NULL;
+    struct fc_desc_text *title = text ? fc_desc_alloc(describer, sizeof *title) : NULL;
     if (title) {
         *title = (struct fc_desc_text){text, NULL};
         about->titles = (struct fc_desc_texts){title, 1};

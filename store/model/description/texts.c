@@ -17,14 +17,14 @@ static bool is_blank_label(const char *text)
 static const char *plain_text(struct fc_describer *describer, const char *text, size_t len)
 {
     struct fc_span span = fc_span(text, len);
-    if (fc_html_may_be(span) && !fc_iri_ok(text)) {
+    if (fc_html_may_have_markup(span) && !fc_iri_ok(text)) {
         char *copy = fc_desc_copy(describer, text, len);
         if (!copy)
             return "";
         bool has_escaped_tags = !memchr(text, '<', len) && memmem(text, len, "&lt;/", 5);
-        len = fc_html_read(copy, len);
+        len = fc_html_to_text(copy, len);
         if (has_escaped_tags) /* the first pass has only unescaped them */
-            len = fc_html_read(copy, len);
+            len = fc_html_to_text(copy, len);
         span = fc_span(copy, len);
         copy[span.len] = '\0';
     }
@@ -39,12 +39,12 @@ const char *fc_desc_text(struct fc_describer *describer, struct fc_desc_object *
 {
     if (!object->text)
         return NULL;
-    if (!object->plain) {
+    if (!object->is_plain_text) {
         object->text = plain_text(describer, object->text, object->len);
         object->language = fc_desc_language_tag(describer, object->language);
-        object->plain = true;
+        object->is_plain_text = true;
     }
-    object->taken = true;
+    object->is_used = true;
     return object->text[0] ? object->text : NULL;
 }
 
@@ -108,24 +108,24 @@ const char *fc_desc_scalar(struct fc_describer *describer, struct fc_desc_object
 {
     for (unsigned level = 0; level < NESTING_LEVELS && fc_desc_has(object->node, FC_PROP_VALUE);
          level++) {
-        struct fc_desc_objects values = fc_desc_all(describer, object->node, FC_PROP_VALUE);
+        struct fc_desc_objects values = fc_desc_objects_of(describer, object->node, FC_PROP_VALUE);
         if (values.count > 0)
             object = values.items;
     }
     return object->node ? fc_desc_id(object->node) : fc_desc_text(describer, object);
 }
 
-const char *fc_desc_first(struct fc_describer *describer, const struct fc_desc_node *node,
-                          enum fc_property property)
+const char *fc_desc_first_scalar(struct fc_describer *describer, const struct fc_desc_node *node,
+                                 enum fc_property property)
 {
-    struct fc_desc_objects objects = fc_desc_all(describer, node, property);
+    struct fc_desc_objects objects = fc_desc_objects_of(describer, node, property);
     const char *text = NULL;
     for (uint32_t i = 0; !text && i < objects.count; i++)
         text = fc_desc_scalar(describer, &objects.items[i]);
     return text;
 }
 
-bool fc_desc_is_web(const char *text)
+bool fc_desc_is_web_url(const char *text)
 {
     return text && fc_url_is_web(fc_span_str(text));
 }
@@ -147,9 +147,10 @@ void fc_desc_add_texts(struct fc_describer *describer, struct fc_desc_list *text
     for (uint32_t i = 0; i < objects.count; i++) {
         const struct fc_desc_node *node = objects.items[i].node;
         if (node) { /* {"value": "Rivers", "language": "en"} */
-            add_literals(
-                describer, texts, fc_desc_best(describer, node, FC_PROP_VALUE),
-                fc_desc_language_tag(describer, fc_desc_first(describer, node, FC_PROP_LANGUAGE)));
+            add_literals(describer, texts,
+                         fc_desc_preferred_objects(describer, node, FC_PROP_VALUE),
+                         fc_desc_language_tag(
+                             describer, fc_desc_first_scalar(describer, node, FC_PROP_LANGUAGE)));
         } else {
             add_literals(describer, texts, (struct fc_desc_objects){&objects.items[i], 1}, NULL);
         }
@@ -161,7 +162,8 @@ struct fc_desc_texts fc_desc_names(struct fc_describer *describer, const struct 
     static const enum fc_property properties[] = {FC_PROP_LEGAL_NAME, FC_PROP_TITLE, FC_PROP_LABEL};
     struct fc_desc_list texts = {0};
     for (size_t i = 0; texts.count == 0 && i < sizeof properties / sizeof properties[0]; i++)
-        fc_desc_add_texts(describer, &texts, fc_desc_best(describer, node, properties[i]));
+        fc_desc_add_texts(describer, &texts,
+                          fc_desc_preferred_objects(describer, node, properties[i]));
     return fc_desc_texts_of(describer, &texts);
 }
 
@@ -169,7 +171,8 @@ struct fc_desc_texts fc_desc_descriptions(struct fc_describer *describer,
                                           const struct fc_desc_node *node)
 {
     struct fc_desc_list texts = {0};
-    fc_desc_add_texts(describer, &texts, fc_desc_best(describer, node, FC_PROP_DESCRIPTION));
+    fc_desc_add_texts(describer, &texts,
+                      fc_desc_preferred_objects(describer, node, FC_PROP_DESCRIPTION));
     return fc_desc_texts_of(describer, &texts);
 }
 
@@ -193,7 +196,8 @@ static const char *address_of(struct fc_describer *describer, struct fc_desc_obj
     bool look_inside = levels > 0 && object->node != describer->main &&
                        (!address || has_address_inside(object->property));
     for (; look_inside && *property; property++) {
-        struct fc_desc_objects objects = fc_desc_best(describer, object->node, *property);
+        struct fc_desc_objects objects =
+            fc_desc_preferred_objects(describer, object->node, *property);
         const char *found =
             objects.count > 0 ? address_of(describer, objects.items, levels - 1) : NULL;
         if (found)
@@ -207,11 +211,11 @@ void fc_desc_add_addresses(struct fc_describer *describer, struct fc_desc_list *
                            bool web_only)
 {
     for (; *properties; properties++) {
-        struct fc_desc_objects objects = fc_desc_all(describer, node, *properties);
+        struct fc_desc_objects objects = fc_desc_objects_of(describer, node, *properties);
         for (uint32_t i = 0; i < objects.count; i++) {
             const char *address = address_of(describer, &objects.items[i], NESTING_LEVELS);
-            objects.items[i].taken = !web_only || fc_desc_is_web(address);
-            if (objects.items[i].taken)
+            objects.items[i].is_used = !web_only || fc_desc_is_web_url(address);
+            if (objects.items[i].is_used)
                 fc_desc_add_string(describer, strings, address);
         }
     }
@@ -219,7 +223,7 @@ void fc_desc_add_addresses(struct fc_describer *describer, struct fc_desc_list *
 
 /* Finds the last character of `part`, and compares what precedes it. On such short strings, strstr
  * spends more time preparing than searching. */
-bool fc_desc_names_context(const struct fc_statements *statements, const char *part)
+bool fc_desc_uses_context(const struct fc_statements *statements, const char *part)
 {
     const size_t len = strlen(part);
     for (uint32_t i = 0; i < statements->context_url_count; i++) {

@@ -8,10 +8,12 @@ struct fc_desc_text {
     const char *text;
     const char *language; /* a normalised tag, such as "de" or "pt-BR"; NULL if untagged */
 };
+
 struct fc_desc_texts {
     const struct fc_desc_text *items;
     uint32_t count;
 };
+
 struct fc_desc_strings {
     const char *const *items;
     uint32_t count;
@@ -23,6 +25,7 @@ struct fc_desc_value {
     const char *iri;             /* as the document gives it */
     struct fc_desc_texts labels; /* as the document gives them */
 };
+
 struct fc_desc_values {
     const struct fc_desc_value *items;
     uint32_t count;

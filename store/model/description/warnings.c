@@ -60,7 +60,7 @@ static void warn_of_ids_model(struct fc_describer *describer)
     const struct fc_stmt_node *subject = describer->main->source;
     const char *class = subject->type_count > 0 ? subject->types[0].iri : NULL;
     const bool uses_ids = class ? strstr(class, "//w3id.org/idsa/") != NULL
-                                : fc_desc_names_context(describer->statements, "w3id.org/idsa");
+                                : fc_desc_uses_context(describer->statements, "w3id.org/idsa");
     if (uses_ids)
         fc_desc_add_string(describer, &describer->warnings,
                            "the IDS information model is not a known vocabulary, so its licence, "
@@ -80,7 +80,8 @@ static uint32_t count_unmarked_offers(const struct fc_describer *describer)
     uint32_t count = 0;
     for (uint32_t i = 0; i < describer->statements->node_count; i++) {
         const struct fc_desc_node *node = &describer->nodes[i];
-        if (node->subject && node->visit != describer->visit && is_like_main(describer, node))
+        if (node->is_subject && node->visit_mark != describer->visit_mark &&
+            is_like_main(describer, node))
             count++;
     }
     return count;
@@ -93,9 +94,9 @@ static void mark_related(struct fc_describer *describer, struct fc_desc_node *no
         struct fc_desc_object *object = &node->objects.items[i];
         struct fc_desc_node *target = fc_desc_node_of(describer, object);
         if (target == describer->main)
-            node->visit = describer->visit;
+            node->visit_mark = describer->visit_mark;
         else if (target && target != node && object->property != FC_PROP_CREDENTIAL_SUBJECT)
-            target->visit = describer->visit;
+            target->visit_mark = describer->visit_mark;
     }
 }
 
@@ -105,7 +106,7 @@ static void warn_of_further_offers(struct fc_describer *describer)
     if (describer->statements->subject_count < 2 ||
         !fc_document_is_offer(fc_span_str(describer->about->kind)))
         return;
-    describer->visit++;
+    describer->visit_mark++;
     if (count_unmarked_offers(describer) == 0)
         return;
     for (uint32_t i = 0; i < describer->statements->node_count; i++)

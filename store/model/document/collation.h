@@ -11,13 +11,16 @@ enum {
 };
 
 struct fc_collation; /* not thread-safe */
+
 /* `language` is a tag. An invalid one, or one without its own rules, gets the root collation. The
  * caller destroys the result. Fails with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_collation_create(const char *language, struct fc_collation **collation);
 void fc_collation_destroy(struct fc_collation *collation); /* NULL is fine */
+
 /* Returns the collation's name, which is valid until it is destroyed. Languages with the same name
  * sort alike. */
 const char *fc_collation_order(const struct fc_collation *collation);
+
 /* Appends a sort key: bytes that compare like the texts. Fails with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_collation_key(const struct fc_collation *collation, struct fc_span text,
                                          struct fc_buf *key);

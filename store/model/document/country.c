@@ -13,9 +13,11 @@ struct country {
     char alpha2[3], alpha3[4];
     const char *names;
 };
+
 static const struct country countries[] = {
 #include "countries.inc"
 };
+
 enum { COUNTRIES = sizeof countries / sizeof countries[0], NAME_BYTES_MAX = 120 };
 
 /* Codes in use besides the standard's: the EU's own, informal ones, and those of
@@ -41,10 +43,12 @@ const char *fc_country_names(size_t number)
  * and constant afterwards. */
 enum { SLOTS = 16384 };
 static pthread_once_t once = PTHREAD_ONCE_INIT;
+
 static struct slot {
     /* The name is at `offset` in countries[country].names. An offset of 0 marks a free slot. */
     uint16_t country, offset;
 } slots[SLOTS];
+
 static const char *by_letters[26][26];
 
 /* The slot that has this name, given with its closing bar, else the free one for it. */

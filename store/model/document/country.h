@@ -8,13 +8,17 @@
 /* Returns the ISO 3166-1 alpha-2 code ("EU" for the Union) for a code, a subdivision code, an IRI
  * that ends in one, or a name in a European language. Returns NULL if the text is not a country. */
 const char *fc_country_find(struct fc_span text);
+
 /* Like fc_country_find, but accepts only names. */
 const char *fc_country_named(struct fc_span text);
+
 /* Like fc_country_find, but does not mistake a provider's site code, such as "BHS" or "eu-west-2",
  * for a country. It also recognises "EEA", and returns NULL for "Europe". */
 const char *fc_country_of_site(struct fc_span text);
+
 /* Returns NULL for an unknown code. */
 const char *fc_country_alpha3(const char *alpha2);
+
 /* Returns all folded names of the country at index `number`, as "|name|name|", or NULL after the
  * last country. */
 const char *fc_country_names(size_t number);

@@ -6,6 +6,7 @@
 #include "store/util/ascii.h"
 
 enum { EU_MEMBERS = 27, EEA_MEMBERS = 30 };
+
 /* The members of the Union, then the other members of the European Economic Area. */
 static const char members[EEA_MEMBERS][3] = {
     "AT", "BE", "BG", "CY", "CZ", "DE", "DK", "EE", "ES", "FI", "FR", "GR", "HR", "HU", "IE",

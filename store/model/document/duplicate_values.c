@@ -31,7 +31,7 @@ static struct fc_stmt_value *find_or_insert(struct fc_stmt_builder *builder,
         const char *language = value->language ? value->language : "";
         const char *datatype = value->datatype ? value->datatype : "";
         key.len = strlen(value->text) + strlen(language) + strlen(datatype) + 3;
-        char *joined = fc_stmt_take(builder, key.len);
+        char *joined = fc_stmt_alloc(builder, key.len);
         if (joined) {
             char *end = stpcpy(joined, value->text);
             end = stpcpy(end + 1, language);

@@ -25,7 +25,7 @@ enum {
 struct opener {
     struct fc_envelope *envelope;
     struct fc_arena *arena;
-    struct fc_error *fault;
+    struct fc_error *error;
     bool strict;
     size_t parts;    /* spent of PART_BUDGET */
     enum fc_err err; /* the first failure */
@@ -38,14 +38,14 @@ __attribute__((format(printf, 3, 4))) static void fail(struct opener *opener, en
         return;
     va_list args;
     va_start(args, format);
-    opener->err = fc_error_vset(opener->fault, err, format, args);
+    opener->err = fc_error_vset(opener->error, err, format, args);
     va_end(args);
 }
 
 static void append_part(struct opener *opener, struct fc_envelope_parts *parts,
                         const struct fc_json_view *json, const struct fc_json_view *credential)
 {
-    struct fc_envelope_part *part = fc_arena_take(opener->arena, sizeof *part);
+    struct fc_envelope_part *part = fc_arena_alloc(opener->arena, sizeof *part);
     if (!part) {
         fail(opener, FC_E_NOMEM, "out of memory");
         return;
@@ -64,15 +64,15 @@ static const struct fc_json_view *parse_json(struct opener *opener, struct fc_sp
                                              const char *where)
 {
     const struct fc_json_view *root = NULL;
-    struct fc_error fault;
-    enum fc_err err = fc_json_view_load(opener->arena, text, opener->strict, &root, &fault);
+    struct fc_error error;
+    enum fc_err err = fc_json_view_load(opener->arena, text, opener->strict, &root, &error);
     opener->parts++;
-    if (err != FC_OK && !where && opener->fault) {
-        opener->fault->line = fault.line;
-        opener->fault->column = fault.column;
+    if (err != FC_OK && !where && opener->error) {
+        opener->error->line = error.line;
+        opener->error->column = error.column;
     }
     if (err != FC_OK)
-        fail(opener, err, "%s%s%s", where ? where : "", where ? ": " : "", fault.text);
+        fail(opener, err, "%s%s%s", where ? where : "", where ? ": " : "", error.text);
     return root;
 }
 
@@ -107,7 +107,7 @@ static void add_time_claim(struct opener *opener, const struct fc_json_view *ver
     enum { INT64_DIGITS = 19 };
     if (!seconds || seconds->kind != FC_JSON_INT || seconds->text.len > INT64_DIGITS)
         return;
-    char *text = fc_arena_take(opener->arena, FC_DATE_TEXT_BYTES);
+    char *text = fc_arena_alloc(opener->arena, FC_DATE_TEXT_BYTES);
     if (!text) {
         fail(opener, FC_E_NOMEM, "out of memory");
         return;
@@ -292,9 +292,9 @@ static void open_root(struct opener *opener, const struct fc_json_view *root)
 }
 
 enum fc_err fc_envelope_open(struct fc_span document, bool strict, struct fc_arena *arena,
-                             struct fc_envelope *envelope, struct fc_error *fault)
+                             struct fc_envelope *envelope, struct fc_error *error)
 {
-    struct opener opener = {.envelope = envelope, .arena = arena, .fault = fault, .strict = strict};
+    struct opener opener = {.envelope = envelope, .arena = arena, .error = error, .strict = strict};
     struct fc_jwt jwt;
     *envelope = (struct fc_envelope){0};
     if (fc_span_is_made_of(document, " \t\r\n")) {
@@ -305,7 +305,7 @@ enum fc_err fc_envelope_open(struct fc_span document, bool strict, struct fc_are
     } else if (fc_jwt_split(document, &jwt)) {
         envelope->bare_jwt = true;
         open_jwt(&opener, document, 0);
-    } else if (fc_yaml_is(document)) {
+    } else if (fc_yaml_detect(document)) {
         fail(&opener, FC_E_JSON, FC_YAML_REFUSAL);
     } else {
         envelope->root = parse_json(&opener, document, NULL);

@@ -19,6 +19,7 @@ struct fc_envelope_part {
     const struct fc_json_view *credential; /* the credential around a subject; may be NULL */
     struct fc_span token;                  /* a credential's JWT, if it came from one */
 };
+
 struct fc_envelope_parts {
     struct fc_envelope_part *first, *last;
     uint32_t count;
@@ -37,10 +38,10 @@ struct fc_envelope {
 
 /* Parses a document and decodes its JWTs, without checking signatures. The result lives in the
  * arena, but a token may point into `document`. `strict` and the errors are as for
- * fc_statements_read. `fault` must be cleared or NULL. */
+ * fc_statements_read. `error` must be cleared or NULL. */
 FC_MUST_USE enum fc_err fc_envelope_open(struct fc_span document, bool strict,
                                          struct fc_arena *arena, struct fc_envelope *envelope,
-                                         struct fc_error *fault);
+                                         struct fc_error *error);
 
 /* Sets the media type, proof, `did`, key and `id_bytes` (identity.c). Fails with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_envelope_identify(const struct fc_envelope *envelope,

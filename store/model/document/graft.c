@@ -176,7 +176,7 @@ static struct fc_stmt_node *target_of(struct grafter *grafter, struct packed_nod
     if (!draft)
         return NULL;
     node->target = &draft->node;
-    if (!draft->node.properties && !draft->subject && !draft->credential)
+    if (!draft->node.properties && !draft->is_subject && !draft->is_credential)
         fc_stmt_append(&grafter->builder, &grafter->queue, node);
     return node->target;
 }
@@ -187,7 +187,7 @@ static const struct fc_stmt_value *unpack_values(struct grafter *grafter, unsign
     struct fc_unpack *in = &grafter->in;
     const uint32_t count_max = depth < FC_JSON_LOAD_DEPTH_MAX ? UINT32_MAX : 0;
     const uint32_t count = fc_unpack_array(in, 0, count_max);
-    struct fc_stmt_value *values = fc_stmt_take(&grafter->builder, count * sizeof *values);
+    struct fc_stmt_value *values = fc_stmt_alloc(&grafter->builder, count * sizeof *values);
     for (uint32_t i = 0; values && i < count && is_ok(grafter); i++) {
         struct fc_stmt_value *value = &values[i];
         fc_unpack_array(in, 2, 4);
@@ -214,7 +214,7 @@ static void add_types(struct grafter *grafter, struct fc_stmt_node *node)
 {
     const uint32_t count = fc_unpack_array(&grafter->in, 0, UINT32_MAX);
     struct fc_stmt_name *types =
-        fc_stmt_take(&grafter->builder, ((size_t)node->type_count + count) * sizeof *types);
+        fc_stmt_alloc(&grafter->builder, ((size_t)node->type_count + count) * sizeof *types);
     if (!types || count == 0)
         return;
     for (uint32_t i = 0; i < node->type_count; i++)
@@ -238,7 +238,7 @@ static void add_properties(struct grafter *grafter, struct fc_stmt_node *node)
             continue;
         }
         const struct fc_stmt_value *values = unpack_values(grafter, 0);
-        struct fc_stmt_property *property = fc_stmt_take(&grafter->builder, sizeof *property);
+        struct fc_stmt_property *property = fc_stmt_alloc(&grafter->builder, sizeof *property);
         if (values && property) {
             *property = (struct fc_stmt_property){original.properties, name, values};
             *link = property;
@@ -257,7 +257,7 @@ static void unpack_node_list(struct grafter *grafter)
     if (grafter->count == 0)
         fc_unpack_fail(in, FC_E_FORMAT);
 
-    grafter->nodes = fc_stmt_take(&grafter->builder, grafter->count * sizeof *grafter->nodes);
+    grafter->nodes = fc_stmt_alloc(&grafter->builder, grafter->count * sizeof *grafter->nodes);
     in->pos = 0;
     for (uint32_t i = 0; grafter->nodes && i < grafter->count && is_ok(grafter); i++) {
         fc_unpack_array(in, 2, 2);
@@ -292,8 +292,8 @@ enum fc_err fc_graft(struct fc_statements *statements, struct fc_arena *arena,
                     .tables = (struct fc_stmt_tables *)(uintptr_t)statements->tables,
                     .nodes = {(const void **)(uintptr_t)statements->nodes, statements->node_count,
                               statements->node_count},
-                    .copy_bytes = SIZE_MAX,
-                    .text = 1}};
+                    .copy_bytes_left = SIZE_MAX,
+                    .text_number = 1}};
     const char *copy = fc_arena_copy(arena, packed);
     if (!copy)
         return FC_E_NOMEM;

@@ -46,7 +46,7 @@ static const struct fc_envelope_part *main_subject(const struct fc_envelope *env
 
 static const char *concatenate(struct chooser *chooser, const char *head, const char *tail)
 {
-    char *joined = fc_arena_take(chooser->arena, strlen(head) + strlen(tail) + 1);
+    char *joined = fc_arena_alloc(chooser->arena, strlen(head) + strlen(tail) + 1);
     if (!joined) {
         chooser->err = FC_E_NOMEM;
         return NULL;

@@ -13,12 +13,13 @@ struct fc_isolated_reader { /* for one thread at a time */
     void *ctx;
     struct fc_ld *cached; /* initially NULL; keeps the compiled contexts */
 };
+
 void fc_isolated_reader_finish(struct fc_isolated_reader *reader);
 
 /* Like fc_statements_read for a stored entry, but fails with FC_E_BOUND if the document's contexts
  * exceed the limits. */
 FC_MUST_USE enum fc_err fc_isolated_reader_read(struct fc_isolated_reader *reader,
                                                 struct fc_span document, struct fc_arena *arena,
-                                                struct fc_statements *out, struct fc_error *fault);
+                                                struct fc_statements *out, struct fc_error *error);
 
 #endif

@@ -60,7 +60,7 @@ enum fc_err fc_member_add(struct fc_arena *arena, const struct fc_json_view *obj
 {
     if (!value || !fc_json_view_is_object(object) || fc_member_named(object, name))
         return FC_OK;
-    struct fc_json_view *member = fc_arena_take(arena, sizeof *member);
+    struct fc_json_view *member = fc_arena_alloc(arena, sizeof *member);
     if (!member)
         return FC_E_NOMEM;
 

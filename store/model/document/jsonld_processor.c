@@ -53,7 +53,7 @@ static enum fc_err load_context(void *contexts, struct fc_span url, struct fc_bu
     return guess_gaia_x(url, text);
 }
 
-enum fc_err fc_processor_ignore(void *ctx, const struct fc_ld_odd *warning)
+enum fc_err fc_processor_ignore_warning(void *ctx, const struct fc_ld_odd *warning)
 {
     (void)ctx;
     (void)warning;
@@ -62,12 +62,13 @@ enum fc_err fc_processor_ignore(void *ctx, const struct fc_ld_odd *warning)
 
 enum fc_err fc_processor_create(const struct fc_contexts *contexts, struct fc_ld **ld)
 {
-    const struct fc_ld_options options = {
-        .ctx = (void *)(uintptr_t)contexts, .load = load_context, .odd = fc_processor_ignore};
+    const struct fc_ld_options options = {.ctx = (void *)(uintptr_t)contexts,
+                                          .load = load_context,
+                                          .odd = fc_processor_ignore_warning};
     return fc_ld_create(&options, ld);
 }
 
-enum fc_err fc_processor_take(struct fc_ld **ld)
+enum fc_err fc_processor_acquire(struct fc_ld **ld)
 {
     const uint32_t fingerprint = fc_contexts_snapshot_fingerprint();
     (void)pthread_once(&once, create_key);
@@ -93,7 +94,7 @@ enum fc_err fc_processor_take(struct fc_ld **ld)
     return fc_processor_create(NULL, ld);
 }
 
-void fc_processor_give_back(struct fc_ld *ld)
+void fc_processor_release(struct fc_ld *ld)
 {
     struct thread_cache *cache = has_key ? pthread_getspecific(key) : NULL;
     if (cache && fc_ld_lossless_end(ld))

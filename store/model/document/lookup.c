@@ -36,7 +36,7 @@ const char *fc_statements_iri(const struct fc_statements *statements, struct fc_
         base = namespace_of(statements->tables, fc_span(text, (size_t)(colon - text)));
     if (!base || !fc_iri_ok(base))
         return text;
-    char *iri = fc_arena_take(arena, strlen(base) + strlen(colon));
+    char *iri = fc_arena_alloc(arena, strlen(base) + strlen(colon));
     if (iri)
         memcpy(stpcpy(iri, base), colon + 1, strlen(colon));
     return iri;

@@ -18,6 +18,7 @@ struct property {
     struct fc_span name;
     uint32_t hash;
 };
+
 /* A linked list of values. */
 struct values {
     struct fc_stmt_value *first, *last;
@@ -25,11 +26,11 @@ struct values {
 
 static inline char *copy_text(struct fc_stmt_builder *builder, struct fc_span text)
 {
-    if (text.len > builder->copy_bytes && builder->err == FC_OK)
+    if (text.len > builder->copy_bytes_left && builder->err == FC_OK)
         builder->err = FC_E_BOUND;
     if (builder->err == FC_OK)
-        builder->copy_bytes -= text.len;
-    char *copy = text.data ? fc_stmt_take(builder, text.len + 1) : NULL;
+        builder->copy_bytes_left -= text.len;
+    char *copy = text.data ? fc_stmt_alloc(builder, text.len + 1) : NULL;
     if (copy) {
         memcpy(copy, text.data, text.len);
         copy[text.len] = '\0';
@@ -49,7 +50,7 @@ static void *reserve_item(struct fc_stmt_builder *builder, const void *items, si
     if (count < *cap)
         return (void *)(uintptr_t)items;
     const size_t new_cap = 4 * (size_t)count + 2;
-    void *larger = fc_stmt_take(builder, new_cap * item_bytes);
+    void *larger = fc_stmt_alloc(builder, new_cap * item_bytes);
     if (!larger)
         return NULL;
     if (count > 0)
@@ -82,13 +83,13 @@ struct fc_stmt_draft *fc_stmt_node(struct fc_stmt_builder *builder, struct fc_sp
     const bool is_label = text && text[0] == '_' && text[1] == ':';
     struct fc_stmt_slot *slot = NULL;
     if (text && (global || is_label || fc_iri_ok(text))) {
-        const uint32_t scope = is_label || builder->wrapper ? builder->text : 0;
+        const uint32_t scope = is_label || builder->in_wrapper ? builder->text_number : 0;
         slot = fc_stmt_put(builder, &builder->tables->nodes, scope, fc_span(text, id.len));
     }
     if (slot && slot->value)
         return slot->value;
 
-    struct fc_stmt_draft *draft = fc_stmt_take(builder, sizeof *draft);
+    struct fc_stmt_draft *draft = fc_stmt_alloc(builder, sizeof *draft);
     if (!draft)
         return NULL;
     *draft = (struct fc_stmt_draft){.node = {.id = is_label ? NULL : text,
@@ -179,18 +180,18 @@ static struct property *find_or_add_property(struct fc_stmt_builder *builder,
     if (slot && slot->value)
         return slot->value;
 
-    struct property *property = fc_stmt_take(builder, sizeof *property);
+    struct property *property = fc_stmt_alloc(builder, sizeof *property);
     const char *text = copy_text(builder, from->iri);
     if (!property || !text)
         return NULL;
     *property = (struct property){.base.name = split_name(text, from->iri.len),
                                   .name = fc_span(text, from->iri.len),
                                   .hash = from->hash};
-    if (draft->last)
-        draft->last->next = &property->base;
+    if (draft->last_property)
+        draft->last_property->next = &property->base;
     else
         draft->node.properties = &property->base;
-    draft->last = &property->base;
+    draft->last_property = &property->base;
     draft->property_count++;
     if (slot)
         slot->value = property;
@@ -215,7 +216,7 @@ static void add_values(struct fc_stmt_builder *builder, struct fc_stmt_draft *dr
 static inline struct fc_stmt_value *new_value(struct fc_stmt_builder *builder,
                                               struct values *values, enum fc_stmt_kind kind)
 {
-    struct fc_stmt_value *value = fc_stmt_take(builder, sizeof *value);
+    struct fc_stmt_value *value = fc_stmt_alloc(builder, sizeof *value);
     if (!value)
         return NULL;
     *value = (struct fc_stmt_value){.kind = kind, .issuers = builder->issuer_bit};
@@ -426,9 +427,9 @@ static uint32_t issuer_bit(struct fc_stmt_builder *builder, const struct fc_ld_i
            !fc_span_eq(id, fc_span_str(builder->issuers.items[number])))
         number++;
     if (number == builder->issuers.count) {
-        /* This copy is not charged to `copy_bytes`, because that could change the verdicts of rule
-         * sets. */
-        char *text = id.len > 0 ? fc_stmt_take(builder, id.len + 1) : NULL;
+        /* This copy is not charged to `copy_bytes_left`, because that could change the verdicts of
+         * rule sets. */
+        char *text = id.len > 0 ? fc_stmt_alloc(builder, id.len + 1) : NULL;
         if (text) {
             memcpy(text, id.data, id.len);
             text[id.len] = '\0';

@@ -12,6 +12,7 @@
 #include "store/util/ascii.h"
 
 enum { USED_URLS, UNKNOWN_URLS }; /* scopes in the table of URLs */
+
 enum {
     /* The builder may copy BASE + FACTOR * the document's size in IRIs and language tags. */
     COPY_BYTES_BASE = 1024 * 1024,
@@ -103,11 +104,11 @@ static bool is_wrapper(const struct fc_envelope *envelope, const struct fc_envel
 static enum fc_err build(const struct reading *reading, struct fc_ld *ld,
                          struct fc_ld_lossless mode)
 {
-    struct fc_stmt_builder builder = {.arena = reading->arena,
-                                      .copy_bytes = COPY_BYTES_BASE +
-                                                    COPY_BYTES_FACTOR * reading->document_bytes};
+    struct fc_stmt_builder builder = {
+        .arena = reading->arena,
+        .copy_bytes_left = COPY_BYTES_BASE + COPY_BYTES_FACTOR * reading->document_bytes};
     struct fc_statements *out = reading->out;
-    builder.tables = fc_stmt_take(&builder, sizeof *builder.tables);
+    builder.tables = fc_stmt_alloc(&builder, sizeof *builder.tables);
     if (!builder.tables)
         return builder.err;
     *builder.tables = (struct fc_stmt_tables){0};
@@ -120,18 +121,18 @@ static enum fc_err build(const struct reading *reading, struct fc_ld *ld,
     fc_stmt_expect_parts(&builder, &reading->envelope);
     for (const struct fc_envelope_part *text = reading->envelope.texts.first;
          text && builder.err == FC_OK; text = text->next) {
-        builder.text++;
-        builder.wrapper = is_wrapper(&reading->envelope, text);
+        builder.text_number++;
+        builder.in_wrapper = is_wrapper(&reading->envelope, text);
         struct fc_ld_items items;
         builder.err = fc_ld_lossless_expand(ld, text->json, &items);
         fc_stmt_add_text(&builder, &items);
-        if (builder.text == 1 && builder.top_nodes.count == 1)
+        if (builder.text_number == 1 && builder.top_nodes.count == 1)
             out->root = builder.top_nodes.items[0];
     }
 
     if (builder.err == FC_OK) {
-        builder.text = 1;
-        builder.wrapper = false;
+        builder.text_number = 1;
+        builder.in_wrapper = false;
         fc_stmt_merge_duplicates(&builder);
         fc_stmt_list_subjects(&builder, &reading->envelope, out);
     }
@@ -150,11 +151,11 @@ static enum fc_err build(const struct reading *reading, struct fc_ld *ld,
 static enum fc_err build_with_cache(const struct reading *reading)
 {
     struct fc_ld *ld;
-    enum fc_err err = fc_processor_take(&ld);
+    enum fc_err err = fc_processor_acquire(&ld);
     if (err == FC_OK)
         err = build(reading, ld, (struct fc_ld_lossless){.trial = true});
     if (err == FC_OK)
-        fc_processor_give_back(ld);
+        fc_processor_release(ld);
     else
         fc_ld_destroy(ld);
     return err;
@@ -188,21 +189,21 @@ static enum fc_err build_statements(const struct reading *reading,
 
 enum fc_err fc_statements_read(struct fc_span document, const struct fc_statements_options *options,
                                struct fc_arena *arena, struct fc_statements *out,
-                               struct fc_error *fault)
+                               struct fc_error *error)
 {
     struct reading reading = {.document_bytes = document.len, .arena = arena, .out = out};
-    fc_error_clear(fault);
+    fc_error_clear(error);
     enum fc_err err =
-        fc_envelope_open(document, options && options->strict, arena, &reading.envelope, fault);
+        fc_envelope_open(document, options && options->strict, arena, &reading.envelope, error);
     if (err == FC_OK) {
         err = build_statements(&reading, options ? options->contexts : NULL);
         if (err == FC_E_BOUND)
-            fc_error_set(fault, err, "the document expands to too much data: split it");
+            fc_error_set(error, err, "the document expands to too much data: split it");
     }
     if (err == FC_OK)
         err = fc_envelope_identify(&reading.envelope, arena, out);
-    if (err == FC_E_NOMEM && fault)
-        *fault = (struct fc_error){.text = "out of memory"};
+    if (err == FC_E_NOMEM && error)
+        *error = (struct fc_error){.text = "out of memory"};
     if (err != FC_OK)
         *out = (struct fc_statements){.proof = "none"};
     return err;
@@ -213,7 +214,7 @@ static enum fc_err build_isolated(const struct reading *reading, struct fc_isola
                                   bool trial)
 {
     const struct fc_ld_options options = {
-        .ctx = reader->ctx, .load = reader->load, .odd = fc_processor_ignore};
+        .ctx = reader->ctx, .load = reader->load, .odd = fc_processor_ignore_warning};
     enum fc_err err = FC_OK;
     if (!reader->cached)
         err = fc_ld_create(&options, &reader->cached);
@@ -232,11 +233,11 @@ void fc_isolated_reader_finish(struct fc_isolated_reader *reader)
 
 enum fc_err fc_isolated_reader_read(struct fc_isolated_reader *reader, struct fc_span document,
                                     struct fc_arena *arena, struct fc_statements *out,
-                                    struct fc_error *fault)
+                                    struct fc_error *error)
 {
     struct reading reading = {.document_bytes = document.len, .arena = arena, .out = out};
-    fc_error_clear(fault);
-    enum fc_err err = fc_envelope_open(document, false, arena, &reading.envelope, fault);
+    fc_error_clear(error);
+    enum fc_err err = fc_envelope_open(document, false, arena, &reading.envelope, error);
     if (err != FC_OK)
         return err;
     err = build_isolated(&reading, reader, true);

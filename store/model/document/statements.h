@@ -26,6 +26,7 @@ enum fc_stmt_kind {
     FC_STMT_NODE,
     FC_STMT_LIST,
 };
+
 struct fc_stmt_value {
     const struct fc_stmt_value *next;
     enum fc_stmt_kind kind;
@@ -36,11 +37,13 @@ struct fc_stmt_value {
     const struct fc_stmt_node *node;   /* of FC_STMT_NODE; nodes may form cycles */
     const struct fc_stmt_value *items; /* of FC_STMT_LIST */
 };
+
 struct fc_stmt_property { /* one for each name */
     const struct fc_stmt_property *next;
     struct fc_stmt_name name;
     const struct fc_stmt_value *values; /* at least one */
 };
+
 struct fc_stmt_node {  /* everything that the document states about one subject */
     const char *id;    /* an IRI or any other string; NULL for a blank node */
     const char *label; /* of a blank node, as written after "_:"; may be NULL */
@@ -97,16 +100,18 @@ struct fc_statements_options {
 
 /* Reads a document. Valid JSON is never rejected for being invalid JSON-LD: what the processor
  * cannot expand is read by its member names. Fails with FC_E_JSON, FC_E_BOUND or FC_E_NOMEM, and
- * gives details in `fault` unless that is NULL. Thread-safe. */
+ * gives details in `error` unless that is NULL. Thread-safe. */
 FC_MUST_USE enum fc_err fc_statements_read(struct fc_span document,
                                            const struct fc_statements_options *options,
                                            struct fc_arena *arena, struct fc_statements *out,
-                                           struct fc_error *fault);
+                                           struct fc_error *error);
 
 /* The bit of a credential's issuer in `issuers` of the values; 0 for NULL. */
 uint32_t fc_stmt_issuer_bit(const struct fc_stmt_node *credential);
+
 /* The issuers that state anything about a node, as such bits. */
 uint32_t fc_stmt_issuers_of(const struct fc_stmt_node *node);
+
 /* Removes from a node every value that this issuer does not state. Its types stay. */
 void fc_stmt_keep_issuer(const struct fc_stmt_node *node, uint32_t bit);
 
@@ -114,6 +119,7 @@ void fc_stmt_keep_issuer(const struct fc_stmt_node *node, uint32_t bit);
  * are written as strings. Compact IRIs are not expanded. */
 const struct fc_stmt_node *fc_statements_find(const struct fc_statements *statements,
                                               const char *id);
+
 /* Expands a string such as "ex:terms" with the document's prefixes. Returns an absolute IRI as it
  * is, and NULL for any other text or when out of memory. */
 const char *fc_statements_iri(const struct fc_statements *statements, struct fc_arena *arena,
@@ -125,6 +131,7 @@ const struct fc_stmt_value *fc_stmt_values(const struct fc_stmt_node *node, cons
 const struct fc_stmt_value *fc_stmt_values_named(const struct fc_stmt_node *node,
                                                  const char *local);
 bool fc_stmt_has_type_named(const struct fc_stmt_node *node, const char *local);
+
 /* A literal's text or a node's id. NULL for NULL, a list or a blank node. */
 const char *fc_stmt_text(const struct fc_stmt_value *value);
 

@@ -39,7 +39,7 @@ void *fc_stmt_table_get(const struct fc_stmt_table *table, uint32_t scope, struc
 static enum fc_err grow(struct fc_stmt_table *table, struct fc_arena *arena)
 {
     struct fc_stmt_table larger = {NULL, table->count, table->cap ? 4 * table->cap : SLOTS_FIRST};
-    larger.slots = fc_arena_take(arena, larger.cap * sizeof *larger.slots);
+    larger.slots = fc_arena_alloc(arena, larger.cap * sizeof *larger.slots);
     if (!larger.slots)
         return FC_E_NOMEM;
     memset(larger.slots, 0, larger.cap * sizeof *larger.slots);

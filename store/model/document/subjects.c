@@ -24,7 +24,7 @@ static void expect_part(struct fc_stmt_builder *builder, const struct fc_json_vi
 {
     if (!fc_json_view_is_object(json))
         return;
-    struct fc_stmt_draft **node = fc_stmt_take(builder, sizeof(struct fc_stmt_draft *));
+    struct fc_stmt_draft **node = fc_stmt_alloc(builder, sizeof(struct fc_stmt_draft *));
     struct fc_stmt_slot *slot =
         fc_stmt_put(builder, &builder->parts, 0, fc_stmt_position(&json->at));
     if (node && slot) {
@@ -60,15 +60,15 @@ static struct fc_stmt_draft *draft_of(const struct fc_stmt_node *node)
 static void add_subject(struct lister *lister, struct fc_stmt_draft *node,
                         const struct fc_stmt_draft *credential)
 {
-    node->subject = true;
+    node->is_subject = true;
     fc_stmt_append(lister->builder, &lister->subjects, node);
     fc_stmt_append(lister->builder, &lister->subjects, credential);
 }
 
 static void add_credential(struct lister *lister, struct fc_stmt_draft *node)
 {
-    if (node && !node->credential) {
-        node->credential = true;
+    if (node && !node->is_credential) {
+        node->is_credential = true;
         fc_stmt_append(lister->builder, &lister->credentials, node);
     }
 }
@@ -130,7 +130,7 @@ static void list_node(struct lister *lister, const struct fc_stmt_node *node, un
 {
     if (level > NESTING_LEVELS || !first_visit(lister, node))
         return;
-    if (!draft_of(node)->subject)
+    if (!draft_of(node)->is_subject)
         add_subject(lister, draft_of(node), NULL);
     for (const struct fc_stmt_property *property = node->properties; property;
          property = property->next) {
@@ -158,7 +158,7 @@ static void list_credentials(struct lister *lister, const struct fc_stmt_node *n
     for (const struct fc_stmt_value *value = presented; value; value = value->next)
         if (value->node)
             list_credentials(lister, value->node, level + 1);
-    if (presented || !subjects || draft_of(node)->credential)
+    if (presented || !subjects || draft_of(node)->is_credential)
         return;
     add_credential(lister, draft_of(node));
     for (const struct fc_stmt_value *value = subjects; value; value = value->next)
@@ -171,7 +171,7 @@ static void list_credentials(struct lister *lister, const struct fc_stmt_node *n
 static void write_results(struct lister *lister)
 {
     struct fc_stmt_subject *subjects =
-        fc_stmt_take(lister->builder, (lister->subjects.count / 2 + 1) * sizeof *subjects);
+        fc_stmt_alloc(lister->builder, (lister->subjects.count / 2 + 1) * sizeof *subjects);
     if (!subjects)
         return;
 
@@ -186,7 +186,7 @@ static void write_results(struct lister *lister)
         const struct fc_stmt_subject subject = {lister->subjects.items[i],
                                                 lister->subjects.items[i + 1]};
         const bool is_envelope =
-            draft_of(subject.node)->credential || subject.node == lister->out->presentation;
+            draft_of(subject.node)->is_credential || subject.node == lister->out->presentation;
         if (subject.credential || (!is_envelope && first_visit(lister, subject.node)))
             subjects[lister->out->subject_count++] = subject;
     }
@@ -201,7 +201,7 @@ void fc_stmt_list_subjects(struct fc_stmt_builder *builder, const struct fc_enve
 {
     struct lister lister = {.builder = builder, .out = out};
     list_envelope(&lister, envelope);
-    lister.visited = fc_stmt_take(builder, builder->nodes.count + 1);
+    lister.visited = fc_stmt_alloc(builder, builder->nodes.count + 1);
     if (!lister.visited)
         return;
 

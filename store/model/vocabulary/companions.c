@@ -10,10 +10,12 @@ static const struct fc_vocabulary_row foaf_properties[] = {
     {FC_PROP_IGNORED, "mbox_sha1sum"},
     {0},
 };
+
 static const struct fc_vocabulary_row foaf_classes[] = {
     {FC_CLASS_PARTICIPANT, "Agent Organization Person"},
     {0},
 };
+
 const struct fc_vocabulary fc_vocabulary_foaf = {
     .title = "FOAF",
     .namespaces = "//xmlns.com/foaf/0.1/",
@@ -35,6 +37,7 @@ static const struct fc_vocabulary_row vcard_properties[] = {
     {FC_PROP_OTHER, "title role region"},
     {0},
 };
+
 const struct fc_vocabulary fc_vocabulary_vcard = {
     .title = "vCard",
     .namespaces = "//www.w3.org/2006/vcard/ns#",
@@ -46,6 +49,7 @@ static const struct fc_vocabulary_row skos_properties[] = {
     {FC_PROP_DESCRIPTION, "definition"}, {FC_PROP_VALUE, "notation"},
     {FC_PROP_URL, "exactMatch"},         {0},
 };
+
 const struct fc_vocabulary fc_vocabulary_skos = {
     .title = "SKOS",
     .namespaces = "//www.w3.org/2004/02/skos/core#",
@@ -56,6 +60,7 @@ static const struct fc_vocabulary_row rdf_properties[] = {
     {FC_PROP_TYPE, "type"},           {FC_PROP_VALUE, "value"},         {FC_PROP_LABEL, "label"},
     {FC_PROP_DESCRIPTION, "comment"}, {FC_PROP_VERSION, "versionInfo"}, {0},
 };
+
 const struct fc_vocabulary fc_vocabulary_rdf = {
     .title = "RDF, RDFS, OWL",
     .namespaces = "//www.w3.org/1999/02/22-rdf-syntax-ns# "
@@ -69,6 +74,7 @@ static const struct fc_vocabulary_row adms_properties[] = {
     {FC_PROP_LIFECYCLE, "status"},
     {0},
 };
+
 const struct fc_vocabulary fc_vocabulary_adms = {
     .title = "ADMS",
     .namespaces = "//www.w3.org/ns/adms#",
@@ -87,6 +93,7 @@ static const struct fc_vocabulary_row locations_properties[] = {
     {FC_PROP_LONGITUDE, "long"},
     {0},
 };
+
 const struct fc_vocabulary fc_vocabulary_locations = {
     .title = "LOCN, GeoSPARQL, WGS 84",
     .namespaces = "//www.w3.org/ns/locn# //www.opengis.net/ont/geosparql# "
@@ -106,6 +113,7 @@ static const struct fc_vocabulary_row time_properties[] = {
                       "inXSDgYear"},
     {0},
 };
+
 const struct fc_vocabulary fc_vocabulary_time = {
     .title = "OWL-Time",
     .namespaces = "//www.w3.org/2006/time#",
@@ -118,6 +126,7 @@ static const struct fc_vocabulary_row provenance_properties[] = {
     {FC_PROP_VALUE, "agent"},
     {0},
 };
+
 const struct fc_vocabulary fc_vocabulary_provenance = {
     .title = "PROV-O",
     .namespaces = "//www.w3.org/ns/prov#",
@@ -128,6 +137,7 @@ static const struct fc_vocabulary_row checksums_properties[] = {
     {FC_PROP_IGNORED, "checksum checksumValue algorithm"},
     {0},
 };
+
 const struct fc_vocabulary fc_vocabulary_checksums = {
     .title = "SPDX checksums",
     .namespaces = "//spdx.org/rdf/terms#",

@@ -16,11 +16,13 @@ struct fc_vocabulary_slot {
     uint8_t len, vocabulary, meaning;
     uint8_t position; /* among the synonyms in its row */
 };
+
 struct fc_vocabulary_namespace {
     const char *text; /* NULL ends the list */
     uint8_t len, vocabulary;
     bool versioned; /* anything may follow the text */
 };
+
 extern const struct fc_vocabulary_slot fc_vocabulary_slots[FC_VOCABULARY_SLOTS];
 extern const struct fc_vocabulary_namespace fc_vocabulary_namespaces[];
 

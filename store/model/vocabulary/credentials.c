@@ -16,6 +16,7 @@ static const struct fc_vocabulary_row credentials_properties[] = {
                       "digestMultibase"},
     {0},
 };
+
 const struct fc_vocabulary fc_vocabulary_credentials = {
     .title = "Verifiable credentials",
     .namespaces = "//www.w3.org/2018/credentials# //www.w3.org/ns/credentials/status# "

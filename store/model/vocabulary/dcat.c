@@ -29,11 +29,13 @@ static const struct fc_vocabulary_row dcat_properties[] = {
                     "isDistributionOf"},
     {0},
 };
+
 static const struct fc_vocabulary_row dcat_classes[] = {
     {FC_CLASS_CATALOG, "Catalog"},          {FC_CLASS_DATASET, "Dataset DatasetSeries"},
     {FC_CLASS_DATA_SERVICE, "DataService"}, {FC_CLASS_CATALOG_PART, "Distribution CatalogRecord"},
     {FC_CLASS_RESOURCE, "Resource"},        {0},
 };
+
 const struct fc_vocabulary fc_vocabulary_dcat = {
     .title = "DCAT",
     .namespaces = "//www.w3.org/ns/dcat#",
@@ -57,6 +59,7 @@ static const struct fc_vocabulary_row dcat_profiles_properties[] = {
     {FC_PROP_IGNORED, "bureauCode programCode describedByType"},
     {0},
 };
+
 const struct fc_vocabulary fc_vocabulary_dcat_profiles = {
     .title = "DCAT-AP and its national and sectoral profiles, Dataspace Protocol",
     .namespaces = "//data.europa.eu/r5r/ //data.europa.eu/930/ "

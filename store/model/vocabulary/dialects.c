@@ -12,6 +12,7 @@ static const struct fc_vocabulary_row ocean_properties[] = {
                       "container consumerParameters compute"},
     {0},
 };
+
 const struct fc_vocabulary fc_vocabulary_ocean = {
     .title = "Ocean Protocol and Pontus-X",
     .namespaces = "",
@@ -28,6 +29,7 @@ static const struct fc_vocabulary_row envited_x_properties[] = {
     {FC_PROP_LABEL, "formatType"},
     {0},
 };
+
 const struct fc_vocabulary fc_vocabulary_envited_x = {
     .title = "ENVITED-X",
     .namespaces = "",

@@ -34,10 +34,12 @@ static const struct fc_vocabulary_row dublin_core_properties[] = {
                     "tableOfContents"},
     {0},
 };
+
 static const struct fc_vocabulary_row dublin_core_classes[] = {
     {FC_CLASS_PARTICIPANT, "Agent"},
     {0},
 };
+
 const struct fc_vocabulary fc_vocabulary_dublin_core = {
     .title = "Dublin Core",
     .namespaces = "//purl.org/dc/terms/ //purl.org/dc/elements/1.1/",

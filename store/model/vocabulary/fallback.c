@@ -124,6 +124,7 @@ static const struct fc_vocabulary_row fallback_properties[] = {
                       "credentialSchema encodedList checksum"},
     {0},
 };
+
 static const struct fc_vocabulary_row fallback_classes[] = {
     {FC_CLASS_CATALOG, "Catalog Catalogue"},
     {FC_CLASS_DATASET, "Dataset DatasetSeries"},
@@ -133,6 +134,7 @@ static const struct fc_vocabulary_row fallback_classes[] = {
     {FC_CLASS_CATALOG_PART, "Distribution CatalogRecord"},
     {0},
 };
+
 const struct fc_vocabulary fc_vocabulary_fallback = {
     .title = "Fallback",
     .namespaces = "",

@@ -62,6 +62,7 @@ static const struct fc_vocabulary_row gaia_x_properties[] = {
     {FC_PROP_IGNORED, "hash integrity accessType"},
     {0},
 };
+
 static const struct fc_vocabulary_row gaia_x_classes[] = {
     {FC_CLASS_SERVICE, "ServiceOffering SoftwareOffering ServiceOfferingExperimental "
                        "DataProductCatalogue"},
@@ -79,6 +80,7 @@ static const struct fc_vocabulary_row gaia_x_classes[] = {
     {FC_CLASS_CLAIM, "VatID LeiCode EORI EUID TaxID CountryCompanyNumber Issuer"},
     {0},
 };
+
 const struct fc_vocabulary fc_vocabulary_gaia_x = {
     .title = "Gaia-X",
     .namespaces = "//w3id.org/gaia-x/* //registry.gaia-x.eu/* "

@@ -17,6 +17,7 @@ static const struct fc_vocabulary_row odrl_properties[] = {
     {FC_PROP_UNIT, "unit"},
     {0},
 };
+
 const struct fc_vocabulary fc_vocabulary_odrl = {
     .title = "ODRL",
     .namespaces = "//www.w3.org/ns/odrl/2/",

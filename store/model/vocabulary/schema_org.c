@@ -72,6 +72,7 @@ static const struct fc_vocabulary_row schema_org_properties[] = {
     {FC_PROP_IGNORED, "sha256 md5 propertyID"},
     {0},
 };
+
 static const struct fc_vocabulary_row schema_org_classes[] = {
     {FC_CLASS_CATALOG, "DataCatalog"},
     {FC_CLASS_DATASET, "Dataset DataFeed"},
@@ -83,6 +84,7 @@ static const struct fc_vocabulary_row schema_org_classes[] = {
                            "Person"},
     {0},
 };
+
 const struct fc_vocabulary fc_vocabulary_schema_org = {
     .title = "schema.org",
     .namespaces = "//schema.org/ //www.schema.org/",
@@ -96,6 +98,7 @@ static const struct fc_vocabulary_row croissant_properties[] = {
     {FC_PROP_OTHER, "recordSet field subField column citeAs"},
     {0},
 };
+
 const struct fc_vocabulary fc_vocabulary_croissant = {
     .title = "Croissant",
     .namespaces = "//mlcommons.org/croissant/*",

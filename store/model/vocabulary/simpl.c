@@ -31,11 +31,13 @@ static const struct fc_vocabulary_row simpl_properties[] = {
                       "providerDataAddress sharingMethodId"},
     {0},
 };
+
 static const struct fc_vocabulary_row simpl_classes[] = {
     {FC_CLASS_DATA_PRODUCT, "DataOffering"},
     {FC_CLASS_SERVICE, "ApplicationOffering InfrastructureOffering"},
     {0},
 };
+
 const struct fc_vocabulary fc_vocabulary_simpl = {
     .title = "Simpl",
     .namespaces = "//w3id.org/gaia-x/simpl#",

@@ -29,6 +29,7 @@
     X(ocean) \
     X(envited_x) \
     X(fallback)
+
 /* clang-format on */
 
 #define FC_VOCABULARY_DECLARE(name) extern const struct fc_vocabulary fc_vocabulary_##name;

@@ -35,11 +35,13 @@ static const struct fc_vocabulary_row tm_forum_properties[] = {
                       "valueType"},
     {0},
 };
+
 static const struct fc_vocabulary_row tm_forum_classes[] = {
     {FC_CLASS_SERVICE, "ProductOffering BundledProductOffering SimpleProductOffering"},
     {FC_CLASS_PRODUCT, "ProductSpecification"},
     {0},
 };
+
 const struct fc_vocabulary fc_vocabulary_tm_forum = {
     .title = "TM Forum",
     .namespaces = "//www.tmforum.org/* //uri.etsi.org/ngsi-ld/*",

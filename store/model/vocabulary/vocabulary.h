@@ -33,9 +33,11 @@ struct fc_property_meaning {
 /* Returns FC_PROP_OTHER for an unknown name. All three lookups are thread-safe and take constant
  * time. */
 struct fc_property_meaning fc_vocabulary_property(const struct fc_stmt_name *name);
+
 /* Signed rules validate an entry by the kind of its class, and all releases must agree on that. So
  * no class may be added to the tables: store/model/description/subject.c has the later ones. */
 enum fc_term_class fc_vocabulary_class(const struct fc_stmt_name *name);
+
 /* As fc_vocabulary_property, in a document of a dialect (store/model/vocabulary/dialects.c). */
 struct fc_property_meaning fc_vocabulary_dialect_property(const struct fc_vocabulary *dialect,
                                                           const struct fc_stmt_name *name);

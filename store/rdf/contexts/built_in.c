@@ -222,7 +222,7 @@ static struct fc_span find_rows(struct fc_span url, bool exact_only)
     return fc_span(NULL, 0);
 }
 
-enum fc_err fc_context_published(struct fc_span url, bool exact_only, struct fc_buf *out)
+enum fc_err fc_contexts_find_built_in(struct fc_span url, bool exact_only, struct fc_buf *out)
 {
     struct rows rows = {find_rows(url, exact_only), out};
     if (!rows.rest.data || url.len == 0)

@@ -66,7 +66,7 @@ static enum fc_err find_entry(const struct fc_contexts *contexts, struct fc_span
 enum fc_err fc_contexts_find(const struct fc_contexts *contexts, struct fc_span url,
                              struct fc_buf *out)
 {
-    enum fc_err err = fc_context_published(url, false, out);
+    enum fc_err err = fc_contexts_find_built_in(url, false, out);
     if (err == FC_E_MISSING && contexts)
         err = find_file(NULL, url, out);
     if (err == FC_E_MISSING && contexts && contexts->folder && contexts->folder[0] &&
@@ -91,7 +91,7 @@ enum fc_err fc_contexts_find_for_proof(struct fc_span url, struct fc_buf *out, b
 {
     const size_t old_len = out->len;
     *approximate = false;
-    enum fc_err err = fc_context_published(url, true, out);
+    enum fc_err err = fc_contexts_find_built_in(url, true, out);
     if (err != FC_E_MISSING)
         return err;
 
@@ -104,7 +104,7 @@ enum fc_err fc_contexts_find_for_proof(struct fc_span url, struct fc_buf *out, b
     }
 
     if (err == FC_E_MISSING) {
-        err = fc_context_published(url, false, out);
+        err = fc_contexts_find_built_in(url, false, out);
         *approximate = err == FC_OK;
     }
     return err;

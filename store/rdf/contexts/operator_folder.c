@@ -19,6 +19,7 @@ struct file {
     char *path; /* within the folder */
     struct fc_buf text;
 };
+
 struct snapshot {
     char *folder;
     struct file *files; /* sorted by path */

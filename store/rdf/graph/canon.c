@@ -21,7 +21,7 @@ static void copy_quads(struct fc_canon_state *state, const struct fc_rdf_triple 
 static void issue_canonical_label(struct fc_canon_state *state, uint32_t node)
 {
     if (state->nodes[node].label == FC_CANON_NONE)
-        state->nodes[node].label = state->labels++;
+        state->nodes[node].label = state->label_count++;
 }
 
 /* The result of Hash N-Degree Quads for one node of a class. */
@@ -43,10 +43,10 @@ static int compare_results(const void *a, const void *b)
 static bool will_exceed_work_limit(const struct fc_canon_state *state)
 {
     uint64_t steps = 0, walks = 0;
-    for (uint32_t i = 1; i < state->tried_count; i++) {
-        const struct fc_canon_node *node = &state->nodes[state->tried[i]];
-        steps += node->count + 1;
-        walks += node->alike == state->nodes[state->tried[0]].alike;
+    for (uint32_t i = 1; i < state->issued_count; i++) {
+        const struct fc_canon_node *node = &state->nodes[state->issued[i]];
+        steps += node->link_count + 1;
+        walks += node->class_id == state->nodes[state->issued[0]].class_id;
     }
     return walks > 0 && state->work <= state->work_max &&
            steps > (state->work_max - state->work) / walks;
@@ -64,14 +64,14 @@ static enum fc_err label_class(struct fc_canon_state *state, const uint32_t *nod
     for (size_t i = 0; i < count && err == FC_OK; i++) {
         if (state->nodes[nodes[i]].label != FC_CANON_NONE)
             continue;
-        fc_canon_try(state, nodes[i]);
-        err = fc_canon_hash_around(state, nodes[i], &results[result_count].hash);
+        fc_canon_issue_temporary(state, nodes[i]);
+        err = fc_canon_hash_n_degree(state, nodes[i], &results[result_count].hash);
         if (err == FC_OK && result_count == 0 && will_exceed_work_limit(state))
             err = FC_E_BOUND;
-        results[result_count].first = visited.len / sizeof *state->tried;
-        results[result_count++].count = state->tried_count;
-        fc_buf_append(&visited, state->tried, state->tried_count * sizeof *state->tried);
-        fc_canon_forget(state, 0);
+        results[result_count].first = visited.len / sizeof *state->issued;
+        results[result_count++].count = state->issued_count;
+        fc_buf_append(&visited, state->issued, state->issued_count * sizeof *state->issued);
+        fc_canon_revoke_temporary(state, 0);
     }
 
     if (err == FC_OK)
@@ -95,7 +95,7 @@ static int compare_first_degree(const void *a, const void *b, void *ctx)
 {
     const struct fc_canon_state *state = ctx;
     uint32_t x = *(const uint32_t *)a, y = *(const uint32_t *)b;
-    int order = strcmp(state->nodes[x].said.hex, state->nodes[y].said.hex);
+    int order = strcmp(state->nodes[x].first_degree.hex, state->nodes[y].first_degree.hex);
     return order ? order : (x > y) - (x < y);
 }
 
@@ -104,8 +104,8 @@ static size_t class_end(const struct fc_canon_state *state, const uint32_t *orde
                         size_t count)
 {
     size_t end = from + 1;
-    while (end < count &&
-           strcmp(state->nodes[order[from]].said.hex, state->nodes[order[end]].said.hex) == 0)
+    while (end < count && strcmp(state->nodes[order[from]].first_degree.hex,
+                                 state->nodes[order[end]].first_degree.hex) == 0)
         end++;
     return end;
 }
@@ -117,10 +117,10 @@ static enum fc_err label_all_nodes(struct fc_canon_state *state)
     enum fc_err err = order ? FC_OK : FC_E_NOMEM;
 
     for (uint32_t i = 0; i < state->node_count && err == FC_OK; i++) {
-        if (state->nodes[i].count == 0)
+        if (state->nodes[i].link_count == 0)
             continue;
         order[count++] = i;
-        err = fc_canon_hash_said(state, i);
+        err = fc_canon_hash_first_degree(state, i);
     }
     if (err == FC_OK && count > 0)
         qsort_r(order, count, sizeof *order, compare_first_degree, state);
@@ -129,7 +129,7 @@ static enum fc_err label_all_nodes(struct fc_canon_state *state)
     for (size_t i = 0; i < count && err == FC_OK; i = end) {
         end = class_end(state, order, i, count);
         for (size_t k = i; k < end; k++)
-            state->nodes[order[k]].alike = order[i];
+            state->nodes[order[k]].class_id = order[i];
         if (end == i + 1)
             issue_canonical_label(state, order[i]);
     }
@@ -153,22 +153,23 @@ static enum fc_err list_labels(const struct fc_canon_state *state, uint32_t **la
     return *labels ? FC_OK : FC_E_NOMEM;
 }
 
-static void report_limit(const struct fc_canon_state *state, struct fc_error *fault)
+static void report_limit(const struct fc_canon_state *state, struct fc_error *error)
 {
     if (state->too_deep)
-        fc_rdf_say(fault, 0, 0,
+        fc_rdf_say(error, 0, 0,
                    "cannot canonicalize: a chain of indistinguishable blank nodes is longer than "
                    "the limit of %d",
                    FC_CANON_DEPTH_MAX);
     else
-        fc_rdf_say(fault, 0, 0,
+        fc_rdf_say(error, 0, 0,
                    "cannot canonicalize: the blank nodes are too similar to be distinguished "
                    "within the limit of %" PRIu64 " steps",
                    state->work_max);
 }
 
-enum fc_err fc_canon_explained(const struct fc_rdf *rdf, enum fc_canon_hash hash, uint64_t work_max,
-                               struct fc_buf *out, uint32_t **labels, struct fc_error *fault)
+enum fc_err fc_canon_write_nquads(const struct fc_rdf *rdf, enum fc_canon_hash hash,
+                                  uint64_t work_max, struct fc_buf *out, uint32_t **labels,
+                                  struct fc_error *error)
 {
     size_t count, named_count;
     const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);
@@ -190,7 +191,7 @@ enum fc_err fc_canon_explained(const struct fc_rdf *rdf, enum fc_canon_hash hash
     if (err == FC_OK && labels)
         err = list_labels(&state, labels);
     if (err == FC_E_BOUND)
-        report_limit(&state, fault);
+        report_limit(&state, error);
 
     fc_canon_digest_finish(&state);
     free(state.related);
@@ -198,9 +199,9 @@ enum fc_err fc_canon_explained(const struct fc_rdf *rdf, enum fc_canon_hash hash
     free(state.lines);
     free(state.node_of);
     free(state.nodes);
-    free(state.tried);
+    free(state.issued);
     free(state.links);
     fc_buf_finish(&state.text);
-    fc_buf_finish(&state.sorted);
+    fc_buf_finish(&state.hash_input);
     return err;
 }

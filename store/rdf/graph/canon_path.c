@@ -45,16 +45,16 @@ static bool put_current_label(const struct fc_canon_state *state, uint32_t node_
     const struct fc_canon_node *node = &state->nodes[node_index];
     if (node->label != FC_CANON_NONE)
         fc_canon_put_label(out, "c14n", node->label);
-    else if (node->trial != FC_CANON_NONE)
-        fc_canon_put_label(out, "b", node->trial);
-    return node->label != FC_CANON_NONE || node->trial != FC_CANON_NONE;
+    else if (node->temporary_label != FC_CANON_NONE)
+        fc_canon_put_label(out, "b", node->temporary_label);
+    return node->label != FC_CANON_NONE || node->temporary_label != FC_CANON_NONE;
 }
 
 /* Hash Related Blank Node (section 4.7.3). */
 static struct fc_canon_digest hash_related(struct fc_canon_state *state, uint32_t node,
                                            const struct fc_rdf_quad *quad, char position)
 {
-    struct fc_buf *input = &state->sorted;
+    struct fc_buf *input = &state->hash_input;
     fc_buf_clear(input);
     fc_buf_append(input, &position, 1);
     if (position != 'g') {
@@ -62,7 +62,7 @@ static struct fc_canon_digest hash_related(struct fc_canon_state *state, uint32_
         fc_nquads_put_verbatim(input, &property);
     }
     if (!put_current_label(state, node, input))
-        fc_buf_text(input, state->nodes[node].said.hex);
+        fc_buf_text(input, state->nodes[node].first_degree.hex);
     state->failed = state->failed || input->failed;
     state->work += input->len / STEP_HASHED_BYTES;
     return fc_canon_digest(state, fc_buf_span(input));
@@ -76,7 +76,7 @@ static const struct fc_canon_digest *hash_related_cached(struct fc_canon_state *
 {
     const struct fc_canon_node *node = &state->nodes[node_index];
     /* The hash depends on the first of these that the node has. */
-    const uint32_t numbers[] = {node->label, node->trial, node->alike};
+    const uint32_t numbers[] = {node->label, node->temporary_label, node->class_id};
     uint16_t label_kind = 0;
     while (label_kind < 2 && numbers[label_kind] == FC_CANON_NONE)
         label_kind++;
@@ -113,16 +113,17 @@ static enum fc_err list_neighbours(struct fc_canon_state *state, uint32_t node_i
     const struct fc_canon_node *node = &state->nodes[node_index];
     uint32_t nodes[3];
     *count = 0;
-    state->work += node->count;
+    state->work += node->link_count;
     if (state->work > state->work_max)
         return FC_E_BOUND;
 
-    *neighbours =
-        ensure_cache(state) ? malloc(((size_t)node->count * 2 + 1) * sizeof **neighbours) : NULL;
+    *neighbours = ensure_cache(state)
+                      ? malloc(((size_t)node->link_count * 2 + 1) * sizeof **neighbours)
+                      : NULL;
     if (!*neighbours)
         return FC_E_NOMEM;
-    for (uint32_t i = 0; i < node->count && state->work <= state->work_max; i++) {
-        const struct fc_rdf_quad *quad = &state->quads[state->links[node->first + i]];
+    for (uint32_t i = 0; i < node->link_count && state->work <= state->work_max; i++) {
+        const struct fc_rdf_quad *quad = &state->quads[state->links[node->first_link + i]];
         fc_canon_nodes_of(state, quad, nodes);
         for (size_t k = 0; k < 3; k++)
             if (nodes[k] != FC_CANON_NONE && nodes[k] != node_index)
@@ -148,18 +149,18 @@ static bool is_worse(const struct fc_buf *path, const struct fc_buf *best)
 static enum fc_err build_path(struct fc_canon_state *state, const struct neighbour *neighbours,
                               size_t count, struct fc_buf *path, const struct fc_buf *best)
 {
-    uint32_t first_new = state->tried_count, end_new;
+    uint32_t first_new = state->issued_count, end_new;
     struct fc_canon_digest hash;
     state->work += count;
     for (size_t i = 0; i < count; i++)
         if (!put_current_label(state, neighbours[i].node, path)) {
-            fc_canon_try(state, neighbours[i].node);
+            fc_canon_issue_temporary(state, neighbours[i].node);
             (void)put_current_label(state, neighbours[i].node, path);
         }
 
-    end_new = state->tried_count;
+    end_new = state->issued_count;
     for (uint32_t i = first_new; i < end_new && !is_worse(path, best); i++) {
-        enum fc_err err = fc_canon_hash_around(state, state->tried[i], &hash);
+        enum fc_err err = fc_canon_hash_n_degree(state, state->issued[i], &hash);
         if (err != FC_OK)
             return err;
         fc_canon_put_label(path, "b", i);
@@ -207,9 +208,9 @@ static bool are_twins(struct fc_canon_state *state, uint32_t parent,
         const struct fc_canon_node *node = &state->nodes[neighbours[i].node];
         if (i > 0 && neighbours[i].node == neighbours[i - 1].node)
             return false;
-        for (uint32_t link = 0; link < node->count; link++) {
+        for (uint32_t link = 0; link < node->link_count; link++) {
             state->work++;
-            fc_canon_nodes_of(state, &state->quads[state->links[node->first + link]], nodes);
+            fc_canon_nodes_of(state, &state->quads[state->links[node->first_link + link]], nodes);
             for (size_t k = 0; k < 3; k++)
                 if (nodes[k] != FC_CANON_NONE && nodes[k] != parent &&
                     nodes[k] != neighbours[i].node)
@@ -239,7 +240,7 @@ static enum fc_err choose_path(struct fc_canon_state *state, uint32_t parent,
                                struct neighbour *neighbours, size_t count, struct fc_buf *data)
 {
     struct fc_buf best = {0}, path = {0}, best_order = {0};
-    uint32_t issued_before = state->tried_count;
+    uint32_t issued_before = state->issued_count;
     enum fc_err err = FC_OK;
     if (count == 1 || are_twins(state, parent, neighbours, count))
         return build_path(state, neighbours, count, data, &best);
@@ -255,12 +256,12 @@ static enum fc_err choose_path(struct fc_canon_state *state, uint32_t parent,
             best = path;
             path = worse;
             fc_buf_clear(&best_order);
-            fc_buf_append(&best_order, state->tried + issued_before,
-                          (state->tried_count - issued_before) * sizeof *state->tried);
+            fc_buf_append(&best_order, state->issued + issued_before,
+                          (state->issued_count - issued_before) * sizeof *state->issued);
             err = fc_buf_check(&best_order);
         }
-        state->work += (state->tried_count - issued_before) / STEP_RENAMED_NODES;
-        fc_canon_forget(state, issued_before);
+        state->work += (state->issued_count - issued_before) / STEP_RENAMED_NODES;
+        fc_canon_revoke_temporary(state, issued_before);
     } while (err == FC_OK && next_permutation(neighbours, count));
 
     /* Adopt the best path, and issue its temporary labels again. */
@@ -268,10 +269,10 @@ static enum fc_err choose_path(struct fc_canon_state *state, uint32_t parent,
         fc_buf_append(data, best.data, best.len);
         err = fc_buf_check(data);
     }
-    for (size_t i = 0; err == FC_OK && i < best_order.len; i += sizeof *state->tried) {
+    for (size_t i = 0; err == FC_OK && i < best_order.len; i += sizeof *state->issued) {
         uint32_t node;
         memcpy(&node, best_order.data + i, sizeof node);
-        fc_canon_try(state, node);
+        fc_canon_issue_temporary(state, node);
     }
 
     fc_buf_finish(&best);
@@ -280,8 +281,8 @@ static enum fc_err choose_path(struct fc_canon_state *state, uint32_t parent,
     return err;
 }
 
-enum fc_err fc_canon_hash_around(struct fc_canon_state *state, uint32_t node_index,
-                                 struct fc_canon_digest *out)
+enum fc_err fc_canon_hash_n_degree(struct fc_canon_state *state, uint32_t node_index,
+                                   struct fc_canon_digest *out)
 {
     struct neighbour *neighbours = NULL;
     struct fc_buf data = {0};

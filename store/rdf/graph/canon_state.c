@@ -70,8 +70,8 @@ enum fc_err fc_canon_list_nodes(struct fc_canon_state *state)
     for (uint32_t i = 0; i < terms; i++)
         state->node_count += fc_rdf_term(state->rdf, i).kind == FC_RDF_BLANK;
     state->nodes = calloc((size_t)state->node_count + 1, sizeof *state->nodes);
-    state->tried = calloc((size_t)state->node_count + 1, sizeof *state->tried);
-    if (!state->nodes || !state->tried)
+    state->issued = calloc((size_t)state->node_count + 1, sizeof *state->issued);
+    if (!state->nodes || !state->issued)
         return FC_E_NOMEM;
 
     state->node_count = 0;
@@ -79,8 +79,8 @@ enum fc_err fc_canon_list_nodes(struct fc_canon_state *state)
         bool blank = fc_rdf_term(state->rdf, i).kind == FC_RDF_BLANK;
         state->node_of[i] = blank ? state->node_count : FC_CANON_NONE;
         if (blank)
-            state->nodes[state->node_count++] =
-                (struct fc_canon_node){.term = i, .label = FC_CANON_NONE, .trial = FC_CANON_NONE};
+            state->nodes[state->node_count++] = (struct fc_canon_node){
+                .term = i, .label = FC_CANON_NONE, .temporary_label = FC_CANON_NONE};
     }
 
     /* Count each node's quads, give it a range of `links` of that size, and then fill the
@@ -89,12 +89,12 @@ enum fc_err fc_canon_list_nodes(struct fc_canon_state *state)
         fc_canon_nodes_of(state, &state->quads[i], nodes);
         for (size_t k = 0; k < 3; k++)
             if (!is_absent_or_repeated(nodes, k))
-                state->nodes[nodes[k]].count++;
+                state->nodes[nodes[k]].link_count++;
     }
     for (uint32_t i = 0; i < state->node_count; i++) {
-        state->nodes[i].first = link_total;
-        link_total += state->nodes[i].count;
-        state->nodes[i].count = 0;
+        state->nodes[i].first_link = link_total;
+        link_total += state->nodes[i].link_count;
+        state->nodes[i].link_count = 0;
     }
 
     state->links = calloc((size_t)link_total + 1, sizeof *state->links);
@@ -103,7 +103,7 @@ enum fc_err fc_canon_list_nodes(struct fc_canon_state *state)
         for (size_t k = 0; k < 3; k++)
             if (!is_absent_or_repeated(nodes, k)) {
                 struct fc_canon_node *node = &state->nodes[nodes[k]];
-                state->links[node->first + node->count++] = (uint32_t)i;
+                state->links[node->first_link + node->link_count++] = (uint32_t)i;
             }
     }
     return state->links ? FC_OK : FC_E_NOMEM;
@@ -159,24 +159,24 @@ enum fc_err fc_canon_put_lines(struct fc_canon_state *state, const uint32_t *lin
     return fc_buf_check(out);
 }
 
-enum fc_err fc_canon_hash_said(struct fc_canon_state *state, uint32_t node_index)
+enum fc_err fc_canon_hash_first_degree(struct fc_canon_state *state, uint32_t node_index)
 {
     struct fc_canon_node *node = &state->nodes[node_index];
-    fc_buf_clear(&state->sorted);
-    enum fc_err err = fc_canon_put_lines(state, state->links + node->first, node->count, node_index,
-                                         &state->sorted);
-    node->said = fc_canon_digest(state, fc_buf_span(&state->sorted));
+    fc_buf_clear(&state->hash_input);
+    enum fc_err err = fc_canon_put_lines(state, state->links + node->first_link, node->link_count,
+                                         node_index, &state->hash_input);
+    node->first_degree = fc_canon_digest(state, fc_buf_span(&state->hash_input));
     return state->failed ? FC_E_NOMEM : err;
 }
 
-void fc_canon_try(struct fc_canon_state *state, uint32_t node_index)
+void fc_canon_issue_temporary(struct fc_canon_state *state, uint32_t node_index)
 {
-    state->nodes[node_index].trial = state->tried_count;
-    state->tried[state->tried_count++] = node_index;
+    state->nodes[node_index].temporary_label = state->issued_count;
+    state->issued[state->issued_count++] = node_index;
 }
 
-void fc_canon_forget(struct fc_canon_state *state, uint32_t keep_count)
+void fc_canon_revoke_temporary(struct fc_canon_state *state, uint32_t keep_count)
 {
-    while (state->tried_count > keep_count)
-        state->nodes[state->tried[--state->tried_count]].trial = FC_CANON_NONE;
+    while (state->issued_count > keep_count)
+        state->nodes[state->issued[--state->issued_count]].temporary_label = FC_CANON_NONE;
 }

@@ -10,15 +10,17 @@
 struct fc_canon_digest {
     char hex[97]; /* NUL-terminated; large enough for SHA-384 */
 };
+
 /* A blank node. */
 struct fc_canon_node {
     fc_rdf_id term;
-    uint32_t first, count; /* where its statements are in `links` */
-    uint32_t label;        /* the N of the canonical "_:c14nN", or FC_CANON_NONE */
-    uint32_t trial;        /* the N of the temporary "_:bN", or FC_CANON_NONE */
-    uint32_t alike;        /* the first node with the same first-degree hash */
-    struct fc_canon_digest said;
+    uint32_t first_link, link_count; /* where its statements are in `links` */
+    uint32_t label;                  /* the N of the canonical "_:c14nN", or FC_CANON_NONE */
+    uint32_t temporary_label;        /* the N of the temporary "_:bN", or FC_CANON_NONE */
+    uint32_t class_id;               /* the first node with the same first-degree hash */
+    struct fc_canon_digest first_degree;
 };
+
 /* The state of one canonicalisation. It borrows `rdf`; canon.c frees everything else. */
 struct fc_canon_state {
     const struct fc_rdf *rdf;
@@ -28,13 +30,13 @@ struct fc_canon_state {
 
     uint32_t *node_of; /* maps a term id to an index in `nodes`, or FC_CANON_NONE */
     struct fc_canon_node *nodes;
-    uint32_t node_count, labels;
-    uint32_t *links; /* indexes in `quads`, grouped by blank node */
-    uint32_t *tried; /* node indexes, in order of their temporary labels */
-    uint32_t tried_count;
+    uint32_t node_count, label_count;
+    uint32_t *links;  /* indexes in `quads`, grouped by blank node */
+    uint32_t *issued; /* node indexes, in order of their temporary labels */
+    uint32_t issued_count;
 
-    struct fc_span *lines;      /* scratch space for sorting, with one slot for each quad */
-    struct fc_buf text, sorted; /* scratch buffers */
+    struct fc_span *lines;          /* scratch space for sorting, with one slot for each quad */
+    struct fc_buf text, hash_input; /* scratch buffers */
 
     uint64_t work, work_max; /* steps taken, and their limit */
     unsigned depth;          /* of the recursion in Hash N-Degree Quads */
@@ -49,14 +51,17 @@ struct fc_canon_state {
 
 /* Hashes `bytes`. On failure, sets `state->failed` and returns an empty string. */
 struct fc_canon_digest fc_canon_digest(struct fc_canon_state *state, struct fc_span bytes);
+
 /* Frees the OpenSSL objects. */
 void fc_canon_digest_finish(struct fc_canon_state *state);
+
 /* Appends a blank node label, such as "_:c14n7" for the prefix "c14n". */
 void fc_canon_put_label(struct fc_buf *out, const char *prefix, uint32_t number);
 
 /* Collects the blank nodes and the quads that mention each (section 4.4.3, steps 1 and 2). Returns
  * FC_E_NOMEM on failure. */
 FC_MUST_USE enum fc_err fc_canon_list_nodes(struct fc_canon_state *state);
+
 /* Gets the node indexes of a quad's subject, object and graph. A term that is not a blank node
  * gives FC_CANON_NONE. */
 void fc_canon_nodes_of(const struct fc_canon_state *state, const struct fc_rdf_quad *quad,
@@ -68,17 +73,21 @@ void fc_canon_nodes_of(const struct fc_canon_state *state, const struct fc_rdf_q
  * failure. */
 FC_MUST_USE enum fc_err fc_canon_put_lines(struct fc_canon_state *state, const uint32_t *links,
                                            size_t count, uint32_t reference, struct fc_buf *out);
+
 /* Hash First Degree Quads (section 4.6.3). Stores the hash in the node. Returns FC_E_NOMEM on
  * failure. */
-FC_MUST_USE enum fc_err fc_canon_hash_said(struct fc_canon_state *state, uint32_t node_index);
+FC_MUST_USE enum fc_err fc_canon_hash_first_degree(struct fc_canon_state *state,
+                                                   uint32_t node_index);
 
 /* Gives a node the next temporary label: "_:b0", "_:b1" and so on. */
-void fc_canon_try(struct fc_canon_state *state, uint32_t node_index);
+void fc_canon_issue_temporary(struct fc_canon_state *state, uint32_t node_index);
+
 /* Takes back all temporary labels but the first `keep_count`. */
-void fc_canon_forget(struct fc_canon_state *state, uint32_t keep_count);
+void fc_canon_revoke_temporary(struct fc_canon_state *state, uint32_t keep_count);
+
 /* Hash N-Degree Quads (section 4.8.3): hashes everything reachable from a node, issuing temporary
  * labels. Returns FC_E_BOUND at the limit of steps or depth, or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_canon_hash_around(struct fc_canon_state *state, uint32_t node_index,
-                                             struct fc_canon_digest *out);
+FC_MUST_USE enum fc_err fc_canon_hash_n_degree(struct fc_canon_state *state, uint32_t node_index,
+                                               struct fc_canon_digest *out);
 
 #endif

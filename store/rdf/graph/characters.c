@@ -4,6 +4,7 @@
 
 #define IRI_CHAR  (FC_BYTE_IRI | FC_BYTE_PLAIN)
 #define NAME_CHAR (FC_BYTE_NAME | IRI_CHAR)
+
 const uint8_t fc_byte_class[256] = {
     ['!'] = IRI_CHAR,          ['#' ... '$'] = IRI_CHAR,  ['%'] = FC_BYTE_IRI,
     ['&' ... ','] = IRI_CHAR,  ['-'] = NAME_CHAR,         ['.' ... '/'] = IRI_CHAR,
@@ -12,7 +13,7 @@ const uint8_t fc_byte_class[256] = {
     [']'] = IRI_CHAR,          ['_'] = NAME_CHAR,         ['a' ... 'z'] = NAME_CHAR,
     ['~'] = IRI_CHAR,          [0x80 ... 0xff] = IRI_CHAR};
 
-uint32_t fc_rdf_code(struct fc_span text, unsigned *len)
+uint32_t fc_char_decode(struct fc_span text, unsigned *len)
 {
     *len = 1;
     if (text.len == 0)
@@ -32,13 +33,13 @@ uint32_t fc_rdf_code(struct fc_span text, unsigned *len)
     return code;
 }
 
-void fc_rdf_put_code(struct fc_buf *out, uint32_t code)
+void fc_char_append(struct fc_buf *out, uint32_t code)
 {
     uint8_t bytes[4];
     fc_buf_append(out, bytes, fc_utf8_put(bytes, code));
 }
 
-bool fc_rdf_begins_name(uint32_t code)
+bool fc_char_is_name_start(uint32_t code)
 {
     /* The first and last code point of each range, in ascending order. */
     static const uint32_t ranges[][2] = {
@@ -51,8 +52,9 @@ bool fc_rdf_begins_name(uint32_t code)
     return false;
 }
 
-bool fc_rdf_in_name(uint32_t code)
+bool fc_char_is_name_part(uint32_t code)
 {
-    return fc_rdf_begins_name(code) || (code >= '0' && code <= '9') || code == '_' || code == '-' ||
-           code == 0xb7 || (code >= 0x300 && code <= 0x36f) || code == 0x203f || code == 0x2040;
+    return fc_char_is_name_start(code) || (code >= '0' && code <= '9') || code == '_' ||
+           code == '-' || code == 0xb7 || (code >= 0x300 && code <= 0x36f) || code == 0x203f ||
+           code == 0x2040;
 }

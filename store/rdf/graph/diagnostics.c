@@ -76,18 +76,18 @@ struct fc_rdf_diagnostic *fc_rdf_diagnostics_add(struct fc_rdf_diagnostics *diag
             return NULL;
         }
     }
-    diagnostics->more[kind]++;
+    diagnostics->omitted[kind]++;
     free(escaped);
     return NULL;
 }
 
-uint64_t fc_rdf_diagnostics_values(const struct fc_rdf_diagnostics *diagnostics)
+uint64_t fc_rdf_diagnostics_count_lossy(const struct fc_rdf_diagnostics *diagnostics)
 {
     uint64_t count = 0;
     for (size_t kind = 0; kind < FC_RDF_DIAGNOSTIC_KINDS; kind++) {
         if (!kinds[kind].lossy)
             continue;
-        count += diagnostics->more[kind];
+        count += diagnostics->omitted[kind];
         for (size_t i = 0; i < FC_RDF_DIAGNOSTIC_KEPT; i++)
             count += diagnostics->kept[kind][i].count;
     }
@@ -97,7 +97,7 @@ uint64_t fc_rdf_diagnostics_values(const struct fc_rdf_diagnostics *diagnostics)
 bool fc_rdf_diagnostics_any(const struct fc_rdf_diagnostics *diagnostics)
 {
     for (size_t kind = 0; kind < FC_RDF_DIAGNOSTIC_KINDS; kind++)
-        if (diagnostics->kept[kind][0].count > 0 || diagnostics->more[kind] > 0)
+        if (diagnostics->kept[kind][0].count > 0 || diagnostics->omitted[kind] > 0)
             return true;
     return false;
 }
@@ -109,8 +109,8 @@ static void format_message(enum fc_rdf_diagnostic_kind kind, const char *text, c
                   kinds[kind].after);
 }
 
-void fc_rdf_diagnostic_say(enum fc_rdf_diagnostic_kind kind, struct fc_span text,
-                           struct fc_span detail, char *out, size_t size)
+void fc_rdf_diagnostic_format(enum fc_rdf_diagnostic_kind kind, struct fc_span text,
+                              struct fc_span detail, char *out, size_t size)
 {
     char *escaped_text = escape_value(text), *escaped_detail = escape_value(detail);
     format_message(kind, escaped_text ? escaped_text : "", escaped_detail ? escaped_detail : "",
@@ -140,8 +140,8 @@ void fc_rdf_diagnostics_print(const struct fc_rdf_diagnostics *diagnostics, bool
             (void)fprintf(stderr, "%s%s: %s%s\n", diagnostic->file ? diagnostic->file : "", line,
                           text, times);
         }
-        if (diagnostics->more[kind] > 0)
-            (void)fprintf(stderr, "and %" PRIu64 " more like these\n", diagnostics->more[kind]);
+        if (diagnostics->omitted[kind] > 0)
+            (void)fprintf(stderr, "and %" PRIu64 " more like these\n", diagnostics->omitted[kind]);
     }
 }
 
@@ -168,12 +168,12 @@ void fc_rdf_diagnostics_json(struct fc_json *json, const struct fc_rdf_diagnosti
             fc_json_uint(json, "count", diagnostic->count);
             fc_json_end(json);
         }
-        if (diagnostics->more[kind] > 0) {
+        if (diagnostics->omitted[kind] > 0) {
             fc_json_object(json, NULL);
             fc_json_text(json, "kind", kinds[kind].name);
             fc_json_bool(json, "note", !kinds[kind].lossy);
             fc_json_text(json, "error", "more like these");
-            fc_json_uint(json, "count", diagnostics->more[kind]);
+            fc_json_uint(json, "count", diagnostics->omitted[kind]);
             fc_json_end(json);
         }
     }

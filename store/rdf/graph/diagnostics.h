@@ -42,6 +42,7 @@ enum fc_rdf_diagnostic_kind {
 #undef FC_RDF_DIAGNOSTIC_ENUM
         FC_RDF_DIAGNOSTIC_KINDS
 };
+
 enum { FC_RDF_DIAGNOSTIC_KEPT = 8 }; /* distinct diagnostics kept of each kind */
 
 struct fc_rdf_diagnostic {
@@ -51,29 +52,37 @@ struct fc_rdf_diagnostic {
     char *instead;    /* its replacement, or what is wrong with it; may be "" */
     uint64_t count;
 };
+
 /* A collection of diagnostics. Zero it to start, and free it with fc_rdf_diagnostics_finish. */
 struct fc_rdf_diagnostics {
     const char *file; /* the current file; borrowed until finish */
     struct fc_rdf_diagnostic kept[FC_RDF_DIAGNOSTIC_KINDS][FC_RDF_DIAGNOSTIC_KEPT];
-    uint64_t more[FC_RDF_DIAGNOSTIC_KINDS]; /* how many did not fit in `kept` */
-    unsigned lines_before;                  /* lines in earlier chunks of the file */
-    bool lines_alone; /* N-Triples and N-Quads: an error skips only its line */
+    uint64_t omitted[FC_RDF_DIAGNOSTIC_KINDS]; /* how many did not fit in `kept` */
+    unsigned lines_before;                     /* lines in earlier chunks of the file */
+    bool skip_bad_lines; /* N-Triples and N-Quads: an error skips only its line */
 };
+
 void fc_rdf_diagnostics_finish(struct fc_rdf_diagnostics *diagnostics);
+
 /* Counts a diagnostic, copying the strings. Returns it if it is new and was kept, so that the
  * caller can set its line. Otherwise returns NULL. */
 struct fc_rdf_diagnostic *fc_rdf_diagnostics_add(struct fc_rdf_diagnostics *diagnostics,
                                                  enum fc_rdf_diagnostic_kind kind,
                                                  struct fc_span text, struct fc_span detail);
+
 /* Returns the number of values that were changed or dropped. */
-uint64_t fc_rdf_diagnostics_values(const struct fc_rdf_diagnostics *diagnostics);
+uint64_t fc_rdf_diagnostics_count_lossy(const struct fc_rdf_diagnostics *diagnostics);
+
 /* Whether there is anything to report, including notes. */
 bool fc_rdf_diagnostics_any(const struct fc_rdf_diagnostics *diagnostics);
+
 /* Formats the problem and what was done about it. */
-void fc_rdf_diagnostic_say(enum fc_rdf_diagnostic_kind kind, struct fc_span text,
-                           struct fc_span detail, char *out, size_t size);
+void fc_rdf_diagnostic_format(enum fc_rdf_diagnostic_kind kind, struct fc_span text,
+                              struct fc_span detail, char *out, size_t size);
+
 /* Prints one line for each diagnostic to standard error. Notes are left out unless `with_notes`. */
 void fc_rdf_diagnostics_print(const struct fc_rdf_diagnostics *diagnostics, bool with_notes);
+
 /* Writes the member "values", an array with an object for each diagnostic. */
 void fc_rdf_diagnostics_json(struct fc_json *json, const struct fc_rdf_diagnostics *diagnostics);
 

@@ -15,15 +15,17 @@ struct fc_rdf_held {
     char texts[];                 /* the text and then the extra, each NUL-terminated */
 };
 
-enum { FC_RDF_RECENT = 256 }; /* slots in the cache of recently interned IRIs */
+enum { FC_RDF_RECENT_SLOTS = 256 }; /* slots in the cache of recently interned IRIs */
+
 /* A slot of that cache. The IRI's last bytes and its length are compared before its full text. */
 struct fc_rdf_recent {
-    uint32_t end, len;
+    uint32_t last_bytes, len;
     fc_rdf_id id;
 };
+
 /* The term dictionary, which stores each distinct term once and gives it an id. */
 struct fc_rdf_terms {
-    uint64_t key[2];       /* random, so that hash collisions cannot be crafted */
+    uint64_t hash_key[2];  /* random, so that hash collisions cannot be crafted */
     struct fc_arena texts; /* owns the stored terms, which are packed into chunks */
     uint8_t *chunk;        /* the unused end of the current chunk */
     size_t chunk_left;
@@ -32,18 +34,20 @@ struct fc_rdf_terms {
 
     /* The hash table, at most three quarters full. Most terms that are looked up are new. The tags
      * alone show that, and they are small enough to stay in the CPU cache. */
-    uint8_t *marks; /* for each slot, a few bits of its term's hash, or 0 if it is empty */
+    uint8_t *tags; /* for each slot, a few bits of its term's hash, or 0 if it is empty */
     fc_rdf_id *slots;
     size_t slot_cap;
 
-    struct fc_rdf_recent recent[FC_RDF_RECENT];
+    struct fc_rdf_recent recent[FC_RDF_RECENT_SLOTS];
     struct fc_span trusted; /* input that is known to be valid UTF-8 and is not checked again */
     uint64_t text_left;     /* the remaining budget for term input, in bytes */
 };
+
 /* `parent` is the dictionary that this one will borrow terms from, or NULL. Returns FC_E_NOMEM, or
  * FC_E_IO if there is no entropy. Call fc_rdf_terms_finish even after a failure. */
 FC_MUST_USE enum fc_err fc_rdf_terms_init(struct fc_rdf_terms *terms,
                                           const struct fc_rdf_terms *parent);
+
 /* Removes all terms. Returns FC_E_NOMEM on failure. */
 FC_MUST_USE enum fc_err fc_rdf_terms_empty(struct fc_rdf_terms *terms);
 void fc_rdf_terms_finish(struct fc_rdf_terms *terms);
@@ -59,11 +63,14 @@ static inline struct fc_rdf_term fc_rdf_held_view(const struct fc_rdf_held *held
         out.datatype = extra;
     return out;
 }
+
 /* Adds a term of the parent dictionary without copying it. Returns FC_E_NOMEM on failure. */
 FC_MUST_USE enum fc_err fc_rdf_terms_borrow(struct fc_rdf_terms *terms, struct fc_rdf_held *held,
                                             fc_rdf_id *id);
+
 /* Keeps only the terms in `chosen`, whose indexes there become their ids. */
 void fc_rdf_terms_choose(struct fc_rdf_terms *terms, struct fc_rdf_held **chosen, size_t count);
+
 /* Reserves space for the terms of a typical document of `text_bytes`. */
 void fc_rdf_terms_expect(struct fc_rdf_terms *terms, size_t text_bytes);
 

@@ -115,11 +115,11 @@ int fc_iri_hex_byte_at(struct fc_span text, size_t at)
     return low >= 0 ? high * 16 + low : -1;
 }
 
-void fc_iri_mend(struct fc_span text, struct fc_buf *out)
+void fc_iri_repair(struct fc_span text, struct fc_buf *out)
 {
     text = unwrap(text);
     for (size_t i = 0; i < text.len; i++) {
-        const size_t plain = fc_bytes_of(FC_BYTE_PLAIN, fc_span_from(text, i));
+        const size_t plain = fc_char_run_length(FC_BYTE_PLAIN, fc_span_from(text, i));
         fc_buf_append(out, text.data + i, plain);
         i += plain;
         if (i == text.len)
@@ -158,7 +158,7 @@ static const char *guess_scheme(struct fc_span text)
     return is_www ? "http://" : NULL;
 }
 
-bool fc_iri_typed(struct fc_span text, struct fc_buf *out)
+bool fc_iri_add_missing_scheme(struct fc_span text, struct fc_buf *out)
 {
     text = unwrap(text);
     const char *scheme = guess_scheme(text);

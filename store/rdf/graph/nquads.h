@@ -9,6 +9,7 @@
 /* Appends a term, repaired for strict parsers (store/rdf/graph/strict.h). A blank node keeps its
  * label. */
 void fc_nquads_put(struct fc_buf *out, const struct fc_rdf_term *term);
+
 /* Appends a term without repairs, for canonical forms and messages. */
 void fc_nquads_put_verbatim(struct fc_buf *out, const struct fc_rdf_term *term);
 

@@ -4,19 +4,19 @@
 #include <stdio.h>
 #include <string.h>
 
-void fc_rdf_say(struct fc_error *fault, unsigned line, unsigned column, const char *format, ...)
+void fc_rdf_say(struct fc_error *error, unsigned line, unsigned column, const char *format, ...)
 {
     va_list args;
-    if (fault->text[0])
+    if (error->text[0])
         return;
     va_start(args, format);
-    fc_error_vset(fault, FC_E_FORMAT, format, args);
+    fc_error_vset(error, FC_E_FORMAT, format, args);
     va_end(args);
-    size_t len = strlen(fault->text);
-    while (len > 0 && strchr(" \r\n", fault->text[len - 1]))
-        fault->text[--len] = '\0';
-    fault->line = line;
-    fault->column = column;
+    size_t len = strlen(error->text);
+    while (len > 0 && strchr(" \r\n", error->text[len - 1]))
+        error->text[--len] = '\0';
+    error->line = line;
+    error->column = column;
 }
 
 void fc_rdf_format(char *out, size_t size, const char *format, ...)

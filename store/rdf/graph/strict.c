@@ -107,7 +107,7 @@ static bool is_simple(struct fc_span rest)
         const fc_simd c = fc_simd_at(from);
         const fc_simd special =
             (fc_simd)((c >= 0x80) | (c == '[') | (c == ']') | (c == ':') | (c == '@'));
-        if (fc_simd_first(special) < 16 || !fc_bytes_plain(from))
+        if (fc_simd_first(special) < 16 || !fc_char_block_is_plain(from))
             return false;
     }
     return rest.len >= 16 && memchr(rest.data, '#', rest.len) == memrchr(rest.data, '#', rest.len);
@@ -157,7 +157,7 @@ struct fc_span fc_iri_strict(struct fc_span iri, struct fc_buf *scratch)
         const struct fc_span character = fc_span(iri.data + i, len);
         if (len > 1) {
             const bool in_query = i > layout.query && i < layout.fragment;
-            if (allows_non_ascii(fc_rdf_code(character, &len), in_query))
+            if (allows_non_ascii(fc_char_decode(character, &len), in_query))
                 continue;
         } else if (c < 0x80 && allows_ascii(iri, &layout, c, i, i + 1)) {
             continue;

@@ -16,14 +16,18 @@ struct fc_rdf_diagnostics;
  * IP literal becomes part of the host's name. A relative reference is unchanged. A copy is
  * NUL-terminated. */
 struct fc_span fc_iri_strict(struct fc_span iri, struct fc_buf *scratch);
+
 /* Returns the likely original of a repaired IRI, for looking up keys: decodes the ASCII characters
  * that fc_iri_strict would encode. */
 struct fc_span fc_iri_original(struct fc_span iri, struct fc_buf *scratch);
+
 /* Returns the leading subtags that make a well-formed tag, such as "en" of "en-a". The result
  * points into `tag` and may be empty. */
 struct fc_span fc_language_strict(struct fc_span tag);
+
 /* Repairs an IRI, or a literal's datatype or language. Returns whether it changed. */
 bool fc_rdf_term_strict(struct fc_rdf_term *term, struct fc_buf *scratch);
+
 /* Repairs all terms of a sorted graph in place, and keeps it sorted. A statement is dropped if an
  * IRI outgrows FC_RDF_TERM_BYTES_MAX. `diagnostics`, if not NULL, gets a note for each repair.
  * Returns FC_E_NOMEM on failure. */

@@ -31,7 +31,7 @@ static struct lookup prepare_lookup(const struct fc_rdf_terms *terms,
 {
     static const char xsd_string[] = FC_XSD "string";
     struct lookup lookup = {.term = term};
-    uint64_t hash = fc_quick_hash_keyed(terms->key, term->text, (uint64_t)term->kind << 32);
+    uint64_t hash = fc_quick_hash_keyed(terms->hash_key, term->text, (uint64_t)term->kind << 32);
     if (term->kind == FC_RDF_LITERAL) {
         lookup.has_language = term->language.len > 0;
         lookup.extra = lookup.has_language ? term->language : term->datatype;
@@ -40,7 +40,7 @@ static struct lookup prepare_lookup(const struct fc_rdf_terms *terms,
             lookup.extra.len = 0;
     }
     if (lookup.extra.len > 0)
-        hash = fc_quick_hash_keyed(terms->key, lookup.extra, hash);
+        hash = fc_quick_hash_keyed(terms->hash_key, lookup.extra, hash);
     lookup.hash = (uint32_t)(hash ^ hash >> 32);
     return lookup;
 }
@@ -66,8 +66,8 @@ static uint8_t tag_of(uint32_t hash)
 static size_t find_slot(const struct fc_rdf_terms *terms, const struct lookup *lookup)
 {
     size_t slot = lookup->hash & (terms->slot_cap - 1);
-    for (; terms->marks[slot]; slot = (slot + 1) & (terms->slot_cap - 1))
-        if (terms->marks[slot] == tag_of(lookup->hash) &&
+    for (; terms->tags[slot]; slot = (slot + 1) & (terms->slot_cap - 1))
+        if (terms->tags[slot] == tag_of(lookup->hash) &&
             matches(terms->list[terms->slots[slot]], lookup))
             break;
     return slot;
@@ -75,13 +75,13 @@ static size_t find_slot(const struct fc_rdf_terms *terms, const struct lookup *l
 
 static void fill_slot(struct fc_rdf_terms *terms, size_t slot, uint32_t hash, fc_rdf_id id)
 {
-    terms->marks[slot] = tag_of(hash);
+    terms->tags[slot] = tag_of(hash);
     terms->slots[slot] = id;
 }
 
 static void free_table(struct fc_rdf_terms *terms)
 {
-    fc_spill_free(terms->marks, terms->slot_cap * sizeof *terms->marks);
+    fc_spill_free(terms->tags, terms->slot_cap * sizeof *terms->tags);
     fc_spill_free(terms->slots, terms->slot_cap * sizeof *terms->slots);
 }
 
@@ -90,7 +90,7 @@ static void insert_all(struct fc_rdf_terms *terms)
 {
     for (fc_rdf_id id = 0; id < terms->count; id++) {
         size_t slot = terms->list[id]->hash & (terms->slot_cap - 1);
-        while (terms->marks[slot])
+        while (terms->tags[slot])
             slot = (slot + 1) & (terms->slot_cap - 1);
         fill_slot(terms, slot, terms->list[id]->hash, id);
     }
@@ -106,7 +106,7 @@ static enum fc_err resize_table(struct fc_rdf_terms *terms, size_t cap)
         return FC_E_NOMEM;
     }
     free_table(terms);
-    terms->marks = tags;
+    terms->tags = tags;
     terms->slots = slots;
     terms->slot_cap = cap;
     insert_all(terms);
@@ -137,7 +137,7 @@ bool fc_rdf_iri_ok(struct fc_span text)
     while (colon < text.len && is_scheme_character(text.data[colon], colon))
         colon++;
     return colon > 0 && colon + 1 < text.len && text.data[colon] == ':' &&
-           fc_bytes_of(FC_BYTE_IRI, text) == text.len;
+           fc_char_run_length(FC_BYTE_IRI, text) == text.len;
 }
 
 /* Letters, then subtags of letters and digits. */
@@ -194,13 +194,13 @@ static enum fc_err check_term(const struct fc_rdf_terms *terms, const struct loo
 static void *allocate_term(struct fc_rdf_terms *terms, size_t size)
 {
     size_t align = alignof(struct fc_rdf_held);
-    size_t chunk_size = terms->texts.held < CHUNK_BYTES ? CHUNK_BYTES / 8 : CHUNK_BYTES;
+    size_t chunk_size = terms->texts.total_bytes < CHUNK_BYTES ? CHUNK_BYTES / 8 : CHUNK_BYTES;
     size = (size + align - 1) / align * align;
     if (size > chunk_size / 8)
-        return fc_arena_take(&terms->texts, size);
+        return fc_arena_alloc(&terms->texts, size);
 
     if (size > terms->chunk_left) {
-        terms->chunk = fc_arena_take(&terms->texts, chunk_size);
+        terms->chunk = fc_arena_alloc(&terms->texts, chunk_size);
         terms->chunk_left = terms->chunk ? chunk_size : 0;
     }
     if (!terms->chunk)
@@ -244,10 +244,10 @@ enum fc_err fc_rdf_terms_init(struct fc_rdf_terms *terms, const struct fc_rdf_te
 {
     *terms = (struct fc_rdf_terms){.texts.source = &fc_spill_source, .text_left = UINT64_MAX};
     if (parent)
-        memcpy(terms->key, parent->key, sizeof terms->key);
+        memcpy(terms->hash_key, parent->hash_key, sizeof terms->hash_key);
     enum fc_err err = resize_table(terms, SLOTS_MIN);
     if (err == FC_OK && !parent)
-        err = fc_entropy_fill(terms->key, sizeof terms->key);
+        err = fc_entropy_fill(terms->hash_key, sizeof terms->hash_key);
     return err;
 }
 
@@ -263,7 +263,7 @@ enum fc_err fc_rdf_terms_empty(struct fc_rdf_terms *terms)
     /* Shrink a large table, or every later use would pay for clearing it. */
     if (terms->slot_cap > SLOTS_KEPT_MAX)
         return resize_table(terms, SLOTS_MIN);
-    memset(terms->marks, 0, terms->slot_cap * sizeof *terms->marks);
+    memset(terms->tags, 0, terms->slot_cap * sizeof *terms->tags);
     return FC_OK;
 }
 
@@ -272,7 +272,7 @@ void fc_rdf_terms_choose(struct fc_rdf_terms *terms, struct fc_rdf_held **chosen
     memcpy(terms->list, chosen, count * sizeof(struct fc_rdf_held *));
     terms->count = count;
     memset(terms->recent, 0, sizeof terms->recent);
-    memset(terms->marks, 0, terms->slot_cap * sizeof *terms->marks);
+    memset(terms->tags, 0, terms->slot_cap * sizeof *terms->tags);
     insert_all(terms);
 }
 
@@ -308,7 +308,8 @@ static struct fc_rdf_recent *recent_slot(struct fc_rdf_terms *terms, struct fc_s
 {
     return &terms->recent[((last_bytes_of(iri) + (uint32_t)iri.len) * 0x9e3779b1u) >> 24];
 }
-_Static_assert(FC_RDF_RECENT == 1 << 8, "eight bits are left");
+
+_Static_assert(FC_RDF_RECENT_SLOTS == 1 << 8, "eight bits are left");
 
 /* Charges another use of a known term to the text budget. Returns false if the budget is too
  * small. */
@@ -326,7 +327,7 @@ bool fc_rdf_recall(struct fc_rdf *rdf, struct fc_span iri, fc_rdf_id *id)
 {
     struct fc_rdf_terms *terms = &rdf->terms;
     const struct fc_rdf_recent *recent = recent_slot(terms, iri);
-    if (recent->len != iri.len || recent->end != last_bytes_of(iri) || iri.len == 0 ||
+    if (recent->len != iri.len || recent->last_bytes != last_bytes_of(iri) || iri.len == 0 ||
         iri.len > terms->text_left ||
         memcmp(terms->list[recent->id]->texts, iri.data, iri.len) != 0)
         return false;
@@ -346,7 +347,7 @@ enum fc_err fc_rdf_intern(struct fc_rdf *rdf, const struct fc_rdf_term *term, fc
 
     size_t slot = find_slot(terms, &lookup);
     enum fc_err err = FC_OK;
-    if (terms->marks[slot]) {
+    if (terms->tags[slot]) {
         *id = terms->slots[slot];
     } else {
         err = check_term(terms, &lookup);
@@ -377,10 +378,10 @@ static bool is_same_term(const struct fc_rdf_held *a, const struct fc_rdf_held *
 static bool find_stored(const struct fc_rdf_terms *terms, const struct fc_rdf_held *stored,
                         size_t *slot, fc_rdf_id *id)
 {
-    for (*slot = stored->hash & (terms->slot_cap - 1); terms->marks[*slot];
+    for (*slot = stored->hash & (terms->slot_cap - 1); terms->tags[*slot];
          *slot = (*slot + 1) & (terms->slot_cap - 1)) {
         *id = terms->slots[*slot];
-        if (terms->marks[*slot] == tag_of(stored->hash) && is_same_term(terms->list[*id], stored))
+        if (terms->tags[*slot] == tag_of(stored->hash) && is_same_term(terms->list[*id], stored))
             return true;
     }
     return false;
@@ -404,7 +405,7 @@ void fc_rdf_foresee(const struct fc_rdf *rdf, const struct fc_rdf_term *term)
 {
     const struct fc_rdf_terms *terms = &rdf->terms;
     size_t slot = prepare_lookup(terms, term).hash & (terms->slot_cap - 1);
-    __builtin_prefetch(&terms->marks[slot], 1);
+    __builtin_prefetch(&terms->tags[slot], 1);
     __builtin_prefetch(&terms->slots[slot], 1);
 }
 
@@ -413,5 +414,5 @@ fc_rdf_id fc_rdf_find(const struct fc_rdf *rdf, const struct fc_rdf_term *term)
     const struct fc_rdf_terms *terms = &rdf->terms;
     const struct lookup lookup = prepare_lookup(terms, term);
     size_t slot = find_slot(terms, &lookup);
-    return terms->marks[slot] ? terms->slots[slot] : FC_RDF_NONE;
+    return terms->tags[slot] ? terms->slots[slot] : FC_RDF_NONE;
 }

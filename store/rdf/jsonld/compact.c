@@ -43,7 +43,7 @@ static enum fc_err set_keyword(struct fc_ld *ld, struct fc_ld_context *context,
     struct fc_span alias;
     if (!value)
         return fc_ld_no_memory(ld);
-    enum fc_err err = fc_ld_alias(ld, context, keyword, &alias);
+    enum fc_err err = fc_ld_compact_keyword(ld, context, keyword, &alias);
     if (err == FC_OK)
         fc_ld_out_set(target, alias, value);
     return err;
@@ -105,7 +105,7 @@ static enum fc_err compact_value(struct fc_ld *ld, struct fc_ld_context *context
     if (!object)
         return fc_ld_no_memory(ld);
     if (item->type.data) {
-        err = fc_ld_shorten(ld, context, item->type, NULL, FC_LD_AS_WORD, &type);
+        err = fc_ld_compact_iri(ld, context, item->type, NULL, FC_LD_USE_VOCAB, &type);
         if (err == FC_OK)
             err = set_keyword(ld, context, object, FC_LD_AT_TYPE, fc_ld_out_text(ld, type));
     }
@@ -136,8 +136,8 @@ static enum fc_err compact_reference(struct fc_ld *ld, struct fc_ld_context *con
     const bool needs_index = item->index.data && !(container_of(property) & BIT(INDEX));
     if (!coerces_to_id || !item->id.data || needs_index)
         return FC_OK;
-    enum fc_err err = fc_ld_shorten(ld, context, item->id, NULL,
-                                    type == FC_LD_AT_VOCAB ? FC_LD_AS_WORD : 0, &name);
+    enum fc_err err = fc_ld_compact_iri(ld, context, item->id, NULL,
+                                        type == FC_LD_AT_VOCAB ? FC_LD_USE_VOCAB : 0, &name);
     if (err != FC_OK)
         return err;
     *out = fc_ld_out_text(ld, name);
@@ -187,7 +187,7 @@ static enum fc_err add_to_map(struct fc_ld *ld, struct fc_ld_context *context,
         fc_ld_out_set(target, property->name, map);
     }
     if (!key.data)
-        err = fc_ld_alias(ld, context, FC_LD_AT_NONE, &key);
+        err = fc_ld_compact_keyword(ld, context, FC_LD_AT_NONE, &key);
     if (err != FC_OK)
         return err;
     return fc_ld_out_add(ld, map, key, value, container_of(property) & BIT(SET));
@@ -210,15 +210,15 @@ static enum fc_err find_nest_target(struct fc_ld *ld, struct fc_ld_context *cont
                                     struct fc_ld_out *node, const struct active_property *property,
                                     struct fc_ld_out **target)
 {
-    struct fc_ld_word *symbol;
+    struct fc_ld_symbol *symbol;
     *target = node;
     if (!property->term || !property->term->nest.data)
         return FC_OK;
     struct fc_span nest = property->term->nest;
     enum fc_err err = fc_ld_expand_key(ld, context, nest, fc_json_view_hash(nest), &symbol);
     if (err == FC_OK && symbol->iri.keyword != FC_LD_AT_NEST)
-        return fc_ld_refuse(ld, FC_LD_NEST_VALUE, property->name, NULL,
-                            "its @nest is not a term for @nest");
+        return fc_ld_fail(ld, FC_LD_NEST_VALUE, property->name, NULL,
+                          "its @nest is not a term for @nest");
 
     *target = fc_ld_out_get(node, nest);
     if (err != FC_OK || *target)
@@ -272,13 +272,14 @@ static enum fc_err extract_map_key(struct fc_ld *ld, struct fc_ld_context *conte
     }
 
     if (container & BIT(INDEX)) {
-        struct fc_ld_word *symbol;
+        struct fc_ld_symbol *symbol;
         struct fc_span index = property->term->index;
         err = fc_ld_expand_key(ld, context, index, fc_json_view_hash(index), &symbol);
         if (err == FC_OK)
-            err = fc_ld_shorten(ld, context, symbol->iri.text, NULL, FC_LD_AS_WORD, &name);
+            err = fc_ld_compact_iri(ld, context, symbol->iri.text, NULL, FC_LD_USE_VOCAB, &name);
     } else {
-        err = fc_ld_alias(ld, context, container & BIT(ID) ? FC_LD_AT_ID : FC_LD_AT_TYPE, &name);
+        err = fc_ld_compact_keyword(ld, context, container & BIT(ID) ? FC_LD_AT_ID : FC_LD_AT_TYPE,
+                                    &name);
     }
     if (err != FC_OK || (*compacted)->kind != FC_LD_OUT_OBJECT)
         return err;
@@ -327,7 +328,7 @@ static enum fc_err add_graph(struct fc_ld *ld, struct fc_ld_context *context,
         return err;
 
     if ((container & BIT(GRAPH)) && (container & BIT(ID))) {
-        err = fc_ld_shorten(ld, context, id, NULL, 0, &key);
+        err = fc_ld_compact_iri(ld, context, id, NULL, 0, &key);
         if (err != FC_OK)
             return err;
         return add_to_map(ld, context, target, property, key, value);
@@ -345,7 +346,7 @@ static enum fc_err add_graph(struct fc_ld *ld, struct fc_ld_context *context,
     /* No graph container fits, so write an explicit graph object. */
     err = wrap_in_keyword(ld, context, FC_LD_AT_GRAPH, &value);
     if (err == FC_OK && id.data) {
-        err = fc_ld_shorten(ld, context, id, NULL, 0, &key);
+        err = fc_ld_compact_iri(ld, context, id, NULL, 0, &key);
         if (err == FC_OK)
             err = set_keyword(ld, context, value, FC_LD_AT_ID, fc_ld_out_text(ld, key));
     }
@@ -364,7 +365,7 @@ static enum fc_err add_item(struct fc_ld *ld, struct fc_ld_context *context, str
     static const unsigned maps = BIT(LANGUAGE) | BIT(INDEX) | BIT(ID) | BIT(TYPE);
     struct fc_span name, key;
     struct fc_ld_out *target, *value;
-    enum fc_err err = fc_ld_shorten(ld, context, iri, item, flags | FC_LD_AS_WORD, &name);
+    enum fc_err err = fc_ld_compact_iri(ld, context, iri, item, flags | FC_LD_USE_VOCAB, &name);
     if (err != FC_OK)
         return err;
     struct active_property property = look_up_property(ld, context, name);
@@ -413,7 +414,7 @@ static enum fc_err add_properties(struct fc_ld *ld, struct fc_ld_context *contex
         struct fc_ld_out *empty_array = fc_ld_out_new(ld, FC_LD_OUT_ARRAY);
         if (!empty_array)
             return fc_ld_no_memory(ld);
-        err = fc_ld_shorten(ld, context, expanded->iri, NULL, flags | FC_LD_AS_WORD, &name);
+        err = fc_ld_compact_iri(ld, context, expanded->iri, NULL, flags | FC_LD_USE_VOCAB, &name);
         if (err == FC_OK)
             err = fc_ld_out_add(ld, node, name, empty_array, true);
     }
@@ -453,14 +454,14 @@ static enum fc_err add_types(struct fc_ld *ld, struct fc_ld_context **context,
     size_t count = 0;
     for (const struct fc_ld_name *type = types; type; type = type->next)
         count++;
-    names = fc_ld_new(ld, (count + 1) * sizeof *names);
+    names = fc_ld_alloc(ld, (count + 1) * sizeof *names);
     if (!names || !list)
         return fc_ld_no_memory(ld);
 
     enum fc_err err = FC_OK;
     count = 0;
     for (const struct fc_ld_name *type = types; type && err == FC_OK; type = type->next) {
-        err = fc_ld_shorten(ld, outer_context, type->iri, NULL, FC_LD_AS_WORD, &names[count]);
+        err = fc_ld_compact_iri(ld, outer_context, type->iri, NULL, FC_LD_USE_VOCAB, &names[count]);
         struct fc_ld_out *text = fc_ld_out_text(ld, names[count++]);
         if (!text)
             return fc_ld_no_memory(ld);
@@ -473,11 +474,12 @@ static enum fc_err add_types(struct fc_ld *ld, struct fc_ld_context **context,
     for (size_t i = 0; i < count && err == FC_OK; i++) {
         struct active_property property = look_up_property(ld, outer_context, names[i]);
         if (property.term && property.term->context)
-            err = fc_ld_context_scope(ld, *context, property.term, FC_LD_NO_PROPAGATE, context);
+            err = fc_ld_context_apply_scoped(ld, *context, property.term, FC_LD_NO_PROPAGATE,
+                                             context);
     }
 
     if (err == FC_OK)
-        err = fc_ld_alias(ld, *context, FC_LD_AT_TYPE, &alias);
+        err = fc_ld_compact_keyword(ld, *context, FC_LD_AT_TYPE, &alias);
     if (err != FC_OK)
         return err;
     struct active_property property = look_up_property(ld, *context, alias);
@@ -496,7 +498,7 @@ static enum fc_err add_node_array(struct fc_ld *ld, struct fc_ld_context *contex
     struct fc_span alias;
     enum fc_err err = compact_items(ld, context, &property, items, &value);
     if (err == FC_OK)
-        err = fc_ld_shorten(ld, context, fc_span_str(keyword), NULL, FC_LD_AS_WORD, &alias);
+        err = fc_ld_compact_iri(ld, context, fc_span_str(keyword), NULL, FC_LD_USE_VOCAB, &alias);
     if (err == FC_OK)
         fc_ld_out_set(object, alias, value);
     return err;
@@ -515,7 +517,7 @@ static enum fc_err compact_node(struct fc_ld *ld, struct fc_ld_context *context,
     if (node->types)
         err = add_types(ld, &context, object, node->types);
     if (err == FC_OK && node->id.data && node->has_id) {
-        err = fc_ld_shorten(ld, context, node->id, NULL, 0, &id);
+        err = fc_ld_compact_iri(ld, context, node->id, NULL, 0, &id);
         if (err == FC_OK)
             err = set_keyword(ld, context, object, FC_LD_AT_ID, fc_ld_out_text(ld, id));
     }
@@ -541,7 +543,7 @@ static enum fc_err compact_item(struct fc_ld *ld, struct fc_ld_context *context,
     if (context->previous && item->kind != FC_LD_VALUE && !fc_ld_is_reference(item))
         context = context->previous;
     if (err == FC_OK && outer->term && outer->term->context) {
-        err = fc_ld_context_scope(ld, context, outer->term, FC_LD_OVERRIDE, &context);
+        err = fc_ld_context_apply_scoped(ld, context, outer->term, FC_LD_OVERRIDE, &context);
         if (err == FC_OK)
             property.term = look_up_property(ld, context, outer->name).term;
     }
@@ -588,7 +590,7 @@ enum fc_err fc_ld_compact(struct fc_ld *ld, const struct fc_ld_items *items, str
     struct fc_ld_context *active;
     struct fc_ld_out *top;
     const struct fc_json_view *parsed = NULL; /* stays NULL if `context` is empty */
-    enum fc_err err = fc_ld_context_given(ld, context, &active, &parsed);
+    enum fc_err err = fc_ld_context_from_text(ld, context, &active, &parsed);
     if (err == FC_OK)
         err = compact_top(ld, active, items, &top);
     if (err != FC_OK)

@@ -8,6 +8,7 @@
 /* -- compact_output.c -------------------------------------------------------------------------- */
 
 enum fc_ld_out_kind { FC_LD_OUT_TEXT, FC_LD_OUT_VIEW, FC_LD_OUT_ARRAY, FC_LD_OUT_OBJECT };
+
 /* A JSON value under construction, in the reader's arena. It borrows its strings. */
 struct fc_ld_out {
     struct fc_ld_out *next; /* the next item or member of its parent */
@@ -18,16 +19,21 @@ struct fc_ld_out {
     struct fc_ld_out *first, *last;  /* the items or members of an array or object */
     uint32_t count;
 };
+
 /* Returns a new, empty value, or NULL if memory runs out. */
 struct fc_ld_out *fc_ld_out_new(struct fc_ld *ld, enum fc_ld_out_kind kind);
+
 /* Returns a new string, or NULL if memory runs out. */
 struct fc_ld_out *fc_ld_out_text(struct fc_ld *ld, struct fc_span text);
+
 /* Returns an object's member, or NULL. */
 struct fc_ld_out *fc_ld_out_get(const struct fc_ld_out *object, struct fc_span name);
 void fc_ld_out_append(struct fc_ld_out *array, struct fc_ld_out *item);
+
 /* Appends a member, removing any other with that name. */
 void fc_ld_out_set(struct fc_ld_out *object, struct fc_span name, struct fc_ld_out *value);
 void fc_ld_out_remove(struct fc_ld_out *object, struct fc_span name);
+
 /* The specification's "add value": adds a value, or the items of an array, to those that the member
  * already has. With `as_array`, even a single value is put into an array. */
 FC_MUST_USE enum fc_err fc_ld_out_add(struct fc_ld *ld, struct fc_ld_out *object,
@@ -37,37 +43,43 @@ void fc_ld_out_write(const struct fc_ld_out *value, struct fc_buf *out);
 /* -- inverse.c --------------------------------------------------------------------------------- */
 
 /* A term that an IRI could be compacted to. */
-struct fc_ld_choice {
-    struct fc_ld_choice *next; /* the next one whose IRI has the same hash */
-    struct fc_ld_choice *last; /* the end of that chain; set only in its first entry */
+struct fc_ld_candidate {
+    struct fc_ld_candidate *next; /* the next one whose IRI has the same hash */
+    struct fc_ld_candidate *last; /* the end of that chain; set only in its first entry */
     struct fc_span name;
     const struct fc_ld_term *term;
 };
+
 /* An inverse context: all terms with an IRI mapping, the preferred ones first. */
-struct fc_ld_choices {
-    struct fc_ld_choice *list;
+struct fc_ld_inverse {
+    struct fc_ld_candidate *list;
     size_t count;
-    struct fc_ld_table firsts; /* the first candidate for each hash of an IRI */
+    struct fc_ld_table by_iri; /* the first candidate for each hash of an IRI */
 };
+
 /* Gets a context's inverse context, building it on first use. */
 FC_MUST_USE enum fc_err fc_ld_get_inverse(struct fc_ld *ld, struct fc_ld_context *context,
-                                          const struct fc_ld_choices **inverse);
+                                          const struct fc_ld_inverse **inverse);
 
 /* Which mapping of a term is compared with the preferred values. */
-enum fc_ld_by { FC_LD_BY_LANGUAGE, FC_LD_BY_TYPE, FC_LD_BY_ANY };
-enum { FC_LD_KEY_BYTES = 80, FC_LD_WANTED_MAX = 24 };
+enum fc_ld_select_by { FC_LD_BY_LANGUAGE, FC_LD_BY_TYPE, FC_LD_BY_ANY };
+enum { FC_LD_KEY_BYTES = 80, FC_LD_CONTAINERS_MAX = 24 };
+
 /* The input of Term Selection: acceptable containers and values, each in order of preference. */
-struct fc_ld_wanted {
-    unsigned containers[FC_LD_WANTED_MAX]; /* sets of FC_LD_BIT; 0 is no container */
+struct fc_ld_preferences {
+    unsigned containers[FC_LD_CONTAINERS_MAX]; /* sets of FC_LD_BIT; 0 is no container */
     size_t container_count;
-    enum fc_ld_by by;
+    enum fc_ld_select_by by;
     struct fc_span values[8]; /* types, or languages */
     size_t value_count;
 };
+
 /* Term Selection (API, 4.4). Returns NULL if no term fits. */
-const struct fc_ld_choice *fc_ld_choose(const struct fc_ld_context *context,
-                                        const struct fc_ld_choices *inverse, struct fc_span iri,
-                                        const struct fc_ld_wanted *preferences);
+const struct fc_ld_candidate *fc_ld_select_term(const struct fc_ld_context *context,
+                                                const struct fc_ld_inverse *inverse,
+                                                struct fc_span iri,
+                                                const struct fc_ld_preferences *preferences);
+
 /* Writes a language and a direction as one string, such as "de", "de_rtl", "_rtl" or "". */
 void fc_ld_language_key(struct fc_span language, enum fc_ld_direction direction,
                         char key[FC_LD_KEY_BYTES]);
@@ -76,15 +88,19 @@ void fc_ld_language_key(struct fc_span language, enum fc_ld_direction direction,
 
 /* A flag for a reverse property. It can be combined with FC_LD_USE_VOCAB. */
 enum { FC_LD_FOR_REVERSE = 2 };
+
 /* IRI Compaction (API, 6.2): the best form of an IRI or keyword for a value, which may be NULL. */
-FC_MUST_USE enum fc_err fc_ld_shorten(struct fc_ld *ld, struct fc_ld_context *context,
-                                      struct fc_span iri, const struct fc_ld_item *value,
-                                      unsigned flags, struct fc_span *out);
+FC_MUST_USE enum fc_err fc_ld_compact_iri(struct fc_ld *ld, struct fc_ld_context *context,
+                                          struct fc_span iri, const struct fc_ld_item *value,
+                                          unsigned flags, struct fc_span *out);
+
 /* Gets the context's alias for a keyword, or else the keyword itself. */
-FC_MUST_USE enum fc_err fc_ld_alias(struct fc_ld *ld, struct fc_ld_context *context,
-                                    enum fc_ld_keyword keyword, struct fc_span *out);
+FC_MUST_USE enum fc_err fc_ld_compact_keyword(struct fc_ld *ld, struct fc_ld_context *context,
+                                              enum fc_ld_keyword keyword, struct fc_span *out);
+
 /* Whether the item is a graph object: it has only a graph, and perhaps an id and an index. */
 bool fc_ld_is_graph(const struct fc_ld_item *item);
+
 /* Whether the item is a node reference: it has only an id, and perhaps an index. */
 bool fc_ld_is_reference(const struct fc_ld_item *item);
 

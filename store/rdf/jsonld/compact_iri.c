@@ -20,20 +20,20 @@ bool fc_ld_is_reference(const struct fc_ld_item *item)
            !item->reverse && !item->included.first && item->properties.count == 0;
 }
 
-static void prefer_container(struct fc_ld_wanted *preferences, unsigned container)
+static void prefer_container(struct fc_ld_preferences *preferences, unsigned container)
 {
-    if (preferences->container_count < FC_LD_WANTED_MAX)
+    if (preferences->container_count < FC_LD_CONTAINERS_MAX)
         preferences->containers[preferences->container_count++] = container;
 }
 
 /* Adds a container to the preferences, first alone and then combined with @set. */
-static void prefer_with_set(struct fc_ld_wanted *preferences, unsigned container)
+static void prefer_with_set(struct fc_ld_preferences *preferences, unsigned container)
 {
     prefer_container(preferences, container);
     prefer_container(preferences, container | BIT(SET));
 }
 
-static void prefer_value(struct fc_ld_wanted *preferences, struct fc_span value)
+static void prefer_value(struct fc_ld_preferences *preferences, struct fc_span value)
 {
     if (preferences->value_count < sizeof preferences->values / sizeof preferences->values[0])
         preferences->values[preferences->value_count++] = value;
@@ -79,7 +79,7 @@ static void find_common_mapping(const struct fc_ld_item *list, struct fc_span *l
         *type = none;
 }
 
-static void prefer_graph_containers(struct fc_ld_wanted *preferences,
+static void prefer_graph_containers(struct fc_ld_preferences *preferences,
                                     const struct fc_ld_item *graph)
 {
     if (graph->index.data)
@@ -98,7 +98,7 @@ static void prefer_graph_containers(struct fc_ld_wanted *preferences,
 
 /* Lists the containers that suit a value, and decides whether to select by type or by language.
  * Returns the best type or language, which may point into `key`. */
-static struct fc_span list_containers(struct fc_ld_wanted *preferences,
+static struct fc_span list_containers(struct fc_ld_preferences *preferences,
                                       const struct fc_ld_item *value, unsigned flags,
                                       char key[FC_LD_KEY_BYTES])
 {
@@ -151,7 +151,7 @@ static struct fc_span list_containers(struct fc_ld_wanted *preferences,
 /* Lists the acceptable types or languages: `best`, and then its fallbacks. */
 static enum fc_err list_values(struct fc_ld *ld, struct fc_ld_context *context,
                                const struct fc_ld_item *value, struct fc_span best, unsigned flags,
-                               struct fc_ld_wanted *preferences)
+                               struct fc_ld_preferences *preferences)
 {
     const struct fc_span id = fc_span_str("@id"), vocab = fc_span_str("@vocab");
     bool by_id = fc_span_eq(best, id) || (flags & FC_LD_FOR_REVERSE), is_term = false;
@@ -159,7 +159,7 @@ static enum fc_err list_values(struct fc_ld *ld, struct fc_ld_context *context,
         prefer_value(preferences, best);
     if (by_id && value && value->kind == FC_LD_NODE && value->has_id) {
         struct fc_span name;
-        enum fc_err err = fc_ld_shorten(ld, context, value->id, NULL, FC_LD_AS_WORD, &name);
+        enum fc_err err = fc_ld_compact_iri(ld, context, value->id, NULL, FC_LD_USE_VOCAB, &name);
         if (err != FC_OK)
             return err;
         const struct fc_ld_term *term = NULL;
@@ -189,8 +189,8 @@ static enum fc_err list_values(struct fc_ld *ld, struct fc_ld_context *context,
 static enum fc_err select_term(struct fc_ld *ld, struct fc_ld_context *context, struct fc_span iri,
                                const struct fc_ld_item *value, unsigned flags, struct fc_span *out)
 {
-    const struct fc_ld_choices *inverse;
-    struct fc_ld_wanted preferences = {.container_count = 0};
+    const struct fc_ld_inverse *inverse;
+    struct fc_ld_preferences preferences = {.container_count = 0};
     char key[FC_LD_KEY_BYTES] = "";
     enum fc_err err = fc_ld_get_inverse(ld, context, &inverse);
     if (err != FC_OK)
@@ -208,7 +208,8 @@ static enum fc_err select_term(struct fc_ld *ld, struct fc_ld_context *context, 
     if (err != FC_OK)
         return err;
 
-    const struct fc_ld_choice *candidate = fc_ld_choose(context, inverse, iri, &preferences);
+    const struct fc_ld_candidate *candidate =
+        fc_ld_select_term(context, inverse, iri, &preferences);
     if (candidate)
         *out = candidate->name;
     return err;
@@ -227,21 +228,21 @@ static bool is_shorter(struct fc_span a, struct fc_span b)
 /* Sets `*out` to the shortest compact IRI, if there is one. One that is also a term is used only if
  * it maps to this IRI and there is no value that its definition could affect. */
 static enum fc_err shorten_by_prefix(struct fc_ld *ld, const struct fc_ld_context *context,
-                                     const struct fc_ld_choices *inverse, struct fc_span iri,
+                                     const struct fc_ld_inverse *inverse, struct fc_span iri,
                                      bool without_value, struct fc_span *out)
 {
     enum fc_err err = fc_ld_spend(ld, 1 + inverse->count / 8);
     for (size_t i = 0; i < inverse->count && err == FC_OK; i++) {
-        const struct fc_ld_choice *candidate = &inverse->list[i];
+        const struct fc_ld_candidate *candidate = &inverse->list[i];
         struct fc_span prefix_iri = candidate->term->iri.text, name;
         if (!candidate->term->prefix || !prefix_iri.data || prefix_iri.len >= iri.len ||
             memcmp(prefix_iri.data, iri.data, prefix_iri.len) != 0)
             continue;
 
-        err = fc_ld_join(ld, candidate->name, fc_span_str(":"), &name);
+        err = fc_ld_concat(ld, candidate->name, fc_span_str(":"), &name);
         if (err == FC_OK)
-            err = fc_ld_join(ld, name, fc_span(iri.data + prefix_iri.len, iri.len - prefix_iri.len),
-                             &name);
+            err = fc_ld_concat(ld, name,
+                               fc_span(iri.data + prefix_iri.len, iri.len - prefix_iri.len), &name);
         if (err != FC_OK)
             break;
         const struct fc_ld_term *term = fc_ld_term_find(ld, context, name, fc_json_view_hash(name));
@@ -263,27 +264,27 @@ static enum fc_err check_scheme_is_no_prefix(struct fc_ld *ld, const struct fc_l
 
     const struct fc_ld_term *term = fc_ld_term_find(ld, context, scheme, fc_json_view_hash(scheme));
     if (term && term->prefix && !fc_ld_is_blank(iri))
-        return fc_ld_refuse(ld, FC_LD_IRI_CONFUSED, iri, NULL,
-                            "the context defines a prefix with the same name as this IRI's scheme");
+        return fc_ld_fail(ld, FC_LD_IRI_CONFUSED, iri, NULL,
+                          "the context defines a prefix with the same name as this IRI's scheme");
     return FC_OK;
 }
 
-enum fc_err fc_ld_shorten(struct fc_ld *ld, struct fc_ld_context *context, struct fc_span iri,
-                          const struct fc_ld_item *value, unsigned flags, struct fc_span *out)
+enum fc_err fc_ld_compact_iri(struct fc_ld *ld, struct fc_ld_context *context, struct fc_span iri,
+                              const struct fc_ld_item *value, unsigned flags, struct fc_span *out)
 {
-    const struct fc_ld_choices *inverse;
+    const struct fc_ld_inverse *inverse;
     struct fc_span vocab = context->vocab;
     *out = fc_span(NULL, 0);
     if (!iri.data)
         return FC_OK;
 
     enum fc_err err = fc_ld_get_inverse(ld, context, &inverse);
-    if (err == FC_OK && (flags & FC_LD_AS_WORD))
+    if (err == FC_OK && (flags & FC_LD_USE_VOCAB))
         err = select_term(ld, context, iri, value, flags, out);
     if (err != FC_OK || out->data)
         return err;
 
-    if ((flags & FC_LD_AS_WORD) && vocab.data && iri.len > vocab.len &&
+    if ((flags & FC_LD_USE_VOCAB) && vocab.data && iri.len > vocab.len &&
         memcmp(iri.data, vocab.data, vocab.len) == 0) {
         struct fc_span rest = fc_span(iri.data + vocab.len, iri.len - vocab.len);
         if (is_undefined(ld, context, rest)) {
@@ -303,8 +304,8 @@ enum fc_err fc_ld_shorten(struct fc_ld *ld, struct fc_ld_context *context, struc
     return check_scheme_is_no_prefix(ld, context, iri);
 }
 
-enum fc_err fc_ld_alias(struct fc_ld *ld, struct fc_ld_context *context, enum fc_ld_keyword keyword,
-                        struct fc_span *out)
+enum fc_err fc_ld_compact_keyword(struct fc_ld *ld, struct fc_ld_context *context,
+                                  enum fc_ld_keyword keyword, struct fc_span *out)
 {
-    return fc_ld_shorten(ld, context, fc_ld_keyword_text(keyword), NULL, FC_LD_AS_WORD, out);
+    return fc_ld_compact_iri(ld, context, fc_ld_keyword_text(keyword), NULL, FC_LD_USE_VOCAB, out);
 }

@@ -8,7 +8,7 @@
 
 struct fc_ld_out *fc_ld_out_new(struct fc_ld *ld, enum fc_ld_out_kind kind)
 {
-    struct fc_ld_out *out = fc_ld_new(ld, sizeof *out);
+    struct fc_ld_out *out = fc_ld_alloc(ld, sizeof *out);
     if (out)
         out->kind = kind;
     return out;
@@ -76,7 +76,7 @@ enum fc_err fc_ld_out_add(struct fc_ld *ld, struct fc_ld_out *object, struct fc_
     /* Make sure that the member exists and is an array. */
     if (!member || member->kind != FC_LD_OUT_ARRAY) {
         struct fc_ld_out *list = fc_ld_out_new(ld, FC_LD_OUT_ARRAY);
-        struct fc_ld_out *first = member ? fc_ld_new(ld, sizeof *first) : NULL;
+        struct fc_ld_out *first = member ? fc_ld_alloc(ld, sizeof *first) : NULL;
         if (!list || (member && !first))
             return fc_ld_no_memory(ld);
         if (member) { /* the array replaces it in the object */

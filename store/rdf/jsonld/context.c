@@ -16,6 +16,7 @@ struct remote_chain {
     struct fc_span url;
     unsigned depth;
 };
+
 /* The parameters of context processing. */
 struct params {
     struct fc_span base_url;
@@ -47,14 +48,14 @@ static enum fc_err resolve(struct fc_ld *ld, struct fc_span base, struct fc_span
     enum fc_err err = fc_buf_check(&ld->buf);
     if (err != FC_OK)
         return err;
-    return fc_ld_join(ld, fc_buf_span(&ld->buf), fc_span("", 0), out);
+    return fc_ld_concat(ld, fc_buf_span(&ld->buf), fc_span("", 0), out);
 }
 
 /* The shared context that `active` equals, if any. Applying a remote context to it gives a result
  * that can be shared too. */
 static struct fc_ld_context *shared_twin_of(const struct fc_ld *ld, struct fc_ld_context *active)
 {
-    return ld->into == &ld->arena && !active->previous ? active->stands_for : NULL;
+    return ld->current_arena == &ld->arena && !active->previous ? active->shared_twin : NULL;
 }
 
 /* Finds the result of applying `local` to `active`. Sets `*context` to NULL if it is not cached. */
@@ -62,9 +63,9 @@ static enum fc_err find_cached(struct fc_ld *ld, const struct fc_ld_context *act
                                const struct fc_json_view *local, unsigned flags,
                                struct fc_ld_context **context)
 {
-    const struct fc_ld_made *cached = active->made;
+    const struct fc_ld_applied *cached = active->applied;
     uint64_t steps = 1;
-    for (; cached && (cached->local != local || cached->how != flags); steps++)
+    for (; cached && (cached->local != local || cached->flags != flags); steps++)
         cached = cached->next;
     *context = cached ? cached->context : NULL;
     return fc_ld_spend(ld, steps);
@@ -75,11 +76,11 @@ static enum fc_err cache_result(struct fc_ld *ld, struct fc_ld_context *active,
                                 const struct fc_json_view *local, unsigned flags,
                                 struct fc_ld_context *context)
 {
-    struct fc_ld_made *cached = fc_ld_new(ld, sizeof *cached);
+    struct fc_ld_applied *cached = fc_ld_alloc(ld, sizeof *cached);
     if (!cached)
         return fc_ld_no_memory(ld);
-    *cached = (struct fc_ld_made){active->made, local, flags, context};
-    active->made = cached;
+    *cached = (struct fc_ld_applied){active->applied, local, flags, context};
+    active->applied = cached;
     return FC_OK;
 }
 
@@ -92,11 +93,11 @@ static enum fc_err compile_shared(struct fc_ld *ld, struct fc_ld_context *shared
     enum fc_err err = find_cached(ld, shared, local, params->flags, result);
     if (err != FC_OK || *result)
         return err;
-    ld->into = &ld->shared;
+    ld->current_arena = &ld->shared;
     err = apply_context(ld, shared, local, params, result);
     if (err == FC_OK)
         err = cache_result(ld, shared, local, params->flags, *result);
-    ld->into = &ld->arena;
+    ld->current_arena = &ld->arena;
     return err;
 }
 
@@ -109,7 +110,7 @@ static enum fc_err skip_remote_context(struct fc_ld *ld, const struct fc_json_vi
                                       fc_span("", 0)};
     if (!fc_ld_is_lenient(ld))
         return err;
-    ld->fault = (struct fc_ld_fault){0};
+    ld->error = (struct fc_ld_fault){0};
     return ld->options.odd(ld->options.ctx, &warning);
 }
 
@@ -130,7 +131,7 @@ static enum fc_err apply_loaded(struct fc_ld *ld, struct fc_ld_context *active,
 
     err = derive_context(ld, compiled, result);
     if (err == FC_OK)
-        (*result)->stands_for = compiled;
+        (*result)->shared_twin = compiled;
     return err;
 }
 
@@ -143,8 +144,8 @@ static enum fc_err apply_remote(struct fc_ld *ld, struct fc_ld_context *active,
     struct fc_ld_document *document;
     bool is_unresolvable = params->base_url.len == 0 && !fc_iri_is_absolute(local->text);
     if (is_unresolvable)
-        return fc_ld_refuse(ld, FC_LD_LOADING_DOCUMENT, local->text, local->at,
-                            "the context URL is relative: specify --base");
+        return fc_ld_fail(ld, FC_LD_LOADING_DOCUMENT, local->text, local->at,
+                          "the context URL is relative: specify --base");
 
     enum fc_err err = resolve(ld, params->base_url, local->text, &link.url);
     *result = active;
@@ -154,25 +155,25 @@ static enum fc_err apply_remote(struct fc_ld *ld, struct fc_ld_context *active,
         if (is_cycle && params->validate_only)
             return FC_OK;
         if (is_cycle && ld->options.mode_1_0)
-            return fc_ld_refuse(ld, FC_LD_RECURSIVE_CONTEXT, local->text, local->at,
-                                "this context includes itself");
+            return fc_ld_fail(ld, FC_LD_RECURSIVE_CONTEXT, local->text, local->at,
+                              "this context includes itself");
     }
     if (err == FC_OK && link.depth > FC_LD_CONTEXTS_MAX)
-        return fc_ld_refuse(ld, FC_LD_CONTEXT_OVERFLOW, local->text, local->at,
-                            "the chain of remote contexts is too long");
+        return fc_ld_fail(ld, FC_LD_CONTEXT_OVERFLOW, local->text, local->at,
+                          "the chain of remote contexts is too long");
 
     if (err == FC_OK)
-        err = fc_ld_load(ld, link.url, local, &document);
+        err = fc_ld_load_remote(ld, link.url, local, &document);
     if (err != FC_OK || document->missing)
         return err;
     if (!document->context) {
         static const char text[] = "the document at this URL is not a context";
-        err = fc_ld_refuse(ld, FC_LD_REMOTE_CONTEXT, local->text, local->at, text);
+        err = fc_ld_fail(ld, FC_LD_REMOTE_CONTEXT, local->text, local->at, text);
         return skip_remote_context(ld, local, err, text);
     }
 
     struct params inner = *params;
-    inner.base_url = document->address; /* shared data outlives the input text */
+    inner.base_url = document->url; /* shared data outlives the input text */
     inner.remote = &link;
     err = apply_loaded(ld, active, document, &inner, result);
     if (err != FC_E_FORMAT)
@@ -195,7 +196,7 @@ static enum fc_err collect_entries(struct fc_ld *ld, struct fc_ld_context *conte
     for (const struct fc_json_view *member = local->first; member && err == FC_OK;
          member = member->next) {
         enum fc_ld_keyword keyword = fc_ld_keyword(member->name);
-        struct fc_ld_word *symbol;
+        struct fc_ld_symbol *symbol;
         if (keyword && (setting_keywords & FC_LD_BIT(keyword))) {
             settings->by_keyword[keyword] = member;
             continue;
@@ -220,16 +221,16 @@ static enum fc_err import_context(struct fc_ld *ld, struct fc_ld_context *contex
     struct fc_span url;
     enum fc_err err = resolve(ld, params->base_url, reference->text, &url);
     if (err == FC_OK)
-        err = fc_ld_load(ld, url, reference, &document);
+        err = fc_ld_load_remote(ld, url, reference, &document);
     if (err != FC_OK || document->missing)
         return err;
 
     if (!document->context || document->context->kind != FC_JSON_OBJECT)
-        return fc_ld_refuse(ld, FC_LD_REMOTE_CONTEXT, reference->text, reference->at,
-                            "the document at this URL is not a context that can be imported");
+        return fc_ld_fail(ld, FC_LD_REMOTE_CONTEXT, reference->text, reference->at,
+                          "the document at this URL is not a context that can be imported");
     if (fc_json_view_get(document->context, "@import"))
-        return fc_ld_refuse(ld, FC_LD_CONTEXT_ENTRY, reference->text, reference->at,
-                            "an imported context must not import another context");
+        return fc_ld_fail(ld, FC_LD_CONTEXT_ENTRY, reference->text, reference->at,
+                          "an imported context must not import another context");
     settings->imported = document->context;
     return collect_entries(ld, context, document->context, settings);
 }
@@ -279,8 +280,8 @@ static enum fc_err set_vocab(struct fc_ld *ld, struct fc_ld_context *context,
         return fc_ld_warn(ld, FC_LD_VOCAB_MAPPING, vocab->name, vocab->at,
                           "expected an IRI or null: ignored");
     if (iri.text.len > FC_LD_TERM_BYTES_MAX)
-        return fc_ld_refuse(ld, FC_LD_NO_FAULT, vocab->name, vocab->at,
-                            "expands to more than 4,096 bytes");
+        return fc_ld_fail(ld, FC_LD_NO_CODE, vocab->name, vocab->at,
+                          "expands to more than 4,096 bytes");
     context->vocab = iri.text;
     return FC_OK;
 }
@@ -301,7 +302,7 @@ static enum fc_err set_language(struct fc_ld *ld, struct fc_ld_context *context,
         return err;
 
     if (is_null(direction))
-        context->direction = FC_LD_UNSAID;
+        context->direction = FC_LD_NO_DIRECTION;
     else if (fc_json_view_is(direction, "ltr") || fc_json_view_is(direction, "rtl"))
         context->direction = fc_json_view_is(direction, "ltr") ? FC_LD_LTR : FC_LD_RTL;
     else
@@ -324,8 +325,8 @@ static enum fc_err check_settings(struct fc_ld *ld, const struct settings *setti
         err = fc_ld_warn(ld, FC_LD_VERSION_VALUE, version->name, version->at,
                          "expected 1.1: read as 1.1");
     else if (version && ld->options.mode_1_0)
-        err = fc_ld_refuse(ld, FC_LD_PROCESSING_MODE, version->name, version->at,
-                           "not allowed in JSON-LD 1.0 processing mode");
+        err = fc_ld_fail(ld, FC_LD_PROCESSING_MODE, version->name, version->at,
+                         "not allowed in JSON-LD 1.0 processing mode");
 
     for (size_t i = 0; ld->options.mode_1_0 && i < sizeof since_1_1 / sizeof since_1_1[0]; i++) {
         const struct fc_json_view *entry = settings->by_keyword[since_1_1[i]];
@@ -365,9 +366,10 @@ static enum fc_err define_all(struct fc_ld *ld, const struct fc_ld_local *target
     enum fc_err err = FC_OK;
     for (const struct fc_json_view *member = local->first; member && err == FC_OK;
          member = member->next) {
-        struct fc_ld_word *symbol = fc_ld_word_here(target->context, member->name, member->hash);
+        struct fc_ld_symbol *symbol =
+            fc_ld_find_own_symbol(target->context, member->name, member->hash);
         if (symbol && symbol->entry)
-            err = fc_ld_define(ld, target, symbol);
+            err = fc_ld_define_term(ld, target, symbol);
     }
     return err;
 }
@@ -382,14 +384,14 @@ static enum fc_err check_scoped(struct fc_ld *ld, struct fc_ld_context *context,
                            .validate_only = true,
                            .remote = params->remote};
     enum fc_err err = FC_OK;
-    for (uint32_t i = 0; i < context->words.index.count && err == FC_OK; i++) {
-        const struct fc_ld_word *symbol = context->words.items[i];
+    for (uint32_t i = 0; i < context->symbols.index.count && err == FC_OK; i++) {
+        const struct fc_ld_symbol *symbol = context->symbols.items[i];
         struct fc_ld_context *unused;
         if (!symbol->entry || !symbol->term || !symbol->term->context)
             continue;
         err = apply_context(ld, context, symbol->term->context, &inner, &unused);
         if (err == FC_E_FORMAT)
-            ld->fault.code = FC_LD_SCOPED_CONTEXT;
+            ld->error.code = FC_LD_SCOPED_CONTEXT;
     }
     return err;
 }
@@ -422,7 +424,7 @@ static enum fc_err apply_object(struct fc_ld *ld, struct fc_ld_context *active,
     if (err == FC_OK)
         err = define_all(ld, &target, local);
 
-    if (err == FC_OK && context->scoped && !fc_ld_is_lenient(ld))
+    if (err == FC_OK && context->has_scoped_terms && !fc_ld_is_lenient(ld))
         err = check_scoped(ld, context, params);
     return err;
 }
@@ -436,10 +438,10 @@ static enum fc_err apply_null(struct fc_ld *ld, struct fc_ld_context *active,
     if (active->protected_count > 0 && !(params->flags & FC_LD_OVERRIDE))
         return fc_ld_warn(ld, FC_LD_CONTEXT_NULLIFICATION, fc_span_str("@context"), local->at,
                           "null cannot clear protected terms: they stay defined");
-    enum fc_err err = derive_context(ld, ld->nothing, result);
+    enum fc_err err = derive_context(ld, ld->empty_context, result);
     if (err != FC_OK)
         return err;
-    (*result)->stands_for = ld->nothing;
+    (*result)->shared_twin = ld->empty_context;
     if (params->flags & FC_LD_NO_PROPAGATE)
         (*result)->previous = active;
     return FC_OK;
@@ -477,8 +479,8 @@ static enum fc_err apply_context(struct fc_ld *ld, struct fc_ld_context *active,
             params.flags |= FC_LD_NO_PROPAGATE;
     }
     if (local->kind == FC_JSON_ARRAY && local->count > FC_LD_CONTEXTS_MAX)
-        return fc_ld_refuse(ld, FC_LD_CONTEXT_OVERFLOW, fc_span_str("@context"), local->at,
-                            "more than 64 contexts in a list");
+        return fc_ld_fail(ld, FC_LD_CONTEXT_OVERFLOW, fc_span_str("@context"), local->at,
+                          "more than 64 contexts in a list");
 
     if ((params.flags & FC_LD_NO_PROPAGATE) && !active->previous) {
         *result = fc_ld_context_derive(ld, active);
@@ -487,7 +489,7 @@ static enum fc_err apply_context(struct fc_ld *ld, struct fc_ld_context *active,
         (*result)->previous = active;
     }
 
-    for (const struct fc_json_view *item = fc_ld_listed(local, &single); item && err == FC_OK;
+    for (const struct fc_json_view *item = fc_ld_as_list(local, &single); item && err == FC_OK;
          item = item->next)
         err = apply_one(ld, *result, item, &params, result);
     return err;
@@ -504,9 +506,9 @@ enum fc_err fc_ld_context_apply(struct fc_ld *ld, struct fc_ld_context *active,
     return err;
 }
 
-enum fc_err fc_ld_context_scope(struct fc_ld *ld, struct fc_ld_context *active,
-                                const struct fc_ld_term *term, unsigned flags,
-                                struct fc_ld_context **result)
+enum fc_err fc_ld_context_apply_scoped(struct fc_ld *ld, struct fc_ld_context *active,
+                                       const struct fc_ld_term *term, unsigned flags,
+                                       struct fc_ld_context **result)
 {
     struct fc_ld_context *cached;
     enum fc_err err = find_cached(ld, active, term->context, flags, &cached);
@@ -520,22 +522,23 @@ enum fc_err fc_ld_context_scope(struct fc_ld *ld, struct fc_ld_context *active,
     return cache_result(ld, active, term->context, flags, *result);
 }
 
-enum fc_err fc_ld_context_given(struct fc_ld *ld, struct fc_span text,
-                                struct fc_ld_context **result, const struct fc_json_view **parsed)
+enum fc_err fc_ld_context_from_text(struct fc_ld *ld, struct fc_span text,
+                                    struct fc_ld_context **result,
+                                    const struct fc_json_view **parsed)
 {
     const struct fc_json_view *wrapped;
-    struct fc_error fault;
-    enum fc_err err = derive_context(ld, ld->nothing, result);
+    struct fc_error error;
+    enum fc_err err = derive_context(ld, ld->empty_context, result);
     if (err != FC_OK)
         return err;
-    (*result)->stands_for = ld->nothing;
+    (*result)->shared_twin = ld->empty_context;
     (*result)->ready = true;
     if (text.len == 0)
         return FC_OK;
 
-    err = fc_json_view_read(ld->into, text, NULL, parsed, &fault);
+    err = fc_json_view_read(ld->current_arena, text, NULL, parsed, &error);
     if (err == FC_E_JSON)
-        return fc_ld_refuse(ld, FC_LD_LOCAL_CONTEXT, fc_span_str("@context"), NULL, fault.text);
+        return fc_ld_fail(ld, FC_LD_LOCAL_CONTEXT, fc_span_str("@context"), NULL, error.text);
     if (err != FC_OK)
         return err;
     wrapped = fc_json_view_get(*parsed, "@context");
@@ -544,8 +547,8 @@ enum fc_err fc_ld_context_given(struct fc_ld *ld, struct fc_span text,
     return fc_ld_context_apply(ld, *result, *parsed, ld->options.base, 0, result);
 }
 
-enum fc_err fc_ld_context_begin(struct fc_ld *ld, struct fc_ld_context **result)
+enum fc_err fc_ld_context_initial(struct fc_ld *ld, struct fc_ld_context **result)
 {
     const struct fc_json_view *parsed;
-    return fc_ld_context_given(ld, ld->options.context, result, &parsed);
+    return fc_ld_context_from_text(ld, ld->options.context, result, &parsed);
 }

@@ -20,14 +20,14 @@ static enum fc_err copy_text(struct fc_ld *ld, struct fc_span *text)
 {
     if (!text->data)
         return FC_OK;
-    return fc_ld_join(ld, *text, fc_span("", 1), text);
+    return fc_ld_concat(ld, *text, fc_span("", 1), text);
 }
 
 /* Makes a deep copy of a value, without its siblings. */
 static enum fc_err copy_view(struct fc_ld *ld, const struct fc_json_view *from,
                              struct fc_json_view **out)
 {
-    struct fc_json_view *to = *out = fc_ld_new(ld, sizeof *to);
+    struct fc_json_view *to = *out = fc_ld_alloc(ld, sizeof *to);
     if (!to)
         return fc_ld_no_memory(ld);
     *to = *from;
@@ -58,7 +58,7 @@ static enum fc_err add_to_cache(struct fc_ld *ld, struct fc_ld_context *active,
                                 const struct fc_ld_cached *key, const struct fc_ld_term *term)
 {
     struct fc_json_view *copy = NULL;
-    struct fc_ld_cached *cached = fc_ld_new(ld, sizeof *cached);
+    struct fc_ld_cached *cached = fc_ld_alloc(ld, sizeof *cached);
     if (!cached)
         return fc_ld_no_memory(ld);
     *cached = *key;
@@ -67,7 +67,7 @@ static enum fc_err add_to_cache(struct fc_ld *ld, struct fc_ld_context *active,
         err = copy_view(ld, key->local, &copy);
         if (err == FC_OK) {
             cached->local = copy;
-            err = fc_ld_join(ld, key->source, fc_span("", 0), &cached->source);
+            err = fc_ld_concat(ld, key->source, fc_span("", 0), &cached->source);
         }
     }
 
@@ -81,7 +81,7 @@ static enum fc_err add_to_cache(struct fc_ld *ld, struct fc_ld_context *active,
         cached->result = active; /* a context with errors has no effect */
         err = FC_OK;
         if (cached->local->kind == FC_JSON_TEXT)
-            err = fc_ld_note_unknown(ld, cached->local->text);
+            err = fc_ld_record_unknown_context(ld, cached->local->text);
     }
 
     if (err == FC_OK) {
@@ -115,7 +115,7 @@ static enum fc_err apply_cached(struct fc_ld *ld, const struct fc_ld_cached *key
     }
     enum fc_err err = fc_ld_spend(ld, steps);
     if (err == FC_OK && !cached) {
-        const struct fc_ld_outside saved = fc_ld_cache_enter(ld);
+        const struct fc_ld_cache_mark saved = fc_ld_cache_enter(ld);
         err = add_to_cache(ld, *context, key, term);
         fc_ld_cache_leave(ld, saved);
         cached = (*context)->cached;
@@ -132,20 +132,20 @@ static enum fc_err apply_cached(struct fc_ld *ld, const struct fc_ld_cached *key
     return err;
 }
 
-enum fc_err fc_ld_cache_scope(struct fc_ld *ld, const struct fc_ld_term *term, unsigned flags,
-                              struct fc_ld_context **context)
+enum fc_err fc_ld_cache_apply_scoped(struct fc_ld *ld, const struct fc_ld_term *term,
+                                     unsigned flags, struct fc_ld_context **context)
 {
     const struct fc_ld_cached key = {.local = term->context, .flags = flags};
     return apply_cached(ld, &key, term, context);
 }
 
 /* Each item of a list is cached by itself, so that lists share the work on their common start. */
-enum fc_err fc_ld_cache_embedded(struct fc_ld *ld, const struct fc_json_view *local,
-                                 struct fc_ld_context **context)
+enum fc_err fc_ld_cache_apply_embedded(struct fc_ld *ld, const struct fc_json_view *local,
+                                       struct fc_ld_context **context)
 {
     struct fc_json_view single;
     enum fc_err err = ld->lossless->context(ld->lossless->ctx, local);
-    for (const struct fc_json_view *item = fc_ld_listed(local, &single);
+    for (const struct fc_json_view *item = fc_ld_as_list(local, &single);
          item && err == FC_OK && !ld->lossless->ignore_contexts; item = item->next) {
         struct fc_ld_cached key = {.local = item};
         if (item->kind == FC_JSON_TEXT)

@@ -15,16 +15,16 @@ static enum fc_err expand_nodes(struct fc_ld_object *object, enum fc_ld_under un
 {
     struct fc_ld_place place = {.under = under, .context = object->context};
     struct fc_ld_result result;
-    enum fc_err err = fc_ld_element(object->ld, &place, member, &result);
-    if (err == FC_OK && under == FC_LD_UNDER_NOTHING && result.none)
-        err = fc_ld_object_odd(object, FC_LD_INCLUDED_VALUE, member,
-                               "contains a value that is not a node: ignored");
+    enum fc_err err = fc_ld_expand_element(object->ld, &place, member, &result);
+    if (err == FC_OK && under == FC_LD_UNDER_NOTHING && result.is_null)
+        err = fc_ld_object_warn(object, FC_LD_INCLUDED_VALUE, member,
+                                "contains a value that is not a node: ignored");
     for (struct fc_ld_item *item = result.items.first, *next; item && err == FC_OK; item = next) {
         next = item->next;
         item->next = NULL;
         if (under == FC_LD_UNDER_NOTHING && item->kind != FC_LD_NODE)
-            err = fc_ld_object_odd(object, FC_LD_INCLUDED_VALUE, member,
-                                   "contains a value that is not a node: ignored");
+            err = fc_ld_object_warn(object, FC_LD_INCLUDED_VALUE, member,
+                                    "contains a value that is not a node: ignored");
         else
             fc_ld_append(items, item);
     }
@@ -36,16 +36,16 @@ static enum fc_err expand_list_or_set(struct fc_ld_object *object, const struct 
 {
     struct fc_ld_place inner;
     if (is_list && place->under != FC_LD_UNDER_KEY) {
-        object->has &= ~FC_LD_BIT(FC_LD_AT_LIST);
-        return fc_ld_object_odd(object, FC_LD_ALONE, member,
-                                "a list outside any property: ignored");
+        object->keywords &= ~FC_LD_BIT(FC_LD_AT_LIST);
+        return fc_ld_object_warn(object, FC_LD_ALONE, member,
+                                 "a list outside any property: ignored");
     }
-    enum fc_err err = fc_ld_place_move(object->ld, place, object->context, &inner);
+    enum fc_err err = fc_ld_place_with_context(object->ld, place, object->context, &inner);
     inner.in_list = is_list;
     inner.from_map = false;
     if (err != FC_OK)
         return err;
-    return fc_ld_element(object->ld, &inner, member, &object->within);
+    return fc_ld_expand_element(object->ld, &inner, member, &object->contents);
 }
 
 static enum fc_err expand_reverse(struct fc_ld_object *object, const struct fc_json_view *member)
@@ -53,8 +53,8 @@ static enum fc_err expand_reverse(struct fc_ld_object *object, const struct fc_j
     struct fc_ld_place place = {.under = FC_LD_UNDER_REVERSE, .context = object->context};
     struct fc_ld_result result;
     if (member->kind != FC_JSON_OBJECT)
-        return fc_ld_object_odd(object, FC_LD_REVERSE_VALUE, member, "not an object: ignored");
-    enum fc_err err = fc_ld_element(object->ld, &place, member, &result);
+        return fc_ld_object_warn(object, FC_LD_REVERSE_VALUE, member, "not an object: ignored");
+    enum fc_err err = fc_ld_expand_element(object->ld, &place, member, &result);
     const struct fc_ld_item *inner = result.items.first;
     if (err != FC_OK || !inner || inner->kind != FC_LD_NODE)
         return err;
@@ -70,8 +70,8 @@ static enum fc_err expand_reverse(struct fc_ld_object *object, const struct fc_j
     }
     for (const struct fc_ld_property *property = inner->properties.first; property && err == FC_OK;
          property = property->next)
-        err = fc_ld_object_reverse(object, property->iri, property->hash, property->at,
-                                   property->items);
+        err = fc_ld_object_add_reverse(object, property->iri, property->hash, property->at,
+                                       property->items);
     return err;
 }
 
@@ -80,18 +80,18 @@ static enum fc_err expand_keyword(struct fc_ld_object *object, const struct fc_l
 {
     const bool may_repeat =
         keyword == FC_LD_AT_INCLUDED || (keyword == FC_LD_AT_TYPE && !object->ld->options.mode_1_0);
-    const bool repeated = (object->has & FC_LD_BIT(keyword)) && !may_repeat;
+    const bool repeated = (object->keywords & FC_LD_BIT(keyword)) && !may_repeat;
     if (place->under == FC_LD_UNDER_REVERSE)
-        return fc_ld_object_odd(object, FC_LD_REVERSE_PROPERTY_MAP, member,
-                                "keywords are not allowed in @reverse: ignored");
+        return fc_ld_object_warn(object, FC_LD_REVERSE_PROPERTY_MAP, member,
+                                 "keywords are not allowed in @reverse: ignored");
     if (repeated)
-        return fc_ld_object_odd(object, FC_LD_COLLIDING_KEYWORDS, member,
-                                "this keyword is already present under another name: ignored");
+        return fc_ld_object_warn(object, FC_LD_COLLIDING_KEYWORDS, member,
+                                 "this keyword is already present under another name: ignored");
     if (object->ld->options.mode_1_0 &&
         (keyword == FC_LD_AT_INCLUDED || keyword == FC_LD_AT_DIRECTION))
         return FC_OK;
 
-    object->has |= FC_LD_BIT(keyword);
+    object->keywords |= FC_LD_BIT(keyword);
     if (keyword == FC_LD_AT_GRAPH)
         return expand_nodes(object, FC_LD_UNDER_GRAPH, member, &object->node.graph);
     if (keyword == FC_LD_AT_INCLUDED)
@@ -100,13 +100,13 @@ static enum fc_err expand_keyword(struct fc_ld_object *object, const struct fc_l
         return expand_list_or_set(object, place, member, keyword == FC_LD_AT_LIST);
 
     bool handled;
-    enum fc_err err = fc_ld_object_take(object, keyword, member, &handled);
+    enum fc_err err = fc_ld_object_expand_keyword(object, keyword, member, &handled);
     if (handled)
         return err;
-    object->has &= ~FC_LD_BIT(keyword);
+    object->keywords &= ~FC_LD_BIT(keyword);
     if (keyword == FC_LD_AT_REVERSE)
         return expand_reverse(object, member);
-    return fc_ld_object_odd(object, FC_LD_KEY, member, "has no meaning here");
+    return fc_ld_object_warn(object, FC_LD_KEY, member, "has no meaning here");
 }
 
 /* Expands each value in a map to an item and applies its key (API, 5.1.2, 13.8). */
@@ -114,7 +114,7 @@ static enum fc_err expand_map(struct fc_ld_object *object, const struct fc_json_
                               const struct fc_ld_term *term, struct fc_ld_result *out)
 {
     enum fc_err err = FC_OK;
-    *out = (struct fc_ld_result){.array = true};
+    *out = (struct fc_ld_result){.is_array = true};
     for (const struct fc_json_view *member = map->first; member && err == FC_OK;
          member = member->next) {
         struct fc_ld_context *context = object->context;
@@ -125,24 +125,25 @@ static enum fc_err expand_map(struct fc_ld_object *object, const struct fc_json_
                                          .from_map = true};
         struct fc_ld_place place;
         struct fc_ld_result within = {0};
-        struct fc_ld_word *symbol;
+        struct fc_ld_symbol *symbol;
         if ((term->container & FC_LD_BIT(FC_LD_AT_TYPE)) && context->previous)
             context = context->previous;
         err = fc_ld_ensure_symbol(object->ld, context, member->name, member->hash, &symbol);
         if (err == FC_OK && (term->container & FC_LD_BIT(FC_LD_AT_TYPE)) && symbol->term &&
             symbol->term->context)
-            err = fc_ld_scope(object->ld, context, symbol->term, FC_LD_NO_PROPAGATE, &context);
+            err =
+                fc_ld_apply_scope(object->ld, context, symbol->term, FC_LD_NO_PROPAGATE, &context);
 
         if (err == FC_OK)
-            err = fc_ld_place_move(object->ld, &here, context, &place);
+            err = fc_ld_place_with_context(object->ld, &here, context, &place);
         if (err == FC_OK)
-            err = fc_ld_element(object->ld, &place, member, &within);
+            err = fc_ld_expand_element(object->ld, &place, member, &within);
 
         for (struct fc_ld_item *item = within.items.first, *next; item && err == FC_OK;
              item = next) {
             next = item->next;
             item->next = NULL;
-            err = fc_ld_take_key(object->ld, object->context, term, member, &item);
+            err = fc_ld_apply_map_key(object->ld, object->context, term, member, &item);
             fc_ld_append(&out->items, item);
         }
     }
@@ -159,8 +160,9 @@ static bool is_language_map(const struct fc_ld_object *object, const struct fc_j
     return fc_ld_is_language_map(object->ld, member);
 }
 
-enum fc_err fc_ld_object_member(struct fc_ld_object *object, const struct fc_json_view *member,
-                                const struct fc_ld_term *term, struct fc_ld_result *out)
+enum fc_err fc_ld_object_expand_member(struct fc_ld_object *object,
+                                       const struct fc_json_view *member,
+                                       const struct fc_ld_term *term, struct fc_ld_result *out)
 {
     static const unsigned maps =
         FC_LD_BIT(FC_LD_AT_INDEX) | FC_LD_BIT(FC_LD_AT_ID) | FC_LD_BIT(FC_LD_AT_TYPE);
@@ -171,19 +173,19 @@ enum fc_err fc_ld_object_member(struct fc_ld_object *object, const struct fc_jso
     if (term && term->type.keyword == FC_LD_AT_JSON)
         return fc_ld_result_json(object->ld, member, out);
     if ((container & FC_LD_BIT(FC_LD_AT_LANGUAGE)) && is_language_map(object, member)) {
-        *out = (struct fc_ld_result){.array = true};
-        return fc_ld_language_map(object->ld, object->context, term, member, &out->items);
+        *out = (struct fc_ld_result){.is_array = true};
+        return fc_ld_expand_language_map(object->ld, object->context, term, member, &out->items);
     }
 
     enum fc_err err;
     if ((container & maps) && member->kind == FC_JSON_OBJECT)
         err = expand_map(object, member, term, out);
     else
-        err = fc_ld_element(object->ld, &place, member, out);
+        err = fc_ld_expand_element(object->ld, &place, member, out);
 
     const struct fc_ld_item *first = out->items.first;
-    bool is_list = first && first->kind == FC_LD_LIST && !out->array;
-    if (err == FC_OK && !out->none && (container & list) && !is_list)
+    bool is_list = first && first->kind == FC_LD_LIST && !out->is_array;
+    if (err == FC_OK && !out->is_null && (container & list) && !is_list)
         err = fc_ld_result_wrap(object->ld, FC_LD_LIST, member->at, out);
     if (err == FC_OK && (container & graph) && !(container & maps))
         err = fc_ld_result_wrap(object->ld, FC_LD_NODE, member->at, out);
@@ -191,16 +193,17 @@ enum fc_err fc_ld_object_member(struct fc_ld_object *object, const struct fc_jso
 }
 
 static enum fc_err expand_property(struct fc_ld_object *object, const struct fc_json_view *member,
-                                   const struct fc_ld_word *symbol)
+                                   const struct fc_ld_symbol *symbol)
 {
     struct fc_ld_result result = {0};
     struct fc_ld_property *property;
-    enum fc_err err = fc_ld_object_member(object, member, symbol->term, &result);
-    if (err != FC_OK || result.none)
+    enum fc_err err = fc_ld_object_expand_member(object, member, symbol->term, &result);
+    if (err != FC_OK || result.is_null)
         return err;
     const uint8_t *at = member->at;
     if (symbol->term && symbol->term->reverse)
-        return fc_ld_object_reverse(object, symbol->iri.text, symbol->iri_hash, at, result.items);
+        return fc_ld_object_add_reverse(object, symbol->iri.text, symbol->iri_hash, at,
+                                        result.items);
     err = fc_ld_ensure_property(object->ld, &object->node.properties, symbol->iri.text,
                                 symbol->iri_hash, at, &property);
     if (err == FC_OK)
@@ -211,19 +214,19 @@ static enum fc_err expand_property(struct fc_ld_object *object, const struct fc_
 /* In lossless mode, a key that expands to no IRI is a property under its own name. */
 static enum fc_err expand_undefined(struct fc_ld_object *object, const struct fc_json_view *member)
 {
-    const struct fc_ld_word symbol = {.iri.text = member->name, .iri_hash = member->hash};
+    const struct fc_ld_symbol symbol = {.iri.text = member->name, .iri_hash = member->hash};
     return expand_property(object, member, &symbol);
 }
 
 static enum fc_err expand_member_losslessly(struct fc_ld_object *object,
                                             const struct fc_ld_place *place,
                                             const struct fc_json_view *member,
-                                            const struct fc_ld_word *symbol)
+                                            const struct fc_ld_symbol *symbol)
 {
     enum fc_ld_keyword keyword = FC_LD_NO_KEYWORD;
-    if (symbol->iri.keyword || symbol->likely)
+    if (symbol->iri.keyword || symbol->guessed_keyword)
         keyword = fc_ld_guess_keyword(object, member, symbol);
-    if (!keyword && symbol->property)
+    if (!keyword && symbol->is_property)
         return expand_property(object, member, symbol);
     if (!keyword)
         return expand_undefined(object, member);
@@ -238,30 +241,31 @@ static enum fc_err expand_member_losslessly(struct fc_ld_object *object,
     }
     if (err == FC_OK)
         err = expand_keyword(object, place, member, keyword);
-    if (symbol->likely == FC_LD_AT_ID)
+    if (symbol->guessed_keyword == FC_LD_AT_ID)
         object->node.has_id = false; /* marks the id as guessed: see lossless.h */
     return err;
 }
 
 /* The value of an undefined key adds nothing to the object. In lenient mode,
  * a value with its own context is still read, as if it were under @included. */
-enum fc_err fc_ld_object_unknown(struct fc_ld_object *object, const struct fc_json_view *member)
+enum fc_err fc_ld_object_skip_undefined(struct fc_ld_object *object,
+                                        const struct fc_json_view *member)
 {
     struct fc_json_view single;
-    const struct fc_json_view *first = fc_ld_listed(member, &single);
+    const struct fc_json_view *first = fc_ld_as_list(member, &single);
     bool is_document = fc_ld_is_lenient(object->ld) && first && fc_json_view_get(first, "@context");
-    enum fc_err err = fc_ld_object_odd(object, FC_LD_KEY, member,
-                                       "is neither a term of the context nor an IRI: ignored");
+    enum fc_err err = fc_ld_object_warn(object, FC_LD_KEY, member,
+                                        "is neither a term of the context nor an IRI: ignored");
 
     struct fc_ld_place place = {.under = FC_LD_UNDER_NOTHING, .context = object->context};
-    struct fc_ld_result result = {.none = true};
+    struct fc_ld_result result = {.is_null = true};
     if (err == FC_OK && is_document)
-        err = fc_ld_element(object->ld, &place, member, &result);
+        err = fc_ld_expand_element(object->ld, &place, member, &result);
     for (struct fc_ld_item *item = result.items.first, *next; item && err == FC_OK; item = next) {
         next = item->next;
         item->next = NULL;
         if (item->kind == FC_LD_NODE) {
-            object->has |= FC_LD_BIT(FC_LD_AT_INCLUDED);
+            object->keywords |= FC_LD_BIT(FC_LD_AT_INCLUDED);
             fc_ld_append(&object->node.included, item);
         }
     }
@@ -272,7 +276,7 @@ enum fc_err fc_ld_object_unknown(struct fc_ld_object *object, const struct fc_js
 static enum fc_err expand_member(struct fc_ld_object *object, const struct fc_ld_place *place,
                                  const struct fc_json_view *member, bool *has_nest)
 {
-    struct fc_ld_word *symbol;
+    struct fc_ld_symbol *symbol;
     enum fc_err err =
         fc_ld_expand_key(object->ld, object->context, member->name, member->hash, &symbol);
     if (err != FC_OK || symbol->iri.keyword == FC_LD_AT_CONTEXT)
@@ -285,8 +289,8 @@ static enum fc_err expand_member(struct fc_ld_object *object, const struct fc_ld
         return expand_member_losslessly(object, place, member, symbol);
     if (symbol->iri.keyword)
         return expand_keyword(object, place, member, symbol->iri.keyword);
-    if (!symbol->property)
-        return fc_ld_object_unknown(object, member);
+    if (!symbol->is_property)
+        return fc_ld_object_skip_undefined(object, member);
     return expand_property(object, member, symbol);
 }
 
@@ -297,7 +301,7 @@ static enum fc_err has_value_key(const struct fc_ld_object *object,
     *found = false;
     for (const struct fc_json_view *member = nested->first; member && err == FC_OK;
          member = member->next) {
-        struct fc_ld_word *symbol;
+        struct fc_ld_symbol *symbol;
         err = fc_ld_expand_key(object->ld, object->context, member->name, member->hash, &symbol);
         *found = *found || (err == FC_OK && symbol->iri.keyword == FC_LD_AT_VALUE);
     }
@@ -312,10 +316,10 @@ static enum fc_err expand_nest(struct fc_ld_object *object, const struct fc_json
     struct fc_json_view single;
     enum fc_err err = FC_OK;
     if (term && term->context)
-        err = fc_ld_scope(object->ld, before, term, FC_LD_OVERRIDE, &object->context);
+        err = fc_ld_apply_scope(object->ld, before, term, FC_LD_OVERRIDE, &object->context);
     struct fc_ld_place place = {
         .under = FC_LD_UNDER_KEY, .context = object->context, .key = member, .term = term};
-    for (const struct fc_json_view *entry = fc_ld_listed(member, &single); entry && err == FC_OK;
+    for (const struct fc_json_view *entry = fc_ld_as_list(member, &single); entry && err == FC_OK;
          entry = entry->next) {
         bool is_value = entry->kind != FC_JSON_OBJECT;
         if (!is_value)
@@ -323,8 +327,8 @@ static enum fc_err expand_nest(struct fc_ld_object *object, const struct fc_json
         if (err != FC_OK)
             break;
         if (is_value)
-            err = fc_ld_object_odd(object, FC_LD_NEST_VALUE, member,
-                                   "contains a value that cannot have properties: ignored");
+            err = fc_ld_object_warn(object, FC_LD_NEST_VALUE, member,
+                                    "contains a value that cannot have properties: ignored");
         else
             err = expand_members(object, &place, entry);
     }
@@ -342,7 +346,7 @@ static enum fc_err expand_members(struct fc_ld_object *object, const struct fc_l
         err = expand_member(object, place, member, &has_nest);
     for (const struct fc_json_view *member = element->first; member && err == FC_OK && has_nest;
          member = member->next) {
-        struct fc_ld_word *symbol;
+        struct fc_ld_symbol *symbol;
         err = fc_ld_expand_key(object->ld, object->context, member->name, member->hash, &symbol);
         if (err == FC_OK && symbol->iri.keyword == FC_LD_AT_NEST)
             err = expand_nest(object, member, symbol->term);
@@ -357,21 +361,21 @@ static enum fc_err expand_scalar(struct fc_ld *ld, const struct fc_ld_place *pla
     struct fc_ld_place here = *place;
     *out = (struct fc_ld_result){0};
     if (place->under != FC_LD_UNDER_KEY) {
-        out->none = true;
-        return fc_ld_warn(ld, FC_LD_ALONE, fc_ld_named(value), value->at,
+        out->is_null = true;
+        return fc_ld_warn(ld, FC_LD_ALONE, fc_ld_display_name(value), value->at,
                           "a value outside any property is not an object: ignored");
     }
 
     enum fc_err err = FC_OK;
     if (place->term && place->term->context)
-        err = fc_ld_scope(ld, context, place->term, FC_LD_OVERRIDE, &context);
+        err = fc_ld_apply_scope(ld, context, place->term, FC_LD_OVERRIDE, &context);
     if (err == FC_OK)
-        err = fc_ld_place_move(ld, place, context, &here);
+        err = fc_ld_place_with_context(ld, place, context, &here);
     if (err != FC_OK)
         return err;
 
     struct fc_ld_item *item;
-    err = fc_ld_value(ld, context, here.term, value, &item);
+    err = fc_ld_expand_value(ld, context, here.term, value, &item);
     if (err == FC_OK)
         fc_ld_append(&out->items, item);
     return err;
@@ -383,17 +387,17 @@ static enum fc_err expand_array(struct fc_ld *ld, const struct fc_ld_place *plac
     bool in_list =
         place->in_list || (place->term && (place->term->container & FC_LD_BIT(FC_LD_AT_LIST)));
     enum fc_err err = FC_OK;
-    *out = (struct fc_ld_result){.array = true};
+    *out = (struct fc_ld_result){.is_array = true};
     for (const struct fc_json_view *entry = array->first; entry && err == FC_OK;
          entry = entry->next) {
         struct fc_ld_result expanded;
-        err = fc_ld_element(ld, place, entry, &expanded);
+        err = fc_ld_expand_element(ld, place, entry, &expanded);
         bool is_nested_list =
-            expanded.array || (expanded.items.first && expanded.items.first->kind == FC_LD_LIST);
+            expanded.is_array || (expanded.items.first && expanded.items.first->kind == FC_LD_LIST);
         if (err == FC_OK && in_list && is_nested_list && ld->options.mode_1_0)
-            err = fc_ld_warn(ld, FC_LD_LIST_OF_LISTS, fc_ld_named(array), entry->at,
+            err = fc_ld_warn(ld, FC_LD_LIST_OF_LISTS, fc_ld_display_name(array), entry->at,
                              "JSON-LD 1.0 does not allow lists of lists");
-        if (err == FC_OK && in_list && expanded.array) {
+        if (err == FC_OK && in_list && expanded.is_array) {
             struct fc_ld_item *item = fc_ld_new_item(ld, FC_LD_LIST, entry->at);
             if (!item)
                 return fc_ld_no_memory(ld);
@@ -448,25 +452,25 @@ static enum fc_err expand_object(struct fc_ld *ld, const struct fc_ld_place *pla
     if (ld->lossless && place->under == FC_LD_UNDER_KEY) {
         struct fc_ld_item *item;
         enum fc_err err = expand_simple(ld, place, element, &item);
-        *out = (struct fc_ld_result){.items = {item, item}, .array = !item};
+        *out = (struct fc_ld_result){.items = {item, item}, .is_array = !item};
         if (item || err != FC_OK)
             return err;
         if (fc_ld_guess_language_map(ld, place->context, element, false))
-            return fc_ld_language_map(ld, place->context, place->term, element, &out->items);
+            return fc_ld_expand_language_map(ld, place->context, place->term, element, &out->items);
     }
 
     struct fc_ld_object object = {.ld = ld, .element = element, .key = place->key};
-    enum fc_err err = fc_ld_object_enter(&object, place);
+    enum fc_err err = fc_ld_object_apply_contexts(&object, place);
     if (err != FC_OK)
         return err;
     return fc_ld_object_expand(&object, place, out);
 }
 
-enum fc_err fc_ld_element(struct fc_ld *ld, const struct fc_ld_place *place,
-                          const struct fc_json_view *element, struct fc_ld_result *out)
+enum fc_err fc_ld_expand_element(struct fc_ld *ld, const struct fc_ld_place *place,
+                                 const struct fc_json_view *element, struct fc_ld_result *out)
 {
     enum fc_err err = fc_ld_spend(ld, 1);
-    *out = (struct fc_ld_result){.none = true};
+    *out = (struct fc_ld_result){.is_null = true};
     if (err != FC_OK || element->kind == FC_JSON_NULL)
         return err;
     if (element->kind == FC_JSON_ARRAY)
@@ -476,10 +480,10 @@ enum fc_err fc_ld_element(struct fc_ld *ld, const struct fc_ld_place *place,
     return expand_scalar(ld, place, element, out);
 }
 
-struct fc_ld_items fc_ld_opened(const struct fc_ld_result *result)
+struct fc_ld_items fc_ld_unwrap_graph(const struct fc_ld_result *result)
 {
     const struct fc_ld_item *only = result->items.first;
-    bool is_bare_graph = !result->array && only && only->kind == FC_LD_NODE && only->has_graph &&
+    bool is_bare_graph = !result->is_array && only && only->kind == FC_LD_NODE && only->has_graph &&
                          !only->has_id && !only->types && !only->reverse && !only->index.data &&
                          !only->included.first && only->properties.count == 0;
     return is_bare_graph ? only->graph : result->items;
@@ -491,13 +495,13 @@ enum fc_err fc_ld_expand(struct fc_ld *ld, struct fc_span text, size_t *used,
     const struct fc_json_view *top;
     struct fc_ld_result result = {0};
     struct fc_ld_place place = {.under = FC_LD_UNDER_NOTHING};
-    fc_ld_start(ld, text);
-    enum fc_err err = fc_ld_view(ld, text, used, &top);
+    fc_ld_begin_document(ld, text);
+    enum fc_err err = fc_ld_parse_json(ld, text, used, &top);
     if (err == FC_OK)
-        err = fc_ld_context_begin(ld, &place.context);
+        err = fc_ld_context_initial(ld, &place.context);
     if (err == FC_OK)
-        err = fc_ld_element(ld, &place, top, &result);
-    ld->items = fc_ld_opened(&result);
+        err = fc_ld_expand_element(ld, &place, top, &result);
+    ld->items = fc_ld_unwrap_graph(&result);
     *items = &ld->items;
     return err;
 }

@@ -11,20 +11,20 @@ struct link {
     const struct fc_ld_part *s, *p;
 };
 
-static enum fc_err emit_value(const struct fc_ld_handing *emitter, const struct link *from,
+static enum fc_err emit_value(const struct fc_ld_emitter *emitter, const struct link *from,
                               const struct fc_ld_place *place, const struct fc_json_view *value);
 
-static enum fc_err emit_items(const struct fc_ld_handing *emitter, const struct link *from,
+static enum fc_err emit_items(const struct fc_ld_emitter *emitter, const struct link *from,
                               const struct fc_ld_items *items)
 {
     if (from->p)
-        return fc_ld_hand_values(emitter, from->s, from->p, items);
-    return fc_ld_hand_nodes(emitter, items);
+        return fc_ld_emit_values(emitter, from->s, from->p, items);
+    return fc_ld_emit_nodes(emitter, items);
 }
 
 /* The expanded keys of an object, in order. */
 struct keys {
-    struct fc_ld_word *symbols[MEMBERS_MAX];
+    struct fc_ld_symbol *symbols[MEMBERS_MAX];
     /* It has only @context, @id, @type, forward properties and undefined keys, none of them
      * twice. */
     bool is_plain_node;
@@ -60,10 +60,10 @@ static enum fc_err expand_keys(const struct fc_ld_object *object, struct keys *k
                                &keys->symbols[i]);
         if (err != FC_OK)
             return err;
-        const struct fc_ld_word *symbol = keys->symbols[i];
+        const struct fc_ld_symbol *symbol = keys->symbols[i];
         if (symbol->iri.keyword)
             keys->is_plain_node = allowed & FC_LD_BIT(symbol->iri.keyword);
-        else if (symbol->property)
+        else if (symbol->is_property)
             keys->is_plain_node =
                 !is_repeated(keys, i, &seen) && !(symbol->term && symbol->term->reverse);
         allowed &= ~FC_LD_BIT(symbol->iri.keyword); /* each keyword only once */
@@ -80,14 +80,14 @@ static bool can_emit_directly(const struct fc_json_view *member, const struct fc
            !(term && term->type.keyword == FC_LD_AT_JSON);
 }
 
-static enum fc_err emit_property(const struct fc_ld_handing *emitter,
+static enum fc_err emit_property(const struct fc_ld_emitter *emitter,
                                  const struct fc_ld_part *subject, struct fc_ld_object *object,
-                                 const struct fc_json_view *member, struct fc_ld_word *symbol)
+                                 const struct fc_json_view *member, struct fc_ld_symbol *symbol)
 {
     struct fc_ld_part predicate;
     const struct link from = {subject, &predicate};
     struct fc_ld_result result;
-    fc_ld_resource(&predicate, symbol->iri.text, member->at, &symbol->note);
+    fc_ld_part_from_id(&predicate, symbol->iri.text, member->at, &symbol->cache_slot);
     if (can_emit_directly(member, symbol->term)) {
         const struct fc_ld_place place = {.under = FC_LD_UNDER_KEY,
                                           .context = object->context,
@@ -95,7 +95,7 @@ static enum fc_err emit_property(const struct fc_ld_handing *emitter,
                                           .term = symbol->term};
         return emit_value(emitter, &from, &place, member);
     }
-    enum fc_err err = fc_ld_object_member(object, member, symbol->term, &result);
+    enum fc_err err = fc_ld_object_expand_member(object, member, symbol->term, &result);
     if (err != FC_OK)
         return err;
     return emit_items(emitter, &from, &result.items);
@@ -110,14 +110,14 @@ static enum fc_err expand_non_properties(struct fc_ld_object *object, const stru
         enum fc_ld_keyword keyword = keys->symbols[i]->iri.keyword;
         bool handled;
         if (keyword == FC_LD_AT_ID || keyword == FC_LD_AT_TYPE)
-            err = fc_ld_object_take(object, keyword, member, &handled);
-        else if (!keyword && !keys->symbols[i]->property)
-            err = fc_ld_object_unknown(object, member);
+            err = fc_ld_object_expand_keyword(object, keyword, member, &handled);
+        else if (!keyword && !keys->symbols[i]->is_property)
+            err = fc_ld_object_skip_undefined(object, member);
     }
     return err;
 }
 
-static enum fc_err emit_plain_node(const struct fc_ld_handing *emitter, const struct link *from,
+static enum fc_err emit_plain_node(const struct fc_ld_emitter *emitter, const struct link *from,
                                    struct fc_ld_object *object, const struct keys *keys)
 {
     struct fc_ld_part subject;
@@ -125,27 +125,27 @@ static enum fc_err emit_plain_node(const struct fc_ld_handing *emitter, const st
     const struct fc_json_view *member = object->element->first;
     enum fc_err err = expand_non_properties(object, keys);
     if (err == FC_OK)
-        err = fc_ld_subject(object->ld, &object->node, &cache_slot, &subject);
+        err = fc_ld_part_from_node(object->ld, &object->node, &cache_slot, &subject);
     if (err == FC_OK && from->p)
-        err = fc_ld_say(emitter, from->s, from->p, &subject);
+        err = fc_ld_emit(emitter, from->s, from->p, &subject);
     if (err == FC_OK)
-        err = fc_ld_hand_types(emitter, &subject, &object->node);
+        err = fc_ld_emit_types(emitter, &subject, &object->node);
     for (size_t i = 0; member && err == FC_OK; member = member->next, i++)
-        if (keys->symbols[i]->property)
+        if (keys->symbols[i]->is_property)
             err = emit_property(emitter, &subject, object, member, keys->symbols[i]);
     if (err == FC_OK)
-        err = fc_ld_hand_nodes(emitter, &object->node.included);
+        err = fc_ld_emit_nodes(emitter, &object->node.included);
     return err;
 }
 
-static enum fc_err emit_object(const struct fc_ld_handing *emitter, const struct link *from,
+static enum fc_err emit_object(const struct fc_ld_emitter *emitter, const struct link *from,
                                const struct fc_ld_place *place, const struct fc_json_view *element)
 {
     struct fc_ld_object object = {
         .ld = emitter->ld, .element = element, .key = place->key, .node.at = element->at};
     struct keys keys;
     struct fc_ld_result result;
-    enum fc_err err = fc_ld_object_enter(&object, place);
+    enum fc_err err = fc_ld_object_apply_contexts(&object, place);
     if (err == FC_OK)
         err = expand_keys(&object, &keys);
     if (err == FC_OK && keys.is_plain_node)
@@ -154,39 +154,40 @@ static enum fc_err emit_object(const struct fc_ld_handing *emitter, const struct
     if (err == FC_OK)
         err = fc_ld_object_expand(&object, place, &result);
     if (err == FC_OK && place->under == FC_LD_UNDER_NOTHING)
-        result.items = fc_ld_opened(&result);
+        result.items = fc_ld_unwrap_graph(&result);
     if (err != FC_OK)
         return err;
     return emit_items(emitter, from, &result.items);
 }
 
-static enum fc_err emit_scalar(const struct fc_ld_handing *emitter, const struct link *from,
+static enum fc_err emit_scalar(const struct fc_ld_emitter *emitter, const struct link *from,
                                const struct fc_ld_place *place, const struct fc_json_view *value)
 {
     struct fc_ld_result result;
     if (!from->p || (place->term && place->term->context)) {
-        enum fc_err err = fc_ld_element(emitter->ld, place, value, &result);
+        enum fc_err err = fc_ld_expand_element(emitter->ld, place, value, &result);
         if (err != FC_OK)
             return err;
         return emit_items(emitter, from, &result.items);
     }
 
-    if (fc_ld_names_node(place->term, value)) {
+    if (fc_ld_is_coerced_to_id(place->term, value)) {
         struct fc_ld_part node;
         struct fc_span iri = {0};
-        enum fc_err err = fc_ld_reference(emitter->ld, place->context, place->term, value, &iri);
-        fc_ld_resource(&node, iri, value->at, NULL);
+        enum fc_err err =
+            fc_ld_expand_reference(emitter->ld, place->context, place->term, value, &iri);
+        fc_ld_part_from_id(&node, iri, value->at, NULL);
         if (err != FC_OK)
             return err;
-        return fc_ld_say(emitter, from->s, from->p, &node);
+        return fc_ld_emit(emitter, from->s, from->p, &node);
     }
 
     struct fc_ld_item item;
-    fc_ld_literal_value(place->context, place->term, value, &item);
-    return fc_ld_hand_literal(emitter, from->s, from->p, &item);
+    fc_ld_init_value(place->context, place->term, value, &item);
+    return fc_ld_emit_literal(emitter, from->s, from->p, &item);
 }
 
-static enum fc_err emit_value(const struct fc_ld_handing *emitter, const struct link *from,
+static enum fc_err emit_value(const struct fc_ld_emitter *emitter, const struct link *from,
                               const struct fc_ld_place *place, const struct fc_json_view *value)
 {
     enum fc_err err = fc_ld_spend(emitter->ld, 1);
@@ -201,8 +202,8 @@ static enum fc_err emit_value(const struct fc_ld_handing *emitter, const struct 
     return err;
 }
 
-enum fc_err fc_ld_straight(const struct fc_ld_handing *emitter, const struct fc_ld_place *place,
-                           const struct fc_json_view *value)
+enum fc_err fc_ld_emit_directly(const struct fc_ld_emitter *emitter,
+                                const struct fc_ld_place *place, const struct fc_json_view *value)
 {
     static const struct link top_level = {NULL, NULL};
     return emit_value(emitter, &top_level, place, value);

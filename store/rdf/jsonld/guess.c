@@ -23,7 +23,7 @@ static bool has_keyword(const struct fc_ld_object *object, const struct fc_json_
     for (const struct fc_json_view *other = object->element->first; other; other = other->next) {
         if (fc_span_eq(other->name, text))
             return true;
-        if (with_aliases && other != member && other->name.len <= object->context->aliases) {
+        if (with_aliases && other != member && other->name.len <= object->context->alias_len_max) {
             const struct fc_ld_term *term =
                 fc_ld_term_find(object->ld, object->context, other->name, other->hash);
             if (term && term->iri.keyword == keyword)
@@ -35,9 +35,10 @@ static bool has_keyword(const struct fc_ld_object *object, const struct fc_json_
 
 enum fc_ld_keyword fc_ld_guess_keyword(const struct fc_ld_object *object,
                                        const struct fc_json_view *member,
-                                       const struct fc_ld_word *symbol)
+                                       const struct fc_ld_symbol *symbol)
 {
-    const enum fc_ld_keyword keyword = symbol->iri.keyword ? symbol->iri.keyword : symbol->likely;
+    const enum fc_ld_keyword keyword =
+        symbol->iri.keyword ? symbol->iri.keyword : symbol->guessed_keyword;
     if (keyword != FC_LD_AT_ID && keyword != FC_LD_AT_TYPE)
         return keyword;
     if (keyword == FC_LD_AT_ID && member->kind != FC_JSON_TEXT)

@@ -10,8 +10,8 @@ static enum fc_err grow(struct fc_ld *ld, struct fc_ld_table *table)
     const struct fc_hash_table *old = &table->index;
     uint32_t cap = old->cap ? 2 * old->cap : SLOTS_FIRST;
     struct fc_ld_table larger = {.index.cap = cap};
-    larger.index.slots = fc_ld_new(ld, cap * sizeof *larger.index.slots);
-    larger.items = fc_ld_new(ld, cap / 2 * sizeof *larger.items);
+    larger.index.slots = fc_ld_alloc(ld, cap * sizeof *larger.index.slots);
+    larger.items = fc_ld_alloc(ld, cap / 2 * sizeof *larger.items);
     if (!larger.index.slots || !larger.items)
         return fc_ld_no_memory(ld);
 

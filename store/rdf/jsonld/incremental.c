@@ -87,7 +87,7 @@ static const uint8_t *skip_context(const uint8_t *at, const uint8_t *end)
 }
 
 /* Skips an object that has only "@graph" and perhaps "@context", and records where both are. */
-static const uint8_t *skip_graph_object(struct fc_ld_rest *progress, const uint8_t *at,
+static const uint8_t *skip_graph_object(struct fc_ld_progress *progress, const uint8_t *at,
                                         const uint8_t *end)
 {
     do {
@@ -113,8 +113,8 @@ static const uint8_t *skip_graph_object(struct fc_ld_rest *progress, const uint8
 void fc_ld_open(struct fc_ld *ld, struct fc_span text, size_t *used)
 {
     const uint8_t *end = text.data + text.len, *at = skip_space(text.data, end), *after = NULL;
-    struct fc_ld_rest progress = {.used = used};
-    fc_ld_start(ld, text);
+    struct fc_ld_progress progress = {.used = used};
+    fc_ld_begin_document(ld, text);
     if (at < end && *at == '[') {
         after = skip_node_array(at, end);
         progress.at = at + 1;
@@ -125,25 +125,25 @@ void fc_ld_open(struct fc_ld *ld, struct fc_span text, size_t *used)
         after = skip_space(after, end);
 
     const bool is_node_list = after && (used || after == end);
-    progress.parts = is_node_list && (ld->options.utf8 || fc_utf8_valid(text));
-    if (progress.parts && used)
+    progress.has_parts = is_node_list && (ld->options.utf8 || fc_utf8_valid(text));
+    if (progress.has_parts && used)
         *used = (size_t)(after - text.data);
-    ld->rest = progress;
+    ld->progress = progress;
 }
 
 /* Builds the nodes' active context. It is rebuilt for each part, in that part's memory. */
 static enum fc_err build_context(struct fc_ld *ld, struct fc_ld_context **context)
 {
-    struct fc_span text = ld->rest.context;
+    struct fc_span text = ld->progress.context;
     struct fc_json_view url = {.at = text.data, .kind = FC_JSON_TEXT};
     const struct fc_json_view *view = &url;
-    enum fc_err err = fc_ld_context_begin(ld, context);
+    enum fc_err err = fc_ld_context_initial(ld, context);
     if (err != FC_OK || !text.data)
         return err;
     if (*text.data == '"')
         url.text = fc_span(text.data + 1, text.len - 2);
     else
-        err = fc_ld_view(ld, text, NULL, &view);
+        err = fc_ld_parse_json(ld, text, NULL, &view);
     if (err != FC_OK)
         return err;
     return fc_ld_context_apply(ld, *context, view, ld->options.base, 0, context);
@@ -162,56 +162,57 @@ static enum fc_err read_node(struct fc_ld *ld, const uint8_t **at, const struct 
 
     /* Parse the node again to report the error. fc_ld_open has checked that its brackets match. */
     const uint8_t *after = skip_brackets(start, end);
-    return fc_ld_view(ld, fc_span(start, (size_t)(after - start)), NULL, node);
+    return fc_ld_parse_json(ld, fc_span(start, (size_t)(after - start)), NULL, node);
 }
 
-static enum fc_err read_part(const struct fc_ld_handing *emitter, const struct fc_ld_place *place)
+static enum fc_err read_part(const struct fc_ld_emitter *emitter, const struct fc_ld_place *place)
 {
     struct fc_ld *ld = emitter->ld;
-    const uint8_t *end = ld->text.data + ld->text.len, *at = ld->rest.at, *start = at;
+    const uint8_t *end = ld->text.data + ld->text.len, *at = ld->progress.at, *start = at;
     enum fc_err err = FC_OK;
     size_t part_bytes = ld->text.len > 2 * PART_BYTES ? PART_BYTES : ld->text.len;
     while (err == FC_OK && *at != ']' && (size_t)(at - start) < part_bytes) {
         const struct fc_json_view *node;
         err = read_node(ld, &at, &node);
         if (err == FC_OK)
-            err = fc_ld_straight(emitter, place, node);
+            err = fc_ld_emit_directly(emitter, place, node);
         if (err == FC_OK && *at == ',')
             at = skip_space(at + 1, end);
     }
-    ld->rest.at = at;
+    ld->progress.at = at;
     return err;
 }
 
 /* Reads a document that cannot be split into parts. */
-static enum fc_err read_at_once(const struct fc_ld_handing *emitter)
+static enum fc_err read_at_once(const struct fc_ld_emitter *emitter)
 {
     const struct fc_json_view *top;
     struct fc_ld_place place = {.under = FC_LD_UNDER_NOTHING};
-    enum fc_err err = fc_ld_view(emitter->ld, emitter->ld->text, emitter->ld->rest.used, &top);
+    enum fc_err err =
+        fc_ld_parse_json(emitter->ld, emitter->ld->text, emitter->ld->progress.used, &top);
     if (err == FC_OK)
-        err = fc_ld_context_begin(emitter->ld, &place.context);
+        err = fc_ld_context_initial(emitter->ld, &place.context);
     if (err == FC_OK && top->kind == FC_JSON_ARRAY)
         place.under = FC_LD_UNDER_GRAPH;
     if (err != FC_OK)
         return err;
-    return fc_ld_straight(emitter, &place, top);
+    return fc_ld_emit_directly(emitter, &place, top);
 }
 
-enum fc_err fc_ld_next(struct fc_ld *ld, fc_ld_take callback, void *ctx, bool *more)
+enum fc_err fc_ld_next(struct fc_ld *ld, fc_ld_statement_fn callback, void *ctx, bool *more)
 {
-    const struct fc_ld_handing emitter = fc_ld_make_emitter(ld, callback, ctx);
+    const struct fc_ld_emitter emitter = fc_ld_make_emitter(ld, callback, ctx);
     struct fc_ld_place place = {.under = FC_LD_UNDER_GRAPH};
-    *more = !ld->rest.done;
-    if (ld->rest.done)
+    *more = !ld->progress.done;
+    if (ld->progress.done)
         return FC_OK;
-    if (!ld->rest.parts) {
-        ld->rest.done = true;
+    if (!ld->progress.has_parts) {
+        ld->progress.done = true;
         return read_at_once(&emitter);
     }
 
-    ld->rest.at = skip_space(ld->rest.at, ld->text.data + ld->text.len);
-    *more = *ld->rest.at != ']';
+    ld->progress.at = skip_space(ld->progress.at, ld->text.data + ld->text.len);
+    *more = *ld->progress.at != ']';
     if (!*more)
         return FC_OK;
     fc_arena_clear(&ld->arena);

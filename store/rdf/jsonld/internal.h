@@ -46,36 +46,42 @@ enum fc_ld_keyword {
 #undef FC_LD_KEYWORD_ENUM
         FC_LD_KEYWORDS
 };
+
 /* A keyword's bit in a set of keywords. */
 #define FC_LD_BIT(keyword) (1u << (keyword))
 
 /* Returns FC_LD_NO_KEYWORD, which is 0, if the text is not a keyword. */
 enum fc_ld_keyword fc_ld_keyword(struct fc_span text);
 struct fc_span fc_ld_keyword_text(enum fc_ld_keyword keyword);
+
 /* Whether the text is "@" followed by letters, a form that is reserved for future keywords. */
-bool fc_ld_like_keyword(struct fc_span text);
+bool fc_ld_has_keyword_form(struct fc_span text);
+
 /* Whether the text starts with a scheme and a colon, and has no white space. */
 bool fc_ld_is_iri(struct fc_span text);
+
 /* Whether the text starts with "_:". */
 bool fc_ld_is_blank(struct fc_span text);
+
 /* Returns the length of a compact IRI's prefix, up to the first colon, or 0 if it has none. */
 size_t fc_ld_prefix_len(struct fc_span text);
 
 /* -- reader.c ---------------------------------------------------------------------------------- */
 
 struct fc_ld_context;
+
 /* A loaded remote context document. */
 struct fc_ld_document {
     struct fc_ld_document *next;
-    struct fc_span address;
+    struct fc_span url;
     const struct fc_json_view *context; /* the value of its "@context", or NULL */
     bool missing;                       /* unknown and already reported: it has no effect */
 };
 
 /* The progress of fc_ld_next through a document. */
-struct fc_ld_rest {
+struct fc_ld_progress {
     size_t *used;           /* as passed to fc_ld_open */
-    bool parts;             /* the document can be read in parts */
+    bool has_parts;         /* the document can be read in parts */
     bool done;              /* a document without parts has been read */
     struct fc_span context; /* the JSON text of its "@context", if any */
     const uint8_t *at;      /* the next node */
@@ -83,19 +89,19 @@ struct fc_ld_rest {
 
 struct fc_ld {
     struct fc_ld_options options;
-    struct fc_arena shared;        /* remote contexts, for the reader's lifetime */
-    struct fc_arena arena;         /* the current document */
-    struct fc_arena *into;         /* the one of the two that allocations now come from */
-    struct fc_ld_document *loaded; /* in `shared` */
-    struct fc_ld_context *nothing; /* the context that all others derive from; in `shared` */
-    struct fc_span text;           /* of the document */
-    struct fc_ld_items items;      /* the result of fc_ld_expand */
-    struct fc_ld_rest rest;
-    uint64_t steps;    /* the remaining work budget */
-    uint32_t blanks;   /* blank node labels issued */
-    struct fc_buf buf; /* scratch buffer */
-    struct fc_ld_fault fault;
-    unsigned defining; /* nesting of term definitions that depend on one another */
+    struct fc_arena shared;              /* remote contexts, for the reader's lifetime */
+    struct fc_arena arena;               /* the current document */
+    struct fc_arena *current_arena;      /* the one of the two that allocations now come from */
+    struct fc_ld_document *loaded;       /* in `shared` */
+    struct fc_ld_context *empty_context; /* the context that all others derive from; in `shared` */
+    struct fc_span text;                 /* of the document */
+    struct fc_ld_items items;            /* the result of fc_ld_expand */
+    struct fc_ld_progress progress;
+    uint64_t steps_left;  /* the remaining work budget */
+    uint32_t blank_count; /* blank node labels issued */
+    struct fc_buf buf;    /* scratch buffer */
+    struct fc_ld_fault error;
+    unsigned definition_depth; /* nesting of term definitions that depend on one another */
     const struct fc_ld_lossless *lossless; /* NULL except in lossless mode */
     /* The context cache of lossless mode, which lives in `shared`. */
     struct {
@@ -112,55 +118,64 @@ static inline bool fc_ld_is_lenient(const struct fc_ld *ld)
 }
 
 /* What fc_ld_cache_leave needs to undo fc_ld_cache_enter. */
-struct fc_ld_outside {
-    struct fc_arena *into;
-    uint64_t steps;
+struct fc_ld_cache_mark {
+    struct fc_arena *arena;
+    uint64_t steps_left;
 };
+
 /* In lossless mode, memory and steps used from here until fc_ld_cache_leave belong to the cache.
  * Has no effect in other modes. */
-static inline struct fc_ld_outside fc_ld_cache_enter(struct fc_ld *ld)
+static inline struct fc_ld_cache_mark fc_ld_cache_enter(struct fc_ld *ld)
 {
-    const struct fc_ld_outside saved = {ld->into, ld->steps};
+    const struct fc_ld_cache_mark saved = {ld->current_arena, ld->steps_left};
     if (ld->lossless)
-        ld->into = &ld->shared;
+        ld->current_arena = &ld->shared;
     return saved;
 }
-static inline void fc_ld_cache_leave(struct fc_ld *ld, struct fc_ld_outside saved)
+
+static inline void fc_ld_cache_leave(struct fc_ld *ld, struct fc_ld_cache_mark saved)
 {
-    if (ld->into != saved.into)
-        ld->cache.steps += saved.steps - ld->steps;
-    ld->into = saved.into;
+    if (ld->current_arena != saved.arena)
+        ld->cache.steps += saved.steps_left - ld->steps_left;
+    ld->current_arena = saved.arena;
 }
 
 /* Frees the previous document, and resets the limits and the error for a new one. */
-void fc_ld_start(struct fc_ld *ld, struct fc_span text);
+void fc_ld_begin_document(struct fc_ld *ld, struct fc_span text);
+
 /* Parses a part of the document like fc_json_view_read, reporting errors at their position in the
  * document. */
-FC_MUST_USE enum fc_err fc_ld_view(struct fc_ld *ld, struct fc_span text, size_t *used,
-                                   const struct fc_json_view **view);
+FC_MUST_USE enum fc_err fc_ld_parse_json(struct fc_ld *ld, struct fc_span text, size_t *used,
+                                         const struct fc_json_view **view);
+
 /* Allocates zeroed memory from the current arena. If it returns NULL, fc_ld_no_memory gives the
  * error. */
-static inline void *fc_ld_new(struct fc_ld *ld, size_t size)
+static inline void *fc_ld_alloc(struct fc_ld *ld, size_t size)
 {
-    void *memory = fc_arena_take(ld->into, size);
+    void *memory = fc_arena_alloc(ld->current_arena, size);
     return memory ? memset(memory, 0, size) : NULL;
 }
+
 /* Concatenates two strings in the current arena. With an empty `b`, this copies `a`. */
-FC_MUST_USE enum fc_err fc_ld_join(struct fc_ld *ld, struct fc_span a, struct fc_span b,
-                                   struct fc_span *out);
+FC_MUST_USE enum fc_err fc_ld_concat(struct fc_ld *ld, struct fc_span a, struct fc_span b,
+                                     struct fc_span *out);
+
 /* Reports a malformed key or value. FC_OK means that the caller continues without it. In strict
  * mode it fails with FC_E_FORMAT, unless the specification ignores the case. */
 FC_MUST_USE enum fc_err fc_ld_warn(struct fc_ld *ld, enum fc_ld_code code, struct fc_span name,
                                    const uint8_t *at, const char *message);
+
 /* Fails with FC_E_FORMAT, even in lenient mode. */
-FC_MUST_USE enum fc_err fc_ld_refuse(struct fc_ld *ld, enum fc_ld_code code, struct fc_span name,
-                                     const uint8_t *at, const char *message);
+FC_MUST_USE enum fc_err fc_ld_fail(struct fc_ld *ld, enum fc_ld_code code, struct fc_span name,
+                                   const uint8_t *at, const char *message);
+
 /* Returns a member's key, or else a string's text, for messages. */
-struct fc_span fc_ld_named(const struct fc_json_view *value);
+struct fc_span fc_ld_display_name(const struct fc_json_view *value);
+
 /* Returns the first item for a loop over a value that may or may not be an array. Any other value
  * is copied to `*single` as a list of one. */
-const struct fc_json_view *fc_ld_listed(const struct fc_json_view *value,
-                                        struct fc_json_view *single);
+const struct fc_json_view *fc_ld_as_list(const struct fc_json_view *value,
+                                         struct fc_json_view *single);
 
 /* -- hash_table.c ------------------------------------------------------------------------------ */
 
@@ -170,9 +185,11 @@ struct fc_ld_table {
     struct fc_hash_table index;
     void **items; /* in the order in which they were added */
 };
+
 /* Adds an item, growing the table if needed. Fails with the errors of fc_ld_no_memory. */
 FC_MUST_USE enum fc_err fc_ld_table_add(struct fc_ld *ld, struct fc_ld_table *table, uint32_t hash,
                                         void *item);
+
 /* The slots that a probe has passed over. They count as steps, because input can be crafted to
  * cause hash collisions. */
 static inline uint32_t fc_ld_table_skipped(const struct fc_hash_probe *probe)
@@ -187,6 +204,7 @@ struct fc_ld_iri {
     enum fc_ld_keyword keyword;
     struct fc_span text;
 };
+
 /* A term definition (API, 4.1). */
 struct fc_ld_term {
     struct fc_ld_iri iri;
@@ -201,56 +219,62 @@ struct fc_ld_term {
 };
 
 /* How far a term's definition has been processed. This detects circular definitions. */
-enum fc_ld_state { FC_LD_KNOWN, FC_LD_PENDING, FC_LD_AT_WORK };
+enum fc_ld_state { FC_LD_DEFINED, FC_LD_PENDING, FC_LD_IN_PROGRESS };
+
 /* An entry in a context's symbol table: a name that the context defines, or the cached result of
  * looking one up. */
-struct fc_ld_word {
+struct fc_ld_symbol {
     struct fc_span name;
     enum fc_ld_state state;
-    const struct fc_json_view *entry; /* its definition as JSON, if this context has one */
-    const struct fc_ld_term *term;    /* the definition in force, or NULL */
-    bool expanded;                    /* the members below have been computed */
-    bool relative;                    /* nothing expands the name, so `iri` is the name itself */
-    bool property;                    /* `iri` is usable as a property */
-    enum fc_ld_keyword likely;        /* @id or @type, for an undefined "id" or "type" */
+    const struct fc_json_view *entry;   /* its definition as JSON, if this context has one */
+    const struct fc_ld_term *term;      /* the definition in force, or NULL */
+    bool expanded;                      /* the members below have been computed */
+    bool relative;                      /* nothing expands the name, so `iri` is the name itself */
+    bool is_property;                   /* `iri` is usable as a property */
+    enum fc_ld_keyword guessed_keyword; /* @id or @type, for an undefined "id" or "type" */
     uint32_t iri_hash;
-    uint32_t note;        /* for the consumer's id of this property: see struct fc_ld_part */
+    uint32_t cache_slot;  /* for the consumer's id of this property: see struct fc_ld_part */
     struct fc_ld_iri iri; /* its expansion as a property */
 };
+
 /* A cached result of applying the context `local` to an active context. */
-struct fc_ld_made {
-    struct fc_ld_made *next;
+struct fc_ld_applied {
+    struct fc_ld_applied *next;
     const struct fc_json_view *local;
-    unsigned how;
+    unsigned flags;
     struct fc_ld_context *context;
 };
+
 /* An active context. Once it is built, only its caches change. */
 struct fc_ld_context {
     struct fc_ld_context *outer;          /* has the terms that are not defined here */
     struct fc_ld_context *previous;       /* restored in the next nested node; may be NULL */
-    struct fc_ld_context *stands_for;     /* an equal context in the shared arena; may be NULL */
-    struct fc_ld_table words;             /* of struct fc_ld_symbol */
+    struct fc_ld_context *shared_twin;    /* an equal context in the shared arena; may be NULL */
+    struct fc_ld_table symbols;           /* of struct fc_ld_symbol */
     struct fc_span base, vocab, language; /* each may be absent */
     enum fc_ld_direction direction;
     uint32_t protected_count;
     bool ready;                          /* fully built, so expansions may be cached */
-    bool scoped;                         /* some term has a scoped context */
-    size_t aliases;                      /* the length of the longest keyword alias */
+    bool has_scoped_terms;               /* some term has a scoped context */
+    size_t alias_len_max;                /* the length of the longest keyword alias */
     uint32_t depth;                      /* the number of outer contexts */
-    struct fc_ld_made *made;             /* results of applying other contexts to this one */
+    struct fc_ld_applied *applied;       /* results of applying other contexts to this one */
     struct fc_ld_cached *cached;         /* such results in lossless mode */
-    const struct fc_ld_choices *choices; /* built on demand for compaction (compact.h) */
+    const struct fc_ld_inverse *inverse; /* built on demand for compaction (compact.h) */
 };
 
 /* Returns a new context that inherits from `outer`, or NULL if memory runs out. */
 struct fc_ld_context *fc_ld_context_derive(struct fc_ld *ld, struct fc_ld_context *outer);
+
 /* Finds a name's symbol, or adds one with the definition from the outer contexts, if any. */
 FC_MUST_USE enum fc_err fc_ld_ensure_symbol(struct fc_ld *ld, struct fc_ld_context *context,
                                             struct fc_span name, uint32_t hash,
-                                            struct fc_ld_word **symbol);
+                                            struct fc_ld_symbol **symbol);
+
 /* Finds a symbol without looking in outer contexts. Returns NULL if there is none. */
-struct fc_ld_word *fc_ld_word_here(const struct fc_ld_context *context, struct fc_span name,
-                                   uint32_t hash);
+struct fc_ld_symbol *fc_ld_find_own_symbol(const struct fc_ld_context *context, struct fc_span name,
+                                           uint32_t hash);
+
 /* Returns the definition in force for a name, or NULL. */
 const struct fc_ld_term *fc_ld_term_find(struct fc_ld *ld, const struct fc_ld_context *context,
                                          struct fc_span name, uint32_t hash);
@@ -262,17 +286,21 @@ const struct fc_ld_term *fc_ld_term_find(struct fc_ld *ld, const struct fc_ld_co
 FC_MUST_USE enum fc_err fc_ld_expand_name(struct fc_ld *ld, struct fc_ld_context *context,
                                           struct fc_span name, uint32_t hash, struct fc_ld_iri *iri,
                                           bool *relative);
+
 /* Finds or adds the symbol for a member's key, and makes sure that it has its expansion. */
 FC_MUST_USE enum fc_err fc_ld_expand_key(struct fc_ld *ld, struct fc_ld_context *context,
                                          struct fc_span name, uint32_t hash,
-                                         struct fc_ld_word **symbol);
+                                         struct fc_ld_symbol **symbol);
+
 /* The specification's "vocab" flag. */
-enum { FC_LD_AS_WORD = 1 };
+enum { FC_LD_USE_VOCAB = 1 };
+
 /* IRI Expansion for an id, a type, or a term used as a value. A relative result is resolved against
  * the base IRI. `flags` is 0 or FC_LD_USE_VOCAB. */
 FC_MUST_USE enum fc_err fc_ld_expand_id(struct fc_ld *ld, struct fc_ld_context *context,
                                         struct fc_span text, const uint8_t *at, unsigned flags,
                                         struct fc_ld_iri *iri);
+
 /* Resolves a reference against `base`. */
 FC_MUST_USE enum fc_err fc_ld_resolve(struct fc_ld *ld, struct fc_span base, struct fc_span text,
                                       const uint8_t *at, struct fc_span *out);
@@ -286,19 +314,20 @@ struct fc_ld_local {
     bool protect;  /* its terms are protected by default */
     bool override; /* it may redefine protected terms */
 };
+
 /* Create Term Definition (API, 4.2). */
-FC_MUST_USE enum fc_err fc_ld_define(struct fc_ld *ld, const struct fc_ld_local *local,
-                                     struct fc_ld_word *symbol);
+FC_MUST_USE enum fc_err fc_ld_define_term(struct fc_ld *ld, const struct fc_ld_local *local,
+                                          struct fc_ld_symbol *symbol);
 
 /* -- remote_context.c -------------------------------------------------------------------------- */
 
 /* Loads the document at a URL, or finds it in the cache. `reference` is the value that names it. */
-FC_MUST_USE enum fc_err fc_ld_load(struct fc_ld *ld, struct fc_span url,
-                                   const struct fc_json_view *reference,
-                                   struct fc_ld_document **document);
+FC_MUST_USE enum fc_err fc_ld_load_remote(struct fc_ld *ld, struct fc_span url,
+                                          const struct fc_json_view *reference,
+                                          struct fc_ld_document **document);
 
 /* In lossless mode, notes a remote context that cannot be loaded. */
-FC_MUST_USE enum fc_err fc_ld_note_unknown(struct fc_ld *ld, struct fc_span url);
+FC_MUST_USE enum fc_err fc_ld_record_unknown_context(struct fc_ld *ld, struct fc_span url);
 
 /* -- context.c --------------------------------------------------------------------------------- */
 
@@ -308,38 +337,46 @@ enum {
     /* nested nodes revert to the previous context, as for type-scoped ones */
     FC_LD_NO_PROPAGATE = 2
 };
+
 /* Context Processing (API, 4.1). */
 FC_MUST_USE enum fc_err fc_ld_context_apply(struct fc_ld *ld, struct fc_ld_context *active,
                                             const struct fc_json_view *local,
                                             struct fc_span base_url, unsigned flags,
                                             struct fc_ld_context **result);
+
 /* Applies a term's scoped context. The result is cached, since many values use it. */
-FC_MUST_USE enum fc_err fc_ld_context_scope(struct fc_ld *ld, struct fc_ld_context *active,
-                                            const struct fc_ld_term *term, unsigned flags,
-                                            struct fc_ld_context **result);
+FC_MUST_USE enum fc_err fc_ld_context_apply_scoped(struct fc_ld *ld, struct fc_ld_context *active,
+                                                   const struct fc_ld_term *term, unsigned flags,
+                                                   struct fc_ld_context **result);
+
 /* Applies a context given as JSON text, alone or under "@context", to the empty context. Unless the
  * text is empty, `*parsed` receives the context's JSON value. */
-FC_MUST_USE enum fc_err fc_ld_context_given(struct fc_ld *ld, struct fc_span text,
-                                            struct fc_ld_context **result,
-                                            const struct fc_json_view **parsed);
+FC_MUST_USE enum fc_err fc_ld_context_from_text(struct fc_ld *ld, struct fc_span text,
+                                                struct fc_ld_context **result,
+                                                const struct fc_json_view **parsed);
+
 /* Builds the initial context of a document from the reader's options. */
-FC_MUST_USE enum fc_err fc_ld_context_begin(struct fc_ld *ld, struct fc_ld_context **result);
+FC_MUST_USE enum fc_err fc_ld_context_initial(struct fc_ld *ld, struct fc_ld_context **result);
 
 /* -- context_cache.c --------------------------------------------------------------------------- */
 
 /* In lossless mode, applies a term's scoped context to `*context`. */
-FC_MUST_USE enum fc_err fc_ld_cache_scope(struct fc_ld *ld, const struct fc_ld_term *term,
-                                          unsigned flags, struct fc_ld_context **context);
+FC_MUST_USE enum fc_err fc_ld_cache_apply_scoped(struct fc_ld *ld, const struct fc_ld_term *term,
+                                                 unsigned flags, struct fc_ld_context **context);
+
 /* In lossless mode, applies an object's own "@context" to `*context`. */
-FC_MUST_USE enum fc_err fc_ld_cache_embedded(struct fc_ld *ld, const struct fc_json_view *local,
-                                             struct fc_ld_context **context);
+FC_MUST_USE enum fc_err fc_ld_cache_apply_embedded(struct fc_ld *ld,
+                                                   const struct fc_json_view *local,
+                                                   struct fc_ld_context **context);
 
 /* -- property.c -------------------------------------------------------------------------------- */
 
 void fc_ld_append(struct fc_ld_items *items, struct fc_ld_item *item);
 void fc_ld_append_all(struct fc_ld_items *items, struct fc_ld_items more);
+
 /* Returns a new, empty item, or NULL if memory runs out. */
 struct fc_ld_item *fc_ld_new_item(struct fc_ld *ld, enum fc_ld_kind kind, const uint8_t *at);
+
 /* Finds or adds the property with this name. */
 FC_MUST_USE enum fc_err fc_ld_ensure_property(struct fc_ld *ld, struct fc_ld_properties *properties,
                                               struct fc_span iri, uint32_t hash, const uint8_t *at,
@@ -348,70 +385,86 @@ FC_MUST_USE enum fc_err fc_ld_ensure_property(struct fc_ld *ld, struct fc_ld_pro
 /* -- values.c ---------------------------------------------------------------------------------- */
 
 /* Value Expansion (API, 5.3). */
-FC_MUST_USE enum fc_err fc_ld_value(struct fc_ld *ld, struct fc_ld_context *context,
-                                    const struct fc_ld_term *term, const struct fc_json_view *value,
-                                    struct fc_ld_item **item);
+FC_MUST_USE enum fc_err fc_ld_expand_value(struct fc_ld *ld, struct fc_ld_context *context,
+                                           const struct fc_ld_term *term,
+                                           const struct fc_json_view *value,
+                                           struct fc_ld_item **item);
+
 /* Whether the term turns this value into a node reference, through "@type": "@id" or "@vocab". */
-bool fc_ld_names_node(const struct fc_ld_term *term, const struct fc_json_view *value);
+bool fc_ld_is_coerced_to_id(const struct fc_ld_term *term, const struct fc_json_view *value);
+
 /* Expands such a value to the node's id. */
-FC_MUST_USE enum fc_err fc_ld_reference(struct fc_ld *ld, struct fc_ld_context *context,
-                                        const struct fc_ld_term *term,
-                                        const struct fc_json_view *value, struct fc_span *id);
+FC_MUST_USE enum fc_err fc_ld_expand_reference(struct fc_ld *ld, struct fc_ld_context *context,
+                                               const struct fc_ld_term *term,
+                                               const struct fc_json_view *value,
+                                               struct fc_span *id);
+
 /* Fills `*item` with a scalar that is not a node reference. Leaves its `next` and `index` alone. */
-void fc_ld_literal_value(const struct fc_ld_context *context, const struct fc_ld_term *term,
-                         const struct fc_json_view *value, struct fc_ld_item *item);
+void fc_ld_init_value(const struct fc_ld_context *context, const struct fc_ld_term *term,
+                      const struct fc_json_view *value, struct fc_ld_item *item);
+
 /* Whether an object under a term with @container @language is a language map. */
 bool fc_ld_is_language_map(const struct fc_ld *ld, const struct fc_json_view *map);
+
 /* Appends a value to `items` for each string in a language map. */
-FC_MUST_USE enum fc_err fc_ld_language_map(struct fc_ld *ld, struct fc_ld_context *context,
-                                           const struct fc_ld_term *term,
-                                           const struct fc_json_view *map,
-                                           struct fc_ld_items *items);
+FC_MUST_USE enum fc_err fc_ld_expand_language_map(struct fc_ld *ld, struct fc_ld_context *context,
+                                                  const struct fc_ld_term *term,
+                                                  const struct fc_json_view *map,
+                                                  struct fc_ld_items *items);
+
 /* Applies the key of an index, id or type map to an item under it. In a graph container, `*item`
  * may be replaced by a graph that contains it. */
-FC_MUST_USE enum fc_err fc_ld_take_key(struct fc_ld *ld, struct fc_ld_context *context,
-                                       const struct fc_ld_term *term,
-                                       const struct fc_json_view *key, struct fc_ld_item **item);
+FC_MUST_USE enum fc_err fc_ld_apply_map_key(struct fc_ld *ld, struct fc_ld_context *context,
+                                            const struct fc_ld_term *term,
+                                            const struct fc_json_view *key,
+                                            struct fc_ld_item **item);
 
 /* -- literal.c --------------------------------------------------------------------------------- */
 
 /* Converts a value to an RDF literal. If it has no literal form, the term's text is absent. */
-FC_MUST_USE enum fc_err fc_ld_literal(struct fc_ld *ld, const struct fc_ld_item *item,
-                                      struct fc_rdf_term *term);
+FC_MUST_USE enum fc_err fc_ld_value_to_literal(struct fc_ld *ld, const struct fc_ld_item *item,
+                                               struct fc_rdf_term *term);
 
 /* -- to_rdf.c ---------------------------------------------------------------------------------- */
 
 /* Where statements go: the consumer's callback, and the current graph. */
-struct fc_ld_handing {
+struct fc_ld_emitter {
     struct fc_ld *ld;
-    fc_ld_take take;
+    fc_ld_statement_fn callback;
     void *ctx;
     struct fc_ld_part graph;
 };
+
 /* Returns an emitter for the default graph. */
-struct fc_ld_handing fc_ld_make_emitter(struct fc_ld *ld, fc_ld_take callback, void *ctx);
+struct fc_ld_emitter fc_ld_make_emitter(struct fc_ld *ld, fc_ld_statement_fn callback, void *ctx);
+
 /* Passes a statement to the consumer, or drops it if one of its terms is absent. */
-FC_MUST_USE enum fc_err fc_ld_say(const struct fc_ld_handing *emitter, const struct fc_ld_part *s,
-                                  const struct fc_ld_part *p, const struct fc_ld_part *o);
-/* Fills `*part` with the IRI or blank node for an expanded id. `cache_slot` becomes its `note`. */
-void fc_ld_resource(struct fc_ld_part *part, struct fc_span iri, const uint8_t *at,
-                    uint32_t *cache_slot);
+FC_MUST_USE enum fc_err fc_ld_emit(const struct fc_ld_emitter *emitter, const struct fc_ld_part *s,
+                                   const struct fc_ld_part *p, const struct fc_ld_part *o);
+
+/* Fills `*part` with the IRI or blank node for an expanded id. `cache_slot` becomes its
+ * `cache_slot`. */
+void fc_ld_part_from_id(struct fc_ld_part *part, struct fc_span iri, const uint8_t *at,
+                        uint32_t *cache_slot);
+
 /* Fills `*subject` with a node's term, and clears `*cache_slot`. A node without an id is given a
  * blank node label, which it keeps. */
-FC_MUST_USE enum fc_err fc_ld_subject(struct fc_ld *ld, struct fc_ld_item *node,
-                                      uint32_t *cache_slot, struct fc_ld_part *subject);
-FC_MUST_USE enum fc_err fc_ld_hand_types(const struct fc_ld_handing *emitter,
+FC_MUST_USE enum fc_err fc_ld_part_from_node(struct fc_ld *ld, struct fc_ld_item *node,
+                                             uint32_t *cache_slot, struct fc_ld_part *subject);
+FC_MUST_USE enum fc_err fc_ld_emit_types(const struct fc_ld_emitter *emitter,
                                          const struct fc_ld_part *subject,
                                          const struct fc_ld_item *node);
-FC_MUST_USE enum fc_err fc_ld_hand_literal(const struct fc_ld_handing *emitter,
+FC_MUST_USE enum fc_err fc_ld_emit_literal(const struct fc_ld_emitter *emitter,
                                            const struct fc_ld_part *s, const struct fc_ld_part *p,
                                            const struct fc_ld_item *value);
+
 /* Emits the values of a property, with their own statements. */
-FC_MUST_USE enum fc_err fc_ld_hand_values(const struct fc_ld_handing *emitter,
+FC_MUST_USE enum fc_err fc_ld_emit_values(const struct fc_ld_emitter *emitter,
                                           const struct fc_ld_part *s, const struct fc_ld_part *p,
                                           const struct fc_ld_items *values);
+
 /* Emits the statements of top-level nodes. */
-FC_MUST_USE enum fc_err fc_ld_hand_nodes(const struct fc_ld_handing *emitter,
+FC_MUST_USE enum fc_err fc_ld_emit_nodes(const struct fc_ld_emitter *emitter,
                                          const struct fc_ld_items *nodes);
 
 #endif

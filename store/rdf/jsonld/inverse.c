@@ -11,7 +11,7 @@
 /* Shorter terms first, then lexicographic order. */
 static int compare_candidates(const void *a, const void *b)
 {
-    const struct fc_ld_choice *x = a, *y = b;
+    const struct fc_ld_candidate *x = a, *y = b;
     if (x->name.len != y->name.len)
         return x->name.len < y->name.len ? -1 : 1;
     return fc_span_cmp(x->name, y->name);
@@ -19,16 +19,16 @@ static int compare_candidates(const void *a, const void *b)
 
 /* Counts the terms of a context and its outer ones, shadowed or not. Stores them in `list` unless
  * it is NULL. */
-static size_t collect_terms(const struct fc_ld_context *context, struct fc_ld_choice *list)
+static size_t collect_terms(const struct fc_ld_context *context, struct fc_ld_candidate *list)
 {
     size_t count = 0;
     for (const struct fc_ld_context *link = context; link; link = link->outer)
-        for (uint32_t i = 0; i < link->words.index.count; i++) {
-            const struct fc_ld_word *symbol = link->words.items[i];
+        for (uint32_t i = 0; i < link->symbols.index.count; i++) {
+            const struct fc_ld_symbol *symbol = link->symbols.items[i];
             if (!symbol->entry || !symbol->term)
                 continue;
             if (list)
-                list[count] = (struct fc_ld_choice){.name = symbol->name, .term = symbol->term};
+                list[count] = (struct fc_ld_candidate){.name = symbol->name, .term = symbol->term};
             count++;
         }
     return count;
@@ -41,7 +41,7 @@ static struct fc_span mapping_of(const struct fc_ld_term *term)
 
 /* Whether this definition is in force and not shadowed. */
 static bool is_in_force(struct fc_ld *ld, const struct fc_ld_context *context,
-                        const struct fc_ld_choice *candidate)
+                        const struct fc_ld_candidate *candidate)
 {
     return fc_ld_term_find(ld, context, candidate->name, fc_json_view_hash(candidate->name)) ==
            candidate->term;
@@ -49,11 +49,11 @@ static bool is_in_force(struct fc_ld *ld, const struct fc_ld_context *context,
 
 /* Appends a candidate to the chain for the hash of its IRI, or starts that chain. */
 static enum fc_err index_candidate(struct fc_ld *ld, struct fc_ld_table *by_iri,
-                                   struct fc_ld_choice *candidate)
+                                   struct fc_ld_candidate *candidate)
 {
     struct fc_hash_probe probe =
         fc_hash_table_probe(&by_iri->index, fc_json_view_hash(mapping_of(candidate->term)));
-    struct fc_ld_choice *first = candidate;
+    struct fc_ld_candidate *first = candidate;
     if (fc_hash_probe_next(&probe))
         first = by_iri->items[probe.value];
     enum fc_err err = fc_ld_spend(ld, 1 + (uint64_t)fc_ld_table_skipped(&probe));
@@ -66,15 +66,15 @@ static enum fc_err index_candidate(struct fc_ld *ld, struct fc_ld_table *by_iri,
 }
 
 enum fc_err fc_ld_get_inverse(struct fc_ld *ld, struct fc_ld_context *context,
-                              const struct fc_ld_choices **out)
+                              const struct fc_ld_inverse **out)
 {
-    *out = context->choices;
-    if (context->choices)
+    *out = context->inverse;
+    if (context->inverse)
         return FC_OK;
 
     size_t count = collect_terms(context, NULL), kept = 0;
-    struct fc_ld_choices *inverse = fc_ld_new(ld, sizeof *inverse);
-    struct fc_ld_choice *list = fc_ld_new(ld, (count + 1) * sizeof *list);
+    struct fc_ld_inverse *inverse = fc_ld_alloc(ld, sizeof *inverse);
+    struct fc_ld_candidate *list = fc_ld_alloc(ld, (count + 1) * sizeof *list);
     if (!inverse || !list)
         return fc_ld_no_memory(ld);
 
@@ -85,11 +85,11 @@ enum fc_err fc_ld_get_inverse(struct fc_ld *ld, struct fc_ld_context *context,
             list[kept++] = list[i];
     qsort(list, kept, sizeof *list, compare_candidates);
 
-    *inverse = (struct fc_ld_choices){.list = list, .count = kept};
+    *inverse = (struct fc_ld_inverse){.list = list, .count = kept};
     for (size_t i = 0; i < kept && err == FC_OK; i++)
-        err = index_candidate(ld, &inverse->firsts, &list[i]);
+        err = index_candidate(ld, &inverse->by_iri, &list[i]);
     if (err == FC_OK)
-        *out = context->choices = inverse;
+        *out = context->inverse = inverse;
     return err;
 }
 
@@ -97,7 +97,7 @@ void fc_ld_language_key(struct fc_span language, enum fc_ld_direction direction,
                         char key[FC_LD_KEY_BYTES])
 {
     static const char *const directions[] = {
-        [FC_LD_UNSAID] = "", [FC_LD_LTR] = "_ltr", [FC_LD_RTL] = "_rtl"};
+        [FC_LD_NO_DIRECTION] = "", [FC_LD_LTR] = "_ltr", [FC_LD_RTL] = "_rtl"};
     snprintf(key, FC_LD_KEY_BYTES, "%.*s%s", (int)language.len, (const char *)language.data,
              directions[direction]);
 }
@@ -113,7 +113,7 @@ static void term_language_key(const struct fc_ld_term *term, char key[FC_LD_KEY_
 /* Whether the specification's inverse context would list the term under the type or language
  * `wanted`. */
 static bool term_matches(const struct fc_ld_context *context, const struct fc_ld_term *term,
-                         enum fc_ld_by by, struct fc_span wanted)
+                         enum fc_ld_select_by by, struct fc_span wanted)
 {
     char key[FC_LD_KEY_BYTES];
     struct fc_span type =
@@ -136,18 +136,19 @@ static bool term_matches(const struct fc_ld_context *context, const struct fc_ld
     return by == FC_LD_BY_LANGUAGE && key[0] && fc_ascii_eq(wanted, key);
 }
 
-const struct fc_ld_choice *fc_ld_choose(const struct fc_ld_context *context,
-                                        const struct fc_ld_choices *inverse, struct fc_span iri,
-                                        const struct fc_ld_wanted *preferences)
+const struct fc_ld_candidate *fc_ld_select_term(const struct fc_ld_context *context,
+                                                const struct fc_ld_inverse *inverse,
+                                                struct fc_span iri,
+                                                const struct fc_ld_preferences *preferences)
 {
     struct fc_hash_probe probe =
-        fc_hash_table_probe(&inverse->firsts.index, fc_json_view_hash(iri));
+        fc_hash_table_probe(&inverse->by_iri.index, fc_json_view_hash(iri));
     if (!fc_hash_probe_next(&probe))
         return NULL;
-    const struct fc_ld_choice *first = inverse->firsts.items[probe.value];
+    const struct fc_ld_candidate *first = inverse->by_iri.items[probe.value];
     for (size_t c = 0; c < preferences->container_count; c++)
         for (size_t v = 0; v < preferences->value_count; v++)
-            for (const struct fc_ld_choice *candidate = first; candidate;
+            for (const struct fc_ld_candidate *candidate = first; candidate;
                  candidate = candidate->next)
                 if (candidate->term->container == preferences->containers[c] &&
                     fc_span_eq(mapping_of(candidate->term), iri) &&

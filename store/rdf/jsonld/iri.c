@@ -32,7 +32,7 @@ static enum fc_err check_prefix(struct fc_ld *ld, struct fc_span name,
     *is_prefix = term && term->prefix && term->iri.text.data;
     if (!term || !term->namespace)
         return FC_OK;
-    const bool compiling_remote_context = ld->into == &ld->shared && !ld->lossless;
+    const bool compiling_remote_context = ld->current_arena == &ld->shared && !ld->lossless;
     if (!fc_ld_is_lenient(ld) || compiling_remote_context)
         return FC_OK;
 
@@ -59,11 +59,11 @@ static enum fc_err expand_prefixed(struct fc_ld *ld, const struct fc_ld_context 
     bool is_prefix;
     enum fc_err err = check_prefix(ld, prefix, term, &is_prefix);
     if (err == FC_OK && is_prefix)
-        return fc_ld_join(ld, term->iri.text, suffix, &iri->text);
+        return fc_ld_concat(ld, term->iri.text, suffix, &iri->text);
 
     const char *usual = ld->lossless && !term ? usual_namespace(prefix, in_id) : NULL;
     if (usual)
-        return fc_ld_join(ld, fc_span_str(usual), suffix, &iri->text);
+        return fc_ld_concat(ld, fc_span_str(usual), suffix, &iri->text);
     if (fc_ld_is_iri(text))
         iri->text = text;
     return err;
@@ -77,7 +77,7 @@ static enum fc_err expand_with_vocab(struct fc_ld *ld, const struct fc_ld_contex
     enum fc_err err = FC_OK;
     *relative = false;
     *iri = (struct fc_ld_iri){.keyword = fc_ld_keyword(name)};
-    if (iri->keyword || fc_ld_like_keyword(name))
+    if (iri->keyword || fc_ld_has_keyword_form(name))
         return FC_OK;
     if (term) {
         *iri = term->iri;
@@ -88,7 +88,7 @@ static enum fc_err expand_with_vocab(struct fc_ld *ld, const struct fc_ld_contex
     if (err != FC_OK || iri->text.data)
         return err;
     if (context->vocab.data)
-        return fc_ld_join(ld, context->vocab, name, &iri->text);
+        return fc_ld_concat(ld, context->vocab, name, &iri->text);
     iri->text = name;
     *relative = true;
     return FC_OK;
@@ -97,7 +97,7 @@ static enum fc_err expand_with_vocab(struct fc_ld *ld, const struct fc_ld_contex
 enum fc_err fc_ld_expand_name(struct fc_ld *ld, struct fc_ld_context *context, struct fc_span name,
                               uint32_t hash, struct fc_ld_iri *iri, bool *relative)
 {
-    struct fc_ld_word *symbol;
+    struct fc_ld_symbol *symbol;
     if (!context->ready)
         return expand_with_vocab(ld, context, name, fc_ld_term_find(ld, context, name, hash), iri,
                                  relative);
@@ -111,29 +111,29 @@ enum fc_err fc_ld_expand_name(struct fc_ld *ld, struct fc_ld_context *context, s
 
 /* The slow path of fc_ld_expand_key: expands the key, and caches the result in its symbol. */
 static enum fc_err expand_new_key(struct fc_ld *ld, struct fc_ld_context *context,
-                                  struct fc_span name, uint32_t hash, struct fc_ld_word **out)
+                                  struct fc_span name, uint32_t hash, struct fc_ld_symbol **out)
 {
     enum fc_err err = fc_ld_ensure_symbol(ld, context, name, hash, out);
-    struct fc_ld_word *symbol = *out;
+    struct fc_ld_symbol *symbol = *out;
     if (err != FC_OK || symbol->expanded)
         return err;
 
-    const struct fc_ld_outside saved = fc_ld_cache_enter(ld);
+    const struct fc_ld_cache_mark saved = fc_ld_cache_enter(ld);
     err =
         expand_with_vocab(ld, context, symbol->name, symbol->term, &symbol->iri, &symbol->relative);
     fc_ld_cache_leave(ld, saved);
     symbol->expanded = err == FC_OK;
 
     if (!symbol->term && fc_span_eq(name, fc_span_str("id")))
-        symbol->likely = FC_LD_AT_ID;
+        symbol->guessed_keyword = FC_LD_AT_ID;
     else if (!symbol->term && fc_span_eq(name, fc_span_str("type")))
-        symbol->likely = FC_LD_AT_TYPE;
+        symbol->guessed_keyword = FC_LD_AT_TYPE;
     if (err != FC_OK || !symbol->iri.text.data)
         return err;
     symbol->iri_hash = fc_json_view_hash(symbol->iri.text);
     /* A property needs a colon. In lenient mode, it must not be a relative reference either. */
-    symbol->property = memchr(symbol->iri.text.data, ':', symbol->iri.text.len) &&
-                       !(symbol->relative && fc_ld_is_lenient(ld));
+    symbol->is_property = memchr(symbol->iri.text.data, ':', symbol->iri.text.len) &&
+                          !(symbol->relative && fc_ld_is_lenient(ld));
     return FC_OK;
 }
 
@@ -155,7 +155,7 @@ enum fc_err fc_ld_resolve(struct fc_ld *ld, struct fc_span base, struct fc_span 
     struct fc_span full = fc_buf_span(&ld->buf);
     if (err != FC_OK || !full.data || (text.data && fc_span_eq(full, text)))
         return err; /* no copy is needed */
-    return fc_ld_join(ld, full, fc_span("", 0), out);
+    return fc_ld_concat(ld, full, fc_span("", 0), out);
 }
 
 /* Without the "vocab" flag, only keyword aliases and prefixes apply. */
@@ -164,7 +164,7 @@ static enum fc_err expand_without_vocab(struct fc_ld *ld, const struct fc_ld_con
 {
     const struct fc_ld_term *term = NULL;
     *iri = (struct fc_ld_iri){.keyword = fc_ld_keyword(text)};
-    if (text.len <= context->aliases && !iri->keyword)
+    if (text.len <= context->alias_len_max && !iri->keyword)
         term = fc_ld_term_find(ld, context, text, fc_json_view_hash(text));
     if (term)
         iri->keyword = term->iri.keyword;
@@ -183,18 +183,18 @@ enum fc_err fc_ld_expand_id(struct fc_ld *ld, struct fc_ld_context *context, str
                             const uint8_t *at, unsigned flags, struct fc_ld_iri *iri)
 {
     /* Fast path: most ids are URLs that are too long to be a keyword alias. */
-    if (!(flags & FC_LD_AS_WORD) && text.len > context->aliases && is_http_url(text)) {
+    if (!(flags & FC_LD_USE_VOCAB) && text.len > context->alias_len_max && is_http_url(text)) {
         *iri = (struct fc_ld_iri){.text = text};
         return FC_OK;
     }
 
     bool relative = true;
     enum fc_err err;
-    if (flags & FC_LD_AS_WORD) {
+    if (flags & FC_LD_USE_VOCAB) {
         err = fc_ld_expand_name(ld, context, text, fc_json_view_hash(text), iri, &relative);
     } else {
         err = expand_without_vocab(ld, context, text, iri);
-        relative = !iri->keyword && !iri->text.data && !fc_ld_like_keyword(text);
+        relative = !iri->keyword && !iri->text.data && !fc_ld_has_keyword_form(text);
     }
     if (err == FC_OK && relative)
         err = fc_ld_resolve(ld, context->base, text, at, &iri->text);
@@ -202,12 +202,12 @@ enum fc_err fc_ld_expand_id(struct fc_ld *ld, struct fc_ld_context *context, str
 }
 
 enum fc_err fc_ld_expand_key(struct fc_ld *ld, struct fc_ld_context *context, struct fc_span name,
-                             uint32_t hash, struct fc_ld_word **symbol)
+                             uint32_t hash, struct fc_ld_symbol **symbol)
 {
-    struct fc_hash_probe probe = fc_hash_table_probe(&context->words.index, hash);
+    struct fc_hash_probe probe = fc_hash_table_probe(&context->symbols.index, hash);
     if (fc_hash_probe_next(&probe)) {
         const uint64_t steps = (uint64_t)fc_ld_table_skipped(&probe) + 1;
-        *symbol = context->words.items[probe.value];
+        *symbol = context->symbols.items[probe.value];
         if ((*symbol)->expanded && fc_span_eq((*symbol)->name, name))
             return fc_ld_spend(ld, steps);
     }

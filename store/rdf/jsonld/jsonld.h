@@ -78,7 +78,7 @@ enum {
     X(ALONE, "a value that belongs to nothing")
 
 enum fc_ld_code {
-    FC_LD_NO_FAULT,
+    FC_LD_NO_CODE,
 #define FC_LD_CODE_ENUM(name, text) FC_LD_##name,
     FC_LD_CODE_TABLE(FC_LD_CODE_ENUM)
 #undef FC_LD_CODE_ENUM
@@ -92,6 +92,7 @@ struct fc_ld_odd {
     const char *text;       /* what is wrong with it, and what was done about it */
     struct fc_span instead; /* for a prefix: its expansion */
 };
+
 /* The error that made a document fail. */
 struct fc_ld_fault {
     enum fc_ld_code code;  /* FC_LD_NO_CODE for invalid JSON or an exceeded limit */
@@ -99,9 +100,10 @@ struct fc_ld_fault {
     char text[200];        /* what is wrong and what to do */
 };
 
-enum fc_ld_direction { FC_LD_UNSAID, FC_LD_LTR, FC_LD_RTL };
+enum fc_ld_direction { FC_LD_NO_DIRECTION, FC_LD_LTR, FC_LD_RTL };
+
 /* How base directions appear in statements: not at all, or as rdfDirection (API, 8.2). */
-enum fc_ld_direction_as { FC_LD_DROPPED, FC_LD_I18N_DATATYPE, FC_LD_COMPOUND_LITERAL };
+enum fc_ld_direction_mode { FC_LD_DROPPED, FC_LD_I18N_DATATYPE, FC_LD_COMPOUND_LITERAL };
 
 /* A zeroed struct selects strict mode without remote contexts. The reader borrows the strings for
  * its lifetime. */
@@ -111,7 +113,7 @@ struct fc_ld_options {
     struct fc_span context;
     bool mode_1_0;
     bool utf8; /* the caller has already validated all input as UTF-8 */
-    enum fc_ld_direction_as direction;
+    enum fc_ld_direction_mode direction;
     void *ctx; /* passed to the callbacks */
     /* Appends the context document for a URL. Returns FC_E_MISSING if it is unknown, which causes a
      * warning, or FC_E_NOMEM. Without this callback, every context is unknown. */
@@ -139,9 +141,11 @@ struct fc_ld_name {
     struct fc_span iri;
     const uint8_t *at;
 };
+
 struct fc_ld_items {
     struct fc_ld_item *first, *last;
 };
+
 struct fc_ld_property {
     struct fc_ld_property *next;
     struct fc_span iri; /* or a blank node */
@@ -149,12 +153,15 @@ struct fc_ld_property {
     const uint8_t *at; /* where it first occurs in the document */
     struct fc_ld_items items;
 };
+
 struct fc_ld_properties {
     struct fc_ld_property *first, *last;
     uint32_t count;
     struct fc_ld_table *table; /* an index by IRI, once there are many */
 };
+
 enum fc_ld_kind { FC_LD_NODE, FC_LD_VALUE, FC_LD_LIST };
+
 /* A node, value or list of a document in expanded form (JSON-LD 1.1, 9). A span whose data is NULL
  * is absent; all strings live as long as the document. */
 struct fc_ld_item {
@@ -205,6 +212,7 @@ FC_MUST_USE enum fc_err fc_ld_compact(struct fc_ld *ld, const struct fc_ld_items
 /* -- statements -------------------------------------------------------------------------------- */
 
 enum { FC_LD_SUBJECT, FC_LD_PREDICATE, FC_LD_OBJECT, FC_LD_GRAPH, FC_LD_TERMS };
+
 /* One term of a statement. */
 struct fc_ld_part {
     struct fc_rdf_term term;
@@ -213,27 +221,33 @@ struct fc_ld_part {
      * statements with the same subject or property. May be NULL. */
     uint32_t *note;
 };
+
 /* A statement is valid only during the callback, but its strings live as long as the document. */
 struct fc_ld_statement {
     /* Blank node labels start with a colon if they are from the document, else with a digit. The
      * graph's text is empty for the default graph. */
     const struct fc_ld_part *parts[FC_LD_TERMS];
 };
-typedef enum fc_err (*fc_ld_take)(void *ctx, const struct fc_ld_statement *statement);
+
+typedef enum fc_err (*fc_ld_statement_fn)(void *ctx, const struct fc_ld_statement *statement);
 
 /* Emits the document's statements (API, 8.1) unfiltered, including those with malformed terms.
  * Returns FC_E_FORMAT with details in fc_ld_fault, FC_E_BOUND, FC_E_NOMEM, or the callback's
  * error. */
 FC_MUST_USE enum fc_err fc_ld_to_rdf(struct fc_ld *ld, const struct fc_ld_items *items,
-                                     fc_ld_take callback, void *ctx);
+                                     fc_ld_statement_fn callback, void *ctx);
+
 /* Starts converting a document directly to statements: the same statements in the same order as
  * through expansion, but much faster. `used` is as for fc_ld_expand, and valid once a part has been
  * read. */
 void fc_ld_open(struct fc_ld *ld, struct fc_span text, size_t *used);
+
 /* Emits the statements of the next part; its strings are valid until the following part. A document
  * that is a list of nodes has many parts. Sets `*more` to false if no part was left. Returns the
  * errors of fc_ld_expand and fc_ld_to_rdf. */
-FC_MUST_USE enum fc_err fc_ld_next(struct fc_ld *ld, fc_ld_take callback, void *ctx, bool *more);
+FC_MUST_USE enum fc_err fc_ld_next(struct fc_ld *ld, fc_ld_statement_fn callback, void *ctx,
+                                   bool *more);
+
 /* Whether a statement is valid RDF; the specification drops all others. `generalized` allows blank
  * nodes as properties. */
 bool fc_ld_well_formed(const struct fc_ld_statement *statement, bool generalized);

@@ -6,8 +6,8 @@ static enum fc_err expand_id(struct fc_ld_object *object, const struct fc_json_v
 {
     struct fc_ld_iri iri = {0};
     if (member->kind != FC_JSON_TEXT) {
-        object->has &= ~FC_LD_BIT(FC_LD_AT_ID);
-        return fc_ld_object_odd(object, FC_LD_ID_VALUE, member, "not a string: ignored");
+        object->keywords &= ~FC_LD_BIT(FC_LD_AT_ID);
+        return fc_ld_object_warn(object, FC_LD_ID_VALUE, member, "not a string: ignored");
     }
     enum fc_err err =
         fc_ld_expand_id(object->ld, object->context, member->text, member->at, 0, &iri);
@@ -20,20 +20,20 @@ static enum fc_err expand_types(struct fc_ld_object *object, const struct fc_jso
 {
     struct fc_json_view single;
     enum fc_err err = FC_OK;
-    for (const struct fc_json_view *item = fc_ld_listed(member, &single); item && err == FC_OK;
+    for (const struct fc_json_view *item = fc_ld_as_list(member, &single); item && err == FC_OK;
          item = item->next) {
         struct fc_ld_iri iri;
         if (item->kind != FC_JSON_TEXT) {
-            err = fc_ld_object_odd(object, FC_LD_TYPE_VALUE, member,
-                                   "a type is not a string: ignored");
+            err = fc_ld_object_warn(object, FC_LD_TYPE_VALUE, member,
+                                    "a type is not a string: ignored");
             continue;
         }
-        err = fc_ld_expand_id(object->ld, object->type_context, item->text, item->at, FC_LD_AS_WORD,
-                              &iri);
+        err = fc_ld_expand_id(object->ld, object->type_context, item->text, item->at,
+                              FC_LD_USE_VOCAB, &iri);
         if (err != FC_OK || (!iri.text.data && iri.keyword != FC_LD_AT_JSON))
             continue;
 
-        struct fc_ld_name *type = fc_ld_new(object->ld, sizeof *type);
+        struct fc_ld_name *type = fc_ld_alloc(object->ld, sizeof *type);
         if (!type)
             return fc_ld_no_memory(object->ld);
         *type = (struct fc_ld_name){NULL, iri.keyword ? fc_span_str("@json") : iri.text, item->at};
@@ -56,20 +56,20 @@ enum fc_err fc_ld_object_is_json(const struct fc_ld_object *object, bool *is_jso
     enum fc_err err = FC_OK;
     for (const struct fc_json_view *member = object->element->first; member && err == FC_OK;
          member = member->next) {
-        struct fc_ld_word *symbol;
+        struct fc_ld_symbol *symbol;
         err = fc_ld_expand_key(object->ld, object->context, member->name, member->hash, &symbol);
         if (err == FC_OK && symbol->iri.keyword == FC_LD_AT_TYPE &&
             (!type_member || fc_span_cmp(member->name, type_member->name) < 0))
             type_member = member;
     }
     if (type_member)
-        for (const struct fc_json_view *item = fc_ld_listed(type_member, &single); item;
+        for (const struct fc_json_view *item = fc_ld_as_list(type_member, &single); item;
              item = item->next)
             last_type = item;
 
     if (err == FC_OK && last_type && last_type->kind == FC_JSON_TEXT)
         err = fc_ld_expand_id(object->ld, object->type_context, last_type->text, last_type->at,
-                              FC_LD_AS_WORD, &iri);
+                              FC_LD_USE_VOCAB, &iri);
     *is_json = iri.keyword == FC_LD_AT_JSON;
     return err;
 }
@@ -90,7 +90,7 @@ static enum fc_err store_value(struct fc_ld_object *object, const struct fc_json
         object->value = member;
     else
         err = fc_ld_warn(object->ld, FC_LD_VALUE_OBJECT_VALUE,
-                         fc_ld_named(object->key ? object->key : member), member->at,
+                         fc_ld_display_name(object->key ? object->key : member), member->at,
                          "expected a scalar value, not an object or an array: ignored");
     return err;
 }
@@ -99,7 +99,7 @@ static enum fc_err store_string(struct fc_ld_object *object, const struct fc_jso
                                 enum fc_ld_code code, struct fc_span *text)
 {
     if (member->kind != FC_JSON_TEXT)
-        return fc_ld_object_odd(object, code, member, "not a string: ignored");
+        return fc_ld_object_warn(object, code, member, "not a string: ignored");
     *text = member->text;
     return FC_OK;
 }
@@ -111,13 +111,13 @@ static enum fc_err store_direction(struct fc_ld_object *object, const struct fc_
     else if (fc_json_view_is(member, "rtl"))
         object->direction = FC_LD_RTL;
     else
-        return fc_ld_object_odd(object, FC_LD_BASE_DIRECTION, member,
-                                "expected \"ltr\" or \"rtl\": ignored");
+        return fc_ld_object_warn(object, FC_LD_BASE_DIRECTION, member,
+                                 "expected \"ltr\" or \"rtl\": ignored");
     return FC_OK;
 }
 
-enum fc_err fc_ld_object_take(struct fc_ld_object *object, enum fc_ld_keyword keyword,
-                              const struct fc_json_view *member, bool *handled)
+enum fc_err fc_ld_object_expand_keyword(struct fc_ld_object *object, enum fc_ld_keyword keyword,
+                                        const struct fc_json_view *member, bool *handled)
 {
     *handled = true;
     if (keyword == FC_LD_AT_ID)

@@ -27,7 +27,7 @@ struct fc_span fc_ld_keyword_text(enum fc_ld_keyword keyword)
     return keywords[keyword];
 }
 
-bool fc_ld_like_keyword(struct fc_span text)
+bool fc_ld_has_keyword_form(struct fc_span text)
 {
     if (text.len < 2 || text.data[0] != '@')
         return false;

@@ -46,7 +46,7 @@ static const char *write_number(const struct fc_json_view *value, bool as_double
     return FC_XSD "integer";
 }
 
-const char *fc_ld_number(struct fc_span json, bool as_double, char out[FC_LD_NUMBER_BYTES])
+const char *fc_ld_format_number(struct fc_span json, bool as_double, char out[FC_LD_NUMBER_BYTES])
 {
     struct fc_json_view value = {.kind = FC_JSON_INT, .text = json};
     for (size_t i = 0; i < json.len; i++)
@@ -58,18 +58,19 @@ const char *fc_ld_number(struct fc_span json, bool as_double, char out[FC_LD_NUM
 static enum fc_err write_json(struct fc_ld *ld, const struct fc_json_view *value,
                               struct fc_rdf_term *term)
 {
-    struct fc_error fault;
+    struct fc_error error;
     fc_buf_clear(&ld->buf);
-    enum fc_err err = fc_jcs_write_view(value, &ld->buf, &fault);
+    enum fc_err err = fc_jcs_write_view(value, &ld->buf, &error);
     if (err == FC_E_FORMAT)
-        return fc_ld_warn(ld, FC_LD_JSON_LITERAL, fc_ld_named(value), value->at, fault.text);
+        return fc_ld_warn(ld, FC_LD_JSON_LITERAL, fc_ld_display_name(value), value->at, error.text);
     term->datatype = fc_span_str(FC_RDF_NS "JSON");
     if (err != FC_OK)
         return err;
-    return fc_ld_join(ld, fc_buf_span(&ld->buf), fc_span("", 0), &term->text);
+    return fc_ld_concat(ld, fc_buf_span(&ld->buf), fc_span("", 0), &term->text);
 }
 
-enum fc_err fc_ld_literal(struct fc_ld *ld, const struct fc_ld_item *item, struct fc_rdf_term *term)
+enum fc_err fc_ld_value_to_literal(struct fc_ld *ld, const struct fc_ld_item *item,
+                                   struct fc_rdf_term *term)
 {
     const struct fc_json_view *value = item->value;
     struct fc_span type = item->type;
@@ -85,7 +86,7 @@ enum fc_err fc_ld_literal(struct fc_ld *ld, const struct fc_ld_item *item, struc
         native_type = FC_XSD "boolean";
     } else if (value->kind == FC_JSON_INT || value->kind == FC_JSON_REAL) {
         bool as_double = type.data && fc_span_eq(type, fc_span_str(FC_XSD "double"));
-        char *number = fc_arena_take(ld->into, NUMBER_BYTES);
+        char *number = fc_arena_alloc(ld->current_arena, NUMBER_BYTES);
         if (!number)
             return fc_ld_no_memory(ld);
         native_type = write_number(value, as_double, number);

@@ -11,20 +11,20 @@ enum {
 void fc_ld_lossless_begin(struct fc_ld *ld, const struct fc_ld_lossless *mode, size_t bytes)
 {
     const unsigned divisor = mode->trial ? LIMIT_DIVISOR : 1;
-    fc_ld_start(ld, fc_span("", 0));
+    fc_ld_begin_document(ld, fc_span("", 0));
     ld->lossless = mode;
-    ld->steps = (FC_LD_STEPS + (uint64_t)FC_LD_STEPS_EACH * bytes) / divisor;
-    ld->arena.bound = (FC_LD_MEMORY + (size_t)FC_LD_MEMORY_EACH * bytes) / divisor;
-    ld->shared.bound = FC_LD_MEMORY / divisor;
-    ld->nothing->ready = true;
+    ld->steps_left = (FC_LD_STEPS + (uint64_t)FC_LD_STEPS_EACH * bytes) / divisor;
+    ld->arena.bytes_max = (FC_LD_MEMORY + (size_t)FC_LD_MEMORY_EACH * bytes) / divisor;
+    ld->shared.bytes_max = FC_LD_MEMORY / divisor;
+    ld->empty_context->ready = true;
 }
 
 enum fc_err fc_ld_lossless_expand(struct fc_ld *ld, const struct fc_json_view *value,
                                   struct fc_ld_items *items)
 {
-    const struct fc_ld_place place = {.under = FC_LD_UNDER_NOTHING, .context = ld->nothing};
+    const struct fc_ld_place place = {.under = FC_LD_UNDER_NOTHING, .context = ld->empty_context};
     struct fc_ld_result result = {0};
-    enum fc_err err = fc_ld_element(ld, &place, value, &result);
+    enum fc_err err = fc_ld_expand_element(ld, &place, value, &result);
     *items = result.items;
     return err;
 }
@@ -32,6 +32,7 @@ enum fc_err fc_ld_lossless_expand(struct fc_ld *ld, const struct fc_json_view *v
 bool fc_ld_lossless_end(struct fc_ld *ld)
 {
     fc_arena_clear(&ld->arena);
-    return ld->shared.held <= CACHED_BYTES_MAX && ld->cache.steps <= FC_LD_STEPS / LIMIT_DIVISOR &&
+    return ld->shared.total_bytes <= CACHED_BYTES_MAX &&
+           ld->cache.steps <= FC_LD_STEPS / LIMIT_DIVISOR &&
            ld->cache.contexts <= CACHED_CONTEXTS_MAX;
 }

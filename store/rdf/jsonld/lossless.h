@@ -30,10 +30,12 @@ struct fc_ld_lossless {
  * warning callback (`odd`), and cannot be used in other modes afterwards. `mode` must outlive the
  * document. */
 void fc_ld_lossless_begin(struct fc_ld *ld, const struct fc_ld_lossless *mode, size_t bytes);
+
 /* Expands a value from store/util/json/view_load.h. The items are valid until the next document.
  * Returns FC_E_BOUND, FC_E_NOMEM or a callback's error; after any error, destroy the reader. */
 FC_MUST_USE enum fc_err fc_ld_lossless_expand(struct fc_ld *ld, const struct fc_json_view *value,
                                               struct fc_ld_items *items);
+
 /* Frees the document's items. Returns false if the cache has outgrown its share, so that the reader
  * must not be used for another trial. */
 bool fc_ld_lossless_end(struct fc_ld *ld);

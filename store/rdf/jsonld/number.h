@@ -7,6 +7,6 @@
 enum { FC_LD_NUMBER_BYTES = 64 };
 
 /* Writes the canonical form of a valid JSON number, and returns xsd:integer or xsd:double. */
-const char *fc_ld_number(struct fc_span json, bool as_double, char out[FC_LD_NUMBER_BYTES]);
+const char *fc_ld_format_number(struct fc_span json, bool as_double, char out[FC_LD_NUMBER_BYTES]);
 
 #endif

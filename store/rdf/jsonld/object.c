@@ -3,10 +3,10 @@
 
 #include "store/rdf/jsonld/reader.h"
 
-enum fc_err fc_ld_object_odd(const struct fc_ld_object *object, enum fc_ld_code code,
-                             const struct fc_json_view *value, const char *message)
+enum fc_err fc_ld_object_warn(const struct fc_ld_object *object, enum fc_ld_code code,
+                              const struct fc_json_view *value, const char *message)
 {
-    return fc_ld_warn(object->ld, code, fc_ld_named(value), value->at, message);
+    return fc_ld_warn(object->ld, code, fc_ld_display_name(value), value->at, message);
 }
 
 enum fc_err fc_ld_result_json(struct fc_ld *ld, const struct fc_json_view *value,
@@ -50,12 +50,12 @@ enum fc_err fc_ld_result_wrap(struct fc_ld *ld, enum fc_ld_kind kind, const uint
     return FC_OK;
 }
 
-enum fc_err fc_ld_object_reverse(struct fc_ld_object *object, struct fc_span iri, uint32_t hash,
-                                 const uint8_t *at, struct fc_ld_items items)
+enum fc_err fc_ld_object_add_reverse(struct fc_ld_object *object, struct fc_span iri, uint32_t hash,
+                                     const uint8_t *at, struct fc_ld_items items)
 {
     struct fc_ld_property *property;
     if (!object->node.reverse)
-        object->node.reverse = fc_ld_new(object->ld, sizeof *object->node.reverse);
+        object->node.reverse = fc_ld_alloc(object->ld, sizeof *object->node.reverse);
     if (!object->node.reverse)
         return fc_ld_no_memory(object->ld);
 
@@ -89,13 +89,13 @@ static enum fc_err repair_value(struct fc_ld_object *object, struct fc_ld_item *
     const struct fc_json_view *member = object->key ? object->key : object->value;
     const struct fc_ld_name *type = object->node.types;
     enum fc_err err = FC_OK;
-    if ((object->has & ~allowed) || object->node.properties.count > 0 || object->node.reverse)
-        err = fc_ld_object_odd(object, FC_LD_VALUE_OBJECT, member,
-                               "a value object cannot have properties: they are ignored");
-    if (err == FC_OK && type && (object->has & string_keywords)) {
-        err =
-            fc_ld_object_odd(object, FC_LD_VALUE_OBJECT, member,
-                             "a value cannot have both a type and a language: the type is ignored");
+    if ((object->keywords & ~allowed) || object->node.properties.count > 0 || object->node.reverse)
+        err = fc_ld_object_warn(object, FC_LD_VALUE_OBJECT, member,
+                                "a value object cannot have properties: they are ignored");
+    if (err == FC_OK && type && (object->keywords & string_keywords)) {
+        err = fc_ld_object_warn(
+            object, FC_LD_VALUE_OBJECT, member,
+            "a value cannot have both a type and a language: the type is ignored");
         type = NULL;
     }
     if (err != FC_OK || (type && is_json_type(&type->iri)))
@@ -112,9 +112,9 @@ static enum fc_err repair_value(struct fc_ld_object *object, struct fc_ld_item *
     if (err != FC_OK)
         return err;
 
-    if (object->value->kind != FC_JSON_TEXT && (object->has & FC_LD_BIT(FC_LD_AT_LANGUAGE))) {
-        err = fc_ld_object_odd(object, FC_LD_LANGUAGE_TAGGED_VALUE, member,
-                               "only strings can have a language: read without it");
+    if (object->value->kind != FC_JSON_TEXT && (object->keywords & FC_LD_BIT(FC_LD_AT_LANGUAGE))) {
+        err = fc_ld_object_warn(object, FC_LD_LANGUAGE_TAGGED_VALUE, member,
+                                "only strings can have a language: read without it");
         item->language = fc_span(NULL, 0);
     }
     item->type = type ? type->iri : fc_span(NULL, 0);
@@ -131,12 +131,12 @@ static enum fc_err finish_value(struct fc_ld_object *object, struct fc_ld_result
     item->language = object->language;
     item->direction = object->direction;
     item->type = is_json ? object->node.types->iri : fc_span(NULL, 0);
-    out->none = !object->value || (object->value->kind == FC_JSON_NULL && !is_json);
+    out->is_null = !object->value || (object->value->kind == FC_JSON_NULL && !is_json);
     enum fc_err err = FC_OK;
     if (object->value)
         err = repair_value(object, item);
     item->index = object->index;
-    if (!out->none)
+    if (!out->is_null)
         fc_ld_append(&out->items, item);
     return err;
 }
@@ -144,20 +144,20 @@ static enum fc_err finish_value(struct fc_ld_object *object, struct fc_ld_result
 static enum fc_err finish_list(struct fc_ld_object *object, struct fc_ld_result *out)
 {
     static const unsigned list_or_set = FC_LD_BIT(FC_LD_AT_LIST) | FC_LD_BIT(FC_LD_AT_SET);
-    unsigned keywords = object->has & ~FC_LD_BIT(FC_LD_AT_INDEX);
+    unsigned keywords = object->keywords & ~FC_LD_BIT(FC_LD_AT_INDEX);
     enum fc_err err = FC_OK;
     const bool has_extra_keywords = keywords == list_or_set || (keywords & ~list_or_set);
     if (has_extra_keywords || object->node.properties.count > 0 || object->node.reverse)
-        err = fc_ld_object_odd(object, FC_LD_SET_OR_LIST_OBJECT, object->element,
-                               "a list object cannot have properties: they are ignored");
-    *out = object->within;
+        err = fc_ld_object_warn(object, FC_LD_SET_OR_LIST_OBJECT, object->element,
+                                "a list object cannot have properties: they are ignored");
+    *out = object->contents;
     if (err != FC_OK || !(keywords & FC_LD_BIT(FC_LD_AT_LIST)))
         return err;
 
     struct fc_ld_item *item = fc_ld_new_item(object->ld, FC_LD_LIST, object->element->at);
     if (!item)
         return fc_ld_no_memory(object->ld);
-    item->list = object->within.items;
+    item->list = object->contents.items;
     item->index = object->index;
     *out = (struct fc_ld_result){.items = {item, item}};
     return FC_OK;
@@ -171,7 +171,7 @@ static enum fc_err keep_properties(struct fc_ld_object *object, struct fc_ld_res
         return fc_ld_no_memory(object->ld);
     item->properties = object->node.properties;
     fc_ld_append(&out->items, item);
-    out->none = false;
+    out->is_null = false;
     return FC_OK;
 }
 
@@ -181,17 +181,17 @@ static bool is_empty_node(const struct fc_ld_object *object, bool top_level)
 {
     if (object->node.properties.count > 0 || object->node.reverse)
         return false;
-    return object->has == FC_LD_BIT(FC_LD_AT_LANGUAGE) ||
-           (top_level && (object->has & ~FC_LD_BIT(FC_LD_AT_ID)) == 0);
+    return object->keywords == FC_LD_BIT(FC_LD_AT_LANGUAGE) ||
+           (top_level && (object->keywords & ~FC_LD_BIT(FC_LD_AT_ID)) == 0);
 }
 
 enum fc_err fc_ld_object_finish(struct fc_ld_object *object, const struct fc_ld_place *place,
                                 struct fc_ld_result *out)
 {
     bool top_level = place->under == FC_LD_UNDER_NOTHING || place->under == FC_LD_UNDER_GRAPH;
-    const bool is_value = object->has & FC_LD_BIT(FC_LD_AT_VALUE);
-    const bool is_list = object->has & FC_LD_BIT(FC_LD_AT_LIST);
-    const bool is_set = object->has & FC_LD_BIT(FC_LD_AT_SET);
+    const bool is_value = object->keywords & FC_LD_BIT(FC_LD_AT_VALUE);
+    const bool is_list = object->keywords & FC_LD_BIT(FC_LD_AT_LIST);
+    const bool is_set = object->keywords & FC_LD_BIT(FC_LD_AT_SET);
     enum fc_err err = FC_OK;
     *out = (struct fc_ld_result){0};
     if (is_value)
@@ -199,19 +199,19 @@ enum fc_err fc_ld_object_finish(struct fc_ld_object *object, const struct fc_ld_
     else if (is_list || is_set)
         err = finish_list(object, out);
     else
-        out->none = is_empty_node(object, top_level);
+        out->is_null = is_empty_node(object, top_level);
 
     /* A value or list outside any property is dropped. */
     if (top_level && !is_set && out->items.first)
-        out->none = true;
-    if (out->none)
+        out->is_null = true;
+    if (out->is_null)
         out->items = (struct fc_ld_items){0};
     if (err != FC_OK)
         return err;
     if (object->ld->lossless && object->node.properties.count > 0 &&
         (is_value || is_list || is_set))
         return keep_properties(object, out);
-    if (out->none || out->items.first || out->array || is_set)
+    if (out->is_null || out->items.first || out->is_array || is_set)
         return FC_OK;
 
     /* What remains is a node. */
@@ -221,7 +221,7 @@ enum fc_err fc_ld_object_finish(struct fc_ld_object *object, const struct fc_ld_
     *item = object->node;
     item->at = object->element->at;
     item->index = object->index;
-    item->has_graph = object->has & FC_LD_BIT(FC_LD_AT_GRAPH);
+    item->has_graph = object->keywords & FC_LD_BIT(FC_LD_AT_GRAPH);
     fc_ld_append(&out->items, item);
     return FC_OK;
 }

@@ -8,6 +8,7 @@
 /* The kind of active property: none (at the top level and in @included), @graph, @reverse, or an
  * ordinary key. */
 enum fc_ld_under { FC_LD_UNDER_NOTHING, FC_LD_UNDER_GRAPH, FC_LD_UNDER_REVERSE, FC_LD_UNDER_KEY };
+
 /* Where a value stands in the document: its active property and active context. */
 struct fc_ld_place {
     enum fc_ld_under under;
@@ -16,11 +17,12 @@ struct fc_ld_place {
     const struct fc_ld_term *term;  /* the key's definition in that context; may be NULL */
     bool in_list, from_map;         /* directly inside @list; a value of an index, id or type map */
 };
+
 /* The expansion of one JSON value. */
 struct fc_ld_result {
     struct fc_ld_items items;
-    bool none;  /* it expanded to null */
-    bool array; /* it expanded to an array, even if of one item */
+    bool is_null;  /* it expanded to null */
+    bool is_array; /* it expanded to an array, even if of one item */
 };
 
 /* An object that is being expanded. Only after its last member is it known whether it is a node, a
@@ -31,42 +33,48 @@ struct fc_ld_object {
     const struct fc_json_view *key; /* the member that holds it, or NULL */
     struct fc_ld_context *context;
     struct fc_ld_context *type_context; /* `context` before type-scoped contexts were applied */
-    unsigned has;                       /* those seen so far, as a set of FC_LD_BIT */
+    unsigned keywords;                  /* those seen so far, as a set of FC_LD_BIT */
 
     struct fc_ld_item node;           /* its id, types, properties and graph */
     struct fc_ld_name *last_type;     /* the end of `node.types` */
     const struct fc_json_view *value; /* its @value member, or NULL */
     struct fc_span language, index;
     enum fc_ld_direction direction;
-    struct fc_ld_result within; /* of its @list or @set */
+    struct fc_ld_result contents; /* of its @list or @set */
 };
 
 /* Calls fc_ld_warn for one of the object's members or values. */
-FC_MUST_USE enum fc_err fc_ld_object_odd(const struct fc_ld_object *object, enum fc_ld_code code,
-                                         const struct fc_json_view *value, const char *message);
+FC_MUST_USE enum fc_err fc_ld_object_warn(const struct fc_ld_object *object, enum fc_ld_code code,
+                                          const struct fc_json_view *value, const char *message);
 
 /* -- scopes.c ---------------------------------------------------------------------------------- */
 
 /* Copies a place with another active context, in which its key is looked up again. */
-FC_MUST_USE enum fc_err fc_ld_place_move(struct fc_ld *ld, const struct fc_ld_place *from,
-                                         struct fc_ld_context *context, struct fc_ld_place *to);
+FC_MUST_USE enum fc_err fc_ld_place_with_context(struct fc_ld *ld, const struct fc_ld_place *from,
+                                                 struct fc_ld_context *context,
+                                                 struct fc_ld_place *to);
+
 /* Applies a term's scoped context, in any mode. */
-FC_MUST_USE enum fc_err fc_ld_scope(struct fc_ld *ld, struct fc_ld_context *active,
-                                    const struct fc_ld_term *term, unsigned flags,
-                                    struct fc_ld_context **result);
+FC_MUST_USE enum fc_err fc_ld_apply_scope(struct fc_ld *ld, struct fc_ld_context *active,
+                                          const struct fc_ld_term *term, unsigned flags,
+                                          struct fc_ld_context **result);
+
 /* Sets the object's contexts, applying the property-scoped, embedded and type-scoped ones in that
  * order. */
-FC_MUST_USE enum fc_err fc_ld_object_enter(struct fc_ld_object *object,
-                                           const struct fc_ld_place *place);
+FC_MUST_USE enum fc_err fc_ld_object_apply_contexts(struct fc_ld_object *object,
+                                                    const struct fc_ld_place *place);
 
 /* -- keywords.c -------------------------------------------------------------------------------- */
 
 /* Finds out whether the object has the type @json, even before its types are expanded. */
 FC_MUST_USE enum fc_err fc_ld_object_is_json(const struct fc_ld_object *object, bool *is_json);
+
 /* Expands a keyword whose value contains no nodes. For any other keyword, it only sets `*handled`
  * to false. */
-FC_MUST_USE enum fc_err fc_ld_object_take(struct fc_ld_object *object, enum fc_ld_keyword keyword,
-                                          const struct fc_json_view *member, bool *handled);
+FC_MUST_USE enum fc_err fc_ld_object_expand_keyword(struct fc_ld_object *object,
+                                                    enum fc_ld_keyword keyword,
+                                                    const struct fc_json_view *member,
+                                                    bool *handled);
 
 /* -- guess.c ----------------------------------------------------------------------------------- */
 
@@ -74,7 +82,8 @@ FC_MUST_USE enum fc_err fc_ld_object_take(struct fc_ld_object *object, enum fc_l
  * property. */
 enum fc_ld_keyword fc_ld_guess_keyword(const struct fc_ld_object *object,
                                        const struct fc_json_view *member,
-                                       const struct fc_ld_word *symbol);
+                                       const struct fc_ld_symbol *symbol);
+
 /* Whether an object maps languages to strings. `declared` is true if its term has @container
  * @language. */
 bool fc_ld_guess_language_map(struct fc_ld *ld, const struct fc_ld_context *context,
@@ -85,14 +94,17 @@ bool fc_ld_guess_language_map(struct fc_ld *ld, const struct fc_ld_context *cont
 /* Sets `*out` to a JSON literal. */
 FC_MUST_USE enum fc_err fc_ld_result_json(struct fc_ld *ld, const struct fc_json_view *value,
                                           struct fc_ld_result *out);
+
 /* With FC_LD_LIST, wraps all items in one list. With FC_LD_NODE, wraps each in a graph of its
  * own. */
 FC_MUST_USE enum fc_err fc_ld_result_wrap(struct fc_ld *ld, enum fc_ld_kind kind, const uint8_t *at,
                                           struct fc_ld_result *result);
+
 /* Adds values of a reverse property: nodes whose property `iri` points to the object. */
-FC_MUST_USE enum fc_err fc_ld_object_reverse(struct fc_ld_object *object, struct fc_span iri,
-                                             uint32_t hash, const uint8_t *at,
-                                             struct fc_ld_items items);
+FC_MUST_USE enum fc_err fc_ld_object_add_reverse(struct fc_ld_object *object, struct fc_span iri,
+                                                 uint32_t hash, const uint8_t *at,
+                                                 struct fc_ld_items items);
+
 /* Turns an object whose members are all expanded into its result. */
 FC_MUST_USE enum fc_err fc_ld_object_finish(struct fc_ld_object *object,
                                             const struct fc_ld_place *place,
@@ -109,6 +121,7 @@ static inline bool fc_ld_is_simple_reference(const struct fc_ld_term *term,
     return object->count == 1 && id->kind == FC_JSON_TEXT &&
            fc_span_eq(id->name, fc_span_str("@id")) && !(term && term->context);
 }
+
 static inline bool fc_ld_is_simple_string(const struct fc_ld_term *term,
                                           const struct fc_json_view *object)
 {
@@ -119,30 +132,34 @@ static inline bool fc_ld_is_simple_string(const struct fc_ld_term *term,
 }
 
 /* Expands a member's value according to its term. */
-FC_MUST_USE enum fc_err fc_ld_object_member(struct fc_ld_object *object,
-                                            const struct fc_json_view *member,
-                                            const struct fc_ld_term *term,
-                                            struct fc_ld_result *out);
+FC_MUST_USE enum fc_err fc_ld_object_expand_member(struct fc_ld_object *object,
+                                                   const struct fc_json_view *member,
+                                                   const struct fc_ld_term *term,
+                                                   struct fc_ld_result *out);
+
 /* Reports an undefined key, and reads any documents nested under it. */
-FC_MUST_USE enum fc_err fc_ld_object_unknown(struct fc_ld_object *object,
-                                             const struct fc_json_view *member);
+FC_MUST_USE enum fc_err fc_ld_object_skip_undefined(struct fc_ld_object *object,
+                                                    const struct fc_json_view *member);
+
 /* Expands an object whose contexts have been applied. */
 FC_MUST_USE enum fc_err fc_ld_object_expand(struct fc_ld_object *object,
                                             const struct fc_ld_place *place,
                                             struct fc_ld_result *out);
+
 /* Expands any JSON value (API, 5.1). */
-FC_MUST_USE enum fc_err fc_ld_element(struct fc_ld *ld, const struct fc_ld_place *place,
-                                      const struct fc_json_view *element, struct fc_ld_result *out);
+FC_MUST_USE enum fc_err fc_ld_expand_element(struct fc_ld *ld, const struct fc_ld_place *place,
+                                             const struct fc_json_view *element,
+                                             struct fc_ld_result *out);
 
 /* Returns the items of an expanded document. If it is only a @graph, these are the graph's
  * contents. */
-struct fc_ld_items fc_ld_opened(const struct fc_ld_result *result);
+struct fc_ld_items fc_ld_unwrap_graph(const struct fc_ld_result *result);
 
 /* -- fast_path.c ------------------------------------------------------------------------------- */
 
-/* Emits the statements of a top-level value, as fc_ld_element would expand it. */
-FC_MUST_USE enum fc_err fc_ld_straight(const struct fc_ld_handing *emitter,
-                                       const struct fc_ld_place *place,
-                                       const struct fc_json_view *value);
+/* Emits the statements of a top-level value, as fc_ld_expand_element would expand it. */
+FC_MUST_USE enum fc_err fc_ld_emit_directly(const struct fc_ld_emitter *emitter,
+                                            const struct fc_ld_place *place,
+                                            const struct fc_json_view *value);
 
 #endif

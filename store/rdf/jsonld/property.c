@@ -23,7 +23,7 @@ void fc_ld_append_all(struct fc_ld_items *items, struct fc_ld_items more)
 struct fc_ld_item *fc_ld_new_item(struct fc_ld *ld, enum fc_ld_kind kind, const uint8_t *at)
 {
     enum { HALF = sizeof(struct fc_ld_item) / 2 };
-    struct fc_ld_item *item = fc_arena_take(ld->into, sizeof *item);
+    struct fc_ld_item *item = fc_arena_alloc(ld->current_arena, sizeof *item);
     if (item) {
         /* Cleared in two halves: for a single call, gcc uses "rep stos", which is slow to start. */
         memset(item, 0, HALF);
@@ -38,7 +38,7 @@ enum { LINEAR_SEARCH_MAX = 16 }; /* more properties than this get a hash table *
 
 static enum fc_err build_index(struct fc_ld *ld, struct fc_ld_properties *properties)
 {
-    properties->table = fc_ld_new(ld, sizeof *properties->table);
+    properties->table = fc_ld_alloc(ld, sizeof *properties->table);
     if (!properties->table)
         return fc_ld_no_memory(ld);
     enum fc_err err = FC_OK;
@@ -85,7 +85,7 @@ enum fc_err fc_ld_ensure_property(struct fc_ld *ld, struct fc_ld_properties *pro
     if (property || err != FC_OK)
         return err;
 
-    *out = property = fc_ld_new(ld, sizeof *property);
+    *out = property = fc_ld_alloc(ld, sizeof *property);
     if (!property)
         return fc_ld_no_memory(ld);
     property->iri = iri;

@@ -14,17 +14,17 @@ enum fc_err fc_ld_create(const struct fc_ld_options *options, struct fc_ld **out
     if (!ld)
         return FC_E_NOMEM;
     ld->options = *options;
-    ld->shared.bound = FC_LD_MEMORY;
-    ld->into = &ld->shared;
-    ld->nothing = fc_ld_new(ld, sizeof *ld->nothing);
-    if (!ld->nothing) {
+    ld->shared.bytes_max = FC_LD_MEMORY;
+    ld->current_arena = &ld->shared;
+    ld->empty_context = fc_ld_alloc(ld, sizeof *ld->empty_context);
+    if (!ld->empty_context) {
         fc_ld_destroy(ld);
         *out = NULL;
         return FC_E_NOMEM;
     }
     if (options->base.len > 0)
-        ld->nothing->base = options->base;
-    ld->into = &ld->arena;
+        ld->empty_context->base = options->base;
+    ld->current_arena = &ld->arena;
     ld->arena.source = &fc_spill_source; /* a document that has no parts may be large */
     return FC_OK;
 }
@@ -41,22 +41,22 @@ void fc_ld_destroy(struct fc_ld *ld)
 
 const struct fc_ld_fault *fc_ld_fault(const struct fc_ld *ld)
 {
-    return &ld->fault;
+    return &ld->error;
 }
 
-void fc_ld_start(struct fc_ld *ld, struct fc_span text)
+void fc_ld_begin_document(struct fc_ld *ld, struct fc_span text)
 {
     fc_arena_clear(&ld->arena);
-    ld->arena.bound = FC_LD_MEMORY + (size_t)FC_LD_MEMORY_EACH * text.len;
-    ld->into = &ld->arena;
-    ld->steps = FC_LD_STEPS + (uint64_t)FC_LD_STEPS_EACH * text.len;
+    ld->arena.bytes_max = FC_LD_MEMORY + (size_t)FC_LD_MEMORY_EACH * text.len;
+    ld->current_arena = &ld->arena;
+    ld->steps_left = FC_LD_STEPS + (uint64_t)FC_LD_STEPS_EACH * text.len;
     ld->text = text;
-    ld->blanks = 0;
-    ld->fault = (struct fc_ld_fault){0};
+    ld->blank_count = 0;
+    ld->error = (struct fc_ld_fault){0};
 }
 
-enum fc_err fc_ld_view(struct fc_ld *ld, struct fc_span text, size_t *used,
-                       const struct fc_json_view **view)
+enum fc_err fc_ld_parse_json(struct fc_ld *ld, struct fc_span text, size_t *used,
+                             const struct fc_json_view **view)
 {
     struct fc_error json_error;
     unsigned line, column;
@@ -70,19 +70,19 @@ enum fc_err fc_ld_view(struct fc_ld *ld, struct fc_span text, size_t *used,
         line--;
     if (column > 0)
         column--;
-    ld->fault.line = json_error.line + line;
-    ld->fault.column = json_error.line > 1 ? json_error.column : json_error.column + column;
-    fc_error_copy_text(&json_error, ld->fault.text, sizeof ld->fault.text);
+    ld->error.line = json_error.line + line;
+    ld->error.column = json_error.line > 1 ? json_error.column : json_error.column + column;
+    fc_error_copy_text(&json_error, ld->error.text, sizeof ld->error.text);
     if (!json_error.text[0])
         return fc_ld_no_memory(ld);
     return FC_E_FORMAT;
 }
 
-void fc_ld_say_bound(struct fc_ld *ld)
+void fc_ld_report_limit(struct fc_ld *ld)
 {
-    bool out_of_memory = ld->into->full;
-    if (!ld->fault.text[0])
-        snprintf(ld->fault.text, sizeof ld->fault.text,
+    bool out_of_memory = ld->current_arena->over_limit;
+    if (!ld->error.text[0])
+        snprintf(ld->error.text, sizeof ld->error.text,
                  "its contexts and terms expand to too much data (the limit is %d %s plus %d for "
                  "each byte): use fewer of them, or split the document",
                  out_of_memory ? FC_LD_MEMORY : FC_LD_STEPS,
@@ -90,12 +90,12 @@ void fc_ld_say_bound(struct fc_ld *ld)
                  out_of_memory ? FC_LD_MEMORY_EACH : FC_LD_STEPS_EACH);
 }
 
-enum fc_err fc_ld_join(struct fc_ld *ld, struct fc_span a, struct fc_span b, struct fc_span *out)
+enum fc_err fc_ld_concat(struct fc_ld *ld, struct fc_span a, struct fc_span b, struct fc_span *out)
 {
     enum fc_err err = fc_ld_spend(ld, 1 + (a.len + b.len) / 4);
     if (err != FC_OK)
         return err;
-    uint8_t *joined = fc_arena_take(ld->into, a.len + b.len + 1);
+    uint8_t *joined = fc_arena_alloc(ld->current_arena, a.len + b.len + 1);
     if (!joined)
         return fc_ld_no_memory(ld);
 
@@ -107,17 +107,17 @@ enum fc_err fc_ld_join(struct fc_ld *ld, struct fc_span a, struct fc_span b, str
     return FC_OK;
 }
 
-enum fc_err fc_ld_refuse(struct fc_ld *ld, enum fc_ld_code code, struct fc_span name,
-                         const uint8_t *at, const char *message)
+enum fc_err fc_ld_fail(struct fc_ld *ld, enum fc_ld_code code, struct fc_span name,
+                       const uint8_t *at, const char *message)
 {
-    struct fc_ld_fault *fault = &ld->fault;
+    struct fc_ld_fault *error = &ld->error;
     enum { SHOWN_NAME_BYTES = 80 };
     size_t len = fc_utf8_fit(name, SHOWN_NAME_BYTES);
-    *fault = (struct fc_ld_fault){.code = code};
-    snprintf(fault->text, sizeof fault->text, "\"%.*s%s\": %s", (int)len, (const char *)name.data,
+    *error = (struct fc_ld_fault){.code = code};
+    snprintf(error->text, sizeof error->text, "\"%.*s%s\": %s", (int)len, (const char *)name.data,
              len < name.len ? "…" : "", message);
     if (at && at >= ld->text.data && at <= ld->text.data + ld->text.len)
-        fc_json_view_place(ld->text, at, &fault->line, &fault->column);
+        fc_json_view_place(ld->text, at, &error->line, &error->column);
     return FC_E_FORMAT;
 }
 
@@ -130,18 +130,18 @@ enum fc_err fc_ld_warn(struct fc_ld *ld, enum fc_ld_code code, struct fc_span na
         return ld->options.odd(ld->options.ctx, &warning);
     if (code == FC_LD_KEY || code == FC_LD_ALONE) /* the specification ignores these */
         return FC_OK;
-    return fc_ld_refuse(ld, code, name, at, message);
+    return fc_ld_fail(ld, code, name, at, message);
 }
 
-struct fc_span fc_ld_named(const struct fc_json_view *value)
+struct fc_span fc_ld_display_name(const struct fc_json_view *value)
 {
     if (value->name.data)
         return value->name;
     return value->kind == FC_JSON_TEXT ? value->text : fc_span("", 0);
 }
 
-const struct fc_json_view *fc_ld_listed(const struct fc_json_view *value,
-                                        struct fc_json_view *single)
+const struct fc_json_view *fc_ld_as_list(const struct fc_json_view *value,
+                                         struct fc_json_view *single)
 {
     if (value->kind == FC_JSON_ARRAY)
         return value->first;

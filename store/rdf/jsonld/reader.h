@@ -6,20 +6,21 @@
 
 /* Records that the document exceeds the limit on memory or steps, unless an error is already set.
  */
-void fc_ld_say_bound(struct fc_ld *ld);
+void fc_ld_report_limit(struct fc_ld *ld);
 
 /* The error after a failed allocation. A macro, so that the static analyser sees at any depth of
  * calls that it is never FC_OK. */
-#define fc_ld_no_memory(ld) ((ld)->into->full ? (fc_ld_say_bound(ld), FC_E_BOUND) : FC_E_NOMEM)
+#define fc_ld_no_memory(ld)                                                                        \
+    ((ld)->current_arena->over_limit ? (fc_ld_report_limit(ld), FC_E_BOUND) : FC_E_NOMEM)
 
 /* Takes steps from the work budget. If too few are left, records that and returns FC_E_BOUND. */
 FC_MUST_USE static inline enum fc_err fc_ld_spend(struct fc_ld *ld, uint64_t steps)
 {
-    if (steps > ld->steps) {
-        fc_ld_say_bound(ld);
+    if (steps > ld->steps_left) {
+        fc_ld_report_limit(ld);
         return FC_E_BOUND;
     }
-    ld->steps -= steps;
+    ld->steps_left -= steps;
     return FC_OK;
 }
 
@@ -27,7 +28,7 @@ FC_MUST_USE static inline enum fc_err fc_ld_spend(struct fc_ld *ld, uint64_t ste
  * fails. */
 static inline void fc_ld_spend_unchecked(struct fc_ld *ld, uint64_t steps)
 {
-    ld->steps -= steps < ld->steps ? steps : ld->steps;
+    ld->steps_left -= steps < ld->steps_left ? steps : ld->steps_left;
 }
 
 #endif

@@ -9,15 +9,15 @@ static enum fc_err cache_document(struct fc_ld *ld, struct fc_span url, struct f
                                   bool missing, struct fc_ld_document **document)
 {
     const struct fc_json_view *top;
-    struct fc_ld_document *entry = fc_arena_take(&ld->shared, sizeof *entry + url.len + text.len);
+    struct fc_ld_document *entry = fc_arena_alloc(&ld->shared, sizeof *entry + url.len + text.len);
     if (!entry)
-        return fc_arena_fault(&ld->shared);
+        return fc_arena_error(&ld->shared);
     uint8_t *copy = (uint8_t *)(entry + 1);
     memcpy(copy, url.data, url.len);
     if (text.len > 0)
         memcpy(copy + url.len, text.data, text.len);
     *entry = (struct fc_ld_document){
-        .next = ld->loaded, .address = fc_span(copy, url.len), .missing = missing};
+        .next = ld->loaded, .url = fc_span(copy, url.len), .missing = missing};
     text.data = copy + url.len;
 
     if (!missing) {
@@ -40,14 +40,14 @@ static enum fc_err report_missing(struct fc_ld *ld, struct fc_span url, const ui
     const struct fc_ld_odd warning = {FC_LD_LOADING_CONTEXT, url, at, text, fc_span("", 0)};
     if (fc_ld_is_lenient(ld))
         return ld->options.odd(ld->options.ctx, &warning);
-    return fc_ld_refuse(ld, FC_LD_LOADING_CONTEXT, url, at, text);
+    return fc_ld_fail(ld, FC_LD_LOADING_CONTEXT, url, at, text);
 }
 
-enum fc_err fc_ld_note_unknown(struct fc_ld *ld, struct fc_span url)
+enum fc_err fc_ld_record_unknown_context(struct fc_ld *ld, struct fc_span url)
 {
     if (!ld->lossless)
         return FC_OK;
-    struct fc_ld_name *entry = fc_ld_new(ld, sizeof *entry);
+    struct fc_ld_name *entry = fc_ld_alloc(ld, sizeof *entry);
     if (!entry)
         return fc_ld_no_memory(ld);
     *entry = (struct fc_ld_name){ld->cache.unknown, url, NULL};
@@ -55,16 +55,17 @@ enum fc_err fc_ld_note_unknown(struct fc_ld *ld, struct fc_span url)
     return FC_OK;
 }
 
-enum fc_err fc_ld_load(struct fc_ld *ld, struct fc_span url, const struct fc_json_view *reference,
-                       struct fc_ld_document **document)
+enum fc_err fc_ld_load_remote(struct fc_ld *ld, struct fc_span url,
+                              const struct fc_json_view *reference,
+                              struct fc_ld_document **document)
 {
     struct fc_buf text = {0};
     struct fc_ld_document *cached = ld->loaded;
-    for (; cached && !fc_span_eq(cached->address, url); cached = cached->next)
+    for (; cached && !fc_span_eq(cached->url, url); cached = cached->next)
         fc_ld_spend_unchecked(ld, 1);
     *document = cached;
     if (cached && cached->missing)
-        return fc_ld_note_unknown(ld, cached->address);
+        return fc_ld_record_unknown_context(ld, cached->url);
     if (cached)
         return FC_OK;
 
@@ -78,6 +79,6 @@ enum fc_err fc_ld_load(struct fc_ld *ld, struct fc_span url, const struct fc_jso
         err = cache_document(ld, url, fc_buf_span(&text), missing, document);
     fc_buf_finish(&text);
     if (err == FC_OK && missing)
-        err = fc_ld_note_unknown(ld, (*document)->address);
+        err = fc_ld_record_unknown_context(ld, (*document)->url);
     return err;
 }

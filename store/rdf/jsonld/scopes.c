@@ -4,10 +4,10 @@
 #include "store/rdf/jsonld/object.h"
 #include "store/rdf/jsonld/reader.h"
 
-enum fc_err fc_ld_place_move(struct fc_ld *ld, const struct fc_ld_place *from,
-                             struct fc_ld_context *context, struct fc_ld_place *to)
+enum fc_err fc_ld_place_with_context(struct fc_ld *ld, const struct fc_ld_place *from,
+                                     struct fc_ld_context *context, struct fc_ld_place *to)
 {
-    struct fc_ld_word *symbol;
+    struct fc_ld_symbol *symbol;
     *to = *from;
     to->context = context;
     if (context == from->context || from->under != FC_LD_UNDER_KEY)
@@ -18,20 +18,20 @@ enum fc_err fc_ld_place_move(struct fc_ld *ld, const struct fc_ld_place *from,
     return err;
 }
 
-enum fc_err fc_ld_scope(struct fc_ld *ld, struct fc_ld_context *active,
-                        const struct fc_ld_term *term, unsigned flags,
-                        struct fc_ld_context **result)
+enum fc_err fc_ld_apply_scope(struct fc_ld *ld, struct fc_ld_context *active,
+                              const struct fc_ld_term *term, unsigned flags,
+                              struct fc_ld_context **result)
 {
     *result = active;
     if (ld->lossless)
-        return fc_ld_cache_scope(ld, term, flags, result);
-    return fc_ld_context_scope(ld, active, term, flags, result);
+        return fc_ld_cache_apply_scoped(ld, term, flags, result);
+    return fc_ld_context_apply_scoped(ld, active, term, flags, result);
 }
 
 /* A cheap test that saves the lookup for most keys. */
 static bool may_be_keyword(const struct fc_ld_context *context, struct fc_span name)
 {
-    return name.len <= context->aliases || name.data[0] == '@';
+    return name.len <= context->alias_len_max || name.data[0] == '@';
 }
 
 /* Finds out whether the element is a nested node, into which a type-scoped context does not
@@ -43,7 +43,7 @@ static enum fc_err starts_new_node(struct fc_ld *ld, struct fc_ld_context *conte
     *is_new_node = true;
     for (const struct fc_json_view *member = element->first; member && err == FC_OK;
          member = member->next) {
-        struct fc_ld_word *symbol;
+        struct fc_ld_symbol *symbol;
         if (ld->lossless && !may_be_keyword(context, member->name))
             continue;
         err = fc_ld_expand_key(ld, context, member->name, member->hash, &symbol);
@@ -77,14 +77,14 @@ static enum fc_err find_scoped_types(const struct fc_ld_object *object, struct s
     for (const struct fc_json_view *member = object->element->first; member && err == FC_OK;
          member = member->next) {
         struct fc_json_view single;
-        struct fc_ld_word *symbol;
+        struct fc_ld_symbol *symbol;
         if (object->ld->lossless && !may_be_keyword(object->type_context, member->name))
             continue;
         err =
             fc_ld_expand_key(object->ld, object->type_context, member->name, member->hash, &symbol);
         if (err != FC_OK || symbol->iri.keyword != FC_LD_AT_TYPE)
             continue;
-        for (const struct fc_json_view *item = fc_ld_listed(member, &single); item && err == FC_OK;
+        for (const struct fc_json_view *item = fc_ld_as_list(member, &single); item && err == FC_OK;
              item = item->next) {
             if (item->kind != FC_JSON_TEXT)
                 continue;
@@ -105,24 +105,25 @@ static enum fc_err apply_type_scopes(struct fc_ld_object *object)
 {
     struct scoped_type single, *list = &single;
     size_t count = 0;
-    if (!object->context->scoped)
+    if (!object->context->has_scoped_terms)
         return FC_OK;
 
     enum fc_err err = find_scoped_types(object, list, 1, &count);
     if (err == FC_OK && count > 1) {
-        list = fc_ld_new(object->ld, count * sizeof *list);
+        list = fc_ld_alloc(object->ld, count * sizeof *list);
         if (!list)
             return fc_ld_no_memory(object->ld);
         err = find_scoped_types(object, list, count, &count);
         qsort(list, count, sizeof *list, compare_scoped_types);
     }
     for (size_t i = 0; i < count && err == FC_OK; i++)
-        err = fc_ld_scope(object->ld, object->context, list[i].term, FC_LD_NO_PROPAGATE,
-                          &object->context);
+        err = fc_ld_apply_scope(object->ld, object->context, list[i].term, FC_LD_NO_PROPAGATE,
+                                &object->context);
     return err;
 }
 
-enum fc_err fc_ld_object_enter(struct fc_ld_object *object, const struct fc_ld_place *place)
+enum fc_err fc_ld_object_apply_contexts(struct fc_ld_object *object,
+                                        const struct fc_ld_place *place)
 {
     const struct fc_json_view *embedded = fc_json_view_get(object->element, "@context");
     struct fc_ld_context **context = &object->context;
@@ -135,9 +136,9 @@ enum fc_err fc_ld_object_enter(struct fc_ld_object *object, const struct fc_ld_p
         *context = (*context)->previous;
 
     if (err == FC_OK && place->term && place->term->context)
-        err = fc_ld_scope(object->ld, *context, place->term, FC_LD_OVERRIDE, context);
+        err = fc_ld_apply_scope(object->ld, *context, place->term, FC_LD_OVERRIDE, context);
     if (err == FC_OK && embedded && object->ld->lossless)
-        err = fc_ld_cache_embedded(object->ld, embedded, context);
+        err = fc_ld_cache_apply_embedded(object->ld, embedded, context);
     else if (err == FC_OK && embedded)
         err = fc_ld_context_apply(object->ld, *context, embedded, object->ld->options.base, 0,
                                   context);

@@ -17,7 +17,7 @@ struct entries {
 struct definition {
     struct fc_ld *ld;
     const struct fc_ld_local *local;
-    struct fc_ld_word *symbol;
+    struct fc_ld_symbol *symbol;
     struct fc_ld_term *term;
     const struct entries *entries;
     bool dropped; /* it has no IRI mapping and is ignored */
@@ -57,15 +57,16 @@ static bool is_iri_or_blank(struct fc_span text)
 /* Defines `name` now, if it is still pending in the same local context. */
 static enum fc_err define_dependency(const struct definition *def, struct fc_span name)
 {
-    struct fc_ld_word *symbol = fc_ld_word_here(def->local->context, name, fc_json_view_hash(name));
-    if (!symbol || symbol->state == FC_LD_KNOWN)
+    struct fc_ld_symbol *symbol =
+        fc_ld_find_own_symbol(def->local->context, name, fc_json_view_hash(name));
+    if (!symbol || symbol->state == FC_LD_DEFINED)
         return FC_OK;
-    if (def->ld->defining == FC_LD_DEPTH_MAX) /* each level uses stack space */
-        return fc_ld_refuse(def->ld, FC_LD_NO_FAULT, symbol->name, symbol->entry->at,
-                            "more than 128 terms are defined by one another in a chain");
-    def->ld->defining++;
-    enum fc_err err = fc_ld_define(def->ld, def->local, symbol);
-    def->ld->defining--;
+    if (def->ld->definition_depth == FC_LD_DEPTH_MAX) /* each level uses stack space */
+        return fc_ld_fail(def->ld, FC_LD_NO_CODE, symbol->name, symbol->entry->at,
+                          "more than 128 terms are defined by one another in a chain");
+    def->ld->definition_depth++;
+    enum fc_err err = fc_ld_define_term(def->ld, def->local, symbol);
+    def->ld->definition_depth--;
     return err;
 }
 
@@ -129,7 +130,7 @@ static enum fc_err set_reverse(struct definition *def)
                          "@reverse cannot be combined with @id or @nest");
     if (reverse->kind != FC_JSON_TEXT)
         return drop_term(def, FC_LD_IRI_MAPPING, "the @reverse of a term must be a string");
-    if (fc_ld_like_keyword(reverse->text)) {
+    if (fc_ld_has_keyword_form(reverse->text)) {
         def->dropped = true;
         return FC_OK;
     }
@@ -149,9 +150,9 @@ static enum fc_err check_maps_to_itself(struct definition *def)
         return FC_OK;
 
     /* Expand the name as if it had no definition, without that counting as a cycle. */
-    def->symbol->state = FC_LD_KNOWN;
+    def->symbol->state = FC_LD_DEFINED;
     enum fc_err err = expand_iri(def, def->symbol->name, &itself);
-    def->symbol->state = FC_LD_AT_WORK;
+    def->symbol->state = FC_LD_IN_PROGRESS;
     if (err == FC_OK &&
         (itself.keyword != def->term->iri.keyword || !fc_span_eq(itself.text, def->term->iri.text)))
         err = drop_term(def, FC_LD_IRI_MAPPING,
@@ -168,7 +169,7 @@ static enum fc_err set_id(struct definition *def)
         return FC_OK;
     if (id->kind != FC_JSON_TEXT)
         return drop_term(def, FC_LD_IRI_MAPPING, "the @id of a term must be a string");
-    if (!fc_ld_keyword(id->text) && fc_ld_like_keyword(id->text)) {
+    if (!fc_ld_keyword(id->text) && fc_ld_has_keyword_form(id->text)) {
         def->dropped = true;
         return FC_OK;
     }
@@ -206,15 +207,15 @@ static enum fc_err set_iri_from_name(struct definition *def)
         iri->text = name;
         if (err != FC_OK || !term || !term->iri.text.data)
             return err;
-        return fc_ld_join(def->ld, term->iri.text, fc_span(name.data + len + 1, name.len - len - 1),
-                          &iri->text);
+        return fc_ld_concat(def->ld, term->iri.text,
+                            fc_span(name.data + len + 1, name.len - len - 1), &iri->text);
     }
     if (fc_ld_keyword(name) == FC_LD_AT_TYPE) {
         iri->keyword = FC_LD_AT_TYPE;
         return FC_OK;
     }
     if (context->vocab.data)
-        return fc_ld_join(def->ld, context->vocab, name, &iri->text);
+        return fc_ld_concat(def->ld, context->vocab, name, &iri->text);
     return drop_term(def, FC_LD_IRI_MAPPING, "the term has no IRI mapping: give it an @id");
 }
 
@@ -255,7 +256,7 @@ static enum fc_err set_container(struct definition *def)
     if (!container || container->kind == FC_JSON_NULL)
         return FC_OK;
 
-    for (const struct fc_json_view *item = fc_ld_listed(container, &single); item;
+    for (const struct fc_json_view *item = fc_ld_as_list(container, &single); item;
          item = item->next) {
         enum fc_ld_keyword keyword =
             item->kind == FC_JSON_TEXT ? fc_ld_keyword(item->text) : FC_LD_NO_KEYWORD;
@@ -380,8 +381,8 @@ static enum fc_err build_term(struct definition *def)
     def->term->context = def->entries->by_keyword[FC_LD_AT_CONTEXT];
     def->term->base_url = def->local->base_url;
     if (err == FC_OK && def->term->iri.text.len > FC_LD_TERM_BYTES_MAX)
-        return fc_ld_refuse(def->ld, FC_LD_NO_FAULT, def->symbol->name, def->symbol->entry->at,
-                            "expands to more than 4,096 bytes");
+        return fc_ld_fail(def->ld, FC_LD_NO_CODE, def->symbol->name, def->symbol->entry->at,
+                          "expands to more than 4,096 bytes");
     return err;
 }
 
@@ -418,28 +419,28 @@ static bool is_type_definition(const struct entries *entries, const struct fc_js
 
 /* Whether a name can be defined. If not, `*code` is the error, or FC_LD_NO_CODE if the name is to
  * be ignored silently. */
-static bool may_define(const struct fc_ld *ld, const struct fc_ld_word *symbol,
+static bool may_define(const struct fc_ld *ld, const struct fc_ld_symbol *symbol,
                        const struct entries *entries, enum fc_ld_code *code)
 {
     enum fc_ld_keyword keyword = fc_ld_keyword(symbol->name);
     const struct fc_json_view *value = symbol->entry;
     bool is_definition =
         value->kind == FC_JSON_NULL || value->kind == FC_JSON_TEXT || value->kind == FC_JSON_OBJECT;
-    *code = FC_LD_NO_FAULT;
+    *code = FC_LD_NO_CODE;
     if (keyword == FC_LD_AT_TYPE && !ld->options.mode_1_0 && is_type_definition(entries, value))
         return true;
     if (keyword)
         *code = FC_LD_KEYWORD_REDEFINITION;
     else if (symbol->name.len == 0 || !is_definition)
         *code = FC_LD_TERM_DEFINITION;
-    return !*code && !fc_ld_like_keyword(symbol->name);
+    return !*code && !fc_ld_has_keyword_form(symbol->name);
 }
 
 /* Spends steps, because looking up every member of an object takes quadratic time. */
 static const struct fc_json_view *find_member(struct fc_ld *ld, const struct fc_json_view *object,
                                               struct fc_span name)
 {
-    for (const struct fc_json_view *at = object->first; at && ld->steps > 0; at = at->next) {
+    for (const struct fc_json_view *at = object->first; at && ld->steps_left > 0; at = at->next) {
         if (fc_span_eq(at->name, name))
             return at;
         fc_ld_spend_unchecked(ld, 1);
@@ -486,7 +487,7 @@ static bool same_term(struct fc_ld *ld, const struct fc_ld_term *a, const struct
 
 /* Replaces the definition `previous` with `term`, and updates the context's summary of its terms.
  * Either may be NULL. */
-static void install_term(struct fc_ld_context *context, struct fc_ld_word *symbol,
+static void install_term(struct fc_ld_context *context, struct fc_ld_symbol *symbol,
                          const struct fc_ld_term *term, const struct fc_ld_term *previous)
 {
     symbol->term = term;
@@ -495,37 +496,37 @@ static void install_term(struct fc_ld_context *context, struct fc_ld_word *symbo
     if (previous && previous->protect)
         context->protected_count--;
     if (term && term->context)
-        context->scoped = true;
-    if (term && term->iri.keyword && symbol->name.len > context->aliases)
-        context->aliases = symbol->name.len;
+        context->has_scoped_terms = true;
+    if (term && term->iri.keyword && symbol->name.len > context->alias_len_max)
+        context->alias_len_max = symbol->name.len;
 }
 
-enum fc_err fc_ld_define(struct fc_ld *ld, const struct fc_ld_local *local,
-                         struct fc_ld_word *symbol)
+enum fc_err fc_ld_define_term(struct fc_ld *ld, const struct fc_ld_local *local,
+                              struct fc_ld_symbol *symbol)
 {
     struct entries entries;
     struct definition def = {.ld = ld, .local = local, .symbol = symbol, .entries = &entries};
     const struct fc_ld_term *previous = symbol->term;
     enum fc_ld_code code;
-    if (symbol->state == FC_LD_KNOWN)
+    if (symbol->state == FC_LD_DEFINED)
         return FC_OK;
-    if (symbol->state == FC_LD_AT_WORK)
+    if (symbol->state == FC_LD_IN_PROGRESS)
         return fc_ld_warn(ld, FC_LD_CYCLIC_IRI_MAPPING, symbol->name, symbol->entry->at,
                           "its definition is circular: ignored");
 
     read_entries(symbol->entry, &entries);
     if (!may_define(ld, symbol, &entries, &code)) {
-        symbol->state = FC_LD_KNOWN;
-        if (code == FC_LD_NO_FAULT)
+        symbol->state = FC_LD_DEFINED;
+        if (code == FC_LD_NO_CODE)
             return FC_OK;
         const char *message = code == FC_LD_KEYWORD_REDEFINITION ? "keywords cannot be redefined"
                                                                  : "not a valid term definition";
         return fc_ld_warn(ld, code, symbol->name, symbol->entry->at, message);
     }
 
-    symbol->state = FC_LD_AT_WORK;
+    symbol->state = FC_LD_IN_PROGRESS;
     symbol->term = NULL;
-    def.term = fc_ld_new(ld, sizeof *def.term);
+    def.term = fc_ld_alloc(ld, sizeof *def.term);
     enum fc_err err;
     if (!def.term)
         err = fc_ld_no_memory(ld);
@@ -533,7 +534,7 @@ enum fc_err fc_ld_define(struct fc_ld *ld, const struct fc_ld_local *local,
         err = fc_ld_spend(ld, DEFINITION_STEPS);
     if (err == FC_OK)
         err = build_term(&def);
-    symbol->state = FC_LD_KNOWN;
+    symbol->state = FC_LD_DEFINED;
     if (err != FC_OK)
         return err;
 

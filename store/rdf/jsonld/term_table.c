@@ -5,54 +5,54 @@
 
 struct fc_ld_context *fc_ld_context_derive(struct fc_ld *ld, struct fc_ld_context *outer)
 {
-    struct fc_ld_context *context = fc_arena_take(ld->into, sizeof *context);
+    struct fc_ld_context *context = fc_arena_alloc(ld->current_arena, sizeof *context);
     if (!context)
         return NULL;
     *context = *outer;
     context->outer = outer;
-    context->words = (struct fc_ld_table){0};
+    context->symbols = (struct fc_ld_table){0};
     context->depth++;
-    context->made = NULL;
+    context->applied = NULL;
     context->cached = NULL;
-    context->choices = NULL;
+    context->inverse = NULL;
     context->ready = false;
-    context->stands_for = NULL;
+    context->shared_twin = NULL;
     return context;
 }
 
-static inline struct fc_ld_word *probe_for(const struct fc_ld_context *context, struct fc_span name,
-                                           struct fc_hash_probe *probe)
+static inline struct fc_ld_symbol *probe_for(const struct fc_ld_context *context,
+                                             struct fc_span name, struct fc_hash_probe *probe)
 {
     while (fc_hash_probe_next(probe)) {
-        struct fc_ld_word *symbol = context->words.items[probe->value];
+        struct fc_ld_symbol *symbol = context->symbols.items[probe->value];
         if (fc_span_eq(symbol->name, name))
             return symbol;
     }
     return NULL;
 }
 
-struct fc_ld_word *fc_ld_word_here(const struct fc_ld_context *context, struct fc_span name,
-                                   uint32_t hash)
+struct fc_ld_symbol *fc_ld_find_own_symbol(const struct fc_ld_context *context, struct fc_span name,
+                                           uint32_t hash)
 {
-    struct fc_hash_probe probe = fc_hash_table_probe(&context->words.index, hash);
+    struct fc_hash_probe probe = fc_hash_table_probe(&context->symbols.index, hash);
     return probe_for(context, name, &probe);
 }
 
 /* Finds a symbol in this context only, and charges collisions to the work budget. */
-static inline struct fc_ld_word *find_own(struct fc_ld *ld, const struct fc_ld_context *context,
-                                          struct fc_span name, uint32_t hash)
+static inline struct fc_ld_symbol *find_own(struct fc_ld *ld, const struct fc_ld_context *context,
+                                            struct fc_span name, uint32_t hash)
 {
-    struct fc_hash_probe probe = fc_hash_table_probe(&context->words.index, hash);
-    struct fc_ld_word *symbol = probe_for(context, name, &probe);
+    struct fc_hash_probe probe = fc_hash_table_probe(&context->symbols.index, hash);
+    struct fc_ld_symbol *symbol = probe_for(context, name, &probe);
     fc_ld_spend_unchecked(ld, fc_ld_table_skipped(&probe));
     return symbol;
 }
 
 /* Finds the innermost symbol in `context`, which may be NULL, and its outer contexts. */
-static struct fc_ld_word *find_inherited(struct fc_ld *ld, const struct fc_ld_context *context,
-                                         struct fc_span name, uint32_t hash)
+static struct fc_ld_symbol *find_inherited(struct fc_ld *ld, const struct fc_ld_context *context,
+                                           struct fc_span name, uint32_t hash)
 {
-    struct fc_ld_word *symbol = NULL;
+    struct fc_ld_symbol *symbol = NULL;
     /* Charge for the whole chain, whichever symbols earlier documents have cached. */
     if (ld->lossless && context)
         fc_ld_spend_unchecked(ld, context->depth);
@@ -64,30 +64,30 @@ static struct fc_ld_word *find_inherited(struct fc_ld *ld, const struct fc_ld_co
 }
 
 static enum fc_err add_symbol(struct fc_ld *ld, struct fc_ld_context *context, struct fc_span name,
-                              uint32_t hash, struct fc_ld_word **out)
+                              uint32_t hash, struct fc_ld_symbol **out)
 {
-    const struct fc_ld_word *inherited = find_inherited(ld, context->outer, name, hash);
+    const struct fc_ld_symbol *inherited = find_inherited(ld, context->outer, name, hash);
     enum fc_err err = fc_ld_spend(ld, 1);
     if (err == FC_OK && ld->lossless) /* copy the name: the symbol outlives the document */
-        err = fc_ld_join(ld, name, fc_span("", 0), &name);
+        err = fc_ld_concat(ld, name, fc_span("", 0), &name);
     if (err != FC_OK)
         return err;
-    struct fc_ld_word *symbol = *out = fc_ld_new(ld, sizeof *symbol);
+    struct fc_ld_symbol *symbol = *out = fc_ld_alloc(ld, sizeof *symbol);
     if (!symbol)
         return fc_ld_no_memory(ld);
     symbol->name = name;
     symbol->term = inherited ? inherited->term : NULL;
-    return fc_ld_table_add(ld, &context->words, hash, symbol);
+    return fc_ld_table_add(ld, &context->symbols, hash, symbol);
 }
 
 enum fc_err fc_ld_ensure_symbol(struct fc_ld *ld, struct fc_ld_context *context,
-                                struct fc_span name, uint32_t hash, struct fc_ld_word **out)
+                                struct fc_span name, uint32_t hash, struct fc_ld_symbol **out)
 {
     *out = find_own(ld, context, name, hash);
     enum fc_err err = fc_ld_spend(ld, 1);
     if (*out || err != FC_OK)
         return err;
-    const struct fc_ld_outside saved = fc_ld_cache_enter(ld);
+    const struct fc_ld_cache_mark saved = fc_ld_cache_enter(ld);
     err = add_symbol(ld, context, name, hash, out);
     fc_ld_cache_leave(ld, saved);
     return err;
@@ -96,6 +96,6 @@ enum fc_err fc_ld_ensure_symbol(struct fc_ld *ld, struct fc_ld_context *context,
 const struct fc_ld_term *fc_ld_term_find(struct fc_ld *ld, const struct fc_ld_context *context,
                                          struct fc_span name, uint32_t hash)
 {
-    const struct fc_ld_word *symbol = find_inherited(ld, context, name, hash);
+    const struct fc_ld_symbol *symbol = find_inherited(ld, context, name, hash);
     return symbol ? symbol->term : NULL;
 }

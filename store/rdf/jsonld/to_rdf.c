@@ -4,18 +4,18 @@
 #include "store/rdf/graph/names.h"
 #include "store/rdf/jsonld/reader.h"
 
-static enum fc_err emit_node(const struct fc_ld_handing *emitter, struct fc_ld_item *node);
-static enum fc_err emit_value(const struct fc_ld_handing *emitter, const struct fc_ld_part *s,
+static enum fc_err emit_node(const struct fc_ld_emitter *emitter, struct fc_ld_item *node);
+static enum fc_err emit_value(const struct fc_ld_emitter *emitter, const struct fc_ld_part *s,
                               const struct fc_ld_part *p, struct fc_ld_item *item);
 
-enum fc_err fc_ld_say(const struct fc_ld_handing *emitter, const struct fc_ld_part *s,
-                      const struct fc_ld_part *p, const struct fc_ld_part *o)
+enum fc_err fc_ld_emit(const struct fc_ld_emitter *emitter, const struct fc_ld_part *s,
+                       const struct fc_ld_part *p, const struct fc_ld_part *o)
 {
     if (!s->term.text.data || !p->term.text.data || !o->term.text.data ||
         !emitter->graph.term.text.data)
         return FC_OK;
     const struct fc_ld_statement statement = {{s, p, o, &emitter->graph}};
-    return emitter->take(emitter->ctx, &statement);
+    return emitter->callback(emitter->ctx, &statement);
 }
 
 /* Filled in place: copying a struct that was just written field by field is ten times slower. */
@@ -30,8 +30,8 @@ static void fill_part(struct fc_ld_part *part, enum fc_rdf_kind kind, struct fc_
     part->note = cache_slot;
 }
 
-void fc_ld_resource(struct fc_ld_part *part, struct fc_span iri, const uint8_t *at,
-                    uint32_t *cache_slot)
+void fc_ld_part_from_id(struct fc_ld_part *part, struct fc_span iri, const uint8_t *at,
+                        uint32_t *cache_slot)
 {
     /* A document's label "_:x" becomes ":x", which cannot clash with a generated one. */
     if (fc_ld_is_blank(iri))
@@ -50,10 +50,10 @@ static enum fc_err make_blank(struct fc_ld *ld, const uint8_t *at, uint32_t *cac
                               struct fc_ld_part *out)
 {
     enum { LABEL_BYTES = 10 }; /* the digits of a 32-bit number */
-    uint8_t *label = fc_arena_take(ld->into, LABEL_BYTES), *first = label + LABEL_BYTES;
+    uint8_t *label = fc_arena_alloc(ld->current_arena, LABEL_BYTES), *first = label + LABEL_BYTES;
     if (!label)
         return fc_ld_no_memory(ld);
-    uint32_t number = ld->blanks++;
+    uint32_t number = ld->blank_count++;
     do {
         *--first = (uint8_t)('0' + number % 10);
         number /= 10;
@@ -63,13 +63,13 @@ static enum fc_err make_blank(struct fc_ld *ld, const uint8_t *at, uint32_t *cac
     return FC_OK;
 }
 
-enum fc_err fc_ld_subject(struct fc_ld *ld, struct fc_ld_item *node, uint32_t *cache_slot,
-                          struct fc_ld_part *out)
+enum fc_err fc_ld_part_from_node(struct fc_ld *ld, struct fc_ld_item *node, uint32_t *cache_slot,
+                                 struct fc_ld_part *out)
 {
     enum fc_err err = FC_OK;
     *cache_slot = 0;
     if (node->has_id)
-        fc_ld_resource(out, node->id, node->at, cache_slot);
+        fc_ld_part_from_id(out, node->id, node->at, cache_slot);
     else if (node->id.data) /* the label from an earlier call */
         fill_part(out, FC_RDF_BLANK, node->id, node->at, cache_slot);
     else
@@ -79,7 +79,7 @@ enum fc_err fc_ld_subject(struct fc_ld *ld, struct fc_ld_item *node, uint32_t *c
     return err;
 }
 
-static enum fc_err emit_list(const struct fc_ld_handing *emitter, const struct fc_ld_part *s,
+static enum fc_err emit_list(const struct fc_ld_emitter *emitter, const struct fc_ld_part *s,
                              const struct fc_ld_part *p, const struct fc_ld_item *list)
 {
     const struct fc_ld_part first = iri_part(FC_RDF_NS "first", list->at);
@@ -90,7 +90,7 @@ static enum fc_err emit_list(const struct fc_ld_handing *emitter, const struct f
     for (struct fc_ld_item *item = list->list.first; item && err == FC_OK; item = item->next) {
         err = make_blank(emitter->ld, item->at, NULL, &cell);
         if (err == FC_OK)
-            err = fc_ld_say(emitter, &subject, &predicate, &cell);
+            err = fc_ld_emit(emitter, &subject, &predicate, &cell);
         if (err == FC_OK)
             err = emit_value(emitter, &cell, &first, item);
         subject = cell;
@@ -98,7 +98,7 @@ static enum fc_err emit_list(const struct fc_ld_handing *emitter, const struct f
     }
     if (err != FC_OK)
         return err;
-    return fc_ld_say(emitter, &subject, &predicate, &nil);
+    return fc_ld_emit(emitter, &subject, &predicate, &nil);
 }
 
 static struct fc_span direction_text(const struct fc_ld_item *item)
@@ -108,7 +108,7 @@ static struct fc_span direction_text(const struct fc_ld_item *item)
 
 static enum fc_err copy_lower_case(struct fc_ld *ld, struct fc_span text, struct fc_span *out)
 {
-    uint8_t *copy = fc_arena_take(ld->into, text.len + 1);
+    uint8_t *copy = fc_arena_alloc(ld->current_arena, text.len + 1);
     if (!copy)
         return fc_ld_no_memory(ld);
     for (size_t i = 0; i < text.len; i++)
@@ -119,7 +119,7 @@ static enum fc_err copy_lower_case(struct fc_ld *ld, struct fc_span text, struct
 }
 
 /* A compound literal: a node with the string, its language and its direction. */
-static enum fc_err emit_compound_literal(const struct fc_ld_handing *emitter,
+static enum fc_err emit_compound_literal(const struct fc_ld_emitter *emitter,
                                          const struct fc_ld_part *s, const struct fc_ld_part *p,
                                          const struct fc_ld_item *item)
 {
@@ -131,18 +131,18 @@ static enum fc_err emit_compound_literal(const struct fc_ld_handing *emitter,
 
     enum fc_err err = make_blank(emitter->ld, item->at, NULL, &node);
     if (err == FC_OK)
-        err = fc_ld_say(emitter, s, p, &node);
+        err = fc_ld_emit(emitter, s, p, &node);
     if (err == FC_OK)
-        err = fc_ld_say(emitter, &node, &value, &text);
+        err = fc_ld_emit(emitter, &node, &value, &text);
     if (err == FC_OK && item->language.data) {
         err = copy_lower_case(emitter->ld, item->language, &text.term.text);
         if (err == FC_OK)
-            err = fc_ld_say(emitter, &node, &language, &text);
+            err = fc_ld_emit(emitter, &node, &language, &text);
     }
     text.term.text = direction_text(item);
     if (err != FC_OK)
         return err;
-    return fc_ld_say(emitter, &node, &direction, &text);
+    return fc_ld_emit(emitter, &node, &direction, &text);
 }
 
 /* Encodes the language and the direction in the datatype, such as i18n:ar_rtl. */
@@ -152,50 +152,51 @@ static enum fc_err set_i18n_datatype(struct fc_ld *ld, const struct fc_ld_item *
     struct fc_span tag;
     enum fc_err err = copy_lower_case(ld, item->language, &tag);
     if (err == FC_OK)
-        err = fc_ld_join(ld, fc_span_str("https://www.w3.org/ns/i18n#"), tag, &tag);
+        err = fc_ld_concat(ld, fc_span_str("https://www.w3.org/ns/i18n#"), tag, &tag);
     if (err == FC_OK)
-        err = fc_ld_join(ld, tag, fc_span_str("_"), &tag);
+        err = fc_ld_concat(ld, tag, fc_span_str("_"), &tag);
     term->language = fc_span("", 0);
     if (err != FC_OK)
         return err;
-    return fc_ld_join(ld, tag, direction_text(item), &term->datatype);
+    return fc_ld_concat(ld, tag, direction_text(item), &term->datatype);
 }
 
-enum fc_err fc_ld_hand_literal(const struct fc_ld_handing *emitter, const struct fc_ld_part *s,
+enum fc_err fc_ld_emit_literal(const struct fc_ld_emitter *emitter, const struct fc_ld_part *s,
                                const struct fc_ld_part *p, const struct fc_ld_item *item)
 {
-    enum fc_ld_direction_as mode = item->direction ? emitter->ld->options.direction : FC_LD_DROPPED;
+    enum fc_ld_direction_mode mode =
+        item->direction ? emitter->ld->options.direction : FC_LD_DROPPED;
     struct fc_ld_part literal = {.at = item->at};
     if (item->value->kind != FC_JSON_TEXT)
         mode = FC_LD_DROPPED;
     if (mode == FC_LD_COMPOUND_LITERAL)
         return emit_compound_literal(emitter, s, p, item);
-    enum fc_err err = fc_ld_literal(emitter->ld, item, &literal.term);
+    enum fc_err err = fc_ld_value_to_literal(emitter->ld, item, &literal.term);
     if (err == FC_OK && mode == FC_LD_I18N_DATATYPE)
         err = set_i18n_datatype(emitter->ld, item, &literal.term);
     if (err != FC_OK)
         return err;
-    return fc_ld_say(emitter, s, p, &literal);
+    return fc_ld_emit(emitter, s, p, &literal);
 }
 
-static enum fc_err emit_value(const struct fc_ld_handing *emitter, const struct fc_ld_part *s,
+static enum fc_err emit_value(const struct fc_ld_emitter *emitter, const struct fc_ld_part *s,
                               const struct fc_ld_part *p, struct fc_ld_item *item)
 {
     struct fc_ld_part object;
     uint32_t cache_slot;
     if (item->kind == FC_LD_VALUE)
-        return fc_ld_hand_literal(emitter, s, p, item);
+        return fc_ld_emit_literal(emitter, s, p, item);
     if (item->kind == FC_LD_LIST)
         return emit_list(emitter, s, p, item);
-    enum fc_err err = fc_ld_subject(emitter->ld, item, &cache_slot, &object);
+    enum fc_err err = fc_ld_part_from_node(emitter->ld, item, &cache_slot, &object);
     if (err == FC_OK)
-        err = fc_ld_say(emitter, s, p, &object);
+        err = fc_ld_emit(emitter, s, p, &object);
     if (err != FC_OK)
         return err;
     return emit_node(emitter, item);
 }
 
-enum fc_err fc_ld_hand_values(const struct fc_ld_handing *emitter, const struct fc_ld_part *s,
+enum fc_err fc_ld_emit_values(const struct fc_ld_emitter *emitter, const struct fc_ld_part *s,
                               const struct fc_ld_part *p, const struct fc_ld_items *values)
 {
     enum fc_err err = FC_OK;
@@ -204,7 +205,7 @@ enum fc_err fc_ld_hand_values(const struct fc_ld_handing *emitter, const struct 
     return err;
 }
 
-enum fc_err fc_ld_hand_nodes(const struct fc_ld_handing *emitter, const struct fc_ld_items *nodes)
+enum fc_err fc_ld_emit_nodes(const struct fc_ld_emitter *emitter, const struct fc_ld_items *nodes)
 {
     enum fc_err err = FC_OK;
     for (struct fc_ld_item *item = nodes->first; item && err == FC_OK; item = item->next)
@@ -213,72 +214,72 @@ enum fc_err fc_ld_hand_nodes(const struct fc_ld_handing *emitter, const struct f
     return err;
 }
 
-static enum fc_err emit_reverse(const struct fc_ld_handing *emitter,
+static enum fc_err emit_reverse(const struct fc_ld_emitter *emitter,
                                 const struct fc_ld_part *subject,
                                 const struct fc_ld_property *property)
 {
     struct fc_ld_part p;
     uint32_t cache_slot = 0, other_slot;
     enum fc_err err = FC_OK;
-    fc_ld_resource(&p, property->iri, property->at, &cache_slot);
+    fc_ld_part_from_id(&p, property->iri, property->at, &cache_slot);
     for (struct fc_ld_item *item = property->items.first; item && err == FC_OK; item = item->next) {
         struct fc_ld_part other = {0};
-        err = fc_ld_subject(emitter->ld, item, &other_slot, &other);
+        err = fc_ld_part_from_node(emitter->ld, item, &other_slot, &other);
         if (err == FC_OK)
-            err = fc_ld_say(emitter, &other, &p, subject);
+            err = fc_ld_emit(emitter, &other, &p, subject);
         if (err == FC_OK)
             err = emit_node(emitter, item);
     }
     return err;
 }
 
-enum fc_err fc_ld_hand_types(const struct fc_ld_handing *emitter, const struct fc_ld_part *subject,
+enum fc_err fc_ld_emit_types(const struct fc_ld_emitter *emitter, const struct fc_ld_part *subject,
                              const struct fc_ld_item *node)
 {
     struct fc_ld_part predicate, type;
     enum fc_err err = FC_OK;
     fill_part(&predicate, FC_RDF_IRI, fc_span(FC_RDF_TYPE, sizeof FC_RDF_TYPE - 1), node->at, NULL);
     for (const struct fc_ld_name *name = node->types; name && err == FC_OK; name = name->next) {
-        fc_ld_resource(&type, name->iri, name->at, NULL);
-        err = fc_ld_say(emitter, subject, &predicate, &type);
+        fc_ld_part_from_id(&type, name->iri, name->at, NULL);
+        err = fc_ld_emit(emitter, subject, &predicate, &type);
     }
     return err;
 }
 
-static enum fc_err emit_node(const struct fc_ld_handing *emitter, struct fc_ld_item *node)
+static enum fc_err emit_node(const struct fc_ld_emitter *emitter, struct fc_ld_item *node)
 {
     struct fc_ld_part subject, predicate;
     uint32_t cache_slot, predicate_slot;
-    enum fc_err err = fc_ld_subject(emitter->ld, node, &cache_slot, &subject);
+    enum fc_err err = fc_ld_part_from_node(emitter->ld, node, &cache_slot, &subject);
     if (err == FC_OK)
-        err = fc_ld_hand_types(emitter, &subject, node);
+        err = fc_ld_emit_types(emitter, &subject, node);
     for (const struct fc_ld_property *property = node->properties.first; property && err == FC_OK;
          property = property->next) {
         predicate_slot = 0;
-        fc_ld_resource(&predicate, property->iri, property->at, &predicate_slot);
-        err = fc_ld_hand_values(emitter, &subject, &predicate, &property->items);
+        fc_ld_part_from_id(&predicate, property->iri, property->at, &predicate_slot);
+        err = fc_ld_emit_values(emitter, &subject, &predicate, &property->items);
     }
     for (const struct fc_ld_property *property = node->reverse ? node->reverse->first : NULL;
          property && err == FC_OK; property = property->next)
         err = emit_reverse(emitter, &subject, property);
     if (err == FC_OK && node->included.first)
-        err = fc_ld_hand_nodes(emitter, &node->included);
+        err = fc_ld_emit_nodes(emitter, &node->included);
     if (err != FC_OK || !node->graph.first)
         return err;
 
-    struct fc_ld_handing inner = *emitter;
+    struct fc_ld_emitter inner = *emitter;
     inner.graph = subject;
-    return fc_ld_hand_nodes(&inner, &node->graph);
+    return fc_ld_emit_nodes(&inner, &node->graph);
 }
 
-struct fc_ld_handing fc_ld_make_emitter(struct fc_ld *ld, fc_ld_take callback, void *ctx)
+struct fc_ld_emitter fc_ld_make_emitter(struct fc_ld *ld, fc_ld_statement_fn callback, void *ctx)
 {
-    return (struct fc_ld_handing){ld, callback, ctx, iri_part("", NULL)};
+    return (struct fc_ld_emitter){ld, callback, ctx, iri_part("", NULL)};
 }
 
-enum fc_err fc_ld_to_rdf(struct fc_ld *ld, const struct fc_ld_items *items, fc_ld_take callback,
-                         void *ctx)
+enum fc_err fc_ld_to_rdf(struct fc_ld *ld, const struct fc_ld_items *items,
+                         fc_ld_statement_fn callback, void *ctx)
 {
-    const struct fc_ld_handing emitter = fc_ld_make_emitter(ld, callback, ctx);
-    return fc_ld_hand_nodes(&emitter, items);
+    const struct fc_ld_emitter emitter = fc_ld_make_emitter(ld, callback, ctx);
+    return fc_ld_emit_nodes(&emitter, items);
 }

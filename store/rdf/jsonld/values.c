@@ -3,25 +3,25 @@
 #include "store/rdf/jsonld/compact.h"
 #include "store/rdf/jsonld/reader.h"
 
-bool fc_ld_names_node(const struct fc_ld_term *term, const struct fc_json_view *value)
+bool fc_ld_is_coerced_to_id(const struct fc_ld_term *term, const struct fc_json_view *value)
 {
     return term && value->kind == FC_JSON_TEXT &&
            (term->type.keyword == FC_LD_AT_ID || term->type.keyword == FC_LD_AT_VOCAB);
 }
 
-enum fc_err fc_ld_reference(struct fc_ld *ld, struct fc_ld_context *context,
-                            const struct fc_ld_term *term, const struct fc_json_view *value,
-                            struct fc_span *id)
+enum fc_err fc_ld_expand_reference(struct fc_ld *ld, struct fc_ld_context *context,
+                                   const struct fc_ld_term *term, const struct fc_json_view *value,
+                                   struct fc_span *id)
 {
     struct fc_ld_iri iri = {0};
-    unsigned flags = term->type.keyword == FC_LD_AT_VOCAB ? FC_LD_AS_WORD : 0;
+    unsigned flags = term->type.keyword == FC_LD_AT_VOCAB ? FC_LD_USE_VOCAB : 0;
     enum fc_err err = fc_ld_expand_id(ld, context, value->text, value->at, flags, &iri);
     *id = iri.text;
     return err;
 }
 
-void fc_ld_literal_value(const struct fc_ld_context *context, const struct fc_ld_term *term,
-                         const struct fc_json_view *value, struct fc_ld_item *item)
+void fc_ld_init_value(const struct fc_ld_context *context, const struct fc_ld_term *term,
+                      const struct fc_json_view *value, struct fc_ld_item *item)
 {
     static const struct fc_ld_term plain = {0};
     bool is_untyped_string = value->kind == FC_JSON_TEXT && !(term && term->type.text.data);
@@ -35,25 +35,25 @@ void fc_ld_literal_value(const struct fc_ld_context *context, const struct fc_ld
     item->direction = term->has_direction ? term->direction : context->direction;
     if (!is_untyped_string) {
         item->language = fc_span(NULL, 0);
-        item->direction = FC_LD_UNSAID;
+        item->direction = FC_LD_NO_DIRECTION;
     }
 }
 
-enum fc_err fc_ld_value(struct fc_ld *ld, struct fc_ld_context *context,
-                        const struct fc_ld_term *term, const struct fc_json_view *value,
-                        struct fc_ld_item **out)
+enum fc_err fc_ld_expand_value(struct fc_ld *ld, struct fc_ld_context *context,
+                               const struct fc_ld_term *term, const struct fc_json_view *value,
+                               struct fc_ld_item **out)
 {
-    bool reference = fc_ld_names_node(term, value);
+    bool reference = fc_ld_is_coerced_to_id(term, value);
     struct fc_ld_item *item = *out =
         fc_ld_new_item(ld, reference ? FC_LD_NODE : FC_LD_VALUE, value->at);
     if (!item)
         return fc_ld_no_memory(ld);
     if (!reference) {
-        fc_ld_literal_value(context, term, value, item);
+        fc_ld_init_value(context, term, value, item);
         return FC_OK;
     }
     item->has_id = true;
-    return fc_ld_reference(ld, context, term, value, &item->id);
+    return fc_ld_expand_reference(ld, context, term, value, &item->id);
 }
 
 /* Real documents also put a value object there: {"@value": "T", "@language": "en"}. Lenient mode
@@ -69,17 +69,17 @@ bool fc_ld_is_language_map(const struct fc_ld *ld, const struct fc_json_view *ma
     return map->kind == FC_JSON_OBJECT;
 }
 
-enum fc_err fc_ld_language_map(struct fc_ld *ld, struct fc_ld_context *context,
-                               const struct fc_ld_term *term, const struct fc_json_view *map,
-                               struct fc_ld_items *items)
+enum fc_err fc_ld_expand_language_map(struct fc_ld *ld, struct fc_ld_context *context,
+                                      const struct fc_ld_term *term, const struct fc_json_view *map,
+                                      struct fc_ld_items *items)
 {
     enum fc_err err = FC_OK;
     for (const struct fc_json_view *member = map->first; member && err == FC_OK;
          member = member->next) {
         struct fc_json_view single;
-        struct fc_ld_word *symbol;
+        struct fc_ld_symbol *symbol;
         err = fc_ld_expand_key(ld, context, member->name, member->hash, &symbol);
-        for (const struct fc_json_view *value = fc_ld_listed(member, &single);
+        for (const struct fc_json_view *value = fc_ld_as_list(member, &single);
              value && err == FC_OK; value = value->next) {
             if (value->kind == FC_JSON_NULL)
                 continue;
@@ -119,10 +119,10 @@ static enum fc_err add_key_as_property(struct fc_ld *ld, struct fc_ld_context *c
                                        struct fc_span index, const struct fc_json_view *key,
                                        struct fc_ld_item *item)
 {
-    struct fc_ld_word *symbol;
+    struct fc_ld_symbol *symbol;
     struct fc_ld_property *property;
     struct fc_ld_item *value;
-    struct fc_json_view *text = fc_ld_new(ld, sizeof *text);
+    struct fc_json_view *text = fc_ld_alloc(ld, sizeof *text);
     if (!text)
         return fc_ld_no_memory(ld);
     *text = (struct fc_json_view){.at = key->at, .kind = FC_JSON_TEXT, .text = key->name};
@@ -132,7 +132,7 @@ static enum fc_err add_key_as_property(struct fc_ld *ld, struct fc_ld_context *c
 
     enum fc_err err = fc_ld_expand_key(ld, context, index, fc_json_view_hash(index), &symbol);
     if (err == FC_OK)
-        err = fc_ld_value(ld, context, symbol->term, text, &value);
+        err = fc_ld_expand_value(ld, context, symbol->term, text, &value);
     if (err == FC_OK)
         err = fc_ld_ensure_property(ld, &item->properties, symbol->iri.text, symbol->iri_hash,
                                     key->at, &property);
@@ -150,10 +150,10 @@ static enum fc_err add_key_as_type(struct fc_ld *ld, struct fc_ld_context *conte
                                    const struct fc_json_view *key, struct fc_ld_item *item)
 {
     struct fc_ld_iri iri;
-    struct fc_ld_name *type = fc_ld_new(ld, sizeof *type);
+    struct fc_ld_name *type = fc_ld_alloc(ld, sizeof *type);
     if (!type)
         return fc_ld_no_memory(ld);
-    enum fc_err err = fc_ld_expand_id(ld, context, key->name, key->at, FC_LD_AS_WORD, &iri);
+    enum fc_err err = fc_ld_expand_id(ld, context, key->name, key->at, FC_LD_USE_VOCAB, &iri);
     if (err != FC_OK)
         return err;
     *type = (struct fc_ld_name){item->types, iri.text, key->at};
@@ -161,11 +161,11 @@ static enum fc_err add_key_as_type(struct fc_ld *ld, struct fc_ld_context *conte
     return FC_OK;
 }
 
-enum fc_err fc_ld_take_key(struct fc_ld *ld, struct fc_ld_context *context,
-                           const struct fc_ld_term *term, const struct fc_json_view *key,
-                           struct fc_ld_item **item_inout)
+enum fc_err fc_ld_apply_map_key(struct fc_ld *ld, struct fc_ld_context *context,
+                                const struct fc_ld_term *term, const struct fc_json_view *key,
+                                struct fc_ld_item **item_inout)
 {
-    struct fc_ld_word *symbol;
+    struct fc_ld_symbol *symbol;
     struct fc_ld_iri iri;
     enum fc_err err = fc_ld_expand_key(ld, context, key->name, key->hash, &symbol);
     if (err == FC_OK && (term->container & FC_LD_BIT(FC_LD_AT_GRAPH)) &&

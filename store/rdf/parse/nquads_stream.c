@@ -7,7 +7,7 @@
 
 enum { LINE_BYTES_MAX = 4 * 1024 * 1024 };
 
-bool fc_rdf_is_lines(struct fc_span text)
+bool fc_rdf_stream_is_line_based(struct fc_span text)
 {
     const uint8_t *at = text.data, *end = at + text.len;
     if (text.len > 1 && (at[0] == 0 || at[1] == 0 || at[0] >= 0xfe)) /* UTF-16 */
@@ -26,7 +26,7 @@ bool fc_rdf_is_lines(struct fc_span text)
 /* Reports and blanks lines that are not valid UTF-8 or contain a zero byte. */
 static void blank_invalid_lines(const struct fc_rdf_stream *stream, uint8_t *text, size_t len)
 {
-    unsigned line = stream->odds->lines_before;
+    unsigned line = stream->diagnostics->lines_before;
     size_t to, ascii_end;
     if (fc_utf8_valid(fc_span(text, len)) && !memchr(text, 0, len))
         return;
@@ -42,7 +42,7 @@ static void blank_invalid_lines(const struct fc_rdf_stream *stream, uint8_t *tex
         while (text[ascii_end] > 0 && text[ascii_end] < 0x80)
             ascii_end++;
         struct fc_rdf_diagnostic *diagnostic = fc_rdf_diagnostics_add(
-            stream->odds, FC_RDF_DIAGNOSTIC_PLACE, fc_span(text + from, ascii_end - from),
+            stream->diagnostics, FC_RDF_DIAGNOSTIC_PLACE, fc_span(text + from, ascii_end - from),
             fc_span_str("is followed by invalid UTF-8: skipped"));
         if (diagnostic)
             diagnostic->line = line;
@@ -51,22 +51,22 @@ static void blank_invalid_lines(const struct fc_rdf_stream *stream, uint8_t *tex
 }
 
 static enum fc_err parse_chunk(const struct fc_rdf_stream *stream, struct fc_span chunk,
-                               struct fc_error *fault)
+                               struct fc_error *error)
 {
     struct fc_rdf *rdf;
     const struct fc_rdf_from from = {.base = stream->base};
     enum fc_err err = fc_rdf_create(&rdf);
     if (err == FC_OK && stream->strict)
-        err = fc_rdf_read_strictly(rdf, stream->syntax, chunk, &from, stream->odds, fault);
+        err = fc_rdf_read_strictly(rdf, stream->syntax, chunk, &from, stream->diagnostics, error);
     else if (err == FC_OK)
-        err = fc_rdf_read_from(rdf, stream->syntax, chunk, &from, stream->odds, fault);
+        err = fc_rdf_read_from(rdf, stream->syntax, chunk, &from, stream->diagnostics, error);
     if (err == FC_OK)
-        err = stream->take(stream->ctx, rdf);
-    else if (fault->line > 0)
-        fault->line += stream->odds->lines_before;
+        err = stream->on_chunk(stream->ctx, rdf);
+    else if (error->line > 0)
+        error->line += stream->diagnostics->lines_before;
 
     for (size_t i = 0; i < chunk.len; i++)
-        stream->odds->lines_before += chunk.data[i] == '\n';
+        stream->diagnostics->lines_before += chunk.data[i] == '\n';
     fc_rdf_destroy(rdf);
     return err;
 }
@@ -79,10 +79,10 @@ static enum fc_err fill_buffer(const struct fc_rdf_stream *stream, struct fc_buf
     const uint8_t *last_newline = NULL;
     while (!feof(stream->in) && !last_newline && text->len <= LINE_BYTES_MAX) {
         size_t before = text->len;
-        uint8_t *space = fc_buf_extend(text, FC_RDF_PIECE_BYTES);
+        uint8_t *space = fc_buf_extend(text, FC_RDF_CHUNK_BYTES);
         if (!space)
             return FC_E_NOMEM;
-        text->len = before + fread(space, 1, FC_RDF_PIECE_BYTES, stream->in);
+        text->len = before + fread(space, 1, FC_RDF_CHUNK_BYTES, stream->in);
         if (ferror(stream->in))
             return FC_E_IO;
         last_newline = memrchr(text->data, '\n', text->len);
@@ -92,20 +92,20 @@ static enum fc_err fill_buffer(const struct fc_rdf_stream *stream, struct fc_buf
 }
 
 enum fc_err fc_rdf_stream_read(const struct fc_rdf_stream *stream, struct fc_buf *text,
-                               struct fc_error *fault)
+                               struct fc_error *error)
 {
     enum fc_err err = FC_OK;
-    stream->odds->lines_alone = true;
+    stream->diagnostics->skip_bad_lines = true;
     while (err == FC_OK && (text->len > 0 || !feof(stream->in))) {
         size_t complete_len = 0;
         err = fill_buffer(stream, text, &complete_len);
         if (feof(stream->in))
             complete_len = text->len;
         if (err == FC_E_BOUND)
-            fc_rdf_say(fault, stream->odds->lines_before + 1, 0, "line longer than 4 MiB");
+            fc_rdf_say(error, stream->diagnostics->lines_before + 1, 0, "line longer than 4 MiB");
         if (err == FC_OK && complete_len > 0) {
             blank_invalid_lines(stream, text->data, complete_len);
-            err = parse_chunk(stream, fc_span(text->data, complete_len), fault);
+            err = parse_chunk(stream, fc_span(text->data, complete_len), error);
         }
         memmove(text->data, text->data + complete_len, text->len - complete_len);
         text->len -= complete_len;

@@ -10,12 +10,14 @@ struct fc_rdf_line {
     struct fc_rdf_triple triple; /* p and o are FC_RDF_NONE where a node's description begins */
     uint32_t line;               /* 0 if unknown */
 };
+
 /* An input file. */
 struct fc_rdf_source {
     const char *name; /* borrowed */
     size_t first;     /* the index of its first item */
     bool rows;        /* its lines are the rows of a table */
 };
+
 /* The table of locations. Start with a zeroed struct, and free it with fc_rdf_lines_finish. */
 struct fc_rdf_lines {
     struct fc_rdf_line *items; /* in the order of recording */
@@ -29,13 +31,16 @@ struct fc_rdf_lines {
     size_t *starts; /* the first item of each of their subjects; in the same allocation */
     size_t order_count, start_count;
 };
+
 void fc_rdf_lines_finish(struct fc_rdf_lines *lines);
 
 /* Starts a file whose statements are added to `rdf`. This and the next two functions do nothing if
  * `lines` is NULL. */
 void fc_rdf_lines_begin(struct fc_rdf_lines *lines, const struct fc_rdf *rdf, const char *name);
+
 /* Records the line of a statement, for parsers. */
 void fc_rdf_lines_add(struct fc_rdf_lines *lines, struct fc_rdf_triple triple, uint32_t line);
+
 /* For converters: the statements that are added to `rdf` from now on come from this row of a table,
  * or from none if it is 0. They are recorded by the next call, so end with a call for row 0. */
 void fc_rdf_lines_mark(struct fc_rdf_lines *lines, const struct fc_rdf *rdf, uint32_t row);
@@ -49,6 +54,7 @@ struct fc_rdf_location {
     uint32_t line;    /* 0 if unknown */
     bool row;         /* `line` is a row of a table */
 };
+
 /* Returns where a statement is. If the object is FC_RDF_NONE, returns where the property's last
  * value is. If the property is FC_RDF_NONE too, or there is no such statement, returns where the
  * subject's description begins. Call fc_rdf_lines_select first. */

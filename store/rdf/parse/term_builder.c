@@ -24,7 +24,7 @@ enum fc_err fc_rdf_diagnostic(struct fc_rdf_reader *reader, enum fc_rdf_diagnost
         return FC_OK;
     }
     char message[200];
-    fc_rdf_diagnostic_say(kind, text, detail, message, sizeof message);
+    fc_rdf_diagnostic_format(kind, text, detail, message, sizeof message);
     fc_rdf_say(reader->fault, reader->line_of(reader->ctx, text), 0, "%s", message);
     return FC_E_FORMAT;
 }
@@ -65,7 +65,7 @@ static bool is_plain_iri(struct fc_span text)
     if (at == 0 || text.len - at < 3 || memcmp(text.data + at, "//", 2) != 0 ||
         !fc_iri_is_absolute(text))
         return false;
-    return fc_bytes_of(FC_BYTE_PLAIN, text) == text.len;
+    return fc_char_run_length(FC_BYTE_PLAIN, text) == text.len;
 }
 
 /* A prefixed name such as "dct:title" where an IRI is expected. No registered scheme has the name
@@ -94,14 +94,14 @@ static enum fc_err expand_known_prefix(struct fc_rdf_reader *reader, struct fc_b
 enum fc_err fc_rdf_make_iri(struct fc_rdf_reader *reader, struct fc_span text, struct fc_buf *iri)
 {
     struct fc_buf repaired = {0};
-    if (!fc_rdf_is_strict(reader) && fc_iri_typed(text, iri)) {
+    if (!fc_rdf_is_strict(reader) && fc_iri_add_missing_scheme(text, iri)) {
         if (iri->failed)
             return fc_buf_check(iri);
         return fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_NAME, text, fc_buf_span(iri));
     }
 
     if (!fc_rdf_is_strict(reader))
-        fc_iri_mend(text, &repaired);
+        fc_iri_repair(text, &repaired);
     else
         fc_buf_append(&repaired, text.data, text.len);
     enum fc_err err = fc_buf_check(&repaired);
@@ -159,7 +159,7 @@ enum fc_err fc_rdf_take_node(struct fc_rdf_reader *reader, struct fc_span iri, f
     bool relative;
     enum fc_err err = intern_iri(reader, iri, id, &relative);
     if (err == FC_OK && relative)
-        err = fc_rdf_take_nameless(reader, iri, id);
+        err = fc_rdf_take_unresolved(reader, iri, id);
     return err;
 }
 
@@ -197,7 +197,8 @@ enum fc_err fc_rdf_take_property(struct fc_rdf_reader *reader, struct fc_span ir
     return intern_iri(reader, iri, id, &relative);
 }
 
-enum fc_err fc_rdf_take_nameless(struct fc_rdf_reader *reader, struct fc_span label, fc_rdf_id *id)
+enum fc_err fc_rdf_take_unresolved(struct fc_rdf_reader *reader, struct fc_span label,
+                                   fc_rdf_id *id)
 {
     struct fc_buf marked = {0};
     fc_buf_append(&marked, UNRESOLVED_PREFIX, strlen(UNRESOLVED_PREFIX));
@@ -205,7 +206,7 @@ enum fc_err fc_rdf_take_nameless(struct fc_rdf_reader *reader, struct fc_span la
     enum fc_err err = fc_buf_check(&marked);
     if (err == FC_OK)
         err = fc_rdf_take_blank(reader, fc_buf_span(&marked), id);
-    reader->nameless = true;
+    reader->has_unresolved = true;
     fc_buf_finish(&marked);
     return err;
 }
@@ -231,7 +232,7 @@ enum fc_err fc_rdf_take_blank(struct fc_rdf_reader *reader, struct fc_span label
 enum fc_err fc_rdf_take_unlabelled(struct fc_rdf_reader *reader, fc_rdf_id *id)
 {
     char label[16];
-    fc_rdf_format(label, sizeof label, ":%u", reader->unlabelled++);
+    fc_rdf_format(label, sizeof label, ":%u", reader->unlabelled_count++);
     return fc_rdf_take_blank(reader, fc_span_str(label), id);
 }
 
@@ -356,7 +357,7 @@ enum fc_err fc_rdf_take_end(struct fc_rdf_reader *reader)
     const struct fc_rdf_triple *triples = fc_rdf_all(reader->rdf, &count);
     const struct fc_rdf_quad *named = fc_rdf_named(reader->rdf, &named_count);
     struct subject_set set = {.rdf = reader->rdf};
-    if (!reader->nameless)
+    if (!reader->has_unresolved)
         return FC_OK;
 
     set.subjects = calloc(fc_rdf_term_count(reader->rdf) / 8 + 1, 1);

@@ -22,8 +22,8 @@ struct fc_rdf_reader {
     struct fc_span base;          /* the current base IRI; may be empty */
     uint32_t document;            /* keeps the blank nodes of different documents apart */
     fc_rdf_id graph;              /* the target graph, or FC_RDF_NONE for the default graph */
-    bool nameless;                /* some unresolved IRIs became blank nodes */
-    uint32_t unlabelled;          /* counts the blank nodes without a label */
+    bool has_unresolved;          /* some unresolved IRIs became blank nodes */
+    uint32_t unlabelled_count;    /* counts the blank nodes without a label */
     void *ctx;                    /* the parser's state, for `line_of` */
     /* Returns the line of a value that was just read, or 0 if it is unknown. */
     unsigned (*line_of)(void *ctx, struct fc_span text);
@@ -51,33 +51,42 @@ FC_MUST_USE enum fc_err fc_rdf_make_iri(struct fc_rdf_reader *reader, struct fc_
  * becomes a blank node, so that its statements are kept. */
 FC_MUST_USE enum fc_err fc_rdf_take_node(struct fc_rdf_reader *reader, struct fc_span iri,
                                          fc_rdf_id *id);
+
 /* Interns an object IRI. Where `property` expects a file type, a bare word becomes a literal. */
 FC_MUST_USE enum fc_err fc_rdf_take_object(struct fc_rdf_reader *reader, fc_rdf_id property,
                                            struct fc_span iri, fc_rdf_id *id);
+
 /* Fast path: interns an IRI that needs no resolution or repair. Otherwise returns false and reports
  * nothing. */
 bool fc_rdf_take_plain(struct fc_rdf_reader *reader, struct fc_span iri, fc_rdf_id *id);
+
 /* Interns a property's IRI. */
 FC_MUST_USE enum fc_err fc_rdf_take_property(struct fc_rdf_reader *reader, struct fc_span iri,
                                              fc_rdf_id *id);
+
 /* Interns a blank node for a node whose IRI cannot be resolved. `label` identifies it in its
  * document. */
-FC_MUST_USE enum fc_err fc_rdf_take_nameless(struct fc_rdf_reader *reader, struct fc_span label,
-                                             fc_rdf_id *id);
+FC_MUST_USE enum fc_err fc_rdf_take_unresolved(struct fc_rdf_reader *reader, struct fc_span label,
+                                               fc_rdf_id *id);
+
 /* Interns a blank node. After the first document, labels get the document's number as a prefix:
  * "2/label". */
 FC_MUST_USE enum fc_err fc_rdf_take_blank(struct fc_rdf_reader *reader, struct fc_span label,
                                           fc_rdf_id *id);
+
 /* Creates a fresh blank node. Its label has a colon, unlike a document's own labels. */
 FC_MUST_USE enum fc_err fc_rdf_take_unlabelled(struct fc_rdf_reader *reader, fc_rdf_id *id);
+
 /* Interns a literal. A datatype or language that cannot be repaired is dropped, and the string is
  * kept. */
 FC_MUST_USE enum fc_err fc_rdf_take_literal(struct fc_rdf_reader *reader, struct fc_span text,
                                             struct fc_span datatype, struct fc_span language,
                                             fc_rdf_id *id);
+
 /* Adds a statement to reader->graph, unless one of its terms is FC_RDF_NONE. */
 FC_MUST_USE enum fc_err fc_rdf_take_triple(struct fc_rdf_reader *reader, fc_rdf_id s, fc_rdf_id p,
                                            fc_rdf_id o);
+
 /* Records the line on which a node's description begins. */
 static inline void fc_rdf_take_start(struct fc_rdf_reader *reader, fc_rdf_id node, unsigned line)
 {
@@ -85,6 +94,7 @@ static inline void fc_rdf_take_start(struct fc_rdf_reader *reader, fc_rdf_id nod
         fc_rdf_lines_add(reader->lines, (struct fc_rdf_triple){node, FC_RDF_NONE, FC_RDF_NONE},
                          line);
 }
+
 /* Call after parsing. Drops references to unresolved nodes that have no statements of their own. */
 FC_MUST_USE enum fc_err fc_rdf_take_end(struct fc_rdf_reader *reader);
 

@@ -15,16 +15,17 @@ static inline unsigned next_line(struct fc_turtle *parser)
 {
     if (!parser->reader->lines)
         return 0;
-    (void)fc_turtle_next(&parser->text);
-    return fc_turtle_line(&parser->text, parser->text.at);
+    (void)fc_turtle_peek(&parser->lexer);
+    return fc_turtle_line(&parser->lexer, parser->lexer.at);
 }
 
 /* Enters "[" or "(". The caller decrements the depth, even after an error. */
 static enum fc_err enter_nesting(struct fc_turtle *parser)
 {
     if (++parser->depth > DEPTH_MAX)
-        return fc_turtle_fault(&parser->text, parser->text.at, "nested more than 256 levels deep");
-    return fc_turtle_only(parser);
+        return fc_turtle_syntax_error(&parser->lexer, parser->lexer.at,
+                                      "nested more than 256 levels deep");
+    return fc_turtle_check_abbreviation(parser);
 }
 
 /* Reads "[ ... ]" as a new blank node. Sets `*empty` if there is nothing between the brackets. */
@@ -32,16 +33,17 @@ static enum fc_err read_blank_node_properties(struct fc_turtle *parser, fc_rdf_i
 {
     const unsigned line = next_line(parser);
     enum fc_err err = enter_nesting(parser);
-    parser->text.at++;
+    parser->lexer.at++;
     if (err == FC_OK)
         err = fc_rdf_take_unlabelled(parser->reader, id);
     if (err == FC_OK)
         fc_rdf_take_start(parser->reader, *id, line);
-    *empty = fc_turtle_next(&parser->text) == ']';
+    *empty = fc_turtle_peek(&parser->lexer) == ']';
     if (err == FC_OK && !*empty)
         err = read_properties(parser, *id);
-    if (err == FC_OK && !fc_turtle_take(&parser->text, ']'))
-        err = fc_turtle_fault(&parser->text, parser->text.at, "expected \"]\", \";\" or \",\"");
+    if (err == FC_OK && !fc_turtle_accept(&parser->lexer, ']'))
+        err = fc_turtle_syntax_error(&parser->lexer, parser->lexer.at,
+                                     "expected \"]\", \";\" or \",\"");
     parser->depth--;
     return err;
 }
@@ -51,9 +53,9 @@ static enum fc_err read_collection(struct fc_turtle *parser, fc_rdf_id *id)
 {
     enum fc_err err = enter_nesting(parser);
     fc_rdf_id cell = FC_RDF_NONE, next, item;
-    parser->text.at++;
+    parser->lexer.at++;
     *id = parser->nil;
-    while (err == FC_OK && !fc_turtle_take(&parser->text, ')')) {
+    while (err == FC_OK && !fc_turtle_accept(&parser->lexer, ')')) {
         parser->reader->line = next_line(parser);
         err = fc_rdf_take_unlabelled(parser->reader, &next);
         if (err == FC_OK && cell == FC_RDF_NONE)
@@ -75,7 +77,7 @@ static enum fc_err read_collection(struct fc_turtle *parser, fc_rdf_id *id)
 static enum fc_err read_object_iri(struct fc_turtle *parser, fc_rdf_id *id)
 {
     struct fc_span iri;
-    enum fc_err err = fc_turtle_address(&parser->text, &parser->word, &iri);
+    enum fc_err err = fc_turtle_lex_iri(&parser->lexer, &parser->token, &iri);
     *id = FC_RDF_NONE;
     if (err != FC_OK)
         return err;
@@ -85,52 +87,52 @@ static enum fc_err read_object_iri(struct fc_turtle *parser, fc_rdf_id *id)
 static enum fc_err read_object(struct fc_turtle *parser, fc_rdf_id *id)
 {
     bool empty;
-    uint8_t next = fc_turtle_next(&parser->text);
+    uint8_t next = fc_turtle_peek(&parser->lexer);
     if (next == '<')
         return read_object_iri(parser, id);
     if (next == '_')
-        return fc_turtle_label(parser, id);
+        return fc_turtle_read_blank(parser, id);
     if (next == '"' || next == '\'')
-        return fc_turtle_literal(parser, id);
+        return fc_turtle_read_literal(parser, id);
     if (next == '[')
         return read_blank_node_properties(parser, id, &empty);
     if (next == '(')
         return read_collection(parser, id);
-    return fc_turtle_plain(parser, id);
+    return fc_turtle_read_bare_term(parser, id);
 }
 
 static enum fc_err read_property(struct fc_turtle *parser, fc_rdf_id *id)
 {
-    (void)fc_turtle_next(&parser->text);
-    if (!fc_turtle_take_word(&parser->text, "a", false))
-        return fc_turtle_iri(parser, true, id);
+    (void)fc_turtle_peek(&parser->lexer);
+    if (!fc_turtle_accept_keyword(&parser->lexer, "a", false))
+        return fc_turtle_read_iri(parser, true, id);
     *id = parser->type;
-    return fc_turtle_only(parser);
+    return fc_turtle_check_abbreviation(parser);
 }
 
 /* Whether `syntax` is being read, or the parser is lenient. */
 static bool allows_syntax(const struct fc_turtle *parser, enum fc_rdf_syntax syntax)
 {
-    return parser->syntax == syntax || !parser->text.strict;
+    return parser->syntax == syntax || !parser->lexer.strict;
 }
 
 /* After an object in N-Quads: the optional graph name. Only a full stop may follow it. */
 static enum fc_err read_graph_label(struct fc_turtle *parser)
 {
-    uint8_t next = fc_turtle_next(&parser->text);
-    const uint8_t *start = parser->text.at;
+    uint8_t next = fc_turtle_peek(&parser->lexer);
+    const uint8_t *start = parser->lexer.at;
     if (next != '<' && next != '_')
         return FC_OK;
-    if (parser->depth > 0 || parser->braced || !allows_syntax(parser, FC_RDF_NQUADS))
+    if (parser->depth > 0 || parser->in_graph || !allows_syntax(parser, FC_RDF_NQUADS))
         return FC_OK;
 
     enum fc_err err;
     if (next == '<')
-        err = fc_turtle_iri(parser, false, &parser->reader->graph);
+        err = fc_turtle_read_iri(parser, false, &parser->reader->graph);
     else
-        err = fc_turtle_label(parser, &parser->reader->graph);
-    if (err == FC_OK && fc_turtle_next(&parser->text) != '.')
-        err = fc_turtle_fault(&parser->text, start, "expected \".\", \";\" or \",\"");
+        err = fc_turtle_read_blank(parser, &parser->reader->graph);
+    if (err == FC_OK && fc_turtle_peek(&parser->lexer) != '.')
+        err = fc_turtle_syntax_error(&parser->lexer, start, "expected \".\", \";\" or \",\"");
     return err;
 }
 
@@ -151,17 +153,17 @@ static enum fc_err read_properties(struct fc_turtle *parser, fc_rdf_id subject)
             parser->reader->line = line;
             if (err == FC_OK)
                 err = fc_rdf_take_triple(parser->reader, subject, property, object);
-            if (err != FC_OK || !fc_turtle_take(&parser->text, ','))
+            if (err != FC_OK || !fc_turtle_accept(&parser->lexer, ','))
                 break;
-            err = fc_turtle_only(parser);
+            err = fc_turtle_check_abbreviation(parser);
         } while (err == FC_OK);
 
         bool has_semicolon = false;
-        while (err == FC_OK && fc_turtle_take(&parser->text, ';')) {
-            err = fc_turtle_only(parser);
+        while (err == FC_OK && fc_turtle_accept(&parser->lexer, ';')) {
+            err = fc_turtle_check_abbreviation(parser);
             has_semicolon = true;
         }
-        uint8_t next = fc_turtle_next(&parser->text);
+        uint8_t next = fc_turtle_peek(&parser->lexer);
         if (!has_semicolon || next == '.' || next == ']' || next == '}')
             break;
     } while (err == FC_OK);
@@ -177,9 +179,9 @@ static enum fc_err read_triples(struct fc_turtle *parser, bool *is_graph, fc_rdf
     const unsigned line = next_line(parser);
     enum fc_err err;
     *is_graph = false;
-    switch (fc_turtle_next(&parser->text)) {
+    switch (fc_turtle_peek(&parser->lexer)) {
     case '_':
-        err = fc_turtle_label(parser, subject);
+        err = fc_turtle_read_blank(parser, subject);
         break;
     case '(':
         err = read_collection(parser, subject);
@@ -190,12 +192,12 @@ static enum fc_err read_triples(struct fc_turtle *parser, bool *is_graph, fc_rdf
         nested = true;
         break;
     default:
-        err = fc_turtle_iri(parser, false, subject);
+        err = fc_turtle_read_iri(parser, false, subject);
     }
     if (err != FC_OK)
         return err;
 
-    uint8_t next = fc_turtle_next(&parser->text);
+    uint8_t next = fc_turtle_peek(&parser->lexer);
     *is_graph = may_name_graph && empty && next == '{';
     /* "[ :p :o ] ." needs no further properties. */
     const bool is_complete = nested && !empty && (next == '.' || next == '}');
@@ -211,22 +213,22 @@ static enum fc_err read_graph(struct fc_turtle *parser, fc_rdf_id name)
 {
     fc_rdf_id subject;
     enum fc_err err = FC_OK;
-    if (!fc_turtle_take(&parser->text, '{'))
-        return fc_turtle_fault(&parser->text, parser->text.at, "expected \"{\"");
+    if (!fc_turtle_accept(&parser->lexer, '{'))
+        return fc_turtle_syntax_error(&parser->lexer, parser->lexer.at, "expected \"{\"");
     parser->reader->graph = name;
-    parser->braced = true;
-    while (err == FC_OK && !fc_turtle_take(&parser->text, '}')) {
+    parser->in_graph = true;
+    while (err == FC_OK && !fc_turtle_accept(&parser->lexer, '}')) {
         bool is_graph = false;
         err = read_triples(parser, &is_graph, &subject);
-        if (err == FC_OK && !fc_turtle_take(&parser->text, '.') &&
-            fc_turtle_next(&parser->text) != '}')
-            err = fc_turtle_fault(&parser->text, parser->text.at,
-                                  "expected \".\", \"}\", \";\" or \",\"");
+        if (err == FC_OK && !fc_turtle_accept(&parser->lexer, '.') &&
+            fc_turtle_peek(&parser->lexer) != '}')
+            err = fc_turtle_syntax_error(&parser->lexer, parser->lexer.at,
+                                         "expected \".\", \"}\", \";\" or \",\"");
     }
-    parser->braced = false;
+    parser->in_graph = false;
     parser->reader->graph = FC_RDF_NONE;
-    if (err == FC_OK && !parser->text.strict) /* drafts of TriG allowed a full stop here */
-        (void)fc_turtle_take(&parser->text, '.');
+    if (err == FC_OK && !parser->lexer.strict) /* drafts of TriG allowed a full stop here */
+        (void)fc_turtle_accept(&parser->lexer, '.');
     return err;
 }
 
@@ -235,16 +237,17 @@ static enum fc_err read_named_graph(struct fc_turtle *parser)
 {
     fc_rdf_id name;
     bool empty = true;
-    uint8_t next = fc_turtle_next(&parser->text);
+    uint8_t next = fc_turtle_peek(&parser->lexer);
     enum fc_err err;
     if (next == '_')
-        err = fc_turtle_label(parser, &name);
+        err = fc_turtle_read_blank(parser, &name);
     else if (next == '[')
         err = read_blank_node_properties(parser, &name, &empty);
     else
-        err = fc_turtle_iri(parser, false, &name);
+        err = fc_turtle_read_iri(parser, false, &name);
     if (err == FC_OK && !empty)
-        err = fc_turtle_fault(&parser->text, parser->text.word, "invalid graph name");
+        err =
+            fc_turtle_syntax_error(&parser->lexer, parser->lexer.token_start, "invalid graph name");
     if (err != FC_OK)
         return err;
     return read_graph(parser, name);
@@ -254,16 +257,17 @@ static enum fc_err read_statement(struct fc_turtle *parser)
 {
     fc_rdf_id subject;
     bool is_graph = allows_syntax(parser, FC_RDF_TRIG);
-    parser->any = true;
-    if (is_graph && fc_turtle_next(&parser->text) == '{')
+    parser->seen_statement = true;
+    if (is_graph && fc_turtle_peek(&parser->lexer) == '{')
         return read_graph(parser, FC_RDF_NONE);
-    if (is_graph && fc_turtle_take_word(&parser->text, "graph", true))
+    if (is_graph && fc_turtle_accept_keyword(&parser->lexer, "graph", true))
         return read_named_graph(parser);
     enum fc_err err = read_triples(parser, &is_graph, &subject);
     if (err == FC_OK && is_graph)
         return read_graph(parser, subject);
-    if (err == FC_OK && !fc_turtle_take(&parser->text, '.'))
-        err = fc_turtle_fault(&parser->text, parser->text.at, "expected \".\", \";\" or \",\"");
+    if (err == FC_OK && !fc_turtle_accept(&parser->lexer, '.'))
+        err = fc_turtle_syntax_error(&parser->lexer, parser->lexer.at,
+                                     "expected \".\", \";\" or \",\"");
     parser->reader->graph = FC_RDF_NONE;
     return err;
 }
@@ -271,20 +275,21 @@ static enum fc_err read_statement(struct fc_turtle *parser)
 /* Reads one directive, statement or graph. */
 static enum fc_err read_next(struct fc_turtle *parser)
 {
-    bool any_case = !parser->text.strict;
-    if (fc_turtle_take(&parser->text, '@')) {
-        if (fc_turtle_take_word(&parser->text, "prefix", any_case))
-            return fc_turtle_directive(parser, true, true);
-        if (fc_turtle_take_word(&parser->text, "base", any_case))
-            return fc_turtle_directive(parser, false, true);
-        return fc_turtle_fault(&parser->text, parser->text.word, "expected @prefix or @base");
+    bool any_case = !parser->lexer.strict;
+    if (fc_turtle_accept(&parser->lexer, '@')) {
+        if (fc_turtle_accept_keyword(&parser->lexer, "prefix", any_case))
+            return fc_turtle_read_directive(parser, true, true);
+        if (fc_turtle_accept_keyword(&parser->lexer, "base", any_case))
+            return fc_turtle_read_directive(parser, false, true);
+        return fc_turtle_syntax_error(&parser->lexer, parser->lexer.token_start,
+                                      "expected @prefix or @base");
     }
-    if (!fc_ascii_letter(*parser->text.at)) /* fast path: it cannot be PREFIX or BASE */
+    if (!fc_ascii_letter(*parser->lexer.at)) /* fast path: it cannot be PREFIX or BASE */
         return read_statement(parser);
-    if (fc_turtle_take_word(&parser->text, "prefix", true))
-        return fc_turtle_directive(parser, true, false);
-    if (fc_turtle_take_word(&parser->text, "base", true))
-        return fc_turtle_directive(parser, false, false);
+    if (fc_turtle_accept_keyword(&parser->lexer, "prefix", true))
+        return fc_turtle_read_directive(parser, true, false);
+    if (fc_turtle_accept_keyword(&parser->lexer, "base", true))
+        return fc_turtle_read_directive(parser, false, false);
     return read_statement(parser);
 }
 
@@ -292,16 +297,16 @@ static enum fc_err read_next(struct fc_turtle *parser)
 static void skip_bad_line(struct fc_turtle *parser, const uint8_t *start)
 {
     struct fc_rdf_diagnostics *diagnostics = parser->reader->odds;
-    const uint8_t *end = memchr(start, '\n', (size_t)(parser->text.end - start));
-    parser->text.at = end ? end : parser->text.end;
+    const uint8_t *end = memchr(start, '\n', (size_t)(parser->lexer.end - start));
+    parser->lexer.at = end ? end : parser->lexer.end;
     struct fc_rdf_diagnostic *diagnostic = fc_rdf_diagnostics_add(
-        diagnostics, FC_RDF_DIAGNOSTIC_PLACE, fc_span(start, (size_t)(parser->text.at - start)),
+        diagnostics, FC_RDF_DIAGNOSTIC_PLACE, fc_span(start, (size_t)(parser->lexer.at - start)),
         fc_span_str(parser->reader->fault->text));
     if (diagnostic)
-        diagnostic->line = diagnostics->lines_before + fc_turtle_line(&parser->text, start);
+        diagnostic->line = diagnostics->lines_before + fc_turtle_line(&parser->lexer, start);
     fc_error_clear(parser->reader->fault);
     parser->reader->graph = FC_RDF_NONE;
-    parser->braced = false;
+    parser->in_graph = false;
     parser->depth = 0;
 }
 
@@ -309,10 +314,10 @@ enum fc_err fc_rdf_read_turtle(struct fc_rdf_reader *reader, enum fc_rdf_syntax 
                                struct fc_span bytes)
 {
     struct fc_turtle parser;
-    enum fc_err err = fc_turtle_create(&parser, reader, syntax, bytes);
-    bool skip_bad_lines = reader->odds && reader->odds->lines_alone;
-    while (err == FC_OK && fc_turtle_next(&parser.text)) {
-        const uint8_t *start = parser.text.at;
+    enum fc_err err = fc_turtle_init(&parser, reader, syntax, bytes);
+    bool skip_bad_lines = reader->odds && reader->odds->skip_bad_lines;
+    while (err == FC_OK && fc_turtle_peek(&parser.lexer)) {
+        const uint8_t *start = parser.lexer.at;
         err = read_next(&parser);
         if (err == FC_E_FORMAT && skip_bad_lines) {
             skip_bad_line(&parser, start);

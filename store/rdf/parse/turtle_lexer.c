@@ -7,7 +7,7 @@
 #include "store/rdf/graph/names.h"
 #include "store/util/ascii.h"
 
-unsigned fc_turtle_line(struct fc_turtle_text *lexer, const uint8_t *at)
+unsigned fc_turtle_line(struct fc_turtle_lexer *lexer, const uint8_t *at)
 {
     for (; lexer->counted < at; lexer->counted++)
         lexer->line += *lexer->counted == '\n';
@@ -16,30 +16,31 @@ unsigned fc_turtle_line(struct fc_turtle_text *lexer, const uint8_t *at)
     return lexer->line;
 }
 
-enum fc_err fc_turtle_fault(struct fc_turtle_text *lexer, const uint8_t *at, const char *message)
+enum fc_err fc_turtle_syntax_error(struct fc_turtle_lexer *lexer, const uint8_t *at,
+                                   const char *message)
 {
     const uint8_t *start = at;
     while (start > lexer->begin && start[-1] != '\n')
         start--;
-    fc_rdf_say(lexer->fault, fc_turtle_line(lexer, at), (unsigned)(at - start) + 1, "%s", message);
+    fc_rdf_say(lexer->error, fc_turtle_line(lexer, at), (unsigned)(at - start) + 1, "%s", message);
     return FC_E_FORMAT;
 }
 
-static uint32_t code_at(const struct fc_turtle_text *lexer, const uint8_t *at, unsigned *len)
+static uint32_t code_at(const struct fc_turtle_lexer *lexer, const uint8_t *at, unsigned *len)
 {
-    return fc_rdf_code(fc_span(at, (size_t)(lexer->end - at)), len);
+    return fc_char_decode(fc_span(at, (size_t)(lexer->end - at)), len);
 }
 
 /* Skips name characters and dots from `at`, except trailing dots. */
-static const uint8_t *skip_name(const struct fc_turtle_text *lexer, const uint8_t *at)
+static const uint8_t *skip_name(const struct fc_turtle_lexer *lexer, const uint8_t *at)
 {
     unsigned len;
     /* fast path for ASCII */
-    at += fc_bytes_of(FC_BYTE_NAME, fc_span(at, (size_t)(lexer->end - at)));
+    at += fc_char_run_length(FC_BYTE_NAME, fc_span(at, (size_t)(lexer->end - at)));
     const uint8_t *end = at;
     for (;;) {
         const uint32_t code = code_at(lexer, at, &len);
-        if (code != '.' && !fc_rdf_in_name(code))
+        if (code != '.' && !fc_char_is_name_part(code))
             return end;
         at += len;
         if (code != '.')
@@ -47,7 +48,7 @@ static const uint8_t *skip_name(const struct fc_turtle_text *lexer, const uint8_
     }
 }
 
-uint8_t fc_turtle_next(struct fc_turtle_text *lexer)
+uint8_t fc_turtle_peek(struct fc_turtle_lexer *lexer)
 {
     for (; lexer->at < lexer->end; lexer->at++) {
         if (fc_ascii_space(*lexer->at))
@@ -67,15 +68,15 @@ uint8_t fc_turtle_next(struct fc_turtle_text *lexer)
     return 0;
 }
 
-bool fc_turtle_take(struct fc_turtle_text *lexer, char c)
+bool fc_turtle_accept(struct fc_turtle_lexer *lexer, char c)
 {
-    if (fc_turtle_next(lexer) != (uint8_t)c)
+    if (fc_turtle_peek(lexer) != (uint8_t)c)
         return false;
-    lexer->word = lexer->at++;
+    lexer->token_start = lexer->at++;
     return true;
 }
 
-bool fc_turtle_take_word(struct fc_turtle_text *lexer, const char *word, bool any_case)
+bool fc_turtle_accept_keyword(struct fc_turtle_lexer *lexer, const char *word, bool any_case)
 {
     if (lexer->at == lexer->end || (*lexer->at | 0x20) != word[0]) /* rejects most tokens quickly */
         return false;
@@ -91,18 +92,18 @@ bool fc_turtle_take_word(struct fc_turtle_text *lexer, const char *word, bool an
     uint32_t next = code_at(lexer, lexer->at + len, &next_len);
     /* In "@prefix:", the colon is the prefix being declared and does not continue a name. */
     bool follows_at_sign = lexer->at > lexer->begin && lexer->at[-1] == '@';
-    if ((next == ':' && !follows_at_sign) || fc_rdf_in_name(next))
+    if ((next == ':' && !follows_at_sign) || fc_char_is_name_part(next))
         return false;
     if (next == '.' && code_at(lexer, skip_name(lexer, lexer->at), &next_len) == ':')
         return false; /* a prefix such as "a.b:" */
-    lexer->word = lexer->at;
+    lexer->token_start = lexer->at;
     lexer->at += len;
     return true;
 }
 
 /* Reads the number in a \uXXXX or \UXXXXXXXX escape and advances `*at` past it. Returns false if
  * there is no such escape. */
-static bool read_unicode_escape(const struct fc_turtle_text *lexer, const uint8_t **at,
+static bool read_unicode_escape(const struct fc_turtle_lexer *lexer, const uint8_t **at,
                                 uint32_t *code)
 {
     const uint8_t *c = *at + 2;
@@ -124,7 +125,7 @@ static bool read_unicode_escape(const struct fc_turtle_text *lexer, const uint8_
  * JSON-style surrogate pair is one character. Returns false without moving if there is no escape.
  * An escape for something that is not a character, such as a lone surrogate, is skipped and also
  * gives false. */
-static bool decode_unicode_escape(const struct fc_turtle_text *lexer, const uint8_t **at,
+static bool decode_unicode_escape(const struct fc_turtle_lexer *lexer, const uint8_t **at,
                                   struct fc_buf *scratch)
 {
     uint32_t code, second;
@@ -139,7 +140,7 @@ static bool decode_unicode_escape(const struct fc_turtle_text *lexer, const uint
     }
     if (code > 0x10ffff || (code >= 0xd800 && code < 0xe000))
         return false;
-    fc_rdf_put_code(scratch, code);
+    fc_char_append(scratch, code);
     return true;
 }
 
@@ -152,11 +153,12 @@ static bool is_forbidden_in_iri(uint8_t c)
 
 /* Returns the ">" that ends an IRI, or NULL if it is unterminated. Sets `*plain` if the IRI has no
  * escapes or forbidden characters. */
-static const uint8_t *find_iri_end(const struct fc_turtle_text *lexer, bool *plain)
+static const uint8_t *find_iri_end(const struct fc_turtle_lexer *lexer, bool *plain)
 {
     bool has_newline = false, has_space = false, nested = false;
     const uint8_t *first =
-        lexer->at + fc_bytes_of(FC_BYTE_IRI, fc_span(lexer->at, (size_t)(lexer->end - lexer->at)));
+        lexer->at +
+        fc_char_run_length(FC_BYTE_IRI, fc_span(lexer->at, (size_t)(lexer->end - lexer->at)));
     *plain = true;
     if (first < lexer->end && *first == '>') /* the usual case */
         return first;
@@ -186,14 +188,14 @@ static const uint8_t *find_iri_end(const struct fc_turtle_text *lexer, bool *pla
     return NULL;
 }
 
-enum fc_err fc_turtle_address(struct fc_turtle_text *lexer, struct fc_buf *scratch,
+enum fc_err fc_turtle_lex_iri(struct fc_turtle_lexer *lexer, struct fc_buf *scratch,
                               struct fc_span *iri)
 {
     bool plain;
-    lexer->word = lexer->at++;
+    lexer->token_start = lexer->at++;
     const uint8_t *at = lexer->at, *end = find_iri_end(lexer, &plain);
     if (!end)
-        return fc_turtle_fault(lexer, lexer->word, "unterminated IRI: missing \">\"");
+        return fc_turtle_syntax_error(lexer, lexer->token_start, "unterminated IRI: missing \">\"");
     *iri = fc_span(at, (size_t)(end - at));
     lexer->at = end + 1;
     if (plain)
@@ -206,8 +208,8 @@ enum fc_err fc_turtle_address(struct fc_turtle_text *lexer, struct fc_buf *scrat
         bool escaped = decode_unicode_escape(lexer, &at, scratch) && !scratch->failed;
         uint8_t c = escaped ? scratch->data[before] : *start;
         if (lexer->strict && is_forbidden_in_iri(c))
-            return fc_turtle_fault(lexer, start,
-                                   "this character is not allowed in an IRI: write it as %XX");
+            return fc_turtle_syntax_error(
+                lexer, start, "this character is not allowed in an IRI: write it as %XX");
         if (at == start)
             fc_buf_append(scratch, at++, 1);
     }
@@ -217,7 +219,7 @@ enum fc_err fc_turtle_address(struct fc_turtle_text *lexer, struct fc_buf *scrat
 
 /* Finds the end of a short string; NULL if it is unterminated. One that contains a line break must
  * be followed by a token that can follow a string, or it is taken to be unterminated. */
-static const uint8_t *find_short_string_end(struct fc_turtle_text *lexer, uint8_t quote,
+static const uint8_t *find_short_string_end(struct fc_turtle_lexer *lexer, uint8_t quote,
                                             bool *escaped, const char **warning)
 {
     const uint8_t *at = lexer->at + 1;
@@ -237,9 +239,9 @@ static const uint8_t *find_short_string_end(struct fc_turtle_text *lexer, uint8_
     if (at >= lexer->end || (has_newline && lexer->strict))
         return NULL;
     if (has_newline) {
-        struct fc_turtle_text lookahead = *lexer;
+        struct fc_turtle_lexer lookahead = *lexer;
         lookahead.at = at + 1;
-        uint8_t next = fc_turtle_next(&lookahead);
+        uint8_t next = fc_turtle_peek(&lookahead);
         if (!next || !strchr(",;.])@^", next))
             return NULL;
         *warning = "has a line break in a short string: read as if triple-quoted";
@@ -248,7 +250,7 @@ static const uint8_t *find_short_string_end(struct fc_turtle_text *lexer, uint8_
 }
 
 /* Returns the closing quotes of a triple-quoted string, or NULL if it is unterminated. */
-static const uint8_t *find_long_string_end(struct fc_turtle_text *lexer, uint8_t quote,
+static const uint8_t *find_long_string_end(struct fc_turtle_lexer *lexer, uint8_t quote,
                                            bool *escaped)
 {
     const uint8_t *at = lexer->at + 3;
@@ -266,7 +268,7 @@ static const uint8_t *find_long_string_end(struct fc_turtle_text *lexer, uint8_t
     return at;
 }
 
-static enum fc_err unescape(struct fc_turtle_text *lexer, struct fc_span from,
+static enum fc_err unescape(struct fc_turtle_lexer *lexer, struct fc_span from,
                             struct fc_buf *scratch, const char **warning)
 {
     static const char letters[] = "tbnrf\"'\\", characters[] = "\t\b\n\r\f\"'\\";
@@ -285,7 +287,7 @@ static enum fc_err unescape(struct fc_turtle_text *lexer, struct fc_span from,
             at += 2;
         } else if (!decode_unicode_escape(lexer, &at, scratch)) {
             if (lexer->strict)
-                return fc_turtle_fault(lexer, backslash, "invalid escape sequence");
+                return fc_turtle_syntax_error(lexer, backslash, "invalid escape sequence");
             *warning = "contains an invalid escape sequence";
             if (at == backslash) { /* not an escape at all: keep the backslash */
                 fc_buf_append(scratch, "\\", 1);
@@ -296,21 +298,21 @@ static enum fc_err unescape(struct fc_turtle_text *lexer, struct fc_span from,
     return fc_buf_check(scratch);
 }
 
-enum fc_err fc_turtle_string(struct fc_turtle_text *lexer, struct fc_buf *scratch,
-                             struct fc_span *string, const char **warning)
+enum fc_err fc_turtle_lex_string(struct fc_turtle_lexer *lexer, struct fc_buf *scratch,
+                                 struct fc_span *string, const char **warning)
 {
     uint8_t quote = *lexer->at;
     bool escaped = false;
     bool is_long = lexer->end - lexer->at >= 3 && lexer->at[1] == quote && lexer->at[2] == quote;
     unsigned quotes = is_long ? 3 : 1;
-    lexer->word = lexer->at;
+    lexer->token_start = lexer->at;
     const uint8_t *end;
     if (is_long)
         end = find_long_string_end(lexer, quote, &escaped);
     else
         end = find_short_string_end(lexer, quote, &escaped, warning);
     if (!end)
-        return fc_turtle_fault(lexer, lexer->word, "unterminated string");
+        return fc_turtle_syntax_error(lexer, lexer->token_start, "unterminated string");
 
     *string = fc_span(lexer->at + quotes, (size_t)(end - lexer->at) - quotes);
     lexer->at = end + quotes;
@@ -321,7 +323,7 @@ enum fc_err fc_turtle_string(struct fc_turtle_text *lexer, struct fc_buf *scratc
     return err;
 }
 
-enum fc_err fc_turtle_language(struct fc_turtle_text *lexer, struct fc_span *tag)
+enum fc_err fc_turtle_lex_language(struct fc_turtle_lexer *lexer, struct fc_span *tag)
 {
     const uint8_t *start = lexer->at;
     /* Read up to the next delimiter, so that a malformed tag can be repaired later. */
@@ -330,7 +332,7 @@ enum fc_err fc_turtle_language(struct fc_turtle_text *lexer, struct fc_span *tag
         lexer->at++;
     *tag = fc_span(start, (size_t)(lexer->at - start));
     if (lexer->strict && !fc_rdf_language_ok(*tag))
-        return fc_turtle_fault(lexer, start, "invalid language tag");
+        return fc_turtle_syntax_error(lexer, start, "invalid language tag");
     return FC_OK;
 }
 
@@ -341,21 +343,21 @@ static bool is_local_name_character(uint32_t code, bool is_first, bool strict)
     if (code == ':' || code == '%')
         return true;
     if (is_first)
-        return fc_rdf_begins_name(code) || fc_ascii_digit(code) || code == '_';
-    if (code == '.' || fc_rdf_in_name(code))
+        return fc_char_is_name_start(code) || fc_ascii_digit(code) || code == '_';
+    if (code == '.' || fc_char_is_name_part(code))
         return true;
     return !strict && code != 0 && code <= '~' && strchr("/=?&+~!$*", (int)code);
 }
 
 /* Returns the end of a local name, excluding trailing dots. Returns NULL if it has a stray
  * backslash or, in strict mode, a stray percent sign. */
-static const uint8_t *skip_local_name(const struct fc_turtle_text *lexer, bool *escaped)
+static const uint8_t *skip_local_name(const struct fc_turtle_lexer *lexer, bool *escaped)
 {
     static const char may_be_escaped[] = "_~.-!$&'()*+,;=/?#@%";
     const uint8_t *at = lexer->at, *end = at;
     unsigned len;
     if (at < lexer->end && *at != '-') {
-        at += fc_bytes_of(FC_BYTE_NAME, fc_span(at, (size_t)(lexer->end - at)));
+        at += fc_char_run_length(FC_BYTE_NAME, fc_span(at, (size_t)(lexer->end - at)));
         end = at;
         if (at < lexer->end && fc_ascii_space(*at)) /* the usual case */
             return end;
@@ -380,23 +382,24 @@ static const uint8_t *skip_local_name(const struct fc_turtle_text *lexer, bool *
     }
 }
 
-enum fc_err fc_turtle_name(struct fc_turtle_text *lexer, struct fc_buf *scratch,
-                           struct fc_span *prefix, struct fc_span *local)
+enum fc_err fc_turtle_lex_name(struct fc_turtle_lexer *lexer, struct fc_buf *scratch,
+                               struct fc_span *prefix, struct fc_span *local)
 {
     unsigned len;
     bool escaped = false;
-    const uint8_t *start = lexer->word = lexer->at;
+    const uint8_t *start = lexer->token_start = lexer->at;
     const uint8_t *colon =
-        fc_rdf_begins_name(code_at(lexer, start, &len)) ? skip_name(lexer, start) : start;
+        fc_char_is_name_start(code_at(lexer, start, &len)) ? skip_name(lexer, start) : start;
     if (colon >= lexer->end || *colon != ':')
-        return fc_turtle_fault(lexer, start, "expected an IRI, a prefixed name or a literal");
+        return fc_turtle_syntax_error(lexer, start,
+                                      "expected an IRI, a prefixed name or a literal");
     *prefix = fc_span(start, (size_t)(colon - start));
     lexer->at = colon + 1;
 
     const uint8_t *end = skip_local_name(lexer, &escaped);
     if (!end)
-        return fc_turtle_fault(lexer, start,
-                               "this name has a character that must be written as %XX");
+        return fc_turtle_syntax_error(lexer, start,
+                                      "this name has a character that must be written as %XX");
     *local = fc_span(lexer->at, (size_t)(end - lexer->at));
     lexer->at = end;
     if (!escaped)
@@ -412,17 +415,18 @@ enum fc_err fc_turtle_name(struct fc_turtle_text *lexer, struct fc_buf *scratch,
     return fc_buf_check(scratch);
 }
 
-enum fc_err fc_turtle_blank(struct fc_turtle_text *lexer, struct fc_span *label)
+enum fc_err fc_turtle_lex_blank(struct fc_turtle_lexer *lexer, struct fc_span *label)
 {
     unsigned len;
-    lexer->word = lexer->at;
+    lexer->token_start = lexer->at;
     const uint8_t *start = lexer->at + 2;
     uint32_t first = start <= lexer->end ? code_at(lexer, start, &len) : 0;
     const uint8_t *end = start;
-    if (fc_rdf_begins_name(first) || fc_ascii_digit(first) || first == '_')
+    if (fc_char_is_name_start(first) || fc_ascii_digit(first) || first == '_')
         end = skip_name(lexer, start);
     if (lexer->at + 1 >= lexer->end || lexer->at[1] != ':' || end == start)
-        return fc_turtle_fault(lexer, lexer->at, "expected a blank node: \"_:\" and a label");
+        return fc_turtle_syntax_error(lexer, lexer->at,
+                                      "expected a blank node: \"_:\" and a label");
     *label = fc_span(start, (size_t)(end - start));
     lexer->at = end;
     return FC_OK;
@@ -445,14 +449,14 @@ static bool starts_exponent(const uint8_t *at, const uint8_t *end)
     return at < end && (*at == 'e' || *at == 'E');
 }
 
-enum fc_err fc_turtle_number(struct fc_turtle_text *lexer, struct fc_span *number,
-                             const char **type)
+enum fc_err fc_turtle_lex_number(struct fc_turtle_lexer *lexer, struct fc_span *number,
+                                 const char **type)
 {
     const uint8_t *end = lexer->end;
     const uint8_t *digits = skip_sign(lexer->at, end);
     const uint8_t *at = skip_digits(digits, end);
     bool valid = at > digits;
-    lexer->word = lexer->at;
+    lexer->token_start = lexer->at;
     *type = FC_XSD "integer";
 
     /* A dot belongs to the number in "1.5", ".5" and "1.e3". Otherwise it ends the statement. */
@@ -472,7 +476,8 @@ enum fc_err fc_turtle_number(struct fc_turtle_text *lexer, struct fc_span *numbe
     }
 
     if (!valid)
-        return fc_turtle_fault(lexer, lexer->word, "expected an IRI, a string or a number");
+        return fc_turtle_syntax_error(lexer, lexer->token_start,
+                                      "expected an IRI, a string or a number");
     *number = fc_span(lexer->at, (size_t)(at - lexer->at));
     lexer->at = at;
     return FC_OK;

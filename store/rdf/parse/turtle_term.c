@@ -21,22 +21,22 @@ static unsigned line_of(void *ctx, struct fc_span text)
 {
     struct fc_turtle *parser = ctx;
     (void)text;
-    return fc_turtle_line(&parser->text, parser->text.word);
+    return fc_turtle_line(&parser->lexer, parser->lexer.token_start);
 }
 
 /* N-Triples and N-Quads are Turtle without abbreviations. */
 static bool forbids_abbreviations(const struct fc_turtle *parser)
 {
-    return parser->text.strict &&
+    return parser->lexer.strict &&
            (parser->syntax == FC_RDF_NTRIPLES || parser->syntax == FC_RDF_NQUADS);
 }
 
-enum fc_err fc_turtle_only(struct fc_turtle *parser)
+enum fc_err fc_turtle_check_abbreviation(struct fc_turtle *parser)
 {
     if (!forbids_abbreviations(parser))
         return FC_OK;
-    return fc_turtle_fault(&parser->text, parser->text.at,
-                           "this abbreviation is only allowed in Turtle");
+    return fc_turtle_syntax_error(&parser->lexer, parser->lexer.at,
+                                  "this abbreviation is only allowed in Turtle");
 }
 
 /* Returns the index of a prefix, or where it would be inserted. */
@@ -51,7 +51,8 @@ static size_t find_prefix(const struct fc_turtle *parser, struct fc_span name, b
 static enum fc_err insert_prefix(struct fc_turtle *parser, size_t at, struct fc_span name)
 {
     if (parser->prefix_count == PREFIXES_MAX)
-        return fc_turtle_fault(&parser->text, parser->text.word, "more than 16,384 prefixes");
+        return fc_turtle_syntax_error(&parser->lexer, parser->lexer.token_start,
+                                      "more than 16,384 prefixes");
     char *copy = (char *)fc_span_dup(name);
     if (!copy || !fc_list_room_of(parser->prefixes, parser->prefix_count)) {
         free(copy);
@@ -73,12 +74,12 @@ static enum fc_err declare_prefix(struct fc_turtle *parser, struct fc_span name,
         enum fc_err err = insert_prefix(parser, at, name);
         if (err != FC_OK)
             return err;
-    } else if (parser->any && !parser->text.strict) {
+    } else if (parser->seen_statement && !parser->lexer.strict) {
         /* A repeated prefix is taken to start a concatenated file, with its own blank nodes. */
         parser->reader->document = fc_rdf_next_document(parser->reader->rdf);
     }
-    parser->any = false;
-    memset(parser->names, 0, sizeof parser->names);
+    parser->seen_statement = false;
+    memset(parser->name_cache, 0, sizeof parser->name_cache);
 
     struct fc_turtle_prefix *prefix = &parser->prefixes[at];
     fc_buf_clear(&prefix->ns);
@@ -104,22 +105,22 @@ static enum fc_err set_base(struct fc_turtle *parser, struct fc_span iri)
     return err;
 }
 
-enum fc_err fc_turtle_directive(struct fc_turtle *parser, bool is_prefix, bool has_at_sign)
+enum fc_err fc_turtle_read_directive(struct fc_turtle *parser, bool is_prefix, bool has_at_sign)
 {
     struct fc_span name = {0}, local, iri;
-    enum fc_err err = fc_turtle_only(parser);
-    uint8_t next = fc_turtle_next(&parser->text);
+    enum fc_err err = fc_turtle_check_abbreviation(parser);
+    uint8_t next = fc_turtle_peek(&parser->lexer);
     if (err == FC_OK && is_prefix) {
-        err = fc_turtle_name(&parser->text, &parser->string, &name, &local);
+        err = fc_turtle_lex_name(&parser->lexer, &parser->string, &name, &local);
         if (err == FC_OK && local.len > 0)
-            err =
-                fc_turtle_fault(&parser->text, parser->text.word, "a prefix must end with a colon");
-        next = fc_turtle_next(&parser->text);
+            err = fc_turtle_syntax_error(&parser->lexer, parser->lexer.token_start,
+                                         "a prefix must end with a colon");
+        next = fc_turtle_peek(&parser->lexer);
     }
     if (err == FC_OK && next != '<')
-        err = fc_turtle_fault(&parser->text, parser->text.at, "expected an IRI in < >");
+        err = fc_turtle_syntax_error(&parser->lexer, parser->lexer.at, "expected an IRI in < >");
     if (err == FC_OK)
-        err = fc_turtle_address(&parser->text, &parser->word, &iri);
+        err = fc_turtle_lex_iri(&parser->lexer, &parser->token, &iri);
     if (err == FC_OK && is_prefix)
         err = declare_prefix(parser, name, iri);
     else if (err == FC_OK)
@@ -127,10 +128,10 @@ enum fc_err fc_turtle_directive(struct fc_turtle *parser, bool is_prefix, bool h
     if (err != FC_OK)
         return err;
 
-    if (!parser->text.strict) /* the full stop is then optional in both forms */
-        (void)fc_turtle_take(&parser->text, '.');
-    else if (has_at_sign && !fc_turtle_take(&parser->text, '.'))
-        err = fc_turtle_fault(&parser->text, parser->text.at, "expected a full stop");
+    if (!parser->lexer.strict) /* the full stop is then optional in both forms */
+        (void)fc_turtle_accept(&parser->lexer, '.');
+    else if (has_at_sign && !fc_turtle_accept(&parser->lexer, '.'))
+        err = fc_turtle_syntax_error(&parser->lexer, parser->lexer.at, "expected a full stop");
     return err;
 }
 
@@ -156,30 +157,30 @@ static enum fc_err expand_name(struct fc_turtle *parser, struct fc_span prefix,
                                     fc_span("", 0));
     }
 
-    fc_buf_clear(&parser->full);
-    fc_buf_append(&parser->full, ns.data, ns.len);
-    fc_buf_append(&parser->full, local.data, local.len);
+    fc_buf_clear(&parser->expanded);
+    fc_buf_append(&parser->expanded, ns.data, ns.len);
+    fc_buf_append(&parser->expanded, local.data, local.len);
     if (err != FC_OK)
         return err;
-    return fc_buf_check(&parser->full);
+    return fc_buf_check(&parser->expanded);
 }
 
 static enum fc_err read_and_expand_name(struct fc_turtle *parser, bool *known)
 {
     struct fc_span prefix, local;
-    enum fc_err err = fc_turtle_only(parser);
+    enum fc_err err = fc_turtle_check_abbreviation(parser);
     if (err == FC_OK)
-        err = fc_turtle_name(&parser->text, &parser->word, &prefix, &local);
+        err = fc_turtle_lex_name(&parser->lexer, &parser->token, &prefix, &local);
     if (err != FC_OK)
         return err;
     return expand_name(parser, prefix, local, known);
 }
 
 /* Picks a slot by a cheap hash of the name's length and two of its bytes. */
-static struct fc_turtle_named *cache_slot(struct fc_turtle *parser, struct fc_span name)
+static struct fc_turtle_cached_name *cache_slot(struct fc_turtle *parser, struct fc_span name)
 {
     unsigned middle = name.data[name.len / 2], last = name.data[name.len - 1];
-    return &parser->names[(5 * name.len + 3 * middle + last) % FC_TURTLE_NAMES];
+    return &parser->name_cache[(5 * name.len + 3 * middle + last) % FC_TURTLE_CACHE_SLOTS];
 }
 
 /* Caches a name, unless it caused a warning, which must be reported each time. If its expansion is
@@ -190,9 +191,10 @@ static void cache_name(struct fc_turtle *parser, struct fc_span name, struct fc_
     bool declared;
     fc_rdf_id recent_id;
     (void)find_prefix(parser, prefix, &declared);
-    if (declared && fc_rdf_recall(parser->reader->rdf, fc_buf_span(&parser->full), &recent_id) &&
+    if (declared &&
+        fc_rdf_recall(parser->reader->rdf, fc_buf_span(&parser->expanded), &recent_id) &&
         recent_id == id)
-        *cache_slot(parser, name) = (struct fc_turtle_named){name, id};
+        *cache_slot(parser, name) = (struct fc_turtle_cached_name){name, id};
 }
 
 /* A few names make up most of a text, so recent ones are cached by their spelling. */
@@ -200,14 +202,15 @@ static enum fc_err read_prefixed_name(struct fc_turtle *parser, bool is_property
 {
     struct fc_span prefix, local;
     bool known;
-    enum fc_err err = fc_turtle_only(parser);
+    enum fc_err err = fc_turtle_check_abbreviation(parser);
     if (err == FC_OK)
-        err = fc_turtle_name(&parser->text, &parser->word, &prefix, &local);
+        err = fc_turtle_lex_name(&parser->lexer, &parser->token, &prefix, &local);
     if (err != FC_OK)
         return err;
 
-    struct fc_span name = fc_span(parser->text.word, (size_t)(parser->text.at - parser->text.word));
-    const struct fc_turtle_named *cached = cache_slot(parser, name);
+    struct fc_span name =
+        fc_span(parser->lexer.token_start, (size_t)(parser->lexer.at - parser->lexer.token_start));
+    const struct fc_turtle_cached_name *cached = cache_slot(parser, name);
     /* fc_rdf_again charges the hit to the limit on expanded text. */
     if (fc_span_eq(cached->name, name) && fc_rdf_again(parser->reader->rdf, cached->id)) {
         *id = cached->id;
@@ -217,25 +220,25 @@ static enum fc_err read_prefixed_name(struct fc_turtle *parser, bool is_property
     err = expand_name(parser, prefix, local, &known);
     if (err != FC_OK || (is_property && !known))
         return err;
-    struct fc_span iri = fc_buf_span(&parser->full);
+    struct fc_span iri = fc_buf_span(&parser->expanded);
     if (is_property)
         err = fc_rdf_take_property(parser->reader, iri, id);
     else if (known)
         err = fc_rdf_take_node(parser->reader, iri, id);
     else
-        err = fc_rdf_take_nameless(parser->reader, iri, id);
+        err = fc_rdf_take_unresolved(parser->reader, iri, id);
     if (err == FC_OK && known)
         cache_name(parser, name, prefix, *id);
     return err;
 }
 
-enum fc_err fc_turtle_iri(struct fc_turtle *parser, bool is_property, fc_rdf_id *id)
+enum fc_err fc_turtle_read_iri(struct fc_turtle *parser, bool is_property, fc_rdf_id *id)
 {
     struct fc_span iri;
     *id = FC_RDF_NONE;
-    if (fc_turtle_next(&parser->text) != '<')
+    if (fc_turtle_peek(&parser->lexer) != '<')
         return read_prefixed_name(parser, is_property, id);
-    enum fc_err err = fc_turtle_address(&parser->text, &parser->word, &iri);
+    enum fc_err err = fc_turtle_lex_iri(&parser->lexer, &parser->token, &iri);
     if (err != FC_OK)
         return err;
     if (is_property)
@@ -243,10 +246,10 @@ enum fc_err fc_turtle_iri(struct fc_turtle *parser, bool is_property, fc_rdf_id 
     return fc_rdf_take_node(parser->reader, iri, id);
 }
 
-enum fc_err fc_turtle_label(struct fc_turtle *parser, fc_rdf_id *id)
+enum fc_err fc_turtle_read_blank(struct fc_turtle *parser, fc_rdf_id *id)
 {
     struct fc_span label;
-    enum fc_err err = fc_turtle_blank(&parser->text, &label);
+    enum fc_err err = fc_turtle_lex_blank(&parser->lexer, &label);
     if (err != FC_OK)
         return err;
     return fc_rdf_take_blank(parser->reader, label, id);
@@ -255,41 +258,43 @@ enum fc_err fc_turtle_label(struct fc_turtle *parser, fc_rdf_id *id)
 static enum fc_err read_datatype(struct fc_turtle *parser, struct fc_span *iri)
 {
     bool known;
-    if (fc_turtle_next(&parser->text) == '<')
-        return fc_turtle_address(&parser->text, &parser->word, iri);
+    if (fc_turtle_peek(&parser->lexer) == '<')
+        return fc_turtle_lex_iri(&parser->lexer, &parser->token, iri);
     enum fc_err err = read_and_expand_name(parser, &known);
-    *iri = err == FC_OK && known ? fc_buf_span(&parser->full) : fc_span("", 0);
+    *iri = err == FC_OK && known ? fc_buf_span(&parser->expanded) : fc_span("", 0);
     return err;
 }
 
-enum fc_err fc_turtle_literal(struct fc_turtle *parser, fc_rdf_id *id)
+enum fc_err fc_turtle_read_literal(struct fc_turtle *parser, fc_rdf_id *id)
 {
     struct fc_span string, datatype = {0}, language = {0};
     const char *warning = NULL;
     enum fc_err err = FC_OK;
-    const uint8_t *at = parser->text.at;
-    const bool is_triple_quoted = parser->text.end - at > 2 && at[1] == '"' && at[2] == '"';
+    const uint8_t *at = parser->lexer.at;
+    const bool is_triple_quoted = parser->lexer.end - at > 2 && at[1] == '"' && at[2] == '"';
     if (*at == '\'' || is_triple_quoted)
-        err = fc_turtle_only(parser);
+        err = fc_turtle_check_abbreviation(parser);
     if (err == FC_OK)
-        err = fc_turtle_string(&parser->text, &parser->string, &string, &warning);
+        err = fc_turtle_lex_string(&parser->lexer, &parser->string, &string, &warning);
     if (err == FC_OK && warning)
         err =
             fc_rdf_diagnostic(parser->reader, FC_RDF_DIAGNOSTIC_TEXT, string, fc_span_str(warning));
 
-    const uint8_t *string_start = parser->text.word; /* a literal's line is that of its string */
-    if (err == FC_OK && fc_turtle_take(&parser->text, '@')) {
-        err = fc_turtle_language(&parser->text, &language);
+    const uint8_t *string_start =
+        parser->lexer.token_start; /* a literal's line is that of its string */
+    if (err == FC_OK && fc_turtle_accept(&parser->lexer, '@')) {
+        err = fc_turtle_lex_language(&parser->lexer, &language);
         if (err == FC_OK && language.len == 0)
             err = fc_rdf_diagnostic(parser->reader, FC_RDF_DIAGNOSTIC_LANGUAGE, fc_span_str("@"),
                                     fc_span_str("the literal is kept without it"));
-    } else if (err == FC_OK && fc_turtle_take(&parser->text, '^')) {
-        if (fc_turtle_take(&parser->text, '^'))
+    } else if (err == FC_OK && fc_turtle_accept(&parser->lexer, '^')) {
+        if (fc_turtle_accept(&parser->lexer, '^'))
             err = read_datatype(parser, &datatype);
         else
-            err = fc_turtle_fault(&parser->text, parser->text.at, "expected a datatype after ^^");
+            err = fc_turtle_syntax_error(&parser->lexer, parser->lexer.at,
+                                         "expected a datatype after ^^");
     }
-    parser->text.word = string_start;
+    parser->lexer.token_start = string_start;
     if (err != FC_OK)
         return err;
     return fc_rdf_take_literal(parser->reader, string, datatype, language, id);
@@ -298,7 +303,7 @@ enum fc_err fc_turtle_literal(struct fc_turtle *parser, fc_rdf_id *id)
 static enum fc_err intern_bare_literal(struct fc_turtle *parser, struct fc_span text,
                                        const char *type, fc_rdf_id *id)
 {
-    enum fc_err err = fc_turtle_only(parser);
+    enum fc_err err = fc_turtle_check_abbreviation(parser);
     if (err != FC_OK)
         return err;
     return fc_rdf_take_literal(parser->reader, text, fc_span_str(type), fc_span(NULL, 0), id);
@@ -308,7 +313,7 @@ static enum fc_err read_number(struct fc_turtle *parser, fc_rdf_id *id)
 {
     struct fc_span number;
     const char *type;
-    enum fc_err err = fc_turtle_number(&parser->text, &number, &type);
+    enum fc_err err = fc_turtle_lex_number(&parser->lexer, &number, &type);
     if (err != FC_OK)
         return err;
     return intern_bare_literal(parser, number, type, id);
@@ -317,8 +322,8 @@ static enum fc_err read_number(struct fc_turtle *parser, fc_rdf_id *id)
 /* In "true.ex:s", the full stop ends a statement unless the prefix "true.ex" is declared. */
 static bool take_boolean(struct fc_turtle *parser, const char *word)
 {
-    struct fc_turtle_text *lexer = &parser->text;
-    if (fc_turtle_take_word(lexer, word, false))
+    struct fc_turtle_lexer *lexer = &parser->lexer;
+    if (fc_turtle_accept_keyword(lexer, word, false))
         return true;
     struct fc_span rest = fc_span(lexer->at, (size_t)(lexer->end - lexer->at));
     const size_t len = strlen(word);
@@ -329,31 +334,32 @@ static bool take_boolean(struct fc_turtle *parser, const char *word)
     (void)find_prefix(parser, fc_span_take(&rest, ':'), &declared);
     if (declared)
         return false;
-    lexer->word = lexer->at;
+    lexer->token_start = lexer->at;
     lexer->at += len;
     return true;
 }
 
-enum fc_err fc_turtle_plain(struct fc_turtle *parser, fc_rdf_id *id)
+enum fc_err fc_turtle_read_bare_term(struct fc_turtle *parser, fc_rdf_id *id)
 {
-    uint8_t next = fc_turtle_next(&parser->text);
+    uint8_t next = fc_turtle_peek(&parser->lexer);
     if (next && strchr("0123456789+-.", next))
         return read_number(parser, id);
     if (take_boolean(parser, "true"))
         return intern_bare_literal(parser, fc_span_str("true"), FC_XSD "boolean", id);
     if (take_boolean(parser, "false"))
         return intern_bare_literal(parser, fc_span_str("false"), FC_XSD "boolean", id);
-    return fc_turtle_iri(parser, false, id);
+    return fc_turtle_read_iri(parser, false, id);
 }
 
-enum fc_err fc_turtle_create(struct fc_turtle *parser, struct fc_rdf_reader *reader,
-                             enum fc_rdf_syntax syntax, struct fc_span bytes)
+enum fc_err fc_turtle_init(struct fc_turtle *parser, struct fc_rdf_reader *reader,
+                           enum fc_rdf_syntax syntax, struct fc_span bytes)
 {
     *parser = (struct fc_turtle){.reader = reader, .syntax = syntax};
-    parser->text =
-        (struct fc_turtle_text){.strict = !reader->odds, .fault = reader->fault, .line = 1};
-    parser->text.begin = parser->text.at = parser->text.word = parser->text.counted = bytes.data;
-    parser->text.end = bytes.len > 0 ? bytes.data + bytes.len : bytes.data;
+    parser->lexer =
+        (struct fc_turtle_lexer){.strict = !reader->odds, .error = reader->fault, .line = 1};
+    parser->lexer.begin = parser->lexer.at = parser->lexer.token_start = parser->lexer.counted =
+        bytes.data;
+    parser->lexer.end = bytes.len > 0 ? bytes.data + bytes.len : bytes.data;
 
     reader->ctx = parser;
     reader->line_of = line_of;
@@ -379,7 +385,7 @@ void fc_turtle_finish(struct fc_turtle *parser)
     }
     free(parser->prefixes);
     fc_buf_finish(&parser->base);
-    fc_buf_finish(&parser->word);
+    fc_buf_finish(&parser->token);
     fc_buf_finish(&parser->string);
-    fc_buf_finish(&parser->full);
+    fc_buf_finish(&parser->expanded);
 }

@@ -10,46 +10,52 @@
 #include "store/rdf/parse/turtle_lexer.h"
 
 struct fc_turtle_prefix;
-enum { FC_TURTLE_NAMES = 64 };
+enum { FC_TURTLE_CACHE_SLOTS = 64 };
+
 /* A cached prefixed name. Every prefix declaration clears the cache. */
-struct fc_turtle_named {
+struct fc_turtle_cached_name {
     struct fc_span name; /* as it is written; empty in an unused slot */
     fc_rdf_id id;
 };
+
 struct fc_turtle {
     struct fc_rdf_reader *reader;
-    struct fc_turtle_text text;
+    struct fc_turtle_lexer lexer;
     enum fc_rdf_syntax syntax;
     struct fc_turtle_prefix *prefixes; /* in order of name */
     size_t prefix_count;
-    struct fc_turtle_named names[FC_TURTLE_NAMES]; /* a direct-mapped cache */
-    struct fc_buf base;                            /* holds the IRI of the last base directive */
-    struct fc_buf word, string, full;              /* scratch buffers */
-    fc_rdf_id property;                            /* whose value is being read */
-    fc_rdf_id type, first, rest, nil;              /* RDF terms that have abbreviations */
-    unsigned depth;                                /* the nesting of [ ] and ( ) */
-    bool any;    /* a statement was read since the last prefix declaration */
-    bool braced; /* inside the { } of a graph */
+    struct fc_turtle_cached_name name_cache[FC_TURTLE_CACHE_SLOTS]; /* a direct-mapped cache */
+    struct fc_buf base;                    /* holds the IRI of the last base directive */
+    struct fc_buf token, string, expanded; /* scratch buffers */
+    fc_rdf_id property;                    /* whose value is being read */
+    fc_rdf_id type, first, rest, nil;      /* RDF terms that have abbreviations */
+    unsigned depth;                        /* the nesting of [ ] and ( ) */
+    bool seen_statement; /* a statement was read since the last prefix declaration */
+    bool in_graph;       /* inside the { } of a graph */
 };
+
 /* Starts parsing `bytes`, which it borrows. `reader` determines how strict parsing is. Returns
  * FC_E_NOMEM on failure; call fc_turtle_finish even then. */
-FC_MUST_USE enum fc_err fc_turtle_create(struct fc_turtle *parser, struct fc_rdf_reader *reader,
-                                         enum fc_rdf_syntax syntax, struct fc_span bytes);
+FC_MUST_USE enum fc_err fc_turtle_init(struct fc_turtle *parser, struct fc_rdf_reader *reader,
+                                       enum fc_rdf_syntax syntax, struct fc_span bytes);
 void fc_turtle_finish(struct fc_turtle *parser);
 
 /* Call this for syntax that only Turtle and TriG have. It returns FC_E_FORMAT in strict N-Triples
  * and N-Quads. */
-FC_MUST_USE enum fc_err fc_turtle_only(struct fc_turtle *parser);
+FC_MUST_USE enum fc_err fc_turtle_check_abbreviation(struct fc_turtle *parser);
+
 /* Reads the rest of a prefix or base directive. `has_at_sign` is true for "@prefix" and "@base",
  * which end with a full stop, and false for "PREFIX" and "BASE". */
-FC_MUST_USE enum fc_err fc_turtle_directive(struct fc_turtle *parser, bool is_prefix,
-                                            bool has_at_sign);
+FC_MUST_USE enum fc_err fc_turtle_read_directive(struct fc_turtle *parser, bool is_prefix,
+                                                 bool has_at_sign);
 
 /* Reads an IRI in angle brackets, or a prefixed name. */
-FC_MUST_USE enum fc_err fc_turtle_iri(struct fc_turtle *parser, bool is_property, fc_rdf_id *id);
-FC_MUST_USE enum fc_err fc_turtle_label(struct fc_turtle *parser, fc_rdf_id *id);
-FC_MUST_USE enum fc_err fc_turtle_literal(struct fc_turtle *parser, fc_rdf_id *id);
+FC_MUST_USE enum fc_err fc_turtle_read_iri(struct fc_turtle *parser, bool is_property,
+                                           fc_rdf_id *id);
+FC_MUST_USE enum fc_err fc_turtle_read_blank(struct fc_turtle *parser, fc_rdf_id *id);
+FC_MUST_USE enum fc_err fc_turtle_read_literal(struct fc_turtle *parser, fc_rdf_id *id);
+
 /* Reads a number, true or false, or else an IRI. */
-FC_MUST_USE enum fc_err fc_turtle_plain(struct fc_turtle *parser, fc_rdf_id *id);
+FC_MUST_USE enum fc_err fc_turtle_read_bare_term(struct fc_turtle *parser, fc_rdf_id *id);
 
 #endif

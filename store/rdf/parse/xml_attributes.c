@@ -7,24 +7,24 @@
 #include "store/rdf/graph/names.h"
 #include "store/util/list.h"
 
-enum fc_err fc_xml_odd(struct fc_rdf_reader *reader, const char *name, const char *message)
+enum fc_err fc_xml_warn(struct fc_rdf_reader *reader, const char *name, const char *message)
 {
     return fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_PLACE, fc_span_str(name),
                              fc_span_str(message));
 }
 
-enum fc_err fc_xml_namespace(struct fc_rdf_reader *reader, const struct fc_xml_names *names,
-                             const char *name, bool is_element, const char **ns,
-                             struct fc_span *local)
+enum fc_err fc_xml_resolve_name(struct fc_rdf_reader *reader, const struct fc_xml_names *names,
+                                const char *name, bool is_element, const char **ns,
+                                struct fc_span *local)
 {
     struct fc_span prefix;
-    *local = fc_xml_local(name, &prefix);
+    *local = fc_xml_split_name(name, &prefix);
     *ns = prefix.len > 0 || is_element ? fc_xml_names_find(names, prefix) : NULL;
     if (*ns && **ns)
         return FC_OK;
     *ns = NULL;
     if (prefix.len == 0)
-        return fc_xml_odd(reader, name, "has no namespace: skipped");
+        return fc_xml_warn(reader, name, "has no namespace: skipped");
 
     /* An undeclared but well-known prefix gets its usual meaning. */
     *ns = fc_rdf_namespace(name, prefix.len);
@@ -40,7 +40,7 @@ bool fc_xml_is_rdf(const char *ns, struct fc_span local, const char *word)
     return strcmp(ns, FC_RDF_NS) == 0 && fc_span_eq(local, fc_span_str(word));
 }
 
-bool fc_xml_is_grammar(const char *ns, struct fc_span local)
+bool fc_xml_is_syntax_term(const char *ns, struct fc_span local)
 {
     static const char *const words[] = {
         "RDF",    "ID",       "about",     "bagID",           "parseType", "resource",
@@ -51,9 +51,9 @@ bool fc_xml_is_grammar(const char *ns, struct fc_span local)
 static enum fc_err add_property(struct fc_xml_attributes *attributes, const char *ns,
                                 struct fc_span local, const char *value)
 {
-    if (!fc_list_room_of(attributes->said, attributes->count))
+    if (!fc_list_room_of(attributes->properties, attributes->count))
         return FC_E_NOMEM;
-    attributes->said[attributes->count++] = (struct fc_xml_attribute){ns, value, local};
+    attributes->properties[attributes->count++] = (struct fc_xml_attribute){ns, value, local};
     return FC_OK;
 }
 
@@ -78,7 +78,7 @@ static enum fc_err classify_attribute(struct fc_rdf_reader *reader,
         bare = bare || (known[i].bare && strcmp(known[i].name, name) == 0);
     enum fc_err err = FC_OK;
     if (!bare)
-        err = fc_xml_namespace(reader, names, name, false, &ns, &local);
+        err = fc_xml_resolve_name(reader, names, name, false, &ns, &local);
     if (err != FC_OK || !ns)
         return err;
 
@@ -87,15 +87,16 @@ static enum fc_err classify_attribute(struct fc_rdf_reader *reader,
             *known[i].target = value;
             return FC_OK;
         }
-    if (fc_xml_is_grammar(ns, local) || fc_xml_is_rdf(ns, local, "Description") ||
+    if (fc_xml_is_syntax_term(ns, local) || fc_xml_is_rdf(ns, local, "Description") ||
         fc_xml_is_rdf(ns, local, "li"))
-        return fc_xml_odd(reader, name, "not allowed as a property: skipped");
+        return fc_xml_warn(reader, name, "not allowed as a property: skipped");
     return add_property(attributes, ns, local, value);
 }
 
 /* Names that begin with "xml", such as xmlns, are reserved by XML and are skipped. */
-enum fc_err fc_xml_attributes_sort(struct fc_rdf_reader *reader, const struct fc_xml_names *names,
-                                   const char **pairs, struct fc_xml_attributes *attributes)
+enum fc_err fc_xml_attributes_classify(struct fc_rdf_reader *reader,
+                                       const struct fc_xml_names *names, const char **pairs,
+                                       struct fc_xml_attributes *attributes)
 {
     enum fc_err err = FC_OK;
     for (size_t i = 0; pairs[i] && err == FC_OK; i += 2)

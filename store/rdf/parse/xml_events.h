@@ -16,14 +16,17 @@ struct fc_xml_events {
     /* Character data, which may arrive in several pieces. */
     enum fc_err (*text)(void *ctx, struct fc_span text);
 };
+
 /* Parses a document. Recoverable problems are repaired and reported in `diagnostics`. `events` may
- * be NULL. Returns FC_E_FORMAT with `fault` if the XML is malformed or truncated, or if
+ * be NULL. Returns FC_E_FORMAT with `error` if the XML is malformed or truncated, or if
  * fc_rdf_xml_prolog refuses it; or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_xml_events_read(struct fc_span bytes, const struct fc_xml_events *events,
                                            struct fc_rdf_diagnostics *diagnostics,
-                                           struct fc_error *fault);
+                                           struct fc_error *error);
+
 /* Returns the part of a name after its prefix. */
 const char *fc_xml_local_name(const char *name);
+
 /* Returns the value of the attribute `name`, or `otherwise` if there is none. */
 const char *fc_xml_attribute_of(const char **attributes, const char *name, const char *otherwise);
 

@@ -26,6 +26,7 @@ enum state {
     MARKUP,         /* in unescaped HTML inside a literal */
     SKIPPED,        /* in a skipped element */
 };
+
 struct element {
     enum state state;
     fc_rdf_id subject;   /* a NODE itself, or else the subject of the property */
@@ -39,6 +40,7 @@ struct element {
     char *language;     /* owned; NULL if inherited */
     struct fc_buf base; /* empty if inherited */
 };
+
 struct fc_xml_grammar {
     struct fc_rdf_reader *reader;
     struct element *elements; /* the stack; [0] is OUTSIDE and [depth] is the innermost */
@@ -60,7 +62,7 @@ static struct fc_span empty_span(void)
 static enum fc_err report_problem(struct fc_xml_grammar *grammar, const char *name,
                                   const char *message)
 {
-    return fc_xml_odd(grammar->reader, name, message);
+    return fc_xml_warn(grammar->reader, name, message);
 }
 
 static enum fc_err join_name(struct fc_xml_grammar *grammar, const char *ns, struct fc_span local,
@@ -78,12 +80,12 @@ static bool is_ncname(const char *text)
 {
     struct fc_span rest = fc_span_str(text);
     unsigned len;
-    uint32_t code = fc_rdf_code(rest, &len);
-    bool valid = code == '_' || fc_rdf_begins_name(code);
+    uint32_t code = fc_char_decode(rest, &len);
+    bool valid = code == '_' || fc_char_is_name_start(code);
     while (valid && rest.len > 0) {
-        valid = code == '.' || fc_rdf_in_name(code);
+        valid = code == '.' || fc_char_is_name_part(code);
         rest = fc_span(rest.data + len, rest.len - len);
-        code = fc_rdf_code(rest, &len);
+        code = fc_char_decode(rest, &len);
     }
     return valid;
 }
@@ -102,7 +104,7 @@ static enum fc_err emit_attributes(struct fc_xml_grammar *grammar, fc_rdf_id nod
 {
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < attributes->count && err == FC_OK; i++) {
-        const struct fc_xml_attribute *attribute = &attributes->said[i];
+        const struct fc_xml_attribute *attribute = &attributes->properties[i];
         struct fc_span name, value = fc_span_str(attribute->value);
         fc_rdf_id property = FC_RDF_NONE, object = FC_RDF_NONE;
         bool is_type = fc_xml_is_rdf(attribute->ns, attribute->local, "type");
@@ -190,13 +192,14 @@ static enum fc_err start_node(struct fc_xml_grammar *grammar, struct element *el
     const char *ns;
     *id = FC_RDF_NONE;
     element->state = SKIPPED;
-    enum fc_err err = fc_xml_namespace(grammar->reader, &grammar->names, name, true, &ns, &local);
+    enum fc_err err =
+        fc_xml_resolve_name(grammar->reader, &grammar->names, name, true, &ns, &local);
     if (err != FC_OK || !ns)
         return err;
-    if (fc_xml_is_grammar(ns, local) || fc_xml_is_rdf(ns, local, "li"))
+    if (fc_xml_is_syntax_term(ns, local) || fc_xml_is_rdf(ns, local, "li"))
         return report_problem(grammar, name, "not allowed as a node element: skipped");
 
-    err = fc_xml_attributes_sort(grammar->reader, &grammar->names, pairs, &attributes);
+    err = fc_xml_attributes_classify(grammar->reader, &grammar->names, pairs, &attributes);
     if (err == FC_OK && (attributes.resource || attributes.datatype || attributes.parse_type))
         err = report_problem(
             grammar, name,
@@ -218,7 +221,7 @@ static enum fc_err start_node(struct fc_xml_grammar *grammar, struct element *el
 
     element->state = NODE;
     element->subject = *id;
-    free(attributes.said);
+    free(attributes.properties);
     return err;
 }
 
@@ -332,17 +335,18 @@ static enum fc_err start_property(struct fc_xml_grammar *grammar, struct element
     struct fc_span local;
     const char *ns;
     element->state = SKIPPED;
-    enum fc_err err = fc_xml_namespace(grammar->reader, &grammar->names, name, true, &ns, &local);
+    enum fc_err err =
+        fc_xml_resolve_name(grammar->reader, &grammar->names, name, true, &ns, &local);
     if (err != FC_OK || !ns)
         return err;
-    if (fc_xml_is_grammar(ns, local) || fc_xml_is_rdf(ns, local, "Description"))
+    if (fc_xml_is_syntax_term(ns, local) || fc_xml_is_rdf(ns, local, "Description"))
         return report_problem(grammar, name, "not allowed as a property: skipped");
 
     element->state = PROPERTY;
     element->subject = node->subject;
     err = intern_property(grammar, node, ns, local, &element->property);
     if (err == FC_OK)
-        err = fc_xml_attributes_sort(grammar->reader, &grammar->names, pairs, &attributes);
+        err = fc_xml_attributes_classify(grammar->reader, &grammar->names, pairs, &attributes);
     if (err == FC_OK && attributes.about)
         err = report_problem(grammar, "rdf:about", "not allowed on a property: ignored");
     if (err == FC_OK && attributes.id)
@@ -358,7 +362,7 @@ static enum fc_err start_property(struct fc_xml_grammar *grammar, struct element
         err = start_parse_type(grammar, element, &attributes);
     else if (err == FC_OK && (attributes.resource || attributes.node_id || attributes.count > 0))
         err = start_empty_property(grammar, element, &attributes);
-    free(attributes.said);
+    free(attributes.properties);
     return err;
 }
 
@@ -419,7 +423,7 @@ static enum fc_err add_to_list(struct fc_xml_grammar *grammar, struct element *l
 static bool is_markup(struct fc_xml_grammar *grammar, const char *name)
 {
     struct fc_span prefix;
-    (void)fc_xml_local(name, &prefix);
+    (void)fc_xml_split_name(name, &prefix);
     const char *ns = fc_xml_names_find(&grammar->names, prefix);
     if (!fc_span_is_made_of(fc_buf_span(&grammar->text), " \t\r\n"))
         return true;
@@ -432,7 +436,7 @@ static bool is_markup(struct fc_xml_grammar *grammar, const char *name)
 static bool has_rdf_about(const struct fc_xml_grammar *grammar, const char **pairs)
 {
     for (size_t i = 0; pairs[i]; i += 2) {
-        struct fc_span prefix, local = fc_xml_local(pairs[i], &prefix);
+        struct fc_span prefix, local = fc_xml_split_name(pairs[i], &prefix);
         const char *ns = fc_xml_names_find(&grammar->names, prefix);
         if (ns && fc_xml_is_rdf(ns, local, "about"))
             return true;
@@ -467,7 +471,7 @@ static enum fc_err open_envelope(struct fc_xml_grammar *grammar, const char **pa
 static void separate_blocks(struct fc_xml_grammar *grammar, const char *name)
 {
     static const char *const blocks[] = {"p", "br", "div", "li", "td", NULL};
-    struct fc_span prefix, local = fc_xml_local(name, &prefix);
+    struct fc_span prefix, local = fc_xml_split_name(name, &prefix);
     if (fc_span_is_one_of(local, blocks))
         fc_buf_append(&grammar->text, " ", 1);
 }
@@ -481,14 +485,14 @@ static enum fc_err start_element(struct fc_xml_grammar *grammar, struct element 
     enum fc_err err = FC_OK;
     switch (parent->state) {
     case OUTSIDE:
-        local = fc_xml_local(name, &prefix);
+        local = fc_xml_split_name(name, &prefix);
         ns = fc_xml_names_find(&grammar->names, prefix);
         if (ns && strncmp(ns, CSW_NAMESPACE, strlen(CSW_NAMESPACE)) == 0 &&
             !fc_rdf_is_strict(grammar->reader))
             return open_envelope(grammar, pairs); /* still outside */
         if (!fc_span_eq(local, fc_span_str("RDF")))
             return start_node(grammar, element, name, pairs, &node);
-        err = fc_xml_namespace(grammar->reader, &grammar->names, name, true, &ns, &local);
+        err = fc_xml_resolve_name(grammar->reader, &grammar->names, name, true, &ns, &local);
         element->state = ns && fc_xml_is_rdf(ns, local, "RDF") ? NODES : SKIPPED;
         return err;
     case NODES:

@@ -12,23 +12,29 @@ struct fc_xml_binding {
     char *prefix, *iri; /* owned */
     unsigned depth;     /* of the element that declares it */
 };
+
 /* The stack of namespace declarations in scope. A zeroed struct is an empty stack. */
 struct fc_xml_names {
     struct fc_xml_binding *bindings;
     size_t count, cap;
 };
+
 void fc_xml_names_finish(struct fc_xml_names *names);
+
 /* Adds a declaration, copying its strings. Returns FC_E_BOUND if 4,096 are in scope already, or
  * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_xml_names_declare(struct fc_xml_names *names, struct fc_span prefix,
                                              const char *iri, unsigned depth);
+
 /* Forgets what elements at this depth and below declared. */
 void fc_xml_names_leave(struct fc_xml_names *names, unsigned depth);
+
 /* Returns the namespace of a prefix, or NULL if it is not declared. The result is valid while its
  * declaration is in scope. */
 const char *fc_xml_names_find(const struct fc_xml_names *names, struct fc_span prefix);
+
 /* Returns the local part of a name such as "dct:title". `*prefix` is empty if there is none. */
-struct fc_span fc_xml_local(const char *name, struct fc_span *prefix);
+struct fc_span fc_xml_split_name(const char *name, struct fc_span *prefix);
 
 /* -- xml_attributes.c -------------------------------------------------------------------------- */
 
@@ -37,37 +43,46 @@ struct fc_xml_attribute {
     const char *ns, *value;
     struct fc_span local;
 };
+
 /* The attributes of one element. */
 struct fc_xml_attributes {
     /* The values of RDF's syntax attributes, each NULL if absent. */
     const char *id, *about, *node_id, *resource, *datatype, *parse_type;
-    struct fc_xml_attribute *said; /* the property attributes; the caller frees the array */
+    struct fc_xml_attribute *properties; /* the property attributes; the caller frees the array */
     size_t count;
 };
+
 /* Classifies a NULL-terminated list of alternating names and values into a zeroed struct, and
  * reports invalid attributes. Free the array of properties even after a failure. Returns
  * FC_E_FORMAT with details in the reader, or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_xml_attributes_sort(struct fc_rdf_reader *reader,
-                                               const struct fc_xml_names *names, const char **pairs,
-                                               struct fc_xml_attributes *attributes);
+FC_MUST_USE enum fc_err fc_xml_attributes_classify(struct fc_rdf_reader *reader,
+                                                   const struct fc_xml_names *names,
+                                                   const char **pairs,
+                                                   struct fc_xml_attributes *attributes);
+
 /* Resolves a name such as "dct:title" to a namespace and a local name. The default namespace
  * applies only to elements. If there is no namespace, sets `*ns` to NULL and reports that, which in
  * strict mode returns FC_E_FORMAT. */
-FC_MUST_USE enum fc_err fc_xml_namespace(struct fc_rdf_reader *reader,
-                                         const struct fc_xml_names *names, const char *name,
-                                         bool is_element, const char **ns, struct fc_span *local);
+FC_MUST_USE enum fc_err fc_xml_resolve_name(struct fc_rdf_reader *reader,
+                                            const struct fc_xml_names *names, const char *name,
+                                            bool is_element, const char **ns,
+                                            struct fc_span *local);
+
 /* Whether a name is rdf:`word`. */
 bool fc_xml_is_rdf(const char *ns, struct fc_span local, const char *word);
+
 /* Whether a name is a syntax term such as rdf:about, which can be neither a class nor a
  * property. */
-bool fc_xml_is_grammar(const char *ns, struct fc_span local);
+bool fc_xml_is_syntax_term(const char *ns, struct fc_span local);
+
 /* Reports skipped input; in strict mode that is an error. */
-FC_MUST_USE enum fc_err fc_xml_odd(struct fc_rdf_reader *reader, const char *name,
-                                   const char *message);
+FC_MUST_USE enum fc_err fc_xml_warn(struct fc_rdf_reader *reader, const char *name,
+                                    const char *message);
 
 /* -- xml_grammar.c ----------------------------------------------------------------------------- */
 
 struct fc_xml_grammar;
+
 /* The grammar borrows `reader`. Returns FC_E_NOMEM on failure; destroy the grammar even then. */
 FC_MUST_USE enum fc_err fc_xml_grammar_create(struct fc_rdf_reader *reader,
                                               struct fc_xml_grammar **out);
@@ -83,8 +98,10 @@ FC_MUST_USE enum fc_err fc_xml_grammar_text(struct fc_xml_grammar *grammar, unsi
 void fc_xml_grammar_comment(struct fc_xml_grammar *grammar, const char *text);
 void fc_xml_grammar_instruction(struct fc_xml_grammar *grammar, const char *target,
                                 const char *data);
+
 /* Whether no element is open. */
 bool fc_xml_grammar_is_outside(const struct fc_xml_grammar *grammar);
+
 /* Returns the line of the element or text being processed. */
 unsigned fc_xml_grammar_line(const struct fc_xml_grammar *grammar);
 
@@ -92,10 +109,12 @@ unsigned fc_xml_grammar_line(const struct fc_xml_grammar *grammar);
 
 /* An XML literal being serialised. Start with a zeroed struct. */
 struct fc_xml_literal {
-    struct fc_buf text;        /* at most one byte longer than the limit for a term */
-    struct fc_xml_names shown; /* the namespaces in scope in `text` */
+    struct fc_buf text;           /* at most one byte longer than the limit for a term */
+    struct fc_xml_names declared; /* the namespaces in scope in `text` */
 };
+
 void fc_xml_literal_finish(struct fc_xml_literal *literal);
+
 /* These append one XML event each, and take the arguments of expat's handlers. `depth` is that of
  * the element in the document. */
 FC_MUST_USE enum fc_err fc_xml_literal_start(struct fc_xml_literal *literal,

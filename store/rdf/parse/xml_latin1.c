@@ -53,7 +53,7 @@ enum fc_err fc_xml_text_from_latin(struct fc_span text, struct fc_spill_text *ou
             code = ' ';
         if (code >= 0x80 && code < 0xa0)
             code = windows[code - 0x80];
-        fc_rdf_put_code(&piece, code);
+        fc_char_append(&piece, code);
 
         if (piece.len < PIECE_BYTES && i + 1 < text.len)
             continue;

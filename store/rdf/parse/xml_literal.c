@@ -11,7 +11,7 @@
 void fc_xml_literal_finish(struct fc_xml_literal *literal)
 {
     fc_buf_finish(&literal->text);
-    fc_xml_names_finish(&literal->shown);
+    fc_xml_names_finish(&literal->declared);
 }
 
 /* Appends text, but stops one byte past the limit for a term, which is enough to get it
@@ -78,7 +78,7 @@ static enum fc_err declare_namespace(struct fc_xml_literal *literal,
                                      unsigned depth)
 {
     const char *iri = fc_xml_names_find(names, prefix);
-    const char *declared = fc_xml_names_find(&literal->shown, prefix);
+    const char *declared = fc_xml_names_find(&literal->declared, prefix);
     if (strcmp(iri ? iri : "", declared ? declared : "") == 0)
         return FC_OK;
     put_str(literal, prefix.len ? " xmlns:" : " xmlns");
@@ -86,7 +86,7 @@ static enum fc_err declare_namespace(struct fc_xml_literal *literal,
     put_str(literal, "=\"");
     put_escaped(literal, fc_span_str(iri ? iri : ""), true);
     put_str(literal, "\"");
-    return fc_xml_names_declare(&literal->shown, prefix, iri ? iri : "", depth);
+    return fc_xml_names_declare(&literal->declared, prefix, iri ? iri : "", depth);
 }
 
 /* Writes a start tag: first the declarations of the prefixes that it uses, then its attributes,
@@ -107,7 +107,7 @@ enum fc_err fc_xml_literal_start(struct fc_xml_literal *literal, const struct fc
         struct attribute *attribute = &list[attribute_count];
         attribute->name = attributes[i];
         attribute->value = attributes[i + 1];
-        attribute->local = fc_xml_local(attribute->name, &prefixes[prefix_count]);
+        attribute->local = fc_xml_split_name(attribute->name, &prefixes[prefix_count]);
         const char *ns =
             prefixes[prefix_count].len ? fc_xml_names_find(names, prefixes[prefix_count]) : NULL;
         attribute->ns = ns ? ns : "";
@@ -119,7 +119,7 @@ enum fc_err fc_xml_literal_start(struct fc_xml_literal *literal, const struct fc
     put_str(literal, "<");
     put_str(literal, name);
     if (err == FC_OK) {
-        (void)fc_xml_local(name, &prefixes[0]);
+        (void)fc_xml_split_name(name, &prefixes[0]);
         qsort(prefixes, prefix_count, sizeof *prefixes, fc_compare_spans);
         qsort(list, attribute_count, sizeof *list, compare_attributes);
     }
@@ -144,7 +144,7 @@ void fc_xml_literal_end(struct fc_xml_literal *literal, const char *name, unsign
     put_str(literal, "</");
     put_str(literal, name);
     put_str(literal, ">");
-    fc_xml_names_leave(&literal->shown, depth);
+    fc_xml_names_leave(&literal->declared, depth);
 }
 
 void fc_xml_literal_text(struct fc_xml_literal *literal, struct fc_span text)

@@ -53,7 +53,7 @@ const char *fc_xml_names_find(const struct fc_xml_names *names, struct fc_span p
     return NULL;
 }
 
-struct fc_span fc_xml_local(const char *name, struct fc_span *prefix)
+struct fc_span fc_xml_split_name(const char *name, struct fc_span *prefix)
 {
     const char *colon = strchr(name, ':');
     *prefix = fc_span(name, colon ? (size_t)(colon - name) : 0);

@@ -23,7 +23,7 @@ struct fc_shacl_operands {
 struct fc_shacl_traits {
     /* A number shared by shapes that refer to each other, or 0 if the shape is not recursive. */
     uint32_t cycle;
-    bool noticed; /* some of its constraints are ignored */
+    bool has_notice; /* some of its constraints are ignored */
     /* Constraints are ignored in this shape or in one that it refers to, so conformance is not
      * certain. */
     bool partial;
@@ -35,6 +35,7 @@ enum fc_shacl_target_kind {
     FC_SHACL_TARGET_SUBJECTS,
     FC_SHACL_TARGET_OBJECTS,
 };
+
 struct fc_shacl_target {
     enum fc_shacl_target_kind kind;
     fc_rdf_id term; /* the node, class or predicate that is targeted */
@@ -63,6 +64,7 @@ struct fc_shacl_shapes {
 const struct fc_shacl_target *fc_shacl_targets_of(const struct fc_shacl_shapes *shapes,
                                                   enum fc_shacl_target_kind kind, fc_rdf_id term,
                                                   size_t *count);
+
 /* Appends a term for a message: an IRI with its usual prefix, a long literal shortened. */
 void fc_shacl_term_put(struct fc_buf *out, const struct fc_rdf_term *term);
 

@@ -31,10 +31,12 @@ struct fc_shacl_field {
 FC_MUST_USE enum fc_err fc_shacl_class_fields(const struct fc_shacl_shapes *shapes,
                                               const char *class_iri, struct fc_shacl_field **fields,
                                               size_t *count);
+
 /* The same for one node shape. Shapes may be recursive, so limit the depth of nested forms. */
 FC_MUST_USE enum fc_err fc_shacl_shape_fields(const struct fc_shacl_shapes *shapes,
                                               const struct fc_shacl_shape *shape,
                                               struct fc_shacl_field **fields, size_t *count);
+
 /* The IRIs of the classes that active shapes target, sorted. */
 const char *const *fc_shacl_target_classes(const struct fc_shacl_shapes *shapes, size_t *count);
 

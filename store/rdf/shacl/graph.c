@@ -24,13 +24,13 @@ enum fc_err fc_shacl_graph_index(struct fc_shacl_graph *graph, const struct fc_r
         return FC_E_NOMEM;
 
     graph->rdf = rdf;
-    graph->terms = (uint32_t)terms;
-    graph->all.at = fc_rdf_all(rdf, &graph->all.count);
+    graph->term_count = (uint32_t)terms;
+    graph->all.triples = fc_rdf_all(rdf, &graph->all.count);
     graph->type = fc_rdf_find_iri(rdf, FC_RDF_TYPE);
     graph->subclass_of = fc_rdf_find_iri(rdf, FC_SHACL_RDFS "subClassOf");
 
     for (size_t id = 0; id <= terms; id++) {
-        while (at < graph->all.count && graph->all.at[at].s < id)
+        while (at < graph->all.count && graph->all.triples[at].s < id)
             at++;
         graph->starts[id] = at;
     }
@@ -43,7 +43,7 @@ enum fc_err fc_shacl_graph_index(struct fc_shacl_graph *graph, const struct fc_r
 static void counting_sort(const struct fc_shacl_graph *graph, const struct fc_rdf_triple *from,
                           bool by_object, struct fc_rdf_triple *to, size_t *starts)
 {
-    size_t slots = (size_t)graph->terms + 2;
+    size_t slots = (size_t)graph->term_count + 2;
     memset(starts, 0, slots * sizeof *starts);
     for (size_t i = 0; i < graph->all.count; i++)
         starts[(size_t)(by_object ? from[i].o : from[i].p) + 2]++;
@@ -59,10 +59,10 @@ enum fc_err fc_shacl_graph_invert(struct fc_shacl_graph *graph)
         return FC_OK;
     struct fc_rdf_triple *by_predicate = calloc(graph->all.count + 1, sizeof *by_predicate);
     graph->by_object = calloc(graph->all.count + 1, sizeof *graph->by_object);
-    graph->object_starts = calloc((size_t)graph->terms + 2, sizeof *graph->object_starts);
+    graph->object_starts = calloc((size_t)graph->term_count + 2, sizeof *graph->object_starts);
     bool allocated = by_predicate && graph->by_object && graph->object_starts;
     if (allocated) {
-        counting_sort(graph, graph->all.at, false, by_predicate, graph->object_starts);
+        counting_sort(graph, graph->all.triples, false, by_predicate, graph->object_starts);
         counting_sort(graph, by_predicate, true, graph->by_object, graph->object_starts);
     } else {
         drop_inverse(graph);
@@ -80,9 +80,9 @@ void fc_shacl_graph_finish(struct fc_shacl_graph *graph)
 
 struct fc_shacl_range fc_shacl_graph_about(const struct fc_shacl_graph *graph, fc_rdf_id s)
 {
-    if (s >= graph->terms || graph->starts[s] == graph->starts[s + 1])
+    if (s >= graph->term_count || graph->starts[s] == graph->starts[s + 1])
         return (struct fc_shacl_range){0};
-    return (struct fc_shacl_range){graph->all.at + graph->starts[s],
+    return (struct fc_shacl_range){graph->all.triples + graph->starts[s],
                                    graph->starts[s + 1] - graph->starts[s]};
 }
 
@@ -100,21 +100,21 @@ struct fc_shacl_range fc_shacl_graph_from(const struct fc_shacl_graph *graph, fc
         return (struct fc_shacl_range){0};
 
     if (about.count > LINEAR_SCAN_STATEMENTS)
-        first = fc_lower_bound(i, about.count, sorts_before(graph->rdf, about.at[i].p, p));
+        first = fc_lower_bound(i, about.count, sorts_before(graph->rdf, about.triples[i].p, p));
     else
-        while (first < about.count && about.at[first].p != p)
+        while (first < about.count && about.triples[first].p != p)
             first++;
 
     size_t end = first;
-    while (end < about.count && about.at[end].p == p)
+    while (end < about.count && about.triples[end].p == p)
         end++;
-    return (struct fc_shacl_range){about.at + first, end - first};
+    return (struct fc_shacl_range){about.triples + first, end - first};
 }
 
 struct fc_shacl_range fc_shacl_graph_to(const struct fc_shacl_graph *graph, fc_rdf_id o,
                                         fc_rdf_id p)
 {
-    if (o >= graph->terms || p == FC_RDF_NONE)
+    if (o >= graph->term_count || p == FC_RDF_NONE)
         return (struct fc_shacl_range){0};
     const struct fc_rdf_triple *at = graph->by_object + graph->object_starts[o];
     size_t count = graph->object_starts[o + 1] - graph->object_starts[o];
@@ -125,8 +125,8 @@ struct fc_shacl_range fc_shacl_graph_to(const struct fc_shacl_graph *graph, fc_r
 enum fc_err fc_shacl_graph_classes(const struct fc_shacl_graph *graph, fc_rdf_id start,
                                    bool subclasses, fc_rdf_id **classes, size_t *count)
 {
-    bool *seen = calloc((size_t)graph->terms + 1, sizeof *seen);
-    fc_rdf_id *found = seen ? malloc(((size_t)graph->terms + 1) * sizeof *found) : NULL;
+    bool *seen = calloc((size_t)graph->term_count + 1, sizeof *seen);
+    fc_rdf_id *found = seen ? malloc(((size_t)graph->term_count + 1) * sizeof *found) : NULL;
     size_t end = 0;
     if (found && start != FC_RDF_NONE) {
         found[end++] = start;
@@ -139,7 +139,7 @@ enum fc_err fc_shacl_graph_classes(const struct fc_shacl_graph *graph, fc_rdf_id
             subclasses ? fc_shacl_graph_to(graph, found[i], graph->subclass_of)
                        : fc_shacl_graph_from(graph, found[i], graph->subclass_of);
         for (size_t k = 0; k < links.count; k++) {
-            fc_rdf_id next = subclasses ? links.at[k].s : links.at[k].o;
+            fc_rdf_id next = subclasses ? links.triples[k].s : links.triples[k].o;
             if (!seen[next]) {
                 seen[next] = true;
                 found[end++] = next;

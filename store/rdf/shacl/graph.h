@@ -8,13 +8,14 @@
 
 /* Consecutive statements, borrowed from the graph or its index. */
 struct fc_shacl_range {
-    const struct fc_rdf_triple *at;
+    const struct fc_rdf_triple *triples;
     size_t count;
 };
+
 struct fc_shacl_graph { /* all zero is empty */
     const struct fc_rdf *rdf;
     struct fc_shacl_range all;
-    uint32_t terms;
+    uint32_t term_count;
     fc_rdf_id type, subclass_of; /* rdf:type and rdfs:subClassOf; FC_RDF_NONE if absent */
     size_t *starts, starts_cap;  /* by subject id: the position of its first statement in `all` */
     /* sorted by object and predicate; NULL until fc_shacl_graph_invert */
@@ -26,6 +27,7 @@ struct fc_shacl_graph { /* all zero is empty */
  * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_shacl_graph_index(struct fc_shacl_graph *graph,
                                              const struct fc_rdf *rdf);
+
 /* Adds the index by object unless it exists. Can fail with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_shacl_graph_invert(struct fc_shacl_graph *graph);
 void fc_shacl_graph_finish(struct fc_shacl_graph *graph);

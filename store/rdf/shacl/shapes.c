@@ -27,6 +27,7 @@ static struct fc_span primary_subtag(struct fc_span tag)
 
 /* How well a text's language suits the reader, from worst to best. */
 enum { OTHER_LANGUAGE = 1, NO_LANGUAGE, ENGLISH, SAME_PRIMARY_SUBTAG, SAME_TAG };
+
 static unsigned rank_language(struct fc_span tag, const char *language)
 {
     struct fc_span primary = primary_subtag(tag);

@@ -44,6 +44,7 @@ enum fc_shacl_component {
     FC_SHACL_COMPONENT_TABLE(FC_SHACL_COMPONENT_ENUM)
 #undef FC_SHACL_COMPONENT_ENUM
 };
+
 /* Returns an IRI such as "http://www.w3.org/ns/shacl#MinCountConstraintComponent". */
 const char *fc_shacl_component_iri(enum fc_shacl_component component);
 
@@ -59,6 +60,7 @@ enum fc_shacl_path_kind {
     FC_SHACL_PATH_ONE_OR_MORE,
     FC_SHACL_PATH_ZERO_OR_ONE,
 };
+
 struct fc_shacl_path {
     enum fc_shacl_path_kind kind;
     struct fc_rdf_term predicate;      /* of a predicate path */
@@ -68,6 +70,7 @@ struct fc_shacl_path {
 };
 
 struct fc_shacl_shape;
+
 struct fc_shacl_constraint {
     enum fc_shacl_component component;
     struct fc_rdf_term parameter; /* the main parameter's value: a class, a bound, a pattern */
@@ -87,6 +90,7 @@ struct fc_shacl_texts {
     const struct fc_rdf_term *items;
     size_t count;
 };
+
 /* Returns the text in `language` (such as "pl"; may be NULL), else in English, else without a
  * language, else the first. Returns NULL if there are no texts. */
 const char *fc_shacl_text(struct fc_shacl_texts texts, const char *language);
@@ -114,6 +118,7 @@ enum fc_shacl_notice_kind {
     FC_SHACL_NOTICE_MALFORMED, /* the shape is ignored */
     FC_SHACL_NOTICE_UNCHECKED, /* a SHACL-SPARQL constraint, target or component is ignored */
 };
+
 struct fc_shacl_notice {
     enum fc_shacl_notice_kind kind;
     const struct fc_shacl_shape *shape;
@@ -121,6 +126,7 @@ struct fc_shacl_notice {
 };
 
 struct fc_shacl_shapes;
+
 /* Compiles all shapes in the default graph of `graph`. Problems in shapes become notices; the only
  * error is FC_E_NOMEM. The caller resolves owl:imports.
  *
@@ -135,6 +141,7 @@ void fc_shacl_shapes_destroy(struct fc_shacl_shapes *shapes); /* NULL is fine */
 const struct fc_shacl_notice *fc_shacl_notices(const struct fc_shacl_shapes *shapes, size_t *count);
 size_t fc_shacl_shape_count(const struct fc_shacl_shapes *shapes);
 const struct fc_shacl_shape *fc_shacl_shape_at(const struct fc_shacl_shapes *shapes, size_t index);
+
 /* The number of active shapes that have a target. With none, all data conforms. */
 size_t fc_shacl_targeted_count(const struct fc_shacl_shapes *shapes);
 

@@ -7,6 +7,7 @@
 /* The default work limit is FC_SHACL_STEPS_MAX, plus FC_SHACL_STATEMENT_STEPS_MAX for each
  * statement of the data graph. */
 enum { FC_SHACL_STEPS_MAX = 5 * 1000 * 1000, FC_SHACL_STATEMENT_STEPS_MAX = 1000 };
+
 /* The most details that a result has, and how deeply they nest. Details only help readers, and may
  * be incomplete: none are added once a limit has been reached. */
 enum { FC_SHACL_DETAILS_KEPT = 64, FC_SHACL_DETAIL_LEVELS = 4 };
@@ -30,6 +31,7 @@ enum fc_shacl_outcome {
     FC_SHACL_FAILS,      /* there are results, perhaps only warnings: see `counts` */
     FC_SHACL_INCOMPLETE, /* a limit was reached: the results are right, but there may be more */
 };
+
 struct fc_shacl_report {
     enum fc_shacl_outcome outcome;
     const struct fc_shacl_result *results; /* grouped by the target's focus node, in data order */
@@ -54,6 +56,7 @@ struct fc_shacl_options { /* all zero is the default */
 };
 
 struct fc_shacl_validator;
+
 /* The shapes must outlive the validator. Can fail with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_shacl_validator_create(const struct fc_shacl_shapes *shapes,
                                                   struct fc_shacl_validator **validator);

@@ -61,10 +61,10 @@ static struct fc_span unicode_local_of(struct fc_span iri)
     size_t start = iri.len;
     unsigned len;
     for (size_t at = 0; at < iri.len; at += len) {
-        const uint32_t code = fc_rdf_code(fc_span(iri.data + at, iri.len - at), &len);
-        if (code != '.' && !fc_rdf_in_name(code))
+        const uint32_t code = fc_char_decode(fc_span(iri.data + at, iri.len - at), &len);
+        if (code != '.' && !fc_char_is_name_part(code))
             start = iri.len;
-        else if (start == iri.len && (code == '_' || fc_rdf_begins_name(code)))
+        else if (start == iri.len && (code == '_' || fc_char_is_name_start(code)))
             start = at;
     }
     return fc_span(iri.data + start, iri.len - start);

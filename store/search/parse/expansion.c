@@ -20,12 +20,14 @@ struct candidate {
     /* One of its words was typed with its accents, and at most an ending added. */
     bool typed_in_full;
 };
+
 /* A word or phrase of the query. Arrays of segments are indexed by the position of their first
  * word, so the elements for a phrase's other words are unused. */
 struct segment {
     struct candidate candidates[CANDIDATES_MAX];
     size_t count, word_count;
 };
+
 struct analysis {
     struct fc_stemmer *stemmer;
     struct fc_expansion_word *words;
@@ -109,12 +111,12 @@ static size_t join_words(const struct analysis *analysis, size_t from, size_t co
     return len;
 }
 
-bool fc_has_short_endings(int language)
+bool fc_expansion_has_short_endings(int language)
 {
     return strstr("en de fr nl it es pt da sv no ca", fc_stem_language_code(language)) != NULL;
 }
 
-bool fc_is_inflected(int language, struct fc_span typed, struct fc_span word)
+bool fc_expansion_is_inflected(int language, struct fc_span typed, struct fc_span word)
 {
     /* All in characters. */
     enum {
@@ -138,7 +140,8 @@ bool fc_is_inflected(int language, struct fc_span typed, struct fc_span word)
         return false;
 
     const size_t added = fc_utf8_length(fc_span(typed.data + common, typed.len - common));
-    const size_t added_max = fc_has_short_endings(language) ? SHORT_ENDING_MAX : LONG_ENDING_MAX;
+    const size_t added_max =
+        fc_expansion_has_short_endings(language) ? SHORT_ENDING_MAX : LONG_ENDING_MAX;
     return added <= added_max;
 }
 
@@ -163,7 +166,7 @@ static void find_candidates(const struct analysis *analysis, size_t from, size_t
         struct fc_span stem = fc_span(stems.text, stems.len);
         while (fc_concept_find(analysis->stemmer, language, stem, &at, &found)) {
             struct fc_span listed = fc_span(folded, fc_fold(found.text, folded, sizeof folded));
-            if (count == 1 && !fc_is_inflected(language, typed, listed))
+            if (count == 1 && !fc_expansion_is_inflected(language, typed, listed))
                 continue;
             const bool exact = count == 1 && fc_span_eq(typed, listed);
             const bool listed_unaccented = found.text.len == listed.len;
@@ -188,7 +191,7 @@ static void find_phrase_languages(const struct analysis *analysis, size_t from, 
             fc_concept_phrase_add(
                 &phrase, fc_stem(analysis->stemmer, language, fc_span(word->text, word->len)),
                 analysis->stop_languages[from + i] & 1u << language);
-            if (fc_concept_phrase_may_be(&phrase, language))
+            if (fc_concept_phrase_may_exist(&phrase, language))
                 languages[i] |= 1u << language;
         }
     }
@@ -203,7 +206,7 @@ static void find_longest_match(const struct analysis *analysis, size_t from,
     const size_t words_max = remaining < PHRASE_WORDS_MAX ? remaining : PHRASE_WORDS_MAX;
     find_phrase_languages(analysis, from, words_max, languages);
     for (size_t count = words_max; count > 0; count--) {
-        bool ends_in_stop_word = count > 1 && analysis->words[from + count - 1].small;
+        bool ends_in_stop_word = count > 1 && analysis->words[from + count - 1].is_stop_word;
         if (ends_in_stop_word || !languages[count - 1])
             continue;
         find_candidates(analysis, from, count, languages[count - 1], segment);
@@ -251,8 +254,8 @@ static void mark_stop_words(struct analysis *analysis)
     for (size_t i = 0; i < analysis->count; i++) {
         const struct fc_word *word = &analysis->words[i].word;
         struct fc_known_word known = fc_known_word(fc_span(word->text, word->len));
-        analysis->stop_languages[i] = known.small;
-        analysis->known[i] = known.small | known.languages;
+        analysis->stop_languages[i] = known.stop_languages;
+        analysis->known[i] = known.stop_languages | known.languages;
         drop_false_stop_word(analysis, i);
     }
 
@@ -260,13 +263,13 @@ static void mark_stop_words(struct analysis *analysis)
     uint32_t best = best_score(analysis, all_languages);
     for (size_t i = 0; i < analysis->count; i++) {
         uint32_t score = best_score(analysis, analysis->stop_languages[i]);
-        analysis->words[i].small = analysis->stop_languages[i] && 4 * score >= 3 * best;
-        if (analysis->words[i].small)
+        analysis->words[i].is_stop_word = analysis->stop_languages[i] && 4 * score >= 3 * best;
+        if (analysis->words[i].is_stop_word)
             stop_count++;
     }
     if (stop_count == analysis->count)
         for (size_t i = 0; i < analysis->count; i++)
-            analysis->words[i].small = false;
+            analysis->words[i].is_stop_word = false;
 }
 
 /* -- choosing ---------------------------------------------------------------------------------- */
@@ -386,7 +389,7 @@ static uint16_t choose_own_concept(const struct analysis *analysis, size_t at)
     struct analysis single = {
         .stemmer = analysis->stemmer, .words = &analysis->words[at], .count = 1};
     struct segment segment;
-    if (analysis->words[at].small)
+    if (analysis->words[at].is_stop_word)
         return FC_CONCEPT_NONE;
     memcpy(single.scores, analysis->scores, sizeof single.scores);
     single.stop_languages[0] = analysis->stop_languages[at];
@@ -404,14 +407,14 @@ static void find_other_concepts(const struct analysis *analysis, const struct se
         const struct candidate *candidate = &segment->candidates[i];
         if ((word->concept == FC_CONCEPT_NONE || candidate->concept == word->broader) &&
             !is_foreign(analysis, segment, at, candidate))
-            word->others[count++] = candidate->concept;
+            word->other_concepts[count++] = candidate->concept;
     }
     while (count < FC_EXPANSION_OTHERS)
-        word->others[count++] = FC_CONCEPT_NONE;
+        word->other_concepts[count++] = FC_CONCEPT_NONE;
 }
 
-void fc_expansion(struct fc_stemmer *stemmer, int reader_language, struct fc_expansion_word *words,
-                  size_t count)
+void fc_expansion_find_concepts(struct fc_stemmer *stemmer, int reader_language,
+                                struct fc_expansion_word *words, size_t count)
 {
     struct analysis analysis = {.stemmer = stemmer, .words = words, .count = count};
     struct segment segments[FC_EXPANSION_WORDS_MAX];
@@ -420,7 +423,7 @@ void fc_expansion(struct fc_stemmer *stemmer, int reader_language, struct fc_exp
 
     for (size_t i = 0; i < count; i += segments[i].word_count) {
         segments[i] = (struct segment){.word_count = 1};
-        if (!words[i].small)
+        if (!words[i].is_stop_word)
             find_longest_match(&analysis, i, &segments[i]);
     }
 
@@ -431,10 +434,11 @@ void fc_expansion(struct fc_stemmer *stemmer, int reader_language, struct fc_exp
             words[i + k].concept = specific != FC_CONCEPT_NONE ? specific : general;
             words[i + k].broader =
                 specific != FC_CONCEPT_NONE ? general : (uint16_t)FC_CONCEPT_NONE;
-            words[i + k].first = (uint8_t)k;
+            words[i + k].phrase_offset = (uint8_t)k;
             find_other_concepts(&analysis, &segments[i], i, &words[i + k]);
-            words[i + k].alone = segments[i].word_count > 1 ? choose_own_concept(&analysis, i + k)
-                                                            : (uint16_t)FC_CONCEPT_NONE;
+            words[i + k].own_concept = segments[i].word_count > 1
+                                           ? choose_own_concept(&analysis, i + k)
+                                           : (uint16_t)FC_CONCEPT_NONE;
         }
     }
 }

@@ -6,14 +6,19 @@
 
 /* Whether the field is searched by words. */
 bool fc_query_is_text(enum fc_query_field field);
+
 /* Whether it is valid-from or valid-until. */
 bool fc_query_is_day(enum fc_query_field field);
+
 /* Whether it is modified, issued or time. */
 bool fc_query_is_date(enum fc_query_field field);
+
 /* Whether the field supports this type of match. */
 bool fc_query_takes(enum fc_query_field field, enum fc_query_match match);
+
 /* Whether the text is a full id or a prefix of one. */
 bool fc_query_is_id(struct fc_span text);
+
 /* Returns the name of the field that a misspelt word may have meant, or NULL. */
 const char *fc_query_field_near(struct fc_span name);
 
@@ -21,6 +26,7 @@ const char *fc_query_field_near(struct fc_span name);
  * "Land:Frankreich". Returns FC_E_MISSING for an unknown name.
  * tests/unit/store/search/parse/test_shown_names.c checks the names against node/web/i18n. */
 FC_MUST_USE enum fc_err fc_field_named(struct fc_span name, enum fc_query_field *field);
+
 /* Returns the state with this localised name, or NULL. */
 const char *fc_state_named(struct fc_span text);
 

@@ -3,6 +3,7 @@
 #include "store/model/document/stem.h"
 
 enum { CASE_BIT = 0x20, NON_ASCII_BIT = 0x80 };
+
 void fc_firsts_add(struct fc_firsts *firsts, uint8_t first)
 {
     if (!firsts->has[first] && first < NON_ASCII_BIT) {

@@ -13,8 +13,10 @@ struct fc_firsts {
     uint32_t count;                     /* of ASCII characters, whatever their case */
     fc_simd letters[FC_FIRSTS_VECTORS]; /* each in all lanes, with the lower-case bit */
 };
+
 /* Adds the first byte of a folded word, in both upper and lower case. */
 void fc_firsts_add(struct fc_firsts *firsts, uint8_t first);
+
 /* Skips the next words as long as their first letter rules out a match. */
 void fc_skip_words(const struct fc_firsts *firsts, int language, struct fc_word_reader *reader);
 

@@ -19,6 +19,7 @@ struct fc_price_range {
     char currency[4];        /* ISO 4217, or empty if none is given */
     enum fc_price_unit unit; /* FC_PER_NOTHING if none is given */
 };
+
 /* Parses "<100EUR", "10..50CHF/month" or "€9.99". A range with two currencies is invalid, as is a
  * reversed one. */
 bool fc_range_price_read(struct fc_span text, struct fc_price_range *out);

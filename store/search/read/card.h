@@ -19,10 +19,13 @@ enum fc_card_field {
 
 /* Writes a document's card, unless `out` is NULL, and returns its size in bytes. */
 size_t fc_card_pack(const struct fc_document *document, uint8_t *out);
+
 /* Copies the values that fit, and returns the size of the copy. */
 size_t fc_card_copy(struct fc_span card, uint8_t *out, size_t capacity);
+
 /* Returns the field's first value, or NULL. */
 const char *fc_card_first(struct fc_span card, enum fc_card_field field);
+
 /* Returns the field's next value and moves `*rest` past it; NULL after the last. */
 const char *fc_card_next(struct fc_span *rest, enum fc_card_field field);
 

@@ -108,10 +108,10 @@ static bool names_participant(const struct candidate *a, const struct candidate 
     if (fc_hash_eq(&a->duplicate.origin.participant, &b->duplicate.origin.participant))
         return false;
     for (uint32_t i = 0; i < a->source_count; i++)
-        if (fc_domain_has(b->url, a->sources[i]))
+        if (fc_url_domain_contains(b->url, a->sources[i]))
             return true;
-    return has_source(a, b) || fc_domain_has(b->url, a->duplicate.origin.key) ||
-           fc_domain_has(b->url, a->publisher) ||
+    return has_source(a, b) || fc_url_domain_contains(b->url, a->duplicate.origin.key) ||
+           fc_url_domain_contains(b->url, a->publisher) ||
            (b->name.len > 0 && fc_span_eq(a->publisher_name, b->name));
 }
 

@@ -13,6 +13,7 @@ struct slot {
     uint8_t status, state, key_len;
     uint8_t key[KEY_BYTES];
 };
+
 struct fc_entry_cache {
     struct slot slots[SLOTS];
     struct fc_cache_claim claim;

@@ -15,6 +15,7 @@ FC_MUST_USE enum fc_err fc_search_counts_create(struct fc_replica *replica,
 void fc_search_counts_destroy(struct fc_search_counts *counts);
 
 uint64_t fc_search_counts_total(const struct fc_search_counts *counts);
+
 /* Counts one feed's entries, or gives 0 if the participant has no feed. Returns the store's
  * errors. */
 FC_MUST_USE enum fc_err fc_search_counts_of(const struct fc_search_counts *counts,

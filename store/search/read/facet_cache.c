@@ -20,6 +20,7 @@ struct value_list {
     size_t at, len; /* in the column's `lists` */
     uint32_t total; /* how many loaded documents have it */
 };
+
 /* One facet's values for the documents of one chunk. */
 struct column {
     uint16_t *codes; /* for each document; NULL while all have code 0 */
@@ -28,11 +29,13 @@ struct column {
     struct fc_buf lists;        /* four bytes per number, as stored */
     struct fc_hash_table table; /* maps the hash of a list to its code */
 };
+
 struct chunk {
     uint32_t number;
     struct fc_docs *loaded; /* some may have been deleted since */
     struct column columns[FC_FACETS_INDEXED];
 };
+
 struct fc_facet_cache {
     uint64_t epoch; /* of the index */
     struct chunk *chunks;

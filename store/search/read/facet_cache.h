@@ -12,6 +12,7 @@
 enum { FC_FACET_CACHE_STEP_DOCS = FC_DOCS_CHUNK / 2 };
 
 struct fc_facet_cache;
+
 /* Returns NULL if out of memory. */
 struct fc_facet_cache *fc_facet_cache_create(struct fc_cache_budget *budget);
 void fc_facet_cache_destroy(struct fc_facet_cache *cache); /* NULL is fine */
@@ -23,6 +24,7 @@ struct fc_facet_counter {
     enum fc_err (*add)(void *ctx, unsigned facet, uint32_t number, uint32_t count);
     void *ctx;
 };
+
 /* Counts one chunk of `docs`, which must be visible and merged. Returns FC_E_MISSING, having
  * counted nothing, if the hits are few, the cache is full, the search has loaded enough or the
  * commit may still change. Otherwise fails with FC_E_CORRUPT or FC_E_NOMEM. */

@@ -16,6 +16,7 @@ struct spelling {
     size_t len;
     char name[];
 };
+
 const struct fc_cache_kind fc_spelling_cache = {.bytes_max = (size_t)1024 * 1024, .sets = 2048};
 
 /* -- sampling ---------------------------------------------------------------------------------- */

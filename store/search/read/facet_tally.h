@@ -15,6 +15,7 @@ struct fc_counted {
     uint32_t part : 4;  /* the first part of the search that has the value */
     struct fc_span text;
 };
+
 /* A zeroed struct is empty. The values' texts are borrowed. */
 struct fc_tally {
     struct fc_counted *list;
@@ -26,11 +27,14 @@ struct fc_tally {
 
 /* Appends a value that is not in the tally yet. This and the next two fail with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_tally_append(struct fc_tally *tally, struct fc_counted value);
+
 /* Adds `count` to a value, which is appended if it is new. */
 FC_MUST_USE enum fc_err fc_tally_add(struct fc_tally *tally, const struct fc_counted *value,
                                      uint64_t count);
+
 /* Like fc_tally_add, for a value that has only a text. A count of 0 adds nothing. */
 FC_MUST_USE enum fc_err fc_tally_text(struct fc_tally *tally, struct fc_span text, uint64_t count);
+
 /* Moves the `max` most frequent values to the front, in order. Nothing can be added afterwards. */
 void fc_tally_select(struct fc_tally *tally, uint32_t max);
 void fc_tally_finish(struct fc_tally *tally);

@@ -19,6 +19,7 @@ struct fc_cached_text {
     char tag[FC_DOCUMENT_LANGUAGE_BYTES]; /* the language tag as written; may be empty */
     struct fc_span text;
 };
+
 /* A span has NULL data if the document lacks that field. */
 struct fc_cached_hit {
     struct fc_span name, kind, provider, provider_name, country; /* `provider` is an identifier */
@@ -35,13 +36,16 @@ struct fc_cached_hit {
 };
 
 struct fc_hit_cache;
+
 /* Returns NULL if out of memory. */
 struct fc_hit_cache *fc_hit_cache_create(struct fc_cache_budget *budget);
 void fc_hit_cache_destroy(struct fc_hit_cache *cache); /* NULL is fine */
+
 /* Returns NULL on a miss. A hit is borrowed until the next call. */
 const struct fc_cached_hit *fc_hit_cache_find(struct fc_hit_cache *cache,
                                               const struct fc_hash *key);
 void fc_hit_cache_prefetch(const struct fc_hit_cache *cache, const struct fc_hash *key);
+
 /* Parses and caches a document; an unreadable one gives empty fields. Fails with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_hit_cache_read(struct fc_hit_cache *cache, const struct fc_hash *key,
                                           struct fc_span plain, struct fc_span supplement,

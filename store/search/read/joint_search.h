@@ -17,22 +17,26 @@ static inline bool fc_run_is_joint(const struct fc_search_run *run)
 {
     return run->part_count > 1;
 }
+
 /* The part that reads the public replica, from any run of the search. */
 static inline struct fc_search_run *fc_run_public(const struct fc_search_run *run)
 {
     return run->joint->parts[0];
 }
+
 /* The joint number of a part's document. */
 static inline uint32_t fc_part_joint_doc(const struct fc_search_run *part, uint32_t doc)
 {
     return part->view == 0 ? doc : FC_PART_PUBLIC_DOCS + (part->view - 1) * FC_PART_VIEW_DOCS + doc;
 }
+
 /* The index in run->parts for a document; out of range only for a forged cursor. */
 static inline uint32_t fc_run_part_of(const struct fc_search_run *run, uint32_t doc)
 {
     bool is_view = fc_run_is_joint(run) && doc >= FC_PART_PUBLIC_DOCS;
     return is_view ? 1 + (doc - FC_PART_PUBLIC_DOCS) / FC_PART_VIEW_DOCS : 0;
 }
+
 /* Returns the part that holds a document, and converts `*doc` to that part's own numbering. */
 static inline struct fc_search_run *fc_run_locate(const struct fc_search_run *run, uint32_t *doc)
 {
@@ -45,19 +49,23 @@ static inline struct fc_search_run *fc_run_locate(const struct fc_search_run *ru
  * too. `*joint` is created if it is NULL and `part_docs` is not. */
 FC_MUST_USE enum fc_err fc_part_lift(const struct fc_search_run *part,
                                      const struct fc_docs *part_docs, struct fc_docs **joint);
+
 /* Calls fc_part_lift for `count` pairs of sets. It destroys those in `part_docs`, even on error. */
 FC_MUST_USE enum fc_err fc_part_lift_all(const struct fc_search_run *part,
                                          struct fc_docs **part_docs, struct fc_docs **joint,
                                          size_t count);
+
 /* Sets part->found to its share of the joint run's matches. */
 FC_MUST_USE enum fc_err fc_part_share_found(struct fc_search_run *part);
 
 /* Adds a part's matches to `docs`, in the part's own numbers. */
 typedef enum fc_err fc_part_finder(struct fc_search_run *part, const void *ctx,
                                    struct fc_docs *docs);
+
 /* Calls `find` for each part, and adds all matches to `docs`, in joint numbers. */
 FC_MUST_USE enum fc_err fc_run_gather(struct fc_search_run *run, fc_part_finder *find,
                                       const void *ctx, struct fc_docs *docs);
+
 /* Whether any part has pending rows. */
 bool fc_run_has_pending(const struct fc_search_run *run);
 

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #define AMBIGUOUS UINT64_MAX /* as a version: several rows have the document's short hash */
+
 enum {
     PROBES_MAX = 8,
     BATCH = 32,       /* rows prefetched together, so that their cache misses overlap */
@@ -11,10 +12,12 @@ enum {
 
 /* Offsets in a key of FC_TABLE_BYVER, which consists of generation, version and key hash. */
 enum { VERSION_OFFSET = 4, KEY_HASH_OFFSET = 12 };
+
 struct fc_key_feed {
     uint64_t hashes_commit, versions_commit; /* the commits for which each column is complete */
     fc_version head; /* the cached versions reflect changes of status up to this one */
 };
+
 /* The feed that is being cached, and its visible documents in ascending order. */
 struct filling {
     struct fc_key_columns *columns;

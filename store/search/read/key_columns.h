@@ -11,6 +11,7 @@ struct fc_key_chunk {
     uint32_t hashes[FC_DOCS_CHUNK];
     fc_version versions[FC_DOCS_CHUNK];
 };
+
 /* A zeroed struct is empty. fc_run_key_columns (name_order.h) returns a reader's instance. */
 struct fc_key_columns {
     struct fc_key_chunk **chunks; /* an element is NULL if none of its documents is cached */
@@ -20,9 +21,12 @@ struct fc_key_columns {
     struct fc_cache_claim claim; /* of the chunks */
     uint64_t reads;              /* of documents and rows so far, for tests */
 };
+
 void fc_key_columns_finish(struct fc_key_columns *columns); /* leaves it empty */
+
 /* Frees the chunks that have no visible document left. */
 void fc_key_columns_trim(struct fc_key_columns *columns, const struct fc_docs *seen);
+
 /* Caches the hashes, and optionally the versions, of the visible documents of a feed whose current
  * version is `head`. Up to `lookups_max` versions are looked up one by one; more are read in one
  * pass over the feed. Returns the store's errors, or FC_E_NOMEM. */

@@ -22,6 +22,7 @@ struct fc_key_order {
     uint32_t few;
     bool by_arrival; /* with `by_time`: by the arrival's index, as fc_replica_news lists them */
 };
+
 /* Writes to `page` the `count` documents of `docs` from rank `start` on, which must exist. */
 FC_MUST_USE enum fc_err fc_key_order_page(const struct fc_query_matches *matches,
                                           const struct fc_docs *docs, struct fc_key_order order,
@@ -32,6 +33,7 @@ FC_MUST_USE enum fc_err fc_key_order_page(const struct fc_query_matches *matches
 FC_MUST_USE enum fc_err fc_key_order_keep_times(const struct fc_query_matches *matches,
                                                 int64_t low_ms, int64_t high_ms, uint32_t few,
                                                 struct fc_docs *docs);
+
 /* The same for a copy of the open matches, which the caller destroys, also on error. */
 FC_MUST_USE enum fc_err fc_key_order_matches_within(const struct fc_query_matches *matches,
                                                     int64_t low_ms, int64_t high_ms,
@@ -45,6 +47,7 @@ FC_MUST_USE enum fc_err fc_key_order_keep_after(const struct fc_query_matches *m
 struct fc_short_key { /* the first bytes of an entry's participant and key hash */
     uint8_t participant[6], key_hash[8];
 };
+
 /* Narrows `docs` to those from `low` to `high`, both included. */
 FC_MUST_USE enum fc_err fc_key_order_keep_keys(const struct fc_query_matches *matches,
                                                struct fc_short_key low, struct fc_short_key high,

@@ -16,6 +16,7 @@ struct sort_key {
     uint32_t hash, doc;
     uint32_t range; /* its range's index in the list */
 };
+
 typedef enum fc_err visit_keys(void *ctx, const struct sort_key *keys, size_t count);
 
 static inline int compare_keys(const void *a, const void *b)
@@ -112,6 +113,7 @@ struct window {
     struct sort_key *keys;
     size_t count, cap;
 };
+
 static const struct window unbounded_window = {
     .high = {.version = UINT64_MAX, .rank = UINT32_MAX, .hash = UINT32_MAX}};
 

@@ -12,6 +12,7 @@
 struct fc_key_position {
     uint8_t time[8], participant[32], version[8], key_hash[32];
 };
+
 struct fc_key_range {
     /* inclusive; only `first` has the time and the participant */
     struct fc_key_position first, last;
@@ -20,6 +21,7 @@ struct fc_key_range {
     uint32_t rank;   /* among the ranges, once they are sorted */
     bool kept;       /* a filter selects it, and may have narrowed its key hashes */
 };
+
 struct fc_key_ranges {
     struct fc_search_run *run;
     const struct fc_docs *docs; /* the set that is paged or filtered */

@@ -6,11 +6,13 @@
 #include "store/core/replica/replica.h"
 
 struct fc_search_run;
+
 struct fc_query_matches {
     struct fc_search_run *run;
     uint64_t count;
     uint64_t epoch; /* of the index: document numbers mean nothing in another */
 };
+
 /* Documents are numbered in order of arrival; a changed entry gets a new number. */
 struct fc_query_document {
     uint32_t number;
@@ -21,6 +23,7 @@ struct fc_query_document {
  * the store's errors. */
 FC_MUST_USE enum fc_err fc_query_matches_from(const struct fc_query_matches *matches, uint32_t from,
                                               struct fc_query_document *document);
+
 /* Tests whether an entry matches. Returns the store's errors. */
 FC_MUST_USE enum fc_err fc_query_matches_has(const struct fc_query_matches *matches,
                                              const struct fc_hash *participant,

@@ -11,6 +11,7 @@ struct order {
     struct fc_docs *doc_set; /* the same as a set */
     struct fc_cache_claim claim;
 };
+
 struct fc_name_orders {
     uint64_t epoch;  /* of the index */
     uint64_t commit; /* the last one seen; if 0, the orders are valid for one search only */
@@ -118,7 +119,7 @@ static enum fc_err insert_docs(struct fc_search_run *run, const struct fc_collat
         size_t at;
         enum fc_err err = fc_run_written_name(run, new_docs[i], &name);
         if (err == FC_OK)
-            err = fc_run_place_by_name(run, collation, docs, end, name, new_docs[i], &at);
+            err = fc_run_rank_by_name(run, collation, docs, end, name, new_docs[i], &at);
         if (err != FC_OK)
             return err;
         memmove(docs + at + i + 1, docs + at, (end - at) * sizeof *docs);

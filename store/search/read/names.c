@@ -80,9 +80,9 @@ enum fc_err fc_run_sort_names(struct fc_search_run *run, const struct fc_collati
     return err;
 }
 
-enum fc_err fc_run_place_by_name(struct fc_search_run *run, const struct fc_collation *collation,
-                                 const uint32_t *docs, size_t count, struct fc_span name,
-                                 uint32_t doc, size_t *before)
+enum fc_err fc_run_rank_by_name(struct fc_search_run *run, const struct fc_collation *collation,
+                                const uint32_t *docs, size_t count, struct fc_span name,
+                                uint32_t doc, size_t *before)
 {
     size_t low = 0, high = count;
     struct fc_buf keys = {0};

@@ -20,11 +20,12 @@ FC_MUST_USE enum fc_err fc_run_sort_names(struct fc_search_run *run,
                                           const struct fc_collation *collation,
                                           const struct fc_docs *set, uint32_t **docs,
                                           size_t *count);
+
 /* Finds by binary search how many of the sorted `docs` come before the document `doc` with this
  * name, which need not be among them. */
-FC_MUST_USE enum fc_err fc_run_place_by_name(struct fc_search_run *run,
-                                             const struct fc_collation *collation,
-                                             const uint32_t *docs, size_t count,
-                                             struct fc_span name, uint32_t doc, size_t *before);
+FC_MUST_USE enum fc_err fc_run_rank_by_name(struct fc_search_run *run,
+                                            const struct fc_collation *collation,
+                                            const uint32_t *docs, size_t count, struct fc_span name,
+                                            uint32_t doc, size_t *before);
 
 #endif

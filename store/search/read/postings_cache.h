@@ -15,6 +15,7 @@ struct fc_cached_postings {          /* the value of these caches */
     struct fc_docs *tiers[FC_TIERS]; /* NULL for a tier without matches */
     struct fc_buf words; /* a concept's words that occur in documents, for the caller to report */
 };
+
 void fc_cached_postings_finish(struct fc_cached_postings *postings);
 
 extern const struct fc_cache_kind fc_word_cache, fc_concept_cache, fc_phrase_cache;
@@ -23,6 +24,7 @@ extern const struct fc_cache_kind fc_word_cache, fc_concept_cache, fc_phrase_cac
  * and the caller still owns them. */
 const struct fc_cached_postings *fc_postings_cache_move(struct fc_cache *cache, struct fc_span key,
                                                         struct fc_cached_postings *postings);
+
 /* Caches copies of the sets, unless they are too large or memory is short. */
 void fc_postings_cache_copy(struct fc_cache *cache, struct fc_span key,
                             struct fc_docs *const tiers[FC_TIERS]);

@@ -21,7 +21,7 @@ struct fc_query_result *fc_run_result(void)
 
 void *fc_run_take(struct fc_search_run *run, size_t size)
 {
-    void *memory = fc_arena_take(&((struct result_storage *)run->result)->arena, size);
+    void *memory = fc_arena_alloc(&((struct result_storage *)run->result)->arena, size);
     if (!memory)
         run->err = FC_E_NOMEM;
     return memory;

@@ -14,12 +14,14 @@
 struct fc_query_mark {
     uint16_t at, len;
 };
+
 struct fc_query_text {
     struct fc_span text; /* UTF-8, one line, no control or bidirectional characters */
     char language[FC_DOCUMENT_LANGUAGE_BYTES]; /* a tag, or empty if not specified */
     struct fc_query_mark marks[FC_QUERY_MARKS_MAX];
     uint32_t mark_count;
 };
+
 /* Where a hit's provider or country was stated. */
 enum fc_query_source {
     FC_SAID_NOWHERE,
@@ -27,8 +29,10 @@ enum fc_query_source {
     FC_SAID_PROVIDER, /* the provider's own entry, or certificate */
     FC_SAID_MEMBER,   /* the certificate of the participant that published it */
 };
+
 /* Returns NULL for FC_SAID_NOWHERE. */
 const char *fc_query_source_name(enum fc_query_source source);
+
 /* How a query word led to a word of a hit. */
 enum fc_query_via {
     FC_VIA_WORD,     /* the word itself, in any inflection */
@@ -39,6 +43,7 @@ enum fc_query_via {
     FC_VIA_PROPERTY, /* it names a value of a filter */
     FC_VIA_NARROWER, /* a kind of it */
 };
+
 const char *fc_query_via_name(enum fc_query_via via);
 enum { FC_QUERY_REASONS = 8, FC_QUERY_FILTERS = 12 };
 struct fc_query_reason { /* why a hit matches a query word */
@@ -49,18 +54,21 @@ struct fc_query_reason { /* why a hit matches a query word */
     enum fc_query_via via;
     struct fc_span expansion; /* what was searched for instead of `typed`; may be empty */
 };
+
 struct fc_query_filter { /* a filter that a query word suggests */
     struct fc_span typed;
     enum fc_query_field field;
     struct fc_span value;
     uint64_t count; /* the hits that it leaves */
 };
+
 enum { FC_QUERY_OTHERS_MAX = 31 };
 struct fc_query_origin { /* an entry, and who published it */
     struct fc_hash participant, key_hash;
     struct fc_span key, member;
     uint32_t view; /* as in a hit */
 };
+
 struct fc_query_hit {
     struct fc_hash participant, key_hash;
     struct fc_span member; /* the participant's legal name */
@@ -93,22 +101,26 @@ struct fc_query_hit {
     const struct fc_query_reason *reasons; /* only with snippets */
     uint32_t reason_count;
 };
+
 struct fc_query_value {
     struct fc_span value; /* what to filter by, with FC_QUERY_EQUAL */
     struct fc_span name;  /* for display; a participant's legal name */
     uint64_t count;
     struct fc_span iri; /* of a theme or label that has no name: `name` is only its last segment */
 };
+
 struct fc_query_facet {
     enum fc_facet facet;
     struct fc_query_value *values; /* most frequent first, then by value */
     uint32_t value_count;
     uint64_t others; /* distinct values that are not listed */
 };
+
 struct fc_query_also { /* an expansion of a query word that had matches */
     struct fc_span typed, word;
     const char *language; /* ISO 639-1 of `word`; "" for a spelling correction */
 };
+
 struct fc_query_result {
     uint64_t total;   /* entries that match, exact unless `at_most` */
     bool at_most;     /* a phrase was too frequent to check in every text that has its words */
@@ -136,6 +148,7 @@ struct fc_query_result {
     uint32_t filter_count;
     struct fc_span next; /* the cursor of the next page, or empty on the last */
 };
+
 void fc_query_result_destroy(struct fc_query_result *result); /* NULL is fine */
 
 #endif

@@ -27,7 +27,7 @@ enum fc_err fc_run_cursor_name(struct fc_search_run *run, uint32_t doc,
                                const struct fc_name_cursor *cursor, struct fc_span *name)
 {
     *name = cursor->whole;
-    if (cursor->has_whole)
+    if (cursor->has_full_name)
         return FC_OK;
     enum fc_err err = fc_run_written_name(run, doc, name);
     if (err == FC_E_MISSING)
@@ -45,7 +45,7 @@ static enum fc_err find_cursor_rank(struct fc_search_run *run, const struct fc_c
     enum fc_err err = fc_run_cursor_name(run, cursor->doc, cursor, &name);
     if (err != FC_OK)
         return err;
-    return fc_run_place_by_name(run, collation, docs, count, name, bound, before);
+    return fc_run_rank_by_name(run, collation, docs, count, name, bound, before);
 }
 
 /* Lists the matches among the sorted `docs`, from the cursor's rank `before` on, in the query's

@@ -19,7 +19,7 @@ struct fc_name_cursor { /* a page starts after this position */
      * deleted. */
     size_t len;
     uint8_t name[FC_CURSOR_NAME_BYTES];
-    bool has_whole;       /* already looked up; `doc` then only breaks ties */
+    bool has_full_name;   /* already looked up; `doc` then only breaks ties */
     struct fc_span whole; /* that full name, borrowed */
 };
 
@@ -28,19 +28,23 @@ void fc_name_walks_destroy(struct fc_name_walks *walks); /* NULL is fine */
 
 /* Whether the search is sorted in index order; the same for all its parts. */
 bool fc_run_sorts_folded(const struct fc_search_run *run);
+
 /* Gets the name of the cursor's document `doc`, borrowed, or the cursor's copy if it was
  * deleted. */
 FC_MUST_USE enum fc_err fc_run_cursor_name(struct fc_search_run *run, uint32_t doc,
                                            const struct fc_name_cursor *cursor,
                                            struct fc_span *name);
+
 /* Lists up to `wanted` matches that follow the paging cursor. */
 FC_MUST_USE enum fc_err fc_run_by_name(struct fc_search_run *run,
                                        const struct fc_name_cursor *cursor, uint32_t wanted,
                                        struct fc_ranked *list, uint32_t *count);
+
 /* Like fc_run_by_name, in index order. */
 FC_MUST_USE enum fc_err fc_run_by_folded_name(struct fc_search_run *run,
                                               const struct fc_name_cursor *cursor, uint32_t wanted,
                                               struct fc_ranked *list, uint32_t *count);
+
 /* Makes the cursor for the page that starts after a document. */
 FC_MUST_USE enum fc_err fc_run_name_cursor(struct fc_search_run *run, uint32_t doc,
                                            struct fc_name_cursor *cursor);

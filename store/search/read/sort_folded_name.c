@@ -159,6 +159,7 @@ struct cached_walk {
     size_t count, cap;
     struct fc_index_key last; /* the row of the last of `docs` */
 };
+
 struct fc_name_walks {
     struct cached_walk by_direction[2]; /* descending, ascending */
 };
@@ -276,9 +277,10 @@ static enum fc_err find_page_start(struct fc_search_run *run, const struct fc_na
 {
     char folded[FC_INDEX_NAME_BYTES];
     struct fc_index_doc row;
-    struct fc_span name = cursor->has_whole ? cursor->whole : fc_span(cursor->name, cursor->len);
+    struct fc_span name =
+        cursor->has_full_name ? cursor->whole : fc_span(cursor->name, cursor->len);
     enum fc_err err = FC_E_MISSING;
-    if (cursor->given && !cursor->has_whole)
+    if (cursor->given && !cursor->has_full_name)
         err = fc_run_doc(run, cursor->doc, &row);
     if (err == FC_OK)
         name = row.name;

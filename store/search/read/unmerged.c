@@ -140,7 +140,7 @@ static bool part_has_word(struct fc_search_run *run, struct fc_span word)
     return found;
 }
 
-bool fc_run_waits(struct fc_search_run *run, struct fc_span word)
+bool fc_run_has_unmerged_word(struct fc_search_run *run, struct fc_span word)
 {
     bool found = false;
     for (uint32_t i = 0; i < run->part_count && !found; i++)

@@ -128,6 +128,7 @@ struct top_list {
     uint32_t flip; /* XORed into values; all ones for ascending order */
     bool full;     /* list[wanted - 1] is the one to beat */
 };
+
 struct page {
     /* its best score and last number: none of its documents ranks earlier */
     struct fc_ranked bound;

@@ -177,7 +177,7 @@ enum fc_err fc_run_concept(struct fc_search_run *run, uint16_t concept, struct f
                            struct fc_unit *unit)
 {
     enum fc_err err = add_concept(run, concept, ITSELF, &typed, unit);
-    for (uint16_t at = 0; err == FC_OK && fc_concept_kind(concept, &at); at++)
+    for (uint16_t at = 0; err == FC_OK && fc_concept_next_subtype(concept, &at); at++)
         err = add_concept(run, at, NARROWER, &typed, unit);
     return err;
 }
@@ -255,7 +255,7 @@ static enum fc_err add_near_concepts(struct fc_search_run *run, struct fc_unit *
 static enum fc_err add_narrower(struct fc_search_run *run, struct fc_unit *unit)
 {
     enum fc_err err = FC_OK;
-    for (uint16_t at = 0; err == FC_OK && fc_concept_narrower(unit->concept, &at); at++)
+    for (uint16_t at = 0; err == FC_OK && fc_concept_next_narrower(unit->concept, &at); at++)
         err = add_related(run, at, ITSELF, unit);
     return err;
 }

@@ -90,7 +90,7 @@ struct names {
 
 static void find_names(struct fc_span text, struct names *names)
 {
-    if (!fc_may_be_named(text))
+    if (!fc_concepts_may_name_value(text))
         return;
     names->country = fc_country_named(text);
     names->theme = fc_theme_find(text);

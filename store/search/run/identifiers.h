@@ -13,12 +13,15 @@
 FC_MUST_USE enum fc_err fc_identifiers_find(const struct fc_query_matches *matches,
                                             enum fc_column column, const uint32_t *values,
                                             size_t count, struct fc_docs *const *docs);
+
 /* Adds the documents that name this issuer. */
 FC_MUST_USE enum fc_err fc_identifiers_issued(const struct fc_query_matches *matches,
                                               struct fc_span issuer, struct fc_docs *docs);
+
 /* Adds the documents of a feed. */
 FC_MUST_USE enum fc_err fc_identifiers_published(const struct fc_query_matches *matches,
                                                  const struct fc_feed *feed, struct fc_docs *docs);
+
 /* Narrows the matches themselves to the Gaia-X documents, or else to all others. */
 FC_MUST_USE enum fc_err fc_identifiers_keep_gaia_x(struct fc_query_matches *matches, bool gaia_x);
 

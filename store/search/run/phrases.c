@@ -8,6 +8,7 @@
 #include "store/search/run/subset.h"
 
 enum { DOCUMENT_COST_BYTES = 256 }; /* finding a document takes as long as reading this much */
+
 /* The two sets that are cached for a phrase, stored in place of the first two tiers. */
 enum { CHECKED, MATCHING };
 

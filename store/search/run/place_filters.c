@@ -65,7 +65,7 @@ static enum fc_err add_enclosing_services(struct fc_search_run *run, struct fc_s
     if (country)
         add_served_in_country(&lookup, country);
     else
-        fc_gazetteer_each_meant(text, add_served_in_enclosing, &lookup);
+        fc_gazetteer_each_match(text, add_served_in_enclosing, &lookup);
     return lookup.err;
 }
 

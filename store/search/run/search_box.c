@@ -25,7 +25,8 @@ static struct fc_span join_phrase_text(struct fc_typed_query *typed, size_t from
 {
     char text[UINT8_MAX];
     size_t len = 0;
-    for (size_t i = from; i < typed->count && (i == from || typed->senses[i].first > 0); i++) {
+    for (size_t i = from; i < typed->count && (i == from || typed->senses[i].phrase_offset > 0);
+         i++) {
         struct fc_span word = typed->words[i].text;
         if (i > from && word.data == typed->words[i - 1].text.data)
             continue; /* another part of the same typed word */
@@ -74,9 +75,9 @@ static enum fc_err find_word(struct fc_typed_query *typed, size_t i, struct fc_u
 static uint32_t phrase_word_count(const struct fc_typed_query *typed, size_t i)
 {
     uint32_t count = 1;
-    const size_t start = i - typed->senses[i].first;
-    for (size_t k = start + 1; k < typed->count && typed->senses[k].first > 0; k++)
-        if (!typed->senses[k].small)
+    const size_t start = i - typed->senses[i].phrase_offset;
+    for (size_t k = start + 1; k < typed->count && typed->senses[k].phrase_offset > 0; k++)
+        if (!typed->senses[k].is_stop_word)
             count++;
     return count;
 }
@@ -133,7 +134,8 @@ enum fc_err fc_run_typed(struct fc_search_run *run)
     if (!run->base)
         return FC_E_NOMEM;
 
-    fc_expansion(typed.stemmer, fc_typed_reader_language(run->query), typed.senses, typed.count);
+    fc_expansion_find_concepts(typed.stemmer, fc_typed_reader_language(run->query), typed.senses,
+                               typed.count);
     if (run->thesaurus)
         fc_label_match(run->thesaurus, typed.stemmer, fc_typed_reader_language(run->query),
                        typed.senses, typed.labels.matches, typed.count);
@@ -141,9 +143,9 @@ enum fc_err fc_run_typed(struct fc_search_run *run)
     for (size_t i = 0; i < typed.count && err == FC_OK; i++) {
         const struct fc_expansion_word *sense = &typed.senses[i];
         struct fc_unit unit = {0};
-        if (sense->small)
+        if (sense->is_stop_word)
             continue;
-        if (sense->first == 0) {
+        if (sense->phrase_offset == 0) {
             fc_unit_finish(&synonyms);
             fc_run_next_group(run);
             text = join_phrase_text(&typed, i);
@@ -155,8 +157,8 @@ enum fc_err fc_run_typed(struct fc_search_run *run)
         if (err == FC_OK)
             err = fc_label_synonyms_add(run, &typed.labels, i, &unit);
         unit.concept = sense->concept;
-        unit.alone = sense->alone;
-        memcpy(unit.others, sense->others, sizeof unit.others);
+        unit.alone = sense->own_concept;
+        memcpy(unit.others, sense->other_concepts, sizeof unit.others);
         unit.typed = text;
         if (err == FC_OK)
             err = find_word(&typed, i, &unit);

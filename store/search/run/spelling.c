@@ -66,7 +66,7 @@ static enum fc_err consider_candidate(struct respelling *state, struct fc_span w
     uint32_t weight = 2 * rows + (known.languages ? THESAURUS_BONUS : 0);
     bool wins_tie = state->breaks_ties && weight == state->best_weight &&
                     fc_span_cmp(word, fc_span(state->out, state->len)) < 0;
-    if (known.small || (weight <= state->best_weight && !wins_tie) ||
+    if (known.stop_languages || (weight <= state->best_weight && !wins_tie) ||
         !may_be_meant(state, word, rows, known.languages))
         return FC_OK;
 
@@ -92,7 +92,7 @@ static enum fc_err try_word(struct respelling *state, struct fc_span word, size_
         if (err != FC_OK)
             return err;
     }
-    const uint32_t pending_rows = fc_run_waits(state->run, word) ? 1 : 0;
+    const uint32_t pending_rows = fc_run_has_unmerged_word(state->run, word) ? 1 : 0;
     return consider_candidate(state, word, places.rows + pending_rows);
 }
 
@@ -212,6 +212,7 @@ struct edit_matrix {
     uint8_t text[FC_WORD_BYTES_MAX]; /* the dictionary word's prefix that the rows are for */
     size_t count;                    /* its length */
 };
+
 enum { EDITS_MAX = 2 };
 
 /* Computes the row for one more letter. Returns false if no word with this prefix can be close. */

@@ -15,6 +15,7 @@ struct fc_phrase_checks {
     pthread_mutex_t mutex; /* guards `cache` */
     struct fc_cache cache; /* of the kind fc_phrase_cache */
 };
+
 /* Lets searches check phrases in any number of documents, a limited amount at a time. */
 struct fc_phrase_slice {
     struct fc_phrase_checks *checks;
@@ -40,10 +41,12 @@ FC_MUST_USE enum fc_err fc_query_page_within(struct fc_replica *replica,
 /* Below, `facet` is a facet with text values, or this constant for complete keywords as they are
  * written. */
 enum { FC_SUBSET_KEYWORDS = FC_FACETS };
+
 /* Narrows `docs` to those that have a value or, with `prefix`, one that starts with it. */
 FC_MUST_USE enum fc_err fc_subset_keep_value(struct fc_replica *replica, unsigned facet,
                                              struct fc_span value, bool prefix,
                                              struct fc_docs *docs);
+
 /* Reports all values that occur among `docs`; those of FC_FACET_PARTICIPANT are the bytes of ids.
  * Spans are valid during the callback. A non-zero return stops and is returned. */
 typedef enum fc_err fc_subset_counted(void *ctx, struct fc_span value, uint64_t count);

@@ -87,7 +87,7 @@ static size_t derived_prefix(int language, struct fc_span word, struct fc_span s
 {
     enum { SUFFIX_MIN = 3, SUFFIX_KEPT = 2 };
     bool derived = word.len >= stem.len + SUFFIX_MIN && fc_span_begins(word, stem);
-    return derived && fc_has_short_endings(language) ? stem.len + SUFFIX_KEPT : 0;
+    return derived && fc_expansion_has_short_endings(language) ? stem.len + SUFFIX_KEPT : 0;
 }
 
 /* Written in capitals, like "TARI". */

@@ -35,7 +35,8 @@ static enum fc_err exists_anywhere(struct fc_typed_query *typed, struct fc_span 
     uint32_t count = 0;
     struct fc_known_word known = fc_known_word(word);
     enum fc_err err = fc_run_word_places(typed->run, word, &places);
-    *exists = places.rows > 0 || known.languages || known.small || fc_run_waits(typed->run, word);
+    *exists = places.rows > 0 || known.languages || known.stop_languages ||
+              fc_run_has_unmerged_word(typed->run, word);
 
     for (int language = 0; language < FC_STEM_LANGUAGES && err == FC_OK && !*exists; language++) {
         struct fc_concept_word found;
@@ -48,14 +49,15 @@ static enum fc_err exists_anywhere(struct fc_typed_query *typed, struct fc_span 
         stem = fc_span(text, stem.len);
         if (!fc_span_eq(stem, word))
             err = fc_run_word_places(typed->run, stem, &places);
-        *exists = places.rows > 0 || fc_run_waits(typed->run, stem) ||
+        *exists = places.rows > 0 || fc_run_has_unmerged_word(typed->run, stem) ||
                   fc_concept_find(typed->stemmer, language, stem, &at, &found) ||
                   (stem.len < word.len && has_other_form(language, text, stem.len));
     }
 
     if (err == FC_OK && !*exists)
         err = fc_run_member_words(typed->run, word, &members, &count);
-    *exists = *exists || count > 0 || fc_label_knows(typed->run->thesaurus, typed->stemmer, word);
+    *exists =
+        *exists || count > 0 || fc_label_has_word(typed->run->thesaurus, typed->stemmer, word);
     return err;
 }
 
@@ -148,7 +150,7 @@ static bool is_in_phrase(const struct fc_typed_query *typed, const struct fc_wor
 
     if (count < 2)
         return false;
-    fc_expansion(typed->stemmer, -1, words, count);
+    fc_expansion_find_concepts(typed->stemmer, -1, words, count);
     for (size_t i = 0; i < count; i++)
         if (words[i].concept != FC_CONCEPT_NONE &&
             fc_span_eq(fc_folded_text(&words[i].word), fc_folded_text(word)))

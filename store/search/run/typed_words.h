@@ -14,6 +14,7 @@ struct fc_typed_word {
     bool respelled;          /* corrected, or one of two words that were run together */
     bool may_be_field;       /* it may be a mistyped field name, which a warning reports */
 };
+
 /* The words to search for. `senses`, `words` and `labels.matches` have `count` elements each. */
 struct fc_typed_query {
     struct fc_search_run *run;

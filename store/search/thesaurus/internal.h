@@ -10,10 +10,12 @@ struct fc_label_row {
     uint8_t len, language;
     bool preferred, acronym;
 };
+
 struct fc_concept_row {
     uint32_t first;  /* the index of its first label; the others follow it */
     uint32_t scheme; /* the hash of its vocabulary's name */
 };
+
 struct fc_thesaurus {
     struct fc_buf texts; /* of all labels, concatenated */
     struct fc_label_row *labels;

@@ -16,6 +16,7 @@ struct token { /* a typed word */
     size_t first, end;               /* its expansion words */
     uint32_t stop_word_in, known_in; /* sets of languages */
 };
+
 struct matcher {
     const struct fc_thesaurus *thesaurus;
     struct fc_stemmer *stemmer;
@@ -26,10 +27,12 @@ struct matcher {
     struct fc_language_guess guess;
     int reader_language;
 };
+
 struct candidate {
     uint32_t concept, languages;
     bool exact, preferred;
 };
+
 struct phrase { /* consecutive tokens, and the concepts that have them as a label */
     const struct token *first, *last;
     struct candidate candidates[CANDIDATES_MAX];
@@ -59,10 +62,10 @@ static void read_tokens(struct matcher *matcher)
         }
 
         struct fc_known_word known = fc_known_word(token_text(token));
-        token->stop_word_in = known.small;
+        token->stop_word_in = known.stop_languages;
         token->known_in =
-            known.small | known.languages |
-            (fc_thesaurus_word(matcher->thesaurus, token_text(token)) & ALL_LANGUAGES);
+            known.stop_languages | known.languages |
+            (fc_thesaurus_word_languages(matcher->thesaurus, token_text(token)) & ALL_LANGUAGES);
         fc_language_guess_count(&matcher->guess, token->known_in);
     }
 }
@@ -115,7 +118,7 @@ static bool matches_label(const struct phrase *phrase, const struct fc_concept_p
 {
     int language = fc_label_stemmer(label->language);
     /* As in the key, stop words are ignored if at least two other words remain. */
-    uint32_t skip = key->others > 1 ? 1u << language : 0;
+    uint32_t skip = key->content_words > 1 ? 1u << language : 0;
     struct fc_word_reader reader = fc_word_reader(label->text);
     struct fc_word word;
     *exact = true;
@@ -123,7 +126,7 @@ static bool matches_label(const struct phrase *phrase, const struct fc_concept_p
         if (token->stop_word_in & skip)
             continue;
         if (!next_key_word(&reader, skip, &word) ||
-            !fc_is_inflected(language, token_text(token), fc_span(word.text, word.len))) {
+            !fc_expansion_is_inflected(language, token_text(token), fc_span(word.text, word.len))) {
             return false;
         }
         *exact = *exact && fc_span_eq(token_text(token), fc_span(word.text, word.len));
@@ -164,7 +167,7 @@ static void find_candidates(const struct matcher *matcher,
     for (int language = 0; language < LANGUAGES; language++) {
         struct fc_label label;
         bool exact;
-        if (keys[language].others == 0)
+        if (keys[language].content_words == 0)
             continue;
         struct fc_hash_probe probe =
             fc_thesaurus_probe(matcher->thesaurus, &keys[language], language);
@@ -189,7 +192,7 @@ static void find_longest(const struct matcher *matcher, size_t from, struct phra
             fc_label_key_add(&keys[__builtin_ctz(rest)], matcher->stemmer, __builtin_ctz(rest),
                              token_text(phrase.last), phrase.last->stop_word_in);
         }
-        if (!matcher->words[phrase.last->end - 1].small)
+        if (!matcher->words[phrase.last->end - 1].is_stop_word)
             find_candidates(matcher, keys, &phrase);
         if (phrase.count > 0)
             *longest = phrase;
@@ -264,11 +267,12 @@ static bool is_acceptable(const struct matcher *matcher, const struct phrase *ph
     if (single && is_foreign(matcher, phrase->first, candidate->languages))
         return false;
 
-    const bool spans_built_in_phrases = matcher->words[end - 1].first < end - 1 - first;
+    const bool spans_built_in_phrases = matcher->words[end - 1].phrase_offset < end - 1 - first;
     if (spans_built_in_phrases)
         return true;
-    const bool starts_inside_phrase = word->first > 0;
-    const bool ends_inside_phrase = end < matcher->word_count && matcher->words[end].first > 0;
+    const bool starts_inside_phrase = word->phrase_offset > 0;
+    const bool ends_inside_phrase =
+        end < matcher->word_count && matcher->words[end].phrase_offset > 0;
     if (starts_inside_phrase || ends_inside_phrase)
         return false;
 
@@ -339,7 +343,7 @@ void fc_label_match(const struct fc_thesaurus *thesaurus, struct fc_stemmer *ste
 
     for (size_t i = 0; i < matcher.token_count; i++) {
         struct phrase phrase;
-        if (words[matcher.tokens[i].first].small)
+        if (words[matcher.tokens[i].first].is_stop_word)
             continue;
         find_longest(&matcher, i, &phrase);
         if (!phrase.overflow)
@@ -348,12 +352,12 @@ void fc_label_match(const struct fc_thesaurus *thesaurus, struct fc_stemmer *ste
     }
 }
 
-bool fc_label_knows(const struct fc_thesaurus *thesaurus, struct fc_stemmer *stemmer,
-                    struct fc_span word)
+bool fc_label_has_word(const struct fc_thesaurus *thesaurus, struct fc_stemmer *stemmer,
+                       struct fc_span word)
 {
     if (!thesaurus)
         return false;
-    if (fc_thesaurus_word(thesaurus, word))
+    if (fc_thesaurus_word_languages(thesaurus, word))
         return true;
     for (uint32_t rest = fc_thesaurus_counts(thesaurus).languages; rest; rest &= rest - 1) {
         struct fc_concept_phrase key = {0};
@@ -362,8 +366,8 @@ bool fc_label_knows(const struct fc_thesaurus *thesaurus, struct fc_stemmer *ste
         fc_label_key_add(&key, stemmer, __builtin_ctz(rest), word, 0);
         struct fc_hash_probe probe = fc_thesaurus_probe(thesaurus, &key, __builtin_ctz(rest));
         while (fc_thesaurus_next(thesaurus, &probe, &label)) {
-            if (fc_is_inflected(fc_label_stemmer(label.language), word,
-                                fc_span(text, fc_fold(label.text, text, sizeof text)))) {
+            if (fc_expansion_is_inflected(fc_label_stemmer(label.language), word,
+                                          fc_span(text, fc_fold(label.text, text, sizeof text)))) {
                 return true;
             }
         }

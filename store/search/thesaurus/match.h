@@ -17,14 +17,16 @@ struct fc_label_match { /* one for each expansion word */
     uint8_t words, concept_count;
     uint32_t concepts[FC_LABEL_CONCEPTS_MAX];
 };
-/* Fills in `matches`. `reader_language` and `words` are as for fc_expansion, which must have
- * run. */
+
+/* Fills in `matches`. `reader_language` and `words` are as for fc_expansion_find_concepts, which
+ * must have run. */
 void fc_label_match(const struct fc_thesaurus *thesaurus, struct fc_stemmer *stemmer,
                     int reader_language, const struct fc_expansion_word *words,
                     struct fc_label_match *matches, size_t count);
+
 /* Whether a folded word is part of a label, or an inflection of a one-word label, and so needs no
  * spelling correction. `thesaurus` may be NULL. */
-bool fc_label_knows(const struct fc_thesaurus *thesaurus, struct fc_stemmer *stemmer,
-                    struct fc_span word);
+bool fc_label_has_word(const struct fc_thesaurus *thesaurus, struct fc_stemmer *stemmer,
+                       struct fc_span word);
 
 #endif

@@ -12,6 +12,7 @@ static const char *const iris[] = {
     SKOS "ConceptScheme",     SKOS "Collection",
     SKOS "OrderedCollection",
 };
+
 /* Positions in `iris`. */
 enum {
     FIRST_ALTERNATIVE = 2,

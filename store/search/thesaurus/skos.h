@@ -10,6 +10,7 @@
 /* Drops the statements that fc_skos_read ignores; call it after each file to save memory. Returns
  * the number of label statements that remain. Named graphs must have been joined. */
 size_t fc_skos_prune(struct fc_rdf *rdf);
+
 /* Builds a thesaurus, which the caller destroys. It sorts the graph as a side effect, and returns
  * the errors of fc_thesaurus_add. */
 FC_MUST_USE enum fc_err fc_skos_read(struct fc_rdf *rdf, struct fc_thesaurus **thesaurus);

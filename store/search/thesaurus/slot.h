@@ -7,6 +7,7 @@
 #include "store/search/thesaurus/thesaurus.h"
 
 struct fc_thesaurus_slot;
+
 /* Creates an empty slot for the replica and for readers opened from now on. Destroy it after their
  * last search. Fails with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_thesaurus_slot_create(struct fc_replica *replica,
@@ -17,6 +18,7 @@ void fc_thesaurus_slot_destroy(struct fc_thesaurus_slot *slot); /* accepts NULL 
  * it have ended. The slot owns what it holds. */
 struct fc_thesaurus *fc_thesaurus_slot_swap(struct fc_thesaurus_slot *slot,
                                             struct fc_thesaurus *thesaurus);
+
 /* For a single thread: the first search that expands words fills the slot by calling `load`. */
 void fc_thesaurus_slot_defer(struct fc_thesaurus_slot *slot,
                              struct fc_thesaurus *(*load)(void *ctx), void *ctx);

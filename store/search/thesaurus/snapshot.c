@@ -11,6 +11,7 @@ struct header {
     uint32_t concepts, labels, languages, unsupported, unsearchable;
     uint32_t text_bytes, key_slots, word_slots, words;
 };
+
 enum { TEXTS, LABELS, CONCEPTS, KEYS, WORDS, TABLES };
 
 static void table_sizes(const struct header *header, size_t sizes[TABLES])

@@ -71,7 +71,7 @@ static uint32_t languages_of(const struct fc_thesaurus *thesaurus, uint32_t word
     return fc_hash_probe_next(&probe) ? probe.value : 0;
 }
 
-uint32_t fc_thesaurus_word(const struct fc_thesaurus *thesaurus, struct fc_span word)
+uint32_t fc_thesaurus_word_languages(const struct fc_thesaurus *thesaurus, struct fc_span word)
 {
     return languages_of(thesaurus, (uint32_t)fc_concept_hash(word));
 }
@@ -86,7 +86,8 @@ void fc_label_key_add(struct fc_concept_phrase *key, struct fc_stemmer *stemmer,
 /* As in store/index/thesaurus/phrase.h, stop words are dropped if two other words remain. */
 static uint32_t key_hash(const struct fc_concept_phrase *key, int language)
 {
-    uint64_t hash = key->small > 0 && key->others < 2 ? key->whole : key->kept;
+    uint64_t hash =
+        key->stop_words > 0 && key->content_words < 2 ? key->hash_all : key->hash_content;
     return (uint32_t)fc_concept_hash_end(fc_fnv_byte(hash, (uint8_t)language));
 }
 
@@ -122,12 +123,13 @@ static bool analyse_label(struct fc_stemmer *stemmer, int language, struct fc_sp
     bool searchable = false;
     while (fc_word_next(&reader, &word)) {
         struct fc_span folded = fc_span(word.text, word.len);
-        uint8_t content_words = out->key.others;
+        uint8_t content_words = out->key.content_words;
         if (out->words == FC_LABEL_WORDS_MAX)
             return false;
         out->hashes[out->words++] = (uint32_t)fc_concept_hash(folded);
         fc_label_key_add(&out->key, stemmer, language, folded, fc_small_word(folded));
-        searchable = searchable || (out->key.others > content_words && fc_utf8_length(folded) > 1);
+        searchable =
+            searchable || (out->key.content_words > content_words && fc_utf8_length(folded) > 1);
     }
     return searchable && text.len <= FC_PHRASE_BYTES_MAX;
 }

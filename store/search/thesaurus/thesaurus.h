@@ -19,6 +19,7 @@ struct fc_label {
     bool preferred;
     bool acronym; /* up to three capitals, which the index cannot tell from a word: "CAP" */
 };
+
 struct fc_thesaurus_counts {
     uint32_t concepts, labels;
     uint32_t languages;    /* a bit for each, including FC_LABEL_UNTAGGED */
@@ -28,34 +29,41 @@ struct fc_thesaurus_counts {
 };
 
 struct fc_thesaurus;
+
 /* Creates an empty thesaurus. Fails with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_thesaurus_create(struct fc_thesaurus **thesaurus);
 void fc_thesaurus_destroy(struct fc_thesaurus *thesaurus); /* accepts NULL */
 
 /* The labels added from now on belong to a new concept. `scheme` identifies its vocabulary. */
 void fc_thesaurus_next_concept(struct fc_thesaurus *thesaurus, struct fc_span scheme);
+
 /* Copies a label, unless the concept has it already. `tag` is its language, or NULL. Fails with
  * FC_E_NOMEM, or with FC_E_BOUND if the labels exceed 4 GiB. */
 FC_MUST_USE enum fc_err fc_thesaurus_add(struct fc_thesaurus *thesaurus, struct fc_stemmer *stemmer,
                                          struct fc_span text, const char *tag, bool preferred);
 
 struct fc_thesaurus_counts fc_thesaurus_counts(const struct fc_thesaurus *thesaurus);
+
 /* Returns a number that is equal for the concepts of one vocabulary. */
 uint32_t fc_thesaurus_scheme(const struct fc_thesaurus *thesaurus, uint32_t concept);
+
 /* Gets one of a concept's labels, which are numbered from 0. Returns false after the last. */
 bool fc_thesaurus_label(const struct fc_thesaurus *thesaurus, uint32_t concept, uint32_t number,
                         struct fc_label *label);
+
 /* The set of languages in which a folded word is part of any label. */
-uint32_t fc_thesaurus_word(const struct fc_thesaurus *thesaurus, struct fc_span word);
+uint32_t fc_thesaurus_word_languages(const struct fc_thesaurus *thesaurus, struct fc_span word);
 
 /* The stemmer's language for labels in `language`. */
 static inline int fc_label_stemmer(int language)
 {
     return language == FC_LABEL_UNTAGGED ? fc_stem_language(NULL) : language;
 }
+
 /* Extends a lookup key by a folded word, which is a stop word in the languages `stop_word_in`. */
 void fc_label_key_add(struct fc_concept_phrase *key, struct fc_stemmer *stemmer, int language,
                       struct fc_span word, uint32_t stop_word_in);
+
 /* Iterator over the labels whose key has the same hash; the caller compares their stems. */
 struct fc_hash_probe fc_thesaurus_probe(const struct fc_thesaurus *thesaurus,
                                         const struct fc_concept_phrase *key, int language);

@@ -43,7 +43,7 @@ static enum fc_err plan_next_mark(struct fc_index *index, const struct fc_index 
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
-enum fc_err fc_query_view_mark(struct fc_replica *view, const struct fc_replica *replica)
+enum fc_err fc_arrival_mark_view(struct fc_replica *view, const struct fc_replica *replica)
 {
     struct fc_index *index = view->index;
     uint8_t row[MARK_BYTES];
@@ -87,7 +87,7 @@ enum fc_err fc_run_arrival(struct fc_search_run *run, uint32_t doc, uint64_t *ar
     return arrival_in(part, doc, arrival);
 }
 
-enum fc_err fc_part_arrived_from(struct fc_search_run *part, uint64_t arrival, uint32_t *doc)
+enum fc_err fc_arrival_first_doc(struct fc_search_run *part, uint64_t arrival, uint32_t *doc)
 {
     uint32_t low = 0, high = part->index->next_doc;
     enum fc_err err = FC_OK;

@@ -10,15 +10,17 @@
  * `replica` has now. Entries without a record count as the newest; those that were recorded before
  * the public index was rebuilt count as the oldest. Needs the view's write transaction, and returns
  * the store's errors. */
-FC_MUST_USE enum fc_err fc_query_view_mark(struct fc_replica *view,
-                                           const struct fc_replica *replica);
+FC_MUST_USE enum fc_err fc_arrival_mark_view(struct fc_replica *view,
+                                             const struct fc_replica *replica);
 
 struct fc_search_run;
+
 /* Gets a document's place in that order: a number that is unique in the search, and greater for
  * later documents. The document may have been deleted. */
 FC_MUST_USE enum fc_err fc_run_arrival(struct fc_search_run *run, uint32_t doc, uint64_t *arrival);
+
 /* Finds a part's first document, in its own numbering, whose place is at least `arrival`. */
-FC_MUST_USE enum fc_err fc_part_arrived_from(struct fc_search_run *part, uint64_t arrival,
+FC_MUST_USE enum fc_err fc_arrival_first_doc(struct fc_search_run *part, uint64_t arrival,
                                              uint32_t *doc);
 
 #endif

@@ -12,10 +12,12 @@ struct side {
     uint64_t epoch, commit;
     struct fc_docs *seen; /* its visible documents */
 };
+
 /* The numbers of one offer in both views. */
 struct pair {
     uint32_t docs[SIDES];
 };
+
 /* What a view has in common with another, which is known by the random epoch of its index. */
 struct overlap {
     struct side sides[SIDES];
@@ -23,6 +25,7 @@ struct overlap {
     size_t count, cap;
     struct fc_docs *docs; /* the own documents of the pairs */
 };
+
 struct fc_copies {
     uint32_t next; /* the slot to reuse */
     struct overlap overlaps[FC_QUERY_VIEWS_MAX];

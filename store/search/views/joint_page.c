@@ -11,6 +11,7 @@ struct candidate {
     uint64_t arrival;
     size_t key_at, key_len; /* its name's sort key, in the merge's `keys` */
 };
+
 struct merge {
     struct fc_search_run *run;
     bool by_name;
@@ -76,10 +77,10 @@ static enum fc_err translate_start(const struct merge *merge, struct fc_search_r
     enum fc_err err = fc_run_arrival(merge->run, start->doc, &arrival);
     if (err == FC_OK && merge->by_name) {
         err = fc_run_cursor_name(owner, doc, &start->name, &start->name.whole);
-        start->name.has_whole = true;
+        start->name.has_full_name = true;
     }
     if (err == FC_OK && owner != part) {
-        err = fc_part_arrived_from(part, arrival, &doc);
+        err = fc_arrival_first_doc(part, arrival, &doc);
         /* An ascending page starts at the number after `doc`, modulo 2^32. */
         if (fc_sort_ascends(merge->run->query->sort))
             doc--;

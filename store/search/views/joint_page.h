@@ -10,6 +10,7 @@ struct fc_page_start { /* a page starts after this position */
     uint32_t score, doc;
     struct fc_name_cursor name; /* used instead when sorting by name */
 };
+
 /* Finds the first `wanted` of run->found after `start`. `list` has capacity for twice as many. */
 typedef enum fc_err fc_page_finder(struct fc_search_run *run, const struct fc_page_start *start,
                                    uint32_t wanted, struct fc_ranked *list, uint32_t *count);
@@ -19,6 +20,7 @@ typedef enum fc_err fc_page_finder(struct fc_search_run *run, const struct fc_pa
 FC_MUST_USE enum fc_err fc_run_joint_page(struct fc_search_run *run, fc_page_finder *find,
                                           const struct fc_page_start *start, uint32_t wanted,
                                           struct fc_ranked *list, uint32_t *count);
+
 /* Whether older documents come first on a tie. */
 static inline bool fc_sort_ascends(enum fc_query_sort sort)
 {

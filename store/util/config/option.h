@@ -40,6 +40,7 @@ struct fc_option {
  * that the member has this type. */
 #define FC_PLACE(type, member)                                                                     \
     (offsetof(struct input, member) + 0 * sizeof((type *){&((struct input *)0)->member}))
+
 /* These macros fill in a row from `kind` onwards, for example
  * {"out", 'o', "FILE", "Write to FILE", FC_TEXT(out)}. */
 #define FC_FLAG(member)        FC_OPTION_FLAG, FC_PLACE(bool, member)
@@ -48,20 +49,25 @@ struct fc_option {
 #define FC_SIZE(member, max)   FC_OPTION_SIZE, FC_PLACE(uint64_t, member), 0, max
 #define FC_DURATION(member)    FC_OPTION_DURATION, FC_PLACE(uint64_t, member), 0, FC_NUMBER_MAX
 #define FC_CALL(function)      FC_OPTION_CALL, .call = function
+
 /* Like FC_TEXT, for a member that starts as NULL. A second, different value is a usage error. */
 #define FC_TEXT_ONCE(member) FC_OPTION_CALL, FC_PLACE(const char *, member), .call = fc_option_once
 void fc_option_once(const struct fc_option *option, const char *arg, struct argp_state *state);
+
 /* An array of strings and its count. */
 #define FC_TEXTS(member, count)                                                                    \
     FC_OPTION_TEXTS, offsetof(struct input, member), FC_PLACE(uint32_t, count),                    \
         sizeof(((struct input *)0)->member) / sizeof(char *)
+
 /* A complete row for a positional argument. `missing` becomes its `doc`. */
 #define FC_ARGUMENT(member, missing) {NULL, 0, NULL, missing, FC_TEXT(member)}
+
 /* A complete row for all remaining arguments. `member` points into argv. */
 #define FC_ARGUMENTS(member, count, missing)                                                       \
     {NULL, 0, NULL, missing, FC_OPTION_REST, FC_PLACE(char **, member), FC_PLACE(int, count)}
 
 enum { FC_OPTION_GROUP_COMMON = 90 }; /* argp's help group for the common options */
+
 /* A command's syntax. Each table ends with {0}, or is NULL. */
 struct fc_options {
     const char *args, *doc;                  /* for --help, as in argp */
@@ -70,6 +76,7 @@ struct fc_options {
     void *input, *common_input;              /* the structs that the two tables fill */
     void (*check)(struct argp_state *state); /* called last, with `input` as `state->input` */
 };
+
 /* Parses the command line into the two inputs, whose strings point into `argv`. Usage errors and
  * --help exit the process, as in argp. */
 error_t fc_options_read(struct fc_options *options, int argc, char **argv);

@@ -13,13 +13,14 @@ struct anchor {
     char *name;
     struct fc_yaml_node node;
 };
+
 struct reader {
     yaml_parser_t parser;
     struct fc_span text;
     bool lenient;
     uint32_t node_count, anchor_count;
     struct anchor *anchors;
-    struct fc_yaml_fault *fault;
+    struct fc_yaml_fault *error;
 };
 
 __attribute__((format(printf, 4, 5))) static enum fc_err fail(struct reader *reader,
@@ -27,10 +28,10 @@ __attribute__((format(printf, 4, 5))) static enum fc_err fail(struct reader *rea
                                                               const char *format, ...)
 {
     va_list args;
-    reader->fault->line = reader->fault->cause_line = (uint32_t)mark.line + 1;
-    reader->fault->column = (uint32_t)mark.column + 1;
+    reader->error->line = reader->error->cause_line = (uint32_t)mark.line + 1;
+    reader->error->column = (uint32_t)mark.column + 1;
     va_start(args, format);
-    vsnprintf(reader->fault->text, sizeof reader->fault->text, format, args);
+    vsnprintf(reader->error->text, sizeof reader->error->text, format, args);
     va_end(args);
     return err;
 }
@@ -116,7 +117,7 @@ static enum fc_err fail_syntax(struct reader *reader)
 
     enum fc_err err = fail(reader, FC_E_FORMAT, parser->problem_mark, "not YAML: %s, in \"%s\"",
                            source[0] == '\t' ? "indent with spaces, not tabs" : explanation, shown);
-    reader->fault->cause_line = (uint32_t)line + 1;
+    reader->error->cause_line = (uint32_t)line + 1;
     return err;
 }
 
@@ -306,10 +307,10 @@ static enum fc_err parse_stream(struct reader reader, size_t bytes_max, struct f
     yaml_event_t event;
     *root = (struct fc_yaml_node){.kind = FC_YAML_MAP, .line = 1, .column = 1};
     /* This message remains if a failure sets no other. */
-    *reader.fault = (struct fc_yaml_fault){1, 1, 1, "out of memory"};
+    *reader.error = (struct fc_yaml_fault){1, 1, 1, "out of memory"};
     if (text.len > bytes_max) {
-        *reader.fault = (struct fc_yaml_fault){0};
-        snprintf(reader.fault->text, sizeof reader.fault->text, "larger than %zu bytes", bytes_max);
+        *reader.error = (struct fc_yaml_fault){0};
+        snprintf(reader.error->text, sizeof reader.error->text, "larger than %zu bytes", bytes_max);
         return FC_E_BOUND;
     }
 
@@ -336,15 +337,15 @@ static enum fc_err parse_stream(struct reader reader, size_t bytes_max, struct f
 }
 
 enum fc_err fc_yaml_parse(struct fc_span text, size_t bytes_max, struct fc_yaml_node *root,
-                          struct fc_yaml_fault *fault)
+                          struct fc_yaml_fault *error)
 {
-    return parse_stream((struct reader){.text = text, .fault = fault}, bytes_max, root);
+    return parse_stream((struct reader){.text = text, .error = error}, bytes_max, root);
 }
 
 enum fc_err fc_yaml_parse_lenient(struct fc_span text, struct fc_yaml_node *root,
-                                  struct fc_yaml_fault *fault)
+                                  struct fc_yaml_fault *error)
 {
-    return parse_stream((struct reader){.text = text, .lenient = true, .fault = fault}, INT32_MAX,
+    return parse_stream((struct reader){.text = text, .lenient = true, .error = error}, INT32_MAX,
                         root);
 }
 

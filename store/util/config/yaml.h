@@ -13,6 +13,7 @@ enum {
 };
 
 enum fc_yaml_kind { FC_YAML_SCALAR, FC_YAML_LIST, FC_YAML_MAP };
+
 struct fc_yaml_node {
     enum fc_yaml_kind kind;
     uint32_t line, column;      /* from 1 */
@@ -23,6 +24,7 @@ struct fc_yaml_node {
     struct fc_yaml_node *keys;  /* of a map: scalars */
     struct fc_yaml_node *nodes; /* values of a map, items of a list */
 };
+
 struct fc_yaml_fault {
     uint32_t line, column; /* where the parser stopped, from 1; 0 for the text as a whole */
     uint32_t cause_line;   /* the line to correct: an unclosed quote is noticed only later */
@@ -33,15 +35,17 @@ struct fc_yaml_fault {
  * and tags. An empty document is an empty map. Fails with FC_E_FORMAT, FC_E_BOUND or FC_E_NOMEM;
  * `root` is then empty. */
 FC_MUST_USE enum fc_err fc_yaml_parse(struct fc_span text, size_t bytes_max,
-                                      struct fc_yaml_node *root, struct fc_yaml_fault *fault);
+                                      struct fc_yaml_node *root, struct fc_yaml_fault *error);
+
 /* The same, but resolves aliases, and ignores tags and empty documents after the first. Aliases
  * are not expanded, so they do not count towards the limits: do not walk the whole tree. */
 FC_MUST_USE enum fc_err fc_yaml_parse_lenient(struct fc_span text, struct fc_yaml_node *root,
-                                              struct fc_yaml_fault *fault);
+                                              struct fc_yaml_fault *error);
 void fc_yaml_finish(struct fc_yaml_node *root);
 
 /* The value of a key; NULL if the key is missing or `map` is not a map. */
 const struct fc_yaml_node *fc_yaml_find(const struct fc_yaml_node *map, const char *key);
+
 /* Whether a node is `~`, `null` or empty, without quotes. */
 bool fc_yaml_is_null(const struct fc_yaml_node *node);
 

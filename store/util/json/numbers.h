@@ -7,9 +7,11 @@
 
 /* Whether `number` is oversized. In memory, it must be followed by a byte that ends a number. */
 bool fc_numbers_is_beyond(struct fc_span number);
+
 /* Finds the next oversized number in JSON text, starting at `*at` (initially 0), and advances `*at`
  * past it. Returns false if there is none. */
 bool fc_numbers_beyond(struct fc_span text, size_t *at, struct fc_span *number);
+
 /* Appends the text with each oversized number replaced by the nearest double. Returns FC_E_MISSING
  * if it has no such number, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_numbers_bring_in(struct fc_span text, struct fc_buf *out);

@@ -82,7 +82,7 @@ bool fc_json_parser_unescape(struct fc_json_parser *parser, struct fc_span *text
 {
     const uint8_t *at = parser->at + 1, *end = at;
     for (;;) {
-        end = fc_json_mark(end, parser->end);
+        end = fc_json_find_special(end, parser->end);
         parser->at = end;
         if (end >= parser->end || *end != '\\')
             break;
@@ -92,9 +92,9 @@ bool fc_json_parser_unescape(struct fc_json_parser *parser, struct fc_span *text
     if (end == parser->end || *end != '"')
         return fc_json_parser_fail(parser);
 
-    uint8_t *out = fc_arena_take(parser->arena, (size_t)(end - at)); /* escapes always shrink */
+    uint8_t *out = fc_arena_alloc(parser->arena, (size_t)(end - at)); /* escapes always shrink */
     if (!out) {
-        parser->err = fc_arena_fault(parser->arena);
+        parser->err = fc_arena_error(parser->arena);
         return false;
     }
 

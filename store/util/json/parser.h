@@ -58,7 +58,7 @@ static inline bool fc_json_parser_string(struct fc_json_parser *parser, struct f
 {
     if (fc_json_parser_peek(parser) != '"')
         return fc_json_parser_fail(parser);
-    const uint8_t *start = parser->at + 1, *mark = fc_json_mark(start, parser->end);
+    const uint8_t *start = parser->at + 1, *mark = fc_json_find_special(start, parser->end);
     if (mark == parser->end || *mark != '"')
         return fc_json_parser_unescape(parser, text);
     *text = fc_span(start, (size_t)(mark - start));

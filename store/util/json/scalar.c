@@ -39,7 +39,7 @@ void fc_json_quote(struct fc_span text, struct fc_buf *out)
         return;
     }
     const uint8_t *at = text.data, *end = text.data + text.len;
-    const uint8_t *special = fc_json_mark(at, end);
+    const uint8_t *special = fc_json_find_special(at, end);
     if (special == end) { /* nearly always, nothing needs escaping */
         uint8_t *quoted = fc_buf_extend(out, text.len + 2);
         if (quoted) {
@@ -54,7 +54,7 @@ void fc_json_quote(struct fc_span text, struct fc_buf *out)
         fc_buf_append(out, at, (size_t)(special - at));
         put_escaped(out, *special);
         at = special + 1;
-        special = fc_json_mark(at, end);
+        special = fc_json_find_special(at, end);
     }
     if (end > at)
         fc_buf_append(out, at, (size_t)(end - at));

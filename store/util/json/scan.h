@@ -10,7 +10,7 @@
 #include "store/util/simd.h"
 
 /* The next quote, backslash or control character, or `end` if there is none. */
-static inline const uint8_t *fc_json_mark(const uint8_t *at, const uint8_t *end)
+static inline const uint8_t *fc_json_find_special(const uint8_t *at, const uint8_t *end)
 {
     for (; end - at >= 16; at += 16) {
         const fc_simd bytes = fc_simd_at(at);
@@ -33,11 +33,11 @@ static inline const uint8_t *fc_json_mark(const uint8_t *at, const uint8_t *end)
 /* The closing quote of the string that opens at `at`, or `end`. The content is not validated. */
 static inline const uint8_t *fc_json_closing_quote(const uint8_t *at, const uint8_t *end)
 {
-    at = fc_json_mark(at + 1, end);
+    at = fc_json_find_special(at + 1, end);
     while (at < end && *at != '"') {
         if (*at == '\\' && end - at > 1)
             at++; /* the escaped character may be a quote */
-        at = fc_json_mark(at + 1, end);
+        at = fc_json_find_special(at + 1, end);
     }
     return at;
 }

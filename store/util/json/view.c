@@ -27,17 +27,17 @@ void fc_json_view_place(struct fc_span text, const uint8_t *at, unsigned *line, 
 
 /* Syntax errors are described by fc_strict_check, so that all readers report them alike. */
 static void describe_error(const struct fc_json_parser *parser, struct fc_span text,
-                           struct fc_error *fault)
+                           struct fc_error *error)
 {
-    if (!fault)
+    if (!error)
         return;
-    if (parser->err == FC_E_JSON && fc_strict_check(text, fault) == FC_E_JSON)
+    if (parser->err == FC_E_JSON && fc_strict_check(text, error) == FC_E_JSON)
         return;
 
-    const bool too_deep = parser->err == FC_E_BOUND && !parser->arena->full;
+    const bool too_deep = parser->err == FC_E_BOUND && !parser->arena->over_limit;
     if (parser->err == FC_E_JSON || too_deep) {
-        fc_json_view_place(text, parser->at, &fault->line, &fault->column);
-        fc_error_set(fault, parser->err, "%s",
+        fc_json_view_place(text, parser->at, &error->line, &error->column);
+        fc_error_set(error, parser->err, "%s",
                      parser->err == FC_E_JSON ? "the JSON syntax is not valid here"
                                               : "nested too deeply: the limit is 128 levels");
     }
@@ -47,12 +47,12 @@ static void describe_error(const struct fc_json_parser *parser, struct fc_span t
  * value. */
 static enum fc_err read_root(struct fc_arena *arena, struct fc_span text, bool known_utf8,
                              bool must_end, size_t *used, const struct fc_json_view **value,
-                             struct fc_error *fault)
+                             struct fc_error *error)
 {
     if (text.len == 0)
         text = fc_span_str("");
     struct fc_json_parser parser = {.at = text.data, .end = text.data + text.len, .arena = arena};
-    fc_error_clear(fault);
+    fc_error_clear(error);
     *value = NULL;
     if (known_utf8 || fc_utf8_valid(text))
         *value = fc_json_view_build(&parser);
@@ -65,21 +65,21 @@ static enum fc_err read_root(struct fc_arena *arena, struct fc_span text, bool k
             parser.err = FC_E_JSON;
     }
     *used = (size_t)(parser.at - text.data);
-    describe_error(&parser, text, fault);
+    describe_error(&parser, text, error);
     return parser.err;
 }
 
 enum fc_err fc_json_view_read(struct fc_arena *arena, struct fc_span text, size_t *used,
-                              const struct fc_json_view **value, struct fc_error *fault)
+                              const struct fc_json_view **value, struct fc_error *error)
 {
     size_t end;
-    return read_root(arena, text, false, !used, used ? used : &end, value, fault);
+    return read_root(arena, text, false, !used, used ? used : &end, value, error);
 }
 
 enum fc_err fc_json_view_next(struct fc_arena *arena, struct fc_span text, size_t *used,
-                              const struct fc_json_view **value, struct fc_error *fault)
+                              const struct fc_json_view **value, struct fc_error *error)
 {
-    return read_root(arena, text, true, false, used, value, fault);
+    return read_root(arena, text, true, false, used, value, error);
 }
 
 const struct fc_json_view *fc_json_view_get(const struct fc_json_view *object, const char *name)

@@ -36,23 +36,27 @@ struct fc_json_view {
  * and the arena are. Sets `*used` to where the value ends, including trailing white space; if
  * `used` is NULL, nothing may follow the value.
  *
- * Fails with FC_E_JSON, FC_E_BOUND or FC_E_NOMEM. The first two are described in `fault`, which may
+ * Fails with FC_E_JSON, FC_E_BOUND or FC_E_NOMEM. The first two are described in `error`, which may
  * be NULL, except when FC_E_BOUND means that the arena is full. */
 FC_MUST_USE enum fc_err fc_json_view_read(struct fc_arena *arena, struct fc_span text, size_t *used,
                                           const struct fc_json_view **value,
-                                          struct fc_error *fault);
+                                          struct fc_error *error);
+
 /* As fc_json_view_read, for a text that was already validated as UTF-8. `used` must not be NULL. */
 FC_MUST_USE enum fc_err fc_json_view_next(struct fc_arena *arena, struct fc_span text, size_t *used,
                                           const struct fc_json_view **value,
-                                          struct fc_error *fault);
+                                          struct fc_error *error);
+
 /* Appends the value on one line, numbers as they are written. */
 void fc_json_view_write(const struct fc_json_view *value, struct fc_buf *out);
+
 /* Computes the line and column (from 1, in characters) of `at`. Both are 0 if it is outside the
  * text. */
 void fc_json_view_place(struct fc_span text, const uint8_t *at, unsigned *line, unsigned *column);
 
 /* Finds a member by name. Returns NULL if there is none, or if the value is not an object. */
 const struct fc_json_view *fc_json_view_get(const struct fc_json_view *object, const char *name);
+
 /* Whether `value` is a string that equals `text`. */
 bool fc_json_view_is(const struct fc_json_view *value, const char *text);
 double fc_json_view_real(const struct fc_json_view *number); /* the nearest double */

@@ -62,9 +62,9 @@ static void drop_duplicate(struct fc_json_loader *loader, const struct fc_json_v
 static bool allocate_index(struct fc_json_loader *loader, struct fc_json_view *parent)
 {
     struct fc_arena *arena = loader->parser.arena;
-    parent->index = fc_arena_take(arena, parent->count * sizeof(const struct fc_json_view *));
+    parent->index = fc_arena_alloc(arena, parent->count * sizeof(const struct fc_json_view *));
     if (!parent->index)
-        return fail(loader, fc_arena_fault(arena));
+        return fail(loader, fc_arena_error(arena));
     return true;
 }
 
@@ -204,10 +204,10 @@ static bool read_elements(struct fc_json_loader *loader, struct fc_json_view *pa
     uint64_t name_filter = 0;
     size_t parsed = 0; /* including duplicates */
     for (; fc_json_parser_more(parser, is_object, parsed); parsed++) {
-        struct fc_json_view *value = fc_arena_take(parser->arena, sizeof *value);
+        struct fc_json_view *value = fc_arena_alloc(parser->arena, sizeof *value);
         const struct fc_json_view *earlier = NULL;
         if (!value)
-            return fail(loader, fc_arena_fault(parser->arena));
+            return fail(loader, fc_arena_error(parser->arena));
         *value = (struct fc_json_view){0};
         if (is_object) {
             if (!fc_json_parser_name(parser, &value->name) || !finish_string(loader, &value->name))
@@ -279,9 +279,9 @@ const struct fc_json_view *fc_json_view_build(struct fc_json_parser *parser)
     }
     struct fc_json_loader loader = {
         .parser = *parser, .depth_max = FC_JSON_VIEW_DEPTH_MAX, .values_max = SIZE_MAX};
-    struct fc_json_view *top = fc_arena_take(parser->arena, sizeof *top);
+    struct fc_json_view *top = fc_arena_alloc(parser->arena, sizeof *top);
     if (!top) {
-        parser->err = fc_arena_fault(parser->arena);
+        parser->err = fc_arena_error(parser->arena);
         return NULL;
     }
     bool ok = fc_json_loader_read(&loader, top);

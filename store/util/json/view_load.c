@@ -51,7 +51,7 @@ static bool at_end(struct fc_json_parser parser)
 static enum fc_err load_leniently(struct fc_arena *arena, struct fc_span text,
                                   const struct fc_json_view **value, bool *needs_strict_check)
 {
-    struct fc_json_view *root = fc_arena_take(arena, sizeof *root + text.len);
+    struct fc_json_view *root = fc_arena_alloc(arena, sizeof *root + text.len);
     if (!root)
         return FC_E_NOMEM;
     const uint8_t *copy = memcpy(root + 1, text.len ? text.data : (const uint8_t *)"", text.len);
@@ -84,7 +84,7 @@ static enum fc_err load_leniently(struct fc_arena *arena, struct fc_span text,
 /* Runs fc_strict_check, unless the text exceeds the limits. Its size is estimated first, from
  * brackets and commas alone, because describing a syntax error takes a few hundred bytes for each
  * value. */
-static enum fc_err check_strictly(struct fc_span text, struct fc_error *fault)
+static enum fc_err check_strictly(struct fc_span text, struct fc_error *error)
 {
     size_t values = 1;
     size_t depth = 0;
@@ -106,29 +106,29 @@ static enum fc_err check_strictly(struct fc_span text, struct fc_error *fault)
     }
 
     if (deepest > FC_JSON_LOAD_DEPTH_MAX) {
-        return fc_error_set(fault, FC_E_BOUND, "JSON nested %zu deep: the limit is %d levels",
+        return fc_error_set(error, FC_E_BOUND, "JSON nested %zu deep: the limit is %d levels",
                             deepest, FC_JSON_LOAD_DEPTH_MAX);
     }
     if (values > FC_JSON_LOAD_VALUES_MAX) {
-        return fc_error_set(fault, FC_E_BOUND, "JSON with %zu values: the limit is %d", values,
+        return fc_error_set(error, FC_E_BOUND, "JSON with %zu values: the limit is %d", values,
                             FC_JSON_LOAD_VALUES_MAX);
     }
-    return fc_strict_check(text, fault);
+    return fc_strict_check(text, error);
 }
 
 enum fc_err fc_json_view_load(struct fc_arena *arena, struct fc_span text, bool strict,
-                              const struct fc_json_view **value, struct fc_error *fault)
+                              const struct fc_json_view **value, struct fc_error *error)
 {
     bool needs_strict_check = false;
-    fc_error_clear(fault);
+    fc_error_clear(error);
     enum fc_err err = load_leniently(arena, text, value, &needs_strict_check);
     enum fc_err strict_err = FC_OK;
     if (strict && needs_strict_check)
-        strict_err = check_strictly(text, fault);
+        strict_err = check_strictly(text, error);
     if (strict_err != FC_OK)
         err = strict_err;
     else if (err == FC_E_JSON)
-        fc_error_set(fault, err, "not JSON, or neither an object nor an array");
+        fc_error_set(error, err, "not JSON, or neither an object nor an array");
     if (err != FC_OK)
         *value = NULL;
     return err;

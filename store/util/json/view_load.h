@@ -13,10 +13,10 @@ enum {
 
 /* Parses an object or array into the arena. Without `strict`, the first of two members with the
  * same name is kept, and a string ends at U+0000; with it, both are errors. Fails with FC_E_NOMEM,
- * or with FC_E_JSON or FC_E_BOUND and a description in `fault`, which may be NULL. */
+ * or with FC_E_JSON or FC_E_BOUND and a description in `error`, which may be NULL. */
 FC_MUST_USE enum fc_err fc_json_view_load(struct fc_arena *arena, struct fc_span text, bool strict,
                                           const struct fc_json_view **value,
-                                          struct fc_error *fault);
+                                          struct fc_error *error);
 
 /* The functions below accept NULL. */
 
@@ -25,10 +25,12 @@ static inline const char *fc_json_view_text(const struct fc_json_view *value)
 {
     return value && value->kind == FC_JSON_TEXT ? (const char *)value->text.data : NULL;
 }
+
 static inline bool fc_json_view_is_object(const struct fc_json_view *value)
 {
     return value && value->kind == FC_JSON_OBJECT;
 }
+
 static inline bool fc_json_view_is_array(const struct fc_json_view *value)
 {
     return value && value->kind == FC_JSON_ARRAY;
@@ -46,11 +48,13 @@ static inline size_t fc_json_view_count(const struct fc_json_view *list)
         return 0;
     return fc_json_view_is_array(list) ? list->count : 1;
 }
+
 /* Iterates over the items of an array; any other value counts as one item. */
 static inline const struct fc_json_view *fc_json_view_first(const struct fc_json_view *list)
 {
     return list && list->kind == FC_JSON_ARRAY ? list->first : list;
 }
+
 static inline const struct fc_json_view *fc_json_view_after(const struct fc_json_view *list,
                                                             const struct fc_json_view *item)
 {

@@ -8,6 +8,7 @@ struct fc_directory_entry {
     char *path;       /* the directory's path and the name, with one slash between them */
     const char *name; /* the end of `path` */
 };
+
 struct fc_directory { /* all zero is empty */
     struct fc_directory_entry *entries;
     size_t count;
@@ -21,6 +22,7 @@ struct fc_directory { /* all zero is empty */
  * Fails with FC_E_NOMEM, or with FC_E_MISSING or FC_E_IO and errno set; `*out` is then empty. */
 FC_MUST_USE enum fc_err fc_directory_list(const char *path, const char *pattern,
                                           struct fc_directory *out);
+
 /* The same, but a path that is missing or is not a directory has no entries. */
 FC_MUST_USE enum fc_err fc_directory_list_if_any(const char *path, const char *pattern,
                                                  struct fc_directory *out);

@@ -145,7 +145,7 @@ void fc_resident_budget_stop(void)
     statm_fd = -1;
 }
 
-void fc_page_out(const uint8_t **from, const uint8_t *to)
+void fc_memory_page_out(const uint8_t **from, const uint8_t *to)
 {
     enum { STEP_BYTES = 8 * 1024 * 1024 };
     if (to - *from < STEP_BYTES)

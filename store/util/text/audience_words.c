@@ -17,6 +17,7 @@ enum {
     VAGUE = 1 << 7,
     FILLER = 1 << 8,
 };
+
 static const char *const class_names[] = {"audience", "public", "secret", "everyone", "few",
                                           "yes",      "no",     "vague",  "filler"};
 

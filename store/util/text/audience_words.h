@@ -14,6 +14,7 @@ enum fc_audience_label {
     FC_LABEL_IS_PUBLIC, /* "Public": "no" asks for secrecy */
     FC_LABEL_IS_SECRET, /* "Restricted": "yes" asks for secrecy */
 };
+
 enum fc_audience_label fc_audience_label_of(struct fc_span name);
 
 /* Whether a value may be asking for secrecy. Unless the label is vague or unrelated, this holds for

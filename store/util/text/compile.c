@@ -18,6 +18,7 @@ struct column {
     regex_t regex;
     bool number;
 };
+
 struct table {
     const char *path;
     FILE *out, *errors;

@@ -10,10 +10,12 @@
 /* -- character references ---------------------------------------------------------------------- */
 
 enum { NAME_MAX_LEN = 8 }; /* of a character reference */
+
 struct reference {
     char name[NAME_MAX_LEN + 1];
     uint16_t code_point;
 };
+
 static const struct reference references[] = {
     /* in byte order */
     {"AElig", 0xc6},     {"Aacute", 0xc1},   {"Acirc", 0xc2},     {"Agrave", 0xc0},
@@ -163,6 +165,7 @@ struct source {
      * time quadratic. */
     size_t scan_budget;
 };
+
 enum { SCAN_BUDGET_PER_BYTE = 16 };
 
 /* As strstr, for a `word` of `len` bytes that begins with a space. Searching for its first letter
@@ -353,7 +356,7 @@ static void put_code_point(struct output *out, int32_t code_point)
         out->len += fc_character_write(code_point, out->text + out->len);
 }
 
-bool fc_html_may_be(struct fc_span text)
+bool fc_html_may_have_markup(struct fc_span text)
 {
     return text.len > 0 && (memchr(text.data, '<', text.len) || memchr(text.data, '&', text.len));
 }
@@ -392,11 +395,11 @@ static size_t convert_token(struct source *in, size_t at, bool is_html, struct o
     return 1;
 }
 
-size_t fc_html_read(char *text, size_t len)
+size_t fc_html_to_text(char *text, size_t len)
 {
     struct output out = {text, 0};
     struct source in = {text, len, SCAN_BUDGET_PER_BYTE * len};
-    if (!fc_html_may_be(fc_span(text, len)))
+    if (!fc_html_may_have_markup(fc_span(text, len)))
         return len;
 
     bool is_html = has_tags(&in); /* otherwise the author's line breaks are kept */

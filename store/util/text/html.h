@@ -7,8 +7,9 @@
 /* Converts `text` (`len` bytes) in place and returns the new length, which is never larger. Tags of
  * standard HTML elements are removed, blocks end a line, and character references (HTML 4 section
  * 24, and numeric) are decoded. Other text is unchanged, including "<name>". */
-size_t fc_html_read(char *text, size_t len);
+size_t fc_html_to_text(char *text, size_t len);
+
 /* Fast check: whether the conversion might change anything. */
-bool fc_html_may_be(struct fc_span text);
+bool fc_html_may_have_markup(struct fc_span text);
 
 #endif

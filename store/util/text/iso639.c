@@ -7,6 +7,7 @@
 static const struct fc_iso639 languages[] = {
 #include "iso639.inc"
 };
+
 enum { LANGUAGES = sizeof languages / sizeof languages[0] };
 
 static int compare(const void *alpha3, const void *row)

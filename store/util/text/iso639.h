@@ -11,6 +11,7 @@ struct fc_iso639 {
 
 /* Returns the two-letter code for a three-letter one (ignoring case), or NULL if there is none. */
 const char *fc_iso639_alpha2(const char *alpha3);
+
 /* Returns a row of the table, counted from 0, or NULL after the last. */
 const struct fc_iso639 *fc_iso639_at(size_t number);
 

@@ -10,6 +10,7 @@ static const struct {
 } themes[] = {
 #include "themes.inc"
 };
+
 enum { THEMES = sizeof themes / sizeof themes[0] };
 
 static int find_code(struct fc_span code)

@@ -7,8 +7,10 @@
 
 /* Returns the lower-case code of the theme with this code or name, or NULL if there is none. */
 const char *fc_theme_find(struct fc_span text);
+
 /* Returns a theme's English name, or NULL for an unknown code. */
 const char *fc_theme_english(struct fc_span code);
+
 /* Gets the code and the name list (name_list.h) of a theme, counted from 0. Returns false after the
  * last. */
 bool fc_theme_names(size_t number, const char **code, const char **names);

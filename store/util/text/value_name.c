@@ -11,9 +11,11 @@ struct value {
 static const struct value languages[] = {
 #include "language_names.inc"
 };
+
 static const struct value kinds[] = {
 #include "kind_names.inc"
 };
+
 enum {
     LANGUAGES = sizeof languages / sizeof languages[0],
     KINDS = sizeof kinds / sizeof kinds[0],

@@ -7,8 +7,10 @@
 
 /* Returns the ISO 639-1 code of the language with this name, or NULL. */
 const char *fc_language_named(struct fc_span text);
+
 /* Returns the facet value of the entry kind with this name, or NULL. */
 const char *fc_kind_named(struct fc_span text);
+
 /* Returns the name list (name_list.h) of one value, counting from 0 through the languages and then
  * the kinds. Returns NULL after the last. */
 const char *fc_value_names(size_t number);

@@ -27,7 +27,7 @@ static bool is_mapping_line(struct fc_span line)
     return len > 0 && len < line.len && line.data[len] == ':';
 }
 
-bool fc_yaml_is(struct fc_span text)
+bool fc_yaml_detect(struct fc_span text)
 {
     unsigned mapping_lines = 0;
     text = fc_span_head(text, SAMPLE_BYTES);

@@ -9,6 +9,6 @@
     "the offer in JSON-LD, or in a spreadsheet (fedcat import --template)"
 
 /* Whether a text starts with YAML's document marker, or with two lines of a mapping. */
-bool fc_yaml_is(struct fc_span text);
+bool fc_yaml_detect(struct fc_span text);
 
 #endif

@@ -16,6 +16,7 @@ struct job {
     void *result;
     bool settled; /* has passed the sequential stage */
 };
+
 struct fc_export_line {
     struct fc_export_line_plan plan;
     struct fc_thread_pool *pool;

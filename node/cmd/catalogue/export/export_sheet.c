@@ -44,8 +44,8 @@ static enum fc_err add_entry(void *ctx, const struct fc_message_entry *entry,
         return FC_OK;
 
     bool is_offer =
-        fc_sheet_made(content) || (fc_document_read(content, &document, NULL) == FC_OK &&
-                                   fc_document_is_offer(fc_span_str(document.kind)));
+        fc_sheet_is_origin_of(content) || (fc_document_read(content, &document, NULL) == FC_OK &&
+                                           fc_document_is_offer(fc_span_str(document.kind)));
     fc_document_finish(&document);
     if (!is_offer) {
         exporter->non_offers++;

@@ -12,10 +12,12 @@
 FC_MUST_USE enum fc_exit fc_groups_before_recovery(struct fc_cli *cli, struct fc_client *client,
                                                    const struct fc_hash *participant,
                                                    bool peers_answered, struct fc_span key_report);
+
 /* Withdraws a stolen reading key, so that nobody encrypts to it. `key` is the new feed key. */
 FC_MUST_USE enum fc_exit fc_groups_withdraw_key(struct fc_cli *cli, struct fc_client *client,
                                                 const struct fc_hash *participant,
                                                 const struct fc_publisher_options *key);
+
 /* Finishes what a recovery left pending, provided that the old reading key is on this node:
  * replaces the withdrawn key and lists the groups' members. If `key` is NULL, the feed key in the
  * home is used. */

@@ -17,6 +17,7 @@
 #include "store/util/os/path.h"
 
 #define HEADING "participant "
+
 enum {
     ID_DIGITS = 64,
     HEADING_LINE_BYTES = sizeof HEADING - 1 + ID_DIGITS + 1,

@@ -8,6 +8,7 @@
 /* Writes the participant's current reading key to a new file that only its owner can read. */
 FC_MUST_USE enum fc_exit fc_reading_key_export(struct fc_cli *cli, struct fc_client *client,
                                                const struct fc_hash *participant, const char *file);
+
 /* Writes the home's reading, recovery and governor keys to a folder. Identical copies that are
  * already there are accepted. */
 FC_MUST_USE enum fc_exit fc_keys_export(struct fc_cli *cli, const char *folder);
@@ -16,8 +17,10 @@ FC_MUST_USE enum fc_exit fc_keys_export(struct fc_cli *cli, const char *folder);
  * key. */
 bool fc_reading_key_identify(const char *file, struct fc_hash *participant,
                              struct fc_key *public_key);
+
 /* Copies an exported reading key into the home. */
 FC_MUST_USE enum fc_exit fc_reading_key_install(struct fc_cli *cli, const char *file);
+
 /* Installs an exported reading key, or all of those in a folder, and then calls
  * fc_groups_resume. */
 FC_MUST_USE enum fc_exit fc_reading_key_import(struct fc_cli *cli, struct fc_client *client,

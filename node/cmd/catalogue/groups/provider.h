@@ -10,20 +10,25 @@
 FC_MUST_USE enum fc_exit fc_provider_find(struct fc_cli *cli, struct fc_client *client,
                                           const struct fc_publisher_options *options,
                                           struct fc_hash *participant);
+
 /* Fetches the participant's published reading key. Returns FC_E_MISSING if it has none. */
 FC_MUST_USE enum fc_err fc_provider_reading_key(struct fc_client *client,
                                                 const struct fc_hash *participant,
                                                 struct fc_key *key);
+
 /* Sends one group request without documents. Sets `*has_signed` if it produced a delta. */
 FC_MUST_USE enum fc_exit fc_provider_send(struct fc_cli *cli, struct fc_publisher *publisher,
                                           const struct fc_audience *audience, bool *has_signed);
+
 /* Repeats an action until it leads to no more deltas, and counts them. */
 FC_MUST_USE enum fc_exit fc_provider_repeat(struct fc_cli *cli, struct fc_publisher *publisher,
                                             enum fc_group_action action, uint64_t *deltas);
+
 /* Creates and publishes a reading key, and gives the groups new keys. */
 FC_MUST_USE enum fc_exit fc_provider_new_reading_key(struct fc_cli *cli,
                                                      struct fc_publisher *publisher,
                                                      struct fc_key *key);
+
 /* Prints the node's explanation of a failed call. */
 enum fc_exit fc_provider_fail(struct fc_cli *cli, const struct fc_client *client, enum fc_err err);
 

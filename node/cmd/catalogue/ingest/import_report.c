@@ -171,7 +171,7 @@ enum fc_exit fc_import_report_print(struct fc_cli *cli, const struct fc_import_r
         print_text(cli, report);
 
     bool is_complete = counts->failed == 0 &&
-                       fc_rdf_diagnostics_values(&report->catalogue->odds) == 0 &&
+                       fc_rdf_diagnostics_count_lossy(&report->catalogue->odds) == 0 &&
                        (report->keep || !report->catalogue->pages.part);
     if (status != FC_EXIT_OK || is_complete)
         return status;

@@ -9,6 +9,7 @@
 /* Returns a reporter that prints warnings, notes and progress to standard error. It borrows
  * `cli`. */
 struct fc_reporter fc_cli_reporter(struct fc_cli *cli);
+
 /* Gets the folder of JSON-LD contexts, or "" if none is configured; the caller frees it. On
  * failure, prints the error and sets cli->status. */
 FC_MUST_USE enum fc_err fc_context_folder(struct fc_cli *cli, char **folder);
@@ -19,6 +20,7 @@ struct fc_publisher_options {
     const char *as;       /* a feed key in keys/, or its participant; NULL: the node's operator */
     const char *key_file; /* a key file elsewhere */
 };
+
 /* clang-format off */
 #define FC_PUBLISHER_OPTIONS                                                                       \
     {"as", 0, "NAME",                                                                              \
@@ -26,6 +28,7 @@ struct fc_publisher_options {
      FC_TEXT(key.as), .group = 10},                                                                \
     {"key", 0, "FILE", "Sign with this key file; its counter file must be in the same folder",     \
      FC_TEXT(key.key_file), .group = 10}
+
 /* clang-format on */
 
 /* Gets the path of the key that the options select; the caller frees it. On failure, prints the
@@ -33,13 +36,16 @@ struct fc_publisher_options {
 FC_MUST_USE enum fc_err fc_publisher_key_path(struct fc_cli *cli,
                                               const struct fc_publisher_options *options,
                                               char **path);
+
 /* Whether keys/feed-NAME.key exists. */
 bool fc_publisher_has_key(const struct fc_home *home, const char *name);
+
 /* Opens a publisher for the selected key and its participant; release it with fc_publisher_close.
  * On failure, prints the error and sets cli->status. */
 FC_MUST_USE enum fc_err fc_publisher_open(struct fc_cli *cli, struct fc_client *client,
                                           const struct fc_publisher_options *options,
                                           struct fc_publisher *out);
+
 /* Like fc_publisher_open, but opens its own client. Release both with fc_publisher_disconnect. */
 FC_MUST_USE enum fc_err fc_publisher_connect(struct fc_cli *cli,
                                              const struct fc_publisher_options *options,
@@ -52,15 +58,19 @@ FC_MUST_USE enum fc_err fc_publisher_connect(struct fc_cli *cli,
      FC_TEXT_ONCE(audience.group)},                                                                \
     {"public", 0, NULL, "Publish to everyone, even offers that are restricted now",                \
      FC_FLAG(audience.is_public)}
+
 /* clang-format on */
 
 /* Refuses options that contradict each other or name no group. */
 void fc_audience_check_options(struct argp_state *state, const struct fc_audience *audience);
+
 /* Like fc_audience_choose, but prints the error. */
 enum fc_exit fc_audience_apply(struct fc_cli *cli, struct fc_publisher *publisher,
                                const struct fc_audience *audience);
+
 /* Prints what restricting offers to a group does not protect. */
 void fc_audience_print_limits(const struct fc_cli *cli, const char *group);
+
 /* Explains that importing the restricted offer `key` needs --for or --public. Returns
  * FC_EXIT_REFUSED. */
 enum fc_exit fc_audience_refuse_unspecified(struct fc_cli *cli, const char *key);

@@ -18,17 +18,17 @@ enum fc_exit fc_conformity_init(struct fc_conformity *check, struct fc_cli *cli,
                                 struct fc_client *client, bool strict)
 {
     struct fc_ruleset *rules = NULL;
-    struct fc_error fault;
+    struct fc_error error;
     *check = (struct fc_conformity){.cli = cli, .strict = strict};
     if (!strict && (cli->quiet || cli->json))
         return FC_EXIT_OK;
 
-    enum fc_err err = fc_client_ruleset(client, NULL, &rules, &fault);
+    enum fc_err err = fc_client_ruleset(client, NULL, &rules, &error);
     if (err != FC_OK && err != FC_E_MISSING && strict) {
-        fc_cli_warn(cli, "--strict needs the rule set, so nothing was published: %s", fault.text);
+        fc_cli_warn(cli, "--strict needs the rule set, so nothing was published: %s", error.text);
         return err == FC_E_AGAIN ? FC_EXIT_BUSY : FC_EXIT_FAILED;
     }
-    err = rules ? fc_judge_create(rules, &check->judge) : FC_OK;
+    err = rules ? fc_document_validator_create(rules, &check->validator) : FC_OK;
     fc_ruleset_release(rules);
     if (err == FC_OK)
         return FC_EXIT_OK;
@@ -37,7 +37,7 @@ enum fc_exit fc_conformity_init(struct fc_conformity *check, struct fc_cli *cli,
 
 void fc_conformity_finish(struct fc_conformity *check)
 {
-    fc_judge_destroy(check->judge);
+    fc_document_validator_destroy(check->validator);
     fc_buf_finish(&check->problems);
 }
 
@@ -51,11 +51,11 @@ static void put_violation(struct fc_buf *out, const struct fc_violation *violati
     fc_buf_format(out, "%s. %s", violation->problem, violation->fix);
 }
 
-static enum fc_err describe_failure(const struct fc_judgement *judgement, struct fc_buf *out)
+static enum fc_err describe_failure(const struct fc_conformance *judgement, struct fc_buf *out)
 {
     uint32_t shown = 0;
     fc_buf_clear(out);
-    fc_buf_text(out, judgement->outcome == FC_JUDGED_UNCHECKED
+    fc_buf_text(out, judgement->outcome == FC_CONFORMANCE_UNCHECKED
                          ? "cannot be checked against the federation's rules: "
                          : "does not conform to the federation's rules:");
     fc_buf_text(out, judgement->detail);
@@ -76,21 +76,21 @@ static enum fc_err describe_failure(const struct fc_judgement *judgement, struct
 enum fc_err fc_conformity_check(struct fc_conformity *check, const char *place,
                                 const struct fc_judge_input *input, bool *refused)
 {
-    struct fc_judgement judgement;
+    struct fc_conformance judgement;
     *refused = false;
-    if (!check->judge)
+    if (!check->validator)
         return FC_OK;
     check->seen++;
     if (check->seen > SAMPLE_MAX && !check->strict)
         return FC_OK;
 
-    enum fc_err err = fc_judge_document(check->judge, input, &judgement);
-    if (err != FC_OK || !fc_judgement_fails(&judgement) ||
+    enum fc_err err = fc_document_validator_run(check->validator, input, &judgement);
+    if (err != FC_OK || !fc_conformance_fails(&judgement) ||
         strcmp(judgement.reason, "unreadable") == 0)
         return err;
 
     if (check->failed++ == 0)
-        (void)snprintf(check->first, sizeof check->first, "%.400s: %.600s", place,
+        (void)snprintf(check->first_failure, sizeof check->first_failure, "%.400s: %.600s", place,
                        judgement.violations > 0 ? judgement.results[0].problem : judgement.detail);
     *refused = check->strict;
     if (!check->strict)
@@ -107,7 +107,7 @@ void fc_conformity_warn(const struct fc_conformity *check)
                 "%" PRIu64 " of %s%" PRIu64 " document%s %s not conform to the federation's rules "
                 "(%s). --strict refuses them and shows every violation",
                 check->failed, checked < check->seen ? "the first " : "", checked,
-                checked == 1 ? "" : "s", check->failed == 1 ? "does" : "do", check->first);
+                checked == 1 ? "" : "s", check->failed == 1 ? "does" : "do", check->first_failure);
 }
 
 /* -- the entries of a catalogue ---------------------------------------------------------------- */
@@ -118,6 +118,7 @@ struct catalogue_check {
     struct fc_hash_map part_ranges; /* maps a part's key hash to its range in `parts` */
     struct fc_buf parts;
 };
+
 struct range {
     size_t start, len;
 };
@@ -182,7 +183,7 @@ enum fc_exit fc_import_check_conformity(struct fc_cli *cli, struct fc_client *cl
     const struct fc_conformity *check = &catalogue_check.check;
     enum fc_exit status = fc_conformity_init(&catalogue_check.check, cli, client, strict);
     enum fc_err err = FC_OK;
-    if (check->judge)
+    if (check->validator)
         err = fc_dcat_split(catalogue, &split);
     if (err != FC_OK && err != FC_E_CLOSED) {
         status = fc_cli_fail(cli, err, "cannot check the entries against the rules");

@@ -9,10 +9,10 @@
 struct fc_conformity {
     struct fc_cli *cli;
     bool strict;
-    struct fc_judge *judge; /* the validator; NULL if nothing is checked */
-    uint64_t seen;          /* documents submitted so far */
-    uint64_t failed;        /* documents that violate the rules or cannot be checked */
-    char first[1024];       /* the first of them and its first problem */
+    struct fc_document_validator *validator; /* the validator; NULL if nothing is checked */
+    uint64_t seen;                           /* documents submitted so far */
+    uint64_t failed;          /* documents that violate the rules or cannot be checked */
+    char first_failure[1024]; /* the first of them and its first problem */
     /* With `strict`, what is wrong with the last document that failed; NUL-terminated. */
     struct fc_buf problems;
 };
@@ -28,6 +28,7 @@ void fc_conformity_finish(struct fc_conformity *check);
  * validator's errors. */
 FC_MUST_USE enum fc_err fc_conformity_check(struct fc_conformity *check, const char *place,
                                             const struct fc_judge_input *input, bool *refused);
+
 /* Prints a brief note if some documents failed a check that is not strict. */
 void fc_conformity_warn(const struct fc_conformity *check);
 

@@ -23,12 +23,12 @@
 enum { NAMED_MAX = 10 };
 
 enum fc_exit fc_source_refuse(struct fc_cli *cli, const char *url, enum fc_err err,
-                              const char *fault)
+                              const char *error)
 {
-    if (err == FC_E_DENIED && strstr(fault, "private network"))
-        fc_cli_warn(cli, "%s: %s: use --any-address if this is intended", url, fault);
+    if (err == FC_E_DENIED && strstr(error, "private network"))
+        fc_cli_warn(cli, "%s: %s: use --any-address if this is intended", url, error);
     else
-        fc_cli_warn(cli, "%s: %s", url, fault[0] ? fault : fc_err_text(err));
+        fc_cli_warn(cli, "%s: %s", url, error[0] ? error : fc_err_text(err));
     if (err == FC_E_AGAIN || err == FC_E_STALE)
         return FC_EXIT_FAILED;
     return fc_cli_exit(err);
@@ -92,16 +92,17 @@ static enum fc_exit print_check(struct preview *preview, const struct fc_downloa
 {
     struct fc_cli *cli = preview->cli;
     const struct fc_rdf_diagnostics *diagnostics = &download->catalogue.odds;
-    bool is_clean = preview->faults.count == 0 && fc_rdf_diagnostics_values(diagnostics) == 0 &&
-                    !download->visit.missing[0] && preview->entries > 0;
+    bool is_clean = preview->faults.count == 0 &&
+                    fc_rdf_diagnostics_count_lossy(diagnostics) == 0 &&
+                    !download->crawl.missing[0] && preview->entries > 0;
     if (cli->json) {
         struct fc_json *json = fc_json_create();
         fc_json_object(json, NULL);
         fc_json_text(json, "catalogue", download->url);
-        fc_json_uint(json, "pages", download->visit.count);
-        fc_json_uint(json, "bytes", download->visit.bytes);
+        fc_json_uint(json, "pages", download->crawl.count);
+        fc_json_uint(json, "bytes", download->crawl.bytes);
         fc_json_uint(json, "entries", preview->entries);
-        fc_json_text(json, "missing", download->visit.missing[0] ? download->visit.missing : NULL);
+        fc_json_text(json, "missing", download->crawl.missing[0] ? download->crawl.missing : NULL);
         fc_faults_json(json, &preview->faults, "entry");
         fc_rdf_diagnostics_json(json, diagnostics);
         put_sets(&preview->sets, json);
@@ -111,27 +112,27 @@ static enum fc_exit print_check(struct preview *preview, const struct fc_downloa
     }
 
     printf("%s: %" PRIu64 " %s, %zu page%s, %" PRIu64 " bytes\n", download->url, preview->entries,
-           fc_cli_entries(preview->entries), download->visit.count,
-           download->visit.count == 1 ? "" : "s", download->visit.bytes);
+           fc_cli_entries(preview->entries), download->crawl.count,
+           download->crawl.count == 1 ? "" : "s", download->crawl.bytes);
     (void)fflush(stdout);
     fc_faults_print(&preview->faults, NULL);
     fc_rdf_diagnostics_print(diagnostics, !cli->quiet);
-    if (download->visit.missing[0])
-        fc_cli_warn(cli, "a page is missing: %s", download->visit.missing);
+    if (download->crawl.missing[0])
+        fc_cli_warn(cli, "a page is missing: %s", download->crawl.missing);
     return is_clean ? FC_EXIT_OK : FC_EXIT_PARTLY;
 }
 
 static enum fc_err download_and_count(struct preview *preview, struct fc_download *download,
-                                      struct fc_error *fault)
+                                      struct fc_error *error)
 {
     const struct fc_dcat_split split = {preview, count_entry, record_failure};
-    enum fc_err err = fc_download_run(download, fault);
-    if (err == FC_OK && download->kind->documents)
+    enum fc_err err = fc_download_run(download, error);
+    if (err == FC_OK && download->harvester->publishes_documents)
         return fc_newest_each(download->catalogue.rdf, preview, count_entry);
     if (err == FC_OK)
         err = fc_dcat_split(download->catalogue.rdf, &split);
     if (err == FC_OK)
-        err = fc_dcat_listed_bare(download->catalogue.rdf, record_undescribed, preview);
+        err = fc_dcat_listed_each_undescribed(download->catalogue.rdf, record_undescribed, preview);
     return err;
 }
 
@@ -141,33 +142,35 @@ enum fc_exit fc_source_check(struct fc_cli *cli, const char *url, bool any_addre
     struct preview preview = {.cli = cli};
     const struct fc_reporter reporter = fc_cli_reporter(cli);
     char folder[PATH_MAX];
-    struct fc_find find = {.url = url, .any_address = any_address, .credential = credential};
+    struct fc_discovery find = {.url = url, .any_address = any_address, .credential = credential};
     enum fc_err err = fc_discover_catalogue(&find);
-    struct fc_download download = {.kind = find.kind,
-                                   .url = find.found,
-                                   .given = url,
+    struct fc_download download = {.harvester = find.harvester,
+                                   .url = find.found_url,
+                                   .given_url = url,
                                    .folder = folder,
                                    .credential = credential,
                                    .any_address = any_address,
-                                   .anew = true,
+                                   .ignore_cache = true,
                                    .reporter = &reporter};
     if (err != FC_OK)
-        return fc_source_refuse(cli, url, err, find.fault.text);
+        return fc_source_refuse(cli, url, err, find.error.text);
     if (fc_download_folder_create(folder) != FC_OK)
         return fc_cli_fail(cli, FC_E_IO, "%s", folder);
 
-    const struct fc_crawl_setup source = {
-        .kind = find.kind, .url = find.found, .credential = credential, .any_address = any_address};
+    const struct fc_crawl_setup source = {.harvester = find.harvester,
+                                          .url = find.found_url,
+                                          .credential = credential,
+                                          .any_address = any_address};
     fc_oai_sets_fetch(&source, &preview.sets);
     if (!cli->json && !cli->quiet) /* first, since reading all records may take hours */
         print_sets(&preview.sets);
 
-    err = download_and_count(&preview, &download, &find.fault);
+    err = download_and_count(&preview, &download, &find.error);
     enum fc_exit status;
     if (err == FC_OK)
         status = print_check(&preview, &download);
     else
-        status = fc_source_refuse(cli, find.found, err, find.fault.text);
+        status = fc_source_refuse(cli, find.found_url, err, find.error.text);
 
     fc_download_folder_remove(folder);
     fc_download_finish(&download);
@@ -215,9 +218,10 @@ static enum fc_exit print_harvest(struct fc_cli *cli, const struct fc_source *so
     if (result->was_paused)
         return refuse_paused(cli, source);
     if (err != FC_OK)
-        return fc_source_refuse(cli, fc_source_url(source->catalogue, url), err, result->problem);
+        return fc_source_refuse(cli, fc_source_display_url(source->catalogue, url), err,
+                                result->problem);
 
-    if (fc_source_warning(source, text) || fc_source_held_back(source, text))
+    if (fc_source_warning(source, text) || fc_source_held_back_text(source, text))
         fc_cli_warn(cli, "%s: %s", source->name, text);
     print_names(&result->hidden, "held back", cli);
     print_names(&result->reduced, "partly held back", cli);
@@ -253,7 +257,7 @@ static enum fc_err connect_as(void *cli, const char *as, struct fc_publisher *ou
 }
 
 enum fc_exit fc_source_harvest(struct fc_cli *cli, struct fc_source *source,
-                               struct fc_harvest_order order)
+                               struct fc_harvest_options order)
 {
     struct fc_source_run *run = NULL;
     struct fc_harvest_result result;
@@ -286,7 +290,7 @@ enum fc_exit fc_source_harvest(struct fc_cli *cli, struct fc_source *source,
     enum fc_exit status = print_harvest(cli, source, &result, err);
     fc_source_run_close(run);
     free(contexts);
-    if (status == FC_EXIT_OK && result.saved != FC_OK)
-        return fc_cli_fail(cli, result.saved, "%s", source->name);
+    if (status == FC_EXIT_OK && result.save_err != FC_OK)
+        return fc_cli_fail(cli, result.save_err, "%s", source->name);
     return status;
 }

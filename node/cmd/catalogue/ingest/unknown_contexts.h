@@ -15,8 +15,10 @@ struct fc_named_contexts {
     } named[FC_NAMED_CONTEXTS_MAX];
     size_t count;
 };
+
 /* Records the contexts of a document, if it is JSON. */
 void fc_named_contexts_note(struct fc_named_contexts *contexts, struct fc_span document);
+
 /* Prints a note for each context that is unavailable for a participant's documents. */
 void fc_named_contexts_tell(const struct fc_named_contexts *contexts, struct fc_cli *cli,
                             struct fc_client *client, const struct fc_hash *participant);

@@ -7,6 +7,7 @@
 /* Imports the sheet at `path`. The caller sets the publisher, options and `dry_run` of `import`. */
 enum fc_exit fc_register_run_import(struct fc_cli *cli, const char *path,
                                     struct fc_register_import import);
+
 /* Prints the participant's rows, or writes them to the sheet `out` if that is not NULL. */
 enum fc_exit fc_register_run_list(struct fc_cli *cli, struct fc_client *client,
                                   const struct fc_hash *participant, const char *out);

@@ -70,14 +70,14 @@ static enum fc_err read_or_create(const char *path, struct fc_buf *text, bool *c
 static enum fc_exit save_config(struct fc_cli *cli, const char *path, const struct fc_buf *text)
 {
     struct fc_config *config = NULL;
-    struct fc_error fault = {0};
+    struct fc_error error = {0};
     enum fc_err err = fc_buf_check(text);
     if (err == FC_OK)
-        err = fc_config_parse(fc_buf_span(text), &config, &fault);
+        err = fc_config_parse(fc_buf_span(text), &config, &error);
     fc_config_free(config);
-    if (fault.text[0]) {
+    if (error.text[0]) {
         fc_cli_warn(cli, "%s: cannot set the address (%s); edit listen and announce yourself", path,
-                    fault.text);
+                    error.text);
         return FC_EXIT_USAGE;
     }
     if (err == FC_OK)

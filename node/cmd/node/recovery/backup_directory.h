@@ -13,18 +13,22 @@ enum fc_backup_state {
     FC_BACKUP_INTERRUPTED,
     FC_BACKUP_COMPLETE,
 };
+
 /* Classifies the directory for the node with this key. For a complete backup, sets `*time_ms`
  * unless that is NULL. */
 enum fc_backup_state fc_backup_state(const char *path, const struct fc_key *node_key,
                                      uint64_t *time_ms);
+
 /* Whether any node's backup is being written there, or was interrupted. */
 bool fc_backup_is_incomplete(const char *path);
 
 /* Creates the directory and marks it as incomplete. The caller closes the descriptor `*lock` when
  * done. Returns FC_E_KNOWN if the path exists, or another file error with errno set. */
 FC_MUST_USE enum fc_err fc_backup_begin(const char *path, const struct fc_key *node_key, int *lock);
+
 /* Durably marks the backup as complete. Returns file errors. */
 FC_MUST_USE enum fc_err fc_backup_complete(const char *path);
+
 /* Deletes the backup's files, and then the directory. Returns FC_E_KNOWN if the directory remains
  * because it holds other files, or another file error. */
 FC_MUST_USE enum fc_err fc_backup_remove(const char *path, const struct fc_key *node_key);
@@ -32,6 +36,7 @@ FC_MUST_USE enum fc_err fc_backup_remove(const char *path, const struct fc_key *
 /* Copies fedcat.yaml and bootstrap.json, where the source has them and the target does not. Returns
  * file errors. */
 FC_MUST_USE enum fc_err fc_backup_copy_settings(const char *from, const char *to);
+
 /* Opens a copy of a store, which the caller closes. Returns the store's errors. */
 FC_MUST_USE enum fc_err fc_backup_open_store(const char *path, struct fc_replica **replica);
 

@@ -121,7 +121,8 @@ static enum fc_err replace_store(struct fc_cli *cli, const char *staged, const c
             free(old_path);
             return FC_E_IO;
         }
-        fc_cli_warn(cli, "the previous store was moved to %s. %s", old_path, fc_old_store_warning);
+        fc_cli_warn(cli, "the previous store was moved to %s. %s", old_path,
+                    fc_erasure_old_store_warning);
         free(old_path);
     }
     if (rename(staged, store) != 0)

@@ -264,7 +264,7 @@ enum fc_err fc_inventory_restore(const struct fc_cli *cli, const char *backup,
     if (err == FC_OK)
         err = fc_home_init(&backup_home, backup);
     if (err == FC_OK && is_same_home(home, inventory)) {
-        fc_backup_sources_name_removed(cli, &backup_home);
+        fc_backup_sources_warn_removed(cli, &backup_home);
     } else if (err == FC_OK) {
         err = fc_backup_sources_restore(home, &backup_home, inventory, replica);
         if (err == FC_OK)

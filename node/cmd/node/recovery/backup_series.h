@@ -16,6 +16,7 @@ struct fc_backup_series {
  * space. Prints its errors. */
 enum fc_exit fc_backup_series_prepare(struct fc_cli *cli, const struct fc_backup_series *series,
                                       uint64_t store_bytes, char **path);
+
 /* Deletes the oldest complete backups. `newest` has been verified, and stays whatever the others'
  * dates are. Prints what it does. */
 enum fc_exit fc_backup_series_prune(struct fc_cli *cli, const struct fc_backup_series *series,

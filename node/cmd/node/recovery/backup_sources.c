@@ -18,8 +18,8 @@ static void remove_secrets(struct fc_source *source)
         fc_source_pause(source);
     source->token.command[0] = 0;
     source->login[0] = 0;
-    fc_login_remove(source->url);
-    fc_login_remove(source->catalogue);
+    fc_url_credentials_remove(source->url);
+    fc_url_credentials_remove(source->catalogue);
 }
 
 /* Saves the key hashes of the source's public entries. Those of restricted offers are left out,
@@ -136,7 +136,7 @@ static enum fc_err restore_source(const struct restoring *restoring, struct fc_s
     if (!source->restored.needs_check)
         source->restored =
             (struct fc_source_restored){.needs_check = true, .version = feed.version};
-    source->restored.accepted = 0;
+    source->restored.accepted_risks = 0;
     enum fc_err err = is_present ? FC_OK : fc_source_write(restoring->home, source, false);
     if (err != FC_OK)
         return err;
@@ -161,7 +161,7 @@ enum fc_err fc_backup_sources_restore(const struct fc_home *home, const struct f
     return err;
 }
 
-void fc_backup_sources_name_removed(const struct fc_cli *cli, const struct fc_home *backup)
+void fc_backup_sources_warn_removed(const struct fc_cli *cli, const struct fc_home *backup)
 {
     struct fc_source *sources = NULL, existing;
     size_t count = 0;
@@ -183,7 +183,7 @@ enum fc_exit fc_backup_sources_pause_unheard(struct fc_cli *cli)
     enum fc_err err = fc_source_list(&cli->home, &sources, &count);
     for (size_t i = 0; i < count && err == FC_OK; i++) {
         struct fc_source *source = &sources[i];
-        err = fc_restored_source_pause_unheard(&cli->home, source);
+        err = fc_restored_source_pause_unconfirmed(&cli->home, source);
         if (source->restored.needs_check && !source->paused &&
             source->access != FC_SOURCE_RESTRICTED) {
             fc_cli_warn(cli,

@@ -19,6 +19,7 @@ enum {
     EXPLAIN_AFTER_US = 5 * 1000 * 1000,
     LOG_BYTES = 4096, /* a node that fails to start logs a few lines */
 };
+
 static const char log_name[] = "catch-up.log";
 
 /* Runs `fedcat run` with its output in `log`. Uses fork, because posix_spawn cannot ask for a
@@ -103,13 +104,13 @@ static enum fc_err fetch_survey(struct fc_client *client, const struct fc_owners
     fc_pack_array(&arguments, 1);
     fc_pack_uint(&arguments, restart);
     enum fc_err err = fc_client_call(client, FC_VERB_SURVEY, &arguments, &in);
-    run->count = err == FC_OK ? fc_unpack_array(&in, 0, FC_SURVEY_NODES_MAX) : 0;
-    run->peers = 0;
-    for (uint32_t i = 0; i < run->count; i++) {
-        read_node(&in, owners, &run->nodes[i], run->names[i]);
-        run->peers += run->nodes[i].state == FC_SURVEY_CURRENT;
+    run->node_count = err == FC_OK ? fc_unpack_array(&in, 0, FC_SURVEY_NODES_MAX) : 0;
+    run->current_peers = 0;
+    for (uint32_t i = 0; i < run->node_count; i++) {
+        read_node(&in, owners, &run->nodes[i], run->operator_names[i]);
+        run->current_peers += run->nodes[i].state == FC_SURVEY_CURRENT;
     }
-    run->result = fc_survey_result(run->nodes, run->count);
+    run->result = fc_survey_result(run->nodes, run->node_count);
     if (err != FC_OK)
         return err;
     return fc_unpack_end(&in);
@@ -117,7 +118,7 @@ static enum fc_err fetch_survey(struct fc_client *client, const struct fc_owners
 
 static bool has_node(const struct fc_catch_up *run, enum fc_survey_state state)
 {
-    for (uint32_t i = 0; i < run->count; i++)
+    for (uint32_t i = 0; i < run->node_count; i++)
         if (run->nodes[i].state == state)
             return true;
     return false;
@@ -155,7 +156,7 @@ enum fc_exit fc_catch_up_wait(struct fc_cli *cli, struct fc_catch_up *run,
         if (waited_ms >= wait_ms || (!loading && run->result == FC_SURVEY_COMPLETE))
             break;
         if (!explained && now_us - progress_us >= EXPLAIN_AFTER_US) {
-            fc_catch_up_name_unheard(cli, run, "still waiting, until --wait is over, for");
+            fc_catch_up_print_unheard(cli, run, "still waiting, until --wait is over, for");
             explained = true;
         }
         usleep(POLL_US);
@@ -193,10 +194,10 @@ static const char *unheard_reason(const struct fc_catch_up *run, const struct fc
     return node->state <= FC_SURVEY_ASKED && !node->own ? "has not answered" : NULL;
 }
 
-void fc_catch_up_name_unheard(const struct fc_cli *cli, const struct fc_catch_up *run,
-                              const char *heading)
+void fc_catch_up_print_unheard(const struct fc_cli *cli, const struct fc_catch_up *run,
+                               const char *heading)
 {
-    for (uint32_t i = 0, named = 0; i < run->count; i++) {
+    for (uint32_t i = 0, named = 0; i < run->node_count; i++) {
         const char *why = unheard_reason(run, &run->nodes[i]);
         if (!why)
             continue;
@@ -204,7 +205,7 @@ void fc_catch_up_name_unheard(const struct fc_cli *cli, const struct fc_catch_up
             fc_cli_warn(cli, "%s:", heading);
         const char *key = fc_hex_of(&run->nodes[i].key);
         (void)fputs("  ", stderr);
-        fc_terminal_put(stderr, fc_span_str(run->names[i]), FC_TEXT_BYTES_MAX, false);
+        fc_terminal_put(stderr, fc_span_str(run->operator_names[i]), FC_TEXT_BYTES_MAX, false);
         (void)fprintf(stderr, " (node %.12s) %s\n", key, why);
     }
 }
@@ -212,13 +213,13 @@ void fc_catch_up_name_unheard(const struct fc_cli *cli, const struct fc_catch_up
 void fc_catch_up_json(const struct fc_catch_up *run, struct fc_json *json)
 {
     fc_json_array(json, "unheard");
-    for (uint32_t i = 0; i < run->count; i++) {
+    for (uint32_t i = 0; i < run->node_count; i++) {
         if (!unheard_reason(run, &run->nodes[i]))
             continue;
         fc_json_object(json, NULL);
         fc_json_key(json, "node_key", &run->nodes[i].key);
         fc_json_hash(json, "participant", &run->nodes[i].participant);
-        fc_json_text(json, "name", run->names[i]);
+        fc_json_text(json, "name", run->operator_names[i]);
         fc_json_end(json);
     }
     fc_json_end(json);

@@ -15,10 +15,10 @@ struct fc_catch_up {
     /* The result and the members below are set by fc_catch_up_wait. */
     enum fc_survey_result result;
     struct fc_survey_node nodes[FC_SURVEY_NODES_MAX];
-    char names[FC_SURVEY_NODES_MAX][FC_TEXT_BYTES_MAX + 1]; /* of their operators */
-    uint32_t count;
-    uint32_t peers; /* how many of the nodes are up to date */
-    bool disputed;  /* this node has rival charters, and no pin */
+    char operator_names[FC_SURVEY_NODES_MAX][FC_TEXT_BYTES_MAX + 1]; /* of their operators */
+    uint32_t node_count;
+    uint32_t current_peers; /* how many of the nodes are up to date */
+    bool disputed;          /* this node has rival charters, and no pin */
     /* A node seems to hold less while this one has rival charters. It may have pinned one of them,
      * and so have applied a revocation that does not count here. */
     bool needs_pin;
@@ -26,16 +26,20 @@ struct fc_catch_up {
 
 /* Starts the node unless it runs. It logs to HOME/catch-up.log and ends with this process. */
 enum fc_exit fc_catch_up_start(struct fc_cli *cli, struct fc_catch_up *run);
+
 /* Waits until all nodes have answered, or until `wait_ms` pass without progress. It does not wait
  * for the owners' own nodes. */
 enum fc_exit fc_catch_up_wait(struct fc_cli *cli, struct fc_catch_up *run,
                               const struct fc_owners *owners, uint64_t wait_ms);
+
 /* Prints `heading` and the nodes that are silent, ahead or behind, one per line, if there are
  * any. */
-void fc_catch_up_name_unheard(const struct fc_cli *cli, const struct fc_catch_up *run,
-                              const char *heading);
+void fc_catch_up_print_unheard(const struct fc_cli *cli, const struct fc_catch_up *run,
+                               const char *heading);
+
 /* Adds the same nodes to an open object as "unheard". */
 void fc_catch_up_json(const struct fc_catch_up *run, struct fc_json *json);
+
 /* Stops the node if this command started it. */
 void fc_catch_up_stop(struct fc_catch_up *run);
 

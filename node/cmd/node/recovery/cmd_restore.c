@@ -199,7 +199,8 @@ static enum fc_exit replace_machine(struct fc_cli *cli, const struct input *inpu
     struct fc_announcement announcement = {.owners = owners,
                                            .inventory = inventory,
                                            .replaces = input->replaces,
-                                           .current = input->via_count > 0 || input->caught_up};
+                                           .records_are_current =
+                                               input->via_count > 0 || input->caught_up};
     struct fc_takeover takeover = {.owners = owners,
                                    .wait_ms = input->wait_ms,
                                    .caught_up = input->caught_up,

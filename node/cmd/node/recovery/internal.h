@@ -23,7 +23,7 @@ struct fc_announcement {
     const struct fc_owners *owners;        /* after fc_owners_identify; includes the operator */
     const struct fc_json_value *inventory; /* or NULL */
     const char *replaces;                  /* the dead node's key, "none", or NULL to detect it */
-    bool current;                          /* the records were just fetched from a member */
+    bool records_are_current;              /* the records were just fetched from a member */
 };
 
 /* Signs the records that announce the new node, stores those that are new, and appends those that a
@@ -41,6 +41,7 @@ void fc_announce_describe(const struct fc_config *config, struct fc_descriptor *
 enum fc_exit fc_recovery_draft(struct fc_cli *cli, const struct fc_ledger *ledger,
                                const struct fc_hash *participant, fc_version held, uint16_t skip,
                                struct fc_certificate *out);
+
 /* Appends the signed certificate. */
 enum fc_exit fc_recovery_sign(struct fc_cli *cli, const struct fc_certificate *certificate,
                               const struct fc_keyfile *recovery, struct fc_buf *record);
@@ -49,6 +50,7 @@ enum fc_exit fc_recovery_sign(struct fc_cli *cli, const struct fc_certificate *c
  * interrupted attempt created. */
 enum fc_exit fc_recovery_key_create(struct fc_cli *cli, const char *name, uint16_t incarnation,
                                     bool sealed, struct fc_key *key);
+
 /* Renames that key to keys/feed-NAME.key, and keeps the file that was there as retired. Does
  * nothing if it has been renamed already. */
 enum fc_exit fc_recovery_key_install(struct fc_cli *cli, const char *name, uint16_t incarnation);
@@ -57,15 +59,19 @@ enum fc_exit fc_recovery_key_install(struct fc_cli *cli, const char *name, uint1
 
 /* Writes the inventory and the sources into the backup directory. */
 enum fc_exit fc_inventory_back_up(struct fc_cli *cli, const char *backup);
+
 /* Restores the inventory, sources and marks. `replica` is the backup's store. If the home is the
  * one that was backed up, it keeps its own sources and marks. Returns file errors. */
 FC_MUST_USE enum fc_err fc_inventory_restore(const struct fc_cli *cli, const char *backup,
                                              struct fc_replica *replica);
+
 /* Whether the backed-up node had the key, or had exported it earlier. */
 bool fc_inventory_had_reading_key(const struct fc_json_value *inventory,
                                   const struct fc_hash *participant, const struct fc_key *key);
+
 /* The inventory of the backup that this home was restored from, or NULL. Free it. */
 struct fc_json_value *fc_inventory_load(const struct fc_home *home);
+
 /* Lists what the operator must still replace: tokens, grants, sources and others' keys. */
 void fc_inventory_report(const struct fc_cli *cli, const struct fc_json_value *inventory,
                          const struct fc_owners *owners, bool stolen);
@@ -75,20 +81,25 @@ void fc_inventory_report(const struct fc_cli *cli, const struct fc_json_value *i
 /* Copies the sources into the backup, without their secrets. Returns file errors. */
 FC_MUST_USE enum fc_err fc_backup_sources_save(const struct fc_home *home,
                                                const struct fc_home *backup);
+
 /* Adds the backup's sources, keeping those that the home already has. `replica` is the backup's
  * store. Returns file errors. */
 FC_MUST_USE enum fc_err fc_backup_sources_restore(const struct fc_home *home,
                                                   const struct fc_home *backup,
                                                   const struct fc_json_value *inventory,
                                                   struct fc_replica *replica);
+
 /* Warns of each source of the backup that the home lacks. */
-void fc_backup_sources_name_removed(const struct fc_cli *cli, const struct fc_home *backup);
+void fc_backup_sources_warn_removed(const struct fc_cli *cli, const struct fc_home *backup);
+
 /* Pauses, or warns of, the restored sources that cannot be checked because no peer has answered.
  * Call it before the node continues without one. */
 enum fc_exit fc_backup_sources_pause_unheard(struct fc_cli *cli);
+
 /* Pauses the restored sources whose entries have changed since the backup. Prints its errors. */
 enum fc_exit fc_backup_sources_compare(struct fc_cli *cli, struct fc_client *client,
                                        const struct fc_ledger *ledger);
+
 /* Warns of the sources that are paused or need the operator. */
 void fc_backup_sources_report(const struct fc_cli *cli, bool are_in_backup);
 
@@ -104,6 +115,7 @@ struct fc_kept_nodes {
      * retired it. */
     const struct fc_key *self;
 };
+
 /* Signs a descriptor for each node that stays, and then a cut-off, unless the new key has already
  * signed one. Stores the records, appends them to `records`, and lists the nodes. `ledger` must
  * include the recovery. */
@@ -123,9 +135,11 @@ struct fc_recovery_members {
  * Call fc_members_close even on failure. */
 enum fc_exit fc_members_open(struct fc_recovery_members *members, struct fc_cli *cli,
                              const char *const *urls, uint32_t count, const char *expected);
+
 /* Fetches and stores their bootstrap peers and governance records. The home must have a node
  * key. */
 enum fc_exit fc_members_fetch(struct fc_recovery_members *members);
+
 /* Submits the records to all of them. True if at least one has accepted them all. */
 bool fc_members_submit(struct fc_recovery_members *members, struct fc_span records);
 void fc_members_close(struct fc_recovery_members *members);
@@ -135,6 +149,7 @@ void fc_members_close(struct fc_recovery_members *members);
 /* Identifies a backup by the contents of its database. Returns FC_E_MISSING if it has none, or
  * another file error. */
 FC_MUST_USE enum fc_err fc_restoring_identify(const char *backup, struct fc_hash *id);
+
 /* Records that the backup `id` is being restored. A `guided` restore, one with --recovery, is
  * unfinished until fc_restoring_end; any other, until the node has caught up. Returns file
  * errors. */

@@ -290,16 +290,17 @@ static void try_fallback_names(const struct naming *naming, const struct fc_json
     try_name(naming, owner, id, false);
 }
 
-enum fc_exit fc_owners_name(struct fc_cli *cli, const struct fc_ledger *ledger,
-                            const struct fc_hash *operator_id,
-                            const struct fc_json_value *inventory, struct fc_owners *owners)
+enum fc_exit fc_owners_choose_key_names(struct fc_cli *cli, const struct fc_ledger *ledger,
+                                        const struct fc_hash *operator_id,
+                                        const struct fc_json_value *inventory,
+                                        struct fc_owners *owners)
 {
     const struct naming naming = {.home = &cli->home, .ledger = ledger, .owners = owners};
     struct fc_config *config = NULL;
-    struct fc_error fault = {0};
-    enum fc_err err = fc_config_load(&cli->home, &config, &fault);
+    struct fc_error error = {0};
+    enum fc_err err = fc_config_load(&cli->home, &config, &error);
     if (err != FC_OK)
-        return fc_cli_fail(cli, err, "%s/fedcat.yaml: %s", cli->home.path, fault.text);
+        return fc_cli_fail(cli, err, "%s/fedcat.yaml: %s", cli->home.path, error.text);
 
     for (size_t i = 0; i < owners->count; i++)
         if (fc_hash_eq(&owners->list[i].id, operator_id))

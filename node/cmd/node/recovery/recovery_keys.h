@@ -15,11 +15,13 @@ struct fc_owner {
     struct fc_hash id;
     char name[FC_HOME_NAME_BYTES_MAX + 1]; /* of its feed key in keys/ */
 };
+
 struct fc_saved_reading_key {
     char *path;
     struct fc_hash participant;
     struct fc_key public_key;
 };
+
 struct fc_owners {
     struct fc_owner *list;
     /* `left_out` counts the keys that were dropped with a warning. */
@@ -32,19 +34,24 @@ struct fc_owners {
 /* Opens each key file, name in keys/, or folder of recovery keys. Finish `owners` either way. */
 enum fc_exit fc_owners_open(struct fc_cli *cli, const char *const *places, uint32_t count,
                             struct fc_owners *owners);
+
 /* Finds each key's participant, and drops duplicate keys. A key that cannot recover a feed is
  * dropped if the ledger `is_final`, and otherwise gets a zero id. Fails if no key is usable. */
 enum fc_exit fc_owners_identify(struct fc_cli *cli, const struct fc_ledger *ledger, bool is_final,
                                 struct fc_owners *owners);
+
 /* Drops the owners for which `should_omit` is true, and prints `reason` for each. */
 void fc_owners_leave_out(const struct fc_cli *cli, struct fc_owners *owners,
                          bool (*should_omit)(void *ctx, const struct fc_owner *owner), void *ctx,
                          const char *reason);
+
 /* Chooses the names of their new feed keys, keeping those of the old node where they are known.
  * `operator_id` runs this node; `inventory` may be NULL. */
-enum fc_exit fc_owners_name(struct fc_cli *cli, const struct fc_ledger *ledger,
-                            const struct fc_hash *operator_id,
-                            const struct fc_json_value *inventory, struct fc_owners *owners);
+enum fc_exit fc_owners_choose_key_names(struct fc_cli *cli, const struct fc_ledger *ledger,
+                                        const struct fc_hash *operator_id,
+                                        const struct fc_json_value *inventory,
+                                        struct fc_owners *owners);
+
 /* NULL if the participant is not one of them. */
 static inline const struct fc_owner *fc_owners_find(const struct fc_owners *owners,
                                                     const struct fc_hash *id)
@@ -54,6 +61,7 @@ static inline const struct fc_owner *fc_owners_find(const struct fc_owners *owne
             return &owners->list[i];
     return NULL;
 }
+
 /* Imports those of the reading keys that are the owners'. */
 enum fc_exit fc_owners_import_reading_keys(struct fc_cli *cli, const struct fc_owners *owners);
 void fc_owners_finish(struct fc_owners *owners);

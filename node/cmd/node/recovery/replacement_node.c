@@ -154,9 +154,9 @@ static enum fc_exit sign_records(const struct plan *plan, const struct fc_certif
     struct fc_sign_key key;
     enum fc_exit status = FC_EXIT_OK;
     if (in_force->floor != FC_PROVISIONAL_FLOOR)
-        status =
-            fc_recovery_draft(plan->cli, plan->ledger, &plan->node_owner->id, 0,
-                              plan->announcement->current ? 0 : UNKNOWN_RECOVERIES, &provisional);
+        status = fc_recovery_draft(plan->cli, plan->ledger, &plan->node_owner->id, 0,
+                                   plan->announcement->records_are_current ? 0 : UNKNOWN_RECOVERIES,
+                                   &provisional);
     if (status != FC_EXIT_OK)
         return status;
 
@@ -253,10 +253,10 @@ enum fc_exit fc_announce_node(struct fc_cli *cli, const struct fc_announcement *
     struct fc_config *config = NULL;
     struct fc_ledger *ledger = NULL;
     struct fc_node self;
-    struct fc_error fault = {0};
-    enum fc_err err = fc_config_load(&cli->home, &config, &fault);
+    struct fc_error error = {0};
+    enum fc_err err = fc_config_load(&cli->home, &config, &error);
     if (err != FC_OK)
-        return fc_cli_fail(cli, err, "%s/fedcat.yaml: %s", cli->home.path, fault.text);
+        return fc_cli_fail(cli, err, "%s/fedcat.yaml: %s", cli->home.path, error.text);
 
     enum fc_exit status = fc_governance_open(cli, NULL, &ledger);
     struct plan plan = {

@@ -27,6 +27,7 @@
  * created here. It distinguishes them from keys that were copied from another machine, which must
  * never sign. */
 enum { LINE_BYTES = 2 * 65, LIST_BYTES = 64 * 1024 * 1024 };
+
 /* Added to --wait, which may be too short for the two comparisons that confirm replication. */
 enum { REPLICATION_GRACE_MS = 30 * 1000 };
 
@@ -231,8 +232,8 @@ static enum fc_exit open_session(struct session *session)
     fc_owners_leave_out(cli, takeover->owners, may_have_moved, session,
                         "its participant has a feed key that the old node did not have at the time "
                         "of the backup, so it may publish from another node now");
-    return fc_owners_name(cli, session->ledger, &self.participant, takeover->inventory,
-                          takeover->owners);
+    return fc_owners_choose_key_names(cli, session->ledger, &self.participant, takeover->inventory,
+                                      takeover->owners);
 }
 
 static bool was_taken_over(const struct session *session, const struct fc_owner *owner)
@@ -269,15 +270,15 @@ static enum fc_exit finish_feeds(struct session *session)
     struct fc_cli *cli = session->cli;
     const struct fc_owners *owners = session->takeover->owners;
     struct fc_config *config = NULL;
-    struct fc_error fault = {0};
+    struct fc_error error = {0};
 
     fc_ledger_destroy(session->ledger);
     enum fc_exit status = fc_governance_from(cli, session->client, &session->ledger);
     if (status != FC_EXIT_OK)
         return status;
-    enum fc_err err = fc_config_load(&cli->home, &config, &fault);
+    enum fc_err err = fc_config_load(&cli->home, &config, &error);
     if (err != FC_OK)
-        return fc_cli_fail(cli, err, "%s/fedcat.yaml: %s", cli->home.path, fault.text);
+        return fc_cli_fail(cli, err, "%s/fedcat.yaml: %s", cli->home.path, error.text);
 
     status = fc_owners_import_reading_keys(cli, owners);
     for (size_t i = 0; i < owners->count; i++) {
@@ -380,7 +381,7 @@ static enum fc_exit wait_for_replication(const struct session *session,
 {
     struct fc_peer_wait wait = {.client = session->client,
                                 .timeout_ms = session->takeover->wait_ms + REPLICATION_GRACE_MS};
-    for (uint32_t i = 0; i < run->count; i++)
+    for (uint32_t i = 0; i < run->node_count; i++)
         if (!run->nodes[i].own && run->nodes[i].state == FC_SURVEY_CURRENT)
             wait.except = session->operator_id;
     if (fc_peer_wait_replicated(&wait) == FC_OK)
@@ -404,7 +405,7 @@ static enum fc_exit catch_up_with_peers(struct fc_cli *cli, struct fc_takeover *
         return status;
 
     if (run->result < FC_SURVEY_MAJORITY) {
-        fc_catch_up_name_unheard(cli, run, "cannot go on safely without these nodes");
+        fc_catch_up_print_unheard(cli, run, "cannot go on safely without these nodes");
         if (run->needs_pin) {
             advise_pin(cli);
         } else {
@@ -430,8 +431,8 @@ static void report_losses(const struct session *session, const struct fc_catch_u
         fc_cli_note(cli, "changes that never left the old machine are lost");
     else
         fc_cli_warn(cli, "no other node was asked, so all changes after these versions are lost");
-    fc_catch_up_name_unheard(cli, run,
-                             "warning: any newer version that only these nodes hold is lost");
+    fc_catch_up_print_unheard(cli, run,
+                              "warning: any newer version that only these nodes hold is lost");
 }
 
 enum fc_exit fc_takeover_run(struct fc_cli *cli, struct fc_takeover *takeover)
@@ -441,7 +442,7 @@ enum fc_exit fc_takeover_run(struct fc_cli *cli, struct fc_takeover *takeover)
     enum fc_exit status =
         takeover->caught_up ? FC_EXIT_OK : catch_up_with_peers(cli, takeover, &run);
     fc_json_object(session.json, NULL);
-    fc_json_uint(session.json, "peers", run.peers);
+    fc_json_uint(session.json, "peers", run.current_peers);
     fc_catch_up_json(&run, session.json);
     if (status == FC_EXIT_OK)
         status = open_session(&session);
@@ -450,7 +451,7 @@ enum fc_exit fc_takeover_run(struct fc_cli *cli, struct fc_takeover *takeover)
     fc_json_end(session.json);
 
     bool taken = status == FC_EXIT_OK || status == FC_EXIT_PARTLY;
-    if (taken && run.peers > 0 && wait_for_replication(&session, &run) != FC_EXIT_OK)
+    if (taken && run.current_peers > 0 && wait_for_replication(&session, &run) != FC_EXIT_OK)
         status = FC_EXIT_PARTLY;
 
     fc_ledger_destroy(session.ledger);
@@ -470,8 +471,8 @@ enum fc_exit fc_takeover_run(struct fc_cli *cli, struct fc_takeover *takeover)
 
     if (status == FC_EXIT_OK)
         fc_cli_note(cli, "%s. %s the recovery keys off this machine again",
-                    run.peers > 0 ? "the node is in sync, and peers accept it"
-                                  : "no peer has confirmed this",
+                    run.current_peers > 0 ? "the node is in sync, and peers accept it"
+                                          : "no peer has confirmed this",
                     fc_client_node_runs(cli) ? "Take" : "Start the node now, and take");
     if (status == FC_EXIT_OK && takeover->owners->left_out > 0) {
         fc_cli_warn(cli, "if a participant whose key was left out should publish from this node, "

@@ -74,7 +74,7 @@ static enum fc_exit save_bootfile(struct fc_cli *cli, struct fc_bootfile *boot)
     return fc_cli_fail(cli, err, "%s/bootstrap.json", cli->home.path);
 }
 
-enum fc_exit fc_enter(struct fc_cli *cli, const char *source, struct fc_bootfile *boot)
+enum fc_exit fc_federation_bind(struct fc_cli *cli, const char *source, struct fc_bootfile *boot)
 {
     enum fc_exit status = make_store(cli, source, boot);
     if (status != FC_EXIT_OK)
@@ -101,11 +101,12 @@ static enum fc_exit update_running_node(struct fc_cli *cli, struct fc_client *cl
     return save_bootfile(cli, boot);
 }
 
-enum fc_exit fc_enter_or_update(struct fc_cli *cli, const char *source, struct fc_bootfile *boot)
+enum fc_exit fc_federation_bind_or_update(struct fc_cli *cli, const char *source,
+                                          struct fc_bootfile *boot)
 {
     struct fc_client *client = NULL;
     if (!fc_client_node_runs(cli))
-        return fc_enter(cli, source, boot);
+        return fc_federation_bind(cli, source, boot);
     enum fc_exit status;
     if (fc_client_open(cli, &client) == FC_OK)
         status = update_running_node(cli, client, boot);

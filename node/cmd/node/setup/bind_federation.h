@@ -7,9 +7,11 @@
 
 /* Opens or creates the store, adds the charter and saves the nodes to dial. Prints an error, naming
  * `source`, if the store belongs to another federation or the charter lacks signatures. */
-enum fc_exit fc_enter(struct fc_cli *cli, const char *source, struct fc_bootfile *boot);
-/* Like fc_enter, but if the node is running, only checks its federation and saves the new peers and
- * seeds. */
-enum fc_exit fc_enter_or_update(struct fc_cli *cli, const char *source, struct fc_bootfile *boot);
+enum fc_exit fc_federation_bind(struct fc_cli *cli, const char *source, struct fc_bootfile *boot);
+
+/* Like fc_federation_bind, but if the node is running, only checks its federation and saves the new
+ * peers and seeds. */
+enum fc_exit fc_federation_bind_or_update(struct fc_cli *cli, const char *source,
+                                          struct fc_bootfile *boot);
 
 #endif

@@ -34,9 +34,10 @@ static void check_endpoints(struct argp_state *state, const struct fc_config_for
 {
     for (uint32_t i = 0; i < count; i++) {
         struct fc_span endpoint = fc_span_str(list[i]);
-        if (!form->fits(list[i]) || fc_endpoint_is_placeholder(endpoint) ||
-            (form == &fc_config_form_announce && !fc_endpoint_is_public(endpoint))) {
-            argp_error(state, "\"%s\" is not %s, such as %s", list[i], form->noun, form->like);
+        if (!form->is_valid(list[i]) || fc_public_address_is_placeholder(endpoint) ||
+            (form == &fc_config_form_announce && !fc_public_address_is_valid(endpoint))) {
+            argp_error(state, "\"%s\" is not %s, such as %s", list[i], form->description,
+                       form->example);
         }
     }
 }

@@ -175,7 +175,7 @@ static enum fc_exit enter_federation(struct fc_cli *cli, const char *path,
 {
     struct fc_bootfile boot = {.federation = draft->charter->hash};
     fc_buf_append(&boot.charter, draft->charter->bytes.data, draft->charter->bytes.len);
-    enum fc_exit status = fc_enter(cli, path, &boot);
+    enum fc_exit status = fc_federation_bind(cli, path, &boot);
     fc_bootfile_finish(&boot);
     if (status != FC_EXIT_OK)
         return status;

@@ -55,20 +55,20 @@ static enum fc_exit read_file(struct fc_cli *cli, const char *path, struct fc_bo
 {
     struct fc_buf bytes = {0};
     struct fc_seed_address name;
-    struct fc_error fault = {0};
+    struct fc_error error = {0};
     enum fc_err err = fc_file_read(path, FC_BOOTFILE_BYTES_MAX, &bytes);
     if (err == FC_OK)
-        err = fc_bootfile_parse(fc_buf_span(&bytes), out, &fault);
+        err = fc_bootfile_parse(fc_buf_span(&bytes), out, &error);
     else if (err == FC_E_MISSING && looks_like_host(path))
         fc_error_set(
-            &fault, err,
+            &error, err,
             "no such file; for a member's page, put http:// or https:// before the address");
     else if (err == FC_E_MISSING && fc_seed_address_parse(path, &name))
-        fc_error_set(&fault, err, "no such file; a URL starts with https://, a seed with dns:");
+        fc_error_set(&error, err, "no such file; a URL starts with https://, a seed with dns:");
     fc_buf_finish(&bytes);
-    if (!fault.text[0])
+    if (!error.text[0])
         return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", path);
-    fc_cli_warn(cli, "%s: %s", path, fault.text);
+    fc_cli_warn(cli, "%s: %s", path, error.text);
     return fc_cli_exit(err);
 }
 
@@ -377,7 +377,7 @@ enum fc_exit fc_join_enter(struct fc_join_request *join)
         return status;
 
     merge_peers(join);
-    status = fc_enter_or_update(join->cli, join->source, &join->boot);
+    status = fc_federation_bind_or_update(join->cli, join->source, &join->boot);
     if (status == FC_EXIT_OK && is_new_store)
         status = store_charters(join);
     if (status == FC_EXIT_OK && !fc_hash_is_zero(&join->charter))
@@ -390,7 +390,7 @@ enum fc_exit fc_join_submit(struct fc_join_request *join, struct fc_span applica
     for (size_t i = 0; i < join->count; i++) {
         struct fc_join_address *address = &join->addresses[i];
         if (address->kind == FC_JOIN_URL && address->status == FC_EXIT_OK)
-            address->status = fc_member_hand_in(address->member, application);
+            address->status = fc_member_submit_for_review(address->member, application);
     }
     return overall_status(join);
 }

@@ -16,6 +16,7 @@ struct fc_join_address {
     struct fc_bootfile boot;
     struct fc_member_client *member; /* the connection to a URL; otherwise NULL */
 };
+
 struct fc_join_request {
     struct fc_cli *cli;
     const char *expected;   /* --federation; or NULL */
@@ -35,14 +36,18 @@ struct fc_join_request {
  * borrowed. Call fc_join_close even on failure. */
 enum fc_exit fc_join_open(struct fc_join_request *join, struct fc_cli *cli, char *const *texts,
                           size_t count, const char *expected, const char *charter);
+
 /* Checks the federation's id against --federation, or has the user confirm one that only came over
  * the network. */
 enum fc_exit fc_join_confirm(const struct fc_join_request *join, struct fc_ask *ask);
+
 /* Asks the URLs for peers, merges the peers of all addresses, and stores them in the home. A
  * new store also gets their charters. */
 enum fc_exit fc_join_enter(struct fc_join_request *join);
+
 /* Submits the application to every URL. */
 enum fc_exit fc_join_submit(struct fc_join_request *join, struct fc_span application);
+
 /* Adds the members that all JSON results of `join` have. */
 void fc_join_json(const struct fc_join_request *join, struct fc_json *json);
 void fc_join_close(struct fc_join_request *join);

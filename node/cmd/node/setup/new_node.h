@@ -14,13 +14,16 @@ struct fc_new_node {
     bool recovery_elsewhere; /* create no recovery key */
     bool sealed;             /* protect the recovery key with a passphrase */
 };
+
 struct fc_new_node_keys {
     struct fc_key node, feed, recovery; /* zero: not on this machine */
 };
+
 /* Creates the operator's keys only for a new node or a new operator: a key that is missing later
  * was moved away, and a new one would be another identity. Prints any error. */
 enum fc_exit fc_new_node_make(struct fc_cli *cli, const struct fc_new_node *plan,
                               struct fc_new_node_keys *keys);
+
 /* Creates one key in keys/ unless it exists. */
 enum fc_exit fc_new_node_key(struct fc_cli *cli, enum fc_key_kind kind, const char *name,
                              bool sealed, struct fc_key *public_key);

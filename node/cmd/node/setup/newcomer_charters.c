@@ -44,7 +44,7 @@ static enum fc_exit stay_private(struct fc_cli *cli)
     struct fc_privacy_state state;
     if (fc_privacy_state_load(&cli->home, &state))
         return FC_EXIT_OK;
-    state = (struct fc_privacy_state){.last_on.serial = 1, .waiting = true, .rule_on = true};
+    state = (struct fc_privacy_state){.last_on.serial = 1, .awaiting_sync = true, .rule_on = true};
     const enum fc_err err = fc_privacy_state_save(&cli->home, &state);
     if (err == FC_OK)
         return FC_EXIT_OK;

@@ -13,13 +13,16 @@
 /* Adds this node's charters and privacy rule to a bootstrap file. Returns the client's errors. */
 FC_MUST_USE enum fc_err fc_newcomer_charters_write(struct fc_cli *cli, struct fc_client *client,
                                                    struct fc_bootfile *boot);
+
 /* Whether the file has that charter. If not, `*last` is its latest. */
 bool fc_newcomer_charters_have(const struct fc_bootfile *boot, const struct fc_hash *charter,
                                struct fc_hash *last);
+
 /* Stores the charters and privacy rule of the member at `source`. Unless the user has `confirmed`
  * a charter, prints the hash to compare. The home must have a store. Prints its errors. */
 enum fc_exit fc_newcomer_charters_store(struct fc_cli *cli, const char *source,
                                         const struct fc_bootfile *boot, bool confirmed);
+
 /* Pins the charter that the user has named, now or when it arrives. The home must have a store.
  * Prints its errors. */
 enum fc_exit fc_newcomer_charters_pin(struct fc_cli *cli, const struct fc_hash *charter);

@@ -6,6 +6,7 @@
 
 /* Prints "Next:" and, unless the node is running, how to start it. */
 void fc_next_start(const struct fc_cli *cli, bool is_running);
+
 /* Prints one step: "fedcat COMMAND", followed by its description. */
 void fc_next_line(const char *command, const char *description);
 

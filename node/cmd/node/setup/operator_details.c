@@ -26,7 +26,7 @@ bool fc_operator_endpoint(const char *address, char out[FC_OPERATOR_ENDPOINT_BYT
 
     const bool is_unbracketed_ipv6 = host[0] != '[' && strchr(host, ':') != last_colon;
     return !is_unbracketed_ipv6 && fc_config_endpoint_fits(out) &&
-           fc_endpoint_is_public(fc_span_str(out));
+           fc_public_address_is_valid(fc_span_str(out));
 }
 
 static enum fc_exit check_country(struct fc_cli *cli, const char *option, const char *text)
@@ -49,7 +49,8 @@ static enum fc_exit check_address(struct fc_cli *cli, const char *option, const 
 
 static enum fc_exit check_listen(struct fc_cli *cli, const char *text)
 {
-    if (!text || (fc_config_endpoint_fits(text) && !fc_endpoint_is_placeholder(fc_span_str(text))))
+    if (!text ||
+        (fc_config_endpoint_fits(text) && !fc_public_address_is_placeholder(fc_span_str(text))))
         return FC_EXIT_OK;
     fc_cli_warn(cli, "--listen: invalid endpoint \"%.80s\"; example: tcp://0.0.0.0:7400", text);
     return FC_EXIT_USAGE;
@@ -64,7 +65,7 @@ static bool http_address(const char *text, char out[FC_OPERATOR_ENDPOINT_BYTES])
     if (len < 0 || len >= FC_OPERATOR_ENDPOINT_BYTES || strpbrk(out, " /"))
         return false;
     const char *digits = strrchr(out, ':') + 1;
-    return digits[0] >= '1' && digits[0] <= '9' && fc_config_form_address.fits(out);
+    return digits[0] >= '1' && digits[0] <= '9' && fc_config_form_address.is_valid(out);
 }
 
 static enum fc_exit check_http(struct fc_cli *cli, const char *text)

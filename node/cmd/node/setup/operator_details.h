@@ -12,6 +12,7 @@ struct fc_operator {
     const char *recovery; /* key file; NULL: the one in keys/ */
     bool sealed;
 };
+
 #define FC_OPERATOR_OPTIONS                                                                        \
     {"name", 'n', "LEGAL NAME", "The legal name of the company or authority that runs the node",   \
      FC_TEXT(operator.name)},                                                                      \
@@ -40,6 +41,7 @@ struct fc_operator {
 /* Prompts for missing values. With `needs_address`, the public address has no default, unless
  * --listen is given. */
 void fc_operator_ask(struct fc_ask *ask, struct fc_operator *details, bool needs_address);
+
 /* Creates the node in its home; existing files are kept. */
 enum fc_exit fc_operator_make(struct fc_cli *cli, const struct fc_operator *details);
 

@@ -16,10 +16,12 @@ struct fc_group_member {
 
 void fc_group_members_pack_request(const struct fc_hash *provider, struct fc_span group,
                                    struct fc_buf *arguments);
+
 /* Reads the start of the response, and returns how many members follow. Errors are recorded in
  * `in`. */
 uint32_t fc_group_members_begin(struct fc_unpack *in, uint64_t *key_count);
 struct fc_group_member fc_group_members_next(struct fc_unpack *in);
+
 /* Reads a whole response, and counts the members in that state. */
 uint32_t fc_group_members_count(struct fc_unpack *in, enum fc_reader_state state);
 
@@ -30,6 +32,7 @@ char *fc_group_members_keyless_text(uint32_t count, char out[FC_GROUP_KEYLESS_TE
 char *fc_group_members_unconfirmed_text(uint32_t count, char out[FC_GROUP_KEYLESS_TEXT_BYTES]);
 char *fc_group_members_behind_text(uint32_t count, char out[FC_GROUP_KEYLESS_TEXT_BYTES]);
 struct fc_json;
+
 /* Adds the number of members without a reading key to an open object, unless it is 0. */
 void fc_group_members_keyless_json(struct fc_json *json, uint32_t count);
 

@@ -18,7 +18,7 @@ static enum fc_err open_owner(struct fc_call *call, const struct fc_hash *partic
         err = fc_group_owner_open(FC_CALL_GROUP_CONTEXT(call), participant, owner);
     if (err != FC_OK)
         return err;
-    return fc_group_owner_require(owner);
+    return fc_group_owner_check_index(owner);
 }
 
 /* Decrypts the entry `stored`, and appends it as a struct fc_own_offer. */
@@ -33,7 +33,7 @@ static enum fc_err put_offer(struct fc_group_owner *owner, const struct fc_entry
     struct fc_own_offer offer = {
         .entry = {owner->participant, *stored,
                   fc_replica_hidden(owner->context.replica, &owner->participant, stored->version)},
-        .stored = stored->key_hash,
+        .encrypted_key_hash = stored->key_hash,
         .group = fc_span_str(group),
         .document = with_document ? opened.offer.document : fc_span(NULL, 0),
     };

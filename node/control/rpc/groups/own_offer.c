@@ -6,7 +6,7 @@ void fc_own_offer_put(struct fc_buf *out, const struct fc_own_offer *offer)
 {
     fc_pack_array(out, FIELDS);
     fc_message_put_entry(out, &offer->entry);
-    fc_message_put_hash(out, &offer->stored);
+    fc_message_put_hash(out, &offer->encrypted_key_hash);
     fc_pack_str(out, offer->group);
     fc_pack_bin(out, offer->document);
 }
@@ -15,7 +15,7 @@ void fc_own_offer_get(struct fc_unpack *in, struct fc_own_offer *out)
 {
     fc_unpack_array(in, FIELDS, FIELDS);
     fc_message_get_entry(in, &out->entry);
-    out->stored = fc_message_get_hash(in);
+    out->encrypted_key_hash = fc_message_get_hash(in);
     out->group = fc_unpack_str(in, FC_TEXT_BYTES_MAX);
     out->document = fc_unpack_bin(in, FC_CONTENT_BYTES_MAX);
 }

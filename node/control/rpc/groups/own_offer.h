@@ -9,10 +9,11 @@ struct fc_own_offer {
     /* The real key and its hash, media type, size and status. The version and the commitment are
      * those of the encrypted entry. */
     struct fc_message_entry entry;
-    struct fc_hash stored; /* H(key) of the encrypted entry; lists are in this order */
+    struct fc_hash encrypted_key_hash; /* H(key) of the encrypted entry; lists are in this order */
     struct fc_span group;
     struct fc_span document; /* empty in lists */
 };
+
 typedef enum fc_err fc_own_offer_visit(void *ctx, const struct fc_own_offer *offer);
 
 void fc_own_offer_put(struct fc_buf *out, const struct fc_own_offer *offer);
@@ -27,8 +28,10 @@ struct fc_own_export {
     /* Borrowed from the last response: its lines, and one of their errors if there are any. */
     struct fc_span lines, problem;
 };
+
 /* Appends the arguments of the request for the next page. */
 void fc_own_export_ask(const struct fc_own_export *export, struct fc_buf *arguments);
+
 /* Reads the response. Returns FC_E_FORMAT if it is malformed. */
 FC_MUST_USE enum fc_err fc_own_export_take(struct fc_own_export *export, struct fc_unpack *in);
 

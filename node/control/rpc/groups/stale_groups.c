@@ -56,7 +56,7 @@ static enum fc_err check_provider(struct survey *survey, const struct fc_hash *p
     const struct fc_keyfile *key = fc_key_set_find(&survey->feed_keys, &certificate->feed_key);
     bool is_sealed = key && key->sealed, can_sign = key && !is_sealed;
     enum fc_err err = fc_group_owner_open(survey->context, participant, &owner);
-    bool can_decrypt = owner.has_key && owner.locked != FC_E_DENIED;
+    bool can_decrypt = owner.has_key && owner.index_err != FC_E_DENIED;
 
     const bool has_a_key_here = key || can_decrypt;
     const bool can_update = can_sign && can_decrypt;
@@ -81,7 +81,7 @@ enum fc_err fc_unattended_groups_each(const struct fc_group_context *context,
         .roster = {.replica = context->replica, .home = context->home, .now_ms = context->now_ms},
         .visit = visit,
         .ctx = ctx};
-    enum fc_err err = fc_group_indexes(context->replica, add_provider, &survey.providers);
+    enum fc_err err = fc_group_indexes_each(context->replica, add_provider, &survey.providers);
     if (err == FC_OK && survey.providers.len > 0)
         err = fc_key_set_load(context->home, FC_KEY_FEED, &survey.feed_keys);
     for (size_t at = 0; at < survey.providers.len && err == FC_OK; at += sizeof(struct fc_hash))

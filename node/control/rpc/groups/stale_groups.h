@@ -19,7 +19,9 @@ struct fc_unattended_groups {
     enum fc_unattended_reason reason;
     uint64_t stale_count;
 };
+
 typedef void fc_unattended_visitor(void *ctx, const struct fc_unattended_groups *groups);
+
 /* Calls `visit` for each provider with unattended groups. Returns the store's errors or
  * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_unattended_groups_each(const struct fc_group_context *context,

@@ -109,7 +109,7 @@ static struct fc_label_alert *add_finding(struct fc_label_alerts *alerts,
     while (at < alerts->count && !belongs_to(&alerts->items[at], finding))
         at++;
     if (at == FC_LABEL_ALERTS_MAX) {
-        alerts->others += finding->count;
+        alerts->omitted += finding->count;
         return NULL;
     }
 
@@ -148,7 +148,7 @@ static bool is_first_alert(struct fc_attestations all, uint32_t index, uint64_t 
 }
 
 static enum fc_err collect_attestation(struct collector *collector,
-                                       const struct fc_scanned *scanned, uint32_t index)
+                                       const struct fc_attested_item *scanned, uint32_t index)
 {
     const struct fc_attestations all = scanned->attestations;
     const struct fc_attestation *attestation = &all.items[index];
@@ -170,13 +170,13 @@ static enum fc_err collect_attestation(struct collector *collector,
         return FC_OK;
 
     const char *key = NULL;
-    const enum fc_err err = fc_scanned_key(scanned, &key);
+    const enum fc_err err = fc_attested_item_key(scanned, &key);
     if (err == FC_OK)
         copy_text(alert->key, sizeof alert->key, fc_span_str(key));
     return err;
 }
 
-static enum fc_err collect_scanned(void *ctx, const struct fc_scanned *scanned)
+static enum fc_err collect_scanned(void *ctx, const struct fc_attested_item *scanned)
 {
     struct collector *collector = ctx;
     enum fc_err err = FC_OK;
@@ -202,7 +202,7 @@ enum fc_err fc_label_alerts_collect(struct fc_label_alerts *alerts, struct fc_at
 void fc_label_alerts_pack(const struct fc_label_alerts *alerts, struct fc_buf *out)
 {
     fc_pack_array(out, 2);
-    fc_pack_uint(out, alerts->others);
+    fc_pack_uint(out, alerts->omitted);
     fc_pack_array(out, alerts->count);
     for (uint32_t i = 0; i < alerts->count; i++) {
         const struct fc_label_alert *alert = &alerts->items[i];
@@ -232,7 +232,7 @@ static void unpack_alert(struct fc_label_alerts *alerts, struct fc_unpack *in)
     const struct fc_span key = fc_unpack_bin(in, FC_KEY_BYTES_MAX);
 
     if (!finding.scheme) { /* only a later release knows it */
-        alerts->others += finding.count;
+        alerts->omitted += finding.count;
         return;
     }
     struct fc_label_alert *alert = add_finding(alerts, &finding);
@@ -243,7 +243,7 @@ static void unpack_alert(struct fc_label_alerts *alerts, struct fc_unpack *in)
 void fc_label_alerts_unpack(struct fc_label_alerts *alerts, struct fc_unpack *in)
 {
     fc_unpack_array(in, 2, 2);
-    alerts->others += fc_unpack_uint(in, UINT64_MAX);
+    alerts->omitted += fc_unpack_uint(in, UINT64_MAX);
     const uint32_t count = fc_unpack_array(in, 0, UINT16_MAX);
     for (uint32_t i = 0; i < count && in->err == FC_OK; i++)
         unpack_alert(alerts, in);

@@ -16,6 +16,7 @@ enum fc_alert_reason {
     FC_ALERT_EDITED,
     FC_ALERT_REVOKED, /* or suspended, or withdrawn */
 };
+
 const char *fc_alert_reason_name(enum fc_alert_reason reason); /* in the API */
 
 /* One alert stands for all offers that agree in the first five members. */
@@ -34,7 +35,7 @@ enum { FC_LABEL_ALERTS_MAX = 32 };
 struct fc_label_alerts { /* all zero is empty */
     struct fc_label_alert items[FC_LABEL_ALERTS_MAX];
     uint32_t count;
-    uint64_t others; /* labels and register rows that did not fit into `items` */
+    uint64_t omitted; /* labels and register rows that did not fit into `items` */
 };
 
 /* Continues the scan for a few milliseconds, and adds the alerts that it finds. Call this until the
@@ -44,6 +45,7 @@ FC_MUST_USE enum fc_err fc_label_alerts_collect(struct fc_label_alerts *alerts,
                                                 struct fc_replica *replica, uint64_t now_ms);
 
 void fc_label_alerts_pack(const struct fc_label_alerts *alerts, struct fc_buf *out);
+
 /* Merges packed alerts into `alerts`. Errors are recorded in `in`. */
 void fc_label_alerts_unpack(struct fc_label_alerts *alerts, struct fc_unpack *in);
 

@@ -47,7 +47,7 @@ static enum fc_err add_loss(void *ctx, const struct fc_forecast_loss *found)
     struct fc_label_losses *losses = ctx;
     const struct fc_attestation *label = found->label;
     if (losses->offers.len / sizeof(struct fc_hash) >= COUNTED_MAX) {
-        losses->cut = true;
+        losses->is_truncated = true;
         return FC_E_AGAIN;
     }
     fc_buf_append(&losses->offers, &found->offer->key_hash, sizeof found->offer->key_hash);
@@ -78,7 +78,7 @@ void fc_label_losses_pack(const struct fc_label_losses *losses, struct fc_buf *o
 {
     fc_pack_array(out, 3);
     fc_pack_bin(out, fc_buf_span(&losses->offers));
-    fc_pack_uint(out, losses->cut);
+    fc_pack_uint(out, losses->is_truncated);
     fc_pack_array(out, losses->named_count);
     for (uint32_t i = 0; i < losses->named_count; i++) {
         const struct fc_label_loss *loss = &losses->named[i];
@@ -96,7 +96,7 @@ void fc_label_losses_unpack(struct fc_label_losses *losses, struct fc_unpack *in
     fc_unpack_array(in, 3, 3);
     const struct fc_span offers = fc_unpack_bin(in, FC_RESPONSE_BYTES_MAX);
     fc_buf_append(&losses->offers, offers.data, offers.len);
-    losses->cut |= fc_unpack_uint(in, 1) == 1;
+    losses->is_truncated |= fc_unpack_uint(in, 1) == 1;
     const uint32_t count = fc_unpack_array(in, 0, UINT16_MAX);
     for (uint32_t i = 0; i < count && in->err == FC_OK; i++) {
         fc_unpack_array(in, LOSS_FIELDS, LOSS_FIELDS);

@@ -16,14 +16,17 @@ struct fc_label_loss {
 };
 
 enum { FC_LABEL_LOSSES_NAMED = 5 };
+
 /* A zeroed struct is empty. */
 struct fc_label_losses {
     struct fc_label_loss named[FC_LABEL_LOSSES_NAMED]; /* the first few, in detail */
     uint32_t named_count;
     struct fc_buf offers; /* the key hashes of all affected offers, with duplicates */
-    bool cut;             /* there are more offers, which were not counted */
+    bool is_truncated;    /* there are more offers, which were not counted */
 };
+
 void fc_label_losses_finish(struct fc_label_losses *losses);
+
 /* Returns the number of distinct offers affected, and removes the duplicates from `offers`. */
 size_t fc_label_losses_count(struct fc_label_losses *losses);
 
@@ -34,6 +37,7 @@ FC_MUST_USE enum fc_err fc_label_losses_find(struct fc_label_losses *losses,
                                              struct fc_replica *replica);
 
 void fc_label_losses_pack(const struct fc_label_losses *losses, struct fc_buf *out);
+
 /* Merges packed losses into `losses`. Errors are recorded in `in`. */
 void fc_label_losses_unpack(struct fc_label_losses *losses, struct fc_unpack *in);
 

@@ -35,13 +35,13 @@ static bool is_listed_already(struct listing *listing, const struct fc_hash *par
 }
 
 /* What is attested about the participant is listed once, and not with each offer. */
-static enum fc_err list_scanned(void *ctx, const struct fc_scanned *scanned)
+static enum fc_err list_scanned(void *ctx, const struct fc_attested_item *scanned)
 {
     struct listing *listing = ctx;
     const char *key;
     if (!scanned->is_offer && listing->call->views)
         return FC_OK;
-    const enum fc_err err = fc_scanned_key(scanned, &key);
+    const enum fc_err err = fc_attested_item_key(scanned, &key);
     if (err != FC_OK || is_listed_already(listing, scanned->participant, key))
         return err;
 
@@ -169,7 +169,7 @@ enum fc_err fc_service_label_alerts(struct fc_call *call)
 
 /* -- LABEL_LOSSES ------------------------------------------------------------------------------ */
 
-static enum fc_err stop_at_offer(void *ctx, const struct fc_scanned *scanned)
+static enum fc_err stop_at_offer(void *ctx, const struct fc_attested_item *scanned)
 {
     (void)ctx;
     return scanned->is_offer ? FC_E_AGAIN : FC_OK;

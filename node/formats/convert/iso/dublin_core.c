@@ -15,7 +15,7 @@ static void add_rights(struct fc_xml_map *map, struct fc_xml_subject *subject,
         record->license = linked ? node->text : fc_iso_license_in(node->text);
         fc_xml_add_iri(map, subject, FC_DCT "license", record->license);
     }
-    if (fc_xml_has(subject, FC_DCT "accessRights") ||
+    if (fc_xml_has_property(subject, FC_DCT "accessRights") ||
         !fc_iso_add_code(map, subject, FC_DCT "accessRights", FC_CODES_ACCESS, node->text)) {
         fc_xml_add_text(map, &statement, FC_ISO_LABEL, node->text, map->language);
     }
@@ -54,7 +54,7 @@ static void add_box(struct fc_xml_map *map, struct fc_xml_subject *subject,
 }
 
 const struct fc_xml_rule fc_iso_dublin_core_rules[] = {
-    FC_ISO_CALL(".", NULL, fc_xml_titles, .type = "title"),
+    FC_ISO_CALL(".", NULL, fc_xml_map_titles, .type = "title"),
     FC_XML_RULE("alternative", FC_DCT "alternative", FC_XML_TEXT),
     FC_XML_RULE("abstract|description", FC_DCT "description", FC_XML_TEXT),
     FC_XML_RULE("identifier", FC_DCT "identifier", FC_XML_PLAIN),
@@ -68,9 +68,10 @@ const struct fc_xml_rule fc_iso_dublin_core_rules[] = {
     FC_XML_RULE("modified,date", FC_DCT "modified", FC_XML_DATE, .once = true),
     FC_XML_RULE("format", FC_DCT "format", FC_XML_PLAIN),
     FC_XML_RULE("relation", FC_DCT "relation", FC_XML_IRI),
-    FC_ISO_CALL("source", FC_DCT "provenance", fc_iso_texts, .type = FC_DCT "ProvenanceStatement"),
-    FC_ISO_CALL("spatial|coverage", FC_DCT "spatial", fc_iso_texts, .type = FC_DCT "Location"),
-    FC_ISO_CALL("language", FC_DCT "language", fc_iso_language_iri),
+    FC_ISO_CALL("source", FC_DCT "provenance", fc_iso_map_texts,
+                .type = FC_DCT "ProvenanceStatement"),
+    FC_ISO_CALL("spatial|coverage", FC_DCT "spatial", fc_iso_map_texts, .type = FC_DCT "Location"),
+    FC_ISO_CALL("language", FC_DCT "language", fc_iso_map_language),
     FC_ISO_CALL("license,accessRights,rights", FC_DCT "rights", add_rights),
     FC_ISO_CALL("URI|references", NULL, add_link),
     FC_ISO_CALL("BoundingBox|WGS84BoundingBox", NULL, add_box),

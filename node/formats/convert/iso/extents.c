@@ -35,7 +35,7 @@ static void add_polygon(struct fc_xml_map *map, struct fc_xml_subject *subject,
                          fc_xml_format(map, "%s", fc_bbox_wkt(&box).text),
                          "http://www.opengis.net/ont/geosparql#wktLiteral");
     else
-        (void)fc_rdf_diagnostics_add(map->odds, FC_RDF_DIAGNOSTIC_LEFT_OUT,
+        (void)fc_rdf_diagnostics_add(map->diagnostics, FC_RDF_DIAGNOSTIC_LEFT_OUT,
                                      fc_span_str("a polygon that is not in degrees"),
                                      fc_span_str(""));
 }

@@ -30,40 +30,53 @@ struct fc_iso_record {
  * An absent value is "". The results point into the tree. */
 const char *fc_iso_value(const struct fc_xml_node *property);
 const char *fc_iso_value_at(const struct fc_xml_node *node, const char *path);
+
 /* Returns the link of a property element or of its anchor, or "". */
 const char *fc_iso_href(const struct fc_xml_node *property);
+
 /* Looks up a language. Returns NULL if it is unknown. */
 const struct fc_code *fc_iso_language(const char *text);
+
 /* Adds the text in each of its languages. */
 void fc_iso_add_texts(struct fc_xml_map *map, struct fc_xml_subject *subject, const char *property,
                       const struct fc_xml_node *node);
+
 /* Adds the preferred IRI of a code, and returns whether the list has one for the text. */
 bool fc_iso_add_code(struct fc_xml_map *map, struct fc_xml_subject *subject, const char *property,
                      enum fc_code_list list, const char *text);
+
 /* The decoded value of a URL's query parameter, whose name may be in any case. */
 const char *fc_iso_parameter(struct fc_xml_map *map, const char *url, const char *name);
+
 /* The key of the record with this identifier; NULL if that is empty. */
 const char *fc_iso_key(struct fc_xml_map *map, const char *id);
+
 /* Rule callbacks for simple values, described in values.c. */
-fc_xml_call fc_iso_texts, fc_iso_plain, fc_iso_code_iri, fc_iso_language_iri, fc_iso_reference;
+fc_xml_callback fc_iso_map_texts, fc_iso_map_plain, fc_iso_map_code, fc_iso_map_language,
+    fc_iso_map_reference;
 
 /* Adds a location with a bounding box: west, south, east and north, as the record writes them. */
 void fc_iso_add_box(struct fc_xml_map *map, struct fc_xml_subject *subject,
                     const char *const sides[4]);
+
 /* Returns the IRI of the licence that a text names or links to, or NULL. */
 const char *fc_iso_license_in(const char *text);
+
 /* An online resource of a record. Absent strings are "". */
 struct fc_iso_link {
     const char *url, *protocol, *function;
     const char *format;                            /* if neither protocol nor URL shows it */
     const struct fc_xml_node *title, *description; /* may be NULL */
 };
+
 /* Adds a link as a distribution, a web page or a service's endpoint, whichever it appears to be. */
 void fc_iso_add_link(struct fc_xml_map *map, struct fc_xml_subject *subject,
                      const struct fc_iso_link *link);
 
 /* Rule callbacks for constraints (rights.c) and online resources (resources.c). */
-fc_xml_call fc_iso_rights, fc_iso_online, fc_iso_format, fc_iso_operation, fc_iso_coupled;
+fc_xml_callback fc_iso_map_rights, fc_iso_map_links, fc_iso_map_format, fc_iso_map_operation,
+    fc_iso_map_served_dataset;
+
 /* The rule tables for an ISO record, for its extents, and for a Dublin Core record. */
 extern const struct fc_xml_rule fc_iso_rules[], fc_iso_extent_rules[], fc_iso_dublin_core_rules[];
 

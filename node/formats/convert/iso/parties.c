@@ -71,6 +71,7 @@ static const struct fc_xml_rule agent[] = {
     FC_ISO_CALL("**/electronicMailAddress", FC_FOAF "mbox", add_mail),
     FC_XML_RULE("**/onlineResource/*/linkage/*", FC_FOAF "homepage", FC_XML_IRI, .once = true),
     FC_XML_END};
+
 static const struct fc_xml_rule contact[] = {
     FC_ISO_CALL("**/electronicMailAddress", FC_VCARD "hasEmail", add_mail),
     FC_XML_RULE("**/onlineResource/*/linkage/*", FC_VCARD "hasURL", FC_XML_IRI, .once = true),
@@ -124,6 +125,6 @@ void fc_iso_map_parties(struct fc_xml_map *map, struct fc_xml_subject *subject,
     /* The contact for the record itself is the last resort. */
     const struct fc_xml_node *record_contact = fc_xml_first(node, "contact/*");
     add_agent(map, subject, FC_DCT "publisher", publisher ? publisher : record_contact);
-    if (!fc_xml_has(subject, FC_DCAT "contactPoint"))
+    if (!fc_xml_has_property(subject, FC_DCAT "contactPoint"))
         add_contact(map, subject, first_with_email ? first_with_email : record_contact);
 }

@@ -87,7 +87,8 @@ enum fc_err fc_iso_add(struct fc_catalogue *catalogue, const struct fc_xml_node 
 {
     struct fc_iso_record context = {
         .root = record, .resource = fc_xml_first(record, "identificationInfo/*"), .origin = origin};
-    struct fc_xml_map map = {.rdf = catalogue->rdf, .odds = &catalogue->odds, .ctx = &context};
+    struct fc_xml_map map = {
+        .rdf = catalogue->rdf, .diagnostics = &catalogue->odds, .ctx = &context};
     bool dublin_core = is_dublin_core(record->name);
     const char *id = fc_iso_identifier(record), *problem = NULL;
     const char *key = origin->key ? origin->key : fc_iso_key(&map, id);
@@ -143,11 +144,11 @@ enum fc_err fc_iso_add_bytes(struct fc_catalogue *catalogue, const char *key, st
 {
     struct reader reader = {.catalogue = catalogue, .origin = {.key = key}};
     struct fc_xml_records records = {.ctx = &reader, .each = add_record};
-    struct fc_error fault = {0};
-    enum fc_err err = fc_xml_records_read(bytes, &records, &catalogue->odds, &fault);
+    struct fc_error error = {0};
+    enum fc_err err = fc_xml_records_read(bytes, &records, &catalogue->odds, &error);
     if (err == FC_E_FORMAT) {
         (void)fc_rdf_diagnostics_add(&catalogue->odds, FC_RDF_DIAGNOSTIC_PLACE,
-                                     fc_span_str(key ? key : "record"), fc_span_str(fault.text));
+                                     fc_span_str(key ? key : "record"), fc_span_str(error.text));
     }
     return err == FC_E_FORMAT ? FC_OK : err;
 }
@@ -174,13 +175,13 @@ bool fc_iso_is_file(struct fc_span text)
 }
 
 enum fc_err fc_iso_add_file(struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
-                            struct fc_error *fault)
+                            struct fc_error *error)
 {
     struct reader reader = {.catalogue = catalogue};
     struct fc_xml_records records = {.ctx = &reader, .is_record = is_record, .each = add_record};
     reader.origin.file = file->base && fc_xml_is_url(file->base) ? file->base : NULL;
     catalogue->odds.file = file->name;
-    enum fc_err err = fc_xml_records_read(file->bytes, &records, &catalogue->odds, fault);
+    enum fc_err err = fc_xml_records_read(file->bytes, &records, &catalogue->odds, error);
     catalogue->inventory.unidentified += records.skipped;
     return err;
 }

@@ -19,11 +19,13 @@ struct fc_iso_origin {   /* each may be NULL */
 };
 
 const char *fc_iso_identifier(const struct fc_xml_node *record); /* "": it has none */
+
 /* Adds a record to `catalogue->rdf`, which exists. Records that describe no resource are skipped
  * and reported; of two with one key, the first stays. With a service, the record is also added to
  * the inventory. May return FC_E_BOUND or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_iso_add(struct fc_catalogue *catalogue, const struct fc_xml_node *record,
                                    const struct fc_iso_origin *origin);
+
 /* The same for a document that is one record. Invalid XML is reported in `catalogue->odds`. */
 FC_MUST_USE enum fc_err fc_iso_add_bytes(struct fc_catalogue *catalogue, const char *key,
                                          struct fc_span bytes);
@@ -33,6 +35,6 @@ FC_MUST_USE enum fc_err fc_iso_add_bytes(struct fc_catalogue *catalogue, const c
 bool fc_iso_is_file(struct fc_span text);
 FC_MUST_USE enum fc_err fc_iso_add_file(struct fc_catalogue *catalogue,
                                         const struct fc_catalogue_file *file,
-                                        struct fc_error *fault);
+                                        struct fc_error *error);
 
 #endif

@@ -40,8 +40,8 @@ static const char *format_name(const struct fc_xml_node *format)
     return strcasecmp(name, "unknown") == 0 || strcasecmp(name, "N/A") == 0 ? "" : name;
 }
 
-void fc_iso_format(struct fc_xml_map *map, struct fc_xml_subject *subject,
-                   const struct fc_xml_node *node, const struct fc_xml_rule *rule)
+void fc_iso_map_format(struct fc_xml_map *map, struct fc_xml_subject *subject,
+                       const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
     (void)rule;
     add_format(map, subject, format_name(node));
@@ -58,8 +58,8 @@ static void add_endpoint(struct fc_xml_map *map, struct fc_xml_subject *subject,
     fc_xml_add_iri(map, subject, FC_DCAT "endpointURL", url);
 }
 
-void fc_iso_operation(struct fc_xml_map *map, struct fc_xml_subject *subject,
-                      const struct fc_xml_node *node, const struct fc_xml_rule *rule)
+void fc_iso_map_operation(struct fc_xml_map *map, struct fc_xml_subject *subject,
+                          const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
     const char *url = fc_iso_value_at(node, "connectPoint/*/linkage");
     (void)rule;
@@ -70,7 +70,7 @@ void fc_iso_operation(struct fc_xml_map *map, struct fc_xml_subject *subject,
 static void add_page(struct fc_xml_map *map, struct fc_xml_subject *subject, const char *url,
                      bool is_file)
 {
-    bool is_landing_page = !is_file && !fc_xml_has(subject, FC_DCAT "landingPage");
+    bool is_landing_page = !is_file && !fc_xml_has_property(subject, FC_DCAT "landingPage");
     fc_xml_add_iri(map, subject, is_landing_page ? FC_DCAT "landingPage" : FC_FOAF "page", url);
 }
 
@@ -157,7 +157,7 @@ void fc_iso_add_link(struct fc_xml_map *map, struct fc_xml_subject *subject,
         url = fc_xml_format(map, "http://%s", url);
     if (!is_link(url)) {
         if (url[0]) {
-            (void)fc_rdf_diagnostics_add(map->odds, FC_RDF_DIAGNOSTIC_TEXT, fc_span_str(url),
+            (void)fc_rdf_diagnostics_add(map->diagnostics, FC_RDF_DIAGNOSTIC_TEXT, fc_span_str(url),
                                          fc_span_str("is not a URL: the link is skipped"));
         }
         return;
@@ -174,7 +174,7 @@ void fc_iso_add_link(struct fc_xml_map *map, struct fc_xml_subject *subject,
     }
 
     if (record->is_service && service) {
-        if (!fc_xml_has(subject, FC_DCAT "endpointURL"))
+        if (!fc_xml_has_property(subject, FC_DCAT "endpointURL"))
             add_endpoint(map, subject, url);
         add_format(map, subject, service);
     } else if (record->is_service || !(service || code || is_download(link, file_format, name))) {
@@ -192,8 +192,8 @@ void fc_iso_add_link(struct fc_xml_map *map, struct fc_xml_subject *subject,
     }
 }
 
-void fc_iso_online(struct fc_xml_map *map, struct fc_xml_subject *subject,
-                   const struct fc_xml_node *node, const struct fc_xml_rule *rule)
+void fc_iso_map_links(struct fc_xml_map *map, struct fc_xml_subject *subject,
+                      const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
     const struct fc_iso_record *record = map->ctx;
     const struct fc_xml_node *const *formats =
@@ -215,13 +215,14 @@ void fc_iso_online(struct fc_xml_map *map, struct fc_xml_subject *subject,
     }
 
     /* INSPIRE gives a service's endpoint as its resource locator, often without a protocol. */
-    for (; record->is_service && *links && !fc_xml_has(subject, FC_DCAT "endpointURL"); links++)
+    for (; record->is_service && *links && !fc_xml_has_property(subject, FC_DCAT "endpointURL");
+         links++)
         add_endpoint(map, subject, fc_iso_value_at(*links, "linkage"));
 }
 
 /* Adds a dataset that a service operates on, by the key of its record if that can be determined. */
-void fc_iso_coupled(struct fc_xml_map *map, struct fc_xml_subject *subject,
-                    const struct fc_xml_node *node, const struct fc_xml_rule *rule)
+void fc_iso_map_served_dataset(struct fc_xml_map *map, struct fc_xml_subject *subject,
+                               const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
     const char *href = fc_xml_text(node, "@href"), *id = fc_iso_parameter(map, href, "id");
     if (!id[0] && (!fc_xml_is_url(href) || strstr(href, "/srv/"))) /* GeoNetwork's own links */

@@ -9,6 +9,7 @@
 
 /* The one licence that a distribution can have: a closed one if there is any, and no open one that
  * the text restricts. The others remain in the statements of rights. */
+
 static const char *strictest_license(const struct fc_license_mentions *found)
 {
     const char *open = NULL;
@@ -27,7 +28,7 @@ static const char *strictest_license(const struct fc_license_mentions *found)
 const char *fc_iso_license_in(const char *text)
 {
     struct fc_license_mentions found = {0};
-    fc_licenses_in(fc_span_str(text), &found);
+    fc_license_mentions_add(fc_span_str(text), &found);
     return strictest_license(&found);
 }
 
@@ -45,8 +46,8 @@ static const char *find_other_license(struct fc_xml_map *map, const struct fc_xm
         struct fc_license_mentions found = {0};
         const char *href = fc_xml_text(*at, "@href"), *text = (*at)->text;
         const char *url = href[0] ? href : text;
-        fc_licenses_in(fc_span_str(href), &found);
-        fc_licenses_in(fc_span_str(text), &found);
+        fc_license_mentions_add(fc_span_str(href), &found);
+        fc_license_mentions_add(fc_span_str(text), &found);
         if (found.count > 0 || !fc_xml_is_url(url) || strstr(url, "inspire.ec.europa.eu/"))
             continue;
         const bool is_called_license =
@@ -64,9 +65,9 @@ static void add_licenses(struct fc_xml_map *map, struct fc_xml_subject *subject,
     struct fc_license_mentions found = {0};
     const struct fc_xml_node *const *at = fc_xml_select(map, resource, "resourceConstraints/**");
     for (; *at; at++) {
-        fc_licenses_in(fc_span_str(fc_xml_text(*at, "@href")), &found);
+        fc_license_mentions_add(fc_span_str(fc_xml_text(*at, "@href")), &found);
         if (!fc_xml_first(*at, "@codeListValue") || !strstr((*at)->name, "Code"))
-            fc_licenses_in(fc_span_str((*at)->text), &found);
+            fc_license_mentions_add(fc_span_str((*at)->text), &found);
     }
     const char *other = find_other_license(map, resource, found.count > 0);
     record->license = other ? other : strictest_license(&found);
@@ -101,8 +102,8 @@ static const char *find_access(struct fc_xml_map *map, const struct fc_xml_node 
     return restricted ? "RESTRICTED" : access;
 }
 
-void fc_iso_rights(struct fc_xml_map *map, struct fc_xml_subject *subject,
-                   const struct fc_xml_node *node, const struct fc_xml_rule *rule)
+void fc_iso_map_rights(struct fc_xml_map *map, struct fc_xml_subject *subject,
+                       const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
     (void)rule;
     add_licenses(map, subject, node);

@@ -105,8 +105,8 @@ const char *fc_iso_key(struct fc_xml_map *map, const char *id)
 }
 
 /* Adds a text in all its languages. If the rule has a `type`, they label a node of that class. */
-void fc_iso_texts(struct fc_xml_map *map, struct fc_xml_subject *subject,
-                  const struct fc_xml_node *node, const struct fc_xml_rule *rule)
+void fc_iso_map_texts(struct fc_xml_map *map, struct fc_xml_subject *subject,
+                      const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
     struct fc_xml_subject inner = fc_xml_child(subject, rule->property, rule->type);
     if (rule->type)
@@ -116,14 +116,14 @@ void fc_iso_texts(struct fc_xml_map *map, struct fc_xml_subject *subject,
 }
 
 /* Adds a value without a language. The rule's `type` is its datatype, if any. */
-void fc_iso_plain(struct fc_xml_map *map, struct fc_xml_subject *subject,
-                  const struct fc_xml_node *node, const struct fc_xml_rule *rule)
+void fc_iso_map_plain(struct fc_xml_map *map, struct fc_xml_subject *subject,
+                      const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
     fc_xml_add_typed(map, subject, rule->property, fc_iso_value(node), rule->type);
 }
 
 /* Adds a code as an IRI that begins with the rule's `type`. */
-void fc_iso_code_iri(struct fc_xml_map *map, struct fc_xml_subject *subject,
+void fc_iso_map_code(struct fc_xml_map *map, struct fc_xml_subject *subject,
                      const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
     const char *code = fc_iso_value(node);
@@ -133,7 +133,7 @@ void fc_iso_code_iri(struct fc_xml_map *map, struct fc_xml_subject *subject,
     }
 }
 
-void fc_iso_language_iri(struct fc_xml_map *map, struct fc_xml_subject *subject,
+void fc_iso_map_language(struct fc_xml_map *map, struct fc_xml_subject *subject,
                          const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
     const struct fc_code *code = fc_iso_language(fc_iso_value(node));
@@ -144,8 +144,8 @@ void fc_iso_language_iri(struct fc_xml_map *map, struct fc_xml_subject *subject,
 }
 
 /* Links to another record, given by its identifier. */
-void fc_iso_reference(struct fc_xml_map *map, struct fc_xml_subject *subject,
-                      const struct fc_xml_node *node, const struct fc_xml_rule *rule)
+void fc_iso_map_reference(struct fc_xml_map *map, struct fc_xml_subject *subject,
+                          const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
     fc_xml_add_iri(map, subject, rule->property, fc_iso_key(map, fc_iso_value(node)));
 }

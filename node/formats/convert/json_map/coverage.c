@@ -19,7 +19,7 @@ static bool is_open_end(const char *text)
     return !text[strspn(text, ". ")];
 }
 
-void fc_coverage_period(struct fc_json_map *map, fc_rdf_id dataset, const char *text)
+void fc_coverage_add_period(struct fc_json_map *map, fc_rdf_id dataset, const char *text)
 {
     const char *slash = strchr(text, '/'), *from = text;
     if (text[0] == 'R' && slash) { /* a repeating interval */
@@ -43,7 +43,7 @@ void fc_coverage_period(struct fc_json_map *map, fc_rdf_id dataset, const char *
     }
 }
 
-void fc_coverage_box(struct fc_json_map *map, fc_rdf_id location, const struct fc_bbox *box)
+void fc_coverage_add_box(struct fc_json_map *map, fc_rdf_id location, const struct fc_bbox *box)
 {
     const double west = box->west, south = box->south, east = box->east, north = box->north;
     /* A point. The two comparisons test for equality without using == on doubles. */
@@ -57,8 +57,8 @@ void fc_coverage_box(struct fc_json_map *map, fc_rdf_id location, const struct f
                     fc_json_map_format(map, "%s", wkt.text));
 }
 
-bool fc_coverage_sides(struct fc_json_map *map, fc_rdf_id dataset, const char *property,
-                       const char *text)
+bool fc_coverage_add_coordinates(struct fc_json_map *map, fc_rdf_id dataset, const char *property,
+                                 const char *text)
 {
     static const char separators[] = ", []\t\r\n";
     struct fc_bbox box;
@@ -86,6 +86,6 @@ bool fc_coverage_sides(struct fc_json_map *map, fc_rdf_id dataset, const char *p
     fc_rdf_id location = fc_json_map_node(map, NULL);
     fc_json_map_link(map, dataset, property, location);
     fc_json_map_add(map, location, FC_RDF_TYPE, FC_JSON_AS_IRI, FC_DCT "Location");
-    fc_coverage_box(map, location, &box);
+    fc_coverage_add_box(map, location, &box);
     return true;
 }

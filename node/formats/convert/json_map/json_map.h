@@ -45,6 +45,7 @@ enum fc_json_rule_flag {
 
 struct fc_json_map;
 struct fc_json_shape;
+
 /* Maps the values at a path to statements with one property. */
 struct fc_json_rule {
     const char *path;     /* NULL ends a table */
@@ -55,6 +56,7 @@ struct fc_json_rule {
     void (*convert)(struct fc_json_map *map, fc_rdf_id subject, const char *property,
                     const struct fc_json_view *value);
 };
+
 /* Rows of a table. */
 #define FC_JSON_RULE(path_, property_, form_, flags_)                                              \
     {.path = (path_), .property = (property_), .form = FC_JSON_AS_##form_, .flags = (flags_)}
@@ -99,6 +101,7 @@ struct fc_json_map {
     uint64_t statements;   /* how many have been added; shows whether a call added any */
     enum fc_err err;
 };
+
 /* Frees the memory and returns the first error: FC_E_NOMEM, FC_E_BOUND (the graph is full). */
 FC_MUST_USE enum fc_err fc_json_map_finish(struct fc_json_map *map);
 
@@ -106,8 +109,10 @@ FC_MUST_USE enum fc_err fc_json_map_finish(struct fc_json_map *map);
  * reported under the name `place`. */
 const struct fc_json_view *fc_json_map_load(struct fc_json_map *map, struct fc_span text,
                                             const char *place);
+
 /* The node of an IRI, or a new blank node if `iri` is NULL or not an absolute IRI. */
 fc_rdf_id fc_json_map_node(struct fc_json_map *map, const char *iri);
+
 /* Adds the shape's type and the statements of its rules. */
 void fc_json_map_describe(struct fc_json_map *map, fc_rdf_id subject,
                           const struct fc_json_shape *shape, const struct fc_json_view *value);
@@ -119,24 +124,31 @@ const struct fc_json_view *fc_json_map_find(struct fc_json_map *map,
                                             const struct fc_json_view *from, const char *path);
 const char *fc_json_map_text(struct fc_json_map *map, const struct fc_json_view *from,
                              const char *path);
+
 /* Formats a string that lives as long as the record; "" after an error. */
 __attribute__((format(printf, 2, 3))) const char *fc_json_map_format(struct fc_json_map *map,
                                                                      const char *format, ...);
+
 /* Percent-encodes a text for use in a URL, with the same lifetime. */
 const char *fc_json_map_escape(struct fc_json_map *map, const char *text);
+
 /* Adds a text in any form but NODE and CUSTOM; NULL adds nothing. */
 void fc_json_map_add(struct fc_json_map *map, fc_rdf_id subject, const char *property,
                      enum fc_json_form form, const char *text);
+
 /* Adds a statement with a ready-made term. One that is invalid or too long is reported and
  * skipped. */
-void fc_json_map_term(struct fc_json_map *map, fc_rdf_id subject, const char *property,
-                      const struct fc_rdf_term *value);
+void fc_json_map_add_term(struct fc_json_map *map, fc_rdf_id subject, const char *property,
+                          const struct fc_rdf_term *value);
+
 /* Adds a statement between two nodes. */
 void fc_json_map_link(struct fc_json_map *map, fc_rdf_id subject, const char *property,
                       fc_rdf_id object);
+
 /* Adds a nested node for a value, which may be NULL, as a row of the form NODE does. */
 void fc_json_map_nest(struct fc_json_map *map, fc_rdf_id subject, const char *property,
                       const struct fc_json_shape *shape, const struct fc_json_view *value);
+
 /* Reports a problem with the current record. */
 void fc_json_map_report(struct fc_json_map *map, const char *problem);
 

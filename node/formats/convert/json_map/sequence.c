@@ -23,7 +23,7 @@ const struct fc_json_view *fc_json_sequence_load(struct fc_json_sequence *sequen
     return record;
 }
 
-void fc_json_sequence_total(struct fc_json_map *map, uint64_t total)
+void fc_json_sequence_add_total(struct fc_json_map *map, uint64_t total)
 {
     fc_json_map_add(map, fc_json_map_node(map, NULL), FC_HYDRA "totalItems", FC_JSON_AS_COUNT,
                     fc_json_map_format(map, "%" PRIu64, total));
@@ -49,12 +49,12 @@ enum fc_err fc_json_sequence_convert(
     struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
     void (*add)(struct fc_json_map *map, const struct fc_catalogue_file *file,
                 struct fc_json_sequence *sequence, struct fc_span value),
-    struct fc_error *fault)
+    struct fc_error *error)
 {
     struct fc_json_map map = {.catalogue = catalogue};
     struct fc_json_sequence sequence = {0};
     const struct fc_span input = file->bytes;
-    const bool is_json_lines = fc_json_skim_is_whole(first_line(input));
+    const bool is_json_lines = fc_json_skim_is_complete(first_line(input));
     for (size_t at = 0, len; at < input.len && map.err == FC_OK; at += len) {
         struct fc_span rest = fc_span(input.data + at, input.len - at);
         len = 1;
@@ -65,10 +65,10 @@ enum fc_err fc_json_sequence_convert(
         len = value_len(rest);
         if (len > 0) {
             add(&map, file, &sequence, fc_span(rest.data, len));
-            if (sequence.broken && map.err == FC_OK) {
-                fc_json_view_place(input, sequence.broken, &fault->line, &fault->column);
+            if (sequence.malformed_at && map.err == FC_OK) {
+                fc_json_view_place(input, sequence.malformed_at, &error->line, &error->column);
                 map.err =
-                    fc_error_set(fault, FC_E_FORMAT,
+                    fc_error_set(error, FC_E_FORMAT,
                                  "the list of records is malformed here: save the file again");
             }
         } else if (is_json_lines &&
@@ -76,9 +76,9 @@ enum fc_err fc_json_sequence_convert(
             len = rest.len;
             (void)fc_json_sequence_load(&sequence, &map, rest);
         } else {
-            fc_json_view_place(input, rest.data, &fault->line, &fault->column);
+            fc_json_view_place(input, rest.data, &error->line, &error->column);
             map.err = fc_error_set(
-                fault, FC_E_FORMAT,
+                error, FC_E_FORMAT,
                 "the JSON that starts here is cut off or malformed: save the file again");
         }
     }

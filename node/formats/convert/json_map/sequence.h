@@ -7,8 +7,9 @@
 #include "node/formats/dcat_import/source_file.h"
 
 struct fc_json_sequence {
-    uint64_t records;      /* how many have been loaded */
-    const uint8_t *broken; /* set by `add`: where a list is malformed, so that its rest is lost */
+    uint64_t records; /* how many have been loaded */
+    const uint8_t
+        *malformed_at; /* set by `add`: where a list is malformed, so that its rest is lost */
 };
 
 /* Passes each array or object of the file to `add`. In a file with one value on each line, a broken
@@ -17,11 +18,13 @@ FC_MUST_USE enum fc_err fc_json_sequence_convert(
     struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
     void (*add)(struct fc_json_map *map, const struct fc_catalogue_file *file,
                 struct fc_json_sequence *sequence, struct fc_span value),
-    struct fc_error *fault);
+    struct fc_error *error);
+
 /* Like fc_json_map_load; an invalid record is reported by its number. */
 const struct fc_json_view *fc_json_sequence_load(struct fc_json_sequence *sequence,
                                                  struct fc_json_map *map, struct fc_span text);
+
 /* States how many records the whole list has, so that one saved page is not taken for all of it. */
-void fc_json_sequence_total(struct fc_json_map *map, uint64_t total);
+void fc_json_sequence_add_total(struct fc_json_map *map, uint64_t total);
 
 #endif

@@ -43,7 +43,7 @@ bool fc_json_skim_open(struct fc_json_skim *skim, struct fc_span text)
     skim->at = text.data;
     skim->end = text.data + text.len;
     uint8_t first = peek(skim);
-    skim->object = first == '{';
+    skim->is_object = first == '{';
     skim->broken = first != '{' && first != '[';
     if (skim->broken)
         return false;
@@ -53,7 +53,7 @@ bool fc_json_skim_open(struct fc_json_skim *skim, struct fc_span text)
 
 bool fc_json_skim_next(struct fc_json_skim *skim, struct fc_span *name, struct fc_span *value)
 {
-    const uint8_t close = skim->object ? '}' : ']';
+    const uint8_t close = skim->is_object ? '}' : ']';
     struct fc_span quoted = fc_span_str("\"\"");
     if (skim->broken)
         return false;
@@ -61,7 +61,7 @@ bool fc_json_skim_next(struct fc_json_skim *skim, struct fc_span *name, struct f
         skim->at++;
         return false;
     }
-    if (skim->object) {
+    if (skim->is_object) {
         quoted = skip_value(skim);
         if (skim->broken || quoted.len < 2 || quoted.data[0] != '"' || peek(skim) != ':') {
             skim->broken = true;
@@ -84,7 +84,7 @@ struct fc_span fc_json_skim_member(struct fc_span object, const char *name)
 {
     struct fc_json_skim skim;
     struct fc_span found, value;
-    if (fc_json_skim_open(&skim, object) && skim.object) {
+    if (fc_json_skim_open(&skim, object) && skim.is_object) {
         while (fc_json_skim_next(&skim, &found, &value))
             if (fc_span_eq(found, fc_span_str(name)))
                 return value;
@@ -92,7 +92,7 @@ struct fc_span fc_json_skim_member(struct fc_span object, const char *name)
     return fc_span(NULL, 0);
 }
 
-bool fc_json_skim_is_whole(struct fc_span text)
+bool fc_json_skim_is_complete(struct fc_span text)
 {
     struct fc_json_skim skim;
     struct fc_span value;

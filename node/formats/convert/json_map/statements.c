@@ -28,7 +28,7 @@ const char *fc_json_map_format(struct fc_json_map *map, const char *format, ...)
     va_start(arguments, format);
     int len = vsnprintf(NULL, 0, format, arguments);
     va_end(arguments);
-    char *text = len < 0 ? NULL : fc_arena_take(&map->arena, (size_t)len + 1);
+    char *text = len < 0 ? NULL : fc_arena_alloc(&map->arena, (size_t)len + 1);
     if (!text) {
         map->err = FC_E_NOMEM;
         return "";
@@ -62,16 +62,16 @@ const struct fc_json_view *fc_json_map_load(struct fc_json_map *map, struct fc_s
                                             const char *place)
 {
     const struct fc_json_view *record = NULL;
-    struct fc_error fault;
+    struct fc_error error;
     fc_arena_clear(&map->arena);
     map->record = fc_json_map_format(map, "%s", place);
     if (!ensure_graph(map))
         return NULL;
-    enum fc_err err = fc_json_view_load(&map->arena, text, false, &record, &fault);
+    enum fc_err err = fc_json_view_load(&map->arena, text, false, &record, &error);
     if (err == FC_E_NOMEM)
         map->err = err;
     else if (err != FC_OK)
-        fc_json_map_report(map, fc_json_map_format(map, "the record is skipped: %s", fault.text));
+        fc_json_map_report(map, fc_json_map_format(map, "the record is skipped: %s", error.text));
     else if (!fc_json_view_is_object(record))
         fc_json_map_report(map, "the record is skipped: it is not a JSON object");
     else
@@ -107,8 +107,8 @@ void fc_json_map_link(struct fc_json_map *map, fc_rdf_id subject, const char *pr
     }
 }
 
-void fc_json_map_term(struct fc_json_map *map, fc_rdf_id subject, const char *property,
-                      const struct fc_rdf_term *value)
+void fc_json_map_add_term(struct fc_json_map *map, fc_rdf_id subject, const char *property,
+                          const struct fc_rdf_term *value)
 {
     fc_rdf_id object = FC_RDF_NONE;
     if (!ensure_graph(map))

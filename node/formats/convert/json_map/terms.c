@@ -28,7 +28,7 @@ static void add_literal(const struct slot *slot, const char *text, const char *d
         .kind = FC_RDF_LITERAL, .text = fc_span_str(text), .datatype = fc_span_str(datatype)};
     if (language && fc_rdf_language_ok(fc_span_str(language)))
         term.language = fc_span_str(language);
-    fc_json_map_term(slot->map, slot->subject, slot->property, &term);
+    fc_json_map_add_term(slot->map, slot->subject, slot->property, &term);
 }
 
 static void report_value(const struct slot *slot, const char *text, const char *problem)
@@ -48,15 +48,15 @@ static void add_iri(const struct slot *slot, const char *text)
     const char *base = slot->map->base;
     if (fc_iri_is_absolute(given))
         fc_buf_append(&absolute, given.data, given.len);
-    else if (!fc_iri_typed(given, &absolute) && base && strchr("/.?", text[0]))
+    else if (!fc_iri_add_missing_scheme(given, &absolute) && base && strchr("/.?", text[0]))
         fc_iri_resolve(fc_span_str(base), given, &absolute);
     if (absolute.len > 0)
-        fc_iri_mend(fc_buf_span(&absolute), &iri);
+        fc_iri_repair(fc_buf_span(&absolute), &iri);
     const struct fc_rdf_term term = {.kind = FC_RDF_IRI, .text = fc_buf_span(&iri)};
     if (absolute.failed || iri.failed)
         slot->map->err = FC_E_NOMEM;
     else if (iri.len > 0 && fc_rdf_iri_ok(term.text))
-        fc_json_map_term(slot->map, slot->subject, slot->property, &term);
+        fc_json_map_add_term(slot->map, slot->subject, slot->property, &term);
     else
         report_value(slot, text, "is not a URL: skipped");
     fc_buf_finish(&absolute);
@@ -87,7 +87,7 @@ static bool add_fitted(const struct slot *slot, enum fc_dcat_value kind, const c
     struct fc_rdf_term fitted = given;
     if (fc_dcat_value_fit(kind, &given, &fitted, buffer) == FC_DCAT_UNFIT)
         return false;
-    fc_json_map_term(slot->map, slot->subject, slot->property, &fitted);
+    fc_json_map_add_term(slot->map, slot->subject, slot->property, &fitted);
     return true;
 }
 

@@ -18,9 +18,9 @@ struct fc_xml_used { /* a property that a subject has */
 
 static void *allocate(struct fc_xml_map *map, size_t bytes)
 {
-    void *memory = map->err == FC_OK ? fc_arena_take(&map->arena, bytes) : NULL;
+    void *memory = map->err == FC_OK ? fc_arena_alloc(&map->arena, bytes) : NULL;
     if (!memory && map->err == FC_OK)
-        map->err = fc_arena_fault(&map->arena);
+        map->err = fc_arena_error(&map->arena);
     return memory;
 }
 
@@ -91,7 +91,7 @@ const struct fc_xml_node *const *fc_xml_select(struct fc_xml_map *map,
     return fc_xml_each(node, path, append_match, &selection) ? selection.nodes : none;
 }
 
-bool fc_xml_has(const struct fc_xml_subject *subject, const char *property)
+bool fc_xml_has_property(const struct fc_xml_subject *subject, const char *property)
 {
     const struct fc_xml_used *used = subject->used;
     while (used && strcmp(used->property, property) != 0)
@@ -108,7 +108,7 @@ static bool intern(struct fc_xml_map *map, const struct fc_rdf_term *term, fc_rd
     enum fc_err err = large ? FC_E_FORMAT : fc_rdf_intern(map->rdf, term, id);
     if (err == FC_E_FORMAT) {
         (void)fc_rdf_diagnostics_add(
-            map->odds, FC_RDF_DIAGNOSTIC_TEXT, term->text,
+            map->diagnostics, FC_RDF_DIAGNOSTIC_TEXT, term->text,
             fc_span_str(large ? "is longer than 1 MiB: skipped" : "is not a valid value: skipped"));
     } else {
         map->err = err;
@@ -141,7 +141,8 @@ static void add_statement(struct fc_xml_map *map, struct fc_xml_subject *subject
     map->err = fc_rdf_intern_iri(map->rdf, property, &predicate);
     if (map->err == FC_OK)
         map->err = fc_rdf_add_ids(map->rdf, subject->id, predicate, object);
-    struct fc_xml_used *used = fc_xml_has(subject, property) ? NULL : allocate(map, sizeof *used);
+    struct fc_xml_used *used =
+        fc_xml_has_property(subject, property) ? NULL : allocate(map, sizeof *used);
     if (used) {
         *used = (struct fc_xml_used){property, subject->used};
         subject->used = used;
@@ -250,7 +251,7 @@ void fc_xml_add_box(struct fc_xml_map *map, struct fc_xml_subject *location,
     if (!sides[0][0] && !sides[1][0] && !sides[2][0] && !sides[3][0])
         return;
     if (!sides[0][0] || !sides[2][0] || !fc_bbox_parse(fc_span_str(text), &box)) {
-        (void)fc_rdf_diagnostics_add(map->odds, FC_RDF_DIAGNOSTIC_TEXT, fc_span_str(text),
+        (void)fc_rdf_diagnostics_add(map->diagnostics, FC_RDF_DIAGNOSTIC_TEXT, fc_span_str(text),
                                      fc_span_str("is not a bounding box in degrees: skipped"));
     } else if (strcmp(sides[0], sides[2]) == 0 && strcmp(sides[1], sides[3]) == 0) {
         fc_xml_add_typed(map, location, FC_DCAT "centroid",
@@ -261,8 +262,8 @@ void fc_xml_add_box(struct fc_xml_map *map, struct fc_xml_subject *location,
     }
 }
 
-void fc_xml_titles(struct fc_xml_map *map, struct fc_xml_subject *subject,
-                   const struct fc_xml_node *node, const struct fc_xml_rule *rule)
+void fc_xml_map_titles(struct fc_xml_map *map, struct fc_xml_subject *subject,
+                       const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
     const char *seen[64]; /* the languages of the main title and its translations */
     size_t count = 0;
@@ -279,8 +280,8 @@ void fc_xml_titles(struct fc_xml_map *map, struct fc_xml_subject *subject,
     }
 }
 
-void fc_xml_credit(struct fc_xml_map *map, struct fc_xml_subject *subject,
-                   const struct fc_xml_node *node, const struct fc_xml_rule *rule)
+void fc_xml_map_credit(struct fc_xml_map *map, struct fc_xml_subject *subject,
+                       const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
     enum { CREDIT_BYTES_MAX = 1024 };
     const struct fc_xml_node *const *names = fc_xml_select(map, node, rule->type);
@@ -333,7 +334,7 @@ void fc_xml_map(struct fc_xml_map *map, struct fc_xml_subject *subject,
 {
     for (const struct fc_xml_rule *rule = rules; rule->path; rule++) {
         const struct fc_xml_node *const *match = fc_xml_select(map, node, rule->path);
-        for (; *match && !(rule->once && fc_xml_has(subject, rule->property)); match++)
+        for (; *match && !(rule->once && fc_xml_has_property(subject, rule->property)); match++)
             apply_rule(map, subject, *match, rule);
     }
 }

@@ -19,6 +19,7 @@ struct fc_xml_subject {
     fc_rdf_id id;
     struct fc_xml_used *used;
 };
+
 /* A blank node of class `type` that is the parent's value of `property`. */
 static inline struct fc_xml_subject fc_xml_child(struct fc_xml_subject *parent,
                                                  const char *property, const char *type)
@@ -28,9 +29,10 @@ static inline struct fc_xml_subject fc_xml_child(struct fc_xml_subject *parent,
 
 struct fc_xml_map;
 struct fc_xml_rule;
+
 /* The callback of an FC_XML_CALL rule. It gets each node that the rule's path matches. */
-typedef void fc_xml_call(struct fc_xml_map *map, struct fc_xml_subject *subject,
-                         const struct fc_xml_node *node, const struct fc_xml_rule *rule);
+typedef void fc_xml_callback(struct fc_xml_map *map, struct fc_xml_subject *subject,
+                             const struct fc_xml_node *node, const struct fc_xml_rule *rule);
 
 enum fc_xml_form {
     FC_XML_TEXT,  /* a literal in the language of xml:lang, else in that of the map */
@@ -42,6 +44,7 @@ enum fc_xml_form {
     FC_XML_NODE,  /* a blank node of class `type` with `rules`; no property: the same subject */
     FC_XML_CALL,  /* whatever `call` adds */
 };
+
 /* Maps the matches of a path (xml_tree.h has the syntax) to a property. A table of rules ends with
  * a NULL path. */
 struct fc_xml_rule {
@@ -51,23 +54,26 @@ struct fc_xml_rule {
     bool once;        /* only while the subject lacks the property: earlier rules and matches win */
     const char *type; /* a class or datatype, or an argument for `call` */
     const struct fc_xml_rule *rules;
-    fc_xml_call *call;
+    fc_xml_callback *call;
 };
+
 /* Rows, for example FC_XML_RULE("title", FC_DCT "title", FC_XML_TEXT, .once = true). */
 #define FC_XML_RULE(from, to, ...) {.path = (from), .property = (to), .form = __VA_ARGS__}
 #define FC_XML_END                 {.path = NULL}
 
 struct fc_xml_map { /* for one record; set the first four members, the rest is zero */
     struct fc_rdf *rdf;
-    struct fc_rdf_diagnostics *odds; /* for values that the graph refuses */
-    const char *language;            /* may be NULL */
-    void *ctx;                       /* for callbacks */
+    struct fc_rdf_diagnostics *diagnostics; /* for values that the graph refuses */
+    const char *language;                   /* may be NULL */
+    void *ctx;                              /* for callbacks */
     struct fc_arena arena;
     enum fc_err err;
 };
+
 /* Applies a table of rules to `node`, adding statements about `subject`. */
 void fc_xml_map(struct fc_xml_map *map, struct fc_xml_subject *subject,
                 const struct fc_xml_node *node, const struct fc_xml_rule *rules);
+
 /* Frees the map's memory and returns its first error: FC_E_BOUND or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_xml_map_finish(struct fc_xml_map *map);
 
@@ -79,31 +85,40 @@ void fc_xml_add_typed(struct fc_xml_map *map, struct fc_xml_subject *subject, co
                       const char *text, const char *datatype);
 void fc_xml_add_date(struct fc_xml_map *map, struct fc_xml_subject *subject, const char *property,
                      const char *text);
+
 /* Spaces and the like are percent-encoded. `iri` is skipped if it is NULL or not an IRI. */
 void fc_xml_add_iri(struct fc_xml_map *map, struct fc_xml_subject *subject, const char *property,
                     const char *iri);
+
 /* Whether the subject has been given a value for this property. */
-bool fc_xml_has(const struct fc_xml_subject *subject, const char *property);
+bool fc_xml_has_property(const struct fc_xml_subject *subject, const char *property);
 bool fc_xml_is_url(const char *text); /* http, https, ftp, ftps or sftp */
+
 /* Adds a box, or a point, to a location: west, south, east and north. Other texts are reported. */
 void fc_xml_add_box(struct fc_xml_map *map, struct fc_xml_subject *location,
                     const char *const sides[4]);
+
 /* A callback for the titles at the path `rule->type`. The first is the main one. A later one is its
  * translation if it is the first in another language, and otherwise an alternative title. */
-fc_xml_call fc_xml_titles;
+fc_xml_callback fc_xml_map_titles;
+
 /* A callback for the authors' names at the path `rule->type`. It keeps their order, as
  * schema:creditText "A; B". */
-fc_xml_call fc_xml_credit;
+fc_xml_callback fc_xml_map_credit;
+
 /* Marks a key as described in this graph, and returns whether it was marked before. */
 bool fc_xml_is_repeated(struct fc_xml_map *map, const char *key);
+
 /* The code of a format, by the extension of a URL's path; NULL for web pages. */
 const char *fc_xml_file_format(const char *url);
 
 /* These results are valid until the map is finished, and are empty after an error. */
 const char *fc_xml_format(struct fc_xml_map *map, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
+
 /* Percent-encodes what an IRI cannot contain; with `all`, everything but unreserved characters. */
 const char *fc_xml_escape(struct fc_xml_map *map, const char *text, bool all);
+
 /* The matches of a path, ending with NULL. */
 const struct fc_xml_node *const *fc_xml_select(struct fc_xml_map *map,
                                                const struct fc_xml_node *node, const char *path);

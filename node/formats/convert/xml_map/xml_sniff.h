@@ -8,6 +8,7 @@ enum { FC_XML_NAME_BYTES = 64 };
 
 /* Whether the text begins as XML does, and not as Turtle's "<http://...>". */
 bool fc_xml_begins(struct fc_span text);
+
 /* Moves past the next start tag's name and writes it without its prefix. Returns false at the
  * end. */
 bool fc_xml_next_name(struct fc_span *text, char name[FC_XML_NAME_BYTES]);

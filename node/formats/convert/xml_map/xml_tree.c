@@ -29,7 +29,7 @@ static const char *copy_trimmed(struct reader *reader, struct fc_span text)
 static struct fc_xml_node *new_node(struct reader *reader, const char *name, const char *text,
                                     struct fc_xml_node *parent)
 {
-    struct fc_xml_node *node = fc_arena_take(&reader->arena, sizeof *node);
+    struct fc_xml_node *node = fc_arena_alloc(&reader->arena, sizeof *node);
     if (!node)
         return NULL;
     *node = (struct fc_xml_node){.parent = parent};
@@ -42,7 +42,7 @@ static struct fc_xml_node *new_node(struct reader *reader, const char *name, con
 static enum fc_err allocation_failed(struct reader *reader)
 {
     reader->too_large = true;
-    return reader->arena.full ? FC_OK : FC_E_NOMEM;
+    return reader->arena.over_limit ? FC_OK : FC_E_NOMEM;
 }
 
 static enum fc_err open_element(struct reader *reader, const char *name, const char **attributes)
@@ -109,7 +109,7 @@ static enum fc_err end_record(struct reader *reader)
     }
     fc_arena_clear(&reader->arena);
     fc_buf_clear(&reader->text);
-    reader->too_large = reader->arena.full = false;
+    reader->too_large = reader->arena.over_limit = false;
     return err;
 }
 
@@ -148,12 +148,12 @@ static enum fc_err on_text(void *ctx, struct fc_span piece)
 }
 
 enum fc_err fc_xml_records_read(struct fc_span bytes, struct fc_xml_records *records,
-                                struct fc_rdf_diagnostics *diagnostics, struct fc_error *fault)
+                                struct fc_rdf_diagnostics *diagnostics, struct fc_error *error)
 {
     struct reader reader = {
-        .records = records, .diagnostics = diagnostics, .arena = {.bound = TREE_BYTES}};
+        .records = records, .diagnostics = diagnostics, .arena = {.bytes_max = TREE_BYTES}};
     const struct fc_xml_events events = {&reader, on_start, on_end, on_text};
-    enum fc_err err = fc_xml_events_read(bytes, &events, diagnostics, fault);
+    enum fc_err err = fc_xml_events_read(bytes, &events, diagnostics, error);
     fc_arena_finish(&reader.arena);
     fc_buf_finish(&reader.text);
     return err;

@@ -22,10 +22,11 @@ struct fc_xml_records {
     /* Set by the reader: how many records were too large or too deep. They are reported too. */
     uint64_t skipped;
 };
+
 /* Calls `records->each` for every record. Returns its errors, and those of fc_xml_events_read. */
 FC_MUST_USE enum fc_err fc_xml_records_read(struct fc_span bytes, struct fc_xml_records *records,
                                             struct fc_rdf_diagnostics *diagnostics,
-                                            struct fc_error *fault);
+                                            struct fc_error *error);
 
 /* Paths are constants in a small subset of XPath, with steps separated by "/":
  *   a|b     children with either name      @a       an attribute
@@ -37,8 +38,10 @@ FC_MUST_USE enum fc_err fc_xml_records_read(struct fc_span bytes, struct fc_xml_
 /* Visits the matches until `visit` returns false, and returns whether it never did. */
 bool fc_xml_each(const struct fc_xml_node *node, const char *path,
                  bool (*visit)(void *ctx, const struct fc_xml_node *match), void *ctx);
+
 /* Returns the first match, or NULL. `node` may be NULL. */
 const struct fc_xml_node *fc_xml_first(const struct fc_xml_node *node, const char *path);
+
 /* Returns the first text among the matches that is not empty, or "". `node` may be NULL. */
 const char *fc_xml_text(const struct fc_xml_node *node, const char *path);
 

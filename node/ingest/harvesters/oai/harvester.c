@@ -19,7 +19,7 @@ static const char *const conventional_paths[] = {"oai?verb=Identify",
 
 static bool recognises(const struct fc_source_page *page)
 {
-    return fc_oai_is_answer(page->body);
+    return fc_oai_is_response(page->body);
 }
 
 /* Having this callback makes the crawl keep the fragments of URLs, which hold the harvest's
@@ -30,20 +30,20 @@ static enum fc_err request_body(const char *url, struct fc_buf *body)
     return FC_OK;
 }
 
-static enum fc_source_lack impact_of_loss(const char *url)
+static enum fc_source_page_impact impact_of_loss(const char *url)
 {
     (void)url;
-    return FC_SOURCE_LACKS_ALL; /* a missing page breaks the token chain */
+    return FC_SOURCE_PAGE_REQUIRED; /* a missing page breaks the token chain */
 }
 
-static enum fc_err report_next(const struct fc_source_page *page, struct fc_error *fault)
+static enum fc_err report_next(const struct fc_source_page *page, struct fc_error *error)
 {
     struct fc_oai_step step;
-    enum fc_err err = fc_oai_step(page, &step, fault);
-    if (err == FC_OK && step.sets[0])
-        page->leads->add(page->leads->ctx, step.sets);
-    if (err == FC_OK && step.next[0])
-        page->leads->add(page->leads->ctx, step.next);
+    enum fc_err err = fc_oai_step(page, &step, error);
+    if (err == FC_OK && step.sets_url[0])
+        page->link_sink->add(page->link_sink->ctx, step.sets_url);
+    if (err == FC_OK && step.next_url[0])
+        page->link_sink->add(page->link_sink->ctx, step.next_url);
     return err;
 }
 
@@ -69,11 +69,11 @@ static enum fc_err store_record(void *ctx, const struct fc_oai_record *record)
 }
 
 static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_source_page *page,
-                             struct fc_error *fault)
+                             struct fc_error *error)
 {
-    if (page->leads)
-        return report_next(page, fault);
-    struct fc_oai_step step = {.counts = true};
+    if (page->link_sink)
+        return report_next(page, error);
+    struct fc_oai_step step = {.use_records = true};
     struct reader reader = {catalogue, &step.request, 0};
     struct fc_oai_response response = {.ctx = &reader, .record = store_record};
     struct fc_error parse_error = {0};
@@ -82,9 +82,10 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
     const bool continued = fc_oai_parameter(page->url, "resumptionToken").len > 0;
 
     /* The crawl has validated the page, so one that only continues the list is parsed once. */
-    if (err == FC_OK && (!continued || step.request.first || step.request.spares[0] ||
-                         !fc_oai_request_is(&step.request, "ListRecords")))
-        err = fc_oai_step(page, &step, fault);
+    if (err == FC_OK &&
+        (!continued || step.request.is_source_url || step.request.fallback_formats[0] ||
+         !fc_oai_request_is(&step.request, "ListRecords")))
+        err = fc_oai_step(page, &step, error);
     if (err != FC_OK)
         return err;
 
@@ -94,7 +95,7 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
             &catalogue->odds, FC_RDF_DIAGNOSTIC_PLACE, fc_span_str(step.set),
             fc_span_str("the repository lists no such set, and may have sent all of its records"));
     }
-    if (!step.counts)
+    if (!step.use_records)
         return FC_OK;
 
     err = fc_oai_response_read(page->body, &response, &catalogue->odds, &parse_error);
@@ -102,9 +103,9 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
      * another form. */
     if (step.request.from[0] || strcmp(response.error, "badArgument") == 0)
         return err;
-    catalogue->inventory.broke_off |= response.error[0] && continued;
+    catalogue->inventory.interrupted |= response.error[0] && continued;
     if (response.total > 0)
-        fc_inventory_total(&catalogue->inventory, response.total);
+        fc_inventory_report_total(&catalogue->inventory, response.total);
     return err;
 }
 
@@ -136,9 +137,9 @@ static bool is_gone(const struct fc_source_page *page)
     bool deleted = false;
     struct fc_oai_response response = {.ctx = &deleted, .record = get_deleted_flag};
     struct fc_rdf_diagnostics diagnostics = {0};
-    struct fc_error fault = {0};
+    struct fc_error error = {0};
     bool valid = recognises(page) &&
-                 fc_oai_response_read(page->body, &response, &diagnostics, &fault) == FC_OK;
+                 fc_oai_response_read(page->body, &response, &diagnostics, &error) == FC_OK;
     fc_rdf_diagnostics_finish(&diagnostics);
     return valid && (deleted || strcmp(response.error, "idDoesNotExist") == 0);
 }
@@ -148,9 +149,9 @@ static bool is_live(const struct fc_source_page *page)
     bool deleted = true;
     struct fc_oai_response response = {.ctx = &deleted, .record = get_deleted_flag};
     struct fc_rdf_diagnostics diagnostics = {0};
-    struct fc_error fault = {0};
+    struct fc_error error = {0};
     bool valid = recognises(page) &&
-                 fc_oai_response_read(page->body, &response, &diagnostics, &fault) == FC_OK;
+                 fc_oai_response_read(page->body, &response, &diagnostics, &error) == FC_OK;
     fc_rdf_diagnostics_finish(&diagnostics);
     return valid && !deleted && strcmp(response.verb, "GetRecord") == 0;
 }
@@ -163,17 +164,17 @@ static bool is_filtered(const char *url)
 }
 
 const struct fc_harvester fc_oai_harvester = {.name = "oai-pmh",
-                                              .places = conventional_paths,
-                                              .is = recognises,
+                                              .discovery_urls = conventional_paths,
+                                              .recognises = recognises,
                                               .read = read_page,
-                                              .settle = fc_oai_history_convert,
+                                              .reduce_history = fc_oai_history_convert,
                                               .keeps_pages = true,
                                               .reads_errors = true,
-                                              .stamp = "responseDate>",
-                                              .is_finished = is_final,
-                                              .ask = request_body,
-                                              .without = impact_of_loss,
-                                              .address = record_url,
+                                              .timestamp_prefix = "responseDate>",
+                                              .is_immutable = is_final,
+                                              .build_post_body = request_body,
+                                              .missing_page_impact = impact_of_loss,
+                                              .record_url = record_url,
                                               .is_gone = is_gone,
                                               .is_live = is_live,
                                               .is_filtered = is_filtered};

@@ -128,7 +128,7 @@ static enum fc_err add_newest(void *ctx, const char *key, struct fc_span version
     if (text[0] == LIVE_IN_PIECES)
         return add_pieces(conversion, key, url, text + len + 1);
     if (text[0] == DELETED) {
-        fc_inventory_deleted(&catalogue->inventory, key);
+        fc_inventory_report_deletion(&catalogue->inventory, key);
     } else {
         catalogue->odds.file = "ListRecords";
         fc_oai_record_skip(catalogue, key, text + len + 1);
@@ -160,7 +160,7 @@ static void check_total(struct fc_inventory *inventory, const struct fc_rdf *his
         inventory->total_min += later;
         inventory->total_max += later;
     } else {
-        inventory->complete_only = inventory->broke_off;
+        inventory->complete_only = inventory->interrupted;
     }
 }
 

@@ -8,6 +8,7 @@
 #include "store/util/url.h"
 
 enum { DAY_MS = 24 * 60 * 60 * 1000 };
+
 /* A ListSets request carries this in place of its fallback formats if the set had no records. */
 static const char empty_set[] = "empty";
 
@@ -16,26 +17,26 @@ struct planner {
     struct fc_oai_request next; /* the state for the next request */
     struct fc_catalogue sample; /* records, while the format is on trial */
     uint64_t live_records;
-    struct fc_error *fault;
+    struct fc_error *error;
 };
 
 static bool has_error(const struct fc_oai_step *step, const char *code)
 {
-    return strcmp(step->answer.error, code) == 0;
+    return strcmp(step->response.error, code) == 0;
 }
 
 static enum fc_err refuse(struct planner *planner, const char *why)
 {
-    return fc_error_set(planner->fault, FC_E_FORMAT, "%s", why);
+    return fc_error_set(planner->error, FC_E_FORMAT, "%s", why);
 }
 
 static enum fc_err report_error(struct planner *planner)
 {
-    const struct fc_oai_response *response = &planner->step->answer;
+    const struct fc_oai_response *response = &planner->step->response;
     const struct fc_oai_request *request = &planner->step->request;
     bool stale = has_error(planner->step, "badResumptionToken");
     bool set = !stale && planner->step->set[0] && fc_oai_request_is(request, "ListRecords");
-    return fc_error_set(planner->fault, stale ? FC_E_STALE : FC_E_FORMAT,
+    return fc_error_set(planner->error, stale ? FC_E_STALE : FC_E_FORMAT,
                         "the repository reports %s%s%s%s%s%s", response->error,
                         set ? " for the set " : "", set ? planner->step->set : "",
                         response->reason[0] ? ": " : "", response->reason,
@@ -44,7 +45,7 @@ static enum fc_err report_error(struct planner *planner)
 
 static enum fc_err request_next(struct planner *planner, const char *verb, const char *token)
 {
-    if (!fc_oai_request_url(&planner->next, verb, token, planner->step->next))
+    if (!fc_oai_request_url(&planner->next, verb, token, planner->step->next_url))
         return refuse(planner, "the URL of its next page is too long");
     return FC_OK;
 }
@@ -53,13 +54,13 @@ static enum fc_err request_next(struct planner *planner, const char *verb, const
 
 static enum fc_err try_next_format(struct planner *planner)
 {
-    char *spares = planner->next.spares;
+    char *spares = planner->next.fallback_formats;
     size_t len = strcspn(spares, ";");
     fc_rdf_format(planner->next.format, sizeof planner->next.format, "%.*s", (int)len, spares);
     if (spares[len] == ';')
         len++;
     memmove(spares, spares + len, strlen(spares + len) + 1);
-    planner->next.next[0] = 0;
+    planner->next.next_from[0] = 0;
     return request_next(planner, "ListRecords", "");
 }
 
@@ -68,11 +69,13 @@ static enum fc_err try_next_format(struct planner *planner)
 static enum fc_err choose_format(struct planner *planner)
 {
     for (size_t i = 0; i <= FC_OAI_DUBLIN_CORE; i++) {
-        const char *prefix = i < FC_OAI_DUBLIN_CORE ? planner->step->answer.formats[i] : "oai_dc";
-        size_t len = strlen(planner->next.spares);
-        if (prefix[0] && len + strlen(prefix) + sizeof ";;oai_dc" <= sizeof planner->next.spares) {
-            fc_rdf_format(planner->next.spares + len, sizeof planner->next.spares - len, "%s%s",
-                          len > 0 ? ";" : "", prefix);
+        const char *prefix = i < FC_OAI_DUBLIN_CORE ? planner->step->response.formats[i] : "oai_dc";
+        size_t len = strlen(planner->next.fallback_formats);
+        if (prefix[0] &&
+            len + strlen(prefix) + sizeof ";;oai_dc" <= sizeof planner->next.fallback_formats) {
+            fc_rdf_format(planner->next.fallback_formats + len,
+                          sizeof planner->next.fallback_formats - len, "%s%s", len > 0 ? ";" : "",
+                          prefix);
         }
     }
     return try_next_format(planner);
@@ -97,7 +100,7 @@ static enum fc_err assess_format(struct planner *planner, bool *useless)
     bool rdf = fc_oai_format_of(step->request.format, "") <= FC_OAI_RDF;
     if (planner->live_records == 0) {
         *useless =
-            !rdf && step->answer.records == 0 &&
+            !rdf && step->response.records == 0 &&
             fc_oai_parameter(step->request.url, "resumptionToken").len == 0 &&
             (has_error(step, "cannotDisseminateFormat") || has_error(step, "noRecordsMatch"));
         return FC_OK;
@@ -105,7 +108,7 @@ static enum fc_err assess_format(struct planner *planner, bool *useless)
     enum fc_err err = fc_catalogue_close(&planner->sample);
     *useless = err == FC_OK && fc_dcat_count(planner->sample.rdf) == 0;
     if (!*useless)
-        planner->next.spares[0] = 0;
+        planner->next.fallback_formats[0] = 0;
     return err;
 }
 
@@ -118,24 +121,24 @@ static void verify_set(struct planner *planner)
     struct fc_oai_step *step = planner->step;
     struct fc_oai_request request = {.url = step->request.url};
     memcpy(request.selection, step->request.selection, sizeof request.selection);
-    if (step->answer.records == 0)
-        memcpy(request.spares, empty_set, sizeof empty_set);
-    if (step->set[0] && !step->answer.has_set)
-        (void)fc_oai_request_url(&request, "ListSets", "", step->sets);
+    if (step->response.records == 0)
+        memcpy(request.fallback_formats, empty_set, sizeof empty_set);
+    if (step->set[0] && !step->response.has_set)
+        (void)fc_oai_request_url(&request, "ListSets", "", step->sets_url);
 }
 
 static enum fc_err follow_sets(struct planner *planner)
 {
     struct fc_oai_step *step = planner->step;
-    if (step->answer.has_set || (step->answer.error[0] && !has_error(step, "noSetHierarchy")))
+    if (step->response.has_set || (step->response.error[0] && !has_error(step, "noSetHierarchy")))
         return FC_OK;
-    if (step->answer.token[0])
-        return request_next(planner, "ListSets", step->answer.token);
-    if (strcmp(step->request.spares, empty_set) != 0) {
+    if (step->response.token[0])
+        return request_next(planner, "ListSets", step->response.token);
+    if (strcmp(step->request.fallback_formats, empty_set) != 0) {
         step->set_unlisted = true;
         return FC_OK;
     }
-    return fc_error_set(planner->fault, FC_E_FORMAT,
+    return fc_error_set(planner->error, FC_E_FORMAT,
                         "the repository has no set \"%s\": fedcat source check lists its sets",
                         step->set);
 }
@@ -147,10 +150,10 @@ static enum fc_err follow_sets(struct planner *planner)
 static enum fc_err rephrase(struct planner *planner, struct fc_span token)
 {
     struct fc_buf decoded = {0};
-    if (token.len > 0 && !planner->next.repeats)
-        planner->next.repeats = true;
-    else if (token.len == 0 && !planner->next.seconds && planner->next.from[0])
-        planner->next.seconds = true;
+    if (token.len > 0 && !planner->next.repeats_arguments)
+        planner->next.repeats_arguments = true;
+    else if (token.len == 0 && !planner->next.needs_time && planner->next.from[0])
+        planner->next.needs_time = true;
     else
         return report_error(planner);
 
@@ -176,35 +179,37 @@ static void day_before(const char *date, char out[FC_OAI_DAY_BYTES])
 /* A page is final once the start day of the next list is over. */
 static bool is_past(const struct fc_oai_request *request)
 {
-    return request->history && request->next[0] && strcmp(request->next, request->from) != 0;
+    return request->history && request->next_from[0] &&
+           strcmp(request->next_from, request->from) != 0;
 }
 
 /* Asks for the next page of the list, and at its end for the changes since it began. */
 static enum fc_err follow_list(struct planner *planner, bool continued)
 {
     struct fc_oai_step *step = planner->step;
-    const struct fc_oai_response *response = &step->answer;
+    const struct fc_oai_response *response = &step->response;
     /* Some servers end a list with CSW's nextRecord="0". */
-    bool zero_means_end =
-        planner->next.repeats || (response->total > 0 && response->records >= response->total);
+    bool zero_means_end = planner->next.repeats_arguments ||
+                          (response->total > 0 && response->records >= response->total);
     bool ended = !response->token[0] || (zero_means_end && strcmp(response->token, "0") == 0);
 
-    if (!planner->next.next[0])
-        day_before(response->date, planner->next.next);
-    step->counts = true;
+    if (!planner->next.next_from[0])
+        day_before(response->date, planner->next.next_from);
+    step->use_records = true;
     step->final = is_past(&planner->next) && (continued || response->records > 0);
     if (!ended) {
         enum fc_err err = request_next(planner, "ListRecords", response->token);
-        if (err == FC_OK && strcmp(step->next, step->request.url) == 0)
+        if (err == FC_OK && strcmp(step->next_url, step->request.url) == 0)
             return refuse(planner,
                           "the repository repeats its resumption token, so its list has no end");
         return err;
     }
 
-    if (!planner->next.history || !planner->next.next[0] || (!continued && response->records == 0))
+    if (!planner->next.history || !planner->next.next_from[0] ||
+        (!continued && response->records == 0))
         return FC_OK;
-    memcpy(planner->next.from, planner->next.next, sizeof planner->next.from);
-    planner->next.next[0] = planner->next.spares[0] = 0;
+    memcpy(planner->next.from, planner->next.next_from, sizeof planner->next.from);
+    planner->next.next_from[0] = planner->next.fallback_formats[0] = 0;
     return request_next(planner, "ListRecords", "");
 }
 
@@ -213,7 +218,7 @@ static enum fc_err follow_records(struct planner *planner)
     struct fc_oai_step *step = planner->step;
     struct fc_span token = fc_oai_parameter(step->request.url, "resumptionToken");
     bool useless = false;
-    enum fc_err err = step->request.spares[0] ? assess_format(planner, &useless) : FC_OK;
+    enum fc_err err = step->request.fallback_formats[0] ? assess_format(planner, &useless) : FC_OK;
     if (err != FC_OK || useless) {
         step->final = step->request.history && planner->live_records > 0;
         if (err != FC_OK)
@@ -225,9 +230,9 @@ static enum fc_err follow_records(struct planner *planner)
         step->final = token.len > 0 && is_past(&step->request);
         return rephrase(planner, token);
     }
-    if (step->answer.error[0] && !has_error(step, "noRecordsMatch"))
+    if (step->response.error[0] && !has_error(step, "noRecordsMatch"))
         return report_error(planner);
-    if (!step->answer.error[0] && strcmp(step->answer.verb, "ListRecords") != 0)
+    if (!step->response.error[0] && strcmp(step->response.verb, "ListRecords") != 0)
         return refuse(planner, "the response has neither a list of records nor an error");
     if (token.len == 0 && !step->request.from[0])
         verify_set(planner);
@@ -240,24 +245,24 @@ static enum fc_err plan_next_request(struct planner *planner)
 {
     struct fc_oai_step *step = planner->step;
     const struct fc_oai_request *request = &step->request;
-    if (request->first && step->answer.records > 0 &&
+    if (request->is_source_url && step->response.records > 0 &&
         fc_oai_parameter(request->url, "verb").len == 0) {
         return follow_list(planner, false); /* a saved response */
     }
-    if (request->first && strcmp(step->answer.verb, "Identify") != 0)
+    if (request->is_source_url && strcmp(step->response.verb, "Identify") != 0)
         return request_next(planner, "Identify", "");
-    if (fc_oai_request_is(request, "ListRecords") && !request->first)
+    if (fc_oai_request_is(request, "ListRecords") && !request->is_source_url)
         return follow_records(planner);
     if (fc_oai_request_is(request, "ListSets"))
         return follow_sets(planner);
-    if (step->answer.error[0])
+    if (step->response.error[0])
         return report_error(planner);
     if (fc_oai_request_is(request, "ListMetadataFormats"))
         return choose_format(planner);
 
     /* This is the response to Identify. A selection by date rules out a history, because changes
      * move records out of the range without notice. */
-    planner->next.history = strcmp(step->answer.deleted, "persistent") == 0 &&
+    planner->next.history = strcmp(step->response.deletion_support, "persistent") == 0 &&
                             fc_oai_parameter(request->selection, "from").len == 0 &&
                             fc_oai_parameter(request->selection, "until").len == 0;
     return request_next(planner, request->format[0] ? "ListRecords" : "ListMetadataFormats", "");
@@ -274,33 +279,33 @@ static void decode_set(struct fc_oai_step *step)
 }
 
 enum fc_err fc_oai_step(const struct fc_source_page *page, struct fc_oai_step *step,
-                        struct fc_error *fault)
+                        struct fc_error *error)
 {
-    struct planner planner = {.step = step, .fault = fault};
+    struct planner planner = {.step = step, .error = error};
     struct fc_rdf_diagnostics diagnostics = {0};
     struct fc_error parse_error = {0};
     memset(step, 0, sizeof *step);
-    if (!fc_oai_is_answer(page->body)) {
+    if (!fc_oai_is_response(page->body)) {
         return fc_error_set(
-            fault, FC_E_FORMAT,
+            error, FC_E_FORMAT,
             "the server sent %s instead of an OAI-PMH response: is it under maintenance?",
-            strstr(page->type, "html") ? "a web page" : "something else");
+            strstr(page->media_type, "html") ? "a web page" : "something else");
     }
 
     fc_oai_request_read(page->url, &step->request);
     decode_set(step);
     planner.next = step->request;
-    step->answer.wanted_set = step->set;
-    step->answer.ctx = &planner;
-    step->answer.record = step->request.spares[0] ? add_to_sample : NULL;
-    enum fc_err err = fc_oai_response_read(page->body, &step->answer, &diagnostics, &parse_error);
+    step->response.wanted_set = step->set;
+    step->response.ctx = &planner;
+    step->response.record = step->request.fallback_formats[0] ? add_to_sample : NULL;
+    enum fc_err err = fc_oai_response_read(page->body, &step->response, &diagnostics, &parse_error);
     if (err == FC_E_FORMAT) {
-        fc_error_set(fault, err, "not a valid OAI-PMH response: line %u: %s", parse_error.line,
+        fc_error_set(error, err, "not a valid OAI-PMH response: line %u: %s", parse_error.line,
                      parse_error.text);
     }
     if (err == FC_OK)
         err = plan_next_request(&planner);
-    step->answer.ctx = NULL;
+    step->response.ctx = NULL;
     fc_rdf_diagnostics_finish(&diagnostics);
     fc_catalogue_finish(&planner.sample);
     return err;

@@ -11,17 +11,18 @@
 
 struct fc_oai_step { /* a response, and what follows from it */
     struct fc_oai_request request;
-    struct fc_oai_response answer;
-    char set[FC_OAI_SELECTION_BYTES]; /* the selected set, decoded; "": none */
-    char next[FC_FETCH_URL_BYTES];    /* "": none */
-    char sets[FC_FETCH_URL_BYTES];    /* a ListSets request to verify the set; "": none */
-    bool counts;                      /* its records belong to the catalogue */
-    bool final;                       /* it need not be requested again */
-    bool set_unlisted;                /* the set has records, but ListSets lacks it */
+    struct fc_oai_response response;
+    char set[FC_OAI_SELECTION_BYTES];  /* the selected set, decoded; "": none */
+    char next_url[FC_FETCH_URL_BYTES]; /* "": none */
+    char sets_url[FC_FETCH_URL_BYTES]; /* a ListSets request to verify the set; "": none */
+    bool use_records;                  /* its records belong to the catalogue */
+    bool final;                        /* it need not be requested again */
+    bool set_unlisted;                 /* the set has records, but ListSets lacks it */
 };
+
 /* Parses a response and decides what to request next. Fails with FC_E_FORMAT, or FC_E_STALE for an
- * expired token, each with a message in `fault`; or with FC_E_NOMEM. */
+ * expired token, each with a message in `error`; or with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_oai_step(const struct fc_source_page *page, struct fc_oai_step *step,
-                                    struct fc_error *fault);
+                                    struct fc_error *error);
 
 #endif

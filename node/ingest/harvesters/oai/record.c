@@ -62,10 +62,10 @@ static void list_entries(struct fc_inventory *inventory, const char *key, const 
 
 /* Parses the record separately first, so that an invalid one cannot corrupt the shared graph. */
 static enum fc_err add_rdf(struct fc_catalogue *catalogue, const char *key, struct fc_span metadata,
-                           struct fc_error *fault)
+                           struct fc_error *error)
 {
     struct fc_catalogue alone = {.contexts = catalogue->contexts};
-    enum fc_err err = fc_catalogue_add(&alone, key, FC_RDF_XML, metadata, NULL, fault);
+    enum fc_err err = fc_catalogue_add(&alone, key, FC_RDF_XML, metadata, NULL, error);
     if (err == FC_OK) {
         fc_rdf_sort(alone.rdf);
         list_entries(&catalogue->inventory, key, alone.rdf);
@@ -73,24 +73,24 @@ static enum fc_err add_rdf(struct fc_catalogue *catalogue, const char *key, stru
     fc_catalogue_finish(&alone);
     if (err != FC_OK)
         return err == FC_E_BOUND ? FC_E_FORMAT : err;
-    return fc_catalogue_add(catalogue, key, FC_RDF_XML, metadata, NULL, fault);
+    return fc_catalogue_add(catalogue, key, FC_RDF_XML, metadata, NULL, error);
 }
 
 /* -- any format -------------------------------------------------------------------------------- */
 
 static enum fc_err convert(struct fc_catalogue *catalogue, const char *key, const char *url,
-                           struct fc_span metadata, struct fc_error *fault)
+                           struct fc_span metadata, struct fc_error *error)
 {
     enum fc_oai_format format = format_of(metadata);
     enum fc_err err;
     if (format == FC_OAI_RDF)
-        return add_rdf(catalogue, key, metadata, fault);
+        return add_rdf(catalogue, key, metadata, error);
     if (format == FC_OAI_ISO)
         err = fc_iso_add_bytes(catalogue, key, metadata);
     else if (format == FC_OAI_DATACITE)
-        err = fc_datacite_add(catalogue, key, metadata, fault);
+        err = fc_datacite_add(catalogue, key, metadata, error);
     else
-        err = fc_oai_dc_add(catalogue, key, metadata, fault);
+        err = fc_oai_dc_add(catalogue, key, metadata, error);
     if (err == FC_OK && fc_iri_ok(url)) {
         const struct fc_rdf_term entry = fc_rdf_iri(key), original = fc_rdf_iri(url);
         const struct fc_rdf_term link = fc_rdf_iri(FC_FOAF "isPrimaryTopicOf");
@@ -105,7 +105,7 @@ enum fc_err fc_oai_record_add(struct fc_catalogue *catalogue, const char *key, c
                               struct fc_span metadata)
 {
     fc_rdf_id id;
-    struct fc_error fault = {0};
+    struct fc_error error = {0};
     enum fc_err err = catalogue->rdf ? FC_OK : fc_rdf_create(&catalogue->rdf);
     if (err == FC_OK)
         err = fc_rdf_intern_iri(catalogue->rdf, key, &id);
@@ -113,8 +113,8 @@ enum fc_err fc_oai_record_add(struct fc_catalogue *catalogue, const char *key, c
         return err;
     key = (const char *)fc_rdf_term(catalogue->rdf, id).text.data; /* outlives diagnostics */
     catalogue->odds.file = key;
-    err = convert(catalogue, key, url, metadata, &fault);
+    err = convert(catalogue, key, url, metadata, &error);
     if (err == FC_E_FORMAT)
-        fc_oai_record_skip(catalogue, key, fault.text[0] ? fault.text : "it cannot be read");
+        fc_oai_record_skip(catalogue, key, error.text[0] ? error.text : "it cannot be read");
     return err == FC_E_FORMAT ? FC_OK : err;
 }

@@ -39,7 +39,7 @@ static void read_operator_url(struct fc_oai_request *request)
 {
     static const char *const names[][2] = {
         {"set", "&set="}, {"from", "&from="}, {"until", "&until="}};
-    request->first = true;
+    request->is_source_url = true;
     add_to_field(request->format, sizeof request->format,
                  fc_oai_parameter(request->url, "metadataPrefix"));
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
@@ -58,11 +58,11 @@ void fc_oai_request_read(const char *url, struct fc_oai_request *request)
         char *out;
         size_t size;
     } fields[] = {{request->format, sizeof request->format},
-                  {request->next, sizeof request->next},
+                  {request->next_from, sizeof request->next_from},
                   {request->from, sizeof request->from},
                   {request->selection, sizeof request->selection},
                   {quirks, sizeof quirks},
-                  {request->spares, sizeof request->spares}};
+                  {request->fallback_formats, sizeof request->fallback_formats}};
 
     const char *fragment = url + strcspn(url, "#");
     memset(request, 0, sizeof *request);
@@ -80,8 +80,8 @@ void fc_oai_request_read(const char *url, struct fc_oai_request *request)
             memcpy(fields[i].out, fragment + 1, len); /* the rest is zero */
         fragment = strchr(fragment + 1, ',');
     }
-    request->repeats = strchr(quirks, 'r') != NULL;
-    request->seconds = strchr(quirks, 's') != NULL;
+    request->repeats_arguments = strchr(quirks, 'r') != NULL;
+    request->needs_time = strchr(quirks, 's') != NULL;
 }
 
 /* Writes the URL without the protocol's own arguments, and then the verb. */
@@ -110,7 +110,7 @@ static void put_list_arguments(struct fc_buf *out, const struct fc_oai_request *
     if (request->from[0]) {
         fc_buf_text(out, "&from=");
         fc_buf_text(out, request->from);
-        fc_buf_text(out, request->seconds ? "T00:00:00Z" : "");
+        fc_buf_text(out, request->needs_time ? "T00:00:00Z" : "");
     }
 }
 
@@ -119,14 +119,14 @@ static void put_state(struct fc_buf *out, const struct fc_oai_request *request)
 {
     static const char *const quirks[2][2] = {{"", "s"}, {"r", "rs"}};
     const char *fields[] = {request->format,
-                            request->next,
+                            request->next_from,
                             request->from,
                             request->selection,
-                            quirks[request->repeats][request->seconds],
-                            request->spares};
+                            quirks[request->repeats_arguments][request->needs_time],
+                            request->fallback_formats};
     enum { REQUIRED_FIELDS = 3, ALL_FIELDS = sizeof fields / sizeof fields[0] };
-    bool has_optional =
-        request->selection[0] || request->repeats || request->seconds || request->spares[0];
+    bool has_optional = request->selection[0] || request->repeats_arguments ||
+                        request->needs_time || request->fallback_formats[0];
     size_t count = has_optional ? ALL_FIELDS : REQUIRED_FIELDS;
     fc_buf_text(out, request->history ? "#history" : "#whole");
     for (size_t i = 0; i < count; i++) {
@@ -150,7 +150,7 @@ bool fc_oai_request_url(const struct fc_oai_request *request, const char *verb, 
 {
     struct fc_buf url = {0};
     put_base(&url, request->url, verb);
-    if (strcmp(verb, "ListRecords") == 0 && (!token[0] || request->repeats))
+    if (strcmp(verb, "ListRecords") == 0 && (!token[0] || request->repeats_arguments))
         put_list_arguments(&url, request);
     if (token[0]) {
         fc_buf_text(&url, "&resumptionToken=");

@@ -14,18 +14,21 @@
 enum { FC_OAI_DAY_BYTES = 11, FC_OAI_SELECTION_BYTES = 1024 };
 
 struct fc_oai_request {
-    const char *url; /* borrowed; its other parameters belong to the base URL */
-    bool first;      /* it is the operator's URL, which has no state */
-    bool history;    /* the repository keeps deletions, so only changes are requested */
+    const char *url;    /* borrowed; its other parameters belong to the base URL */
+    bool is_source_url; /* it is the operator's URL, which has no state */
+    bool history;       /* the repository keeps deletions, so only changes are requested */
     char format[FC_OAI_TEXT_BYTES];
     /* The start days of the next list and of this one: 2026-12-24; "": from the beginning. */
-    char next[FC_OAI_DAY_BYTES], from[FC_OAI_DAY_BYTES];
+    char next_from[FC_OAI_DAY_BYTES], from[FC_OAI_DAY_BYTES];
     char selection[FC_OAI_SELECTION_BYTES]; /* the operator's "&set=...&from=...&until=..." */
-    bool repeats;                           /* the server wants all arguments beside a token */
-    bool seconds;                           /* the server refuses a day without a time */
-    char spares[FC_OAI_SPARES_BYTES];       /* formats to try next, separated by ";" */
+    bool repeats_arguments;                 /* the server wants all arguments beside a token */
+    bool needs_time;                        /* the server refuses a day without a time */
+    char
+        fallback_formats[FC_OAI_FALLBACK_FORMATS_BYTES]; /* formats to try next, separated by ";" */
 };
+
 void fc_oai_request_read(const char *url, struct fc_oai_request *request);
+
 /* The value of a parameter as it is written in a URL or a selection; empty if it is absent. */
 struct fc_span fc_oai_parameter(const char *url, const char *name);
 bool fc_oai_request_is(const struct fc_oai_request *request, const char *verb);

@@ -16,6 +16,7 @@ struct declaration { /* a namespace declared by an enclosing element */
     char *text; /* xmlns:dc="..." with a leading space */
     size_t name_len;
 };
+
 /* `depth` is 1 in the root element, 2 in the verb's, 3 in an item such as a record, and 4 in its
  * header or metadata. */
 struct parser {
@@ -24,7 +25,7 @@ struct parser {
     struct declaration *declared;
     size_t declared_count, declared_cap;
     struct fc_buf text; /* of the current element */
-    struct fc_error *fault;
+    struct fc_error *error;
     uint64_t delivered; /* records that an earlier attempt passed on */
     char prefix[FC_OAI_TEXT_BYTES], namespace_iri[FC_OAI_TEXT_BYTES]; /* the current format */
     char spec[FC_OAI_TOKEN_BYTES], name[FC_OAI_TOKEN_BYTES];          /* the current set */
@@ -186,14 +187,15 @@ static void store_text(struct parser *parser, const char *local_name)
         unsigned depth; /* 0: any */
         char *out;
         size_t size;
-    } texts[] = {{"responseDate", 2, response->date, sizeof response->date},
-                 {"error", 2, response->reason, sizeof response->reason},
-                 {"deletedRecord", 3, response->deleted, sizeof response->deleted},
-                 {"resumptionToken", 0, response->token, sizeof response->token},
-                 {"metadataPrefix", 4, parser->prefix, sizeof parser->prefix},
-                 {"metadataNamespace", 4, parser->namespace_iri, sizeof parser->namespace_iri},
-                 {"setSpec", 0, parser->spec, sizeof parser->spec},
-                 {"setName", 4, parser->name, sizeof parser->name}};
+    } texts[] = {
+        {"responseDate", 2, response->date, sizeof response->date},
+        {"error", 2, response->reason, sizeof response->reason},
+        {"deletedRecord", 3, response->deletion_support, sizeof response->deletion_support},
+        {"resumptionToken", 0, response->token, sizeof response->token},
+        {"metadataPrefix", 4, parser->prefix, sizeof parser->prefix},
+        {"metadataNamespace", 4, parser->namespace_iri, sizeof parser->namespace_iri},
+        {"setSpec", 0, parser->spec, sizeof parser->spec},
+        {"setName", 4, parser->name, sizeof parser->name}};
 
     if (parser->header && strcmp(local_name, "identifier") == 0)
         copy_trimmed(parser->id, sizeof parser->id, fc_buf_span(&parser->text));
@@ -256,7 +258,7 @@ static enum fc_err end_item(struct parser *parser, const char *local_name)
             memcpy(response->formats[format], parser->prefix, sizeof parser->prefix);
     } else if (strcmp(local_name, "resumptionToken") == 0 &&
                parser->text.len >= sizeof response->token) {
-        fc_rdf_say(parser->fault, 0, 0, "its resumption token is too long for a URL");
+        fc_rdf_say(parser->error, 0, 0, "its resumption token is too long for a URL");
         err = FC_E_FORMAT;
     }
     parser->prefix[0] = parser->namespace_iri[0] = parser->spec[0] = parser->name[0] = 0;
@@ -296,19 +298,19 @@ static enum fc_err on_text(void *ctx, struct fc_span piece)
     return fc_buf_check(&parser->text);
 }
 
-bool fc_oai_is_answer(struct fc_span bytes)
+bool fc_oai_is_response(struct fc_span bytes)
 {
     struct fc_span head = fc_span_head(bytes, 4096);
     return fc_span_contains(head, "OAI-PMH") && fc_span_contains(head, "openarchives.org/OAI/2.0/");
 }
 
 static enum fc_err parse(struct fc_span bytes, struct fc_oai_response *response,
-                         struct fc_rdf_diagnostics *diagnostics, struct fc_error *fault)
+                         struct fc_rdf_diagnostics *diagnostics, struct fc_error *error)
 {
-    struct parser parser = {.response = response, .fault = fault, .delivered = response->records};
+    struct parser parser = {.response = response, .error = error, .delivered = response->records};
     const struct fc_xml_events events = {&parser, on_start, on_end, on_text};
     response->records = 0;
-    enum fc_err err = fc_xml_events_read(bytes, &events, diagnostics, fault);
+    enum fc_err err = fc_xml_events_read(bytes, &events, diagnostics, error);
     while (parser.declared_count > 0)
         free(parser.declared[--parser.declared_count].text);
     free(parser.declared);
@@ -323,17 +325,17 @@ static enum fc_err parse_salvaged(struct fc_span bytes, struct fc_oai_response *
 {
     struct fc_buf salvaged = {0};
     struct fc_rdf_diagnostics diagnostics = {0};
-    struct fc_error fault = {0};
+    struct fc_error error = {0};
     enum fc_err err = fc_oai_salvage(bytes, &salvaged);
     if (err == FC_OK)
-        err = parse(fc_buf_span(&salvaged), response, &diagnostics, &fault);
+        err = parse(fc_buf_span(&salvaged), response, &diagnostics, &error);
     fc_rdf_diagnostics_finish(&diagnostics);
     fc_buf_finish(&salvaged);
     return err;
 }
 
 enum fc_err fc_oai_response_read(struct fc_span bytes, struct fc_oai_response *response,
-                                 struct fc_rdf_diagnostics *diagnostics, struct fc_error *fault)
+                                 struct fc_rdf_diagnostics *diagnostics, struct fc_error *error)
 {
     struct fc_spill_text converted = {0};
     enum fc_err err = bytes.len > 0 ? fc_xml_text_from_latin(bytes, &converted) : FC_OK;
@@ -341,7 +343,7 @@ enum fc_err fc_oai_response_read(struct fc_span bytes, struct fc_oai_response *r
         bytes = fc_spill_text_span(&converted);
     response->records = 0;
     if (err == FC_OK)
-        err = parse(bytes, response, diagnostics, fault);
+        err = parse(bytes, response, diagnostics, error);
     if (err == FC_E_FORMAT && bytes.len > 0)
         err = parse_salvaged(bytes, response);
     fc_spill_text_finish(&converted);

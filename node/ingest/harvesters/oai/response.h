@@ -4,7 +4,7 @@
 
 #include "store/rdf/parse/xml_events.h"
 
-enum { FC_OAI_TEXT_BYTES = 200, FC_OAI_SPARES_BYTES = 600, FC_OAI_TOKEN_BYTES = 2048 };
+enum { FC_OAI_TEXT_BYTES = 200, FC_OAI_FALLBACK_FORMATS_BYTES = 600, FC_OAI_TOKEN_BYTES = 2048 };
 
 /* Metadata formats, the best first. */
 enum fc_oai_format {
@@ -16,6 +16,7 @@ enum fc_oai_format {
     FC_OAI_DUBLIN_CORE,
     FC_OAI_FORMATS
 };
+
 /* Classifies a format by its prefix and namespace. Returns FC_OAI_FORMATS if it is not
  * supported. */
 enum fc_oai_format fc_oai_format_of(const char *prefix, const char *namespace_iri);
@@ -26,11 +27,12 @@ struct fc_oai_record {
     struct fc_span metadata; /* a standalone document; empty if it is deleted or unusable */
     const char *problem;     /* why it is unusable; else NULL */
 };
+
 struct fc_oai_response {          /* absent values are empty strings */
     char verb[FC_OAI_TEXT_BYTES]; /* the element that holds the result */
     char date[FC_OAI_TEXT_BYTES];
     char error[FC_OAI_TEXT_BYTES], reason[FC_OAI_TEXT_BYTES]; /* error code and message */
-    char deleted[FC_OAI_TEXT_BYTES];                 /* deletion support: "persistent"... */
+    char deletion_support[FC_OAI_TEXT_BYTES];        /* deletion support: "persistent"... */
     char formats[FC_OAI_FORMATS][FC_OAI_TEXT_BYTES]; /* the first prefix of each kind */
     char token[FC_OAI_TOKEN_BYTES];                  /* resumption token */
     uint64_t records, total;                         /* total: completeListSize; 0: unknown */
@@ -41,12 +43,14 @@ struct fc_oai_response {          /* absent values are empty strings */
     enum fc_err (*record)(void *ctx, const struct fc_oai_record *record);
     enum fc_err (*set)(void *ctx, const char *spec, const char *name);
 };
+
 /* Whether the bytes are an OAI-PMH response. */
-bool fc_oai_is_answer(struct fc_span bytes);
+bool fc_oai_is_response(struct fc_span bytes);
+
 /* A record that is not well-formed is passed on as unusable. Errors are as for fc_xml_events_read,
  * or the error from a callback. */
 FC_MUST_USE enum fc_err fc_oai_response_read(struct fc_span bytes, struct fc_oai_response *response,
                                              struct fc_rdf_diagnostics *diagnostics,
-                                             struct fc_error *fault);
+                                             struct fc_error *error);
 
 #endif

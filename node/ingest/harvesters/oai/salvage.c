@@ -63,10 +63,10 @@ static const uint8_t *find_record(const uint8_t *at, const uint8_t *end)
     return at;
 }
 
-static bool is_well_formed(struct fc_span element, struct fc_error *fault)
+static bool is_well_formed(struct fc_span element, struct fc_error *error)
 {
     struct fc_rdf_diagnostics diagnostics = {0};
-    enum fc_err err = fc_xml_events_read(element, NULL, &diagnostics, fault);
+    enum fc_err err = fc_xml_events_read(element, NULL, &diagnostics, error);
     fc_rdf_diagnostics_finish(&diagnostics);
     return err == FC_OK;
 }
@@ -85,15 +85,15 @@ static void put_without_declarations(struct fc_buf *out, const uint8_t *at, cons
 
 static void put_record(struct fc_buf *out, const uint8_t *at, const uint8_t *end)
 {
-    struct fc_error fault = {0};
+    struct fc_error error = {0};
     size_t start = out->len;
     put_without_declarations(out, at, end);
-    if (out->failed || is_well_formed(fc_span(out->data + start, out->len - start), &fault))
+    if (out->failed || is_well_formed(fc_span(out->data + start, out->len - start), &error))
         return;
 
     out->len = start;
     fc_buf_text(out, "<record malformed=\"");
-    for (const char *c = fault.text; *c; c++) {
+    for (const char *c = error.text; *c; c++) {
         bool is_unsafe = *c < ' ' || *c > '~' || strchr("\"<&", *c);
         fc_buf_append(out, is_unsafe ? "'" : c, 1);
     }
@@ -101,7 +101,7 @@ static void put_record(struct fc_buf *out, const uint8_t *at, const uint8_t *end
 
     at = find_tag(at, end, "header");
     struct fc_span header = between(at, after_tag(find_tag(at, end, "/header"), end));
-    if (is_well_formed(header, &fault))
+    if (is_well_formed(header, &error))
         fc_buf_put(out, header);
     fc_buf_text(out, "</record>");
 }

@@ -45,14 +45,14 @@ static bool fetch_page(const struct fc_crawl_setup *source, struct fc_fetch *fet
     struct fc_fetch_head head;
     struct fc_buf body = {0};
     struct fc_rdf_diagnostics diagnostics = {0};
-    struct fc_error fault = {0};
+    struct fc_error error = {0};
     unsigned status = 0;
     bool ok = fc_oai_request_url(&base, "ListSets", response->token, url) &&
               fc_credential_fetch(source->credential, source->url, fetch, &request, &body, &head,
                                   &status, NULL) == FC_OK;
     *response = (struct fc_oai_response){.ctx = sets, .set = add_set};
     ok = ok && status == 200 &&
-         fc_oai_response_read(fc_buf_span(&body), response, &diagnostics, &fault) == FC_OK;
+         fc_oai_response_read(fc_buf_span(&body), response, &diagnostics, &error) == FC_OK;
     fc_rdf_diagnostics_finish(&diagnostics);
     fc_buf_finish(&body);
     return ok && strcmp(response->verb, "ListSets") == 0;
@@ -62,11 +62,11 @@ void fc_oai_sets_fetch(const struct fc_crawl_setup *source, struct fc_oai_sets *
 {
     const struct fc_fetch_setup setup = {.timeout_ms = TIMEOUT_MS,
                                          .bytes_max = PAGE_BYTES,
-                                         .accept = fc_crawl_accepted,
+                                         .accept = fc_crawl_accept_header,
                                          .public_only = !source->any_address};
     struct fc_oai_response response = {.records = 0};
     struct fc_fetch *fetch = NULL;
-    if (source->kind != &fc_oai_harvester || fc_fetch_create(&setup, &fetch) != FC_OK)
+    if (source->harvester != &fc_oai_harvester || fc_fetch_create(&setup, &fetch) != FC_OK)
         return;
     for (unsigned page = 0; page == 0 || (sets->more && page < PAGES); page++) {
         if (!fetch_page(source, fetch, sets, &response))

@@ -7,11 +7,13 @@
 struct fc_oai_set {
     char *spec, *name;
 };
+
 struct fc_oai_sets { /* all zero is empty */
     struct fc_oai_set *list;
     size_t count, cap;
     bool more; /* the list is cut short */
 };
+
 /* Uses the kind, URL, credential and address rule of `source`. Other kinds of sources, and
  * repositories that do not answer, have no sets. */
 void fc_oai_sets_fetch(const struct fc_crawl_setup *source, struct fc_oai_sets *sets);

@@ -16,9 +16,9 @@ static bool put_iri_value(const struct fc_shacl_reader *reader, fc_rdf_id id, in
                           const char *label, struct fc_buf *out)
 {
     struct fc_shacl_range values = fc_shacl_read_all(reader, id, keyword);
-    if (values.count == 0 || fc_rdf_kind(reader->graph.rdf, values.at[0].o) != FC_RDF_IRI)
+    if (values.count == 0 || fc_rdf_kind(reader->graph.rdf, values.triples[0].o) != FC_RDF_IRI)
         return false;
-    struct fc_rdf_term term = fc_rdf_term(reader->graph.rdf, values.at[0].o);
+    struct fc_rdf_term term = fc_rdf_term(reader->graph.rdf, values.triples[0].o);
     fc_buf_text(out, label);
     fc_shacl_term_put(out, &term);
     return true;
@@ -54,7 +54,7 @@ static void add_notice(struct fc_shacl_reader *reader, const struct fc_shacl_sha
     fc_buf_text(&line, lead);
     fc_buf_put(&line, fc_buf_span(&reader->problem));
 
-    char *text = fc_shacl_reader_take(reader, line.len + 1, 1);
+    char *text = fc_shacl_reader_alloc(reader, line.len + 1, 1);
     if (text && !line.failed && !reader->problem.failed &&
         fc_list_room_of(shapes->notices, shapes->notice_count)) {
         memcpy(text, line.data, line.len);
@@ -82,19 +82,19 @@ static void add_unchecked_notices(struct fc_shacl_reader *reader,
             if (keyword == FC_SH_TARGET)
                 reader->shapes->unchecked_targets++;
             else
-                reader->shapes->traits[shape->index].noticed = true;
+                reader->shapes->traits[shape->index].has_notice = true;
         }
     }
 
     for (size_t i = 0; i < about.count; i++) {
-        fc_rdf_id component = reader->terms[about.at[i].p].component;
+        fc_rdf_id component = reader->terms[about.triples[i].p].component;
         if (component != FC_RDF_NONE && component != last) {
             struct fc_rdf_term term = fc_rdf_term(reader->graph.rdf, component);
             fc_buf_text(&reader->problem, "the constraint component ");
             fc_shacl_term_put(&reader->problem, &term);
             fc_buf_text(&reader->problem, " is not part of SHACL Core and is left unchecked");
             add_notice(reader, shape, FC_SHACL_NOTICE_UNCHECKED, lead);
-            reader->shapes->traits[shape->index].noticed = true;
+            reader->shapes->traits[shape->index].has_notice = true;
             last = component;
         }
     }
@@ -104,10 +104,10 @@ static void add_unchecked_notices(struct fc_shacl_reader *reader,
 static struct fc_shacl_texts read_texts(struct fc_shacl_reader *reader, fc_rdf_id id, int keyword)
 {
     struct fc_shacl_range values = fc_shacl_read_all(reader, id, keyword);
-    struct fc_rdf_term *items = fc_shacl_reader_take(reader, values.count, sizeof *items);
+    struct fc_rdf_term *items = fc_shacl_reader_alloc(reader, values.count, sizeof *items);
     size_t count = 0;
     for (size_t i = 0; items && i < values.count; i++) {
-        items[count] = fc_rdf_term(reader->graph.rdf, values.at[i].o);
+        items[count] = fc_rdf_term(reader->graph.rdf, values.triples[i].o);
         if (items[count].kind == FC_RDF_LITERAL)
             count++;
     }
@@ -118,7 +118,7 @@ static struct fc_rdf_term read_first(const struct fc_shacl_reader *reader, fc_rd
                                      int keyword)
 {
     struct fc_shacl_range values = fc_shacl_read_all(reader, id, keyword);
-    return values.count > 0 ? fc_rdf_term(reader->graph.rdf, values.at[0].o)
+    return values.count > 0 ? fc_rdf_term(reader->graph.rdf, values.triples[0].o)
                             : (struct fc_rdf_term){0};
 }
 
@@ -164,10 +164,11 @@ static void read_shape_path(struct fc_shacl_reader *reader, struct fc_shacl_shap
 {
     fc_rdf_id node = fc_shacl_read_one(reader, shape->id, FC_SH_PATH);
     if (node != FC_RDF_NONE) {
-        struct fc_shacl_path *path = fc_shacl_reader_take(reader, 1, sizeof *path);
+        struct fc_shacl_path *path = fc_shacl_reader_alloc(reader, 1, sizeof *path);
         if (path && fc_shacl_read_path(reader, node, path))
             shape->path = path;
-    } else if (fc_shacl_graph_to(&reader->graph, shape->id, reader->words[FC_SH_PROPERTY]).count) {
+    } else if (fc_shacl_graph_to(&reader->graph, shape->id, reader->keywords[FC_SH_PROPERTY])
+                   .count) {
         fc_shacl_reader_reject(reader, FC_SH_PATH, "is missing, which a value of sh:property needs",
                                FC_RDF_NONE);
     }
@@ -183,11 +184,11 @@ static int by_index(const void *a, const void *b)
 static void read_properties(struct fc_shacl_reader *reader, struct fc_shacl_shape *shape)
 {
     struct fc_shacl_range values = fc_shacl_read_all(reader, shape->id, FC_SH_PROPERTY);
-    const struct fc_shacl_shape **list = fc_shacl_reader_take(reader, values.count, sizeof *list);
+    const struct fc_shacl_shape **list = fc_shacl_reader_alloc(reader, values.count, sizeof *list);
     if (!list)
         return;
     for (size_t i = 0; i < values.count; i++) {
-        list[i] = fc_shacl_read_reference(reader, FC_SH_PROPERTY, values.at[i].o);
+        list[i] = fc_shacl_read_reference(reader, FC_SH_PROPERTY, values.triples[i].o);
         if (!list[i])
             return;
     }
@@ -214,7 +215,7 @@ static bool read_targets(struct fc_shacl_reader *reader, const struct fc_shacl_s
         int keyword = FC_SH_TARGET_NODE + kind; /* both enums list the targets in the same order */
         struct fc_shacl_range values = fc_shacl_read_all(reader, shape->id, keyword);
         for (size_t i = 0; i < values.count; i++) {
-            fc_rdf_id term = values.at[i].o;
+            fc_rdf_id term = values.triples[i].o;
             if (kind == FC_SHACL_TARGET_NODE ||
                 fc_rdf_kind(reader->graph.rdf, term) == FC_RDF_IRI) {
                 add_target(reader, (struct fc_shacl_target){(enum fc_shacl_target_kind)kind, term,
@@ -252,7 +253,7 @@ static void read_shape(struct fc_shacl_reader *reader, struct fc_shacl_shape *sh
     if (reader->problem.len > 0) {
         shape->malformed = shape->deactivated = true;
         shape->constraint_count = shape->property_count = 0;
-        reader->shapes->traits[shape->index].noticed = true;
+        reader->shapes->traits[shape->index].has_notice = true;
         add_notice(reader, shape, FC_SHACL_NOTICE_MALFORMED, " is malformed and is ignored: ");
     } else {
         if (targeted)
@@ -276,7 +277,7 @@ static void index_targets(struct fc_shacl_reader *reader)
 {
     struct fc_shacl_shapes *shapes = reader->shapes;
     fc_rdf_id last = FC_RDF_NONE;
-    shapes->classes = fc_shacl_reader_take(reader, shapes->target_count, sizeof *shapes->classes);
+    shapes->classes = fc_shacl_reader_alloc(reader, shapes->target_count, sizeof *shapes->classes);
     if (!shapes->classes || shapes->target_count == 0)
         return;
 

@@ -120,8 +120,8 @@ static bool read_pattern(const struct draft *draft)
 
 static bool set_members(const struct draft *draft, struct fc_shacl_list list)
 {
-    struct fc_rdf_term *values = fc_shacl_reader_take(draft->reader, list.count, sizeof *values);
-    fc_rdf_id *sorted = fc_shacl_reader_take(draft->reader, list.count, sizeof *sorted);
+    struct fc_rdf_term *values = fc_shacl_reader_alloc(draft->reader, list.count, sizeof *values);
+    fc_rdf_id *sorted = fc_shacl_reader_alloc(draft->reader, list.count, sizeof *sorted);
     if (!values || !sorted)
         return false;
     for (size_t i = 0; i < list.count; i++) {
@@ -175,16 +175,17 @@ static bool read_closed(const struct draft *draft)
         return false;
 
     for (size_t i = 0; i < properties.count; i++) {
-        struct fc_shacl_range paths = fc_shacl_read_all(reader, properties.at[i].o, FC_SH_PATH);
+        struct fc_shacl_range paths =
+            fc_shacl_read_all(reader, properties.triples[i].o, FC_SH_PATH);
         if (!fc_shacl_reader_spend(reader, FC_SH_PROPERTY, paths.count))
             continue;
         for (size_t k = 0; k < paths.count; k++)
-            if (fc_rdf_kind(reader->graph.rdf, paths.at[k].o) == FC_RDF_IRI)
-                fc_buf_append(&allowed, &paths.at[k].o, sizeof(fc_rdf_id));
+            if (fc_rdf_kind(reader->graph.rdf, paths.triples[k].o) == FC_RDF_IRI)
+                fc_buf_append(&allowed, &paths.triples[k].o, sizeof(fc_rdf_id));
     }
     for (size_t i = 0; i < lists.count; i++) {
         struct fc_shacl_list ignored;
-        if (fc_shacl_read_list(reader, FC_SH_IGNORED_PROPERTIES, lists.at[i].o, &ignored))
+        if (fc_shacl_read_list(reader, FC_SH_IGNORED_PROPERTIES, lists.triples[i].o, &ignored))
             fc_buf_append(&allowed, ignored.ids, ignored.count * sizeof(fc_rdf_id));
     }
     reader->failed |= allowed.failed;
@@ -199,7 +200,7 @@ static bool read_closed(const struct draft *draft)
 static bool set_shapes(const struct draft *draft, int keyword, struct fc_shacl_list list)
 {
     const struct fc_shacl_shape **shapes =
-        fc_shacl_reader_take(draft->reader, list.count, sizeof *shapes);
+        fc_shacl_reader_alloc(draft->reader, list.count, sizeof *shapes);
     for (size_t i = 0; shapes && i < list.count; i++) {
         shapes[i] = fc_shacl_read_reference(draft->reader, keyword, list.ids[i]);
         if (!shapes[i])
@@ -223,23 +224,24 @@ static bool read_siblings(const struct draft *draft, fc_rdf_id own_shape)
 {
     struct fc_shacl_reader *reader = draft->reader;
     struct fc_shacl_range parents =
-        fc_shacl_graph_to(&reader->graph, draft->shape->id, reader->words[FC_SH_PROPERTY]);
+        fc_shacl_graph_to(&reader->graph, draft->shape->id, reader->keywords[FC_SH_PROPERTY]);
     size_t capacity = 0;
     for (size_t i = 0; i < parents.count; i++)
-        capacity += fc_shacl_read_all(reader, parents.at[i].s, FC_SH_PROPERTY).count;
+        capacity += fc_shacl_read_all(reader, parents.triples[i].s, FC_SH_PROPERTY).count;
     if (!fc_shacl_reader_spend(reader, FC_SH_QUALIFIED_DISJOINT, capacity))
         return false;
 
     const struct fc_shacl_shape **siblings =
-        fc_shacl_reader_take(reader, capacity, sizeof *siblings);
+        fc_shacl_reader_alloc(reader, capacity, sizeof *siblings);
     for (size_t i = 0; siblings && i < parents.count; i++) {
-        struct fc_shacl_range others = fc_shacl_read_all(reader, parents.at[i].s, FC_SH_PROPERTY);
+        struct fc_shacl_range others =
+            fc_shacl_read_all(reader, parents.triples[i].s, FC_SH_PROPERTY);
         for (size_t k = 0; k < others.count; k++) {
             struct fc_shacl_range shape =
-                fc_shacl_read_all(reader, others.at[k].o, FC_SH_QUALIFIED_VALUE_SHAPE);
-            if (shape.count != 1 || shape.at[0].o == own_shape)
+                fc_shacl_read_all(reader, others.triples[k].o, FC_SH_QUALIFIED_VALUE_SHAPE);
+            if (shape.count != 1 || shape.triples[0].o == own_shape)
                 continue;
-            const struct fc_shacl_term_info *sibling = &reader->terms[shape.at[0].o];
+            const struct fc_shacl_term_info *sibling = &reader->terms[shape.triples[0].o];
             if (sibling->is_shape)
                 siblings[draft->operands->sibling_count++] = &reader->shapes->list[sibling->shape];
         }
@@ -319,8 +321,8 @@ void fc_shacl_read_constraints(struct fc_shacl_reader *reader, struct fc_shacl_s
     size_t capacity = 0;
     for (int keyword = 0; keyword <= FC_SH_LAST_COMPONENT; keyword++)
         capacity += fc_shacl_read_all(reader, shape->id, keyword).count;
-    struct fc_shacl_constraint *list = fc_shacl_reader_take(reader, capacity, sizeof *list);
-    struct fc_shacl_operands *operands = fc_shacl_reader_take(reader, capacity, sizeof *operands);
+    struct fc_shacl_constraint *list = fc_shacl_reader_alloc(reader, capacity, sizeof *list);
+    struct fc_shacl_operands *operands = fc_shacl_reader_alloc(reader, capacity, sizeof *operands);
     shape->constraints = list;
     if (!list || !operands)
         return;
@@ -330,7 +332,7 @@ void fc_shacl_read_constraints(struct fc_shacl_reader *reader, struct fc_shacl_s
         for (size_t i = 0; i < values.count && reader->problem.len == 0; i++) {
             size_t at = shape->constraint_count;
             const struct draft draft = {reader,        shape,   &list[at],
-                                        &operands[at], keyword, values.at[i].o};
+                                        &operands[at], keyword, values.triples[i].o};
             operands[at] = (struct fc_shacl_operands){.parameter = draft.value};
             list[at] = (struct fc_shacl_constraint){.component = (enum fc_shacl_component)keyword,
                                                     .parameter =

@@ -8,12 +8,14 @@
 #include "store/util/list.h"
 
 #define NO_VERTEX UINT32_MAX
+
 struct vertex {
     size_t first_edge, next_edge, end_edge; /* its range in `edges`, and the next one to follow */
     uint32_t order, lowlink;                /* Tarjan's index and lowlink; 0 until it is visited */
     uint32_t parent, below; /* the previous vertex on the search path, and on the stack */
     bool finished;          /* its component is complete, and it has left the stack */
 };
+
 struct search {
     struct fc_shacl_traits *traits;
     struct vertex *vertices; /* by shape index */
@@ -63,7 +65,7 @@ static void finish_component(struct search *search, uint32_t root)
     uint32_t bottom = search->vertices[root].below;
     bool recursive = false, partial = false;
     for (uint32_t at = search->top; at != bottom; at = search->vertices[at].below) {
-        partial |= search->traits[at].noticed;
+        partial |= search->traits[at].has_notice;
         for (size_t i = search->vertices[at].first_edge; i < search->vertices[at].end_edge; i++) {
             recursive |= !search->vertices[search->edges[i]].finished;
             partial |= search->traits[search->edges[i]].partial;

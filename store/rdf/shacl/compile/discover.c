@@ -25,13 +25,13 @@ static void mark_component(struct fc_shacl_reader *reader, fc_rdf_id id)
 {
     struct fc_shacl_range parameters = fc_shacl_read_all(reader, id, FC_SH_PARAMETER);
     for (size_t i = 0; i < parameters.count && !in_shacl_namespace(reader, id); i++) {
-        struct fc_shacl_range path = fc_shacl_read_all(reader, parameters.at[i].o, FC_SH_PATH);
+        struct fc_shacl_range path = fc_shacl_read_all(reader, parameters.triples[i].o, FC_SH_PATH);
         struct fc_shacl_range optional =
-            fc_shacl_read_all(reader, parameters.at[i].o, FC_SH_OPTIONAL);
+            fc_shacl_read_all(reader, parameters.triples[i].o, FC_SH_OPTIONAL);
         bool is_optional =
-            optional.count > 0 && fc_shacl_read_flag(reader, FC_SH_OPTIONAL, optional.at[0].o);
-        if (path.count == 1 && !is_optional && !in_shacl_namespace(reader, path.at[0].o))
-            reader->terms[path.at[0].o].component = id;
+            optional.count > 0 && fc_shacl_read_flag(reader, FC_SH_OPTIONAL, optional.triples[0].o);
+        if (path.count == 1 && !is_optional && !in_shacl_namespace(reader, path.triples[0].o))
+            reader->terms[path.triples[0].o].component = id;
     }
 }
 
@@ -48,7 +48,7 @@ static void mark_instances(struct fc_shacl_reader *reader, const char *class_iri
     for (size_t i = 0; i < count; i++) {
         struct fc_shacl_range instances = fc_shacl_graph_to(graph, classes[i], graph->type);
         for (size_t k = 0; k < instances.count; k++)
-            mark(reader, instances.at[k].s);
+            mark(reader, instances.triples[k].s);
     }
     free(classes);
 }
@@ -64,13 +64,13 @@ static void mark_child(struct fc_shacl_reader *reader, fc_rdf_id parent, fc_rdf_
  * before. */
 static void mark_members(struct fc_shacl_reader *reader, fc_rdf_id parent, fc_rdf_id cell)
 {
-    while (!reader->terms[cell].is_listed) {
-        struct fc_shacl_range first = fc_shacl_graph_from(&reader->graph, cell, reader->first);
-        struct fc_shacl_range rest = fc_shacl_graph_from(&reader->graph, cell, reader->rest);
-        reader->terms[cell].is_listed = true;
+    while (!reader->terms[cell].is_visited_cell) {
+        struct fc_shacl_range first = fc_shacl_graph_from(&reader->graph, cell, reader->rdf_first);
+        struct fc_shacl_range rest = fc_shacl_graph_from(&reader->graph, cell, reader->rdf_rest);
+        reader->terms[cell].is_visited_cell = true;
         if (first.count == 1 && rest.count == 1) {
-            mark_child(reader, parent, first.at[0].o);
-            cell = rest.at[0].o;
+            mark_child(reader, parent, first.triples[0].o);
+            cell = rest.triples[0].o;
         }
     }
 }
@@ -79,7 +79,7 @@ static void mark_members(struct fc_shacl_reader *reader, fc_rdf_id parent, fc_rd
 static void mark_statement(struct fc_shacl_reader *reader, const struct fc_rdf_triple *statement)
 {
     int keyword = 0;
-    while (keyword <= FC_SH_QUALIFIED_VALUE_SHAPE && reader->words[keyword] != statement->p)
+    while (keyword <= FC_SH_QUALIFIED_VALUE_SHAPE && reader->keywords[keyword] != statement->p)
         keyword++;
     if (keyword <= FC_SH_QUALIFIED_VALUE_SHAPE)
         mark_shape(reader, statement->s);
@@ -101,17 +101,17 @@ void fc_shacl_discover(struct fc_shacl_reader *reader)
     mark_instances(reader, FC_SHACL_RDFS "Class", mark_class);
     mark_instances(reader, FC_SHACL_NS "ConstraintComponent", mark_component);
     for (size_t i = 0; i < reader->graph.all.count; i++)
-        mark_statement(reader, &reader->graph.all.at[i]);
+        mark_statement(reader, &reader->graph.all.triples[i]);
 
-    for (fc_rdf_id id = 0; id < reader->graph.terms; id++)
+    for (fc_rdf_id id = 0; id < reader->graph.term_count; id++)
         if (reader->terms[id].is_shape)
             count++;
-    shapes->list = fc_shacl_reader_take(reader, count, sizeof *shapes->list);
-    shapes->traits = fc_shacl_reader_take(reader, count, sizeof *shapes->traits);
+    shapes->list = fc_shacl_reader_alloc(reader, count, sizeof *shapes->list);
+    shapes->traits = fc_shacl_reader_alloc(reader, count, sizeof *shapes->traits);
     if (!shapes->list || !shapes->traits)
         return;
 
-    for (fc_rdf_id id = 0; id < reader->graph.terms; id++) {
+    for (fc_rdf_id id = 0; id < reader->graph.term_count; id++) {
         if (reader->terms[id].is_shape) {
             uint32_t index = (uint32_t)shapes->count++;
             reader->terms[id].shape = index;

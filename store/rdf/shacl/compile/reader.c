@@ -9,8 +9,8 @@ enum { BASE_WORK = 1000 * 1000, WORK_PER_STATEMENT = 8 };
 
 #define COMPONENT_ROW(name, label, parameter) FC_SHACL_NS parameter,
 #define WORD_ROW(name, text)                  FC_SHACL_NS text,
-static const char *const keyword_iris[FC_SH_WORDS] = {FC_SHACL_COMPONENT_TABLE(COMPONENT_ROW)
-                                                          FC_SHACL_WORD_TABLE(WORD_ROW)};
+static const char *const keyword_iris[FC_SH_KEYWORD_COUNT] = {
+    FC_SHACL_COMPONENT_TABLE(COMPONENT_ROW) FC_SHACL_KEYWORD_TABLE(WORD_ROW)};
 
 enum fc_err fc_shacl_reader_init(struct fc_shacl_reader *reader, struct fc_shacl_shapes *shapes)
 {
@@ -18,16 +18,16 @@ enum fc_err fc_shacl_reader_init(struct fc_shacl_reader *reader, struct fc_shacl
     size_t terms = fc_rdf_term_count(rdf);
     *reader = (struct fc_shacl_reader){.shapes = shapes,
                                        .terms = calloc(terms + 1, sizeof *reader->terms),
-                                       .first = fc_rdf_find_iri(rdf, FC_RDF_NS "first"),
-                                       .rest = fc_rdf_find_iri(rdf, FC_RDF_NS "rest"),
-                                       .nil = fc_rdf_find_iri(rdf, FC_RDF_NS "nil")};
+                                       .rdf_first = fc_rdf_find_iri(rdf, FC_RDF_NS "first"),
+                                       .rdf_rest = fc_rdf_find_iri(rdf, FC_RDF_NS "rest"),
+                                       .rdf_nil = fc_rdf_find_iri(rdf, FC_RDF_NS "nil")};
     if (!reader->terms || fc_shacl_graph_index(&reader->graph, rdf) != FC_OK)
         return FC_E_NOMEM;
     for (size_t i = 0; i < terms; i++)
         reader->terms[i].parent = reader->terms[i].component = FC_RDF_NONE;
-    for (size_t i = 0; i < FC_SH_WORDS; i++)
-        reader->words[i] = fc_rdf_find_iri(rdf, keyword_iris[i]);
-    reader->items_left = BASE_WORK + WORK_PER_STATEMENT * reader->graph.all.count;
+    for (size_t i = 0; i < FC_SH_KEYWORD_COUNT; i++)
+        reader->keywords[i] = fc_rdf_find_iri(rdf, keyword_iris[i]);
+    reader->work_left = BASE_WORK + WORK_PER_STATEMENT * reader->graph.all.count;
     return fc_shacl_graph_invert(&reader->graph);
 }
 
@@ -38,9 +38,9 @@ void fc_shacl_reader_finish(struct fc_shacl_reader *reader)
     free(reader->terms);
 }
 
-void *fc_shacl_reader_take(struct fc_shacl_reader *reader, size_t count, size_t item_bytes)
+void *fc_shacl_reader_alloc(struct fc_shacl_reader *reader, size_t count, size_t item_bytes)
 {
-    void *memory = fc_arena_take(&reader->shapes->arena, count * item_bytes);
+    void *memory = fc_arena_alloc(&reader->shapes->arena, count * item_bytes);
     if (!memory) {
         reader->failed = true;
         return NULL;
@@ -67,18 +67,18 @@ bool fc_shacl_reader_reject(struct fc_shacl_reader *reader, int keyword, const c
 
 bool fc_shacl_reader_spend(struct fc_shacl_reader *reader, int keyword, uint64_t items)
 {
-    if (items > reader->items_left) {
+    if (items > reader->work_left) {
         return fc_shacl_reader_reject(
             reader, keyword, "exceeds the work limit for compiling one set of shapes", FC_RDF_NONE);
     }
-    reader->items_left -= items;
+    reader->work_left -= items;
     return true;
 }
 
 struct fc_shacl_range fc_shacl_read_all(const struct fc_shacl_reader *reader, fc_rdf_id subject,
                                         int keyword)
 {
-    return fc_shacl_graph_from(&reader->graph, subject, reader->words[keyword]);
+    return fc_shacl_graph_from(&reader->graph, subject, reader->keywords[keyword]);
 }
 
 fc_rdf_id fc_shacl_read_one(struct fc_shacl_reader *reader, fc_rdf_id subject, int keyword)
@@ -86,7 +86,7 @@ fc_rdf_id fc_shacl_read_one(struct fc_shacl_reader *reader, fc_rdf_id subject, i
     struct fc_shacl_range values = fc_shacl_read_all(reader, subject, keyword);
     if (values.count > 1)
         fc_shacl_reader_reject(reader, keyword, "must not have several values", FC_RDF_NONE);
-    return values.count == 1 ? values.at[0].o : FC_RDF_NONE;
+    return values.count == 1 ? values.triples[0].o : FC_RDF_NONE;
 }
 
 /* SHACL names only the literal true, and W3C's tests require that "1" does not count. */
@@ -105,9 +105,9 @@ bool fc_shacl_read_flag(struct fc_shacl_reader *reader, int keyword, fc_rdf_id v
 /* Returns the rest of a list, or FC_RDF_NONE if `cell` is not a well-formed list cell. */
 static fc_rdf_id list_rest(const struct fc_shacl_reader *reader, fc_rdf_id cell)
 {
-    struct fc_shacl_range first = fc_shacl_graph_from(&reader->graph, cell, reader->first);
-    struct fc_shacl_range rest = fc_shacl_graph_from(&reader->graph, cell, reader->rest);
-    return first.count == 1 && rest.count == 1 ? rest.at[0].o : FC_RDF_NONE;
+    struct fc_shacl_range first = fc_shacl_graph_from(&reader->graph, cell, reader->rdf_first);
+    struct fc_shacl_range rest = fc_shacl_graph_from(&reader->graph, cell, reader->rdf_rest);
+    return first.count == 1 && rest.count == 1 ? rest.triples[0].o : FC_RDF_NONE;
 }
 
 bool fc_shacl_read_list(struct fc_shacl_reader *reader, int keyword, fc_rdf_id head,
@@ -116,7 +116,7 @@ bool fc_shacl_read_list(struct fc_shacl_reader *reader, int keyword, fc_rdf_id h
     size_t count = 0;
     fc_rdf_id checkpoint = head; /* Brent's cycle detection */
     *list = (struct fc_shacl_list){0};
-    for (fc_rdf_id cell = head; cell != reader->nil; count++) {
+    for (fc_rdf_id cell = head; cell != reader->rdf_nil; count++) {
         if ((count & (count - 1)) == 0) /* 0 or a power of two */
             checkpoint = cell;
         cell = list_rest(reader, cell);
@@ -131,11 +131,11 @@ bool fc_shacl_read_list(struct fc_shacl_reader *reader, int keyword, fc_rdf_id h
             return false;
     }
 
-    fc_rdf_id *ids = fc_shacl_reader_take(reader, count, sizeof *ids);
+    fc_rdf_id *ids = fc_shacl_reader_alloc(reader, count, sizeof *ids);
     if (!ids)
         return false;
     for (size_t i = 0; i < count; i++) {
-        ids[i] = fc_shacl_graph_from(&reader->graph, head, reader->first).at[0].o;
+        ids[i] = fc_shacl_graph_from(&reader->graph, head, reader->rdf_first).triples[0].o;
         head = list_rest(reader, head);
     }
     *list = (struct fc_shacl_list){ids, count};
@@ -155,7 +155,7 @@ static bool read_operator(struct fc_shacl_reader *reader, fc_rdf_id node,
                      {FC_SH_ONE_OR_MORE_PATH, FC_SHACL_PATH_ONE_OR_MORE},
                      {FC_SH_ZERO_OR_ONE_PATH, FC_SHACL_PATH_ZERO_OR_ONE}};
     size_t found = 0;
-    if (fc_shacl_graph_from(&reader->graph, node, reader->first).count > 0) {
+    if (fc_shacl_graph_from(&reader->graph, node, reader->rdf_first).count > 0) {
         *kind = FC_SHACL_PATH_SEQUENCE;
         return fc_shacl_read_list(reader, FC_SH_PATH, node, parts);
     }
@@ -165,7 +165,7 @@ static bool read_operator(struct fc_shacl_reader *reader, fc_rdf_id node,
         found += values.count;
         if (values.count > 0) {
             *kind = operators[i].kind;
-            *parts = (struct fc_shacl_list){&values.at[0].o, 1};
+            *parts = (struct fc_shacl_list){&values.triples[0].o, 1};
         }
     }
 
@@ -185,7 +185,7 @@ static bool read_subpath(struct fc_shacl_reader *reader, fc_rdf_id node, unsigne
     struct fc_rdf_term term = fc_rdf_term(reader->graph.rdf, node);
     struct fc_shacl_list parts = {0};
     *path = (struct fc_shacl_path){.kind = FC_SHACL_PATH_PREDICATE, .id = node};
-    if (term.kind == FC_RDF_LITERAL || node == reader->nil)
+    if (term.kind == FC_RDF_LITERAL || node == reader->rdf_nil)
         return fc_shacl_reader_reject(reader, FC_SH_PATH, "must be an IRI or a path", node);
     if (term.kind == FC_RDF_IRI) {
         path->predicate = term;
@@ -207,7 +207,7 @@ static bool read_subpath(struct fc_shacl_reader *reader, fc_rdf_id node, unsigne
     if (parts.count == 0)
         return fc_shacl_reader_reject(reader, FC_SH_PATH, "has an empty list", FC_RDF_NONE);
 
-    struct fc_shacl_path *children = fc_shacl_reader_take(reader, parts.count, sizeof *children);
+    struct fc_shacl_path *children = fc_shacl_reader_alloc(reader, parts.count, sizeof *children);
     for (size_t i = 0; children && i < parts.count; i++)
         if (!read_subpath(reader, parts.ids[i], depth + 1, total_parts, &children[i]))
             return false;

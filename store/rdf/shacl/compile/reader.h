@@ -9,7 +9,7 @@ enum { FC_SHACL_PATH_DEPTH_MAX = 32, FC_SHACL_PATH_PARTS_MAX = 1024 };
 /* The SHACL properties that are not the main parameter of a component. The order matters: the first
  * four match enum fc_shacl_target_kind, the next four are outside SHACL Core, and all up to
  * qualifiedValueShape make their subject a shape. */
-#define FC_SHACL_WORD_TABLE(X)                                                                     \
+#define FC_SHACL_KEYWORD_TABLE(X)                                                                  \
     X(TARGET_NODE, "targetNode")                                                                   \
     X(TARGET_CLASS, "targetClass")                                                                 \
     X(TARGET_SUBJECTS_OF, "targetSubjectsOf")                                                      \
@@ -45,30 +45,32 @@ enum { FC_SHACL_PATH_DEPTH_MAX = 32, FC_SHACL_PATH_PARTS_MAX = 1024 };
 enum {
     FC_SH_LAST_COMPONENT = FC_SHACL_QUALIFIED_MAX_COUNT,
 #define FC_SHACL_WORD_ENUM(name, text) FC_SH_##name,
-    FC_SHACL_WORD_TABLE(FC_SHACL_WORD_ENUM)
+    FC_SHACL_KEYWORD_TABLE(FC_SHACL_WORD_ENUM)
 #undef FC_SHACL_WORD_ENUM
-        FC_SH_WORDS
+        FC_SH_KEYWORD_COUNT
 };
 
 struct fc_shacl_list {
     const fc_rdf_id *ids;
     size_t count;
 };
+
 /* What is known about one term of the shapes graph. */
 struct fc_shacl_term_info {
-    bool is_shape, is_class, is_listed;
+    bool is_shape, is_class, is_visited_cell;
     uint32_t shape;      /* its index, if it is a shape */
     fc_rdf_id parent;    /* a shape that refers to it, or FC_RDF_NONE */
     fc_rdf_id component; /* the custom component whose parameter it is, or FC_RDF_NONE */
     const struct fc_shacl_constraint *in; /* the sh:in with this list, which shapes may share */
 };
+
 struct fc_shacl_reader {
     struct fc_shacl_shapes *shapes;
     struct fc_shacl_graph graph;
     struct fc_shacl_term_info *terms; /* by term id */
     /* their ids in the shapes graph, or FC_RDF_NONE */
-    fc_rdf_id words[FC_SH_WORDS], first, rest, nil;
-    uint64_t items_left;   /* bounds the work on patterns and on shared lists and paths */
+    fc_rdf_id keywords[FC_SH_KEYWORD_COUNT], rdf_first, rdf_rest, rdf_nil;
+    uint64_t work_left;    /* bounds the work on patterns and on shared lists and paths */
     struct fc_buf problem; /* why the current shape is malformed; empty if it is not */
     bool failed;           /* sticky: out of memory */
 };
@@ -78,28 +80,34 @@ struct fc_shacl_reader {
 FC_MUST_USE enum fc_err fc_shacl_reader_init(struct fc_shacl_reader *reader,
                                              struct fc_shacl_shapes *shapes);
 void fc_shacl_reader_finish(struct fc_shacl_reader *reader);
+
 /* Allocates a zeroed array that lives as long as the shapes. On failure, sets `failed` and returns
  * NULL. */
-void *fc_shacl_reader_take(struct fc_shacl_reader *reader, size_t count, size_t item_bytes);
+void *fc_shacl_reader_alloc(struct fc_shacl_reader *reader, size_t count, size_t item_bytes);
 
 /* Marks the current shape as malformed, and returns false. Only its first problem is recorded, as
  * "sh:KEYWORD PROBLEM, not VALUE". `value` may be FC_RDF_NONE. */
 bool fc_shacl_reader_reject(struct fc_shacl_reader *reader, int keyword, const char *problem,
                             fc_rdf_id value);
+
 /* Charges `items` to the work limit. If that is exceeded, rejects the shape and returns false. */
 bool fc_shacl_reader_spend(struct fc_shacl_reader *reader, int keyword, uint64_t items);
 
 /* Returns the statements that give the subject's values for a keyword. */
 struct fc_shacl_range fc_shacl_read_all(const struct fc_shacl_reader *reader, fc_rdf_id subject,
                                         int keyword);
+
 /* The only value, or FC_RDF_NONE. Several values are a problem. */
 fc_rdf_id fc_shacl_read_one(struct fc_shacl_reader *reader, fc_rdf_id subject, int keyword);
+
 /* Whether `value`, which may be FC_RDF_NONE, is true. Anything but a boolean is a problem. */
 bool fc_shacl_read_flag(struct fc_shacl_reader *reader, int keyword, fc_rdf_id value);
+
 /* These return false after a problem, or when out of memory. */
 bool fc_shacl_read_list(struct fc_shacl_reader *reader, int keyword, fc_rdf_id head,
                         struct fc_shacl_list *list);
 bool fc_shacl_read_path(struct fc_shacl_reader *reader, fc_rdf_id node, struct fc_shacl_path *path);
+
 /* The shape that a value of `keyword` names; NULL after a problem. */
 const struct fc_shacl_shape *fc_shacl_read_reference(struct fc_shacl_reader *reader, int keyword,
                                                      fc_rdf_id value);

@@ -10,10 +10,12 @@
 enum { FC_REGEX_PATTERN_BYTES_MAX = 16 * 1024, FC_REGEX_STACK_BYTES_MAX = 32 * 1024 * 1024 };
 
 struct fc_regex;
+
 /* Compiles a pattern. If it is invalid, returns FC_E_FORMAT and sets `*problem` to a constant
  * string. Can also fail with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_regex_create(const char *pattern, const char *flags,
                                         struct fc_regex **regex, const char **problem);
+
 /* Several threads may copy one expression at the same time. Can fail with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_regex_copy(const struct fc_regex *regex, struct fc_regex **copy);
 void fc_regex_destroy(struct fc_regex *regex); /* NULL is fine */

@@ -5,6 +5,7 @@
 
 /* Categories are those of Unicode 15.0 (ICU 72), so that a newer ICU gives the same verdicts. */
 #define ASSIGNED "\\p{Age=15.0}"
+
 /* XML's NameStartChar, which \i matches. */
 #define NAME_START                                                                                 \
     "\\:A-Z_a-z\\u00C0-\\u00D6\\u00D8-\\u00F6\\u00F8-\\u02FF\\u0370-\\u037D\\u037F-\\u1FFF"        \

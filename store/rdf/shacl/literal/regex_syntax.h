@@ -8,6 +8,7 @@
 
 /* Appends the translation. Returns NULL, or what is wrong with the pattern or its flags. */
 const char *fc_regex_translate(const char *pattern, const char *flags, struct fc_buf *out);
+
 /* An estimate of the work to compile a pattern, in steps. */
 uint64_t fc_regex_compile_cost(const char *pattern, const char *flags);
 

@@ -101,8 +101,8 @@ static bool is_name_token(const char *text)
     struct fc_span rest = fc_span_str(text);
     while (rest.len > 0) {
         unsigned len;
-        uint32_t code = fc_rdf_code(rest, &len);
-        if (!fc_rdf_in_name(code) && code != '.' && code != ':')
+        uint32_t code = fc_char_decode(rest, &len);
+        if (!fc_char_is_name_part(code) && code != '.' && code != ':')
             return false;
         rest = fc_span(rest.data + len, rest.len - len);
     }
@@ -112,8 +112,8 @@ static bool is_name_token(const char *text)
 static bool is_name(const char *text)
 {
     unsigned len;
-    uint32_t first = fc_rdf_code(fc_span_str(text), &len);
-    return (fc_rdf_begins_name(first) || first == '_' || first == ':') && is_name_token(text);
+    uint32_t first = fc_char_decode(fc_span_str(text), &len);
+    return (fc_char_is_name_start(first) || first == '_' || first == ':') && is_name_token(text);
 }
 
 static bool is_local_name(const char *text)
@@ -149,6 +149,7 @@ static bool is_base64(const char *text)
 }
 
 enum { DATE = FC_XSD_YEAR | FC_XSD_MONTH | FC_XSD_DAY };
+
 static const struct datatype {
     const char *name;
     enum fc_xsd_kind kind;

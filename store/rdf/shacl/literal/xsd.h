@@ -18,6 +18,7 @@ enum fc_xsd_kind {
     FC_XSD_FLOAT,
     FC_XSD_DOUBLE,
 };
+
 struct fc_xsd_value {
     enum fc_xsd_kind kind;
     struct fc_span text; /* borrowed */

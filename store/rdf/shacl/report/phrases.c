@@ -395,6 +395,7 @@ enum tail {
     QUALIFIED,  /* a number of values, and their shape */
     SPECIAL,    /* depends on the component */
 };
+
 static const struct {
     const char *lead;
     enum tail tail;

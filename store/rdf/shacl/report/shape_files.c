@@ -11,11 +11,13 @@ struct iris {
     const char **items;
     size_t count;
 };
+
 /* The IRIs that a file imports, and those that it declares as its own. */
 struct outline {
     bool made;
     struct iris imports, declared;
 };
+
 struct loader {
     struct fc_shape_file *files;
     struct outline *outlines; /* one for each file, made on demand */
@@ -60,7 +62,7 @@ static enum fc_err add_iri(struct loader *loader, struct iris *list, struct fc_r
 
 static enum fc_err parse_file(struct loader *loader, const struct fc_shape_file *file,
                               struct fc_rdf *rdf, struct fc_rdf_diagnostics *diagnostics,
-                              struct fc_error *fault)
+                              struct fc_error *error)
 {
     const struct fc_rdf_from from = {.base = file->base, .contexts = loader->contexts};
     struct fc_buf converted = {0};
@@ -70,7 +72,7 @@ static enum fc_err parse_file(struct loader *loader, const struct fc_shape_file 
         const enum fc_rdf_syntax syntax = fc_rdf_guess(file->name, text);
         diagnostics->file = file->name;
         err = fc_rdf_read_from(rdf, syntax ? syntax : FC_RDF_TURTLE, file->bytes, &from,
-                               diagnostics, fault);
+                               diagnostics, error);
     }
     fc_buf_finish(&converted);
     if (err != FC_OK)
@@ -129,13 +131,13 @@ static enum fc_err make_outline(struct loader *loader, size_t index)
 {
     struct fc_rdf *rdf = NULL;
     struct fc_rdf_diagnostics diagnostics = {0};
-    struct fc_error fault = {0};
+    struct fc_error error = {0};
     if (loader->outlines[index].made)
         return FC_OK;
     loader->outlines[index].made = true;
     enum fc_err err = fc_rdf_create(&rdf);
     if (err == FC_OK &&
-        parse_file(loader, &loader->files[index], rdf, &diagnostics, &fault) == FC_E_NOMEM)
+        parse_file(loader, &loader->files[index], rdf, &diagnostics, &error) == FC_E_NOMEM)
         err = FC_E_NOMEM;
     if (err == FC_OK) {
         loader->files[index].has_shapes = uses_shacl(rdf);
@@ -303,13 +305,13 @@ static enum fc_err merge_file(struct loader *loader, const struct fc_shape_file 
     if (!*rdf)
         err = fc_rdf_create(rdf);
     if (err == FC_OK)
-        err = parse_file(loader, file, *rdf, &out->odds, &out->fault);
+        err = parse_file(loader, file, *rdf, &out->diagnostics, &out->error);
     if (err == FC_OK)
         err = fc_decode(file->bytes, &converted, &text);
     if (err == FC_OK)
         fc_short_names_learn(&out->names, text);
     else
-        out->failed = file->name;
+        out->failed_file = file->name;
     fc_buf_finish(&converted);
     return err;
 }
@@ -346,7 +348,7 @@ void fc_shape_files_finish(struct fc_shape_files *loaded)
 {
     fc_rdf_destroy(loaded->shapes);
     fc_rdf_destroy(loaded->vocabulary);
-    fc_rdf_diagnostics_finish(&loaded->odds);
+    fc_rdf_diagnostics_finish(&loaded->diagnostics);
     fc_arena_finish(&loaded->texts);
     free(loaded->missing);
     memset(loaded, 0, sizeof *loaded);

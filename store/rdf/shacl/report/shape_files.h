@@ -27,6 +27,7 @@ struct fc_shape_file { /* everything is borrowed */
 struct fc_missing_import {
     const char *iri, *file; /* `file` imports it */
 };
+
 struct fc_shape_files {    /* all zero is empty */
     struct fc_rdf *shapes; /* the files that have shapes; sorted, for fc_shacl_compile */
     /* the other files, as the background graph; NULL if there are none */
@@ -34,10 +35,10 @@ struct fc_shape_files {    /* all zero is empty */
     struct fc_short_names names;
     struct fc_missing_import *missing; /* the imports that no file resolved */
     size_t missing_count;
-    struct fc_rdf_diagnostics odds; /* values that were repaired or skipped */
-    const char *failed;             /* the name of the file that could not be read */
-    struct fc_error fault;          /* and why */
-    struct fc_arena texts;          /* owns the IRIs of imports */
+    struct fc_rdf_diagnostics diagnostics; /* values that were repaired or skipped */
+    const char *failed_file;               /* the name of the file that could not be read */
+    struct fc_error error;                 /* and why */
+    struct fc_arena texts;                 /* owns the IRIs of imports */
 };
 
 /* Loads the files that are not optional, and those that they import. `out` must be all zero, and

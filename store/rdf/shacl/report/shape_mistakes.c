@@ -34,6 +34,7 @@ struct finder {
     void (*report)(void *ctx, const char *text);
     void *ctx;
 };
+
 enum role { AS_PROPERTY = 1, AS_SEVERITY = 2, AS_SHAPE = 4 };
 
 /* Marks the term as seen in this role. Returns true if it is an IRI, and was not seen in that role

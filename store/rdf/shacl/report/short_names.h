@@ -16,6 +16,7 @@ struct fc_short_names { /* all zero has only the well-known prefixes (store/rdf/
 /* Adds the prefixes that a Turtle, RDF/XML or JSON-LD text declares. A prefix keeps its first
  * meaning, and a namespace that has a well-known prefix keeps that. */
 void fc_short_names_learn(struct fc_short_names *names, struct fc_span text);
+
 /* Appends the prefixed name and returns true, or appends nothing. `names` may be NULL. */
 bool fc_short_names_put(struct fc_buf *out, const struct fc_short_names *names, struct fc_span iri);
 

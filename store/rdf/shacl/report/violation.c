@@ -61,6 +61,7 @@ static bool is_one_of(enum fc_shacl_component component, uint32_t set)
 {
     return (set >> component) & 1;
 }
+
 #define BIT(name)  (UINT32_C(1) << FC_SHACL_##name)
 #define BOUNDS     (BIT(MIN_EXCLUSIVE) | BIT(MIN_INCLUSIVE) | BIT(MAX_EXCLUSIVE) | BIT(MAX_INCLUSIVE))
 #define PAIRS      (BIT(EQUALS) | BIT(DISJOINT) | BIT(LESS_THAN) | BIT(LESS_THAN_OR_EQUALS))
@@ -304,7 +305,7 @@ static const char *save_phrase(struct writer *writer)
     struct fc_buf *text = &writer->phrase.text;
     char *copy = text->failed ? NULL : fc_arena_copy(writer->arena, fc_buf_span(text));
     if (!copy && writer->err == FC_OK)
-        writer->err = text->failed ? FC_E_NOMEM : fc_arena_fault(writer->arena);
+        writer->err = text->failed ? FC_E_NOMEM : fc_arena_error(writer->arena);
     fc_buf_clear(text);
     return copy;
 }
@@ -352,9 +353,9 @@ static void list_allowed(struct writer *writer, const struct fc_shacl_constraint
         return;
 
     const size_t listed = count < ALLOWED_LISTED ? count : ALLOWED_LISTED;
-    const char **names = fc_arena_take(writer->arena, listed * sizeof *names);
+    const char **names = fc_arena_alloc(writer->arena, listed * sizeof *names);
     if (!names) {
-        writer->err = fc_arena_fault(writer->arena);
+        writer->err = fc_arena_error(writer->arena);
         return;
     }
     for (size_t i = 0; i < listed; i++) {

@@ -19,15 +19,15 @@ struct fc_shacl_result *fc_shacl_check_fail(struct fc_shacl_check *check, fc_sha
     if (!results || !fc_shacl_run_spend(run, RESULT_STEPS))
         return NULL;
     results->counts[check->shape->severity]++;
-    if (results->count >= results->most)
+    if (results->count >= results->count_max)
         return NULL;
 
     fc_shacl_nodes_push(run, &results->values, value);
-    if (run->failed || !fc_list_room(results->at, results->count, results->cap)) {
-        fc_shacl_run_allocated(run, false);
+    if (run->out_of_memory || !fc_list_room(results->items, results->count, results->cap)) {
+        fc_shacl_run_check_alloc(run, false);
         return NULL;
     }
-    struct fc_shacl_result *result = &results->at[results->count++];
+    struct fc_shacl_result *result = &results->items[results->count++];
     *result = (struct fc_shacl_result){.shape = check->shape,
                                        .constraint = check->constraint,
                                        .path = check->shape->path,
@@ -65,7 +65,7 @@ static bool has_datatype(const struct fc_shacl_check *check, const struct fc_rdf
     if (term->kind != FC_RDF_LITERAL || !fc_span_eq(datatype, check->constraint->parameter.text))
         return false;
     size_t parsed_bytes = term->datatype.len > 0 ? term->text.len : 0;
-    return fc_shacl_run_scan(check->run, parsed_bytes) && fc_xsd_parse(term, &value);
+    return fc_shacl_run_spend_bytes(check->run, parsed_bytes) && fc_xsd_parse(term, &value);
 }
 
 /* Whether comparing `term` with `other` gives `order`, or equality if `or_equal` is set. */
@@ -91,7 +91,7 @@ static bool is_in_range(const struct fc_shacl_check *check, const struct fc_rdf_
 
 static bool has_length(const struct fc_shacl_check *check, const struct fc_rdf_term *term)
 {
-    if (term->kind == FC_RDF_BLANK || !fc_shacl_run_scan(check->run, term->text.len))
+    if (term->kind == FC_RDF_BLANK || !fc_shacl_run_spend_bytes(check->run, term->text.len))
         return false;
     size_t length = fc_utf8_length(term->text);
     return check->constraint->component == FC_SHACL_MIN_LENGTH
@@ -115,7 +115,7 @@ static bool matches_pattern(const struct fc_shacl_check *check, const struct fc_
         err = fc_regex_find(*regex, term->text, &run->steps_left, &found);
     if (err == FC_E_BOUND)
         fc_shacl_run_stop(run, "the work limit was reached while matching sh:pattern");
-    fc_shacl_run_allocated(run, err != FC_E_NOMEM);
+    fc_shacl_run_check_alloc(run, err != FC_E_NOMEM);
     return found;
 }
 
@@ -224,7 +224,7 @@ static void check_unique_languages(struct fc_shacl_check *check)
 
     size_t count = run->stack.count - first;
     if (count > 1) {
-        fc_shacl_node *tagged = run->stack.at + first;
+        fc_shacl_node *tagged = run->stack.items + first;
         qsort_r(tagged, count, sizeof *tagged, by_language_and_node, run);
         fail_repeated_languages(check, tagged, count);
     }
@@ -244,7 +244,7 @@ static struct fc_shacl_set push_other_values(const struct fc_shacl_check *check)
 static void fail_by_membership(struct fc_shacl_check *check, struct fc_shacl_set nodes,
                                struct fc_shacl_set sorted, bool fail_members)
 {
-    const fc_shacl_node *stack = check->run->stack.at;
+    const fc_shacl_node *stack = check->run->stack.items;
     for (size_t i = 0; i < nodes.count && fc_shacl_run_spend(check->run, 2); i++) {
         fc_shacl_node node = stack[nodes.first + i];
         size_t at = fc_lower_bound(k, sorted.count, stack[sorted.first + k] < node);
@@ -273,7 +273,7 @@ static void check_less_than(struct fc_shacl_check *check, bool or_equal)
     struct fc_shacl_run *run = check->run;
     struct fc_shacl_set others = push_other_values(check);
     for (size_t k = 0; k < others.count && check->values.count > 0 && !run->stopped; k++) {
-        struct fc_rdf_term other = fc_shacl_node_term(run, run->stack.at[others.first + k]);
+        struct fc_rdf_term other = fc_shacl_node_term(run, run->stack.items[others.first + k]);
         struct fc_xsd_value bound;
         fc_xsd_parse(&other, &bound); /* an ill-formed value is not ordered */
         for (size_t i = 0; i < check->values.count && !run->stopped; i++) {
@@ -293,9 +293,9 @@ static void fail_closed(struct fc_shacl_check *check, const struct fc_rdf_triple
     struct fc_shacl_result *result = fc_shacl_check_fail(check, statement->o, 0);
     if (!result)
         return;
-    struct fc_shacl_path *path = fc_arena_take(&run->arena, sizeof *path);
+    struct fc_shacl_path *path = fc_arena_alloc(&run->arena, sizeof *path);
     if (!path) {
-        fc_shacl_run_allocated(run, false);
+        fc_shacl_run_check_alloc(run, false);
         return;
     }
     *path = (struct fc_shacl_path){.kind = FC_SHACL_PATH_PREDICATE,
@@ -313,10 +313,10 @@ static void check_closed(struct fc_shacl_check *check)
             fc_shacl_graph_about(&run->data, fc_shacl_node_in_data(fc_shacl_check_value(check, i)));
         bool allowed = false;
         for (size_t k = 0; k < about.count && fc_shacl_run_spend(run, 1); k++) {
-            if (k == 0 || about.at[k].p != about.at[k - 1].p)
-                allowed = is_member(check, about.at[k].p);
+            if (k == 0 || about.triples[k].p != about.triples[k - 1].p)
+                allowed = is_member(check, about.triples[k].p);
             if (!allowed)
-                fail_closed(check, &about.at[k]);
+                fail_closed(check, &about.triples[k]);
         }
     }
 }

@@ -123,7 +123,7 @@ static void check_qualified(struct fc_shacl_evaluator *evaluator, struct fc_shac
 static bool mark_reported(struct fc_shacl_evaluator *evaluator, const struct fc_shacl_shape *shape,
                           fc_shacl_node node)
 {
-    uint32_t memo = fc_shacl_memo_find(evaluator->run, FC_SHACL_ASK_CONFORMS, node, shape->index);
+    uint32_t memo = fc_shacl_memo_find(evaluator->run, FC_SHACL_MEMO_CONFORMS, node, shape->index);
     if (traits_of(evaluator, shape)->cycle == 0 || memo == FC_SHACL_NO_MEMO)
         return true;
     bool first = evaluator->run->memos[memo].reported != evaluator->reports;
@@ -171,7 +171,7 @@ static bool evaluate(struct fc_shacl_evaluator *evaluator, const struct fc_shacl
 {
     struct fc_shacl_run *run = evaluator->run;
     struct fc_shacl_check check = {.run = run, .shape = shape, .focus = focus, .results = results};
-    if (traits_of(evaluator, shape)->noticed)
+    if (traits_of(evaluator, shape)->has_notice)
         run->unchecked++;
     if (shape->constraint_count + shape->property_count == 0)
         return true;
@@ -222,8 +222,8 @@ static void retract_assumption(struct fc_shacl_evaluator *evaluator, uint32_t in
     run->memos[index].holds = false;
     size_t link_end = run->memos[index].first;
     while (link_end > 0 && !run->stopped) {
-        uint64_t dependent = evaluator->dependents.at[link_end - 2];
-        link_end = evaluator->dependents.at[link_end - 1];
+        uint64_t dependent = evaluator->dependents.items[link_end - 2];
+        link_end = evaluator->dependents.items[link_end - 1];
         if (run->memos[dependent].holds && !run->memos[dependent].queued) {
             run->memos[dependent].queued = true;
             fc_shacl_nodes_push(run, &evaluator->solver->recheck, dependent);
@@ -235,13 +235,13 @@ static void retract_assumption(struct fc_shacl_evaluator *evaluator, uint32_t in
 static void evaluate_top_pair(struct fc_shacl_evaluator *evaluator, struct fc_shacl_solver *solver)
 {
     struct fc_shacl_run *run = evaluator->run;
-    uint32_t index = (uint32_t)solver->stack.at[solver->stack.count - 1];
+    uint32_t index = (uint32_t)solver->stack.items[solver->stack.count - 1];
     struct fc_shacl_memo pair = run->memos[index];
     solver->current = index;
     solver->waiting = false;
     run->memos[index].started = true;
     if (!pair.settled && pair.holds) {
-        bool holds = evaluate(evaluator, &run->shapes->list[pair.about], pair.node, NULL);
+        bool holds = evaluate(evaluator, &run->shapes->list[pair.operand], pair.node, NULL);
         if (solver->waiting)
             return;
         if (!holds)
@@ -263,7 +263,7 @@ static bool solve(struct fc_shacl_evaluator *evaluator, uint32_t cycle, uint32_t
         if (solver.stack.count > 0) {
             evaluate_top_pair(evaluator, &solver);
         } else if (next < solver.recheck.count) {
-            uint64_t stale = solver.recheck.at[next++];
+            uint64_t stale = solver.recheck.items[next++];
             run->memos[stale].queued = run->memos[stale].settled = false;
             fc_shacl_nodes_push(run, &solver.stack, stale);
         } else {
@@ -272,8 +272,8 @@ static bool solve(struct fc_shacl_evaluator *evaluator, uint32_t cycle, uint32_t
     }
 
     evaluator->solver = outer;
-    free(solver.stack.at);
-    free(solver.recheck.at);
+    free(solver.stack.items);
+    free(solver.recheck.items);
     return run->memos[index].holds;
 }
 
@@ -287,17 +287,17 @@ static bool conforms(struct fc_shacl_evaluator *evaluator, const struct fc_shacl
     if (!fc_shacl_run_spend(run, 2))
         return true;
 
-    uint32_t memo = fc_shacl_memo_find(run, FC_SHACL_ASK_CONFORMS, node, shape->index);
+    uint32_t memo = fc_shacl_memo_find(run, FC_SHACL_MEMO_CONFORMS, node, shape->index);
     if (cycle == 0 && memo == FC_SHACL_NO_MEMO) {
         uint64_t steps_before = run->steps_left;
         bool holds = evaluate(evaluator, shape, node, NULL);
         if (steps_before - run->steps_left > MEMO_WORTH_STEPS)
-            fc_shacl_memo_add(run, FC_SHACL_ASK_CONFORMS, node, shape->index, holds);
+            fc_shacl_memo_add(run, FC_SHACL_MEMO_CONFORMS, node, shape->index, holds);
         return holds;
     }
 
     if (memo == FC_SHACL_NO_MEMO)
-        memo = fc_shacl_memo_add(run, FC_SHACL_ASK_CONFORMS, node, shape->index, true);
+        memo = fc_shacl_memo_add(run, FC_SHACL_MEMO_CONFORMS, node, shape->index, true);
     if (memo == FC_SHACL_NO_MEMO)
         return true;
     if (evaluator->solver && evaluator->solver->cycle == cycle)

@@ -27,7 +27,7 @@ struct fc_shacl_set fc_shacl_sort_top(struct fc_shacl_run *run, size_t first)
 {
     size_t count = run->stack.count - first;
     if (count > 1 && fc_shacl_run_spend(run, 4 * count)) {
-        fc_shacl_node *nodes = run->stack.at + first;
+        fc_shacl_node *nodes = run->stack.items + first;
         run->stack.count = first + fc_sort_unique(nodes, count, sizeof *nodes, by_node);
     }
     return top_from(run, first);
@@ -36,7 +36,7 @@ struct fc_shacl_set fc_shacl_sort_top(struct fc_shacl_run *run, size_t first)
 static void push_set(struct fc_shacl_run *run, struct fc_shacl_set set)
 {
     for (size_t i = 0; i < set.count && fc_shacl_run_spend(run, 1); i++)
-        fc_shacl_nodes_push(run, &run->stack, run->stack.at[set.first + i]);
+        fc_shacl_nodes_push(run, &run->stack, run->stack.items[set.first + i]);
 }
 
 /* Moves the set on top of the stack down to `first`. */
@@ -44,7 +44,7 @@ static struct fc_shacl_set move_down(struct fc_shacl_run *run, struct fc_shacl_s
                                      size_t first)
 {
     if (top.count > 0) {
-        memmove(run->stack.at + first, run->stack.at + top.first,
+        memmove(run->stack.items + first, run->stack.items + top.first,
                 top.count * sizeof(fc_shacl_node));
     }
     run->stack.count = first + top.count;
@@ -60,7 +60,7 @@ static bool push_linked(struct fc_shacl_run *run, const struct fc_shacl_graph *g
     if (!fc_shacl_run_spend(run, 1 + links.count))
         return false;
     for (size_t i = 0; i < links.count; i++) {
-        fc_rdf_id next = inverse ? links.at[i].s : links.at[i].o;
+        fc_rdf_id next = inverse ? links.triples[i].s : links.triples[i].o;
         fc_shacl_nodes_push(run, &run->stack,
                             graph == &run->data ? next : fc_shacl_node_of_background(run, next));
     }
@@ -72,9 +72,9 @@ static struct fc_shacl_set follow_predicate(struct fc_shacl_run *run, struct fc_
 {
     size_t first = run->stack.count, sources = 0;
     if (inverse && predicate.data != FC_RDF_NONE)
-        fc_shacl_run_allocated(run, fc_shacl_graph_invert(&run->data) == FC_OK);
+        fc_shacl_run_check_alloc(run, fc_shacl_graph_invert(&run->data) == FC_OK);
     for (size_t i = 0; i < from.count && !run->stopped; i++) {
-        fc_shacl_node node = run->stack.at[from.first + i];
+        fc_shacl_node node = run->stack.items[from.first + i];
         if (push_linked(run, &run->data, fc_shacl_node_in_data(node), predicate.data, inverse))
             sources++;
         if (predicate.background != FC_RDF_NONE) {
@@ -97,13 +97,13 @@ static struct fc_shacl_set follow_path(struct fc_shacl_run *run, const struct fc
 static bool add_if_new(struct fc_shacl_run *run, struct fc_hash_table *seen, size_t first,
                        size_t position)
 {
-    fc_shacl_node node = run->stack.at[position];
+    fc_shacl_node node = run->stack.items[position];
     uint32_t hash = (uint32_t)fc_quick_hash(0, fc_span(&node, sizeof node));
     struct fc_hash_probe probe = fc_hash_table_probe(seen, hash);
     while (fc_hash_probe_next(&probe))
-        if (run->stack.at[first + probe.value] == node)
+        if (run->stack.items[first + probe.value] == node)
             return false;
-    if (!fc_shacl_run_allocated(run, fc_hash_table_reserve(seen, 1) == FC_OK))
+    if (!fc_shacl_run_check_alloc(run, fc_hash_table_reserve(seen, 1) == FC_OK))
         return false;
     fc_hash_table_add(seen, hash, (uint32_t)(position - first));
     return true;
@@ -120,7 +120,7 @@ static struct fc_shacl_set transitive_closure(struct fc_shacl_run *run, const st
     while (found.count > 0 && fc_shacl_run_spend(run, 4 * found.count)) {
         size_t level_start = end;
         for (size_t i = 0; i < found.count; i++) {
-            run->stack.at[end] = run->stack.at[found.first + i];
+            run->stack.items[end] = run->stack.items[found.first + i];
             if (add_if_new(run, &seen, top.first, end))
                 end++;
         }
@@ -209,16 +209,16 @@ struct fc_shacl_set fc_shacl_superclasses(struct fc_shacl_run *run, fc_shacl_nod
 static bool is_subclass(struct fc_shacl_run *run, fc_shacl_node type, fc_shacl_node wanted,
                         fc_rdf_id wanted_term)
 {
-    uint32_t memo = fc_shacl_memo_find(run, FC_SHACL_ASK_SUBCLASS, type, wanted_term);
+    uint32_t memo = fc_shacl_memo_find(run, FC_SHACL_MEMO_SUBCLASS, type, wanted_term);
     if (memo != FC_SHACL_NO_MEMO)
         return run->memos[memo].holds;
 
     struct fc_shacl_set classes = fc_shacl_superclasses(run, type);
     bool found = false;
     for (size_t i = 0; i < classes.count; i++)
-        found |= run->stack.at[classes.first + i] == wanted;
+        found |= run->stack.items[classes.first + i] == wanted;
     run->stack.count = classes.first;
-    fc_shacl_memo_add(run, FC_SHACL_ASK_SUBCLASS, type, wanted_term, found);
+    fc_shacl_memo_add(run, FC_SHACL_MEMO_SUBCLASS, type, wanted_term, found);
     return found;
 }
 
@@ -231,7 +231,7 @@ bool fc_shacl_is_instance(struct fc_shacl_run *run, fc_shacl_node node, fc_rdf_i
     struct fc_shacl_set types = follow_predicate(run, type, false, self);
     bool found = false;
     for (size_t i = 0; i < types.count && !found && !run->stopped; i++) {
-        fc_shacl_node direct = run->stack.at[types.first + i];
+        fc_shacl_node direct = run->stack.items[types.first + i];
         found = direct == wanted ||
                 (has_hierarchy(run) && is_subclass(run, direct, wanted, class_term));
     }

@@ -14,19 +14,19 @@ void fc_shacl_run_stop(struct fc_shacl_run *run, const char *limit)
     }
 }
 
-bool fc_shacl_run_allocated(struct fc_shacl_run *run, bool allocated)
+bool fc_shacl_run_check_alloc(struct fc_shacl_run *run, bool allocated)
 {
     if (!allocated)
-        run->stopped = run->failed = true;
+        run->stopped = run->out_of_memory = true;
     return allocated;
 }
 
 void fc_shacl_nodes_push(struct fc_shacl_run *run, struct fc_shacl_nodes *nodes, uint64_t node)
 {
-    if (fc_list_room(nodes->at, nodes->count, nodes->cap))
-        nodes->at[nodes->count++] = node;
+    if (fc_list_room(nodes->items, nodes->count, nodes->cap))
+        nodes->items[nodes->count++] = node;
     else
-        fc_shacl_run_allocated(run, false);
+        fc_shacl_run_check_alloc(run, false);
 }
 
 static fc_shacl_node make_node(enum fc_shacl_origin origin, fc_rdf_id id)
@@ -59,7 +59,7 @@ static fc_rdf_id translate_id(struct fc_shacl_run *run, const struct fc_rdf *fro
     if (from == to)
         return id;
     struct fc_rdf_term term = fc_rdf_term(from, id);
-    fc_shacl_run_scan(run, term.text.len + term.datatype.len);
+    fc_shacl_run_spend_bytes(run, term.text.len + term.datatype.len);
     return term.kind != FC_RDF_BLANK || by_label ? fc_rdf_find(to, &term) : FC_RDF_NONE;
 }
 
@@ -107,37 +107,37 @@ fc_shacl_node fc_shacl_node_of_shapes(struct fc_shacl_run *run, fc_rdf_id term)
     return make_node(FC_SHACL_IN_SHAPES, term);
 }
 
-static uint32_t memo_hash(enum fc_shacl_question kind, fc_shacl_node node, uint32_t operand)
+static uint32_t memo_hash(enum fc_shacl_memo_kind kind, fc_shacl_node node, uint32_t operand)
 {
     return (uint32_t)fc_quick_hash((uint64_t)kind << 32 | operand, fc_span(&node, sizeof node));
 }
 
-uint32_t fc_shacl_memo_find(const struct fc_shacl_run *run, enum fc_shacl_question kind,
+uint32_t fc_shacl_memo_find(const struct fc_shacl_run *run, enum fc_shacl_memo_kind kind,
                             fc_shacl_node node, uint32_t operand)
 {
     struct fc_hash_probe probe =
         fc_hash_table_probe(&run->memo_table, memo_hash(kind, node, operand));
     while (fc_hash_probe_next(&probe)) {
         const struct fc_shacl_memo *memo = &run->memos[probe.value];
-        if (memo->node == node && memo->about == operand && memo->question == kind)
+        if (memo->node == node && memo->operand == operand && memo->kind == kind)
             return probe.value;
     }
     return FC_SHACL_NO_MEMO;
 }
 
-uint32_t fc_shacl_memo_add(struct fc_shacl_run *run, enum fc_shacl_question kind,
+uint32_t fc_shacl_memo_add(struct fc_shacl_run *run, enum fc_shacl_memo_kind kind,
                            fc_shacl_node node, uint32_t operand, bool holds)
 {
     if (!fc_shacl_run_spend(run, MEMO_STEPS))
         return FC_SHACL_NO_MEMO;
     if (!fc_list_room(run->memos, run->memo_count, run->memo_cap) ||
         fc_hash_table_reserve(&run->memo_table, 1) != FC_OK) {
-        fc_shacl_run_allocated(run, false);
+        fc_shacl_run_check_alloc(run, false);
         return FC_SHACL_NO_MEMO;
     }
     uint32_t index = (uint32_t)run->memo_count++;
     run->memos[index] = (struct fc_shacl_memo){
-        .node = node, .about = operand, .question = (uint8_t)kind, .holds = holds};
+        .node = node, .operand = operand, .kind = (uint8_t)kind, .holds = holds};
     fc_hash_table_add(&run->memo_table, memo_hash(kind, node, operand), index);
     return index;
 }

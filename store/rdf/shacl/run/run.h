@@ -15,33 +15,37 @@ enum fc_shacl_origin { FC_SHACL_IN_DATA, FC_SHACL_IN_BACKGROUND, FC_SHACL_IN_SHA
 
 /* A growable array of nodes. It is also used for indexes of memos and shapes. */
 struct fc_shacl_nodes {
-    fc_shacl_node *at;
+    fc_shacl_node *items;
     size_t count, cap;
 };
+
 /* A part of the node stack. It holds positions because the stack moves when it grows. */
 struct fc_shacl_set {
     size_t first, count;
 };
+
 /* A term's numbers in the data and background graphs; FC_RDF_NONE where it is absent. */
 struct fc_shacl_ids {
     fc_rdf_id data, background;
 };
+
 /* Caches the ids that a term of the shapes graph has in the other graphs. */
 struct fc_shacl_binding {
     uint64_t serial; /* of the validation for which `ids` is valid */
     struct fc_shacl_ids ids;
 };
 
-enum fc_shacl_question {
-    FC_SHACL_ASK_CONFORMS, /* does the node conform to this shape? */
-    FC_SHACL_ASK_SUBCLASS, /* is the node a subclass of this term? */
-    FC_SHACL_ASK_TARGETS,  /* which shapes target the instances of the node? */
+enum fc_shacl_memo_kind {
+    FC_SHACL_MEMO_CONFORMS, /* does the node conform to this shape? */
+    FC_SHACL_MEMO_SUBCLASS, /* is the node a subclass of this term? */
+    FC_SHACL_MEMO_TARGETS,  /* which shapes target the instances of the node? */
 };
+
 /* A memoised answer about one node. */
 struct fc_shacl_memo {
     fc_shacl_node node;
-    uint32_t about; /* the index of the shape, or the id of the term */
-    uint8_t question;
+    uint32_t operand; /* the index of the shape, or the id of the term */
+    uint8_t kind;
     bool holds; /* the answer, if it is yes or no */
     /* For recursive shapes (evaluate.c): whether the evaluation has begun, has ended, and is queued
      * to be repeated. */
@@ -51,13 +55,14 @@ struct fc_shacl_memo {
     size_t first, count;
     uint64_t reported; /* the last call of fc_shacl_evaluate that reported this pair */
 };
+
 #define FC_SHACL_NO_MEMO UINT32_MAX
 
 struct fc_shacl_results {
-    struct fc_shacl_result *at;
+    struct fc_shacl_result *items;
     size_t count, cap;
     struct fc_shacl_nodes values; /* the value node of each */
-    size_t most;                  /* further results are only counted */
+    size_t count_max;             /* further results are only counted */
     uint64_t counts[3];           /* by enum fc_shacl_severity */
 };
 
@@ -71,7 +76,7 @@ struct fc_shacl_run {
     uint64_t serial; /* incremented for each validation */
 
     uint64_t steps_left, unchecked; /* `unchecked` is as in struct fc_shacl_report */
-    bool stopped, failed;           /* both are sticky; running out of memory also stops the run */
+    bool stopped, out_of_memory;    /* both are sticky; running out of memory also stops the run */
     const char *limit;              /* the limit that stopped the run, or NULL */
 
     struct fc_shacl_nodes stack; /* holds the sets of value nodes */
@@ -83,8 +88,10 @@ struct fc_shacl_run {
 
 /* Stops the run because of a limit, which the constant string `limit` describes. */
 void fc_shacl_run_stop(struct fc_shacl_run *run, const char *limit);
+
 /* Stops the run as out of memory unless `allocated` is true. Returns `allocated`. */
-bool fc_shacl_run_allocated(struct fc_shacl_run *run, bool allocated);
+bool fc_shacl_run_check_alloc(struct fc_shacl_run *run, bool allocated);
+
 /* Charges steps to the work limit. Returns false if the run has stopped; nothing computed after
  * that may be reported. */
 static inline bool fc_shacl_run_spend(struct fc_shacl_run *run, uint64_t steps)
@@ -97,8 +104,9 @@ static inline bool fc_shacl_run_spend(struct fc_shacl_run *run, uint64_t steps)
     }
     return !run->stopped;
 }
+
 /* Spends the steps for reading a text. */
-static inline bool fc_shacl_run_scan(struct fc_shacl_run *run, size_t bytes)
+static inline bool fc_shacl_run_spend_bytes(struct fc_shacl_run *run, size_t bytes)
 {
     return fc_shacl_run_spend(run, 1 + (bytes / 32));
 }
@@ -107,25 +115,30 @@ static inline bool fc_shacl_run_scan(struct fc_shacl_run *run, size_t bytes)
 void fc_shacl_nodes_push(struct fc_shacl_run *run, struct fc_shacl_nodes *nodes, uint64_t node);
 
 struct fc_rdf_term fc_shacl_node_term(const struct fc_shacl_run *run, fc_shacl_node node);
+
 /* The next three functions return the node's id in one graph, or FC_RDF_NONE. */
 static inline fc_rdf_id fc_shacl_node_in_data(fc_shacl_node node)
 {
     return node >> 32 == FC_SHACL_IN_DATA ? (fc_rdf_id)node : FC_RDF_NONE;
 }
+
 fc_rdf_id fc_shacl_node_in_background(struct fc_shacl_run *run, fc_shacl_node node);
 fc_rdf_id fc_shacl_node_in_shapes(struct fc_shacl_run *run, fc_shacl_node node);
+
 /* Returns the node for an id of the background graph. */
 fc_shacl_node fc_shacl_node_of_background(struct fc_shacl_run *run, fc_rdf_id id);
+
 /* Looks up a term of the shapes graph in the other two, once per validation. */
 struct fc_shacl_ids fc_shacl_run_bind(struct fc_shacl_run *run, fc_rdf_id term);
+
 /* Returns the node for an id of the shapes graph. */
 fc_shacl_node fc_shacl_node_of_shapes(struct fc_shacl_run *run, fc_rdf_id term);
 
 /* These return an index into `memos`, or FC_SHACL_NO_MEMO if there is no such memo, or none can be
  * added because the run has stopped. */
-uint32_t fc_shacl_memo_find(const struct fc_shacl_run *run, enum fc_shacl_question kind,
+uint32_t fc_shacl_memo_find(const struct fc_shacl_run *run, enum fc_shacl_memo_kind kind,
                             fc_shacl_node node, uint32_t operand);
-uint32_t fc_shacl_memo_add(struct fc_shacl_run *run, enum fc_shacl_question kind,
+uint32_t fc_shacl_memo_add(struct fc_shacl_run *run, enum fc_shacl_memo_kind kind,
                            fc_shacl_node node, uint32_t operand, bool holds);
 
 #endif

@@ -12,10 +12,10 @@ static void add_task(struct fc_shacl_run *run, struct fc_shacl_tasks *tasks, fc_
 {
     if (!fc_shacl_run_spend(run, TASK_STEPS))
         return;
-    if (fc_list_room(tasks->at, tasks->count, tasks->cap))
-        tasks->at[tasks->count++] = (struct fc_shacl_task){focus, shape};
+    if (fc_list_room(tasks->items, tasks->count, tasks->cap))
+        tasks->items[tasks->count++] = (struct fc_shacl_task){focus, shape};
     else
-        fc_shacl_run_allocated(run, false);
+        fc_shacl_run_check_alloc(run, false);
 }
 
 /* Lists the shapes that target a class or its superclasses, and returns their memo. */
@@ -26,7 +26,7 @@ static uint32_t list_class_shapes(struct fc_shacl_run *run, struct fc_shacl_node
     size_t first = list->count;
     for (size_t i = 0; i < classes.count && !run->stopped; i++) {
         size_t count;
-        fc_rdf_id term = fc_shacl_node_in_shapes(run, run->stack.at[classes.first + i]);
+        fc_rdf_id term = fc_shacl_node_in_shapes(run, run->stack.items[classes.first + i]);
         const struct fc_shacl_target *targets =
             fc_shacl_targets_of(run->shapes, FC_SHACL_TARGET_CLASS, term, &count);
         for (size_t k = 0; k < count; k++)
@@ -34,7 +34,7 @@ static uint32_t list_class_shapes(struct fc_shacl_run *run, struct fc_shacl_node
     }
     run->stack.count = classes.first;
 
-    uint32_t memo = fc_shacl_memo_add(run, FC_SHACL_ASK_TARGETS, type, 0, true);
+    uint32_t memo = fc_shacl_memo_add(run, FC_SHACL_MEMO_TARGETS, type, 0, true);
     if (memo != FC_SHACL_NO_MEMO) {
         run->memos[memo].first = first;
         run->memos[memo].count = list->count - first;
@@ -46,12 +46,12 @@ static uint32_t list_class_shapes(struct fc_shacl_run *run, struct fc_shacl_node
 static void add_class_tasks(struct fc_shacl_run *run, struct fc_shacl_tasks *tasks,
                             const struct fc_rdf_triple *statement)
 {
-    uint32_t memo = fc_shacl_memo_find(run, FC_SHACL_ASK_TARGETS, statement->o, 0);
+    uint32_t memo = fc_shacl_memo_find(run, FC_SHACL_MEMO_TARGETS, statement->o, 0);
     if (memo == FC_SHACL_NO_MEMO)
         memo = list_class_shapes(run, &tasks->class_shapes, statement->o);
     for (size_t i = 0; memo != FC_SHACL_NO_MEMO && i < run->memos[memo].count; i++) {
         add_task(run, tasks, statement->s,
-                 (uint32_t)tasks->class_shapes.at[run->memos[memo].first + i]);
+                 (uint32_t)tasks->class_shapes.items[run->memos[memo].first + i]);
     }
 }
 
@@ -61,15 +61,15 @@ static void add_predicate_tasks(struct fc_shacl_run *run, struct fc_shacl_tasks 
                                 struct fc_shacl_range statements)
 {
     size_t count;
-    fc_rdf_id term = fc_shacl_node_in_shapes(run, statements.at[0].p);
+    fc_rdf_id term = fc_shacl_node_in_shapes(run, statements.triples[0].p);
     const struct fc_shacl_target *targets =
         fc_shacl_targets_of(run->shapes, FC_SHACL_TARGET_SUBJECTS, term, &count);
     for (size_t i = 0; i < count; i++)
-        add_task(run, tasks, statements.at[0].s, targets[i].shape);
+        add_task(run, tasks, statements.triples[0].s, targets[i].shape);
     targets = fc_shacl_targets_of(run->shapes, FC_SHACL_TARGET_OBJECTS, term, &count);
     for (size_t i = 0; i < count && !run->stopped; i++)
         for (size_t k = 0; k < statements.count; k++)
-            add_task(run, tasks, statements.at[k].o, targets[i].shape);
+            add_task(run, tasks, statements.triples[k].o, targets[i].shape);
 }
 
 static int by_task(const void *a, const void *b)
@@ -92,7 +92,7 @@ void fc_shacl_find_tasks(struct fc_shacl_run *run, struct fc_shacl_tasks *tasks)
         add_task(run, tasks, fc_shacl_node_of_shapes(run, targets[i].term), targets[i].shape);
 
     for (size_t i = 0, first = 0; i < all.count && !run->stopped; i++) {
-        const struct fc_rdf_triple *statement = &all.at[i];
+        const struct fc_rdf_triple *statement = &all.triples[i];
         if (statement->p == run->data.type)
             add_class_tasks(run, tasks, statement);
         if (!has_predicate_targets)
@@ -100,9 +100,10 @@ void fc_shacl_find_tasks(struct fc_shacl_run *run, struct fc_shacl_tasks *tasks)
         const struct fc_rdf_triple *next = statement + 1;
         bool ends_group = i + 1 == all.count || next->s != statement->s || next->p != statement->p;
         if (ends_group) {
-            add_predicate_tasks(run, tasks, (struct fc_shacl_range){all.at + first, i + 1 - first});
+            add_predicate_tasks(run, tasks,
+                                (struct fc_shacl_range){all.triples + first, i + 1 - first});
             first = i + 1;
         }
     }
-    tasks->count = fc_sort_unique(tasks->at, tasks->count, sizeof *tasks->at, by_task);
+    tasks->count = fc_sort_unique(tasks->items, tasks->count, sizeof *tasks->items, by_task);
 }

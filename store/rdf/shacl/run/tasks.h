@@ -9,8 +9,9 @@ struct fc_shacl_task {
     fc_shacl_node focus;
     uint32_t shape;
 };
+
 struct fc_shacl_tasks { /* all zero is empty */
-    struct fc_shacl_task *at;
+    struct fc_shacl_task *items;
     size_t count, cap;
     /* lists of shape indexes, to which the classes' memos refer */
     struct fc_shacl_nodes class_shapes;

@@ -53,25 +53,25 @@ void fc_shacl_validator_destroy(struct fc_shacl_validator *validator)
         fc_regex_destroy(run->regexes[i]);
     free(run->regexes);
     free(run->bindings);
-    free(run->stack.at);
+    free(run->stack.items);
     free(run->memos);
     fc_hash_table_finish(&run->memo_table);
     fc_arena_finish(&run->arena);
     fc_shacl_graph_finish(&run->data);
-    free(validator->evaluator.dependents.at);
-    free(validator->tasks.at);
-    free(validator->tasks.class_shapes.at);
-    free(validator->results.at);
-    free(validator->results.values.at);
-    free(validator->details.at);
-    free(validator->details.values.at);
+    free(validator->evaluator.dependents.items);
+    free(validator->tasks.items);
+    free(validator->tasks.class_shapes.items);
+    free(validator->results.items);
+    free(validator->results.values.items);
+    free(validator->details.items);
+    free(validator->details.values.items);
     free(validator);
 }
 
 static void clear_results(struct fc_shacl_results *results, size_t count_max)
 {
     results->count = results->values.count = 0;
-    results->most = count_max;
+    results->count_max = count_max;
     memset(results->counts, 0, sizeof results->counts);
 }
 
@@ -82,7 +82,7 @@ static enum fc_err reset_run(struct fc_shacl_validator *validator, const struct 
     run->background = background->rdf && background->rdf != data ? background : NULL;
     run->serial++;
     run->unchecked = run->shapes->unchecked_targets;
-    run->stopped = run->failed = false;
+    run->stopped = run->out_of_memory = false;
     run->limit = NULL;
     run->stack.count = run->memo_count = validator->evaluator.dependents.count = 0;
     if (run->memo_table.cap > REUSED_MEMO_SLOTS)
@@ -96,7 +96,7 @@ static enum fc_err reset_run(struct fc_shacl_validator *validator, const struct 
 static size_t slice_start(const struct fc_shacl_tasks *tasks, uint64_t part, uint32_t parts)
 {
     size_t at = part < parts ? tasks->count * part / parts : tasks->count;
-    while (at > 0 && at < tasks->count && tasks->at[at].focus == tasks->at[at - 1].focus)
+    while (at > 0 && at < tasks->count && tasks->items[at].focus == tasks->items[at - 1].focus)
         at++;
     return at;
 }
@@ -109,8 +109,8 @@ static void run_tasks(struct fc_shacl_validator *validator, uint32_t part, uint3
     fc_shacl_find_tasks(run, &validator->tasks);
     size_t end = slice_start(tasks, (uint64_t)part + 1, parts);
     for (size_t i = slice_start(tasks, part, parts); i < end; i++) {
-        const struct fc_shacl_task *task = &tasks->at[i];
-        if (i == 0 || task->focus != tasks->at[i - 1].focus)
+        const struct fc_shacl_task *task = &tasks->items[i];
+        if (i == 0 || task->focus != tasks->items[i - 1].focus)
             report->focus_count++;
         if (!run->stopped) {
             fc_shacl_evaluate(&validator->evaluator, &run->shapes->list[task->shape], task->focus,
@@ -130,8 +130,8 @@ static bool has_details(const struct fc_shacl_result *result)
 
 static void *copy_to_arena(struct fc_shacl_run *run, const void *items, size_t bytes)
 {
-    void *copy = fc_arena_take(&run->arena, bytes);
-    fc_shacl_run_allocated(run, copy != NULL);
+    void *copy = fc_arena_alloc(&run->arena, bytes);
+    fc_shacl_run_check_alloc(run, copy != NULL);
     return copy ? memcpy(copy, items, bytes) : NULL;
 }
 
@@ -152,15 +152,15 @@ static void add_details(struct fc_shacl_validator *validator, struct fc_shacl_re
         size_t first = found->count;
         fc_shacl_evaluate(&validator->evaluator, constraint->shapes[i], value, found);
         for (size_t k = first; k < found->count; k++)
-            found->at[k].member = (uint32_t)i;
+            found->items[k].member = (uint32_t)i;
     }
     size_t count = run->stopped ? 0 : found->count;
     if (count == 0)
         return;
 
     /* Copy them, because the recursion reuses `found`. */
-    struct fc_shacl_result *details = copy_to_arena(run, found->at, count * sizeof *details);
-    const fc_shacl_node *values = copy_to_arena(run, found->values.at, count * sizeof *values);
+    struct fc_shacl_result *details = copy_to_arena(run, found->items, count * sizeof *details);
+    const fc_shacl_node *values = copy_to_arena(run, found->values.items, count * sizeof *values);
     *details_left -= count;
     result->details = details;
     result->detail_count = count;
@@ -175,7 +175,7 @@ static void add_all_details(struct fc_shacl_validator *validator, uint64_t work)
     validator->run.steps_left = DETAIL_STEPS + DETAIL_STEPS_FACTOR * work;
     for (size_t i = 0; i < results->count && !validator->run.stopped; i++) {
         size_t details_left = FC_SHACL_DETAILS_KEPT;
-        add_details(validator, &results->at[i], results->values.at[i], 0, &details_left);
+        add_details(validator, &results->items[i], results->values.items[i], 0, &details_left);
     }
 }
 
@@ -201,11 +201,11 @@ enum fc_err fc_shacl_validate(struct fc_shacl_validator *validator, const struct
     report->unchecked = run->unchecked;
     if (!options.no_details)
         add_all_details(validator, report->work);
-    if (run->failed)
+    if (run->out_of_memory)
         return FC_E_NOMEM;
 
     report->limit = limit;
-    report->results = results->at;
+    report->results = results->items;
     report->result_count = results->count;
     memcpy(report->counts, results->counts, sizeof report->counts);
     if (!limit)

@@ -110,7 +110,7 @@ static void it_goes_back_below_what_may_be_missing(void **state)
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         stand_at(session, 100);
         session->sync.state = cases[i].state;
-        fc_cursor_back(session, cases[i].index);
+        fc_cursor_rewind(session, cases[i].index);
         assert_int_equal(session->sync.reached, cases[i].reached);
         assert_int_equal(session->sync.again, cases[i].again);
         assert_int_equal(session->sync.compare_first, cases[i].compare_first);

@@ -71,12 +71,12 @@ static void who_is_read_stays(void **state)
     struct pair read = open_pair(intake), unread = open_pair(intake);
     for (int i = 0; i < 5; i++) {
         carry(&read, 50 * KIB);
-        assert_false(fc_intake_took(intake, read.watched, 50 * KIB));
+        assert_false(fc_intake_consumed(intake, read.watched, 50 * KIB));
     }
     carry(&unread, 90 * KIB);
     assert_false(is_ended(&unread, 300));
-    assert_true(fc_intake_took(intake, unread.watched, 10 * KIB)); /* 80 wait behind it */
-    assert_false(fc_intake_took(intake, unread.watched, 50 * KIB));
+    assert_true(fc_intake_consumed(intake, unread.watched, 10 * KIB)); /* 80 wait behind it */
+    assert_false(fc_intake_consumed(intake, unread.watched, 50 * KIB));
     carry(&unread, 90 * KIB);
     assert_true(is_ended(&unread, 5000));
     assert_false(is_ended(&read, 0));
@@ -117,19 +117,20 @@ static void a_line_is_clear_when_all_is_on_its_way(void **state)
     (void)state;
     assert_int_equal(fc_intake_create(&bounds, &intake), FC_OK);
     struct pair pair = open_pair(intake);
-    assert_true(fc_intake_is_clear(intake, pair.watched));
-    assert_false(fc_intake_is_clear(intake, 0));
+    assert_true(fc_intake_is_send_queue_empty(intake, pair.watched));
+    assert_false(fc_intake_is_send_queue_empty(intake, 0));
     static uint8_t bytes[64 * KIB];
     size_t sent = 0;
     for (ssize_t len = 1; len > 0; sent += len > 0 ? (size_t)len : 0)
         len = send(pair.near, bytes, sizeof bytes, MSG_NOSIGNAL | MSG_DONTWAIT);
-    assert_false(fc_intake_is_clear(intake, pair.watched)); /* nobody reads at the other end */
+    assert_false(
+        fc_intake_is_send_queue_empty(intake, pair.watched)); /* nobody reads at the other end */
     while (sent > 0) {
         ssize_t len = recv(pair.far, bytes, sizeof bytes, 0);
         assert_true(len > 0);
         sent -= (size_t)len;
     }
-    assert_true(fc_intake_is_clear(intake, pair.watched));
+    assert_true(fc_intake_is_send_queue_empty(intake, pair.watched));
     close_pair(intake, &pair);
     fc_intake_destroy(intake);
 }

@@ -242,7 +242,7 @@ static void silence_is_told(void **state)
     assert_int_equal(fc_names_get(fixture->names, "slow", 1000, &addresses), FC_E_AGAIN);
     wait_for_calls(&fixture->resolver, 1);
     assert_int_equal(fc_names_unanswered(fixture->names, NULL), 1);
-    fc_names_tick(fixture->names, 1000 + FC_NAMES_PATIENCE_MS);
+    fc_names_tick(fixture->names, 1000 + FC_NAMES_TIMEOUT_MS);
     assert_int_equal(fc_names_unanswered(fixture->names, NULL), 2);
     /* An answer to either ends it for both, and is asked for although nobody wants them now. */
     set_dead(&fixture->resolver, false);

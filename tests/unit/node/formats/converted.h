@@ -34,7 +34,7 @@ static inline const struct converted *converted(const char *text)
         assert_int_equal(fc_schema_org_to_dcat(&catalogue), FC_OK);
         assert_int_equal(fc_catalogue_close(&catalogue), FC_OK);
         result.entries = fc_dcat_count(catalogue.rdf);
-        result.reports = fc_rdf_diagnostics_values(&catalogue.odds);
+        result.reports = fc_rdf_diagnostics_count_lossy(&catalogue.odds);
         result.left_out = catalogue.odds.kept[FC_RDF_DIAGNOSTIC_LEFT_OUT][0].count > 0;
         const struct fc_rdf_triple *all = fc_rdf_all(catalogue.rdf, &count);
         for (size_t i = 0; i < count; i++) {

@@ -53,7 +53,7 @@ static void assert_ticks(struct fc_axis axis, const char *expected)
 {
     char all[256] = "", text[FC_AXIS_TEXT_SIZE];
     for (uint32_t i = 0; i < axis.tick_count; i++) {
-        fc_axis_number(axis.ticks[i], text);
+        fc_axis_format_number(axis.ticks[i], text);
         snprintf(all + strlen(all), sizeof all - strlen(all), "%s ", text);
     }
     assert_string_equal(all, expected);

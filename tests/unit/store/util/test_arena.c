@@ -18,7 +18,7 @@ static void parts_do_not_overlap(void **state)
     (void)state;
     for (int round = 0; round < 3; round++) {
         for (size_t i = 0; i < 500; i++) {
-            parts[i] = fc_arena_take(&arena, i * 3);
+            parts[i] = fc_arena_alloc(&arena, i * 3);
             assert_non_null(parts[i]);
             assert_int_equal((uintptr_t)parts[i] % alignof(max_align_t), 0);
             memset(parts[i], (int)(i & 0xff), i * 3);
@@ -29,21 +29,21 @@ static void parts_do_not_overlap(void **state)
         fc_arena_clear(&arena);
     }
     fc_arena_finish(&arena);
-    assert_int_equal(arena.held, 0);
+    assert_int_equal(arena.total_bytes, 0);
 }
 
 static void it_holds_no_more_than_it_may(void **state)
 {
-    struct fc_arena arena = {.bound = 100000};
+    struct fc_arena arena = {.bytes_max = 100000};
     size_t taken = 0;
     (void)state;
-    while (fc_arena_take(&arena, 1000))
+    while (fc_arena_alloc(&arena, 1000))
         taken += 1000;
-    assert_true(taken > 80000 && taken <= 100000 && arena.held <= 100000);
-    assert_int_equal(fc_arena_fault(&arena), FC_E_BOUND);
+    assert_true(taken > 80000 && taken <= 100000 && arena.total_bytes <= 100000);
+    assert_int_equal(fc_arena_error(&arena), FC_E_BOUND);
     fc_arena_clear(&arena);
-    assert_non_null(fc_arena_take(&arena, 1000));
-    assert_null(fc_arena_take(&arena, 200000));
+    assert_non_null(fc_arena_alloc(&arena, 1000));
+    assert_null(fc_arena_alloc(&arena, 200000));
     fc_arena_finish(&arena);
 }
 

@@ -86,7 +86,7 @@ static void a_full_set_loses_its_least_recently_used(void **state)
 
 static void a_spent_budget_leaves_each_cache_its_floor(void **state)
 {
-    enum { BUDGET = LIMIT + LIMIT / 2, FLOOR = LIMIT / FC_CACHE_FLOOR_PARTS };
+    enum { BUDGET = LIMIT + LIMIT / 2, FLOOR = LIMIT / FC_CACHE_FLOOR_DIVISOR };
     struct fc_cache_budget budget = {.bytes_max = BUDGET};
     struct fc_cache caches[3];
     unsigned alive = 0;

@@ -39,7 +39,8 @@ static void addresses_lie_in_domains(void **state)
     };
     (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++)
-        if (fc_domain_has(fc_span_str(rows[i].home), fc_span_str(rows[i].iri)) != rows[i].has)
+        if (fc_url_domain_contains(fc_span_str(rows[i].home), fc_span_str(rows[i].iri)) !=
+            rows[i].has)
             fail_msg("%s, %s", rows[i].home, rows[i].iri);
 }
 

@@ -94,7 +94,7 @@ static bool scans(struct fc_test_home *home, struct fc_upkeep *upkeep)
 {
     home->now_ms += 1000;
     assert_int_equal(fc_upkeep_run(upkeep, home->now_ms, true), FC_OK);
-    return upkeep->groups.looked_ms == home->now_ms;
+    return upkeep->groups.checked_ms == home->now_ms;
 }
 
 static void only_changes_of_keys_and_rules_start_a_scan_at_once(void **state)

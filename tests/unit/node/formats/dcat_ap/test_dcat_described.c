@@ -60,10 +60,11 @@ static void whose_word_goes_first(void **state)
             fc_dcat_members_before(&members, rows[i].iri, b, a))
             fail_msg("%s is not %d's", rows[i].iri, rows[i].first);
     }
-    const struct fc_dcat_member *named = fc_dcat_members_named(&members, "https://city.example/");
+    const struct fc_dcat_member *named =
+        fc_dcat_members_find_by_url(&members, "https://city.example/");
     assert_true(named && fc_hash_eq(&named->id, &ids[CITY]));
-    assert_null(fc_dcat_members_named(&members, "https://city.example/x"));
-    assert_null(fc_dcat_members_named(&members, ""));
+    assert_null(fc_dcat_members_find_by_url(&members, "https://city.example/x"));
+    assert_null(fc_dcat_members_find_by_url(&members, ""));
     fc_dcat_members_finish(&members);
 }
 

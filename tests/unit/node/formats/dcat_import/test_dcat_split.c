@@ -237,7 +237,7 @@ static void what_is_listed(void **state)
                                 "http://www.w3.org/ns/dcat#DataService"));
     assert_false(
         fc_rdf_has_type(rdf, fc_rdf_find_iri(rdf, "urn:s"), "http://www.w3.org/ns/dcat#Dataset"));
-    assert_int_equal(fc_dcat_listed_bare(rdf, note_bare, &given), FC_OK);
+    assert_int_equal(fc_dcat_listed_each_undescribed(rdf, note_bare, &given), FC_OK);
     assert_string_equal(given.faults, "urn:none urn:nothing ");
     fc_rdf_destroy(rdf);
 }

@@ -71,11 +71,11 @@ static void what_was_here_stays_away(void **state)
         fc_rdf_format(text, sizeof text, "<urn:c> a c:Catalog ; c:dataset <urn:2> %s . %s",
                       rows[i].own ? ", <urn:1>" : "", rows[i].text);
         struct fc_rdf *rdf = read(text);
-        assert_int_equal(fc_dcat_origins_settle(rdf, &us, &own), FC_OK);
+        assert_int_equal(fc_dcat_origins_apply(rdf, &us, &own), FC_OK);
         assert_int_equal(own, rows[i].own);
         assert_int_equal(fc_dcat_count(rdf), 1);
         assert_true(fc_dcat_has(rdf, rows[i].left));
-        assert_int_equal(fc_dcat_listed_bare(rdf, count_bare, &bare), FC_OK);
+        assert_int_equal(fc_dcat_listed_each_undescribed(rdf, count_bare, &bare), FC_OK);
         assert_int_equal(bare, 0); /* it is no fault that it is not described */
         fc_rdf_destroy(rdf);
     }

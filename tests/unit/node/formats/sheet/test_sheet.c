@@ -171,9 +171,9 @@ static void headings_may_be_in_a_clerks_words(void **state)
             strcmp(found.tag, cases[i].tag) != 0)
             fail_msg("%s", cases[i].text);
     }
-    assert_false(fc_heading_is("Name des Amtsleiters"));
-    assert_false(fc_heading_is("of the"));
-    assert_false(fc_heading_is("Status"));
+    assert_false(fc_heading_is_known("Name des Amtsleiters"));
+    assert_false(fc_heading_is_known("of the"));
+    assert_false(fc_heading_is_known("Status"));
 }
 
 static void prices_and_gaps_may_be_words(void **state)
@@ -273,7 +273,7 @@ static void an_edit_keeps_what_no_column_shows(void **state)
     IMPORTS("ID,Title\nurn:a,New\n", "title_replaced:B2 changed Title");
     HAS("\"schema:name\":\"New\"");
     HAS("Kept");
-    assert_false(fc_sheet_made(fc_span_str(document)));
+    assert_false(fc_sheet_is_origin_of(fc_span_str(document)));
     hold("urn:a", fc_span_str("{\"id\":\"urn:a\",\"type\":\"Dataset\",\"title\":\"Old\"}"));
     IMPORTS("ID,Title\nurn:a,New\n", "not_editable:2 failed");
 }

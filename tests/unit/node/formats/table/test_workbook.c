@@ -183,7 +183,7 @@ static void formats_give_their_units(void **state)
         assert_string_equal(unit, codes[i][1]);
     }
     for (size_t i = 0; i < sizeof displayed / sizeof displayed[0]; i++) {
-        fc_number_displayed_unit(fc_span_str(displayed[i][0]), displayed[i][1], unit);
+        fc_number_format_displayed_unit(fc_span_str(displayed[i][0]), displayed[i][1], unit);
         assert_string_equal(unit, displayed[i][2]);
     }
 }
@@ -227,11 +227,11 @@ static void columns_have_letters(void **state)
 {
     char text[FC_COLUMN_NAME_BYTES];
     (void)state;
-    assert_string_equal(fc_column_name(0, text), "A");
-    assert_string_equal(fc_column_name(25, text), "Z");
-    assert_string_equal(fc_column_name(26, text), "AA");
-    assert_string_equal(fc_column_name(701, text), "ZZ");
-    assert_string_equal(fc_column_name(702, text), "AAA");
+    assert_string_equal(fc_table_column_name(0, text), "A");
+    assert_string_equal(fc_table_column_name(25, text), "Z");
+    assert_string_equal(fc_table_column_name(26, text), "AA");
+    assert_string_equal(fc_table_column_name(701, text), "ZZ");
+    assert_string_equal(fc_table_column_name(702, text), "AAA");
 }
 
 int main(void)

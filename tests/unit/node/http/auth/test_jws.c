@@ -29,12 +29,12 @@ static void only_three_plain_parts_are_a_token(void **state)
                                           SIGNED ".A"};
     struct fc_jws jws;
     (void)state;
-    assert_int_equal(fc_jws_open(fc_span_str(SIGNED ".AAAA"), &jws), FC_OK);
+    assert_int_equal(fc_jws_parse(fc_span_str(SIGNED ".AAAA"), &jws), FC_OK);
     assert_true(fc_span_eq(jws.signed_bytes, fc_span_str(SIGNED)));
     assert_int_equal(jws.parts[2].len, 3);
     fc_jws_finish(&jws);
     for (size_t i = 0; i < sizeof refused / sizeof refused[0]; i++) {
-        assert_int_equal(fc_jws_open(fc_span_str(refused[i]), &jws), FC_E_FORMAT);
+        assert_int_equal(fc_jws_parse(fc_span_str(refused[i]), &jws), FC_E_FORMAT);
         fc_jws_finish(&jws);
     }
 }

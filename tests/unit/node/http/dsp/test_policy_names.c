@@ -25,11 +25,11 @@ static void note(void *ctx, uint64_t form)
 
 static bool has(const struct found *found, const char *id)
 {
-    uint64_t forms[FC_POLICY_FORMS];
+    uint64_t forms[FC_POLICY_ID_FORMS];
     bool is = false;
-    fc_policy_forms(fc_span_str(id), forms);
+    fc_policy_id_forms(fc_span_str(id), forms);
     for (size_t i = 0; i < found->count; i++)
-        for (size_t k = 0; k < FC_POLICY_FORMS; k++)
+        for (size_t k = 0; k < FC_POLICY_ID_FORMS; k++)
             is = is || found->forms[i] == forms[k];
     return is;
 }
@@ -62,7 +62,7 @@ static void names_are_found(void **state)
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct found found = {.count = 0};
-        assert_true(fc_policy_names(fc_span_str(cases[i][0]), note, &found));
+        assert_true(fc_policy_id_scan(fc_span_str(cases[i][0]), note, &found));
         if (!has(&found, cases[i][1]))
             fail_msg("%s has no %s", cases[i][0], cases[i][1]);
         assert_false(has(&found, "https://x.example/other"));
@@ -77,7 +77,7 @@ static void others_are_not(void **state)
         "\"publisher\":{\"@id\":\"urn:x:who\"}}";
     struct found found = {.count = 0};
     (void)state;
-    assert_true(fc_policy_names(fc_span_str(document), note, &found));
+    assert_true(fc_policy_id_scan(fc_span_str(document), note, &found));
     assert_int_equal(found.count, 0);
 }
 
@@ -96,7 +96,7 @@ static void hidden_names_are_told(void **state)
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct found found = {.count = 0};
-        assert_false(fc_policy_names(fc_span_str(cases[i]), note, &found));
+        assert_false(fc_policy_id_scan(fc_span_str(cases[i]), note, &found));
     }
 }
 
@@ -111,7 +111,7 @@ static void whatever_is_cut_off(void **state)
         char *copy = malloc(len);
         assert_non_null(copy);
         memcpy(copy, document, len);
-        bool plain = fc_policy_names(fc_span(copy, len), note, &found);
+        bool plain = fc_policy_id_scan(fc_span(copy, len), note, &found);
         bool whole = len >= (size_t)(strstr(document, "urn:x:p") + 7 - document);
         assert_int_equal(plain && has(&found, "urn:x:p"), whole);
         free(copy);

@@ -11,9 +11,9 @@
 /* The markup for a description, NUL-terminated. */
 static const char *markup_of(const struct fc_description *about, struct fc_buf *out)
 {
-    const struct fc_schema_org linked = {.about = about,
+    const struct fc_schema_org linked = {.description = about,
                                          .catalogue = "https://c.example",
-                                         .address = "https://c.example/e",
+                                         .url = "https://c.example/e",
                                          .key = "k"};
     fc_buf_clear(out);
     fc_schema_org_put(&linked, out);

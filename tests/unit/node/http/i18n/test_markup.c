@@ -94,12 +94,12 @@ static void a_text_is_cut_between_words(void **state)
 {
     bool cut;
     (void)state;
-    assert_int_equal(fc_text_begin(fc_span_str("short"), 5, &cut).len, 5);
+    assert_int_equal(fc_markup_excerpt(fc_span_str("short"), 5, &cut).len, 5);
     assert_false(cut);
-    assert_int_equal(fc_text_begin(fc_span_str("two words here"), 11, &cut).len, 9);
+    assert_int_equal(fc_markup_excerpt(fc_span_str("two words here"), 11, &cut).len, 9);
     assert_true(cut);
     assert_int_equal(
-        fc_text_begin(fc_span_str("\xe6\xb0\xb4\xe6\xb0\xb4\xe6\xb0\xb4"), 5, &cut).len, 3);
+        fc_markup_excerpt(fc_span_str("\xe6\xb0\xb4\xe6\xb0\xb4\xe6\xb0\xb4"), 5, &cut).len, 3);
 }
 
 static void dates_are_read_as_written(void **state)

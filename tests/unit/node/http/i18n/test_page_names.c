@@ -35,11 +35,12 @@ static void countries_have_names(void **state)
                  {"de", "Tirol", "Tirol"},   {"de", "", ""}};
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        struct fc_span name = fc_name_of_country(in(cases[i].language), fc_span_str(cases[i].code));
+        struct fc_span name =
+            fc_locale_country_name(in(cases[i].language), fc_span_str(cases[i].code));
         assert_true(fc_span_eq(name, fc_span_str(cases[i].name)));
     }
     assert_true(
-        fc_span_eq(fc_name_of_language(in("pl"), fc_span_str("fr")), fc_span_str("francuski")));
+        fc_span_eq(fc_locale_language_name(in("pl"), fc_span_str("fr")), fc_span_str("francuski")));
 }
 
 static void days_are_told(void **state)
@@ -61,7 +62,8 @@ static void days_are_told(void **state)
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct fc_buf out = {0};
-        fc_name_day(in(cases[i].language), cases[i].language, fc_span_str(cases[i].time), &out);
+        fc_locale_append_date(in(cases[i].language), cases[i].language, fc_span_str(cases[i].time),
+                              &out);
         assert_text(&out, cases[i].told);
     }
 }

@@ -18,7 +18,7 @@ static struct fc_hash question(uint32_t number)
 
 static void keep(struct fc_response_cache *answers, struct fc_hash asked, struct fc_span bytes)
 {
-    fc_response_cache_keep(answers, &asked, NOW_US, bytes, 2);
+    fc_response_cache_store(answers, &asked, NOW_US, bytes, 2);
 }
 
 static bool has(struct fc_response_cache *answers, struct fc_hash asked, uint64_t now_us,
@@ -51,9 +51,9 @@ static void what_is_asked_again_is_kept_for_a_while(void **state)
     const struct fc_span text = fc_span_str("found");
     const struct fc_hash asked = question(1);
     assert_false(has(*state, asked, NOW_US, text));
-    assert_false(fc_response_cache_asked(*state, &asked));
-    assert_true(fc_response_cache_asked(*state, &asked));
-    fc_response_cache_keep(*state, &asked, NOW_US, text, 2);
+    assert_false(fc_response_cache_record_miss(*state, &asked));
+    assert_true(fc_response_cache_record_miss(*state, &asked));
+    fc_response_cache_store(*state, &asked, NOW_US, text, 2);
     assert_true(has(*state, asked, NOW_US + FC_ANSWER_KEPT_US - 1, text));
     assert_false(has(*state, asked, NOW_US + FC_ANSWER_KEPT_US, text));
     assert_true(fc_response_cache_expire(*state, NOW_US + FC_ANSWER_KEPT_US - 1) > text.len);
@@ -68,7 +68,7 @@ static void questions_of_one_place_are_told_apart(void **state)
     other.b[31] = 1;
     keep(*state, one, first);
     assert_false(has(*state, other, NOW_US, second));
-    fc_response_cache_keep(*state, &other, NOW_US + 1, second, 2);
+    fc_response_cache_store(*state, &other, NOW_US + 1, second, 2);
     assert_false(has(*state, one, NOW_US, first));
     (void)fc_response_cache_expire(*state, NOW_US + FC_ANSWER_KEPT_US);
     assert_true(has(*state, other, NOW_US + FC_ANSWER_KEPT_US, second));

@@ -103,11 +103,11 @@ static void visit(struct server *server, const struct fc_harvester *kind, const 
     char url[80], all[100] = "";
     struct fc_error fault;
     struct fc_crawl made;
-    const struct fc_crawl_setup setup = {.kind = kind,
+    const struct fc_crawl_setup setup = {.harvester = kind,
                                          .url = url,
                                          .folder = folder,
                                          .any_address = true,
-                                         .look = look,
+                                         .examine_page = look,
                                          .progress = show};
     snprintf(url, sizeof url, "http://127.0.0.1:%u/1", server->port);
     server->asked[0] = 0;
@@ -116,14 +116,14 @@ static void visit(struct server *server, const struct fc_harvester *kind, const 
         struct fc_spill_text body = {0};
         if (made.pages[i].lost)
             continue;
-        assert_int_equal(fc_crawl_body(&made, &made.pages[i], &body), FC_OK);
+        assert_int_equal(fc_crawl_read_body(&made, &made.pages[i], &body), FC_OK);
         strncat(all, (const char *)body.bytes, body.len);
         fc_spill_text_finish(&body);
     }
     assert_string_equal(server->asked, asked);
     assert_string_equal(all, bodies);
     if (!made.unchanged)
-        assert_int_equal(fc_crawl_done(&made), FC_OK);
+        assert_int_equal(fc_crawl_commit(&made), FC_OK);
     fc_crawl_finish(&made);
 }
 
@@ -136,7 +136,7 @@ static void only_what_changed_is_got_again(void **state)
     (void)state;
     start(&server);
     visit(&server, &plain, folder, "1+2+3+", "\"1.1\"\"2.1\"\"3.1\"");
-    assert_false(fc_page_file_is(folder, 1));
+    assert_false(fc_page_file_exists(folder, 1));
     visit(&server, &plain, folder, "1-2-3-", "");
     server.versions[2] = 2; /* all of it is wanted then */
     visit(&server, &plain, folder, "1-2-3+1+2+", "\"1.1\"\"2.1\"\"3.2\"");
@@ -145,8 +145,8 @@ static void only_what_changed_is_got_again(void **state)
     visit(&server, &history, folder, "1-3-", "");
     server.versions[2] = 3;
     visit(&server, &history, folder, "1-3+", "\"1.1\"\"2.1\"\"3.3\"");
-    assert_true(fc_page_file_is(folder, 8));
-    assert_false(fc_page_file_is(folder, 9)); /* it was superseded */
+    assert_true(fc_page_file_exists(folder, 8));
+    assert_false(fc_page_file_exists(folder, 9)); /* it was superseded */
     server.down = true;
     server.versions[0] = 2;
     visit(&server, &history, folder, "1+3-", "\"1.2\"\"2.1\"");

@@ -63,7 +63,8 @@ static void a_body_is_what_it_looks_like(void **state)
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct fc_span body = fc_span_str(cases[i].body);
-        assert_int_equal(fc_media_syntax(cases[i].type, cases[i].url, body), cases[i].syntax);
+        assert_int_equal(fc_media_detect_syntax(cases[i].type, cases[i].url, body),
+                         cases[i].syntax);
     }
     assert_true(fc_media_is_html("text/html", fc_span_str("<div>busy</div>")));
     assert_false(fc_media_is_html("text/html", fc_span_str("@prefix a: <b> .")));
@@ -110,14 +111,14 @@ static void an_answer_tells_its_kind(void **state)
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         const struct fc_source_page page = {.url = "https://data.example/",
-                                            .from = "https://data.example/",
-                                            .type = cases[i].type,
-                                            .next = "",
+                                            .final_url = "https://data.example/",
+                                            .media_type = cases[i].type,
+                                            .next_link = "",
                                             .body = fc_span_str(cases[i].body)};
         const struct fc_harvester *kind = fc_harvester_of(&page);
         assert_ptr_equal(kind, cases[i].kind ? fc_harvester(cases[i].kind) : NULL);
     }
-    assert_ptr_equal(fc_harvester(""), &fc_dcat_harvester);
+    assert_ptr_equal(fc_harvester(""), &fc_dcat_kind_flags);
     assert_null(fc_harvester("gopher"));
 }
 

@@ -29,8 +29,8 @@ static void leads_to(const char *url, const char *from, const char *link, const 
 {
     char all[2000] = "";
     const struct fc_source_page page = {url, from, "application/json", link, fc_span_str(body)};
-    const struct fc_source_leads leads = {all, append};
-    fc_dataspace_harvester.next(NULL, &page, &leads);
+    const struct fc_source_link_sink leads = {all, append};
+    fc_dataspace_harvester.find_next_pages(NULL, &page, &leads);
     assert_string_equal(all, expected);
 }
 
@@ -94,17 +94,17 @@ static void full_pages_go_on(void **state)
     char all[500] = "", again[500] = "";
     struct fc_source_page page = {REQUEST "#2025-1,0,0,", REQUEST, "", "",
                                   fc_span_str(full_page("z"))};
-    const struct fc_source_leads leads = {all, append}, more = {again, append};
-    fc_dataspace_harvester.next(NULL, &page, &leads);
+    const struct fc_source_link_sink leads = {all, append}, more = {again, append};
+    fc_dataspace_harvester.find_next_pages(NULL, &page, &leads);
     assert_memory_equal(all, REQUEST "#2025-1,0,50,", sizeof REQUEST + 12);
     all[strlen(all) - 1] = 0;
-    assert_int_equal(fc_dataspace_harvester.without(all), FC_SOURCE_LACKS_NONE);
-    assert_int_equal(fc_dataspace_harvester.without(page.url), FC_SOURCE_LACKS_ALL);
+    assert_int_equal(fc_dataspace_harvester.missing_page_impact(all), FC_SOURCE_PAGE_OPTIONAL);
+    assert_int_equal(fc_dataspace_harvester.missing_page_impact(page.url), FC_SOURCE_PAGE_REQUIRED);
     page.url = all;
-    fc_dataspace_harvester.next(NULL, &page, &more);
+    fc_dataspace_harvester.find_next_pages(NULL, &page, &more);
     assert_string_equal(again, "");
     page.body = fc_span_str(full_page("y"));
-    fc_dataspace_harvester.next(NULL, &page, &more);
+    fc_dataspace_harvester.find_next_pages(NULL, &page, &more);
     assert_memory_equal(again, REQUEST "#2025-1,0,100,", sizeof REQUEST + 13);
 }
 
@@ -133,7 +133,7 @@ static void requests_are_in_their_version(void **state)
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct fc_buf body = {0};
-        assert_int_equal(fc_dataspace_harvester.ask(cases[i][0], &body), FC_OK);
+        assert_int_equal(fc_dataspace_harvester.build_post_body(cases[i][0], &body), FC_OK);
         fc_buf_append(&body, "", 1);
         assert_string_equal((char *)body.data, cases[i][1]);
         fc_buf_finish(&body);
@@ -155,7 +155,7 @@ static void the_last_part_of_an_offer_is_made_up(void **state)
     };
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++)
-        assert_int_equal(fc_offer_id_lasts(fc_span_str(cases[i].id)), cases[i].lasts);
+        assert_int_equal(fc_offer_id_stable_length(fc_span_str(cases[i].id)), cases[i].lasts);
 }
 
 /* The protocol's own example: an offer is called like its dataset, a service stands elsewhere. */
@@ -172,9 +172,11 @@ static void an_answer_is_read(void **state)
     struct fc_error fault = {0};
     size_t before, after;
     (void)state;
-    assert_int_equal(fc_offered_read(&catalogue, "x", ROOT, fc_span_str(answer), &fault), FC_OK);
+    assert_int_equal(fc_dsp_to_dcat_read(&catalogue, "x", ROOT, fc_span_str(answer), &fault),
+                     FC_OK);
     fc_rdf_all(catalogue.rdf, &before);
-    assert_int_equal(fc_offered_read(&catalogue, "x", ROOT, fc_span_str(answer), &fault), FC_OK);
+    assert_int_equal(fc_dsp_to_dcat_read(&catalogue, "x", ROOT, fc_span_str(answer), &fault),
+                     FC_OK);
     fc_rdf_all(catalogue.rdf, &after);
     assert_int_equal(before, after); /* the same once more adds nothing */
     assert_int_equal(fc_catalogue_close(&catalogue), FC_OK);
@@ -188,9 +190,9 @@ static void an_answer_is_read(void **state)
         fc_rdf_object(catalogue.rdf, service, "http://www.w3.org/ns/dcat#endpointURL"),
         FC_RDF_NONE);
     fc_catalogue_finish(&catalogue);
-    assert_int_equal(fc_offered_read(&catalogue, "x", ROOT,
-                                     fc_span_str("{\"@type\":\"CatalogError\",\"code\":\"1\"}"),
-                                     &fault),
+    assert_int_equal(fc_dsp_to_dcat_read(&catalogue, "x", ROOT,
+                                         fc_span_str("{\"@type\":\"CatalogError\",\"code\":\"1\"}"),
+                                         &fault),
                      FC_E_FORMAT);
     assert_string_equal(fault.text, "the response is not a Dataspace Protocol catalogue");
     fc_catalogue_finish(&catalogue);
@@ -213,7 +215,8 @@ static void an_old_answer_is_read(void **state)
     struct fc_catalogue catalogue = {.rdf = NULL};
     struct fc_error fault = {0};
     (void)state;
-    assert_int_equal(fc_offered_read(&catalogue, "x", ROOT, fc_span_str(answer), &fault), FC_OK);
+    assert_int_equal(fc_dsp_to_dcat_read(&catalogue, "x", ROOT, fc_span_str(answer), &fault),
+                     FC_OK);
     assert_int_equal(fc_catalogue_close(&catalogue), FC_OK);
     const struct fc_rdf *rdf = catalogue.rdf;
     static const char *const ways[][3] = {

@@ -42,7 +42,7 @@ static void is_told_by_its_first_event(void **state)
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         const struct fc_source_page page = page_of(cases[i].url, cases[i].body);
-        assert_int_equal(fc_events_harvester.is(&page), cases[i].is);
+        assert_int_equal(fc_events_harvester.recognises(&page), cases[i].is);
         assert_true(!cases[i].is || fc_harvester_of(&page) == &fc_events_harvester);
     }
 }
@@ -74,15 +74,15 @@ static void a_list_goes_on_behind_its_last(void **state)
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         char body[1000], all[1000] = "";
-        const struct fc_source_leads leads = {all, append};
+        const struct fc_source_link_sink leads = {all, append};
         snprintf(body, sizeof body, "[" EVENT("a/b", "%s") "]", cases[i].data);
         const struct fc_source_page page = page_of(cases[i].url, body);
-        fc_events_harvester.next(NULL, &page, &leads);
+        fc_events_harvester.find_next_pages(NULL, &page, &leads);
         assert_string_equal(all, cases[i].next);
     }
-    assert_int_equal(fc_events_harvester.without(SERVICE), FC_SOURCE_LACKS_PART);
-    assert_int_equal(fc_events_harvester.without("https://p.example/1#jcs:" ZEROS),
-                     FC_SOURCE_LACKS_ITSELF);
+    assert_int_equal(fc_events_harvester.missing_page_impact(SERVICE), FC_SOURCE_PAGE_PARTIAL);
+    assert_int_equal(fc_events_harvester.missing_page_impact("https://p.example/1#jcs:" ZEROS),
+                     FC_SOURCE_PAGE_DOCUMENT);
 }
 
 static enum fc_err take(void *ctx, const char *key, struct fc_span bytes)
@@ -110,7 +110,7 @@ static void what_came_last_counts(void **state)
     assert_int_equal(fc_newest_each(catalogue.rdf, &all, take), FC_OK);
     fc_buf_append(&all, "", 1);
     assert_string_equal((char *)all.data, OFFER("b"));
-    assert_int_equal(fc_rdf_diagnostics_values(&catalogue.odds),
+    assert_int_equal(fc_rdf_diagnostics_count_lossy(&catalogue.odds),
                      1); /* the last one has no subject */
     fc_buf_finish(&all);
     fc_catalogue_finish(&catalogue);

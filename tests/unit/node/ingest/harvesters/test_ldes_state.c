@@ -39,7 +39,7 @@ static void comes_to(const char *const pages[], const char *expected)
     assert_int_equal(fc_rdf_read(wanted, FC_RDF_TRIG, fc_span_str(text), NULL, NULL, &fault),
                      FC_OK);
     struct fc_inventory inventory = {0};
-    assert_int_equal(fc_ldes_state(stream, &state, &inventory), FC_OK);
+    assert_int_equal(fc_ldes_state_build(stream, &state, &inventory), FC_OK);
     fc_inventory_finish(&inventory);
     struct fc_rdf *graphs[2] = {state, wanted};
     for (size_t i = 0; i < 2; i++) {

@@ -47,7 +47,7 @@ static bool knows(const struct fc_harvest_memory *memory, unsigned key, unsigned
 {
     struct fc_hash key_hash = key_of(key);
     struct fc_dcat_source source = {source_of(said).statements, 0};
-    bool is = fc_harvest_memory_knows(memory, &key_hash, &source);
+    bool is = fc_harvest_memory_is_current(memory, &key_hash, &source);
     assert_int_equal(source.work, is ? said : 0);
     return is;
 }
@@ -64,14 +64,14 @@ static void remember(const char *folder)
         const struct fc_dcat_source source = source_of(i + 1);
         assert_false(knows(memory, i, i + 1));
         if (i % 3 == 0)
-            fc_harvest_memory_same(memory, &key_hash, &source);
+            fc_harvest_memory_note_unchanged(memory, &key_hash, &source);
         else
             assert_int_equal(fc_harvest_memory_put(memory, &key_hash, &source), FC_OK);
     }
     for (unsigned i = KEYS; i-- > 0;) {
         struct fc_hash key_hash = key_of(i);
         if (i % 3 == 1) /* the others did not go in */
-            assert_int_equal(fc_harvest_memory_signed(memory, &key_hash, 6 + i), FC_OK);
+            assert_int_equal(fc_harvest_memory_note_version(memory, &key_hash, 6 + i), FC_OK);
     }
     fc_harvest_memory_save(memory);
     fc_harvest_memory_close(memory);
@@ -115,7 +115,7 @@ static void what_comes_anew_counts(void **state)
     fc_harvest_memory_seen(memory);
     for (size_t i = 0; i < 2; i++)
         assert_int_equal(fc_harvest_memory_put(memory, &keys[i], &source), FC_OK);
-    assert_int_equal(fc_harvest_memory_signed(memory, &keys[0], 77), FC_OK);
+    assert_int_equal(fc_harvest_memory_note_version(memory, &keys[0], 77), FC_OK);
     fc_harvest_memory_save(memory);
     fc_harvest_memory_close(memory);
     memory = open_memory(folder, &feed);

@@ -88,17 +88,17 @@ static void abandoned_applications_are_bounded_and_lose_their_keys(void **state)
     assert_int_equal(apply(f, 0), FC_E_KNOWN);
     assert_int_equal(apply(f, FC_HOSTING_WAITING_MAX), FC_E_AGAIN);
     /* After a long outage, the certificates may still be on their way. */
-    assert_int_equal(fc_hosting_settle(&f->home, f->ledger, f->now_ms + 90 * day_ms, &waiting),
+    assert_int_equal(fc_hosting_update_all(&f->home, f->ledger, f->now_ms + 90 * day_ms, &waiting),
                      FC_OK);
     assert_int_equal(waiting.count, FC_HOSTING_WAITING_MAX);
     assert_int_equal(count_keys(f, "feed"), FC_HOSTING_WAITING_MAX);
 
-    assert_int_equal(fc_hosting_settle(&f->home, f->ledger, f->now_ms + 92 * day_ms, &waiting),
+    assert_int_equal(fc_hosting_update_all(&f->home, f->ledger, f->now_ms + 92 * day_ms, &waiting),
                      FC_OK);
     assert_int_equal(waiting.count + count_keys(f, "feed") + count_keys(f, "recovery"), 0);
     assert_int_equal(fc_hosting_find(&f->home, f->ledger, &first_user, f->now_ms, &found), FC_OK);
     assert_int_equal(found.state, FC_HOSTING_EXPIRED);
-    assert_int_equal(fc_hosting_settle(&f->home, f->ledger, f->now_ms + 123 * day_ms, &waiting),
+    assert_int_equal(fc_hosting_update_all(&f->home, f->ledger, f->now_ms + 123 * day_ms, &waiting),
                      FC_OK);
     assert_int_equal(fc_hosting_find(&f->home, f->ledger, &first_user, f->now_ms, &found),
                      FC_E_MISSING);
@@ -123,7 +123,7 @@ static enum fc_err decline(struct fixture *f, const struct fc_test_key *signer,
     fc_declines_json(json, &one);
     assert_int_equal(fc_json_write(json, &text), FC_OK);
     assert_int_equal(fc_json_parse(fc_buf_span(&text), &value, NULL), FC_OK);
-    enum fc_err err = fc_decline_keep(&f->home, &f->fed.charter, value, f->now_ms);
+    enum fc_err err = fc_decline_import(&f->home, &f->fed.charter, value, f->now_ms);
     fc_json_free(value);
     fc_json_destroy(json);
     fc_buf_finish(&text);
@@ -157,15 +157,15 @@ static void wrong_passphrases_are_limited_per_key(void **state)
     const uint64_t now_us = 5, period_us = FC_GUESS_PERIOD_S * 1000000ULL;
     (void)state;
     for (int i = 0; i < 20; i++) {
-        assert_int_equal(fc_guesses_take(&one, now_us), 0);
-        fc_guesses_refund(&one);
+        assert_int_equal(fc_passphrase_limit_take(&one, now_us), 0);
+        fc_passphrase_limit_refund(&one);
     }
     for (int i = 0; i < FC_GUESSES_MAX; i++)
-        assert_int_equal(fc_guesses_take(&one, now_us), 0);
-    assert_int_equal(fc_guesses_take(&one, now_us), FC_GUESS_PERIOD_S);
-    assert_int_equal(fc_guesses_take(&other, now_us), 0);
-    assert_int_equal(fc_guesses_take(&one, now_us + period_us), 0);
-    assert_int_equal(fc_guesses_take(&one, now_us + period_us), FC_GUESS_PERIOD_S);
+        assert_int_equal(fc_passphrase_limit_take(&one, now_us), 0);
+    assert_int_equal(fc_passphrase_limit_take(&one, now_us), FC_GUESS_PERIOD_S);
+    assert_int_equal(fc_passphrase_limit_take(&other, now_us), 0);
+    assert_int_equal(fc_passphrase_limit_take(&one, now_us + period_us), 0);
+    assert_int_equal(fc_passphrase_limit_take(&one, now_us + period_us), FC_GUESS_PERIOD_S);
 }
 
 int main(void)

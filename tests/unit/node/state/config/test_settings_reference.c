@@ -66,7 +66,7 @@ static void append_range(struct setting *setting, const struct field *field, con
 
 static void describe_type(struct setting *setting, const struct field *field)
 {
-    const char *noun = field->form ? field->form->noun : "text";
+    const char *noun = field->form ? field->form->description : "text";
     if (field->kind == WORD) {
         APPEND(setting->type, "%s", field->words_text);
     } else if (field->kind == TEXT) {

@@ -285,9 +285,10 @@ static void follows_new_changed_and_deleted_offers(void **state)
 
     assert_int_equal(begin(w, &snapshot), FC_OK);
     struct fc_replica *view = snapshot.views[0];
-    assert_int_equal(fc_opened_outer(view, w->node.replica, &w->provider.id, &real, &found), FC_OK);
+    assert_int_equal(fc_opened_find_outer(view, w->node.replica, &w->provider.id, &real, &found),
+                     FC_OK);
     assert_true(fc_hash_eq(&found, &outer));
-    assert_int_equal(fc_opened_inner(view, &w->provider.id, &outer, &found), FC_OK);
+    assert_int_equal(fc_opened_find_inner(view, &w->provider.id, &outer, &found), FC_OK);
     assert_true(fc_hash_eq(&found, &real));
     fc_private_snapshot_end(&snapshot);
 
@@ -296,7 +297,7 @@ static void follows_new_changed_and_deleted_offers(void **state)
     publish(w);
     assert_int_equal(begin(w, &snapshot), FC_OK); /* before the view has followed */
     assert_int_equal(
-        fc_opened_outer(snapshot.views[0], w->node.replica, &w->provider.id, &real, &found),
+        fc_opened_find_outer(snapshot.views[0], w->node.replica, &w->provider.id, &real, &found),
         FC_E_MISSING);
     fc_private_snapshot_end(&snapshot);
     assert_int_equal(hits(w, "antelope"), 1);
@@ -571,7 +572,7 @@ static void keeps_few_views_open(void **state)
         assert_int_equal(fc_replica_digest(snapshot.views[0], &digest), FC_OK);
         assert_int_equal(digest.entries, 0);
         fc_private_snapshot_end(&snapshot);
-        assert_int_equal(w->views->open, FC_PRIVATE_VIEWS_OPEN_MAX);
+        assert_int_equal(w->views->open_count, FC_PRIVATE_VIEWS_OPEN_MAX);
     }
     assert_int_equal(hits(w, ""), 2);
     assert_int_equal(fc_private_snapshot_begin(w->views, w->node.replica, others, count, &snapshot),

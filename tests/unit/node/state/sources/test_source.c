@@ -46,7 +46,7 @@ static void one_is_found_as_it_was_written(void **state)
     strcpy(source.as, "stadt-feed");
     source.paused = true;
     source.counts.fresh = 7;
-    source.end = FC_SOURCE_PARTLY;
+    source.outcome = FC_SOURCE_PARTLY;
     strcpy(source.text, "a line \"with\" quotes");
     assert_int_equal(fc_source_write(home, &source, true), FC_OK);
     assert_int_equal(fc_source_write(home, &source, true), FC_E_KNOWN);
@@ -55,7 +55,7 @@ static void one_is_found_as_it_was_written(void **state)
     assert_string_equal(found.name, "stadt");
     assert_string_equal(found.as, "stadt-feed");
     assert_string_equal(found.text, source.text);
-    assert_true(found.paused && found.counts.fresh == 7 && found.end == FC_SOURCE_PARTLY);
+    assert_true(found.paused && found.counts.fresh == 7 && found.outcome == FC_SOURCE_PARTLY);
     assert_int_equal(fc_source_find(home, "land", &found), FC_E_MISSING);
     assert_int_equal(fc_source_find(home, "../keys", &found), FC_E_MISSING);
     assert_int_equal(fc_source_remove(home, "stadt"), FC_OK);
@@ -70,12 +70,13 @@ static void names_follow_addresses(void **state)
     struct fc_source source;
     for (int i = 0; i < 3; i++) {
         static const char *const names[] = {"data.example", "data.example-2", "data.example-3"};
-        assert_int_equal(fc_source_name(home, "https://me@data.example:443/a?b", name), FC_OK);
+        assert_int_equal(fc_source_choose_name(home, "https://me@data.example:443/a?b", name),
+                         FC_OK);
         assert_string_equal(name, names[i]);
         source = make(name, "https://data.example/a");
         assert_int_equal(fc_source_write(home, &source, true), FC_OK);
     }
-    assert_int_equal(fc_source_name(home, "https://[2001:db8::1]/", name), FC_OK);
+    assert_int_equal(fc_source_choose_name(home, "https://[2001:db8::1]/", name), FC_OK);
     assert_true(fc_home_name_fits(name));
 }
 
@@ -106,12 +107,12 @@ static void the_report_keeps_the_last_harvests(void **state)
     char harvest[100];
     uint64_t number;
     assert_int_equal(fc_source_write(home, &source, true), FC_OK);
-    assert_int_equal(fc_source_report(home, "stadt", &text), FC_E_MISSING);
+    assert_int_equal(fc_source_read_report(home, "stadt", &text), FC_E_MISSING);
     for (int i = 0; i < FC_SOURCE_REPORTS + 5; i++) {
         snprintf(harvest, sizeof harvest, "{\"new\":%d,\"failed\":[{\"entry\":\"x\"}]}", i);
         assert_int_equal(fc_source_add_report(home, "stadt", fc_span_str(harvest)), FC_OK);
     }
-    assert_int_equal(fc_source_report(home, "stadt", &text), FC_OK);
+    assert_int_equal(fc_source_read_report(home, "stadt", &text), FC_OK);
     assert_int_equal(fc_json_parse(fc_buf_span(&text), &value, NULL), FC_OK);
     const struct fc_json_value *harvests = fc_json_get(value, "harvests");
     assert_int_equal(fc_json_count(harvests), FC_SOURCE_REPORTS);

@@ -70,12 +70,12 @@ static void a_document_names_parts(void **state)
     struct fc_span document = fc_span_str(text), whole = fc_span_str("urn:x:1");
     struct named named = {.left = 9};
     (void)state;
-    assert_int_equal(fc_part_named(whole, document, note, &named), FC_OK);
+    assert_int_equal(fc_part_each_reference(whole, document, note, &named), FC_OK);
     assert_string_equal(named.keys, "urn:x:1#fedcat-part-01 urn:x:1#fedcat-part-1 ");
     named = (struct named){.left = 1};
-    assert_int_equal(fc_part_named(whole, document, note, &named), FC_E_AGAIN);
+    assert_int_equal(fc_part_each_reference(whole, document, note, &named), FC_E_AGAIN);
     assert_string_equal(named.keys, "urn:x:1#fedcat-part-01 ");
-    assert_int_equal(fc_part_named(whole, fc_span(NULL, 0), note, &named), FC_OK);
+    assert_int_equal(fc_part_each_reference(whole, fc_span(NULL, 0), note, &named), FC_OK);
 }
 
 int main(void)

@@ -44,7 +44,7 @@ static enum fc_err fingerprint_of(const char *text, char out[FC_KEY_FINGERPRINT_
     struct fc_buf json = json_of(text);
     const struct fc_json_view *jwk = NULL;
     assert_int_equal(fc_json_view_load(&arena, fc_buf_span(&json), true, &jwk, NULL), FC_OK);
-    const enum fc_err err = fc_key_fingerprint(jwk, out);
+    const enum fc_err err = fc_issuer_key_fingerprint(jwk, out);
     fc_arena_finish(&arena);
     fc_buf_finish(&json);
     return err;

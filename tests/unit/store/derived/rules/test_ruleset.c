@@ -52,13 +52,13 @@ static struct fc_ruleset *compile(struct fc_ruleset_files files, struct fc_error
     return rules;
 }
 
-static struct fc_judge *vector_judge(const json_t *vector)
+static struct fc_document_validator *vector_judge(const json_t *vector)
 {
     struct fc_error fault;
-    struct fc_judge *judge;
+    struct fc_document_validator *judge;
     struct fc_ruleset *rules = compile(vector_files(vector), &fault);
     assert_non_null(rules);
-    assert_int_equal(fc_judge_create(rules, &judge), FC_OK);
+    assert_int_equal(fc_document_validator_create(rules, &judge), FC_OK);
     fc_ruleset_release(rules);
     return judge;
 }
@@ -102,25 +102,25 @@ static void documents_are_judged(void **state)
 {
     const json_t *rows = json_object_get(*state, "judgements");
     const size_t count = json_array_size(rows);
-    struct fc_judge *judge = vector_judge(*state);
+    struct fc_document_validator *judge = vector_judge(*state);
     assert_true(count > 0);
     for (size_t i = 0; i < 2 * count; i++) {
         json_t *row = json_array_get(rows, i < count ? i : (2 * count) - 1 - i);
         const struct fc_judge_input input = {.content = text_of(row, "document")};
-        struct fc_judgement got;
-        assert_int_equal(fc_judge_document(judge, &input, &got), FC_OK);
-        json_t *actual =
-            json_pack("{sOsOsssssssisisi}", "name", json_object_get(row, "name"), "document",
-                      json_object_get(row, "document"), "verdict", fc_judged_name(got.outcome),
-                      "kind", got.kind, "reason", got.reason, "violations", (int)got.violations,
-                      "warnings", (int)got.warnings, "external", (int)got.external);
+        struct fc_conformance got;
+        assert_int_equal(fc_document_validator_run(judge, &input, &got), FC_OK);
+        json_t *actual = json_pack("{sOsOsssssssisisi}", "name", json_object_get(row, "name"),
+                                   "document", json_object_get(row, "document"), "verdict",
+                                   fc_conformance_outcome_name(got.outcome), "kind", got.kind,
+                                   "reason", got.reason, "violations", (int)got.violations,
+                                   "warnings", (int)got.warnings, "external", (int)got.external);
         if (!json_equal(actual, row))
             fail_msg("got %s", json_dumps(actual, 0));
         json_decref(actual);
         assert_int_equal(got.result_count, got.violations + got.warnings);
         assert_true(got.violations == 0 || got.results[0].severity == FC_SHACL_VIOLATION);
     }
-    fc_judge_destroy(judge);
+    fc_document_validator_destroy(judge);
 }
 
 #define DATASET "{\"@context\":\"https://terms.example/v1\",\"@id\":\"urn:air\","
@@ -134,19 +134,19 @@ static enum fc_err give_part(void *ctx, struct fc_span key, struct fc_buf *conte
 
 static void an_entry_is_judged_with_its_parts(void **state)
 {
-    struct fc_judge *judge = vector_judge(*state);
-    struct fc_judgement got;
+    struct fc_document_validator *judge = vector_judge(*state);
+    struct fc_conformance got;
     enum fc_err answer = FC_OK;
     const struct fc_judge_input input = {
         fc_span_str(DATASET "\"@type\":\"Thing\",\"http://purl.org/dc/terms/hasPart\":"
                             "{\"@id\":\"urn:air#fedcat-part-0\",\"@type\":\"Thing\"}}"),
         fc_span_str("urn:air"), give_part, &answer};
-    assert_int_equal(fc_judge_document(judge, &input, &got), FC_OK);
-    assert_int_equal(got.outcome, FC_JUDGED_CONFORMS);
+    assert_int_equal(fc_document_validator_run(judge, &input, &got), FC_OK);
+    assert_int_equal(got.outcome, FC_CONFORMANCE_CONFORMS);
     answer = FC_E_WITHHELD;
-    assert_int_equal(fc_judge_document(judge, &input, &got), FC_OK);
+    assert_int_equal(fc_document_validator_run(judge, &input, &got), FC_OK);
     assert_string_equal(got.reason, "missing_part");
-    fc_judge_destroy(judge);
+    fc_document_validator_destroy(judge);
 }
 
 static void a_broken_file_is_named(void **state)

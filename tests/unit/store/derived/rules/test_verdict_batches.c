@@ -74,8 +74,8 @@ static void require(struct fc_test_case *test, struct fc_test_node *node, uint64
     assert_ok(fc_takedown_body(&takedown, &body));
     fc_test_sign(FC_RECORD_TAKEDOWN, &body, test->fed.governors, test->fed.governor_count, &record);
     assert_ok(fc_replica_begin(node->replica));
-    assert_ok(fc_piece_keep(node->replica, fc_buf_span(&data)));
-    assert_ok(fc_piece_keep(node->replica, fc_buf_span(&manifest)));
+    assert_ok(fc_piece_store_copy(node->replica, fc_buf_span(&data)));
+    assert_ok(fc_piece_store_copy(node->replica, fc_buf_span(&manifest)));
     assert_ok(fc_replica_add_record(node->replica, fc_buf_span(&record)));
     assert_ok(fc_replica_commit(node->replica));
     struct fc_buf *const all[] = {&data, &manifest, &reason, &body, &record};
@@ -131,7 +131,7 @@ static void judge_one(struct fc_test_node *node, struct fc_verdict_batch *batch)
 {
     struct fc_assessor assessor = {.replica = node->replica};
     assert_true(fc_verdict_mark(node->replica, &batch->mark));
-    assert_ok(fc_verdict_batch_judge(batch, &assessor, after_one, NULL, NULL));
+    assert_ok(fc_verdict_batch_validate(batch, &assessor, after_one, NULL, NULL));
     fc_assessor_finish(&assessor);
 }
 

@@ -32,7 +32,7 @@ static void known_values_are_the_same(void **state)
     unsigned different = 0;
     (void)state;
     assert_non_null(values);
-    for (unsigned round = 0; round < 4 * FC_FACET_VALUES; round++)
+    for (unsigned round = 0; round < 4 * FC_FACET_VALUE_SLOTS; round++)
         for (size_t i = 0; i < sizeof said / sizeof said[0]; i++)
             for (int facet = 0; facet < FC_FACETS_INDEXED; facet++) {
                 char text[160], known[FC_INDEX_VALUE_BYTES], value[FC_INDEX_VALUE_BYTES];
@@ -52,7 +52,7 @@ static void known_values_are_the_same(void **state)
 static void test_cached_equal_terms_match(void **state)
 {
     static struct fc_equal_terms terms;
-    char name[FC_EQUAL_SAID_BYTES + 2];
+    char name[FC_EQUAL_INPUT_BYTES + 2];
     uint8_t cached[FC_INDEX_EQUAL_BYTES], computed[FC_INDEX_EQUAL_BYTES];
     (void)state;
     for (size_t i = 0; i < 6 * sizeof name; i++) {

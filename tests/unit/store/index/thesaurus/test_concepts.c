@@ -110,9 +110,9 @@ static void what_may_be_is_never_denied(void **state)
     (void)state;
     assert_int_equal(fc_stemmer_create(&stemmer), FC_OK);
     for (size_t i = 0; i < sizeof named / sizeof named[0]; i++)
-        assert_true(fc_may_be_named(fc_span_str(named[i])));
-    assert_false(fc_may_be_named(fc_span_str("Objektspeicher")));
-    assert_false(fc_may_be_named(fc_span_str("")));
+        assert_true(fc_concepts_may_name_value(fc_span_str(named[i])));
+    assert_false(fc_concepts_may_name_value(fc_span_str("Objektspeicher")));
+    assert_false(fc_concepts_may_name_value(fc_span_str("")));
     for (uint16_t i = 0; i < fc_concept_count(); i++) {
         struct fc_concept_word found;
         for (uint32_t k = 0; fc_concept_word(i, k, &found); k++) {
@@ -124,7 +124,7 @@ static void what_may_be_is_never_denied(void **state)
                 fc_concept_phrase_add(&phrase, fc_stem(stemmer, found.language, text),
                                       fc_small_word(text) & 1u << found.language);
             }
-            assert_true(fc_concept_phrase_may_be(&phrase, found.language));
+            assert_true(fc_concept_phrase_may_exist(&phrase, found.language));
         }
     }
     fc_stemmer_destroy(stemmer);
@@ -135,7 +135,7 @@ static void beginnings_are_known_as_words_are(void **state)
     const struct fc_span word = fc_span_str("krankenhausverzeichnis");
     uint32_t languages[FC_WORD_BYTES_MAX + 1];
     (void)state;
-    fc_known_beginnings(word, 3, word.len, languages);
+    fc_known_prefixes(word, 3, word.len, languages);
     for (size_t len = 3; len <= word.len; len++)
         assert_int_equal(languages[len], fc_known_word(fc_span(word.data, len)).languages);
     assert_true(languages[strlen("krankenhaus")] & 1u << fc_stem_language("de"));

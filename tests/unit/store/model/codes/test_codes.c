@@ -190,7 +190,7 @@ static void long_and_invalid_texts_have_no_code(void **state)
         memset(text, byte, sizeof text);
         assert_null(fc_code_find(FC_CODES_LICENSE, fc_span(text, sizeof text)));
         struct fc_license_mentions found = {0};
-        fc_licenses_in(fc_span(text, sizeof text), &found);
+        fc_license_mentions_add(fc_span(text, sizeof text), &found);
         assert_int_equal(found.count, 0);
     }
 }
@@ -231,7 +231,7 @@ static void licences_in_sentences(void **state)
         struct fc_license_mentions found = {0};
         char codes[256] = "";
         size_t len = 0;
-        fc_licenses_in(fc_span_str(rows[i][0]), &found);
+        fc_license_mentions_add(fc_span_str(rows[i][0]), &found);
         for (unsigned k = 0; k < found.count; k++)
             len += (size_t)snprintf(codes + len, sizeof codes - len, " %s", found.codes[k]->code);
         if (found.restriction)

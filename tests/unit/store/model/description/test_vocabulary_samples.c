@@ -274,7 +274,7 @@ static void excessive_sharing_ends_with_a_warning(void **state)
     assert_int_equal(about->warnings.count, 1);
     assert_non_null(strstr(about->warnings.items[0], "incomplete"));
     assert_string_equal(document->name, "T");
-    assert_true(document->arena.held < (size_t)32 * 1024 * 1024);
+    assert_true(document->arena.total_bytes < (size_t)32 * 1024 * 1024);
 }
 
 static void a_host_without_a_location_counts_in_any_order(void **state)

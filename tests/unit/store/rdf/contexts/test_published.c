@@ -23,7 +23,7 @@
 static enum fc_err load(void *ctx, struct fc_span address, struct fc_buf *text)
 {
     (void)ctx;
-    return fc_context_published(address, false, text);
+    return fc_contexts_find_built_in(address, false, text);
 }
 
 /* What a property or type means under a context; "" when it means nothing. */
@@ -103,12 +103,12 @@ static void test_near_ones_are_not_exact(void **state)
     (void)state;
     struct fc_buf out = {0};
     struct fc_span schema = fc_span_str("https://schema.org/"), none = fc_span_str("https://x/");
-    assert_int_equal(fc_context_published(schema, true, &out), FC_E_MISSING);
-    assert_int_equal(fc_context_published(schema, false, &out), FC_OK);
-    assert_int_equal(fc_context_published(none, false, &out), FC_E_MISSING);
-    assert_int_equal(fc_context_published(fc_span_str(""), false, &out), FC_E_MISSING);
+    assert_int_equal(fc_contexts_find_built_in(schema, true, &out), FC_E_MISSING);
+    assert_int_equal(fc_contexts_find_built_in(schema, false, &out), FC_OK);
+    assert_int_equal(fc_contexts_find_built_in(none, false, &out), FC_E_MISSING);
+    assert_int_equal(fc_contexts_find_built_in(fc_span_str(""), false, &out), FC_E_MISSING);
     assert_int_equal(
-        fc_context_published(fc_span_str("https://www.w3.org/ns/credentials/v2"), true, &out),
+        fc_contexts_find_built_in(fc_span_str("https://www.w3.org/ns/credentials/v2"), true, &out),
         FC_OK);
     fc_buf_finish(&out);
 }
@@ -125,7 +125,7 @@ static void test_the_same_as_published(void **state)
         struct fc_error fault;
         const char *path = data_path("dsp-2025-1/context/%s", pairs[i][1]);
         assert_int_equal(fc_file_read(path, 1 << 20, &published), FC_OK);
-        assert_int_equal(fc_context_published(fc_span_str(pairs[i][0]), true, &ours), FC_OK);
+        assert_int_equal(fc_contexts_find_built_in(fc_span_str(pairs[i][0]), true, &ours), FC_OK);
         assert_int_equal(fc_jcs_write(fc_buf_span(&published), &texts[0], &fault), FC_OK);
         assert_int_equal(fc_jcs_write(fc_buf_span(&ours), &texts[1], &fault), FC_OK);
         fc_buf_append(&texts[0], "", 1);
@@ -167,7 +167,7 @@ static void test_docs_list_the_table(void **state)
             continue;
         }
         const char *url = line + strspn(line, "0123456789 ~");
-        const bool exact = fc_context_published(fc_span_str(url), true, &text) == FC_OK;
+        const bool exact = fc_contexts_find_built_in(fc_span_str(url), true, &text) == FC_OK;
         if (strchr(url, '%'))
             continue; /* another spelling of the URL before it */
         fc_buf_text(&rows[exact], "| `");

@@ -20,8 +20,8 @@ static void many_bytes_are_judged_as_each_is(void **state)
             text[at] = (uint8_t)byte;
             size_t plain = fc_byte_class[byte] & FC_BYTE_PLAIN ? sizeof text : at;
             size_t iri = fc_byte_class[byte] & FC_BYTE_IRI ? sizeof text : at;
-            assert_int_equal(fc_bytes_of(FC_BYTE_PLAIN, fc_span(text, sizeof text)), plain);
-            assert_int_equal(fc_bytes_of(FC_BYTE_IRI, fc_span(text, sizeof text)), iri);
+            assert_int_equal(fc_char_run_length(FC_BYTE_PLAIN, fc_span(text, sizeof text)), plain);
+            assert_int_equal(fc_char_run_length(FC_BYTE_IRI, fc_span(text, sizeof text)), iri);
         }
     }
 }

@@ -77,8 +77,8 @@ static void check_told(const char *text, const struct fc_rdf_diagnostics *odds,
     const struct fc_rdf_diagnostic *odd = &odds->kept[kind][0];
     char said[1024] = "";
     if (odd->count > 0)
-        fc_rdf_diagnostic_say(kind, fc_span_str(odd->text), fc_span_str(odd->instead), said,
-                              sizeof said);
+        fc_rdf_diagnostic_format(kind, fc_span_str(odd->text), fc_span_str(odd->instead), said,
+                                 sizeof said);
     if (told != (words != NULL) || (words && (!strstr(said, words) || odd->line != line)))
         fail_msg("%s\n%u told; %u: %s", text, told, odd->line, said);
 }
@@ -349,8 +349,8 @@ static void faults_are_summed_up(void **state)
                                  fc_span_str(""));
     assert_int_equal(odds.kept[FC_RDF_DIAGNOSTIC_IRI][0].count, MANY);
     assert_int_equal(odds.kept[FC_RDF_DIAGNOSTIC_IRI][FC_RDF_DIAGNOSTIC_KEPT - 1].count, 1);
-    assert_int_equal(odds.more[FC_RDF_DIAGNOSTIC_IRI], MANY - (FC_RDF_DIAGNOSTIC_KEPT - 1));
-    assert_int_equal(fc_rdf_diagnostics_values(&odds), 2 * MANY); /* a note is none */
+    assert_int_equal(odds.omitted[FC_RDF_DIAGNOSTIC_IRI], MANY - (FC_RDF_DIAGNOSTIC_KEPT - 1));
+    assert_int_equal(fc_rdf_diagnostics_count_lossy(&odds), 2 * MANY); /* a note is none */
     fc_rdf_diagnostics_finish(&odds);
 }
 

@@ -189,8 +189,8 @@ static void faults_have_code_and_place(void **state)
         {"{\"@context\":\"https://c.example/none\"}", FC_LD_REMOTE_CONTEXT, 1, 13, "not a context"},
         {"{\"@context\":\"https://c.example/torn\"}", FC_LD_REMOTE_CONTEXT, 1, 13, "not a context"},
         {"{\"@context\":\"here\"}", FC_LD_LOADING_DOCUMENT, 1, 13, "relative"},
-        {"{\"a\":\n1,}", FC_LD_NO_FAULT, 2, 3, "comma"},
-        {"{\"a\":1}{", FC_LD_NO_FAULT, 1, 8, ""},
+        {"{\"a\":\n1,}", FC_LD_NO_CODE, 2, 3, "comma"},
+        {"{\"a\":1}{", FC_LD_NO_CODE, 1, 8, ""},
     };
     (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {

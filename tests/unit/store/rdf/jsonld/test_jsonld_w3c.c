@@ -177,7 +177,7 @@ static bool has_type(const struct fc_json_value *test, const char *type)
     return false;
 }
 
-static enum fc_ld_direction_as direction_of(const char *name)
+static enum fc_ld_direction_mode direction_of(const char *name)
 {
     if (strcmp(name, "i18n-datatype") == 0)
         return FC_LD_I18N_DATATYPE;

@@ -17,11 +17,11 @@ static void read_senses(struct fc_stemmer *stemmer, const char *reader, const ch
     size_t count = 0, len = 0;
     while (count < FC_EXPANSION_WORDS_MAX && fc_word_next(&in, &words[count].word))
         count++;
-    fc_expansion(stemmer, reader ? fc_stem_language(reader) : -1, words, count);
+    fc_expansion_find_concepts(stemmer, reader ? fc_stem_language(reader) : -1, words, count);
     out[0] = '\0';
     for (size_t i = 0; i < count; i++) {
-        struct fc_span name = fc_span_str(words[i].small ? "-" : "?");
-        if (!words[i].small && words[i].concept != FC_CONCEPT_NONE)
+        struct fc_span name = fc_span_str(words[i].is_stop_word ? "-" : "?");
+        if (!words[i].is_stop_word && words[i].concept != FC_CONCEPT_NONE)
             name = fc_concept(words[i].concept).name;
         len += (size_t)snprintf(out + len, 512 - len, "%s%.*s", i > 0 ? "|" : "", (int)name.len,
                                 (const char *)name.data);

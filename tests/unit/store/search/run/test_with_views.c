@@ -76,7 +76,7 @@ static void write_views(struct world *world, enum home home, const struct fc_tes
         assert_ok(fc_replica_begin(view));
         assert_ok(content ? fc_derived_put(view, &party->id, &entry, fc_span_str(content))
                           : fc_derived_delete(view, &party->id, &key_hash));
-        assert_ok(fc_query_view_mark(view, world->public.replica));
+        assert_ok(fc_arrival_mark_view(view, world->public.replica));
         assert_ok(fc_replica_commit(view));
     }
 }

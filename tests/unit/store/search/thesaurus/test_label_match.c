@@ -83,7 +83,7 @@ static void expect(const char *query, const char *wanted)
         const struct fc_word *word = &words[count].word;
         matches[count].typed = fc_span(query + word->at, word->end - word->at);
     }
-    fc_expansion(stemmer, -1, words, count);
+    fc_expansion_find_concepts(stemmer, -1, words, count);
     fc_label_match(thesaurus, stemmer, -1, words, matches, count);
     for (size_t i = 0; i < count; i++) {
         for (size_t k = 0; k < matches[i].concept_count; k++) {
@@ -150,10 +150,10 @@ static void false_matches_are_rejected(void **state)
 static void labels_need_no_spelling_correction(void **state)
 {
     (void)state;
-    assert_true(fc_label_knows(thesaurus, stemmer, fc_span_str("sable")));
-    assert_true(fc_label_knows(thesaurus, stemmer, fc_span_str("molche")));
-    assert_false(fc_label_knows(thesaurus, stemmer, fc_span_str("mulch")));
-    assert_false(fc_label_knows(NULL, stemmer, fc_span_str("sable")));
+    assert_true(fc_label_has_word(thesaurus, stemmer, fc_span_str("sable")));
+    assert_true(fc_label_has_word(thesaurus, stemmer, fc_span_str("molche")));
+    assert_false(fc_label_has_word(thesaurus, stemmer, fc_span_str("mulch")));
+    assert_false(fc_label_has_word(NULL, stemmer, fc_span_str("sable")));
 }
 
 int main(void)

@@ -38,7 +38,7 @@ static void html_is_read_as_text(void **state)
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         char *text = strdup(cases[i][0]);
         assert_non_null(text);
-        text[fc_html_read(text, strlen(text))] = '\0';
+        text[fc_html_to_text(text, strlen(text))] = '\0';
         assert_string_equal(text, cases[i][1]);
         free(text);
     }
@@ -56,7 +56,7 @@ static void unclosed_tags_are_read_in_one_pass(void **state)
         size_t len = strlen(parts[i]);
         for (size_t at = 0; at < BYTES; at++)
             text[at] = parts[i][at % len];
-        assert_in_range(fc_html_read(text, BYTES), 0, BYTES);
+        assert_in_range(fc_html_to_text(text, BYTES), 0, BYTES);
     }
     free(text);
 }

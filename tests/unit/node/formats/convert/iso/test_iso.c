@@ -111,7 +111,7 @@ static void a_response_with_bad_records(void **state)
         "</SearchResults></GetRecordsResponse>"));
     /* clang-format on */
     (void)state;
-    assert_int_equal(fc_rdf_diagnostics_values(&c.odds), 2);
+    assert_int_equal(fc_rdf_diagnostics_count_lossy(&c.odds), 2);
     assert_int_equal(count(&c, FC_RDF_TYPE, FC_DCAT "DataService"), 1);
     assert_int_equal(count(&c, FC_RDF_TYPE, FC_DCAT "Dataset"), 1);
     assert_int_equal(count(&c, FC_DCAT "endpointURL", "https://x.example/wms"), 1);

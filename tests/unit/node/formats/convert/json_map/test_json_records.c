@@ -45,7 +45,7 @@ static struct result convert(const struct fc_converter *converter, const char *j
                                        &(struct fc_file_format){.converter = converter}, &fault);
     assert_int_equal(fc_schema_org_to_dcat(&catalogue), FC_OK);
     result.noted = fc_rdf_diagnostics_any(&catalogue.odds);
-    result.reports = fc_rdf_diagnostics_values(&catalogue.odds);
+    result.reports = fc_rdf_diagnostics_count_lossy(&catalogue.odds);
     FILE *out = open_memstream(&result.statements, &len);
     assert_int_equal(fc_nquads_print(catalogue.rdf, false, out), FC_OK);
     assert_int_equal(fclose(out), 0);

@@ -47,7 +47,7 @@ static void records_stand_alone(void **state)
     struct fc_rdf_diagnostics odds = {0};
     struct fc_error fault;
     (void)state;
-    assert_true(fc_oai_is_answer(fc_span_str(text)));
+    assert_true(fc_oai_is_response(fc_span_str(text)));
     assert_int_equal(fc_oai_response_read(fc_span_str(text), &answer, &odds, &fault), FC_OK);
     assert_string_equal(all, "1|<b:x b=\"1\" xmlns:a=\"urn:other\" xmlns=\"" SPACE
                              "\" xmlns:b=\"urn:b\">&lt;<b:x/></b:x>\n2|\n3|<c xmlns=\"" SPACE
@@ -83,7 +83,7 @@ static void a_bad_record_costs_only_itself(void **state)
             "1|<a> </a>\n2|unusable\n3|<record/>\n4|unusable\n6|<dc><a/><b/></dc>\n5|unusable\n");
         assert_string_equal(answer.token, "t");
         assert_int_equal(answer.total, 9);
-        assert_int_equal(fc_rdf_diagnostics_values(&odds), 1);
+        assert_int_equal(fc_rdf_diagnostics_count_lossy(&odds), 1);
         fc_rdf_diagnostics_finish(&odds);
     }
 }
@@ -182,13 +182,13 @@ static void lists_go_on(void **state)
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         char all[1000] = "";
-        const struct fc_source_leads leads = {all, add};
+        const struct fc_source_link_sink leads = {all, add};
         const struct fc_source_page page = {
             cases[i].url, cases[i].url, "text/xml", "", fc_span_str(cases[i].body), &leads};
         assert_ptr_equal(fc_harvester_of(&page), &fc_oai_harvester);
         (void)fc_oai_harvester.read(NULL, &page, NULL);
         assert_string_equal(all, cases[i].next);
-        assert_int_equal(fc_oai_harvester.is_finished(&page), cases[i].finished);
+        assert_int_equal(fc_oai_harvester.is_immutable(&page), cases[i].finished);
     }
 }
 
@@ -220,7 +220,7 @@ static void a_record_is_read_by_its_form(void **state)
     assert_int_equal(fc_oai_record_add(&catalogue, "urn:x:2", "", fc_span_str(dspace)), FC_OK);
     assert_int_equal(fc_oai_record_add(&catalogue, "urn:x:3", "", fc_span_str(rdf)), FC_OK);
     assert_int_equal(fc_oai_record_add(&catalogue, "urn:x:4", "", fc_span_str("<a>")), FC_OK);
-    assert_int_equal(fc_rdf_diagnostics_values(&catalogue.odds),
+    assert_int_equal(fc_rdf_diagnostics_count_lossy(&catalogue.odds),
                      1); /* the last one, and no other */
     assert_int_equal(fc_catalogue_close(&catalogue), FC_OK);
     assert_string_equal(said(&catalogue, "urn:x:1", FC_DCT "title"), "Wald");
@@ -350,7 +350,7 @@ static struct fc_catalogue saved(const char *xml)
     assert_int_equal(fc_catalogue_file_add(&catalogue, &file, &(struct fc_file_format){0}, &fault),
                      FC_OK);
     assert_int_equal(fc_catalogue_close(&catalogue), FC_OK);
-    assert_int_equal(fc_rdf_diagnostics_values(&catalogue.odds), 0);
+    assert_int_equal(fc_rdf_diagnostics_count_lossy(&catalogue.odds), 0);
     return catalogue;
 }
 
