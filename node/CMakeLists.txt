@@ -7,7 +7,7 @@ set_source_files_properties(http/v1/openapi.c PROPERTIES OBJECT_DEPENDS ${openap
                             COMPILE_DEFINITIONS FC_OPENAPI="${openapi}")
 fc_compile_tables(formats/convert/iso/mapping.c inspire_themes)
 fc_compile_tables(formats/sheet/headings.c headings)
-fc_compile_tables(formats/sheet/values.c code_names)
+fc_compile_tables(formats/sheet/translation.c code_names)
 fc_compile_tables(formats/sheet/service_words.c service_words)
 fc_compile_tables(formats/table/number_format.c locale_currencies)
 fc_compile_tables(formats/table/formula.c total_labels)

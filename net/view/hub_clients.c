@@ -1,7 +1,7 @@
 #include "net/view/hub_clients.h"
 
 #include "net/view/output.h"
-#include "net/view/registry_priv.h"
+#include "net/view/registry_internal.h"
 #include "store/util/list.h"
 #include "store/util/sorted.h"
 

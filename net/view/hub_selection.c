@@ -1,7 +1,7 @@
 #include "net/view/hub_selection.h"
 
 #include "net/view/output.h"
-#include "net/view/registry_priv.h"
+#include "net/view/registry_internal.h"
 #include "store/util/splitmix.h"
 
 enum {

@@ -1,6 +1,6 @@
 #include "net/view/local_hubs.h"
 
-#include "net/view/registry_priv.h"
+#include "net/view/registry_internal.h"
 
 enum { STEP_US = SECOND_US / 2, PASS_PAUSE_US = 5 * SECOND_US };
 

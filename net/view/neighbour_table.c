@@ -1,6 +1,6 @@
 /* The table of a registry view's links with reachable nodes. */
 #include "net/view/output.h"
-#include "net/view/registry_priv.h"
+#include "net/view/registry_internal.h"
 #include "store/util/list.h"
 
 struct fc_registry_place *fc_registry_find(struct fc_view *view, const struct fc_key *key)

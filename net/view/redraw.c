@@ -2,7 +2,7 @@
  * be colluders, who can also have filled its other slots. So when one of several bootstrap peers
  * makes the registry much larger, the node chooses some neighbours anew. These functions only
  * decide; registry.c acts. */
-#include "net/view/registry_priv.h"
+#include "net/view/registry_internal.h"
 
 enum { ATTEMPTS = 16, SPACING_US = 2 * SECOND_US };
 

@@ -5,7 +5,7 @@
 #include "net/view/message.h"
 #include "net/view/output.h"
 #include "net/view/pick.h"
-#include "net/view/registry_priv.h"
+#include "net/view/registry_internal.h"
 
 static bool is_in_use(void *ctx, const struct fc_key *key)
 {

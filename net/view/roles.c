@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "net/view/registry_priv.h"
+#include "net/view/registry_internal.h"
 
 bool fc_roles_is_dial_only(struct fc_view *view, const struct fc_key *key)
 {

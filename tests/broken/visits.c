@@ -1,5 +1,5 @@
 /* A newcomer syncs only with the bootstrap peers that it picks as neighbours. */
-#include "net/view/bootstrap_sync.h"
+#include "net/view/bootstrap_visits.h"
 
 void __wrap_fc_visits_tick(struct fc_visits *visits, uint64_t now_us);
 

@@ -6,7 +6,7 @@
 #include "node/cmd/catalogue/ingest/publisher_setup.h"
 #include "node/control/cli/cli.h"
 #include "node/formats/input/documents.h"
-#include "node/ingest/crawl/fetch_retry.h"
+#include "node/ingest/crawl/page_download.h"
 #include "node/ingest/harvesters/follow.h"
 #include "node/ingest/publish/batch.h"
 #include "node/ingest/publish/existing_entries.h"

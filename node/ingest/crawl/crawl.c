@@ -8,7 +8,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "node/ingest/crawl/fetch_retry.h"
+#include "node/ingest/crawl/page_download.h"
 #include "node/ingest/crawl/page_files.h"
 #include "node/ingest/crawl/page_list.h"
 #include "store/util/hash_map.h"

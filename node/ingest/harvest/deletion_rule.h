@@ -5,7 +5,7 @@
  *   - the source reports its deletion;
  *   - its own address answers 404 or 410 (node/ingest/harvest/probes.h);
  *   - it is absent from two complete harvests that match the announced total, if there is one
- *     (node/ingest/harvest/completeness.h). A withdrawal and an insertion during one harvest can
+ *     (node/ingest/harvest/coverage.h). A withdrawal and an insertion during one harvest can
  *     hide a record without changing the total. The next harvest then lacks the withdrawn one, so
  *     if a paged source has just lost other entries, a third absence is required.
  *
@@ -17,7 +17,7 @@
 #ifndef FC_NODE_INGEST_HARVEST_DELETION_RULE_H
 #define FC_NODE_INGEST_HARVEST_DELETION_RULE_H
 
-#include "node/ingest/harvest/completeness.h"
+#include "node/ingest/harvest/coverage.h"
 #include "node/ingest/import/import.h"
 #include "node/state/sources/missing_entries.h"
 

@@ -4,7 +4,7 @@
 #ifndef FC_NODE_INGEST_HARVEST_PRIVATE_ENTRIES_H
 #define FC_NODE_INGEST_HARVEST_PRIVATE_ENTRIES_H
 
-#include "node/ingest/harvest/completeness.h"
+#include "node/ingest/harvest/coverage.h"
 #include "node/ingest/import/key_list.h"
 
 struct fc_private_entries {          /* all zero is empty */

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/ingest/crawl/fetch_retry.h"
+#include "node/ingest/crawl/page_download.h"
 #include "node/ingest/harvest/download.h"
 #include "node/ingest/harvest/state.h"
 #include "node/os/clock.h"

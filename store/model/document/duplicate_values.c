@@ -1,8 +1,8 @@
 /* Removes repeated values from each property, keeping the first. */
 #include <string.h>
 
-#include "store/model/document/nodes.h"
 #include "store/model/document/statements.h"
+#include "store/model/document/stmt_builder.h"
 
 /* This many values of a property are compared one by one; the rest go into a hash table. */
 enum { LINEAR_SEARCH_VALUES = 16 };

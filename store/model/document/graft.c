@@ -9,7 +9,7 @@
 
 #include <stdlib.h>
 
-#include "store/model/document/nodes.h"
+#include "store/model/document/stmt_builder.h"
 #include "store/model/document/text.h"
 #include "store/util/limits.h"
 #include "store/util/pack.h"

@@ -1,6 +1,6 @@
 /* Finds which issuers state something about a node, and filters its values by issuer. */
 
-#include "store/model/document/nodes.h"
+#include "store/model/document/stmt_builder.h"
 
 uint32_t fc_stmt_issuer_bit(const struct fc_stmt_node *credential)
 {

@@ -1,7 +1,7 @@
 /* Lookups in a document's statements. */
 #include <string.h>
 
-#include "store/model/document/nodes.h"
+#include "store/model/document/stmt_builder.h"
 #include "store/model/document/text.h"
 
 const struct fc_stmt_node *fc_statements_find(const struct fc_statements *statements,

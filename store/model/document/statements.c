@@ -1,5 +1,5 @@
 /* Opens a document's envelope, expands each of its JSON texts, and passes the result to the builder
- * (nodes.h). The first attempt is a trial, with a cached processor and a part of the limits. Only a
+ * (stmt_builder.h). The first attempt is a trial, with a cached processor and a part of the limits. Only a
  * document that exceeds that part needs a new processor. This file also implements
  * isolated_reader.h. */
 #include "store/model/document/statements.h"
@@ -8,7 +8,7 @@
 
 #include "store/model/document/isolated_reader.h"
 #include "store/model/document/jsonld_processor.h"
-#include "store/model/document/nodes.h"
+#include "store/model/document/stmt_builder.h"
 #include "store/util/ascii.h"
 
 enum { USED_URLS, UNKNOWN_URLS }; /* scopes in the table of URLs */

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "store/model/document/key_rank.h"
-#include "store/model/document/nodes.h"
+#include "store/model/document/stmt_builder.h"
 #include "store/model/document/text.h"
 
 enum {

@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "net/view/bootstrap_sync.h"
+#include "net/view/bootstrap_visits.h"
 
 enum { PEERS = 200, SECOND_US = 1000000, HOUR_S = 3600 };
 enum behaviour { HONEST, DOWN, SILENT, STALLS };

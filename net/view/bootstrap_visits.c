@@ -1,4 +1,4 @@
-#include "net/view/bootstrap_sync.h"
+#include "net/view/bootstrap_visits.h"
 
 #include <stdlib.h>
 

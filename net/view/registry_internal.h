@@ -1,9 +1,9 @@
 /* State and timing of the registry view, shared by its source files. An audit is a short link to a
  * random node, to compare data with it. A node is "missed" after it failed to respond. */
-#ifndef FC_NET_VIEW_REGISTRY_PRIV_H
-#define FC_NET_VIEW_REGISTRY_PRIV_H
+#ifndef FC_NET_VIEW_REGISTRY_INTERNAL_H
+#define FC_NET_VIEW_REGISTRY_INTERNAL_H
 
-#include "net/view/bootstrap_sync.h"
+#include "net/view/bootstrap_visits.h"
 #include "net/view/hub_clients.h"
 #include "net/view/hub_selection.h"
 #include "net/view/local_hubs.h"

@@ -1,7 +1,7 @@
 /* Download of one page of a source. It retries a busy server for a while, and streams the body to
  * disk, however large it is. */
-#ifndef FC_NODE_INGEST_CRAWL_FETCH_RETRY_H
-#define FC_NODE_INGEST_CRAWL_FETCH_RETRY_H
+#ifndef FC_NODE_INGEST_CRAWL_PAGE_DOWNLOAD_H
+#define FC_NODE_INGEST_CRAWL_PAGE_DOWNLOAD_H
 
 #include "node/ingest/crawl/crawl.h"
 

@@ -1,6 +1,6 @@
 /* Turns expanded JSON-LD into nodes: merges those with one id, turns reverse properties round and
  * dissolves graphs. Strings are copied, unless they are in the document's text. */
-#include "store/model/document/nodes.h"
+#include "store/model/document/stmt_builder.h"
 
 #include <string.h>
 

@@ -1,4 +1,4 @@
-#include "node/ingest/crawl/fetch_retry.h"
+#include "node/ingest/crawl/page_download.h"
 
 #include <errno.h>
 #include <inttypes.h>

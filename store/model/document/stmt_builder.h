@@ -1,8 +1,8 @@
 /* The builder of a document's statements, shared by the files that implement statements.h. A
  * document has one or more JSON texts: itself, and the payload of each JWT. They are expanded and
  * added one by one. All memory comes from the document's arena. */
-#ifndef FC_STORE_MODEL_DOCUMENT_NODES_H
-#define FC_STORE_MODEL_DOCUMENT_NODES_H
+#ifndef FC_STORE_MODEL_DOCUMENT_STMT_BUILDER_H
+#define FC_STORE_MODEL_DOCUMENT_STMT_BUILDER_H
 
 #include "store/model/document/envelope.h"
 #include "store/model/document/stmt_table.h"

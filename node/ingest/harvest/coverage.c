@@ -1,4 +1,4 @@
-#include "node/ingest/harvest/completeness.h"
+#include "node/ingest/harvest/coverage.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -2,8 +2,8 @@
  * peers is honest, so it syncs with every one: at its start, again until that has succeeded, and
  * then less and less often. A visit only opens a link; it makes no neighbour. See protocol.md,
  * "Bootstrap peers". */
-#ifndef FC_NET_VIEW_BOOTSTRAP_SYNC_H
-#define FC_NET_VIEW_BOOTSTRAP_SYNC_H
+#ifndef FC_NET_VIEW_BOOTSTRAP_VISITS_H
+#define FC_NET_VIEW_BOOTSTRAP_VISITS_H
 
 #include "net/view/view.h"
 

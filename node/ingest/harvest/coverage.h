@@ -1,7 +1,7 @@
 /* Coverage of a harvest: whether it read the whole source or only its changes, and whether it got
  * every record that was announced. */
-#ifndef FC_NODE_INGEST_HARVEST_COMPLETENESS_H
-#define FC_NODE_INGEST_HARVEST_COMPLETENESS_H
+#ifndef FC_NODE_INGEST_HARVEST_COVERAGE_H
+#define FC_NODE_INGEST_HARVEST_COVERAGE_H
 
 #include "node/ingest/harvest/download.h"
 #include "node/ingest/harvest/state.h"
