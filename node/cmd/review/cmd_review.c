@@ -154,12 +154,13 @@ static void choose_all(const struct fc_cli *cli, struct fc_review *review)
 /* Parses "all", "none" or "1 3 4"; returns false for anything else. */
 static bool choose_numbers(const struct fc_cli *cli, struct fc_review *review, const char *text)
 {
+    /* An earlier answer that was not understood may have chosen some items. */
+    for (size_t i = 0; i < review->count; i++)
+        review->items[i].chosen = false;
     if (strcmp(text, "all") == 0)
         choose_all(cli, review);
     if (strcmp(text, "all") == 0 || strcmp(text, "none") == 0)
         return true;
-    for (size_t i = 0; i < review->count; i++)
-        review->items[i].chosen = false;
     while (*text) {
         char *end = NULL;
         unsigned long number = strtoul(text, &end, 10);

@@ -88,6 +88,11 @@ applicant twin1 "Twin AG" https://twin1.example
 applicant twin2 "twin A.G." https://twin2.example
 applicant honest "Müller Logistik" https://alpha.example/logistik
 before=$(members)
+# A mistyped answer at the prompt chooses nothing.
+printf '%s\n' "1 x" none | python3 -c 'import pty, sys; pty.spawn(sys.argv[1:])' \
+    "$FEDCAT" review honest.app "${both[@]}" --home one >out
+[ "$(grep -c "Sign which" out)" = 2 ] || fail "$(cat out)"
+[ "$(members)" = "$before" ] || fail 'the answer "none" signed an application'
 expect 3 sign name.app url.app did.app twin1.app twin2.app honest.app --yes --json >out 2>err
 [ "$(jq -c '[.items[] | [.signed, (.duplicates[] | split(" \"")[0])]]' out)" = \
     '[[false,"same name as the member"],[false,"same URL as the member"],[false,"same URL as the member"],[false,"same name as the applicant"],[false,"same name as the applicant"],[true]]' ] ||
