@@ -5,6 +5,7 @@
 
 #include "node/os/clock.h"
 #include "store/core/ledger/numbers.h"
+#include "store/core/record/rule.h"
 
 static const uint64_t week_ms = UINT64_C(7) * 24 * 3600 * 1000;
 static const char remedy[] = "get the current records with fedcat records URL";
@@ -53,6 +54,10 @@ static const char *missing_reference(const struct fc_ledger *ledger, enum fc_rec
     } else if (fc_record_is_governed(type)) {
         if (!fc_ledger_find(ledger, &body->governed.charter))
             return "charter";
+        struct fc_rule rule;
+        if (type == FC_RECORD_TAKEDOWN && fc_rule_read(body->takedown.reason, &rule) &&
+            rule.kind == FC_RULE_SECTION)
+            return NULL; /* its "participant" is the federation */
         if (fc_ledger_participant(ledger, &body->governed.participant, &known) != FC_OK)
             return "participant";
     }

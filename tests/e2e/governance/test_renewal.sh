@@ -110,6 +110,9 @@ fc desk revoke Other --remove --records fetched.fcr --key alice.key -o removal.f
 ! grep -q "out of date" err || fail "$(cat err)"
 fc desk review removal.fcr --records records.fcr -o signed.fcr >/dev/null 2>err
 grep -q "records.fcr is out of date" err
+fc one rules private on --key alice.key -o private.fcr >/dev/null
+fc desk cosign private.fcr --records fetched.fcr --key carla.key >/dev/null 2>err
+! grep -q "out of date" err || fail "$(cat err)"
 touch -d '20 days ago' fetched.fcr
 fc desk cosign removal.fcr --records fetched.fcr --key carla.key >/dev/null 2>err
 grep -q "fetched.fcr is .* old" err
