@@ -119,6 +119,11 @@ static enum fc_err try_payloads(struct fc_proofs *verifier, const struct fc_suit
     if (err == FC_OK && (document_only || verdict->code == FC_CREDENTIAL_BYTES_DIFFER)) {
         fc_hex(hashes.data + hashes.len - HASH_BYTES, HASH_BYTES, digits);
         err = try_payload(jws, key, fc_span_str(digits), verdict);
+        /* This variant signs none of the proof's members, so it cannot answer a challenge. */
+        const struct fc_credential_asked *asked = &verifier->asked;
+        if (verdict->state == FC_CREDENTIAL_VERIFIED && (asked->domain || asked->challenge))
+            fc_verdict(verdict, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_PROOF_MEMBER,
+                       asked->domain ? "domain" : "challenge", NULL);
     }
     fc_buf_finish(&hashes);
     return err;

@@ -101,6 +101,34 @@ static void proofs_of_others(void **state)
     json_decref(vectors);
 }
 
+/* Gaia-X's variant signs only the document, so anyone can add these members to an old proof. */
+static void unsigned_challenges_are_refused(void **state)
+{
+    json_t *vectors = json_load_file(FEDCAT_SOURCE_DIR "/tests/vectors/integrity.json", 0, NULL);
+    struct fc_credential_resolver resolver = {json_object_get(vectors, "documents"), from_vectors,
+                                              NULL};
+    const json_t *cases = json_object_get(vectors, "cases");
+    size_t at = 0;
+    (void)state;
+    while (strcmp(text(json_array_get(cases, at), "name"), "Tagus, the document's hash alone") != 0)
+        at++;
+    json_t *document = json_loads(text(json_array_get(cases, at), "document"), 0, NULL);
+    json_object_update_new(json_object_get(document, "proof"),
+                           json_pack("{s:s,s:s}", "domain", "d", "challenge", "c"));
+    char *edited = json_dumps(document, 0);
+
+    const struct fc_credential_asked requests[] = {{NULL, NULL}, {"d", NULL}, {NULL, "c"}};
+    for (size_t i = 0; i < sizeof requests / sizeof *requests; i++) {
+        struct fc_credential out;
+        assert_int_equal(fc_proofs_check(fc_span_str(edited), &requests[i], &resolver, &out),
+                         FC_OK);
+        assert_int_equal(out.state, i == 0 ? FC_CREDENTIAL_VERIFIED : FC_CREDENTIAL_WRONG);
+    }
+    free(edited);
+    json_decref(document);
+    json_decref(vectors);
+}
+
 /* A clearing house's own credential of 2022, with the DID document it had. */
 static void clearing_house(void **state)
 {
@@ -216,7 +244,8 @@ static void credentials_of_tagus(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(proofs_of_others), cmocka_unit_test(clearing_house),
-        cmocka_unit_test(self_descriptions), cmocka_unit_test(credentials_of_tagus)};
+        cmocka_unit_test(proofs_of_others), cmocka_unit_test(unsigned_challenges_are_refused),
+        cmocka_unit_test(clearing_house), cmocka_unit_test(self_descriptions),
+        cmocka_unit_test(credentials_of_tagus)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
