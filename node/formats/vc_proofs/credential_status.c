@@ -59,13 +59,17 @@ struct fc_standing_lists *fc_standing_create(const struct fc_standing_source *so
     return lists;
 }
 
+static void cached_list_finish(struct cached_list *cached)
+{
+    free(cached->list);
+    free(cached->issuer);
+    fc_status_list_finish(&cached->found);
+}
+
 static void clear_cache(struct fc_standing_lists *lists)
 {
-    for (size_t i = 0; i < lists->count; i++) {
-        free(lists->cached[i].list);
-        free(lists->cached[i].issuer);
-        fc_status_list_finish(&lists->cached[i].found);
-    }
+    for (size_t i = 0; i < lists->count; i++)
+        cached_list_finish(&lists->cached[i]);
     lists->count = lists->bytes = 0;
 }
 
@@ -87,14 +91,18 @@ static void begin_document(struct fc_standing_lists *lists)
 
 static enum fc_err load_list(struct fc_standing_lists *lists, const struct status_entry *entry)
 {
-    struct cached_list *cached = &lists->cached[lists->count++];
+    struct cached_list *cached = &lists->cached[lists->count];
     *cached = (struct cached_list){.list = strdup(entry->list), .issuer = strdup(entry->issuer)};
-    if (!cached->list || !cached->issuer)
-        return FC_E_NOMEM;
-    enum fc_err err =
-        fc_status_list_find(&lists->source, entry->list, entry->issuer, &cached->found);
+    enum fc_err err = FC_E_NOMEM;
+    if (cached->list && cached->issuer)
+        err = fc_status_list_find(&lists->source, entry->list, entry->issuer, &cached->found);
+    if (err != FC_OK) {
+        cached_list_finish(cached);
+        return err;
+    }
+    lists->count++;
     lists->bytes += cached->found.bits.len;
-    return err;
+    return FC_OK;
 }
 
 /* Gets a list from the cache, loading it if need be, and charges its size to the current document,
@@ -114,12 +122,14 @@ static enum fc_err find_list(struct fc_standing_lists *lists, const struct statu
     enum fc_err err = FC_OK;
     if (at == lists->count)
         err = load_list(lists, entry);
+    if (err != FC_OK)
+        return err;
     struct cached_list *cached = &lists->cached[at];
     if (!charged)
         lists->document_bytes += cached->found.bits.len;
     cached->document = lists->document;
     *found = &cached->found;
-    return err;
+    return FC_OK;
 }
 
 /* -- checking the status ----------------------------------------------------------------------- */

@@ -127,6 +127,30 @@ static void strangers_do_not_count(void **state)
     fc_standing_destroy(lists);
 }
 
+static enum fc_err fail_to_read(void *ctx, const char *key,
+                                enum fc_err (*each)(void *to, struct fc_span document), void *to)
+{
+    (void)ctx;
+    (void)key;
+    (void)each;
+    (void)to;
+    return FC_E_IO;
+}
+
+static void a_failed_lookup_is_not_cached(void **state)
+{
+    const struct fc_credential_resolver resolver = {NULL, find_did, fc_proofs_check_found};
+    const struct fc_standing_source source = {NULL, fail_to_read, &resolver, NOW_MS};
+    char text[] = "revocation 1 https://alpha.example/status/1 did:web:alpha.example";
+    const struct fc_document_fact fact = {.field = FC_FIELD_STATUS, .text = text};
+    struct fc_credential out = {.state = FC_CREDENTIAL_NOT_VERIFIABLE};
+    struct fc_standing_lists *lists = fc_standing_create(&source);
+    (void)state;
+    for (int i = 0; i < 2; i++)
+        assert_int_equal(fc_standing_judge(lists, &fact, 1, &out), FC_E_IO);
+    fc_standing_destroy(lists);
+}
+
 /* However many documents an answer shows, each one's list is looked up. */
 static void every_document_has_its_own_limit(void **state)
 {
@@ -156,6 +180,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(lists_of_others),
         cmocka_unit_test(strangers_do_not_count),
+        cmocka_unit_test(a_failed_lookup_is_not_cached),
         cmocka_unit_test(every_document_has_its_own_limit),
     };
     return cmocka_run_group_tests(tests, load_vectors, free_vectors);
