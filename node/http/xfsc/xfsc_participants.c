@@ -105,7 +105,7 @@ static enum fc_err search_credentials(struct self_description *description,
 }
 
 /* Prefers a credential under the participant's own id, then one about it, then any entry with that
- * id. */
+ * id other than a DID document. */
 static void load_description(const struct fc_participant *participant,
                              struct self_description *description)
 {
@@ -115,7 +115,8 @@ static void load_description(const struct fc_participant *participant,
     struct fc_buf entry_buf = {0}, credential = {0};
     struct fc_entry entry;
     bool has_entry = fc_replica_entry(description->replica, &participant->id, &key_hash, &entry_buf,
-                                      &entry) == FC_OK;
+                                      &entry) == FC_OK &&
+                     !fc_xfsc_is_identity(entry.media_type);
 
     enum fc_err err = FC_OK;
     if (has_entry)
@@ -332,6 +333,18 @@ static bool check_subject(struct fc_http_call *call, const struct fc_participant
     return false;
 }
 
+static bool has_did_document(struct fc_replica *replica, const struct fc_hash *participant,
+                             const char *key)
+{
+    const struct fc_hash key_hash = fc_key_hash(fc_span_str(key));
+    struct fc_buf entry_buf = {0};
+    struct fc_entry entry;
+    bool found = fc_replica_entry(replica, participant, &key_hash, &entry_buf, &entry) == FC_OK &&
+                 fc_xfsc_is_identity(entry.media_type);
+    fc_buf_finish(&entry_buf);
+    return found;
+}
+
 /* The new credential replaces the old one, whatever its own id is. */
 static void replace_description(struct fc_http_call *call, struct fc_replica *replica,
                                 const struct fc_participant *participant,
@@ -339,7 +352,11 @@ static void replace_description(struct fc_http_call *call, struct fc_replica *re
 {
     struct self_description description = {.replica = replica};
     load_description(participant, &description);
-    if (check_subject(call, participant, &description, document)) {
+    if (has_did_document(replica, &participant->id, document->key)) {
+        fc_xfsc_refuse(
+            call, 409, "conflict_error",
+            "The participant's DID document has this id: give the credential an id of its own.");
+    } else if (check_subject(call, participant, &description, document)) {
         struct fc_span old_key = fc_buf_span(&description.key),
                        new_key = fc_span_str(document->key);
         bool deletes_old = old_key.len > 0 && !fc_span_eq(old_key, new_key);
