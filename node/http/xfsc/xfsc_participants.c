@@ -116,7 +116,8 @@ static void load_description(const struct fc_participant *participant,
     struct fc_entry entry;
     bool has_entry = fc_replica_entry(description->replica, &participant->id, &key_hash, &entry_buf,
                                       &entry) == FC_OK &&
-                     !fc_xfsc_is_identity(entry.media_type);
+                     !fc_xfsc_is_identity(entry.media_type) &&
+                     !fc_replica_hidden(description->replica, &participant->id, entry.version);
 
     enum fc_err err = FC_OK;
     if (has_entry)

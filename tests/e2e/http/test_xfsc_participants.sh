@@ -33,3 +33,12 @@ has_did_document "a second DELETE"
 [ "$(send PUT "$(credential $did Solo)")" = 409 ] || fail "$(cat body)"
 has_did_document "PUT under the DID"
 
+# What a freeze hides is not shown.
+fc solo delete $did >/dev/null
+credential $did Thief >thief.json
+fc solo publish thief.json >/dev/null
+[ "$(send GET)" = 200 ] || fail "$(cat body)"
+grep -q Thief body
+fc solo revoke Solo --freeze --last-valid 1.1 --reason "key stolen" "${governors[@]}" --submit -o freeze.fcr >/dev/null
+[ "$(send GET)" = 200 ] || fail "$(cat body)"
+! grep -q Thief body || fail "a hidden credential is shown"
