@@ -1,6 +1,12 @@
-/* First the query's language is estimated, and its stop words are marked. Then it is cut from left
- * to right into segments, each the longest phrase that the thesaurus has, or one word. Finally one
- * of each segment's candidate concepts is chosen. Sets of languages are bit masks. */
+/* There are three steps:
+ * 1. Each language gets a score for how likely the query is to be written in it, and the stop words
+ * of the likely languages are marked.
+ * 2. The query is cut from left to right into segments. Each is the longest phrase that the
+ * thesaurus has, or else one word. All its meanings in any language become its candidates.
+ * 3. The best specific and the best ordinary candidate of each segment are chosen. If there are
+ * both, the specific one is the meaning, and the other is kept as the broader meaning.
+ *
+ * Words are compared folded: in lower case and without accents. Sets of languages are bit masks. */
 #include "store/search/parse/expansion.h"
 
 #include <string.h>
@@ -17,7 +23,8 @@ struct candidate {
     uint32_t ambiguous; /* those in which the thesaurus marks it as ambiguous */
     uint32_t exact;     /* those that have the exact word, not just its stem */
     bool is_synonym;    /* the word is more than merely related to the concept */
-    /* One of its words was typed with its accents, and at most an ending added. */
+    /* The typed text begins with one of the concept's words, and either both have accents or
+     * neither has. */
     bool typed_in_full;
 };
 
@@ -69,6 +76,8 @@ static uint32_t best_score(const struct analysis *analysis, uint32_t languages)
 
 /* -- concepts ---------------------------------------------------------------------------------- */
 
+/* Records that the segment matches the thesaurus word `found`. Matches for the same concept are
+ * combined in one candidate. `found->loose` is the thesaurus's mark for an ambiguous word. */
 static void add_candidate(struct segment *segment, const struct fc_concept_word *found, bool exact,
                           bool typed_in_full)
 {
@@ -130,7 +139,8 @@ bool fc_expansion_is_inflected(int language, struct fc_span typed, struct fc_spa
     while (common < typed.len && common < word.len && typed.data[common] == word.data[common])
         common++;
 
-    /* The more of `word` is dropped, the more must remain. */
+    /* Inflection replaces the end of `word` with another ending: "cities" drops one character of
+     * "city" and adds three. The more is dropped, the more must remain. */
     const size_t dropped = fc_utf8_length(fc_span(word.data + common, word.len - common));
     if (dropped > DROPPED_MAX)
         return false;
@@ -152,7 +162,8 @@ static void find_candidates(const struct analysis *analysis, size_t from, size_t
     char text[FC_PHRASE_BYTES_MAX], folded[UINT8_MAX];
     struct fc_span typed = fc_span(text, join_words(analysis, from, count, text));
     const struct fc_word *first = &analysis->words[from].word;
-    /* Folding removes accents, which makes a word shorter. */
+    /* `end - at` is the word's length in bytes as typed, and `len` its length when folded. Removing
+     * an accent makes a word shorter, so equal lengths mean that it had none. */
     bool typed_unaccented = first->end - first->at == first->len;
     *segment = (struct segment){.word_count = count};
     for (; languages; languages &= languages - 1) {
@@ -230,6 +241,7 @@ static void drop_false_stop_word(struct analysis *analysis, size_t at)
     if (!analysis->stop_languages[at] || analysis->words[at].word.len <= SHORT_BYTES_MAX)
         return;
 
+    /* Score the languages as if this word were not in the query. */
     fc_language_guess_count(&own, analysis->known[at]);
     for (size_t i = 0; i < FC_STEM_LANGUAGES; i++)
         other_scores[i] = analysis->scores[i] - own.scores[i];
@@ -274,6 +286,8 @@ static void mark_stop_words(struct analysis *analysis)
 
 /* -- choosing ---------------------------------------------------------------------------------- */
 
+/* Whether the thesaurus links the concepts as near, or they share a subject field. The field is not
+ * enough if `a` is specific. */
 static bool are_related(uint16_t a, uint16_t b)
 {
     struct fc_concept concept = fc_concept(a);
@@ -299,8 +313,8 @@ static bool is_ambiguous(const struct analysis *analysis, const struct candidate
            best_score(analysis, candidate->ambiguous) == best_score(analysis, candidate->languages);
 }
 
-/* If the most likely language has the word, other languages are ignored: Spanish "datos" is not
- * Lithuanian for dates. */
+/* Whether a single word has this meaning only in languages that are less likely than another which
+ * knows the word. Such meanings are ignored: Spanish "datos" is not Lithuanian for dates. */
 static bool is_foreign(const struct analysis *analysis, const struct segment *segment, size_t at,
                        const struct candidate *candidate)
 {
@@ -308,8 +322,9 @@ static bool is_foreign(const struct analysis *analysis, const struct segment *se
            best_score(analysis, candidate->languages) < best_score(analysis, analysis->known[at]);
 }
 
-/* Whether a related broader concept has the exact word. The specific concept then means the same
- * word in another form: it lists "matrimonio", and the broader one "matrimonios". */
+/* Whether the candidate is a specific concept, and one of the ordinary concepts near it lists the
+ * word exactly as typed. The candidate then stays eligible although only its stem matches: it may
+ * list "matrimonio", where the broader concept has the typed "matrimonios". */
 static bool narrows_exact(const struct segment *segment, const struct candidate *candidate)
 {
     struct fc_concept concept = fc_concept(candidate->concept);
@@ -363,6 +378,7 @@ static uint16_t choose_concept(const struct analysis *analysis, const struct seg
     const bool has_exact = has_exact_candidate(analysis, segment, at, specific);
     for (size_t i = 0; i < segment->count; i++) {
         const struct candidate *candidate = &segment->candidates[i];
+        /* If any candidate has the exact word, those that only share its stem are out. */
         if (has_exact && !candidate->exact && !narrows_exact(segment, candidate))
             continue;
         if (is_foreign(analysis, segment, at, candidate) ||
@@ -395,6 +411,7 @@ static uint16_t choose_own_concept(const struct analysis *analysis, size_t at)
     single.stop_languages[0] = analysis->stop_languages[at];
     single.known[0] = analysis->known[at];
     find_longest_match(&single, 0, &segment);
+    /* Only an ordinary concept is wanted, not a specific one. */
     return choose_concept(&single, &segment, 0, false);
 }
 

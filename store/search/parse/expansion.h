@@ -1,6 +1,11 @@
-/* Query expansion: finds the stop words in a query and the thesaurus concepts of the other words. A
- * word counts only in its own language; an ambiguous word counts only if another query word is from
- * the same subject field, and otherwise leads only to partial hits. */
+/* Query expansion: finds the stop words in a query and the thesaurus concepts of the other words,
+ * so that the search can look for their synonyms and translations too.
+ *
+ * A concept is one meaning, with its words in all languages. It belongs to a subject field, and is
+ * either ordinary or "specific", that is, narrower. A word has a meaning only in the languages that
+ * list it. A word that the thesaurus marks as ambiguous gets its concept only if another query word
+ * is from the same subject field. Otherwise that meaning is used only for partial hits, which fill
+ * up a page with few results. */
 #ifndef FC_STORE_SEARCH_PARSE_EXPANSION_H
 #define FC_STORE_SEARCH_PARSE_EXPANSION_H
 

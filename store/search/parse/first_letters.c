@@ -8,6 +8,7 @@ void fc_firsts_add(struct fc_firsts *firsts, uint8_t first)
 {
     if (!firsts->has[first] && first < NON_ASCII_BIT) {
         if (firsts->count < FC_FIRSTS_VECTORS)
+            /* Adding a scalar to the zero vector copies it to every lane. */
             firsts->letters[firsts->count] = (fc_simd){0} + (uint8_t)(first | CASE_BIT);
         firsts->count++;
     }
@@ -38,6 +39,7 @@ static size_t skip_blocks(const struct fc_firsts *firsts, struct fc_span text, s
     for (; text.len - pos >= 16; pos += 16) {
         const fc_simd bytes = fc_simd_at(text.data + pos);
         const fc_simd before = fc_simd_at(text.data + pos - 1);
+        /* The subtractions wrap around, so one comparison tests a whole range. */
         const fc_simd after_letter = (fc_simd)((before | CASE_BIT) - 'a' < (fc_simd){0} + 26);
         const fc_simd after_digit = (fc_simd)(before - '0' < (fc_simd){0} + 10);
         const fc_simd inside_word = after_letter | after_digit;
@@ -63,6 +65,7 @@ void fc_skip_words(const struct fc_firsts *firsts, int language, struct fc_word_
     size_t pos = reader->pos;
     size_t len = reader->text.len;
     bool at_word_start = true;
+    /* If stemming can change a word's first letter, that letter rules nothing out. */
     if (!fc_stem_keeps_first(language))
         return;
 

@@ -21,6 +21,8 @@ static struct fc_span trim_spaces(struct fc_span text)
     return text;
 }
 
+/* Splits a range into its ends: ">5" has only a low end, and a plain "5" is both ends. A doubled
+ * operator such as ">>" is read as a single one. */
 static bool split_range(struct fc_span text, struct ends *out)
 {
     size_t operator_len = 0;
@@ -57,6 +59,8 @@ bool fc_range_days(struct fc_span text, int32_t *low, int32_t *high)
     if (!split_range(text, &ends))
         return false;
     if (ends.low.len > 0) {
+        /* A date may cover many days: ">=2026" starts on that year's first day, and ">2026" after
+         * its last. */
         if (!fc_days_read(ends.low, &first, &last))
             return false;
         *low = ends.exclusive ? last + 1 : first;
@@ -77,6 +81,7 @@ static bool read_currency(struct fc_span text, char currency[4])
     char code[4] = "";
     if (text.len == 0)
         return true;
+    /* Any three letters are accepted as an ISO 4217 code. */
     for (size_t i = 0; text.len == 3 && i < 3 && fc_ascii_letter((char)text.data[i]); i++)
         code[i] = (char)(text.data[i] & ~0x20); /* to upper case */
     for (size_t i = 0; i < sizeof signs / sizeof signs[0]; i++)
@@ -128,6 +133,8 @@ bool fc_range_price_read(struct fc_span text, struct fc_price_range *out)
         (ends.low.len > 0 && !read_amount(ends.low, out->currency, &out->low)) ||
         (ends.high.len > 0 && !read_amount(ends.high, out->currency, &out->high)))
         return false;
+    /* Prices are encoded as integers in the same order, so the adjacent integer excludes the bound
+     * itself. */
     if (ends.exclusive && ends.low.len > 0)
         out->low++;
     if (ends.exclusive && ends.high.len > 0)

@@ -1,5 +1,13 @@
 /* Reads a search's documents from the store, or their display fields from the hit cache. The
- * functions are declared in search_run.h. */
+ * functions are declared in search_run.h.
+ *
+ * A document is an entry with a number in the index. That number leads to a record in an index row
+ * (a "page"), which gives the entry's location: its feed's generation and its key's hash. The
+ * location is the key of both the entry and its content. The index is written with the entries, so
+ * a missing row is reported as FC_E_CORRUPT.
+ *
+ * A search has one "part" for each replica that it covers. fc_run_locate returns a document's part,
+ * and converts the number to that part's numbering. */
 #include <string.h>
 
 #include "store/search/read/joint_search.h"
@@ -83,6 +91,8 @@ static enum fc_err read_content(struct fc_search_run *run, const struct fc_index
     return FC_OK;
 }
 
+/* Reads what the node has derived for the document. That includes its supplement: the statements of
+ * the other entries that it links to. */
 static enum fc_err read_extras(struct fc_search_run *run, uint32_t doc,
                                const struct fc_index_doc *location, struct fc_run_text *text)
 {
@@ -121,8 +131,9 @@ enum fc_err fc_run_text_read(const struct fc_run_text *text, struct fc_document 
     return fc_document_index_cached(NULL, fc_buf_span(&text->plain), &extras, out, each, ctx);
 }
 
-/* The hit cache's key covers the linked entries too. Their commitments are hashed in place of their
- * statements. */
+/* Returns the document's key in the hit cache. This is its commitment, the hash that identifies its
+ * content. Display fields also depend on the linked entries in the supplement, so if there are any,
+ * their commitments are hashed in. */
 static struct fc_hash cache_key(const struct fc_entry *entry, struct fc_span supplement)
 {
     struct fc_linked_entry linked;
@@ -196,6 +207,8 @@ static size_t clean_prefix_length(struct fc_span text, size_t max)
     size_t len = 0;
     if (max > text.len)
         max = text.len;
+    /* Check 16 bytes at a time, and then single bytes. A byte below ' ' wraps around in the
+     * subtraction. The OR of two printable bytes is ' ' only if both are spaces. */
     for (; len + 16 < max && text.data[0] != ' '; len += 16) {
         const fc_simd bytes = fc_simd_at(text.data + len), next = fc_simd_at(text.data + len + 1);
         const fc_simd unprintable = (fc_simd)(bytes - ' ' >= (uint8_t)PRINTABLE);

@@ -23,6 +23,8 @@ struct candidate {
 
 /* -- reading ----------------------------------------------------------------------------------- */
 
+/* Fills in the publisher, identity and sources. A document's "facts" are its values by field, and
+ * fc_run_keep copies a text into the result's memory. */
 static void read_document(struct fc_search_run *run, struct candidate *candidate,
                           const struct fc_cached_hit *cached)
 {
@@ -185,14 +187,17 @@ static enum fc_err list_namesakes(struct fc_search_run *run, uint32_t doc,
     *count = 0;
     if (len > 0 && len <= sizeof name) {
         memcpy(name, location.name.data, len);
+        /* Look the name up in the index of names. */
         err = fc_run_begin_so(run, fc_span(name, len), EXAMINED_MAX, docs);
     }
 
     if (err == FC_OK && fc_docs_count(docs) < EXAMINED_MAX) {
+        /* `seen` holds the documents that are visible to this search. */
         fc_docs_and(docs, run->seen);
         *count = (size_t)fc_docs_count(docs);
     }
     if (*count <= FC_DUPLICATES_MAX)
+        /* Copy the set's numbers into the list. */
         *count = fc_docs_up(docs, 0, list, *count);
     fc_docs_destroy(docs);
     return err == FC_E_MISSING ? FC_E_CORRUPT : err;
@@ -201,6 +206,8 @@ static enum fc_err list_namesakes(struct fc_search_run *run, uint32_t doc,
 enum fc_err fc_run_duplicates(struct fc_search_run *run, uint32_t doc,
                               struct fc_duplicate duplicates[FC_DUPLICATES_MAX], uint32_t *count)
 {
+    /* `own_index` is the position of `doc` in `list`. It stays FC_DUPLICATES_MAX if `doc` is not
+     * among the candidates. */
     uint32_t docs[FC_DUPLICATES_MAX], candidate_count = 0, own_index = FC_DUPLICATES_MAX;
     struct candidate list[FC_DUPLICATES_MAX];
     struct fc_run_text text = {0};
