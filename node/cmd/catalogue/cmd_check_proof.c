@@ -1,4 +1,10 @@
-/* `fedcat check-proof`: checks a proof alone, against today's governance, and for receipts. */
+/* `fedcat check-proof`: checks a proof that an entry is, or is not, in a version of a feed.
+ *
+ * The proof's signatures and its path through the state tree are always checked. That alone is weak
+ * evidence, because a revoked key can still sign, and a signer can make up a version that it never
+ * published. Options add two checks. --records or --current supplies a ledger, which says whether
+ * the keys are still accepted. --witness demands a receipt: another member's signed statement that
+ * its node held the version. */
 #include <stdlib.h>
 
 #include "node/cmd/catalogue/proof_report.h"
@@ -48,6 +54,8 @@ static void check(struct argp_state *state)
 
 /* -- whom to trust ----------------------------------------------------------------------------- */
 
+/* Reads the federation's id from the value of --federation: the id itself, or a file that has
+ * it. */
 static enum fc_exit read_federation(struct fc_cli *cli, const char *given, struct fc_hash *out)
 {
     struct fc_bootfile boot = {0};
@@ -83,6 +91,8 @@ static enum fc_exit find_federation(struct fc_cli *cli, const struct input *inpu
     return FC_EXIT_USAGE;
 }
 
+/* Checks that the ledger belongs to the trusted federation, whose id is the hash of its first
+ * charter. */
 static enum fc_exit check_same_federation(struct fc_cli *cli, const struct fc_proof_report *report)
 {
     const struct fc_held *first = fc_ledger_charter_version(report->ledger, 1);
@@ -95,6 +105,8 @@ static enum fc_exit check_same_federation(struct fc_cli *cli, const struct fc_pr
 
 /* -- today's governance ------------------------------------------------------------------------ */
 
+/* Whether a certificate in force has imposed keys: keys that the governors gave the participant
+ * without its consent. */
 static bool ledger_shows_imposed_keys(const struct fc_ledger *ledger,
                                       const struct fc_hash *participant)
 {
@@ -114,6 +126,8 @@ static enum fc_err compare_head(struct fc_client *client, const struct fc_proof 
     struct fc_head head;
     *out = FC_HEAD_NOT_HELD;
 
+    /* Ask for the one newest head below version + 1. The reply lists [head record, operations]
+     * pairs. */
     enum fc_err err = fc_client_history(client, &proof->participant, proof->version + 1, 1, &in);
     if (err != FC_OK || fc_unpack_array(&in, 0, 1) == 0)
         return err == FC_E_MISSING ? FC_OK : err;
@@ -177,6 +191,7 @@ static enum fc_exit refuse(const struct fc_cli *cli, const struct input *input, 
     return FC_EXIT_REFUSED;
 }
 
+/* Refuses the proof unless it has a valid receipt from the member `who`. */
 static enum fc_exit demand_receipt(struct fc_cli *cli, const struct input *input, const char *who,
                                    struct fc_proof_report *report)
 {
@@ -216,6 +231,9 @@ static enum fc_exit check_validity_and_witnesses(struct fc_cli *cli, const struc
 {
     const enum fc_proof_validity validity =
         report->ledger ? fc_proof_validity(report->ledger, report->proof) : FC_PROOF_VALID;
+    /* FC_PROOF_FROZEN_LATER means that the participant was frozen after this version. Its key could
+     * still forge such a version, so the proof passes only if this node or a witness has seen the
+     * head. The witnesses are checked below. */
     const bool may_be_confirmed = input->witness_count > 0 || report->own_head == FC_HEAD_SAME;
     if (validity != FC_PROOF_VALID && !(validity == FC_PROOF_FROZEN_LATER && may_be_confirmed))
         return refuse(cli, input, fc_proof_report_refusal(validity));

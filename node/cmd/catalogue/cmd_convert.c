@@ -129,6 +129,8 @@ static enum fc_err write_canonical(struct conversion *conversion, const struct f
     return err;
 }
 
+/* Writes a graph in the output format. Named graphs are merged into the default graph if the format
+ * has none. */
 static enum fc_err write_rdf(struct conversion *conversion, struct fc_rdf *rdf)
 {
     size_t default_count, named_count;
@@ -175,6 +177,7 @@ static enum fc_err write_rdf(struct conversion *conversion, struct fc_rdf *rdf)
     return FC_E_ARG;
 }
 
+/* Writes the whole graph, or the next piece of a streamed file, and notes an output error. */
 static enum fc_err write_piece(void *ctx, struct fc_rdf *rdf)
 {
     struct conversion *conversion = ctx;
@@ -217,6 +220,8 @@ static enum fc_err convert_in_memory(struct conversion *conversion, enum fc_rdf_
     }
     fc_spill_text_finish(&text); /* free it before writing allocates more */
 
+    /* Unless --strict is given, write what was parsed before a syntax error or a limit. The parse
+     * error is still returned, except that an output error takes precedence. */
     if (err == FC_OK || (!conversion->input->strict && (err == FC_E_FORMAT || err == FC_E_BOUND))) {
         enum fc_err write_err = write_piece(conversion, rdf);
         if (err == FC_OK || conversion->write_failed)
@@ -244,6 +249,7 @@ static enum fc_err convert_catalogue(struct conversion *conversion)
         err = fc_catalogue_file_add(catalogue, &file, &input->format, &conversion->error);
     fc_spill_text_finish(&text);
 
+    /* Take ownership of the catalogue's diagnostics (`odds`). */
     conversion->diagnostics = catalogue->odds;
     catalogue->odds = (struct fc_rdf_diagnostics){0};
     if (err == FC_E_ARG)
@@ -305,6 +311,8 @@ static enum fc_err copy_to_stdout(FILE *buffered)
     return ferror(buffered) ? FC_E_IO : FC_OK;
 }
 
+/* Converts into a temporary file, and copies that to standard output only if there were no
+ * diagnostics. */
 static enum fc_err convert_strictly(struct conversion *conversion)
 {
     conversion->out = tmpfile();
@@ -322,6 +330,8 @@ static enum fc_err convert_strictly(struct conversion *conversion)
     return err;
 }
 
+/* Prints the diagnostics and any error, and returns the exit status. If data was lost, that is
+ * FC_EXIT_PARTLY as long as some statements were written. */
 static enum fc_exit report_result(struct conversion *conversion, enum fc_err err)
 {
     const char *path = conversion->input->path;

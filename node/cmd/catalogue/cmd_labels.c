@@ -120,6 +120,7 @@ static enum fc_err show_offer(struct listing *listing, struct fc_unpack *in)
 
 /* -- all offers -------------------------------------------------------------------------------- */
 
+/* Requests the offers page by page and shows them. `source` and `position` are an opaque cursor. */
 static enum fc_err show_pages(struct listing *listing)
 {
     uint64_t source = 0, position = 0;
@@ -150,6 +151,8 @@ static enum fc_err show_pages(struct listing *listing)
     return err;
 }
 
+/* Ends a listing at its first offer, so that the result FC_E_KNOWN means "there is at least
+ * one". */
 static enum fc_err stop_at_first(void *ctx, const struct fc_own_offer *offer)
 {
     (void)ctx, (void)offer;
@@ -173,6 +176,7 @@ static bool show_restricted(struct listing *listing)
     return err == FC_OK;
 }
 
+/* Returns how many offers the node has yet to check for labels, or 0 if it does not say. */
 static uint64_t count_pending(struct fc_client *client)
 {
     struct fc_unpack in;
@@ -189,6 +193,7 @@ static enum fc_exit show_all(struct listing *listing)
     fc_client_await_offers(listing->client, FC_AWAIT_LABELS_US);
     const uint64_t pending = count_pending(listing->client);
 
+    /* The fc_json functions do nothing if `json` is NULL. */
     fc_json_object(json, NULL);
     fc_json_hash(json, "participant", &listing->participant);
     fc_json_uint(json, "pending_offers", pending);
