@@ -70,6 +70,9 @@ const char *fc_proof_report_receipt_problem(enum fc_receipt_validity validity)
 
 /* What the ledger says about a proof that it accepts. Everything is false if there is no ledger. */
 struct findings {
+    /* `disputed`: there are rival charters. `frozen` and `expired` describe the participant today.
+     * The other two describe the key that signed the proof: it has since been replaced, or the
+     * governors set it without the participant's consent. */
     bool disputed, frozen, expired, key_replaced, key_imposed;
     const struct fc_held *takedown;
 };
@@ -95,6 +98,7 @@ static struct findings collect_findings(const struct fc_proof_report *report)
     if (!proof->present)
         return findings;
     const struct fc_hash key_hash = fc_key_hash(proof->key);
+    /* A takedown covers one content of the entry, and a block covers every version of its key. */
     findings.takedown =
         fc_ledger_takedown(ledger, &proof->participant, &key_hash, &proof->entry.commitment);
     if (!findings.takedown)
@@ -140,8 +144,9 @@ static void add_sentence(struct sentences *list, const char *text)
     list->items[list->count++] = text;
 }
 
-/* Whether someone other than the signer is known to have seen the version. Without a ledger, only
- * the user can tell a real witness from one that retired keys invented. */
+/* Whether someone other than the signer is known to have seen the version: this node, or a witness.
+ * Without a ledger, only the receipts that --witness demanded count, because retired governor keys
+ * could have invented the other witnesses. */
 static bool is_confirmed(const struct fc_proof_report *report)
 {
     return report->own_head == FC_HEAD_SAME || count_valid_receipts(report, !report->ledger) > 0;

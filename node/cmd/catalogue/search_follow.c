@@ -1,3 +1,6 @@
+/* Polls the node once a second with a cursor, and gets back the matches after the cursor and a new
+ * cursor. A cursor that the node does not recognise, such as the initial zero, means "from now on".
+ * Each poll uses a new connection, so the node may be restarted in between. */
 #include "node/cmd/catalogue/search_follow.h"
 
 #include <signal.h>
@@ -13,8 +16,12 @@ struct follow {
     struct fc_cli *cli;
     struct fc_span query;
     fc_search_follow_show *show;
-    uint64_t epoch; /* 0 until the node first responds */
-    struct fc_news_mark mark;
+    /* The next three members are the cursor, which is only passed back to the node. `epoch`
+     * identifies the node's log of arrivals, and is 0 until the node first responds. */
+    uint64_t epoch;
+    struct fc_news_mark mark; /* the position in that log */
+    /* The position in a second log, of offers whose derived data (such as labels) changed while
+     * their own entry did not. */
     struct fc_offer_changes_position changes;
     struct fc_buf pending; /* the last response's matches: pairs of participant and key hash */
     size_t shown;          /* how many of the pending matches have been shown */
@@ -51,6 +58,8 @@ static enum fc_err fetch_matches(struct follow *follow, struct fc_client *client
     if (err != FC_OK)
         return err;
 
+    /* The reply is [epoch, index, version, key hash, more, matches], and optionally the `changes`
+     * position. */
     const bool with_changes = fc_unpack_array(&in, 6, 7) == 7;
     follow->epoch = fc_unpack_uint(&in, UINT64_MAX);
     follow->mark.index = fc_unpack_uint(&in, UINT64_MAX);

@@ -96,6 +96,8 @@ enum fc_exit fc_token_options_apply(struct fc_cli *cli, const struct fc_token_op
     if (!fc_token_options_given(options))
         return FC_EXIT_OK;
 
+    /* A command line is split at blanks, so its working directory is quoted. --token-command and
+     * --token-file exclude each other, and can share the buffer `path`. */
     full.client_secret_file = make_absolute(options->client_secret_file, "", secret_path);
     if (options->command && is_relative(options->command))
         full.command = make_absolute(options->command, "\"", path);
@@ -103,6 +105,7 @@ enum fc_exit fc_token_options_apply(struct fc_cli *cli, const struct fc_token_op
         full.file = make_absolute(options->file, "", path);
 
     bool fits = copy_setting(cli, "file", full.file, source->token_file, sizeof source->token_file);
+/* Copy each remaining option to the member of `source->token` that has the same name. */
 #define COPY(name, bytes_max)                                                                      \
     fits &= copy_setting(cli, #name, full.name, source->token.name, sizeof source->token.name);
     FC_TOKEN_SUPPLY_TABLE(COPY)

@@ -83,6 +83,7 @@ enum fc_err fc_export_line_add(struct fc_export_line *pipeline,
                                const struct fc_message_entry *entry, struct fc_span content)
 {
     enum fc_err err = FC_OK;
+    /* While the ring is full or too many bytes are queued, work on earlier jobs. */
     while (
         err == FC_OK && pipeline->added > pipeline->finished &&
         (pipeline->added - pipeline->finished == JOBS_MAX || pipeline->bytes >= QUEUED_BYTES_MAX))

@@ -13,7 +13,9 @@
 
 struct exporter {
     struct fc_sheet_export *sheet;
-    struct fc_export_absent absent;
+    struct fc_export_absent absent; /* counts the documents that are missing or withheld */
+    /* `without_files` counts large datasets, whose files are listed in separate "part" entries that
+     * the sheet omits. */
     uint64_t written, non_offers, without_files;
 };
 
@@ -64,6 +66,8 @@ static enum fc_err add_entry(void *ctx, const struct fc_message_entry *entry,
     return err;
 }
 
+/* Ends a listing at its first offer, so that the result FC_E_KNOWN means "there is at least
+ * one". */
 static enum fc_err stop_at_first(void *ctx, const struct fc_own_offer *offer)
 {
     (void)ctx, (void)offer;

@@ -1,3 +1,14 @@
+/* A recovery leaves up to three tasks for a participant with groups or a reading key. Each is
+ * recorded by a mark, an empty file in the home:
+ *
+ * FC_MARK_STOLEN: the reading key was stolen and has been withdrawn; a new one must be published.
+ *
+ * FC_MARK_UNLISTED: the operator has yet to be shown who is in the groups.
+ *
+ * FC_MARK_UNCONFIRMED: the feed's last versions may be lost, and with them the removal of a member.
+ * Restricted publishing waits for `fedcat group confirm`.
+ *
+ * The "group index" is the entry that lists a participant's groups; without it there are none. */
 #include "node/cmd/catalogue/groups/after_recovery.h"
 
 #include "node/cmd/catalogue/groups/group_report.h"
@@ -66,7 +77,7 @@ enum fc_exit fc_groups_withdraw_key(struct fc_cli *cli, struct fc_client *client
 
     if (fc_publisher_open(cli, client, key, &publisher) != FC_OK)
         return cli->status;
-    publisher.forces = true;
+    publisher.forces = true; /* allows deleting the reading key's entry */
     enum fc_err err = fc_publisher_send(&publisher, &op, 1, NULL, 0, &changed);
     if (err != FC_OK)
         status = fc_client_fail(cli, client, err, "cannot withdraw the reading key");
@@ -123,6 +134,7 @@ enum fc_exit fc_groups_resume(struct fc_cli *cli, struct fc_client *client,
                 "check who is in the groups of participant %.12s, and remove anyone who should not "
                 "be: fedcat group remove NAME MEMBER --as %.12s",
                 id, id);
+    /* With --json the members were not printed, so the mark stays. */
     if (cli->json)
         return FC_EXIT_OK;
     return update_mark(cli, FC_MARK_UNLISTED, participant, false);
