@@ -34,6 +34,8 @@ static const struct fc_option options[] = {
     FC_ARGUMENTS(arguments, argument_count, NULL),
     {0}};
 
+/* `confirm` has two uses. With a MEMBER, it accepts keys that the governors have set for that
+ * member. Without one, it lets restricted publishing resume after a recovery. */
 static bool confirms_member(const struct input *input)
 {
     return input->verb == CONFIRM && input->argument_count > 0;
@@ -201,6 +203,7 @@ static enum fc_exit confirm_groups(struct fc_cli *cli, struct fc_client *client,
     return FC_EXIT_OK;
 }
 
+/* Confirms the groups of every participant whose restricted publishing is suspended. */
 static enum fc_exit confirm_all(struct fc_cli *cli, struct fc_client *client)
 {
     struct fc_buf ids = {0};

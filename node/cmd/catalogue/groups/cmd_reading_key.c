@@ -151,6 +151,7 @@ static enum fc_exit run_delete(struct fc_cli *cli, struct fc_client *client,
     enum fc_err err = fc_reading_key_remove(&cli->home, &found->participant, &found->public_key);
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "cannot delete the key");
+    /* Delete the decrypted copies of offers that were kept for this key. */
     err = fc_private_views_sweep(&cli->home);
     if (err == FC_OK)
         return FC_EXIT_OK;

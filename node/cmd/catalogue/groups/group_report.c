@@ -91,6 +91,7 @@ enum fc_exit fc_group_report_show(struct fc_cli *cli, struct fc_client *client,
                count == 1 ? "member" : "members");
     }
 
+    /* The fc_json functions do nothing in text mode, where `offers.json` is NULL. */
     fc_json_object(offers.json, NULL);
     fc_json_text(offers.json, "name", name);
     fc_json_uint(offers.json, "keys", key_count);

@@ -221,7 +221,9 @@ enum fc_exit fc_keys_export(struct fc_cli *cli, const char *folder)
     return saved > 0 ? FC_EXIT_PARTLY : FC_EXIT_FAILED;
 }
 
-/* The format is ASCII, so this undoes a byte order mark, UTF-16, CRLF and trailing blanks. */
+/* Undoes what an editor or shell may have done to the file. The format is ASCII, so dropping NUL
+ * and non-ASCII bytes removes a byte order mark and converts UTF-16. White space before a newline,
+ * including CR, is dropped too, and the text ends in exactly one newline. */
 static void normalise(struct fc_buf *text)
 {
     size_t len = 0;
@@ -300,7 +302,8 @@ static enum fc_exit install(struct fc_cli *cli, struct fc_client *client, const 
         err = path ? fc_file_write(path, key->key_file, 0600, false) : FC_E_NOMEM;
         if (err == FC_OK)
             err = fc_mark_set(&cli->home, FC_MARK_EXPORTED, key->public_key.b);
-        fc_home_give_back(&cli->home); /* the node has to read it now */
+        /* if run as root: chown the key, so that the node can read it */
+        fc_home_give_back(&cli->home);
     }
     fc_keyfile_wipe_buf(&key->text);
 
@@ -371,6 +374,8 @@ enum fc_exit fc_reading_key_import(struct fc_cli *cli, struct fc_client *client,
     if (status != FC_EXIT_OK)
         return status;
 
+    /* Warn if this is not the published key. That is expected if the key was withdrawn as
+     * stolen. */
     if (fc_mark_find(&cli->home, FC_MARK_STOLEN, key.participant.b) != FC_OK &&
         (fc_provider_reading_key(client, &key.participant, &published) != FC_OK ||
          !fc_key_eq(&published, &key.public_key)))

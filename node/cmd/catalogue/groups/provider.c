@@ -14,6 +14,7 @@ enum fc_exit fc_provider_find(struct fc_cli *cli, struct fc_client *client,
     struct fc_message_participant found;
     struct fc_keyfile key;
     char *path = NULL;
+    /* --as names a key in keys/ if there is one with that name, and otherwise a participant. */
     if (options->as && !options->key_file && !fc_publisher_has_key(&cli->home, options->as)) {
         if (fc_client_find_participant(cli, client, options->as, participant) != FC_OK)
             return cli->status;
@@ -73,6 +74,7 @@ enum fc_exit fc_provider_send(struct fc_cli *cli, struct fc_publisher *publisher
     uint32_t changed;
     fc_version before = stored_version(publisher);
     *has_signed = false;
+    /* A group request travels as the audience of a write that has no operations. */
     publisher->audience = *audience;
     enum fc_err err = fc_publisher_send(publisher, NULL, 0, NULL, 0, &changed);
     if (err != FC_OK)
@@ -104,7 +106,7 @@ enum fc_exit fc_provider_new_reading_key(struct fc_cli *cli, struct fc_publisher
     enum fc_err err = fc_reading_key_create(&cli->home, &publisher->participant, key);
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s/keys", cli->home.path);
-    fc_home_give_back(&cli->home); /* the node has to read it now */
+    fc_home_give_back(&cli->home); /* if run as root: chown the key, so that the node can read it */
 
     const struct fc_audience audience = {.action = FC_GROUP_READING_KEY, .reading_key = *key};
     fc_version before = publisher->version;
