@@ -1,3 +1,8 @@
+/* Names from node/ingest/import/import.h that are used here: `counts.held` is how many entries of
+ * this catalogue the feed had before, and `counts.gone` is how many of those the input lacks.
+ * "Unattributed" entries were imported earlier, but cannot be traced to this catalogue, so they are
+ * kept. The catalogue's `odds` are its parser diagnostics, and `pages.part` means that the input
+ * has only some of its pages. */
 #include "node/cmd/catalogue/ingest/import_report.h"
 
 #include <inttypes.h>
@@ -153,6 +158,7 @@ static void print_text(struct fc_cli *cli, const struct fc_import_report *report
     (void)putchar('\n');
     (void)fflush(stdout);
 
+    /* `full` is the message about an exhausted quota, or empty. */
     print_failures(&report->faults, report->publisher->full);
     fc_rdf_diagnostics_print(&report->catalogue->odds, !cli->quiet);
     warn_of_missing_pages(cli, report);

@@ -114,6 +114,8 @@ static enum fc_err find_key(struct fc_cli *cli, const struct fc_key *feed_key, c
     return err == FC_OK && !*path ? FC_E_MISSING : err;
 }
 
+/* The search for the participants whose keys `fedcat host` would call `name`. It derives that name
+ * from the URL in the certificate. */
 struct hosted_search {
     const char *name;
     struct fc_hash id;
@@ -196,7 +198,9 @@ static enum fc_err match_former_key(void *ctx, uint64_t index, const struct fc_r
     return FC_OK;
 }
 
-/* If a recovery has replaced the publisher's key, prints an explanation and returns true. */
+/* If the publisher's key was once certified, and a recovery or the governors have replaced it,
+ * prints an explanation and returns true. A feed in its first incarnation has never had its key
+ * replaced. */
 static bool explain_replaced(const struct fc_cli *cli, const struct fc_publisher *publisher)
 {
     struct former_key former = {.key = publisher->feed_key};
@@ -289,6 +293,7 @@ static enum fc_err open_local_signer(struct fc_cli *cli, struct fc_publisher *pu
     return err;
 }
 
+/* Notes whether peers refuse this node, and how many changes it has accepted so far. */
 static void read_status(struct fc_publisher *publisher)
 {
     struct fc_message_status status;
@@ -332,6 +337,8 @@ enum fc_err fc_publisher_open(struct fc_cli *cli, struct fc_client *client,
     }
     if (err == FC_OK) {
         read_status(out);
+        /* The node can sign only with an unprotected key in its home. With any other key, this
+         * process signs (`own`). */
         out->own = options->key_file || key_info.sealed;
         if (out->own)
             err = open_local_signer(cli, out, path);

@@ -20,6 +20,7 @@ enum fc_exit fc_conformity_init(struct fc_conformity *check, struct fc_cli *cli,
     struct fc_ruleset *rules = NULL;
     struct fc_error error;
     *check = (struct fc_conformity){.cli = cli, .strict = strict};
+    /* A check that is not strict only prints a note, so skip it if notes are suppressed. */
     if (!strict && (cli->quiet || cli->json))
         return FC_EXIT_OK;
 

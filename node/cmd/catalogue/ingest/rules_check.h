@@ -9,7 +9,7 @@
 struct fc_conformity {
     struct fc_cli *cli;
     bool strict;
-    struct fc_document_validator *validator; /* the validator; NULL if nothing is checked */
+    struct fc_document_validator *validator; /* NULL if nothing is checked */
     uint64_t seen;                           /* documents submitted so far */
     uint64_t failed;          /* documents that violate the rules or cannot be checked */
     char first_failure[1024]; /* the first of them and its first problem */

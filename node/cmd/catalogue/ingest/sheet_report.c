@@ -25,6 +25,8 @@ struct output {
     uint64_t change_count;
 };
 
+/* Prints a problem and records it for JSON. Row 0 means that it concerns no particular row; such a
+ * problem is printed even with --json. */
 static void print_problem(void *ctx, const char *path, const struct fc_sheet_problem *problem,
                           uint64_t number)
 {
@@ -58,6 +60,7 @@ static void print_without_controls(const char *text)
         (void)putchar((uint8_t)*text < ' ' ? ' ' : *text);
 }
 
+/* Shows one change that a dry run would make. */
 static void print_change(void *ctx, const char *change, const struct fc_sheet_offer *offer)
 {
     struct output *output = ctx;
@@ -85,6 +88,7 @@ static void print_change(void *ctx, const char *change, const struct fc_sheet_of
     }
 }
 
+/* Closes the open array `list`, and copies it into `json` as the member `name`. */
 static void embed_list(struct fc_json *json, const char *name, struct fc_json *list)
 {
     struct fc_buf text = {0};
@@ -166,6 +170,7 @@ static enum fc_exit print_summary(struct output *output)
                     "%" PRIu64 " errors and %" PRIu64 " warnings; at most %d of each shown", errors,
                     warnings, PRINTED_MAX);
 
+    /* `gone` counts the entries from earlier sheets that this input lacks. */
     if (counts->gone > counts->deleted && !output->plan->keep)
         fc_cli_note(output->cli,
                     "kept %" PRIu64 " %s from earlier sheets that this input lacks. If it is "

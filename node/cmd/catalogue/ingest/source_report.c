@@ -29,6 +29,8 @@ enum fc_exit fc_source_refuse(struct fc_cli *cli, const char *url, enum fc_err e
         fc_cli_warn(cli, "%s: %s: use --any-address if this is intended", url, error);
     else
         fc_cli_warn(cli, "%s: %s", url, error[0] ? error : fc_err_text(err));
+    /* These two codes describe the remote server here, so they do not get their usual exit
+     * statuses. */
     if (err == FC_E_AGAIN || err == FC_E_STALE)
         return FC_EXIT_FAILED;
     return fc_cli_exit(err);
@@ -122,6 +124,8 @@ static enum fc_exit print_check(struct preview *preview, const struct fc_downloa
     return is_clean ? FC_EXIT_OK : FC_EXIT_PARTLY;
 }
 
+/* Downloads the catalogue and counts the entries that a harvest would make. Some harvesters deliver
+ * finished documents; the others deliver a DCAT graph, which is split into entries. */
 static enum fc_err download_and_count(struct preview *preview, struct fc_download *download,
                                       struct fc_error *error)
 {
@@ -181,6 +185,7 @@ enum fc_exit fc_source_check(struct fc_cli *cli, const char *url, bool any_addre
 
 /* -- source run -------------------------------------------------------------------------------- */
 
+/* Prints the first NAMED_MAX keys after `label`, omitting the parts of large datasets. */
 static void print_names(const struct fc_harvest_names *names, const char *label, struct fc_cli *cli)
 {
     size_t count = 0;
@@ -191,6 +196,7 @@ static void print_names(const struct fc_harvest_names *names, const char *label,
         fc_cli_note(cli, "  %s: %zu more", label, count - NAMED_MAX);
 }
 
+/* Explains that the source is paused because its settings were restored from a backup. */
 static enum fc_exit refuse_paused(struct fc_cli *cli, const struct fc_source *source)
 {
     char text[FC_SOURCE_PAUSE_TEXT_BYTES];
@@ -198,6 +204,8 @@ static enum fc_exit refuse_paused(struct fc_cli *cli, const struct fc_source *so
     return FC_EXIT_REFUSED;
 }
 
+/* Settings from a backup may be out of date. This lists the entries that a harvest with them would
+ * make public, move to an old group, or bring back after a deletion. */
 static void print_risks(struct fc_cli *cli, const struct fc_source *source,
                         const struct fc_harvest_result *result)
 {
@@ -223,6 +231,7 @@ static enum fc_exit print_harvest(struct fc_cli *cli, const struct fc_source *so
 
     if (fc_source_warning(source, text) || fc_source_held_back_text(source, text))
         fc_cli_warn(cli, "%s: %s", source->name, text);
+    /* "Held back" records are visible only with the source's credential, and were not published. */
     print_names(&result->hidden, "held back", cli);
     print_names(&result->reduced, "partly held back", cli);
     print_names(&result->ownership->by_hand_public, "published by hand, and kept", cli);
