@@ -1,4 +1,13 @@
-/* `fedcat rules`: the rule set for validation, the trusted issuers, and other sections. */
+/* `fedcat rules`: the rule set for validation, the trusted issuers, and other sections.
+ *
+ * The federation's rules consist of named "sections", each a block of data. That data is too large
+ * for a record, so it is cut into "pieces", and a "manifest" lists their hashes. The manifest and
+ * the pieces are published as entries ("carriers") in the proposer's feed. What the governors sign
+ * is a "rule": a small record with the section's name, a serial number and the manifest's hash. A
+ * rule supersedes those with lower serials, and the one in force is the "ruling".
+ *
+ * Each subcommand that changes something builds the section's new data and passes it to
+ * propose(). */
 #include <errno.h>
 #include <inttypes.h>
 #include <limits.h>
@@ -70,6 +79,7 @@ static const struct fc_option options[] = {
     FC_ARGUMENTS(arguments, argument_count, NULL),
     {0}};
 
+/* Checks the options that edit the rule set, and completes `input->edit` from them. */
 static void check_edit(struct argp_state *state, struct input *input)
 {
     struct fc_ruleset_edit *edit = &input->edit;
@@ -90,6 +100,8 @@ static void check_edit(struct argp_state *state, struct input *input)
     if (input->role && !edit->role)
         argp_error(state, "invalid --as: expected shapes, vocabulary or context");
 
+    /* The arguments are files for add and try, and names for remove. --remove goes only with add
+     * and try; --amend and --fresh also go with remove and issuer. */
     edit->removals = input->removals;
     if (input->action == ADD || input->action == TRY) {
         edit->paths = input->arguments;
@@ -294,7 +306,8 @@ static enum fc_exit sign_and_publish(struct fc_cli *cli, struct fc_client *clien
     return status;
 }
 
-/* Closes the client, because submitting opens its own. */
+/* Publishes `data` as the section's new content, and writes the rule for governors to sign. Closes
+ * the client, because submitting the rule opens another. */
 static enum fc_exit propose(struct fc_cli *cli, struct fc_client *client, const struct input *input,
                             struct fc_span data)
 {
@@ -349,6 +362,8 @@ static enum fc_exit print_section(struct fc_cli *cli, struct fc_client *client,
     return status;
 }
 
+/* Reads the FILE of `set SECTION FILE`, and validates it if the section is the issuers or the rule
+ * set. */
 static enum fc_exit read_section(struct fc_cli *cli, const struct input *input, struct fc_buf *data)
 {
     const char *path = input->arguments[1];
@@ -386,6 +401,8 @@ static bool changes_rules(const struct fc_cli *cli, const struct fc_ruleset_draf
     return true;
 }
 
+/* Whether the subcommand has produced data to propose. `issuer` leaves the data empty if it only
+ * lists, or changes nothing. */
 static bool has_proposal(const struct fc_cli *cli, enum action action,
                          const struct fc_ruleset_draft *draft)
 {

@@ -24,6 +24,8 @@ struct output {
     struct fc_json *problems, *rows, *absent; /* open arrays; NULL without --json */
 };
 
+/* Counts and reports a problem. It is an error unless `warning` is set, and merely a note if `note`
+ * is set too. */
 static void on_problem(void *ctx, const struct fc_sheet_problem *problem)
 {
     struct output *output = ctx;
@@ -64,6 +66,7 @@ static void on_line(void *ctx, const struct fc_register_line *line, enum fc_regi
     }
 }
 
+/* Called for each published row that the sheet no longer has. */
 static void on_absent(void *ctx, const struct fc_own_row *own)
 {
     const struct output *output = ctx;
@@ -77,6 +80,7 @@ static struct fc_json *begin_list(const struct fc_cli *cli)
     return list;
 }
 
+/* Closes the open array `list`, and copies it into `json` as the member `name`. */
 static void embed_list(struct fc_json *json, const char *name, struct fc_json *list)
 {
     struct fc_buf text = {0};
@@ -180,6 +184,8 @@ static enum fc_exit read_issuers(struct fc_cli *cli, struct fc_client *client,
     const enum fc_exit status = fc_governance_from(cli, client, &ledger);
     if (status != FC_EXIT_OK)
         return status;
+    /* The list is a section of the governors' rules. The rule in force for it (the "ruling") is
+     * stored as a takedown record, whose commitment is the hash of the section's manifest. */
     const struct fc_hash *federation = &fc_ledger_charter_version(ledger, 1)->record.hash;
     const struct fc_ruling ruling = fc_ledger_ruling(ledger, federation, &name);
     if (ruling.rule.kind == FC_RULE_SECTION)

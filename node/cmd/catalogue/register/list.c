@@ -114,6 +114,7 @@ static enum fc_exit write_sheet(struct fc_cli *cli, struct fc_client *client,
 {
     enum fc_sheet_format format = FC_SHEET_CSV;
     (void)fc_export_sheet_format(path, &format);
+    /* Without a separator, the writer produces XLSX. */
     struct fc_table_writer writer = {.separator = format == FC_SHEET_CSV ? ',' : 0};
     struct fc_buf file = {0};
     enum fc_err err = write_rows(cli, client, rows, &writer);
