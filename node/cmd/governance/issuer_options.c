@@ -31,6 +31,8 @@ static void add_extra_argument(struct fc_issuer_edit *edit, const char *word,
                                struct argp_state *state)
 {
     const bool is_scheme = fc_code_find(FC_CODES_SCHEME, fc_span_str(word)) != NULL;
+    /* After --keys the word is taken as a file, unless it names a scheme and no such file
+     * exists. */
     const bool is_file = edit->key_file_count > 0 && (!is_scheme || access(word, F_OK) == 0);
     if (is_file && edit->key_file_count < FC_ISSUER_KEYS_MAX)
         edit->key_files[edit->key_file_count++] = word;

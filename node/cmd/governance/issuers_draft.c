@@ -16,7 +16,8 @@ struct draft {
     struct fc_issuers list; /* points into the two above, and into its own arena */
 };
 
-/* Gets the hash of the proposal that --amend names, either directly or as a record file. */
+/* Gets the hash of the proposal that --amend names, either directly or as a record file. A proposal
+ * is encoded as a takedown record, whose commitment is that hash. */
 static enum fc_exit proposal_hash(struct fc_cli *cli, const char *path, struct fc_hash *out)
 {
     struct fc_record_file file = {0};

@@ -28,6 +28,7 @@ void fc_status_privacy_json(struct fc_json *json, const struct fc_home *home)
     (void)fc_privacy_state_load(home, &state);
     const bool by_rule = state.setting == FC_PRIVACY_BY_RULE;
     fc_json_object(json, "privacy");
+    /* A node that follows the rule stays private until it has synced and knows the rule. */
     fc_json_bool(json, "private",
                  by_rule ? state.rule_on || state.awaiting_sync
                          : state.setting == FC_PRIVACY_ALWAYS);

@@ -1,4 +1,6 @@
-/* Reports on privacy: of this node for `status`, and of all nodes for governors. */
+/* Reports on privacy: of this node for `status`, and of all nodes for governors. The governors'
+ * "privacy rule" asks every node to require a sign-in for reading. A node's own setting is to
+ * follow the rule, or to be always or never private. */
 #ifndef FC_NODE_CMD_GOVERNANCE_PRIVACY_REPORT_H
 #define FC_NODE_CMD_GOVERNANCE_PRIVACY_REPORT_H
 

@@ -23,6 +23,8 @@ static enum fc_exit refuse(struct fc_cli *cli, enum fc_err err, const struct fc_
     return err == FC_E_NOMEM ? FC_EXIT_FAILED : FC_EXIT_USAGE;
 }
 
+/* Loads the rule set that --amend names. `path` is its hash, or a record file with the proposal: a
+ * takedown record whose commitment is that hash. */
 static enum fc_exit load_proposal(struct fc_cli *cli, struct fc_client *client, const char *path,
                                   struct fc_ruleset **out)
 {
@@ -49,7 +51,8 @@ static enum fc_exit load_proposal(struct fc_cli *cli, struct fc_client *client, 
     return refuse(cli, err, &error);
 }
 
-/* The file's own name, with "-" for each run of characters that a name cannot have. */
+/* Derives the name in the rule set from the path's last component, with "-" for each run of
+ * characters that a name cannot have. */
 static void make_name(const char *path, char name[FC_RULESET_NAME_BYTES_MAX + 1])
 {
     const char *slash = strrchr(path, '/');
@@ -107,7 +110,9 @@ static enum fc_exit read_file(struct fc_cli *cli, const char *path, struct added
     return FC_EXIT_USAGE;
 }
 
-/* Many profiles call their file shapes.ttl, so the same name may be a coincidence. */
+/* Checks that `file` may replace `old`, the file of the same name (or NULL). Many profiles call
+ * their file shapes.ttl, so the name is taken as a coincidence if the two apply to different
+ * kinds. */
 static enum fc_exit check_replacement(struct fc_cli *cli, const struct fc_ruleset_edit *edit,
                                       const char *name, const struct fc_ruleset_file *old,
                                       const struct fc_ruleset_file *file)

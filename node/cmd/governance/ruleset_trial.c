@@ -55,6 +55,8 @@ static enum fc_err add_feed(void *ctx, const struct fc_message_participant *part
     return err;
 }
 
+/* Counts the current entry, whose key is `key`, under the cause `text`. The first entry with a
+ * cause becomes its example. */
 static enum fc_err count_cause(struct trial *trial, const char *text, struct fc_span key)
 {
     const struct fc_hash hash = fc_key_hash(fc_span_str(text));

@@ -29,6 +29,7 @@ static void check(struct argp_state *state)
 {
     const struct input *input = state->input;
     struct fc_date date;
+    /* Only YYYY-MM-DD is accepted, because is_selected compares it with timestamps as text. */
     if (input->since && (strlen(input->since) != 10 ||
                          !fc_date_parse(fc_span_str(input->since), FC_DATE_RFC3339, &date)))
         argp_error(state, "--since takes a date such as 2026-03-01");
@@ -81,6 +82,7 @@ static void print_event(struct fc_client *client, const struct fc_json_value *ev
     const char *participant = text_of(event, "participant"), *key = text_of(event, "key_hash");
     printf("%s  %03u  %s ", text_of(event, "time"), (unsigned)status, text_of(event, "method"));
     print_path(path);
+    /* Omit ids that the path already shows. An absent id is empty, and so is omitted too. */
     if (!strstr(path, participant))
         printf("  participant %.12s", participant);
     if (!strstr(path, key))
@@ -89,6 +91,7 @@ static void print_event(struct fc_client *client, const struct fc_json_value *ev
     if (name[0])
         printf(" %.12s \"%s\"", text_of(event, "user"), name);
 
+    /* An event that changed a user's access has that user and the roles in "access". */
     const struct fc_json_value *access = fc_json_get(event, "access");
     if (access)
         printf("  for %.12s \"%s\":", text_of(access, "user"), text_of(access, "name"));
