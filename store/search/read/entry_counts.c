@@ -1,3 +1,7 @@
+/* The index holds a document in one of two ways. A recent one has a pending row of its own, with
+ * all its terms. Later it is merged into the bitmaps, which include one set of all visible
+ * documents (FC_SET_SEEN) and one set for each generation, that is, each stored copy of a feed. A
+ * count adds up both kinds. */
 #include "store/search/read/entry_counts.h"
 
 #include <stdlib.h>
@@ -12,7 +16,7 @@ struct fc_search_counts {
     struct fc_kv_prefix_view prefix_view;
     struct fc_txn *txn;     /* `read`, as the index sees it */
     struct fc_docs *merged; /* the visible documents, except those that are not merged yet */
-    uint32_t *unmerged;     /* the generation of each of those */
+    uint32_t *unmerged;     /* the generation of each visible document that is not merged yet */
     size_t unmerged_count, unmerged_cap;
 };
 
@@ -43,6 +47,7 @@ static enum fc_err read_visible(struct fc_search_counts *counts)
         return err;
 
     struct fc_kv_scan scan = fc_kv_scan(counts->txn, FC_TABLE_INDEX, fc_span(&pending, 1));
+    /* The key of a pending row is its kind and a document number. */
     while (fc_kv_scan_next(&scan) && scan.key.len == sizeof pending + sizeof(uint32_t))
         scan.err = add_unmerged(counts, scan.value);
     return fc_kv_scan_end(&scan);

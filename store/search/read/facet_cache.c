@@ -1,3 +1,11 @@
+/* A chunk is a range of 65,536 document numbers, and has one column for each facet. A document's
+ * values for a facet are a list of value numbers. Each distinct list gets a code, and the column
+ * holds one code per document. For example, documents with the formats {CSV}, {CSV, PDF} and {CSV}
+ * get the codes 0, 1 and 0. Hits are counted by code, and each code's count then goes to every
+ * value in its list.
+ *
+ * `run->seen` is the set of visible documents. Those in `run->pending` are not merged into the
+ * index's columns yet, and are never cached. */
 #include "store/search/read/facet_cache.h"
 
 #include <stdlib.h>
@@ -103,6 +111,8 @@ static enum fc_err intern_list(struct column *column, struct fc_span list, uint1
         }
     }
 
+    /* The column is getting its second distinct list, so it now needs a code for each document.
+     * Those loaded so far all have code 0. */
     if (column->count == 1) {
         column->codes = calloc(FC_DOCS_CHUNK, sizeof *column->codes);
         if (!column->codes)
@@ -128,7 +138,9 @@ static enum fc_err load_column(struct column *column, unsigned facet, struct fc_
     for (size_t i = 0; i < count; i++) {
         uint32_t stored = fc_facet_columns_code(fc_facet_columns_doc(row, docs[i]), facet);
         if (stored != previous) {
-            /* The page stores 0 for no value, a small value itself, or a reference to a list. */
+            /* The stored page has its own encoding: 0 for no value, a single small value number as
+             * it is, or, from FC_FACET_COLUMNS_FAR on, a reference to a list. Turn all three into a
+             * list of little-endian 32-bit numbers. */
             const uint8_t single_value[4] = {(uint8_t)stored, (uint8_t)(stored >> 8)};
             struct fc_span list = fc_span(single_value, stored > 0 ? sizeof single_value : 0);
             enum fc_err err = FC_OK;
@@ -207,7 +219,8 @@ static size_t memory_used(const struct fc_facet_cache *cache)
     return bytes;
 }
 
-/* Drops the chunks whose documents are mostly gone; they are loaded again if they are needed. */
+/* Drops the chunks that have less than half as many visible documents as loaded ones. They are
+ * loaded again if they are needed. */
 static void drop_outdated(struct fc_facet_cache *cache, const struct fc_search_run *run)
 {
     for (size_t i = cache->count; i-- > 0;) {
@@ -288,6 +301,7 @@ static enum fc_err report_counts(const struct counting *counting, unsigned facet
     const uint32_t *counts = counting->counts[facet];
     enum fc_err err = FC_OK;
     for (size_t code = 0; code < column->count && err == FC_OK; code++) {
+        /* Without `counts`, the column has only one list, which all hits share. */
         uint32_t count = counting->hits;
         if (counts)
             count = counting->inverse ? column->entries[code].total - counts[code] : counts[code];
@@ -336,8 +350,9 @@ enum fc_err fc_facet_cache_count(struct fc_facet_cache *cache, struct fc_search_
                                  const struct fc_facet_counter *counter)
 {
     uint32_t hits = (uint32_t)fc_docs_count_chunk(docs, chunk);
-    /* Document numbers are reassigned after an aborted transaction, so only a numbered commit is
-     * cached. They are also reassigned by a new index, which has another epoch. */
+    /* `run->number` is the number of the commit being searched, or 0 if the data may still change.
+     * Nothing is cached then, because document numbers are reassigned after an aborted transaction.
+     * They are also reassigned by a new index, which has another epoch. */
     if (hits <= FEW_HITS || run->number == 0)
         return FC_E_MISSING;
     if (cache->epoch != run->index->epoch) {

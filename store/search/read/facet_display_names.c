@@ -21,6 +21,7 @@ const struct fc_cache_kind fc_spelling_cache = {.bytes_max = (size_t)1024 * 1024
 
 /* -- sampling ---------------------------------------------------------------------------------- */
 
+/* The spellings found in the sampled documents, at most one from each. */
 struct votes {
     char names[SAMPLE_DOCS][NAME_BYTES];
     uint32_t count;
@@ -96,6 +97,8 @@ static enum fc_err sample_documents(struct fc_search_run *run, enum fc_facet fac
     if (!docs)
         return FC_E_NOMEM;
 
+    /* Find the visible (`seen`) documents that have the value. For a provider, these are the ones
+     * that also give its name. */
     enum fc_err err;
     if (is_provider) {
         const struct fc_filter_item named =
@@ -139,6 +142,8 @@ enum fc_err fc_run_spelled(struct fc_search_run *run, enum fc_facet facet, struc
     if (value.len == 0 || value.len > FC_INDEX_PROVIDER_BYTES)
         return FC_OK;
 
+    /* The cache key is the facet followed by the value. `run->number` is the number of the commit
+     * being searched, or 0 if it has none. */
     bytes[0] = (uint8_t)facet;
     memcpy(bytes + 1, value.data, value.len);
     struct fc_span key = fc_span(bytes, 1 + value.len);

@@ -30,6 +30,7 @@ enum fc_err fc_tally_add(struct fc_tally *tally, const struct fc_counted *value,
         return FC_OK;
     }
 
+    /* Index the values that were appended since the last lookup. */
     if (fc_hash_table_reserve(&tally->table, tally->count - tally->table.count) != FC_OK)
         return FC_E_NOMEM;
     for (uint32_t i = tally->table.count; i < tally->count; i++)

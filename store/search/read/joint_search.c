@@ -8,6 +8,7 @@ static enum fc_err add_shifted(const struct fc_docs *docs, uint32_t from, uint32
     enum { FEW = 512, CHUNKS = FC_PART_VIEW_DOCS >> FC_DOCS_CHUNK_BITS };
     const uint32_t first = from >> FC_DOCS_CHUNK_BITS;
     enum fc_err err = FC_OK;
+    /* fc_docs_chunk skips to the next chunk that has any documents. */
     for (uint32_t chunk = fc_docs_chunk(docs, first); chunk < first + CHUNKS && err == FC_OK;
          chunk = fc_docs_chunk(docs, chunk + 1)) {
         size_t count = (size_t)fc_docs_count_chunk(docs, chunk);
@@ -40,6 +41,7 @@ enum fc_err fc_part_lift(const struct fc_search_run *part, const struct fc_docs 
     if (!*joint)
         return FC_E_NOMEM;
 
+    /* `copies` are the documents that an earlier view has too. */
     if (part->copies) {
         struct fc_docs *rest = fc_docs_copy(part_docs);
         if (!rest)
@@ -74,6 +76,8 @@ enum fc_err fc_part_share_found(struct fc_search_run *part)
     if (part == part->joint)
         return FC_OK;
     fc_docs_destroy(part->found);
+    /* Public numbers need no shifting. The public part's share is the matches among its visible
+     * (`seen`) documents. */
     if (part->view == 0) {
         part->found = fc_docs_and_of(found, part->seen);
         return part->found ? FC_OK : FC_E_NOMEM;

@@ -1,10 +1,14 @@
-/* The parts of a search: the public replica and a reader's private views.
+/* Searching several replicas as one: the public replica, and a reader's private views, which hold
+ * the restricted offers that the reader may open.
  *
- * A search of several replicas is a joint run. It makes every decision (spelling, expansion,
- * weights, partial hits) on sets that hold the documents of all of them, with a range of numbers
- * for each view. It has no transaction or caches. Each replica is read by a part: a run with that
- * replica's own numbers and caches, which never see a joint set. A search of one replica is its
- * own only part. */
+ * Each replica is read by a "part": a struct fc_search_run with that replica's transaction, caches
+ * and document numbers. Above the parts is the "joint" run, which has no transaction or caches. It
+ * makes every decision (spelling, expansion, weights, partial hits) on sets that hold the documents
+ * of all parts. The parts' caches never see such a set. In a search of one replica, a single run
+ * has both roles.
+ *
+ * In joint sets, public documents keep their numbers, and each view's are shifted into a range of
+ * their own. A part's `view` is 0 for the public replica, and counts the views from 1. */
 #ifndef FC_STORE_SEARCH_READ_JOINT_SEARCH_H
 #define FC_STORE_SEARCH_READ_JOINT_SEARCH_H
 

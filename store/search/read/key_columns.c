@@ -1,3 +1,12 @@
+/* A document's short hash, the first four bytes of its key hash, is read from the index and never
+ * changes. Its version is not in the index, and can change. There are two ways to get versions:
+ * - If little has changed since the feed was cached, changed and new entries are looked up one by
+ *   one.
+ * - Otherwise all of the feed's rows in FC_TABLE_BYVER, which lists entries by version, are scanned
+ *   and matched to documents by short hash. The few that this leaves undecided are then looked up.
+ *
+ * A feed is identified by its generation, the number of its stored copy. A chunk is a range of
+ * 65,536 document numbers. */
 #include "store/search/read/key_columns.h"
 
 #include <stdlib.h>
@@ -50,6 +59,7 @@ void fc_key_columns_finish(struct fc_key_columns *columns)
 void fc_key_columns_trim(struct fc_key_columns *columns, const struct fc_docs *seen)
 {
     for (uint32_t i = 0; i < columns->chunk_count; i++) {
+        /* fc_docs_chunk returns the first chunk from `i` on that has any of the documents. */
         if (columns->chunks[i] && fc_docs_chunk(seen, i) != i) {
             fc_cache_claim_set(&columns->claim, columns->claim.bytes - sizeof(struct fc_key_chunk));
             free(columns->chunks[i]);
@@ -178,6 +188,7 @@ struct slot {
     uint32_t hash, doc; /* the slot is free if `hash` is 0 */
 };
 
+/* Scales the hash to the table's size, which keeps the slots in order of hash. */
 static struct slot *first_slot(struct slot *slots, size_t slot_count, uint32_t hash)
 {
     return &slots[(uint64_t)hash * slot_count >> 32];
@@ -213,6 +224,8 @@ static bool join_batch(const struct filling *filling, struct slot *slots, size_t
         rows[i].cached = slot && slot->hash ? version_of(filling, slot->doc) : NULL;
         __builtin_prefetch(rows[i].cached);
     }
+    /* join_versions has cleared the versions, so one that is set came from another row with the
+     * same short hash. */
     for (size_t i = 0; i < row_count; i++)
         if (rows[i].cached)
             *rows[i].cached = *rows[i].cached ? AMBIGUOUS : rows[i].version;
@@ -230,7 +243,8 @@ static enum fc_err join_versions(const struct filling *filling)
     struct fc_version_key key;
     if (!slots)
         return FC_E_NOMEM;
-    /* Reading a fresh page before writing it would fault twice. */
+    /* Write to each page of memory first. Reading a fresh page before writing it would cause two
+     * page faults. */
     for (size_t i = 0; i < slot_count; i += PAGE_SLOTS)
         ((volatile struct slot *)slots)[i].hash = 0;
 
@@ -305,6 +319,8 @@ enum fc_err fc_key_columns_fill(struct fc_key_columns *columns, struct fc_search
         return FC_E_NOMEM;
     columns->feeds = feeds;
     struct fc_key_feed *feed = &feeds[generation];
+    /* Nothing is to be done if the columns are complete for the commit being searched. Its number
+     * is 0 if the data may still change. */
     if (run->number > 0 &&
         run->number == (with_versions ? feed->versions_commit : feed->hashes_commit))
         return FC_OK;
