@@ -1,7 +1,18 @@
-/* An order is a list of key ranges (key_ranges.h). A page near either end, or a filter that
- * separates few entries from the rest, is found by walking the ranges' rows with a cursor. A walk
- * that is too long stops with FC_E_BOUND, and key_ranges.c then does the job from cached sort
- * keys. */
+/* The store already keeps each feed's entries sorted: by key hash in the index, and by version in
+ * FC_TABLE_BYVER. So an order over all feeds is a sorted list of ranges of those rows
+ * (key_ranges.h). By key, each feed is one range. By time, there is one range for each arrival,
+ * which is a run of a feed's versions that this node received together. If versions 1-5 of feed A
+ * arrived first, then 1-2 of B, then 6 of A, the order is A 1-5, B 1-2, A 6.
+ *
+ * There are three methods, from the cheapest on:
+ * 1. For a set of at most `few` documents, the position of each is read.
+ * 2. A page near either end, or a filter that separates few entries from the rest, is found by
+ * walking the ranges' rows with a cursor.
+ * 3. A walk that is too long stops with FC_E_BOUND, and key_ranges.c then does the job from cached
+ * sort keys.
+ *
+ * The replica's interface calls arrivals "news". A mark is a position in them: an arrival's index,
+ * a version and a key hash. */
 #include "store/search/read/key_order.h"
 
 #include <stdlib.h>
@@ -74,6 +85,7 @@ static enum fc_err add_feed_ranges(void *ctx, const struct fc_replica_row *row)
     walk->next = (struct fc_key_range){.generation = feed->generation, .head = feed->version};
     memcpy(walk->next.first.participant, feed->participant.b, sizeof feed->participant);
     memset(walk->next.last.key_hash, 0xff, sizeof walk->next.last.key_hash);
+    /* In the order by key, one range covers all versions, and its time is 0. */
     if (!walk->ranges.by_time)
         return add_range(walk, UINT64_MAX, 0);
 
@@ -188,6 +200,8 @@ enum fc_err fc_key_order_time(struct fc_replica *replica, const struct fc_hash *
     return err;
 }
 
+/* Gets the `time` of a position: when the version arrived or, with `by_arrival`, the index of its
+ * arrival. In the latter case, a version without an arrival sorts last. */
 static enum fc_err find_time(const struct walk *walk, const struct fc_hash *participant,
                              fc_version version, uint64_t *time)
 {
@@ -295,6 +309,8 @@ static enum fc_err walk_to_page(struct walk *walk, const struct fc_key_range *so
         if (i >= walk->found_count)
             return FC_E_CORRUPT;
         err = read_position(walk, walk->found[i], &position);
+        /* The documents were found in the walk's direction. Reverse them if the page runs the other
+         * way. */
         if (err == FC_OK)
             write_document(&position, walk->found[i],
                            &page[walk->backward == descending ? i : count - 1 - i]);
@@ -334,6 +350,7 @@ enum fc_err fc_key_order_page(const struct fc_query_matches *matches, const stru
     if (total <= order.few)
         return sort_page(&walk, docs, order.descending, page);
 
+    /* Walk from the end that is cheaper. Steps back cost more, because each needs a seek. */
     const uint64_t backward_cost = order.by_time ? 2 : BACKWARD_COST;
     walk.backward = above * backward_cost < below;
     walk.skip = walk.backward ? above : below;
@@ -356,14 +373,18 @@ enum fc_err fc_key_order_page(const struct fc_query_matches *matches, const stru
 
 /* -- filters ----------------------------------------------------------------------------------- */
 
+/* Whether a filter has limited the range to some of its key hashes. */
 static bool is_narrowed(const struct fc_key_range *range)
 {
     return fc_get_be64(range->first.key_hash) > 0 || fc_get_be64(range->last.key_hash) < UINT64_MAX;
 }
 
-/* Adds the documents of the kept ranges. A feed's oldest range holds most of its entries, so the
- * feed is first added or left out as that range is. Only the ranges that differ are walked, and
- * their documents are toggled. Returns FC_E_BOUND if they are too long. */
+/* Adds the documents of the ranges that the filter keeps. A feed's oldest range holds most of its
+ * entries, and walking it is avoided where possible:
+ * - If it is kept in full, the whole feed is added. The ranges that are not kept are walked, and
+ *   their documents removed.
+ * - Otherwise the kept ranges are walked, and their documents added.
+ * Returns FC_E_BOUND if the walk is too long. */
 static enum fc_err walk_kept(struct walk *walk, struct fc_docs *kept)
 {
     enum fc_err err = FC_OK;
@@ -463,6 +484,8 @@ static enum fc_err keep_few_after(const struct walk *walk, const struct fc_news_
         enum fc_err err = read_position(walk, doc, &position);
         if (err != FC_OK)
             return err;
+        /* A mark has no participant, so it gets the document's, which then does not affect the
+         * comparison. */
         struct fc_key_position mark = position;
         fc_put_be64(mark.time, after->index);
         fc_put_be64(mark.version, after->version);
@@ -485,6 +508,9 @@ enum fc_err fc_key_order_keep_after(const struct fc_query_matches *matches,
 
     enum fc_err err = fc_replica_rows_each(matches->run->replica, add_feed_ranges, &walk);
     size_t split_at = SIZE_MAX;
+    /* Keep the ranges of later arrivals, and that of the mark's own arrival if it starts after the
+     * mark. If the mark lies inside that range, it is split. A mark with version 0 precedes all of
+     * its arrival, and one with UINT64_MAX follows it. */
     for (size_t i = 0; i < walk.ranges.count; i++) {
         struct fc_key_range *range = &walk.ranges.list[i];
         uint64_t arrival = fc_get_be64(range->first.time);
@@ -506,6 +532,8 @@ enum fc_err fc_key_order_keep_keys(const struct fc_query_matches *matches, struc
     struct walk walk = {.ranges = {.run = matches->run, .docs = docs, .few = few},
                         .wanted = SIZE_MAX};
     enum fc_err err = fc_replica_rows_each(matches->run->replica, add_feed_ranges, &walk);
+    /* Keep the feeds from the participant of `low` to that of `high`. The key hashes limit only
+     * those two feeds. */
     for (size_t i = 0; i < walk.ranges.count; i++) {
         struct fc_key_range *range = &walk.ranges.list[i];
         int versus_low = memcmp(range->first.participant, low.participant, sizeof low.participant);

@@ -51,6 +51,8 @@ static uint32_t find_range(const struct fc_key_range *list, size_t low, size_t h
     return (uint32_t)(low + older);
 }
 
+/* Passes the sort keys of one feed's visible documents to the visitor. The feed's ranges are those
+ * from index `first` to `last`. */
 static enum fc_err visit_feed(struct pass *pass, size_t first, size_t last)
 {
     const struct fc_key_ranges *ranges = pass->ranges;
@@ -89,6 +91,8 @@ static enum fc_err visit_feed(struct pass *pass, size_t first, size_t last)
     return err;
 }
 
+/* Visits the keys of every `stride`th document, feed by feed. Consecutive ranges with the same
+ * generation belong to one feed. */
 static enum fc_err run_pass(struct pass *pass, size_t stride, visit_keys *visit, void *ctx)
 {
     const struct fc_key_ranges *ranges = pass->ranges;
@@ -173,6 +177,8 @@ enum fc_err fc_key_ranges_select(const struct fc_key_ranges *ranges, uint64_t st
      * the margin grows. */
     for (size_t margin = samples / 64 + 1; err == FC_OK && !found; margin *= 4) {
         struct window window = unbounded_window;
+        /* Sample number n has about rank n * stride in the whole set. Where the margin reaches
+         * beyond the sample, that side of the window stays open. */
         size_t low = start / stride, high = (start + count) / stride + margin;
         bool has_low = low >= margin && low - margin < sample.count, has_high = high < sample.count;
         if (has_low)

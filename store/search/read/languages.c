@@ -1,5 +1,10 @@
 /* Restricts postings to the documents that have texts in given languages, which search_run.h calls
- * "spoken". This lets a synonym match only in its own language. */
+ * "spoken". This lets a synonym match only in its own language.
+ *
+ * For each language of a document, the index has a special term in the text tier: the byte
+ * FC_TERM_LANGUAGE, then the language's number plus 1. Sets of languages are bit masks. Merged
+ * documents are read by chunk, a range of 65,536 numbers; pending ones are not in the index's
+ * bitmaps yet. */
 #include <stdlib.h>
 
 #include "store/search/read/rows.h"
@@ -21,8 +26,9 @@ void fc_spoken_destroy(struct fc_spoken *spoken)
     free(spoken);
 }
 
-/* Returns the cache, or NULL if out of memory. It lasts for one commit, or for one search if the
- * commit may still change. */
+/* Returns the cache, or NULL if out of memory. It lasts for one commit. If the data may still
+ * change (`run->number` is 0), it lasts for one search: `has_spoken` says that this search has
+ * opened it. */
 static struct fc_spoken *open_language_cache(struct fc_search_run *run)
 {
     struct fc_spoken **cache = &run->memory->spoken;
@@ -90,6 +96,8 @@ static enum fc_err language_bits(struct fc_search_run *run, int language,
     return err;
 }
 
+/* Adds the chunk's merged documents that have the term in this tier, and texts in any of the
+ * languages. */
 enum fc_err fc_run_spoken_chunk(struct fc_search_run *run, uint8_t tier, uint32_t chunk,
                                 struct fc_span term, uint32_t languages, struct fc_docs *docs)
 {
@@ -110,6 +118,7 @@ enum fc_err fc_run_spoken_chunk(struct fc_search_run *run, uint8_t tier, uint32_
     return err;
 }
 
+/* Like fc_run_spoken_chunk, for the pending documents. */
 enum fc_err fc_run_spoken_pending(struct fc_search_run *run, uint8_t tier, struct fc_span term,
                                   uint32_t languages, struct fc_docs *docs)
 {

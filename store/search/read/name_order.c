@@ -54,6 +54,7 @@ static enum fc_err open_orders(struct fc_search_run *run, struct fc_name_orders 
     if (!orders)
         return FC_E_NOMEM;
 
+    /* `run->number` is the commit being searched, or 0 if the data may still change. */
     bool still_valid = orders->epoch == run->index->epoch && orders->commit > 0 && run->number > 0;
     if (!still_valid)
         clear_orders(orders);
@@ -137,6 +138,8 @@ static enum fc_err rebuild_order(struct fc_search_run *run, const struct fc_coll
     return fc_run_sort_names(run, collation, run->seen, &order->docs, &order->count);
 }
 
+/* Updates the order from the documents that it had (`doc_set`) to those that are visible now
+ * (`run->seen`). */
 static enum fc_err update_order(struct fc_search_run *run, const struct fc_collation *collation,
                                 struct order *order)
 {

@@ -10,6 +10,8 @@ enum fc_err fc_run_written_name(struct fc_search_run *run, uint32_t doc, struct 
     enum fc_err err = fc_run_doc(run, doc, &row);
     if (err != FC_OK)
         return err;
+    /* The document's record has the folded, shortened name. If that loses detail, `written` is set
+     * and another row has the name as written. */
     *name = row.name;
     struct fc_index_key key = fc_index_key_doc(FC_INDEX_WRITTEN_NAME, doc);
     if (row.written)
@@ -91,6 +93,7 @@ enum fc_err fc_run_rank_by_name(struct fc_search_run *run, const struct fc_colla
     while (low < high && err == FC_OK) {
         size_t middle = low + (high - low) / 2;
         struct keyed_doc other;
+        /* The buffer holds the key being sought, followed by that of the current probe. */
         keys.len = len;
         err = append_collation_key(run, collation, docs[middle], &keys, &other);
         if (err != FC_OK)
@@ -113,7 +116,9 @@ struct name_lookup {
     uint32_t max;
 };
 
-/* The key of an FC_INDEX_NAME row ends in the document's number, which takes four bytes. */
+/* Looks a name up in one replica. The key of an FC_INDEX_NAME row ends in the document's number,
+ * which takes four bytes, so the rest is the prefix to scan. Documents that are not merged yet have
+ * no such row. */
 static enum fc_err find_by_name(struct fc_search_run *run, const void *ctx, struct fc_docs *docs)
 {
     struct fc_span name = ((const struct name_lookup *)ctx)->name;
