@@ -13,6 +13,7 @@ static void finish_value(void *postings)
     fc_cached_postings_finish(postings);
 }
 
+/* Each has its size limit, its number of hash sets and the destructor of its values. */
 const struct fc_cache_kind fc_word_cache = {FC_WORD_CACHE_BYTES_MAX, 512, finish_value};
 const struct fc_cache_kind fc_concept_cache = {FC_CONCEPT_CACHE_BYTES_MAX, 2048, finish_value};
 const struct fc_cache_kind fc_phrase_cache = {FC_PHRASE_CACHE_BYTES_MAX, 2048, finish_value};
@@ -48,6 +49,7 @@ void fc_postings_cache_copy(struct fc_cache *cache, struct fc_span key,
 {
     struct fc_cached_postings copy = {0};
     size_t bytes = bytes_of(tiers);
+    /* One value may take at most an eighth of the cache. */
     if (bytes > cache->kind->bytes_max / 8)
         return;
     for (unsigned tier = 0; tier < FC_TIERS; tier++) {

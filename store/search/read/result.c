@@ -1,4 +1,5 @@
-/* Result memory: an arena that is freed with the result. */
+/* Creates and frees search results. All that a result points to is allocated from its arena. The
+ * fc_run_* functions are declared in search_run.h. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -19,6 +20,7 @@ struct fc_query_result *fc_run_result(void)
     return &storage->result;
 }
 
+/* Allocates memory that the result owns. On failure it returns NULL and sets run->err. */
 void *fc_run_take(struct fc_search_run *run, size_t size)
 {
     void *memory = fc_arena_alloc(&((struct result_storage *)run->result)->arena, size);
@@ -27,6 +29,7 @@ void *fc_run_take(struct fc_search_run *run, size_t size)
     return memory;
 }
 
+/* Copies bytes into the result's memory. */
 struct fc_span fc_run_keep(struct fc_search_run *run, struct fc_span bytes)
 {
     uint8_t *copy = bytes.len ? fc_run_take(run, bytes.len) : NULL;
@@ -43,6 +46,7 @@ static bool are_equal_folded(struct fc_span a, struct fc_span b)
                       fc_span(folded_b, fc_fold(b, folded_b, sizeof folded_b)));
 }
 
+/* Reports that `word` was also searched for, as an expansion of the query word `typed`. */
 void fc_run_also(struct fc_search_run *run, struct fc_span typed, struct fc_span word,
                  const char *language)
 {

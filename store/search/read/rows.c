@@ -1,6 +1,10 @@
-/* Reads postings for a search, from the index's merged rows and from the pending (unmerged) ones.
- * An item is a tag and a term (store/index/analyser/terms.h). Most of these functions are declared
- * in search_run.h. */
+/* Reads postings, the sets of documents that have an item, for a search. An item is a term with a
+ * tag, which names its field or facet (store/index/analyser/terms.h). Its documents are in up to
+ * three places:
+ * - a row for each chunk of 65,536 document numbers, with the merged documents;
+ * - a small "tail" row with the latest additions to such a row, if that is large;
+ * - `run->pending`, the documents that are not merged yet, each with a list of its items.
+ * Most of these functions are declared in search_run.h. */
 #include <string.h>
 
 #include "store/index/postings/tails.h"
@@ -18,6 +22,7 @@ enum fc_err fc_run_get(struct fc_search_run *run, const struct fc_index_key *key
     return err == FC_OK && !fc_span_eq(found, fc_index_span(key)) ? FC_E_MISSING : err;
 }
 
+/* Gets the row that holds the document's record, among those of its neighbours. */
 enum fc_err fc_run_row(struct fc_search_run *run, uint32_t doc, struct fc_span *row)
 {
     struct fc_index_key key = fc_index_key_page(doc);
@@ -102,8 +107,9 @@ enum fc_err fc_run_item_chunk(struct fc_search_run *run, uint8_t tag, uint32_t c
     return err;
 }
 
-/* Scans the rows of the state facet, because every merged document has a state until it is
- * purged. */
+/* Lists the chunks that have merged documents in `run->merged_chunks`. It scans the rows of the
+ * state facet, because every merged document has a state until it is purged. In their keys, the two
+ * bytes after the prefix are the chunk. */
 enum fc_err fc_run_find_chunks(struct fc_search_run *run)
 {
     static const uint8_t states[] = {FC_INDEX_FACET, FC_FACET_STATE};
@@ -209,6 +215,7 @@ enum fc_err fc_run_prefix_chunk(struct fc_search_run *run, uint32_t chunk, struc
     return add_prefix_rows(run, chunk, &from, docs, &has_large_row);
 }
 
+/* Adds all documents of a generation, which is one stored copy of a feed. */
 enum fc_err fc_run_generation(struct fc_search_run *run, uint32_t generation, struct fc_docs *docs)
 {
     struct fc_index_key prefix = fc_index_key_doc(FC_INDEX_MERGED, generation);

@@ -70,6 +70,8 @@ static uint32_t collect_page(const struct fc_search_run *run, const struct fc_na
 bool fc_run_sorts_folded(const struct fc_search_run *run)
 {
     const struct fc_query_memory *memory = fc_run_public(run)->memory;
+    /* Index order is the last resort: there are too many matches to sort directly, and too many
+     * visible (`seen`) documents to cache their order. */
     return fc_docs_count(run->joint->found) > memory->names_read_max &&
            fc_docs_count(run->joint->seen) > memory->names_kept_max;
 }

@@ -1,5 +1,11 @@
-/* Sorting by name in index order: by the first letters, without accents. The FC_INDEX_NAME rows are
- * in that order, so a page is normally found by walking them until enough matches have appeared. */
+/* Sorting by name in index order: by the first letters, without accents. This is for catalogues
+ * that are too large for a proper collation (sort_by_name.h). There are two ways to find a page of
+ * results:
+ * - Walking: the FC_INDEX_NAME rows are in that order, so they are read from the start of the page
+ *   until enough matches (`run->found`) have appeared. Only merged documents have such rows, so the
+ *   pending ones are added afterwards.
+ * - Selecting: the name of every match is read, and the best are kept. This is used if there are
+ *   few matches, or if the walk passes too many rows. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -69,6 +75,8 @@ static void trim_selection(struct selection *selection)
     selection->trimmed = true;
 }
 
+/* Appends a document to the selection, unless it precedes the page or cannot beat the worst name
+ * kept at the last trim. */
 static void consider_doc(struct selection *selection, uint32_t doc, struct fc_span name)
 {
     struct named_doc *named = &selection->names[selection->count];
@@ -246,6 +254,7 @@ static enum fc_err walk_merged(struct fc_search_run *run, struct selection *sele
 {
     const struct named_doc *from = selection->start;
     bool ascending = selection->ascending;
+    /* By default, start before all name rows or, if descending, after them. */
     struct fc_index_key at = {.len = 1, .b = {ascending ? FC_INDEX_NAME : FC_INDEX_NAME + 1}};
     struct cached_walk *walk = from ? NULL : get_cached_walk(run, ascending);
     struct collector collector = {calloc(run->merged_count + 1, sizeof *collector.found),
@@ -277,6 +286,8 @@ static enum fc_err find_page_start(struct fc_search_run *run, const struct fc_na
 {
     char folded[FC_INDEX_NAME_BYTES];
     struct fc_index_doc row;
+    /* Use the indexed name of the cursor's document if possible. Otherwise `err` is FC_E_MISSING,
+     * and the name that the cursor carries is folded instead. */
     struct fc_span name =
         cursor->has_full_name ? cursor->whole : fc_span(cursor->name, cursor->len);
     enum fc_err err = FC_E_MISSING;
@@ -290,6 +301,7 @@ static enum fc_err find_page_start(struct fc_search_run *run, const struct fc_na
         return err;
 
     *start = (struct named_doc){.doc = cursor->doc, .len = (uint8_t)name.len};
+    /* An ascending start is inclusive, so step past the cursor's own document. */
     if (run->query->sort == FC_QUERY_NAME_UP)
         start->doc++;
     memcpy(start->name, name.data, name.len);

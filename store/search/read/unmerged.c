@@ -93,7 +93,8 @@ static struct fc_unmerged_items *create_items(const struct fc_search_run *run)
     return items;
 }
 
-/* The rows of one commit, and their order, never change. */
+/* The rows of one commit, and their order, never change, so their index is kept between searches,
+ * in `run->memory`. Without a commit number, it belongs to this search alone. */
 const struct fc_unmerged_items *fc_run_unmerged(struct fc_search_run *run)
 {
     struct fc_unmerged_items **cached = run->number ? &run->memory->unmerged : &run->unmerged;

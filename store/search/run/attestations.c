@@ -1,9 +1,13 @@
-/* The facets `attested` and `provider-attested`, whose values are not terms but the stored periods
- * (store/derived/offers/periods.h). */
+/* The facets `attested` and `provider-attested`, whose values are certification schemes. Whether an
+ * attestation holds depends on the time of the search, so they are not index terms, but are
+ * computed from stored periods of validity (store/derived/offers/periods.h). The result's
+ * `next_change_ms` records when the next of those periods starts or ends. */
 #include "store/derived/offers/periods.h"
 #include "store/search/run/priv.h"
 
-/* A view's state also depends on the public replica, so only the public one's is cached. */
+/* Reads how many offers of one replica are yet to be checked, and whether there are issuers. This
+ * is cached for a commit (`number`; 0 means none), but only for the public replica, which is view
+ * 0: a private view's state also depends on the public replica. */
 static enum fc_err read_state(struct fc_search_run *part, struct fc_offers_state *out)
 {
     struct fc_query_memory *memory = part->memory;
@@ -70,6 +74,8 @@ static enum fc_err drop_claimed(struct fc_search_run *run, struct fc_span code,
     return err;
 }
 
+/* Counts the matches among `docs`, which are attested for the scheme. The facet `certified` covers
+ * both claims and attestations, and must not count a document twice. */
 static enum fc_err count_scheme(void *ctx, const struct fc_code *scheme, const struct fc_docs *docs)
 {
     const struct counter *counter = ctx;
@@ -97,6 +103,7 @@ static void update_next_change(struct fc_search_run *run, uint64_t at_ms)
         run->result->next_change_ms = at_ms;
 }
 
+/* Copies a hit's attestations into the result, and notes when the next one starts or ends. */
 void fc_run_take_attestations(struct fc_search_run *run, struct fc_span packed,
                               struct fc_query_hit *hit)
 {

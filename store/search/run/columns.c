@@ -1,4 +1,8 @@
-/* Column scans: range filters, and the orders by modification date and by price. */
+/* Column scans: range filters, and the orders by modification date and by price.
+ *
+ * A column holds one 32-bit number for each document, or 0 if it has no value. It is stored in rows
+ * of FC_COLUMN_PAGE consecutive documents; "page" in this file means such a row. Documents that are
+ * not merged yet (`run->pending`) are in no page, and carry their values themselves. */
 #include "store/search/run/priv.h"
 
 #include <stdlib.h>
@@ -8,7 +12,7 @@
 #include "store/index/postings/column_pages.h"
 #include "store/search/parse/ranges.h"
 
-/* values that are tested together; they never span two pages or chunks */
+/* This many values are tested together. Such a group never spans two pages or chunks. */
 enum { MASK_VALUES = 32 };
 _Static_assert(FC_COLUMN_PAGE % MASK_VALUES == 0, "a page has whole groups");
 
@@ -53,6 +57,7 @@ static uint32_t pending_value(const struct fc_unmerged *pending, enum fc_column 
 
 /* -- range filters ----------------------------------------------------------------------------- */
 
+/* Collects matches in a plain bitmap for one chunk of 65,536 documents at a time. */
 struct matches {
     struct fc_docs *docs;
     uint32_t chunk; /* of `bits`, which are not in `docs` yet */
@@ -86,6 +91,7 @@ static enum fc_err match_page(struct matches *matches, uint32_t page, const uint
     return err;
 }
 
+/* Removes from `docs` those whose value is not from `low` to `high`. */
 enum fc_err fc_run_narrow(struct fc_search_run *run, enum fc_column column, uint32_t low,
                           uint32_t high, struct fc_docs *docs)
 {
@@ -130,11 +136,14 @@ struct top_list {
 };
 
 struct page {
-    /* its best score and last number: none of its documents ranks earlier */
+    /* The page's best score and last document number. None of its documents ranks before this
+     * pair. */
     struct fc_ranked bound;
     struct fc_span row; /* already validated; may be empty */
 };
 
+/* Maps a value to a score, of which higher ones come first. Documents without a value come last in
+ * both directions. */
 static uint32_t score_of(const struct top_list *top, uint32_t value)
 {
     return value ? value ^ top->flip : 0;
@@ -176,7 +185,8 @@ static void consider_doc(struct top_list *top, uint32_t doc, uint32_t value)
 static uint32_t best_score(const struct top_list *top, uint32_t page, const uint8_t *values)
 {
     uint32_t best = 0, limit = top->after.score;
-    /* With the cursor's own score, only older documents follow it. */
+    /* Among documents with the cursor's score, only those with lower numbers follow it. A page that
+     * has no lower numbers can therefore only contribute lower scores. */
     if (limit > 0 && page * FC_COLUMN_PAGE >= top->after.doc)
         limit--;
     for (size_t i = 0; values && i < FC_COLUMN_PAGE; i++) {
@@ -250,6 +260,8 @@ static enum fc_column sort_column(struct fc_search_run *run)
     return FC_COLUMN_PRICE_ORDER;
 }
 
+/* Lists the first `wanted` matches that follow the cursor `after`. `list` must have capacity for
+ * twice as many. */
 enum fc_err fc_run_by_column(struct fc_search_run *run, struct fc_ranked after, uint32_t wanted,
                              struct fc_ranked *list, uint32_t *count)
 {
