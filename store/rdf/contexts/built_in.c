@@ -124,6 +124,7 @@ static void put_term(struct rows *rows, size_t depth)
 
     put_quoted(rows->out, name);
     fc_buf_text(rows->out, ":");
+    /* A row with only a name and an IRI is a simple term, whose definition is a string. */
     if (line.len == 0 && !has_scoped_context) {
         put_value(rows->out, value, name);
         return;
@@ -135,6 +136,7 @@ static void put_term(struct rows *rows, size_t depth)
     bool comma = has_id;
     for (struct fc_span option = fc_span_take(&line, ' '); option.len > 0;
          option = fc_span_take(&line, ' ')) {
+        /* "{}" is a placeholder option, which only forces the definition to be an object. */
         if (equals(option, "{}"))
             continue;
         fc_buf_text(rows->out, comma ? "," : "");
@@ -169,6 +171,8 @@ static bool is_list(struct fc_span table)
     return false;
 }
 
+/* Appends the whole context document. In a list, objects alternate with the URLs of the ", URL"
+ * rows, as in [{...},"URL",{...}]. An object may be empty. */
 static void put_contexts(struct rows *rows)
 {
     bool list = is_list(rows->rest);
@@ -209,6 +213,8 @@ static struct fc_span find_rows(struct fc_span url, bool exact_only)
     struct fc_span table =
         fc_span(fc_contexts_first, (size_t)(fc_contexts_last - fc_contexts_first));
     const uint8_t *body = memmem(table.data, table.len, "\n\n", 2);
+    /* In the index, a line that starts with "#" is a comment, and a URL may be a glob pattern.
+     * Offsets count from the start of the body. */
     for (; first_line(table).len > 0; skip_line(&table)) {
         struct fc_span pattern = first_line(table), offset = fc_span_take(&pattern, ' ');
         bool approximate = pattern.len > 0 && pattern.data[0] == '~';

@@ -1,6 +1,6 @@
-/* The operator's folder of contexts as it was when the program started. Descriptions are made with
- * this copy, so that the index and all answers agree even if the folder changes. It is the same for
- * the whole process. All functions are thread-safe. */
+/* A snapshot of the operator's folder of JSON-LD contexts, taken when the program starts. Entries
+ * are interpreted with this copy, so that the search index and all responses agree even if the
+ * folder changes. There is one snapshot for the whole process. All functions are thread-safe. */
 #ifndef FC_STORE_RDF_CONTEXTS_OPERATOR_FOLDER_H
 #define FC_STORE_RDF_CONTEXTS_OPERATOR_FOLDER_H
 

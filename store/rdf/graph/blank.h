@@ -1,5 +1,6 @@
-/* Stable blank node labelling by colour refinement: colours are refined until they distinguish no
- * more nodes, then one of the tied nodes is singled out and refinement restarts. */
+/* Stable blank node labelling by colour refinement. A node's "colour" is a hash of its statements
+ * and of its neighbours' colours. Colours are recomputed until they distinguish no more nodes; then
+ * one of the tied nodes is singled out and refinement restarts. */
 #ifndef FC_STORE_RDF_GRAPH_BLANK_H
 #define FC_STORE_RDF_GRAPH_BLANK_H
 

@@ -1,6 +1,11 @@
-/* The main algorithm of RDFC-1.0 (section 4.4.3). A "class" is a set of blank nodes with the same
- * first-degree hash. Nodes that are alone in their class are labelled first, in order of that hash.
- * The others are then labelled class by class, in order of their N-degree hashes (canon_path.c). */
+/* The main algorithm of RDFC-1.0 (section 4.4.3), which gives each blank node a label that depends
+ * only on the structure of the graph.
+ *
+ * A node's first-degree hash covers the statements that mention it, ignoring which other blank
+ * nodes they name. A "class" is a set of nodes with the same first-degree hash. Nodes that are
+ * alone in their class are labelled first, in order of that hash. The others are then labelled
+ * class by class, in order of their N-degree hashes (canon_path.c). Computing such a hash walks
+ * through the connected blank nodes, and lists them in `state->issued` in the order visited. */
 #include "store/rdf/graph/canon.h"
 
 #include <inttypes.h>
@@ -38,8 +43,9 @@ static int compare_results(const void *a, const void *b)
     return order ? order : (x->first > y->first) - (x->first < y->first);
 }
 
-/* After the first walk of a class, every other node of the class that it reached will walk the same
- * nodes. Returns whether that alone exceeds the remaining steps. */
+/* Predicts from the first walk of a class whether the rest of the class will run out of steps, so
+ * that we can give up early. Every other node of the class that this walk reached will walk the
+ * same nodes again, which costs at least `walks` times `steps`. */
 static bool will_exceed_work_limit(const struct fc_canon_state *state)
 {
     uint64_t steps = 0, walks = 0;

@@ -1,5 +1,13 @@
-/* Hash N-Degree Quads: distinguishes blank nodes with equal first-degree hashes by the paths that
- * lead from them. */
+/* Hash N-Degree Quads (RDFC-1.0, section 4.8.3): distinguishes blank nodes whose own statements
+ * look the same (equal first-degree hashes) by what can be reached from them.
+ *
+ * A node's blank neighbours are grouped by their "related hash", which covers how a neighbour is
+ * linked to the node and what is known of it so far. Neighbours in one group cannot be told apart,
+ * so every order of them is tried. Each try gives them temporary labels, recurses into them, and
+ * yields a string of labels and hashes, the "path": for example "_:b1_:b2_:b1<hash>_:b2<hash>". The
+ * smallest path wins. The node's N-degree hash covers each group's related hash and winning path.
+ *
+ * This can take factorial time, so all work is counted in steps (`state->work`) against a limit. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -94,6 +102,8 @@ static const struct fc_canon_digest *hash_related_cached(struct fc_canon_state *
     return &slot->hash;
 }
 
+/* Allocates the cache on first use, with about eight slots for each blank node. Returns false if
+ * memory runs out. */
 static bool ensure_cache(struct fc_canon_state *state)
 {
     if (state->related)
@@ -117,6 +127,7 @@ static enum fc_err list_neighbours(struct fc_canon_state *state, uint32_t node_i
     if (state->work > state->work_max)
         return FC_E_BOUND;
 
+    /* Each of the node's statements has at most two other blank nodes. */
     *neighbours = ensure_cache(state)
                       ? malloc(((size_t)node->link_count * 2 + 1) * sizeof **neighbours)
                       : NULL;
@@ -158,6 +169,8 @@ static enum fc_err build_path(struct fc_canon_state *state, const struct neighbo
             (void)put_current_label(state, neighbours[i].node, path);
         }
 
+    /* The nodes that were just labelled are issued[first_new] to issued[end_new - 1]; the recursion
+     * appends more. A node's position in `issued` is its temporary label. */
     end_new = state->issued_count;
     for (uint32_t i = first_new; i < end_new && !is_worse(path, best); i++) {
         enum fc_err err = fc_canon_hash_n_degree(state, state->issued[i], &hash);
@@ -198,8 +211,9 @@ static bool next_permutation(struct neighbour *neighbours, size_t count)
     return true;
 }
 
-/* Whether the nodes are distinct leaves: they have no blank neighbour but `parent`, and the same
- * statements. Every order of them then gives the same path, and the first order is the one kept. */
+/* Whether neighbours with the same related hash are interchangeable: each occurs once, and has no
+ * blank neighbour but `parent`. Every order of them then gives the same path, so only the first
+ * needs to be tried. */
 static bool are_twins(struct fc_canon_state *state, uint32_t parent,
                       const struct neighbour *neighbours, size_t count)
 {

@@ -17,7 +17,8 @@ struct fc_rdf_held {
 
 enum { FC_RDF_RECENT_SLOTS = 256 }; /* slots in the cache of recently interned IRIs */
 
-/* A slot of that cache. The IRI's last bytes and its length are compared before its full text. */
+/* A slot of the cache of recent IRIs. The IRI's last four bytes and its length are compared before
+ * its full text. */
 struct fc_rdf_recent {
     uint32_t last_bytes, len;
     fc_rdf_id id;
@@ -40,7 +41,9 @@ struct fc_rdf_terms {
 
     struct fc_rdf_recent recent[FC_RDF_RECENT_SLOTS];
     struct fc_span trusted; /* input that is known to be valid UTF-8 and is not checked again */
-    uint64_t text_left;     /* the remaining budget for term input, in bytes */
+    /* How many more bytes of terms may be interned, counting repeats. This limits how far a small
+     * document can expand through prefixes. */
+    uint64_t text_left;
 };
 
 /* `parent` is the dictionary that this one will borrow terms from, or NULL. Returns FC_E_NOMEM, or
