@@ -60,6 +60,8 @@ struct fc_rdf_diagnostic *fc_rdf_diagnostics_add(struct fc_rdf_diagnostics *diag
                                                  struct fc_span text, struct fc_span detail)
 {
     char *escaped = escape_value(text);
+    /* Slots are filled in order, so reaching an unused one means that the diagnostic is new. If all
+     * slots are taken or memory runs out, it only counts as omitted. */
     for (size_t i = 0; i < FC_RDF_DIAGNOSTIC_KEPT && escaped; i++) {
         struct fc_rdf_diagnostic *diagnostic = &diagnostics->kept[kind][i];
         if (diagnostic->count == 0) {

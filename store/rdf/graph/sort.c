@@ -11,9 +11,8 @@
 #include "store/util/os/spill.h"
 #include "store/util/thread_pool.h"
 
-enum {
-    SMALL_GRAPH_MAX = 4096
-}; /* up to this many statements are sorted directly and need no index */
+/* Up to this many statements are sorted directly and need no index. */
+enum { SMALL_GRAPH_MAX = 4096 };
 
 static int compare_triples(const void *a, const void *b, void *ctx)
 {
@@ -157,6 +156,7 @@ static bool sort_subjects_in_parallel(struct fc_rdf *rdf)
         from = parts[i].to;
     }
 
+    /* Wait for all jobs. */
     while (started && fc_thread_pool_take(pool))
         continue;
     fc_thread_pool_destroy(pool);
@@ -221,6 +221,7 @@ static size_t lower_bound(const struct fc_rdf *rdf, struct fc_rdf_triple wanted,
                           unsigned term_count)
 {
     size_t low = 0, high = rdf->triple_count, slot = wanted.s / SUBJECTS_PER_SLOT;
+    /* `placed` is the number of statements when the index was built, or 0 if there is no index. */
     const bool index_is_current = rdf->placed > 0 && rdf->placed == rdf->triple_count;
     if (index_is_current && slot + 1 < rdf->start_count) {
         low = rdf->starts[slot];
@@ -230,6 +231,7 @@ static size_t lower_bound(const struct fc_rdf *rdf, struct fc_rdf_triple wanted,
     while (low < high) {
         size_t mid = low + (high - low) / 2;
         struct fc_rdf_triple candidate = rdf->triples[mid];
+        /* Make the terms that are not compared equal. */
         if (term_count < 3)
             candidate.o = wanted.o;
         if (term_count < 2)
@@ -242,6 +244,7 @@ static size_t lower_bound(const struct fc_rdf *rdf, struct fc_rdf_triple wanted,
     return low;
 }
 
+/* A subject's statements end where those of the next id would begin. */
 const struct fc_rdf_triple *fc_rdf_of(const struct fc_rdf *rdf, fc_rdf_id s, size_t *count)
 {
     size_t first = lower_bound(rdf, (struct fc_rdf_triple){.s = s}, 1);

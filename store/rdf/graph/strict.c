@@ -30,6 +30,7 @@ static bool is_ip_literal(struct fc_span host)
         return dot > 1 && dot + 1 < host.len && host.data[dot] == '.' &&
                fc_span_is_made_of(host, FC_ASCII_ALNUM "-._~!$&'()*+,;=:");
     }
+    /* A host that is too long leaves `text` empty, which is not an address. */
     memcpy(text, host.data, host.len < sizeof text ? host.len : 0);
     return inet_pton(AF_INET6, text, &address) == 1;
 }
@@ -49,6 +50,8 @@ static struct layout layout_of(struct fc_span iri)
     if (url.authority.len == 0)
         return layout;
     const size_t path = (size_t)(url.path.data - iri.data);
+    /* A port is a colon and any digits at the end of the authority. Anything else counts as part of
+     * the host. */
     size_t digits = path;
     while (fc_ascii_digit(iri.data[digits - 1]))
         digits--;
@@ -84,13 +87,14 @@ static bool allows_ascii(struct fc_span iri, const struct layout *layout, uint8_
     case '%':
         return fc_iri_hex_byte_at(iri, next) >= 0;
     case '#':
-        return i <= layout->fragment;
+        return i <= layout->fragment; /* only the first "#", which starts the fragment */
     case '[':
     case ']':
         return in_host && layout->ip_literal;
     case ':':
         return !in_host || layout->ip_literal;
     case '@':
+        /* not inside the user name, but as its terminator and anywhere later */
         return i + 1 >= layout->host;
     default:
         return fc_byte_class[c] & FC_BYTE_IRI;
@@ -180,6 +184,8 @@ struct fc_span fc_iri_original(struct fc_span iri, struct fc_buf *scratch)
     for (size_t i = 0; i < iri.len; i++) {
         const int code = iri.data[i] == '%' ? fc_iri_hex_byte_at(iri, i + 1) : -1;
         const uint8_t c = (uint8_t)code;
+        /* Decode only delimiters that would be invalid at this position, since only those can have
+         * been encoded by a repair. */
         if (code <= 0 || !strchr("%#[]:@", c) || allows_ascii(iri, &layout, c, i, i + 3))
             continue;
         fc_buf_put(scratch, fc_span(iri.data + copied, i - copied));
@@ -205,7 +211,9 @@ enum subtag {
     MALFORMED
 };
 
-/* Returns the kind of the subtag `text`, which follows one of the kind `last`. */
+/* Returns the kind of the subtag `text`, which follows one of the kind `last`. For example,
+ * "zh-yue-Hant-HK-1996-u-co-x-abc" is a language, an extended language, a script, a region, a
+ * variant, a singleton with its extension, and the private mark with a private subtag. */
 static enum subtag classify_subtag(enum subtag last, struct fc_span text)
 {
     size_t digits = 0;
@@ -227,7 +235,7 @@ static enum subtag classify_subtag(enum subtag last, struct fc_span text)
     if (last == START) /* only a short language takes extended subtags */
         return text.len < 4 ? LANGUAGE : EXTLANG_LAST;
     if (text.len == 3 && digits == 0 && last < EXTLANG_LAST)
-        return last + 1;
+        return last + 1; /* the next of the three extended language subtags */
     if (text.len == 4 && digits == 0 && last < SCRIPT)
         return SCRIPT;
     const bool is_region = (text.len == 2 && digits == 0) || (text.len == 3 && digits == 3);
@@ -239,6 +247,7 @@ static enum subtag classify_subtag(enum subtag last, struct fc_span text)
 
 struct fc_span fc_language_strict(struct fc_span tag)
 {
+    /* Grandfathered tags, which are valid although they do not follow the grammar. */
     static const char *const irregular[] = {
         "en-GB-oed", "i-ami", "i-bnn",     "i-default", "i-enochian", "i-hak",
         "i-klingon", "i-lux", "i-mingo",   "i-navajo",  "i-pwn",      "i-tao",
@@ -258,6 +267,7 @@ struct fc_span fc_language_strict(struct fc_span tag)
 
 bool fc_rdf_term_strict(struct fc_rdf_term *term, struct fc_buf *scratch)
 {
+    /* These datatypes are invalid without a language, so such a literal becomes a plain string. */
     static const char *const need_language[] = {FC_RDF_NS "langString", FC_RDF_NS "dirLangString",
                                                 NULL};
     const size_t before = term->text.len + term->datatype.len + term->language.len;

@@ -1,8 +1,13 @@
-/* Term dictionary: interns the terms of a graph and numbers them.
+/* Term dictionary: stores each distinct term of a graph once ("interns" it) and gives it an id.
  *
- * It has its own hash table, with linear probing. Unlike store/util/hash_table.h, this takes 5
- * bytes a slot instead of 8, in file-backed memory, because a graph can be larger than RAM. See
- * table_terms_bytes in tests/bench/bench_tables.c. */
+ * `list` maps an id to the stored term, a struct fc_rdf_held. A hash table with linear probing maps
+ * a term to its id. It is two parallel arrays: `slots` has the ids, and `tags` has a byte of each
+ * term's hash, or 0 for an empty slot. Unlike store/util/hash_table.h, this takes 5 bytes a slot
+ * instead of 8. It is in memory that can be backed by a file (fc_spill_*), because a graph can be
+ * larger than RAM. See table_terms_bytes in tests/bench/bench_tables.c.
+ *
+ * Every use of a term, new or not, is charged to the "text budget", `text_left`. That stops a small
+ * document from causing unlimited work by repeating a long prefix. */
 
 #include <stdalign.h>
 #include <string.h>
@@ -25,7 +30,8 @@ struct lookup {
     uint32_t hash;
 };
 
-/* xsd:string is implicit, and so is the datatype of a language-tagged string. */
+/* Normalises and hashes a term. The datatype is left out if it is implicit: for xsd:string, and for
+ * a string with a language. */
 static struct lookup prepare_lookup(const struct fc_rdf_terms *terms,
                                     const struct fc_rdf_term *term)
 {
@@ -113,7 +119,8 @@ static enum fc_err resize_table(struct fc_rdf_terms *terms, size_t cap)
     return FC_OK;
 }
 
-/* Inserts the newest term into a free slot. */
+/* Inserts the newest term into a free slot, and doubles the table if it is more than three quarters
+ * full. */
 static enum fc_err insert_and_grow(struct fc_rdf_terms *terms, size_t slot, uint32_t hash,
                                    fc_rdf_id id)
 {
