@@ -1,5 +1,11 @@
-/* Compaction (API, 6.1 and 6.3), with compactArrays and without compactToRelative: absolute IRIs
- * stay absolute, and a one-item array becomes its item unless the context specifies @set. */
+/* Compaction (JSON-LD 1.1 API, 6.1 and 6.3): turns expanded items back into the shortest JSON that
+ * a context allows. The option compactArrays is on and compactToRelative is off: a one-item array
+ * becomes its item unless the context specifies @set, and absolute IRIs stay absolute.
+ *
+ * The compact_* functions each return a new JSON value; the add_* functions put members into an
+ * object. Each value of a property selects its own term, and that term's @container decides the
+ * layout. With @language, for example, {"@value": "Haus", "@language": "de"} is written as the map
+ * {"de": "Haus"}. The entry point is at the end. */
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
@@ -66,7 +72,8 @@ static bool same_language(const struct fc_ld_context *context, const struct fc_l
     return strcasecmp(actual, wanted) == 0;
 }
 
-/* Whether the term implies everything except the value itself. */
+/* Whether a value can be written without a value object, because the term already implies its type,
+ * language and direction, and any index will be a map key. */
 static bool is_implied_by_term(const struct fc_ld_context *context,
                                const struct active_property *property,
                                const struct fc_ld_item *item)
@@ -271,6 +278,8 @@ static enum fc_err extract_map_key(struct fc_ld *ld, struct fc_ld_context *conte
         return FC_OK;
     }
 
+    /* In the other maps, the key is the first value of a member: of the property that the term's
+     * @index names, of @id, or of @type. Find that member's compacted name. */
     if (container & BIT(INDEX)) {
         struct fc_ld_symbol *symbol;
         struct fc_span index = property->term->index;
@@ -292,6 +301,8 @@ static enum fc_err extract_map_key(struct fc_ld *ld, struct fc_ld_context *conte
     return compact_item(ld, context, property, &reference, compacted);
 }
 
+/* Adds a list to `target`: as a bare array if the term has @container @list, and otherwise as
+ * {"@list": [...]}. */
 static enum fc_err add_list(struct fc_ld *ld, struct fc_ld_context *context,
                             struct fc_ld_out *target, const struct active_property *property,
                             const struct fc_ld_item *list)
@@ -314,6 +325,9 @@ static enum fc_err add_list(struct fc_ld *ld, struct fc_ld_context *context,
     return fc_ld_out_add(ld, target, property->name, value, container_of(property) & BIT(SET));
 }
 
+/* Adds a graph object to `target`, in the form that the term's container asks for. With @graph and
+ * @id, its nodes go into a map under its id. A "simple" graph, one without an id, also fits @graph
+ * with @index (a map under its index) and @graph alone (just its nodes). */
 static enum fc_err add_graph(struct fc_ld *ld, struct fc_ld_context *context,
                              struct fc_ld_out *target, const struct active_property *property,
                              const struct fc_ld_item *graph)
@@ -336,6 +350,8 @@ static enum fc_err add_graph(struct fc_ld *ld, struct fc_ld_context *context,
     if ((container & BIT(GRAPH)) && (container & BIT(INDEX)) && simple)
         return add_to_map(ld, context, target, property, key, value);
     if ((container & BIT(GRAPH)) && simple) {
+        /* An array would be read back as one graph for each node, so @included holds the nodes
+         * together. */
         if (value->kind == FC_LD_OUT_ARRAY && value->count > 1)
             err = wrap_in_keyword(ld, context, FC_LD_AT_INCLUDED, &value);
         if (err != FC_OK)
@@ -384,6 +400,8 @@ static enum fc_err add_item(struct fc_ld *ld, struct fc_ld_context *context, str
     if (!(container & maps) || (container & BIT(GRAPH)))
         return fc_ld_out_add(ld, target, name, value, container & BIT(SET));
 
+    /* The value goes into a map. In a language map the key states the language, so only the bare
+     * string is written. */
     if ((container & BIT(LANGUAGE)) && item->kind == FC_LD_VALUE) {
         value = fc_ld_out_new(ld, FC_LD_OUT_VIEW);
         if (!value)
@@ -411,6 +429,7 @@ static enum fc_err add_properties(struct fc_ld *ld, struct fc_ld_context *contex
         if (err != FC_OK || expanded->items.first)
             continue;
 
+        /* A property without values is kept, as an empty array. */
         struct fc_ld_out *empty_array = fc_ld_out_new(ld, FC_LD_OUT_ARRAY);
         if (!empty_array)
             return fc_ld_no_memory(ld);
@@ -534,12 +553,15 @@ static enum fc_err compact_node(struct fc_ld *ld, struct fc_ld_context *context,
     return err;
 }
 
+/* Compacts a value, list or node that stands under the property `outer`. */
 static enum fc_err compact_item(struct fc_ld *ld, struct fc_ld_context *context,
                                 const struct active_property *outer, struct fc_ld_item *item,
                                 struct fc_ld_out **out)
 {
     struct active_property property = *outer;
     enum fc_err err = fc_ld_spend(ld, 1);
+    /* A type-scoped context does not reach into nested nodes: they revert to the context before it.
+     * Then the property's scoped context applies, which may redefine the property itself. */
     if (context->previous && item->kind != FC_LD_VALUE && !fc_ld_is_reference(item))
         context = context->previous;
     if (err == FC_OK && outer->term && outer->term->context) {

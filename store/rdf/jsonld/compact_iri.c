@@ -1,5 +1,18 @@
-/* IRI Compaction (API, 6.2). The first of these that works is used: a term that suits the value,
- * the suffix after @vocab, a compact IRI, the IRI itself. */
+/* IRI Compaction (JSON-LD 1.1 API, 6.2). The first of these that works is used: a term that suits
+ * the value, the suffix after @vocab, a compact IRI, the IRI itself.
+ *
+ * Several terms may map to one IRI, and differ in their container and in their type or language.
+ * Most of this file ranks these for a given value, in the order of the specification's step 4;
+ * fc_ld_select_term then takes the first term that matches. A German string, for example, prefers
+ * the container @language, then @set, then none, and within each a term for "de" to a general one.
+ *
+ * Besides real types and languages, the ranking uses the specification's markers:
+ * - "@null": a term that explicitly has no language;
+ * - "@none": a term that specifies neither type nor language;
+ * - "@any": a term with "@type": "@none", which takes any value;
+ * - "@id", "@vocab": a term whose strings are node references;
+ * - "@reverse": a reverse term.
+ * A buffer named `key` holds a language with its direction, such as "ar_rtl". */
 #include <stdio.h>
 #include <string.h>
 
@@ -79,6 +92,8 @@ static void find_common_mapping(const struct fc_ld_item *list, struct fc_span *l
         *type = none;
 }
 
+/* Ranks the containers for a graph object. Maps for which it has a key (an index or an id) come
+ * first. Maps in which it would stand under "@none" are a fallback. */
 static void prefer_graph_containers(struct fc_ld_preferences *preferences,
                                     const struct fc_ld_item *graph)
 {
@@ -157,6 +172,8 @@ static enum fc_err list_values(struct fc_ld *ld, struct fc_ld_context *context,
     bool by_id = fc_span_eq(best, id) || (flags & FC_LD_FOR_REVERSE), is_term = false;
     if (flags & FC_LD_FOR_REVERSE)
         prefer_value(preferences, best);
+    /* For a node whose id is itself a term, "@type": "@vocab" is preferred, because it allows that
+     * term as the value. For other nodes, "@type": "@id" is preferred. */
     if (by_id && value && value->kind == FC_LD_NODE && value->has_id) {
         struct fc_span name;
         enum fc_err err = fc_ld_compact_iri(ld, context, value->id, NULL, FC_LD_USE_VOCAB, &name);
@@ -172,6 +189,7 @@ static enum fc_err list_values(struct fc_ld *ld, struct fc_ld_context *context,
     } else {
         prefer_value(preferences, best);
         prefer_value(preferences, fc_span_str("@none"));
+        /* An empty list suits a term of any type or language. */
         if (value && value->kind == FC_LD_LIST && !value->list.first)
             preferences->by = FC_LD_BY_ANY;
     }
@@ -198,6 +216,8 @@ static enum fc_err select_term(struct fc_ld *ld, struct fc_ld_context *context, 
 
     struct fc_span best = list_containers(&preferences, value, flags, key);
     prefer_container(&preferences, 0); /* no container */
+    /* As a last resort, JSON-LD 1.1 can put a value into an index or language map under the key
+     * "@none". */
     if (!ld->options.mode_1_0 && (!value || !value->index.data))
         prefer_with_set(&preferences, BIT(INDEX));
     const bool is_plain_value = value && value->kind == FC_LD_VALUE && !value->type.data &&
@@ -220,6 +240,8 @@ static bool is_undefined(struct fc_ld *ld, const struct fc_ld_context *context, 
     return !fc_ld_term_find(ld, context, name, fc_json_view_hash(name));
 }
 
+/* Whether `a` beats `b`, the best so far, which may be absent. Ties are broken in lexicographic
+ * order. */
 static bool is_shorter(struct fc_span a, struct fc_span b)
 {
     return !b.data || a.len < b.len || (a.len == b.len && fc_span_cmp(a, b) < 0);

@@ -1,6 +1,11 @@
 /* Internals of the JSON-LD processor, grouped by the file that implements them, lowest layer first.
  * "API" is the specification named in jsonld.h.
  *
+ * A reader (struct fc_ld) works in one of three modes. Strict mode fails on the specification's
+ * errors. Lenient mode warns and skips the malformed value. Lossless mode (lossless.h) is lenient,
+ * and also keeps what the specification would drop, such as undefined keys. In every mode, work is
+ * counted in "steps" against a budget for each document (reader.h).
+ *
  * Everything is allocated from the reader's two arenas, and nothing is freed singly. A span with
  * NULL data is absent. `at` is a position in the input, for messages, and `hash` is
  * fc_json_view_hash of the name beside it. */
@@ -212,8 +217,10 @@ struct fc_ld_term {
     struct fc_span language, index, nest;
     enum fc_ld_direction direction;
     bool has_language, has_direction, prefix, protect, reverse;
-    bool namespace;     /* ends like a prefix and has no @prefix entry, but is not a prefix */
-    unsigned container; /* a set of FC_LD_BIT */
+    /* The IRI ends like a namespace ("/", "#"), but the definition is an object without @prefix.
+     * Only lenient mode uses such a term as a prefix. */
+    bool namespace;
+    unsigned container;                 /* a set of FC_LD_BIT */
     const struct fc_json_view *context; /* its scoped context, or NULL */
     struct fc_span base_url;            /* the base URL of that context */
 };
@@ -442,8 +449,8 @@ struct fc_ld_emitter fc_ld_make_emitter(struct fc_ld *ld, fc_ld_statement_fn cal
 FC_MUST_USE enum fc_err fc_ld_emit(const struct fc_ld_emitter *emitter, const struct fc_ld_part *s,
                                    const struct fc_ld_part *p, const struct fc_ld_part *o);
 
-/* Fills `*part` with the IRI or blank node for an expanded id. `cache_slot` becomes its
- * `cache_slot`. */
+/* Fills `*part` with the IRI or blank node for an expanded id. `cache_slot`, which may be NULL,
+ * becomes its `note`: the place where the consumer may keep its own id for the term. */
 void fc_ld_part_from_id(struct fc_ld_part *part, struct fc_span iri, const uint8_t *at,
                         uint32_t *cache_slot);
 
