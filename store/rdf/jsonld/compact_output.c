@@ -65,6 +65,7 @@ enum fc_err fc_ld_out_add(struct fc_ld *ld, struct fc_ld_out *object, struct fc_
                           struct fc_ld_out *value, bool as_array)
 {
     struct fc_ld_out *member = fc_ld_out_get(object, name);
+    /* Charge the work budget for the linear search through the members. */
     enum fc_err err = fc_ld_spend(ld, 1 + object->count / 8);
     if (err != FC_OK)
         return err;
@@ -79,7 +80,9 @@ enum fc_err fc_ld_out_add(struct fc_ld *ld, struct fc_ld_out *object, struct fc_
         struct fc_ld_out *first = member ? fc_ld_alloc(ld, sizeof *first) : NULL;
         if (!list || (member && !first))
             return fc_ld_no_memory(ld);
-        if (member) { /* the array replaces it in the object */
+        /* Turn the member into an array in place, so that it keeps its position. A copy of its old
+         * value becomes the first item. */
+        if (member) {
             *first = *member;
             list->next = member->next;
             list->name = name;

@@ -1,5 +1,17 @@
-/* Context Processing (API, 4.1). A list of contexts becomes a chain: each link has its own terms
- * and points to the previous one. */
+/* Context Processing (JSON-LD 1.1 API, 4.1): applies a "local" context, the JSON value of an
+ * "@context", to the "active" context, and gives a new active context. Terms are not copied: each
+ * result has only its own terms, and points to the context that it derives from.
+ *
+ * Remote contexts are large and used by many documents, so they are compiled only once, into the
+ * shared arena, which outlives a document. A document does not use such a shared context directly,
+ * because lookups cache the document's own data in a context. It derives an empty one from it in
+ * its own arena, whose `shared_twin` points back. As long as the active context has a twin, the
+ * next remote context can be shared too. In ["URL1", "URL2", {...}, "URL3"], the first two are
+ * compiled once for all documents; the inline object leaves no twin, so the rest is compiled each
+ * time.
+ *
+ * In lenient mode, fc_ld_warn reports a problem and returns FC_OK; in strict mode it fails.
+ * fc_ld_fail fails in both. */
 
 #include "store/rdf/graph/iri.h"
 #include "store/rdf/jsonld/reader.h"
@@ -51,14 +63,15 @@ static enum fc_err resolve(struct fc_ld *ld, struct fc_span base, struct fc_span
     return fc_ld_concat(ld, fc_buf_span(&ld->buf), fc_span("", 0), out);
 }
 
-/* The shared context that `active` equals, if any. Applying a remote context to it gives a result
- * that can be shared too. */
+/* Returns the shared context that `active` equals, or NULL. Nothing is returned while we are
+ * already building in the shared arena, or if `active` must later revert to a previous context. */
 static struct fc_ld_context *shared_twin_of(const struct fc_ld *ld, struct fc_ld_context *active)
 {
     return ld->current_arena == &ld->arena && !active->previous ? active->shared_twin : NULL;
 }
 
-/* Finds the result of applying `local` to `active`. Sets `*context` to NULL if it is not cached. */
+/* Finds the result of applying `local`, which is identified by its address, to `active`. Sets
+ * `*context` to NULL if it is not cached. */
 static enum fc_err find_cached(struct fc_ld *ld, const struct fc_ld_context *active,
                                const struct fc_json_view *local, unsigned flags,
                                struct fc_ld_context **context)
@@ -101,8 +114,8 @@ static enum fc_err compile_shared(struct fc_ld *ld, struct fc_ld_context *shared
     return err;
 }
 
-/* Handles the error `err` in a remote context. Lenient mode turns it into a warning, so that the
- * document is still read. Strict mode returns it. */
+/* Handles the error `err` in a remote context. Lenient mode passes it to the warning callback
+ * (`options.odd`), so that the document is still read. Strict mode returns it. */
 static enum fc_err skip_remote_context(struct fc_ld *ld, const struct fc_json_view *local,
                                        enum fc_err err, const char *message)
 {
@@ -135,6 +148,7 @@ static enum fc_err apply_loaded(struct fc_ld *ld, struct fc_ld_context *active,
     return err;
 }
 
+/* Applies the remote context whose URL is the string `local`. */
 static enum fc_err apply_remote(struct fc_ld *ld, struct fc_ld_context *active,
                                 const struct fc_json_view *local, const struct params *params,
                                 struct fc_ld_context **result)
@@ -149,6 +163,10 @@ static enum fc_err apply_remote(struct fc_ld *ld, struct fc_ld_context *active,
 
     enum fc_err err = resolve(ld, params->base_url, local->text, &link.url);
     *result = active;
+
+    /* A scoped context may refer to the context that defines it, so validation just stops at a
+     * cycle. Otherwise JSON-LD 1.0 has its own error for a cycle, and in 1.1 it ends at the depth
+     * limit. */
     for (const struct remote_chain *earlier = params->remote; earlier && err == FC_OK;
          earlier = earlier->parent) {
         bool is_cycle = fc_span_eq(earlier->url, link.url);
@@ -396,6 +414,8 @@ static enum fc_err check_scoped(struct fc_ld *ld, struct fc_ld_context *context,
     return err;
 }
 
+/* Applies a context that is a JSON object: first its settings, then its terms. Its own entries
+ * override those from @import. */
 static enum fc_err apply_object(struct fc_ld *ld, struct fc_ld_context *active,
                                 const struct fc_json_view *local, const struct params *params,
                                 struct fc_ld_context **result)
@@ -482,6 +502,8 @@ static enum fc_err apply_context(struct fc_ld *ld, struct fc_ld_context *active,
         return fc_ld_fail(ld, FC_LD_CONTEXT_OVERFLOW, fc_span_str("@context"), local->at,
                           "more than 64 contexts in a list");
 
+    /* For a context that does not propagate, remember what nested nodes revert to. If several are
+     * applied in a row, that is the context before the first. */
     if ((params.flags & FC_LD_NO_PROPAGATE) && !active->previous) {
         *result = fc_ld_context_derive(ld, active);
         if (!*result)

@@ -15,7 +15,8 @@ struct fc_ld_cached {
     const struct fc_ld_name *unknown; /* the remote contexts that could not be loaded for it */
 };
 
-/* Replaces the text with a NUL-terminated copy. The new length includes the NUL. */
+/* Replaces the text with a NUL-terminated copy. The new length includes the NUL, so the caller
+ * restores the old length. */
 static enum fc_err copy_text(struct fc_ld *ld, struct fc_span *text)
 {
     if (!text->data)

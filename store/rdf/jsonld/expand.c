@@ -1,5 +1,14 @@
-/* Expansion (API, 5.1): the recursive walk over a document's arrays, objects and members. The entry
- * points are at the end. */
+/* Expansion (JSON-LD 1.1 API, 5.1): the recursive walk that turns a document's JSON into nodes,
+ * values and lists with full IRIs. The entry points are at the end.
+ *
+ * fc_ld_expand_element takes any JSON value and its "place": the active context, and the key or
+ * keyword that it stands under. For an object, the contexts are applied first (scopes.c). Each
+ * member is then collected in a struct fc_ld_object, and finally object.c decides from the keywords
+ * seen what kind of item it is. A key's "symbol" has its term definition and its expansion.
+ *
+ * In lenient mode, a warning returns FC_OK and the value is skipped; in strict mode most warnings
+ * are errors. Lossless mode (lossless.h) also keeps undefined keys, and guesses undeclared keywords
+ * and language maps. */
 #include <string.h>
 
 #include "store/rdf/jsonld/object.h"
@@ -103,13 +112,16 @@ static enum fc_err expand_keyword(struct fc_ld_object *object, const struct fc_l
     enum fc_err err = fc_ld_object_expand_keyword(object, keyword, member, &handled);
     if (handled)
         return err;
+
+    /* The remaining keywords do not count in deciding what kind of object this is. */
     object->keywords &= ~FC_LD_BIT(keyword);
     if (keyword == FC_LD_AT_REVERSE)
         return expand_reverse(object, member);
     return fc_ld_object_warn(object, FC_LD_KEY, member, "has no meaning here");
 }
 
-/* Expands each value in a map to an item and applies its key (API, 5.1.2, 13.8). */
+/* Expands an index, id or type map (API, 5.1.2, 13.8). Each key becomes the index, id or type of
+ * the items under it. */
 static enum fc_err expand_map(struct fc_ld_object *object, const struct fc_json_view *map,
                               const struct fc_ld_term *term, struct fc_ld_result *out)
 {
@@ -126,6 +138,9 @@ static enum fc_err expand_map(struct fc_ld_object *object, const struct fc_json_
         struct fc_ld_place place;
         struct fc_ld_result within = {0};
         struct fc_ld_symbol *symbol;
+
+        /* In a type map the key is a type, so its scoped context replaces that of the enclosing
+         * node's types. */
         if ((term->container & FC_LD_BIT(FC_LD_AT_TYPE)) && context->previous)
             context = context->previous;
         err = fc_ld_ensure_symbol(object->ld, context, member->name, member->hash, &symbol);
@@ -183,6 +198,8 @@ enum fc_err fc_ld_object_expand_member(struct fc_ld_object *object,
     else
         err = fc_ld_expand_element(object->ld, &place, member, out);
 
+    /* @container @list makes the values one list, unless they are one already. @container @graph
+     * makes each value a graph; for a map, expand_map has done that. */
     const struct fc_ld_item *first = out->items.first;
     bool is_list = first && first->kind == FC_LD_LIST && !out->is_array;
     if (err == FC_OK && !out->is_null && (container & list) && !is_list)
@@ -218,6 +235,8 @@ static enum fc_err expand_undefined(struct fc_ld_object *object, const struct fc
     return expand_property(object, member, &symbol);
 }
 
+/* Expands a member in lossless mode, where an undefined "id" or "type" may count as a keyword, and
+ * everything that is not a keyword is kept as a property. */
 static enum fc_err expand_member_losslessly(struct fc_ld_object *object,
                                             const struct fc_ld_place *place,
                                             const struct fc_json_view *member,
@@ -397,6 +416,7 @@ static enum fc_err expand_array(struct fc_ld *ld, const struct fc_ld_place *plac
         if (err == FC_OK && in_list && is_nested_list && ld->options.mode_1_0)
             err = fc_ld_warn(ld, FC_LD_LIST_OF_LISTS, fc_ld_display_name(array), entry->at,
                              "JSON-LD 1.0 does not allow lists of lists");
+        /* An array within a list is a nested list. Elsewhere, nested arrays are flattened. */
         if (err == FC_OK && in_list && expanded.is_array) {
             struct fc_ld_item *item = fc_ld_new_item(ld, FC_LD_LIST, entry->at);
             if (!item)
@@ -419,8 +439,8 @@ enum fc_err fc_ld_object_expand(struct fc_ld_object *object, const struct fc_ld_
     return fc_ld_object_finish(object, place, out);
 }
 
-/* A shortcut for a simple reference or string (see object.h). Sets `*item` to NULL for any other
- * object. */
+/* A shortcut for the two commonest objects: {"@id": ...}, and {"@value": ..., "@language": ...} in
+ * that order. Sets `*item` to NULL for any other object. */
 static enum fc_err expand_simple(struct fc_ld *ld, const struct fc_ld_place *place,
                                  const struct fc_json_view *element, struct fc_ld_item **item)
 {
@@ -452,6 +472,7 @@ static enum fc_err expand_object(struct fc_ld *ld, const struct fc_ld_place *pla
     if (ld->lossless && place->under == FC_LD_UNDER_KEY) {
         struct fc_ld_item *item;
         enum fc_err err = expand_simple(ld, place, element, &item);
+        /* Without an item, this is an empty array, ready for the values of a language map. */
         *out = (struct fc_ld_result){.items = {item, item}, .is_array = !item};
         if (item || err != FC_OK)
             return err;

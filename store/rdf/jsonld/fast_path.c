@@ -1,6 +1,7 @@
-/* Fast path: emits statements directly from the JSON, without building the expanded form, for plain
- * nodes (most are). Unusual values in them, and all other objects, are expanded normally. Both
- * paths give the same statements in the same order. */
+/* Fast path from JSON-LD to RDF: emits statements directly from the JSON, without building the
+ * expanded form. It handles "plain" nodes, which have only a context, an id, types and ordinary
+ * properties; most nodes do. Lists, maps and all other objects are expanded normally (expand.c) and
+ * then emitted. Both paths give the same statements in the same order. */
 #include "store/rdf/jsonld/object.h"
 #include "store/rdf/jsonld/reader.h"
 
@@ -71,7 +72,8 @@ static enum fc_err expand_keys(const struct fc_ld_object *object, struct keys *k
     return err;
 }
 
-/* Whether a member's values can be emitted one by one: not a list, a graph or a map. */
+/* Whether a member's values can be emitted one by one. They cannot if its term makes them a list, a
+ * graph, a JSON literal or a map. A map is an object under any container but @set. */
 static bool can_emit_directly(const struct fc_json_view *member, const struct fc_ld_term *term)
 {
     static const unsigned wrapping = FC_LD_BIT(FC_LD_AT_LIST) | FC_LD_BIT(FC_LD_AT_GRAPH);
@@ -164,6 +166,8 @@ static enum fc_err emit_scalar(const struct fc_ld_emitter *emitter, const struct
                                const struct fc_ld_place *place, const struct fc_json_view *value)
 {
     struct fc_ld_result result;
+    /* A scalar outside any property, or under a term with a scoped context, needs the general
+     * path. */
     if (!from->p || (place->term && place->term->context)) {
         enum fc_err err = fc_ld_expand_element(emitter->ld, place, value, &result);
         if (err != FC_OK)
