@@ -45,6 +45,8 @@ enum fc_ld_keyword fc_ld_guess_keyword(const struct fc_ld_object *object,
         return FC_LD_NO_KEYWORD;
     if (keyword == FC_LD_AT_TYPE && !is_string_or_strings(member))
         return FC_LD_NO_KEYWORD;
+    /* A literal "@id" or "@type" always counts. So does a defined alias of @type, since an object
+     * may have several keys for its types. */
     if (member->name.data[0] == '@' || (symbol->term && keyword == FC_LD_AT_TYPE))
         return keyword;
 
@@ -57,23 +59,24 @@ enum fc_ld_keyword fc_ld_guess_keyword(const struct fc_ld_object *object,
  * is left out. */
 static bool is_language(struct fc_span tag)
 {
-    static const char codes[] =
+    static const char common_languages[] =
         " af ar be bg bn br bs ca cs cy da de el en eo es et eu fa fi fo fr fy ga gd gl he hi hr hu"
         " hy is it ja ka kk kl ko la lb lt lv mk ms mt nb nl nn no oc pl pt rm ro ru se sk sl sq sr"
         " sv sw th tr uk ur vi zh bul ces cze dan deu dut ell eng est fin fra fre ger gle gre hrv"
         " hun isl ita lav lit mlt nld nor pol por ron rum rus slk slo slv spa swe ukr ";
-    /* The primary subtag in lower case, between spaces as in `codes`. */
-    char code[5] = " ";
+    /* The primary subtag in lower case, between spaces as in `common_languages`. */
+    char needle[5] = " ";
     size_t len = 0;
     for (; len < tag.len && len < 3 && fc_ascii_letter(tag.data[len]); len++)
-        code[len + 1] = (char)(tag.data[len] | 0x20);
-    code[len + 1] = ' ';
+        needle[len + 1] = (char)(tag.data[len] | 0x20);
+    needle[len + 1] = ' ';
 
     enum { TAG_LEN_MAX = 16 };
     const bool has_subtags = len < tag.len && tag.data[len] == '-' && tag.len <= TAG_LEN_MAX;
     if (len < 2 || (len < tag.len && !has_subtags))
         return false;
-    return memcmp(code, " id ", 4) != 0 && memmem(codes, sizeof codes - 1, code, len + 2) != NULL;
+    return memcmp(needle, " id ", 4) != 0 &&
+           memmem(common_languages, sizeof common_languages - 1, needle, len + 2) != NULL;
 }
 
 static bool is_null_or_strings(const struct fc_json_view *member)
@@ -85,6 +88,9 @@ bool fc_ld_guess_language_map(struct fc_ld *ld, const struct fc_ld_context *cont
                               const struct fc_json_view *object, bool declared)
 {
     bool is_map = declared;
+    /* Every value must be null or strings, and no key but "@none" may be a keyword. An undeclared
+     * map also needs at least one other key, and each must be a common language that the context
+     * does not define as a term. */
     for (const struct fc_json_view *member = object->first; member; member = member->next) {
         if (fc_span_eq(member->name, fc_span_str("@none")) && is_null_or_strings(member))
             continue;

@@ -1,7 +1,8 @@
-/* Incremental reading of long documents. Most are a list of independent nodes under one context, so
- * only one part needs to be in memory at a time.
+/* Incremental reading of long documents. Most are a list of independent nodes under one context:
+ * [{...}, ...] or {"@context": ..., "@graph": [{...}, ...]}. They are read in "parts", runs of
+ * consecutive nodes, of which only one is in memory at a time. Any other document is read at once.
  *
- * fc_ld_open scans the text for that shape without parsing it. Its skip_* helpers return the
+ * fc_ld_open scans the text for these shapes without parsing it. Its skip_* helpers return the
  * position after what they skip, or NULL if the text has another shape. */
 #include <string.h>
 
@@ -124,6 +125,7 @@ void fc_ld_open(struct fc_ld *ld, struct fc_span text, size_t *used)
     if (after)
         after = skip_space(after, end);
 
+    /* More text may follow the document only if the caller asked for its length. */
     const bool is_node_list = after && (used || after == end);
     progress.has_parts = is_node_list && (ld->options.utf8 || fc_utf8_valid(text));
     if (progress.has_parts && used)
@@ -170,6 +172,7 @@ static enum fc_err read_part(const struct fc_ld_emitter *emitter, const struct f
     struct fc_ld *ld = emitter->ld;
     const uint8_t *end = ld->text.data + ld->text.len, *at = ld->progress.at, *start = at;
     enum fc_err err = FC_OK;
+    /* A document of up to two parts' size is not split. */
     size_t part_bytes = ld->text.len > 2 * PART_BYTES ? PART_BYTES : ld->text.len;
     while (err == FC_OK && *at != ']' && (size_t)(at - start) < part_bytes) {
         const struct fc_json_view *node;
@@ -192,6 +195,8 @@ static enum fc_err read_at_once(const struct fc_ld_emitter *emitter)
         fc_ld_parse_json(emitter->ld, emitter->ld->text, emitter->ld->progress.used, &top);
     if (err == FC_OK)
         err = fc_ld_context_initial(emitter->ld, &place.context);
+    /* The items of a top-level array are read like those of a @graph. Only a top-level object can
+     * be a mere wrapper of the default graph. */
     if (err == FC_OK && top->kind == FC_JSON_ARRAY)
         place.under = FC_LD_UNDER_GRAPH;
     if (err != FC_OK)

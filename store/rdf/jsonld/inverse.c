@@ -1,6 +1,7 @@
-/* Inverse Context Creation and Term Selection (API, 4.3 and 4.4). The terms for an IRI are kept in
- * order of preference and tested on demand, which replaces the specification's four levels of maps.
- */
+/* Inverse Context Creation and Term Selection (JSON-LD 1.1 API, 4.3 and 4.4). An inverse context
+ * maps an IRI back to the terms for it, the "candidates", so that compaction can choose one. They
+ * are kept in order of preference and tested on demand, which replaces the specification's four
+ * levels of maps. */
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -25,6 +26,7 @@ static size_t collect_terms(const struct fc_ld_context *context, struct fc_ld_ca
     for (const struct fc_ld_context *link = context; link; link = link->outer)
         for (uint32_t i = 0; i < link->symbols.index.count; i++) {
             const struct fc_ld_symbol *symbol = link->symbols.items[i];
+            /* A symbol without an entry only caches a lookup; it defines nothing. */
             if (!symbol->entry || !symbol->term)
                 continue;
             if (list)
@@ -110,8 +112,13 @@ static void term_language_key(const struct fc_ld_term *term, char key[FC_LD_KEY_
         snprintf(key, FC_LD_KEY_BYTES, "%s", term->has_language ? "@null" : "@none");
 }
 
-/* Whether the specification's inverse context would list the term under the type or language
- * `wanted`. */
+/* Whether a term suits the type or language `wanted`, which may also be one of the specification's
+ * markers. The first rule that applies decides:
+ * - a reverse term matches only "@reverse";
+ * - when selecting for an empty list (FC_LD_BY_ANY), every other term matches "@none";
+ * - a term with "@type": "@none" matches "@any";
+ * - a term with a type, or with a language or direction, matches just that;
+ * - any other term matches "@none" and the context's default language. */
 static bool term_matches(const struct fc_ld_context *context, const struct fc_ld_term *term,
                          enum fc_ld_select_by by, struct fc_span wanted)
 {

@@ -1,5 +1,10 @@
-/* IRI expansion (API, 5.2). During context processing, term_definition.c first defines the terms
- * that a value depends on; the rest is the same. */
+/* IRI expansion (JSON-LD 1.1 API, 5.2): turns a term, a compact IRI ("dct:title") or a relative
+ * reference into a keyword or a full IRI. Keys and types are expanded "with vocab", so that terms
+ * and @vocab apply; ids are expanded without. Once a context is fully built (`ready`), expansions
+ * with vocab are cached in its symbol table.
+ *
+ * While a context is being built, term_definition.c first defines the terms that a value depends
+ * on; the rest is the same. */
 #include <string.h>
 
 #include "store/rdf/graph/iri.h"
@@ -25,7 +30,10 @@ static const char *usual_namespace(struct fc_span prefix, bool in_id)
     return fc_rdf_namespace((const char *)prefix.data, prefix.len);
 }
 
-/* Whether a term is a prefix, or in lenient mode was evidently meant as one. */
+/* Finds out whether a term, which may be NULL, can be used as a prefix. Lenient mode also accepts
+ * one that was evidently meant as a prefix (`namespace`), such as "ex": {"@id":
+ * "http://example.org/"}, and reports that to the warning callback, `options.odd`. It does not
+ * while compiling a remote context for all documents. */
 static enum fc_err check_prefix(struct fc_ld *ld, struct fc_span name,
                                 const struct fc_ld_term *term, bool *is_prefix)
 {
@@ -69,7 +77,8 @@ static enum fc_err expand_prefixed(struct fc_ld *ld, const struct fc_ld_context 
     return err;
 }
 
-/* `term` is the name's definition, or NULL. */
+/* Expands a name as the first of these that fits: a keyword, a term, a compact or absolute IRI, a
+ * suffix of @vocab. Otherwise it is `*relative`. `term` is the name's definition, or NULL. */
 static enum fc_err expand_with_vocab(struct fc_ld *ld, const struct fc_ld_context *context,
                                      struct fc_span name, const struct fc_ld_term *term,
                                      struct fc_ld_iri *iri, bool *relative)
@@ -124,6 +133,7 @@ static enum fc_err expand_new_key(struct fc_ld *ld, struct fc_ld_context *contex
     fc_ld_cache_leave(ld, saved);
     symbol->expanded = err == FC_OK;
 
+    /* Lossless mode may read an undefined "id" or "type" as the keyword (guess.c). */
     if (!symbol->term && fc_span_eq(name, fc_span_str("id")))
         symbol->guessed_keyword = FC_LD_AT_ID;
     else if (!symbol->term && fc_span_eq(name, fc_span_str("type")))
@@ -204,6 +214,7 @@ enum fc_err fc_ld_expand_id(struct fc_ld *ld, struct fc_ld_context *context, str
 enum fc_err fc_ld_expand_key(struct fc_ld *ld, struct fc_ld_context *context, struct fc_span name,
                              uint32_t hash, struct fc_ld_symbol **symbol)
 {
+    /* Fast path: the first symbol with this hash is usually the key, already expanded. */
     struct fc_hash_probe probe = fc_hash_table_probe(&context->symbols.index, hash);
     if (fc_hash_probe_next(&probe)) {
         const uint64_t steps = (uint64_t)fc_ld_table_skipped(&probe) + 1;

@@ -17,7 +17,8 @@ enum {
      * FC_LD_STEPS_EACH for each of its bytes. */
     FC_LD_STEPS = 4 * 1024 * 1024,
     FC_LD_STEPS_EACH = 8,
-    /* Its bytes of memory are computed in the same way. An array of "0," needs the most. */
+    /* Its memory limit in bytes is computed in the same way. The worst case for each byte of input
+     * is an array such as [0,0,0]. */
     FC_LD_MEMORY = 64 * 1024 * 1024,
     FC_LD_MEMORY_EACH = 160,
 };
@@ -242,9 +243,10 @@ FC_MUST_USE enum fc_err fc_ld_to_rdf(struct fc_ld *ld, const struct fc_ld_items 
  * read. */
 void fc_ld_open(struct fc_ld *ld, struct fc_span text, size_t *used);
 
-/* Emits the statements of the next part; its strings are valid until the following part. A document
- * that is a list of nodes has many parts. Sets `*more` to false if no part was left. Returns the
- * errors of fc_ld_expand and fc_ld_to_rdf. */
+/* Emits the statements of the next part of the document, a run of top-level nodes (unrelated to
+ * struct fc_ld_part). Their strings are valid until the next call. Only a document that is a list
+ * of nodes has more than one part. Sets `*more` to false if no part was left. Returns the errors of
+ * fc_ld_expand and fc_ld_to_rdf. */
 FC_MUST_USE enum fc_err fc_ld_next(struct fc_ld *ld, fc_ld_statement_fn callback, void *ctx,
                                    bool *more);
 

@@ -30,6 +30,7 @@ static enum fc_err expand_types(struct fc_ld_object *object, const struct fc_jso
         }
         err = fc_ld_expand_id(object->ld, object->type_context, item->text, item->at,
                               FC_LD_USE_VOCAB, &iri);
+        /* Skip a type that expands to null, or to a keyword other than @json. */
         if (err != FC_OK || (!iri.text.data && iri.keyword != FC_LD_AT_JSON))
             continue;
 

@@ -35,6 +35,7 @@ static const char *write_number(const struct fc_json_view *value, bool as_double
     enum { DIGITS_MAX = 21 };
     double real = fc_json_view_real(value);
     size_t digits = value->text.data[0] == '-' ? value->text.len - 1 : value->text.len;
+    /* By the specification, a number with a fraction or of at least 10^21 is a double. */
     if (as_double || real != floor(real) || fabs(real) >= 1e21) {
         write_double(real, out);
         return FC_XSD "double";

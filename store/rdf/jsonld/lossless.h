@@ -14,9 +14,11 @@
 #include "store/rdf/jsonld/jsonld.h"
 
 struct fc_ld_lossless {
-    /* A trial is an attempt with a reader whose cache earlier documents have filled. It has a
-     * quarter of the usual limits. The cache holds at most another quarter of work, so a document
-     * that passes a trial would pass the usual limits with an empty cache. */
+    /* Whether a document exceeds the limits must not depend on what earlier documents left in the
+     * reader's cache. So a reused reader only makes a "trial", with a quarter of the usual limits.
+     * The cache holds at most another quarter of work, so a document that passes a trial would also
+     * pass with an empty cache. One that fails it should be read again by a new reader, without
+     * this flag. */
     bool trial;
     bool ignore_contexts; /* report each "@context", but do not apply it */
     void *ctx;            /* passed to the callbacks */

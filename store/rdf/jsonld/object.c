@@ -1,4 +1,7 @@
-/* The result of expanding an object: a node, a value, a list, or nothing. */
+/* The last steps of expanding a JSON object (JSON-LD 1.1 API, 5.1.2, steps 15 to 19). Its members
+ * have been collected in a struct fc_ld_object. The keywords among them now decide whether it is a
+ * value (@value), a list (@list), just its contents (@set), a node, or nothing. The warnings here
+ * are errors in strict mode. */
 #include "store/rdf/jsonld/object.h"
 
 #include "store/rdf/jsonld/reader.h"
@@ -131,6 +134,7 @@ static enum fc_err finish_value(struct fc_ld_object *object, struct fc_ld_result
     item->language = object->language;
     item->direction = object->direction;
     item->type = is_json ? object->node.types->iri : fc_span(NULL, 0);
+    /* A missing or null value drops the object, except that null is a valid JSON literal. */
     out->is_null = !object->value || (object->value->kind == FC_JSON_NULL && !is_json);
     enum fc_err err = FC_OK;
     if (object->value)
@@ -141,6 +145,8 @@ static enum fc_err finish_value(struct fc_ld_object *object, struct fc_ld_result
     return err;
 }
 
+/* Finishes an object with @list or @set, which may have only @index besides. A set is replaced by
+ * its contents. */
 static enum fc_err finish_list(struct fc_ld_object *object, struct fc_ld_result *out)
 {
     static const unsigned list_or_set = FC_LD_BIT(FC_LD_AT_LIST) | FC_LD_BIT(FC_LD_AT_SET);
@@ -211,6 +217,7 @@ enum fc_err fc_ld_object_finish(struct fc_ld_object *object, const struct fc_ld_
     if (object->ld->lossless && object->node.properties.count > 0 &&
         (is_value || is_list || is_set))
         return keep_properties(object, out);
+    /* The result is complete for a dropped object, a value, a list or a set. */
     if (out->is_null || out->items.first || out->is_array || is_set)
         return FC_OK;
 
