@@ -73,6 +73,7 @@ enum fc_err fc_ld_parse_json(struct fc_ld *ld, struct fc_span text, size_t *used
     ld->error.line = json_error.line + line;
     ld->error.column = json_error.line > 1 ? json_error.column : json_error.column + column;
     fc_error_copy_text(&json_error, ld->error.text, sizeof ld->error.text);
+    /* A failure without a message is a failed allocation. */
     if (!json_error.text[0])
         return fc_ld_no_memory(ld);
     return FC_E_FORMAT;

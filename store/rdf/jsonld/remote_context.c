@@ -32,7 +32,9 @@ static enum fc_err cache_document(struct fc_ld *ld, struct fc_span url, struct f
     return FC_OK;
 }
 
-/* Reported even if another remote context refers to it: the caller needs to know. */
+/* Reports an unknown context: to the warning callback (`options.odd`) in lenient mode, and
+ * otherwise as an error. This is done even if only another remote context refers to it, because the
+ * caller needs to know. */
 static enum fc_err report_missing(struct fc_ld *ld, struct fc_span url, const uint8_t *at)
 {
     static const char text[] = "this context is unknown, and contexts are never fetched: expand "

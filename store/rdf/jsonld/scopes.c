@@ -1,4 +1,8 @@
-/* Scoped and embedded contexts of an object: API, 5.1.2, steps 7 to 11. */
+/* Which contexts apply to a JSON object (JSON-LD 1.1 API, 5.1.2, steps 7 to 11). A term's
+ * definition may carry a "scoped" context, which applies where the term is used as a property or as
+ * a type. A nested node first reverts to the context before its parent's type-scoped ones
+ * (`previous`). Then it applies the scoped context of its property, its own embedded "@context",
+ * and the scoped contexts of its types. */
 #include <stdlib.h>
 
 #include "store/rdf/jsonld/object.h"
@@ -28,7 +32,8 @@ enum fc_err fc_ld_apply_scope(struct fc_ld *ld, struct fc_ld_context *active,
     return fc_ld_context_apply_scoped(ld, active, term, flags, result);
 }
 
-/* A cheap test that saves the lookup for most keys. */
+/* Whether a key starts with "@" or is short enough to be a keyword's alias. This cheap test saves
+ * the lookup for most keys. */
 static bool may_be_keyword(const struct fc_ld_context *context, struct fc_span name)
 {
     return name.len <= context->alias_len_max || name.data[0] == '@';

@@ -1,5 +1,12 @@
-/* Create Term Definition (API, 4.2). fc_ld_define_term, at the end, runs one set_* step for each
- * part of a definition. Terms that a definition refers to are defined first, recursively. */
+/* Create Term Definition (JSON-LD 1.1 API, 4.2): compiles one member of a context, such as "title":
+ * {"@id": "dct:title", "@language": "en"}, to a struct fc_ld_term. The member's name and JSON value
+ * are in its "symbol", as `name` and `entry`.
+ *
+ * fc_ld_define_term, at the end, runs one set_* step for each part of a definition. Terms that a
+ * definition refers to ("dct" above) are defined first, recursively. A symbol goes from pending
+ * through in progress to defined, so meeting one in progress means a cycle.
+ *
+ * drop_term and ignore_entry recover only in lenient mode; in strict mode they fail. */
 #include <string.h>
 
 #include "store/rdf/jsonld/reader.h"
@@ -130,6 +137,7 @@ static enum fc_err set_reverse(struct definition *def)
                          "@reverse cannot be combined with @id or @nest");
     if (reverse->kind != FC_JSON_TEXT)
         return drop_term(def, FC_LD_IRI_MAPPING, "the @reverse of a term must be a string");
+    /* The specification silently ignores a term that maps to a reserved "@word". */
     if (fc_ld_has_keyword_form(reverse->text)) {
         def->dropped = true;
         return FC_OK;
@@ -169,6 +177,7 @@ static enum fc_err set_id(struct definition *def)
         return FC_OK;
     if (id->kind != FC_JSON_TEXT)
         return drop_term(def, FC_LD_IRI_MAPPING, "the @id of a term must be a string");
+    /* The specification silently ignores a term that maps to a reserved "@word". */
     if (!fc_ld_keyword(id->text) && fc_ld_has_keyword_form(id->text)) {
         def->dropped = true;
         return FC_OK;
@@ -182,6 +191,10 @@ static enum fc_err set_id(struct definition *def)
     if (iri->keyword == FC_LD_AT_CONTEXT)
         return drop_term(def, FC_LD_KEYWORD_ALIAS, "@context cannot be aliased");
 
+    /* Only a name without a colon or slash can be a prefix. In JSON-LD 1.0 every such term is one.
+     * In 1.1 its definition must be a string that ends in a delimiter or is a blank node id.
+     * `namespace` marks a term that fails only because its definition is an object; lenient mode
+     * accepts it as a prefix. */
     bool plain = !memchr(name.data, ':', name.len) && !memchr(name.data, '/', name.len);
     bool implies_prefix =
         def->entries->simple && (ends_with_delimiter(iri->text) || fc_ld_is_blank(iri->text));
@@ -224,12 +237,14 @@ static enum fc_err set_iri(struct definition *def)
     const struct fc_json_view *id = def->entries->by_keyword[FC_LD_AT_ID];
     if (def->entries->by_keyword[FC_LD_AT_REVERSE])
         return set_reverse(def);
+    /* An @id that just repeats the term counts as absent. */
     if (id && !(id->kind == FC_JSON_TEXT && fc_span_eq(id->text, def->symbol->name)))
         return set_id(def);
     return set_iri_from_name(def);
 }
 
-/* Whether a set of keywords is a valid combination for @container. */
+/* Whether a set of keywords is a valid @container. @list must be alone. @graph may be combined with
+ * either @id or @index. Any other keyword excludes the rest. @set may be added to all but @list. */
 static bool is_valid_container(unsigned bits)
 {
     unsigned others = bits & ~FC_LD_BIT(FC_LD_AT_SET) & ~FC_LD_BIT(FC_LD_AT_GRAPH);
@@ -271,6 +286,7 @@ static enum fc_err set_container(struct definition *def)
         return ignore_entry(def, FC_LD_CONTAINER_MAPPING, "its @container is invalid");
     def->term->container = bits;
 
+    /* Strings in a type map are node references, so the term's @type defaults to @id. */
     if (!(bits & FC_LD_BIT(FC_LD_AT_TYPE)))
         return FC_OK;
     if (!def->entries->by_keyword[FC_LD_AT_TYPE])
@@ -305,6 +321,7 @@ static enum fc_err set_language(struct definition *def)
 {
     const struct fc_json_view *language = def->entries->by_keyword[FC_LD_AT_LANGUAGE];
     const struct fc_json_view *direction = def->entries->by_keyword[FC_LD_AT_DIRECTION];
+    /* A term with a type has no language or direction. */
     if (def->entries->by_keyword[FC_LD_AT_TYPE])
         return FC_OK;
     if (language && language->kind != FC_JSON_NULL && language->kind != FC_JSON_TEXT)
@@ -406,7 +423,8 @@ static void read_entries(const struct fc_json_view *value, struct entries *entri
     }
 }
 
-/* "@type" may only be defined as a set or as protected. */
+/* Whether this is an allowed definition of the keyword "@type" itself: an object with "@container":
+ * "@set", "@protected", or both, and nothing else. */
 static bool is_type_definition(const struct entries *entries, const struct fc_json_view *value)
 {
     const struct fc_json_view *container = entries->by_keyword[FC_LD_AT_CONTAINER];
@@ -539,6 +557,7 @@ enum fc_err fc_ld_define_term(struct fc_ld *ld, const struct fc_ld_local *local,
         return err;
 
     const struct fc_ld_term *term = def.dropped ? NULL : def.term;
+    /* A protected term keeps its definition. Repeating the same definition is not an error. */
     if (!local->override && previous && previous->protect) {
         if (!term || !same_term(ld, term, previous))
             err = fc_ld_warn(ld, FC_LD_PROTECTED_REDEFINITION, symbol->name, symbol->entry->at,

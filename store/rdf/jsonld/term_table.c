@@ -53,7 +53,8 @@ static struct fc_ld_symbol *find_inherited(struct fc_ld *ld, const struct fc_ld_
                                            struct fc_span name, uint32_t hash)
 {
     struct fc_ld_symbol *symbol = NULL;
-    /* Charge for the whole chain, whichever symbols earlier documents have cached. */
+    /* In lossless mode, contexts outlive a document, so symbols that earlier documents cached can
+     * end the search early. Charge for the whole chain regardless. */
     if (ld->lossless && context)
         fc_ld_spend_unchecked(ld, context->depth);
     for (; context && !symbol; context = context->outer) {

@@ -1,5 +1,9 @@
-/* Deserialize JSON-LD to RDF (API, 8.1 to 8.3), directly from the expanded form: statements are
- * emitted in document order and may be repeated. */
+/* Deserialize JSON-LD to RDF (JSON-LD 1.1 API, 8.1 to 8.3), directly from the expanded form:
+ * statements are emitted in document order and may be repeated.
+ *
+ * A "part" is one term of a statement, with its position in the input. It may point to a "cache
+ * slot", initially 0, where the consumer keeps its own id for the term, so that it looks up a
+ * repeated subject or property only once. */
 
 #include "store/rdf/graph/names.h"
 #include "store/rdf/jsonld/reader.h"
@@ -79,6 +83,7 @@ enum fc_err fc_ld_part_from_node(struct fc_ld *ld, struct fc_ld_item *node, uint
     return err;
 }
 
+/* Emits a list as a chain of blank nodes with rdf:first and rdf:rest, which ends in rdf:nil. */
 static enum fc_err emit_list(const struct fc_ld_emitter *emitter, const struct fc_ld_part *s,
                              const struct fc_ld_part *p, const struct fc_ld_item *list)
 {

@@ -56,8 +56,8 @@ enum fc_err fc_ld_expand_value(struct fc_ld *ld, struct fc_ld_context *context,
     return fc_ld_expand_reference(ld, context, term, value, &item->id);
 }
 
-/* Real documents also put a value object there: {"@value": "T", "@language": "en"}. Lenient mode
- * recognises it by its keywords. */
+/* Where a language map is expected, real documents also put a value object: {"@value": "T",
+ * "@language": "en"}. Lenient mode recognises it by its keywords. */
 bool fc_ld_is_language_map(const struct fc_ld *ld, const struct fc_json_view *map)
 {
     for (const struct fc_json_view *member = map->first; member && fc_ld_is_lenient(ld);
@@ -175,6 +175,8 @@ enum fc_err fc_ld_apply_map_key(struct fc_ld *ld, struct fc_ld_context *context,
     if (err != FC_OK || symbol->iri.keyword == FC_LD_AT_NONE)
         return err;
 
+    /* The key becomes a property value, the index, a type or the id, depending on the container. An
+     * index or id that the item already has is kept, and only nodes take a type or an id. */
     if ((term->container & FC_LD_BIT(FC_LD_AT_INDEX)) && term->index.data)
         return add_key_as_property(ld, context, term->index, key, item);
     if (term->container & FC_LD_BIT(FC_LD_AT_INDEX)) {
