@@ -1,5 +1,12 @@
-/* Carry lists. A decision of the governors stays in force ("counts") only while every later charter
- * has its hash in its carry list. store/core/README.md explains roll, slot, fact and party. */
+/* Carry lists. A decision of the governors (a certificate, revocation or takedown) stays in force,
+ * or "counts", only while every later charter has its hash in its carry list. So retired governors
+ * cannot add decisions under their old charter. The list is a separate record; the charter commits
+ * to it by its length and Merkle root.
+ *
+ * From priv.h: the roll is the ledger's state, a slot is a stored record (parsed in `fact->held`),
+ * and a party holds one participant's records. The chain is the sequence of accepted charters;
+ * `chain_at` is 0 for a charter outside it. The roll is `disputed` if the chain ends at rival
+ * charters, until this node chooses one with a pin (pins.h). */
 #include <string.h>
 
 #include "store/core/ledger/lapse.h"
@@ -31,7 +38,8 @@ void fc_ledger_match(struct roll *roll, struct slot *slot)
 }
 
 /* Checks whether a carry list may be added. It has no signature, so anyone can write one: only a
- * charter that commits to it makes it genuine. */
+ * charter that commits to it makes it genuine. Returns FC_E_UNKNOWN if no stored charter does, and
+ * FC_E_EXCLUDED if pins have ruled out all that do. */
 enum fc_err fc_ledger_add_carry(const struct roll *roll, const struct slot *slot)
 {
     enum fc_err err = FC_E_UNKNOWN;
@@ -101,18 +109,23 @@ static bool is_omitted_after(const struct roll *roll, const struct slot *from,
     return has_successor && by_all;
 }
 
+/* Whether there is a dispute, and at least one way to resolve it takes the record out of force. */
 bool fc_ledger_pin_may_end(const struct roll *roll, const struct fc_hash *record)
 {
     return roll->disputed &&
            is_omitted_after(roll, roll->chain.list[roll->chain.count - 1], record, false);
 }
 
+/* Whether there is a dispute, and every way to resolve it takes the record out of force. */
 bool fc_ledger_every_pin_ends(const struct roll *roll, const struct fc_hash *record)
 {
     return roll->disputed &&
            is_omitted_after(roll, roll->chain.list[roll->chain.count - 1], record, true);
 }
 
+/* Whether resolving the dispute could end the participant's membership. `g` numbers the
+ * certificates that governors issue to it (those with r == 0; the others are recoveries), and a
+ * revocation covers all up to its own `g`. */
 bool fc_ledger_pin_may_expel(const struct fc_ledger *ledger, const struct fc_hash *participant)
 {
     const struct roll *roll = ledger->roll;

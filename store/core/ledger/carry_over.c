@@ -1,11 +1,19 @@
-/* Carry-over: selects the records that the next charter keeps in force. */
+/* Carry-over: selects the decisions (certificates, revocations and takedowns) that the next charter
+ * keeps in force. Normally these are all that are in force now (`counts`). If they exceed the
+ * limit, the oldest of those that make no difference any more are left out.
+ *
+ * The roll is the ledger's state, a slot is a stored record, and a party holds one participant's
+ * records. `g` numbers the certificates that governors issue to a participant. One with r > 0 is a
+ * recovery, with which the participant replaced the feed key of such a certificate; the two are
+ * then of the same "line". */
 #include <stdlib.h>
 #include <string.h>
 
 #include "store/core/ledger/priv.h"
 
-/* Whether a later certificate fully supersedes this one, and no recovery (r > 0) extends it.
- * `lined` marks the certificates whose heads are, or were, the feed's. */
+/* Whether governors have issued a later certificate with the same keys, under which the same heads
+ * are valid, and no recovery extends the old one. Both must be `lined`: in the succession that
+ * leads to the current certificate. */
 static bool is_renewed(const struct party *party, const struct slot *slot)
 {
     const struct fc_certificate *old = &slot->fact->held.certificate;
@@ -30,11 +38,15 @@ static bool is_droppable(const struct roll *roll, const struct slot *slot)
     if (held->record.type == FC_RECORD_CERTIFICATE)
         return held->certificate.r > 0 ||
                is_renewed(fc_ledger_party(roll, &held->certificate.participant), slot);
+    /* A revocation is obsolete once a later certificate has readmitted the participant. A takedown
+     * is always needed. */
     const struct party *party = fc_ledger_party(roll, &held->governed.participant);
     return held->record.type == FC_RECORD_REVOCATION && party->certificate &&
            held->revocation.g < party->certificate->fact->held.certificate.g;
 }
 
+/* Returns the version of the charter that a decision in force was signed under, which equals that
+ * charter's position in the chain. */
 static size_t charter_version_of(const struct roll *roll, const struct fc_held *held)
 {
     const struct fc_hash *charter = held->record.type == FC_RECORD_CERTIFICATE

@@ -1,3 +1,6 @@
+/* cut_off.h explains cut-offs. From priv.h: a party holds one participant's records, and a fact is
+ * a parsed record with its signer. A certificate is `lined` if it is the current one, or in the
+ * succession that led to it. */
 #include "store/core/ledger/cut_off.h"
 
 #include <stdio.h>
@@ -6,7 +9,9 @@
 
 #define REGION_PREFIX "[fedcat: void the keys before "
 
-/* The lowest key, so that a cut-off comes first and no other node of its signer displaces it. */
+/* The node key that every cut-off retires. Descriptors are sorted by node key, and only each
+ * signer's lowest 256 are kept. With the lowest non-zero key, a cut-off comes first and is never
+ * displaced by another node's descriptor. */
 static const struct fc_key no_node = {.b[sizeof no_node.b - 1] = 1};
 
 struct fc_descriptor fc_cut_off_make(const struct fc_key *signer, uint64_t signed_count,
@@ -26,7 +31,9 @@ bool fc_cut_off_is(const struct fc_descriptor *descriptor)
            fc_span_begins(descriptor->region, fc_span_str(REGION_PREFIX));
 }
 
-/* Whether this is a cut-off whose text names another key than the one that signed it. */
+/* Whether this is a cut-off whose text names another key than the one that signed it. A record's
+ * hash omits its signatures, so if a thief's re-signed copy were stored, the original would be
+ * ignored as a duplicate. */
 bool fc_cut_off_is_copy(const struct fact *fact)
 {
     char region[FC_TEXT_BYTES_MAX];
@@ -49,9 +56,10 @@ static uint16_t incarnation_of(const struct party *party, const struct fc_key *k
     return last;
 }
 
-/* Whether all descriptors that were signed with the cut-off have arrived; its `seq` is their
- * number, including itself. A copy signed by a thief has the same hash and keeps the original out,
- * so a matching time counts too. */
+/* Whether all descriptors that were signed together with the cut-off have arrived; its `seq` is
+ * their number, including itself. A descriptor is counted if it has the cut-off's signer or its
+ * time. The signer alone would not do: a thief could re-sign one of them with the old key, the
+ * original would be ignored as a duplicate, and the number would never be reached. */
 static bool is_complete(const struct party *party, const struct fact *cut_off)
 {
     uint64_t count = 0;
@@ -64,13 +72,15 @@ static bool is_complete(const struct party *party, const struct fact *cut_off)
     return count >= cut_off->held.descriptor.seq;
 }
 
+/* Returns the complete cut-off whose signer has the latest incarnation. The result's incarnation is
+ * 0 if there is none. */
 struct cut_off fc_party_cut_off(const struct party *party)
 {
     struct cut_off best = {0};
     for (size_t i = 0; i < party->descriptors.count; i++) {
         const struct fact *fact = party->descriptors.list[i]->fact;
         if (!fc_key_eq(&fact->held.descriptor.node_key, &no_node))
-            break;
+            break; /* cut-offs sort first, so no more follow */
         uint16_t incarnation = incarnation_of(party, &fact->signer);
         if (incarnation > best.incarnation && fc_cut_off_is(&fact->held.descriptor) &&
             is_complete(party, fact))
@@ -79,6 +89,8 @@ struct cut_off fc_party_cut_off(const struct party *party)
     return best;
 }
 
+/* Whether the cut-off invalidates what `signer` signed at `time_ms`. It does so for all keys before
+ * its own, whatever the time, with the one exception below. */
 bool fc_party_is_void(const struct party *party, struct cut_off cut_off,
                       const struct fc_key *signer, uint64_t time_ms)
 {

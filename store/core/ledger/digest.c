@@ -38,6 +38,8 @@ static enum fc_err compute_digest(const struct fc_ledger *ledger, struct fc_hash
 
 enum fc_err fc_ledger_digest(const struct fc_ledger *ledger, struct fc_hash *out)
 {
+    /* The roll, the ledger's state, caches the digest. A snapshot (`still`) shares its roll with
+     * other threads, so it bypasses that cache. */
     struct roll *roll = ledger->roll;
     if (ledger->still)
         return compute_digest(ledger, out);
@@ -48,6 +50,8 @@ enum fc_err fc_ledger_digest(const struct fc_ledger *ledger, struct fc_hash *out
     return FC_OK;
 }
 
+/* Updates the sorted list, if there is one, for a new record and those that it superseded. Without
+ * memory the list is dropped, to be rebuilt on demand. */
 void fc_ledger_update_digest(struct fc_ledger *ledger, const struct fc_hash *added,
                              const struct fc_ledger_change *change)
 {

@@ -2,8 +2,9 @@
 
 #include "store/core/ledger/numbers.h"
 
-/* Each skipped incarnation uses up one of the certificate's 64 recoveries. Lapsed certificates may
- * take the first half of them, and two for each recovery after that. */
+/* Returns how many incarnations of lapsed certificates a recovery may skip. A certificate allows 64
+ * recoveries, counted by `r`, and each skipped incarnation uses one up. So skipping may bring the
+ * count to half of that limit; beyond it, each recovery skips at most two. */
 static uint32_t max_incarnations_to_skip(const struct fc_ledger *ledger,
                                          const struct fc_certificate *certificate)
 {
@@ -28,6 +29,8 @@ enum fc_err fc_certificate_recover(const struct fc_ledger *ledger, fc_version he
         return FC_E_BOUND;
     certificate->r += last + 1u - certificate->incarnation; /* both rise together */
     certificate->incarnation = (uint16_t)(last + 1);
+    /* The new incarnation starts after the sequence number `floor`, so this keeps all that is
+     * stored here. */
     if (held)
         certificate->floor = fc_version_seq(held);
     return FC_OK;
@@ -63,6 +66,7 @@ const struct fc_certificate *fc_ledger_replaced_key(const struct fc_ledger *ledg
         const struct fc_certificate *current = &owner.certificate->certificate;
         if (fc_key_eq(&current->feed_key, key))
             return NULL;
+        /* If several participants once had the key, the lowest id is chosen. */
         if (current->incarnation > held->certificate.incarnation &&
             (!found || fc_hash_cmp(&current->participant, &found->participant) < 0))
             found = current;

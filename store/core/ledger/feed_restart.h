@@ -7,7 +7,8 @@
 
 #include "store/core/ledger/ledger.h"
 
-/* Versions that may be signed until the renewal has arrived. */
+/* A restarted feed continues this many sequence numbers after the last signed one. That leaves
+ * space for the versions that its node signs before the renewal reaches it. */
 enum { FC_RESTART_MARGIN = 1000000 };
 
 /* Turns a certificate in force into its recovery; the caller sets the new feed key. It skips the

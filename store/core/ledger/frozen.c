@@ -56,11 +56,13 @@ bool fc_frozen_awaits_pin(const struct fc_ledger *ledger, const struct fc_hash *
     if (!held || held->record.type != FC_RECORD_CERTIFICATE)
         return false;
 
+    /* A pin, which resolves the dispute, may end the participant's current revocation. */
     const struct party *party = fc_ledger_party(ledger->roll, &held->certificate.participant);
     if (party->revocation &&
         fc_ledger_pin_may_end(ledger->roll, &party->revocation->fact->held.record.hash))
         return true;
 
+    /* It may also bring the certificate's charter into force. */
     const struct fc_held *charter = fc_ledger_find(ledger, &held->certificate.charter);
     return charter && charter->record.type == FC_RECORD_CHARTER &&
            charter->charter.version > in_force->charter.version;
@@ -72,9 +74,12 @@ bool fc_frozen_out(const struct fc_ledger *ledger, const struct fc_hash *partici
 {
     struct fc_participant member;
     struct fc_freeze freeze;
+    /* Validate the head against the current records. Only these three refusals can mean that it was
+     * rolled back. */
     enum fc_err verdict = fc_ledger_judge_again(ledger, certificate, version);
     if (verdict != FC_E_DENIED && verdict != FC_E_STALE && verdict != FC_E_REVOKED)
         return false;
+    /* `recovery_frozen` means that two of the participant's recoveries conflict. */
     if (fc_ledger_participant(ledger, participant, &member) == FC_OK && member.recovery_frozen)
         return false;
     /* A stale head stays valid if a freeze names it. */

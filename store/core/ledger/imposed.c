@@ -1,3 +1,9 @@
+/* The owner is whoever has the participant's first recovery key. It chooses a new feed key by
+ * signing a recovery, which is a certificate with r > 0; governors sign those with r == 0.
+ *
+ * From priv.h: a party holds one participant's records, and `party->certificate` is its current
+ * certificate. A slot is a stored record, which `counts` if it is in force. A recovery is
+ * `conflicted` if it is one of two that contradict each other, or follows them. */
 #include "store/core/ledger/imposed.h"
 
 #include "store/core/ledger/priv.h"
@@ -62,8 +68,9 @@ static enum fc_imposed classify_keys(const struct party *party,
         return FC_IMPOSED_NOTHING;
     if (history.chosen_in == 0)
         return FC_IMPOSED_FEED_KEY;
-    /* A renewal signed concurrently with a recovery names the old key too, but in its old
-     * incarnation. */
+    /* The owner chose this key once. It is imposed if the certificate brings it back in an
+     * incarnation after the recovery that replaced it. A renewal signed concurrently with that
+     * recovery names the old key too, but in its old incarnation, and is harmless. */
     for (size_t i = 0; i < party->certificates.count; i++) {
         const struct slot *slot = party->certificates.list[i];
         if (replaces_key(&history, slot) &&
@@ -117,6 +124,9 @@ enum fc_imposed fc_ledger_imposes_now(const struct fc_ledger *ledger, const stru
     if (!slot->counts || !party->has_foreign_keys)
         return FC_IMPOSED_NOTHING;
     const enum fc_imposed imposed = classify_keys(party, &held->certificate);
+    /* Governors can also bring back an old key by dropping the recovery that replaced it. That is
+     * not reported while the next charter is undecided: `disputed` between rivals, or `waiting` for
+     * its carry list. */
     if (imposed == FC_IMPOSED_NOTHING && slot == party->certificate && !roll->disputed &&
         !roll->waiting && replacement_was_dropped(party, &held->certificate.feed_key))
         return FC_IMPOSED_REPLACED_KEY;

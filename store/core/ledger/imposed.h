@@ -34,7 +34,8 @@ enum fc_imposed fc_ledger_imposes_now(const struct fc_ledger *ledger, const stru
 uint32_t fc_ledger_owner_choices(const struct fc_ledger *ledger,
                                  const struct fc_certificate *certificate);
 
-/* A participant's held certificates, in ascending order of g and r; NULL past the last. */
+/* Returns one of a participant's stored certificates, or NULL past the last. They are ordered by
+ * the governors' serial number (g), and then by the number of the recovery (r). */
 const struct fc_held *fc_ledger_certificate_at(const struct fc_ledger *ledger,
                                                const struct fc_hash *participant, size_t index);
 

@@ -1,3 +1,10 @@
+/* From priv.h: the roll is the ledger's state. A slot is a stored record, which `counts` if it is
+ * in force, and is otherwise idle. A party holds one participant's records, and points to its
+ * current `certificate` and `revocation`. The "governed" record types are the decisions.
+ *
+ * `g` numbers the certificates that governors issue to a participant, and a revocation covers all
+ * up to its own `g`. `r` numbers the recoveries, with which the participant itself replaces the
+ * feed key. A governors' certificate (the base, r == 0) and its recoveries form a line. */
 #include "store/core/ledger/lapse.h"
 
 #include "store/core/ledger/numbers.h"
@@ -40,8 +47,7 @@ static enum fc_err sort_or_clear(struct fc_decisions *decisions, enum fc_err err
     return err;
 }
 
-/* `g` numbers the certificates that governors issue to a participant, `r` the recoveries of each,
- * and `counts` means "is in force". */
+/* Whether a certificate in force is at least as recent as `old`. */
 static bool is_certificate_superseded(const struct party *party, const struct fc_certificate *old)
 {
     for (size_t i = 0; i < party->certificates.count; i++) {
@@ -52,6 +58,8 @@ static bool is_certificate_superseded(const struct party *party, const struct fc
     return false;
 }
 
+/* Whether the participant was readmitted since, or its current revocation is at least as strict as
+ * `old`. */
 static bool is_revocation_superseded(const struct party *party, const struct fc_revocation *old)
 {
     if (party->certificate && party->certificate->fact->held.certificate.g > old->g)
@@ -63,6 +71,8 @@ static bool is_revocation_superseded(const struct party *party, const struct fc_
            (old->mode == FC_REVOKE_FREEZE && current->last_valid <= old->last_valid);
 }
 
+/* Whether the record is a decision that is out of force, and would have an effect if governors
+ * signed it again. */
 static bool has_lapsed(const struct fc_ledger *ledger, const struct slot *slot)
 {
     const struct fc_held *held = &slot->fact->held;
@@ -146,8 +156,9 @@ static void follow_recoveries(const struct party *party, struct fc_certificate *
         party->certificate->fact->held.certificate.incarnation >= latest->incarnation)
         latest = &party->certificate->fact->held.certificate;
 
+    /* A certificate with g == 1 must name the participant's first keys. */
     if (certificate->g == 1 && !fc_certificate_same_heads(latest, certificate))
-        certificate->g = 2; /* a first certificate names the first keys */
+        certificate->g = 2;
     certificate->feed_key = latest->feed_key;
     certificate->incarnation = latest->incarnation;
     certificate->floor = latest->floor;
@@ -164,6 +175,8 @@ static void cover_reissued(const struct party *party, struct fc_revocation *revo
     }
 }
 
+/* Moves the decision in `body` to `charter`, and appends its encoding. Refuses a recovery, which is
+ * not for governors to sign. */
 static enum fc_err write_body(const struct roll *roll, enum fc_record_type type,
                               const struct fc_hash *charter, union fc_record_any *body,
                               struct fc_buf *out)

@@ -1,5 +1,7 @@
-/* Lapsed decisions: certificates, revocations and takedowns that a charter rotation left out, or
- * would leave out (docs/reference/protocol.md, section 11.4). */
+/* Lapsed decisions (docs/reference/protocol.md, section 11.4). A decision is a certificate,
+ * revocation or takedown. Each new charter has a carry list of the earlier decisions that stay in
+ * force. Any other lapses, such as one that was signed after the list was drawn up. This module
+ * finds those decisions, and prepares them for signing again. */
 #ifndef FC_STORE_CORE_LEDGER_LAPSE_H
 #define FC_STORE_CORE_LEDGER_LAPSE_H
 

@@ -220,6 +220,7 @@ enum fc_err fc_roll_party(struct roll *roll, const struct fc_hash *id, struct pa
     if (*out)
         return FC_OK;
 
+    /* Reserve space in `certified` too, so that listing the party there later cannot fail. */
     if (!fc_list_room(roll->parties, roll->party_count, roll->party_cap) ||
         !fc_list_room(roll->certified, roll->party_count, roll->certified_cap))
         return FC_E_NOMEM;
