@@ -1,3 +1,9 @@
+/* From priv.h: the roll is the ledger's state, a party holds one participant's records, and a slot
+ * is a stored record, which `counts` if it is in force.
+ *
+ * A new number takes two searches. The first, with a `lapsed_max` of 0, finds the highest number in
+ * force. The second includes lapsed records within a margin above that. For example, with g = 3 in
+ * force and lapsed certificates with 4 and 9000, the next g is 5. */
 #include "store/core/ledger/numbers.h"
 
 #include "store/core/ledger/priv.h"
@@ -10,6 +16,9 @@ struct search {
     uint64_t lapsed_max, highest;
 };
 
+/* Whether the decision's charter is outside the chain of accepted charters, but could still join
+ * it: the chain is held up by rivals or a missing carry list, and no pin has ruled that charter
+ * out. */
 static bool may_yet_count(const struct roll *roll, const struct fc_held *held)
 {
     const struct slot *charter = fc_ledger_held_charter(
@@ -114,6 +123,8 @@ bool fc_ledger_is_far_ahead(const struct fc_ledger *ledger, const struct fc_held
     if (decision->record.type == FC_RECORD_CERTIFICATE) {
         const struct fc_certificate *certificate = &decision->certificate;
         const struct party *party = fc_ledger_party(roll, &certificate->participant);
+        /* The feed continues after the sequence number `floor`, so a huge floor would use up those
+         * numbers. */
         return certificate->g > highest_g(roll, party, 0) + margin ||
                certificate->incarnation > highest_incarnation(roll, party, 0) + margin ||
                certificate->floor > FC_SEQ_MAX / 2;

@@ -1,3 +1,6 @@
+/* From priv.h: the roll is the ledger's state, and a slot is a stored record. The chain is the
+ * sequence of accepted charters. A charter's `chain_at` is its version if it is in the chain, and
+ * otherwise 0. The roll is `waiting` if the next charter lacks its carry list. */
 #include "store/core/ledger/pins.h"
 
 #include "store/core/ledger/priv.h"
@@ -31,7 +34,7 @@ static const struct slot *pinned_successor(const struct roll *roll, const struct
     return NULL;
 }
 
-/* Walks back to the chain (`chain_at` is 0 outside it), looking for a pinned rival. */
+/* Whether a pin chose a rival of this charter, or of one of its ancestors outside the chain. */
 bool fc_roll_excludes(const struct roll *roll, const struct slot *charter)
 {
     for (; charter && charter->chain_at == 0; charter = predecessor(roll, charter)) {
@@ -73,7 +76,8 @@ uint32_t fc_ledger_rival_count(const struct fc_ledger *ledger, const struct fc_h
         }
     }
 
-    /* Add the rivals that are known only from evidence. */
+    /* Add the rivals that are known only from evidence. Each dispute names two charters (`records`)
+     * and their common predecessor. */
     for (size_t i = 0; i < roll->disputes.count; i++) {
         const struct about *conflict = roll->disputes.list[i]->fact->about;
         for (int k = 0; k < 2 && fc_hash_eq(&conflict->previous, &charter->charter.previous); k++) {

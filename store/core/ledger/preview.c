@@ -1,3 +1,7 @@
+/* From priv.h: a party holds one participant's records, and points to its current `certificate` and
+ * `revocation`. A slot is a stored record, which `counts` if it is in force. Rules, such as the
+ * block of a key and its lift, are takedowns with a tag in their reason
+ * (store/core/record/rule.h). */
 #include "store/core/ledger/preview.h"
 
 #include <inttypes.h>
@@ -21,6 +25,11 @@ static enum fc_decision_effect certificate_effect(const struct party *party,
     return current->mode == FC_REVOKE_REMOVE ? FC_DECISION_SETTLED : FC_DECISION_NORMAL;
 }
 
+/* A revocation is overtaken if the current certificate is later than all that it covers. If another
+ * revocation covers those too, the later certificate was a deliberate readmission (SETTLED);
+ * otherwise it was a mere renewal (OUTRANKED). One that is not overtaken REPEATS any revocation in
+ * force that is at least as strict. `hash` is the proposed record's, which may itself be stored
+ * already. */
 static enum fc_decision_effect revocation_effect(const struct party *party,
                                                  const struct fc_hash *hash,
                                                  const struct fc_revocation *proposed)
@@ -82,6 +91,9 @@ static enum fc_decision_effect takedown_effect(const struct fc_ledger *ledger,
     if (!party)
         return FC_DECISION_NORMAL;
 
+    /* A rule has no effect if the one in force for its key has a higher serial. It REPEATS that one
+     * if both are blocks or both are lifts. An ordinary takedown is obsolete if its reason ends in
+     * "[under block N]" and that block was lifted; the test for ']' only saves the search. */
     struct fc_ruling ruling = fc_ledger_ruling(ledger, &party->id, &proposed->key);
     if (fc_rule_read(proposed->reason, &rule)) {
         const bool outranked =

@@ -4,6 +4,8 @@
 
 #include "store/core/ledger/priv.h"
 
+/* A ledger's id is the sum of the hashes of its records and pins, which its state (the roll) keeps
+ * in `set`. */
 static struct fc_ledger_id id_of(const struct set_sum *set)
 {
     struct fc_ledger_id id;
@@ -17,6 +19,7 @@ struct fc_ledger_id fc_ledger_id(const struct fc_ledger *ledger)
     return id_of(&ledger->roll->set);
 }
 
+/* Adds an update to the ring, with the sum that identified the ledger before it. */
 void fc_roll_note_update(struct roll *roll, const struct set_sum *before,
                          struct fc_ledger_update update)
 {

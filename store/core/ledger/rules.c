@@ -1,3 +1,7 @@
+/* Rules are stored as takedowns. A party (priv.h) holds one participant's records, with its
+ * takedowns sorted by key hash, so the rules about one subject are adjacent. A slot is a stored
+ * record, which `counts` unless a charter has left it out or its own charter is not accepted. The
+ * roll is the ledger's state. */
 #include "store/core/ledger/rules.h"
 
 #include "store/core/ledger/priv.h"
@@ -98,6 +102,7 @@ const struct fc_held *fc_ledger_block(const struct fc_ledger *ledger,
 {
     struct fc_ruling ruling = fc_ledger_ruling(ledger, participant, key_hash);
     if (ruling.rule.kind != FC_RULE_BLOCK) {
+        /* If the entry is a part of a large dataset, a block of the main entry covers it too. */
         struct fc_hash subject = fc_rule_subject(key, key_hash);
         if (!fc_hash_eq(&subject, key_hash))
             ruling = fc_ledger_ruling(ledger, participant, &subject);

@@ -19,8 +19,9 @@ struct fc_ruling {
 struct fc_ruling fc_ledger_ruling(const struct fc_ledger *ledger, const struct fc_hash *participant,
                                   const struct fc_hash *key_hash);
 
-/* Calls back for each rule for a section whose serial is `above` this one, lapsed ones included. A
- * return other than FC_OK stops and is returned. */
+/* Calls `each` for every section rule (store/core/rules/section.h) about this subject whose serial
+ * is greater than `above`, in force or not. A result other than FC_OK stops the iteration and is
+ * returned. */
 typedef enum fc_err fc_section_visitor(void *ctx, const struct fc_held *rule, uint64_t serial);
 FC_MUST_USE enum fc_err fc_ledger_each_section(const struct fc_ledger *ledger,
                                                const struct fc_hash *participant,

@@ -14,7 +14,7 @@ struct spare_roll {
     size_t missed_count;
     /* The records added since. Both rolls add them in the same order, so their indexes agree. */
     struct missed_record {
-        struct fact *fact;
+        struct fact *fact;   /* the parsed record, of which this holds a reference */
         size_t displaced_at; /* index of the record that it superseded, or SIZE_MAX */
     } missed[MISSED_MAX];
 };
@@ -26,7 +26,7 @@ enum fc_err fc_ledger_share(const struct fc_ledger *ledger, struct fc_ledger **o
     if (!*out)
         return FC_E_NOMEM;
     **out = (struct fc_ledger){.roll = ledger->roll,
-                               .still = true,
+                               .still = true, /* marks a read-only snapshot */
                                .checkpoints = ledger->checkpoints,
                                .checkpoint_count = ledger->checkpoint_count,
                                .checkpoint_sharers = ledger->checkpoint_sharers};
@@ -70,6 +70,8 @@ void fc_ledger_prepare_sharing(struct fc_ledger *ledger)
         keep_as_spare(ledger, copy);
 }
 
+/* Remembers a record that is about to be added to the ledger, and the one that it supersedes (or
+ * NULL), so that the spare can repeat the change later. */
 void fc_ledger_note_for_spare(struct fc_ledger *ledger, const struct slot *slot,
                               const struct slot *displaced)
 {
@@ -83,6 +85,7 @@ void fc_ledger_note_for_spare(struct fc_ledger *ledger, const struct slot *slot,
         (struct missed_record){slot->fact, displaced ? displaced->at : SIZE_MAX};
 }
 
+/* Repeats one insertion in the spare roll. The record was checked when the ledger added it. */
 static enum fc_err add_missed(struct roll *roll, const struct missed_record *missed)
 {
     struct fc_ledger_change change = {0};
@@ -129,6 +132,8 @@ enum fc_err fc_ledger_own_roll(struct fc_ledger *ledger)
 
 /* -- the checkpoints: their list is copied when one of them changes ---------------------------- */
 
+/* Drops the ledger's reference to its list of checkpoints. `checkpoint_sharers` points to the
+ * list's reference count, and is NULL if there is no list. */
 void fc_ledger_release_checkpoints(struct fc_ledger *ledger)
 {
     if (!ledger->checkpoint_sharers || --*ledger->checkpoint_sharers > 0)

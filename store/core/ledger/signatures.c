@@ -1,4 +1,5 @@
-/* Signature and quorum checks for the ledger's records; priv.h declares most of them. */
+/* Signature and quorum checks for the ledger's records; priv.h declares most of them. `roll` is the
+ * ledger's state, which supplies the verifier and the stored charters. */
 #include "store/core/ledger/signatures.h"
 #include "store/core/ledger/priv.h"
 
@@ -40,7 +41,9 @@ uint32_t fc_ledger_signatures(const struct roll *roll, const struct fc_record *r
     return valid;
 }
 
-/* A charter needs a quorum of its own governors, and one of its predecessor's. */
+/* A charter must be signed by a quorum of its own governors, and also by a quorum of its
+ * predecessor's. Returns FC_E_UNKNOWN if the predecessor is not stored, and FC_E_DENIED if the
+ * versions are not consecutive. */
 enum fc_err fc_ledger_charter_signed(const struct roll *roll, const struct fc_record *record,
                                      const struct fc_charter *charter)
 {

@@ -36,6 +36,8 @@ static bool find_listed(const struct roll *roll, const struct fc_hash *participa
     return *at < roll->trait_count && fc_hash_eq(&list[*at].id, participant);
 }
 
+/* Recomputes a participant's traits from its records (`party`). The ledger's state (`roll`) lists
+ * only the participants that have, or once had, a trait. */
 enum fc_err fc_party_update_traits(struct roll *roll, const struct party *party)
 {
     const unsigned traits = find_traits(party);

@@ -1,36 +1,55 @@
-/* Removes invalid and unauthorised signatures from a record. Its hash does not cover them, so
- * anyone could otherwise attach arbitrary bytes for all nodes to store. */
+/* Removes invalid and unauthorised signatures from a record before it is stored (protocol.md,
+ * 11.1.4). A record's hash does not cover its signatures, so anyone could otherwise attach
+ * arbitrary bytes for all nodes to store. Every valid signature of an authorised key is kept, even
+ * beyond the number required.
+ *
+ * Nothing is rejected here. A record that is malformed, or names an unknown charter, is left as it
+ * is for fc_ledger_add to refuse. In all functions, FC_OK with nothing appended to the buffer means
+ * "use the original".
+ *
+ * `roll` is the ledger's state, which supplies the stored charters and the signature verifier. */
 #include "store/core/ledger/priv.h"
 
-/* Whose signatures a record can use. */
+/* The keys that are authorised to sign one record. */
 struct signers {
     const struct fc_charter *charters[2]; /* whose governors may sign; unused ones are NULL */
     const struct fc_key *recovery_key;    /* or NULL */
-    uint32_t needed;                      /* the number of signatures that the record requires */
+    uint32_t needed;                      /* no valid record has fewer signatures */
 };
 
-static const struct fc_charter *held_charter(const struct roll *roll, const struct fc_hash *hash)
+/* Returns the stored charter with this hash, or NULL. */
+static const struct fc_charter *find_charter(const struct roll *roll, const struct fc_hash *hash)
 {
     const struct slot *slot = fc_ledger_held_charter(roll, hash);
     return slot ? &slot->fact->held.charter : NULL;
 }
 
-/* Returns false if the record depends on an unknown charter. */
+/* Finds who may sign a charter, certificate, revocation or takedown. Returns false if that depends
+ * on an unknown charter. */
 static bool find_signers(const struct roll *roll, enum fc_record_type type,
                          const union fc_record_any *body, struct signers *out)
 {
     *out = (struct signers){.needed = 1};
+
+    /* A charter is signed by its own governors and, unless it is the first, by its
+     * predecessor's. */
     if (type == FC_RECORD_CHARTER) {
         out->charters[0] = &body->charter;
-        out->charters[1] = held_charter(roll, &body->charter.previous);
+        out->charters[1] = find_charter(roll, &body->charter.previous);
         out->needed = body->charter.quorum;
         return out->charters[1] || body->charter.version == 1;
     }
+
+    /* A certificate with r > 0 is a recovery: the participant replaces its own feed key, and signs
+     * with its recovery key alone. */
     if (type == FC_RECORD_CERTIFICATE && body->certificate.r > 0) {
         out->recovery_key = &body->certificate.recovery_key;
         return true;
     }
-    out->charters[0] = held_charter(roll, type == FC_RECORD_CERTIFICATE ? &body->certificate.charter
+
+    /* The rest are signed by the governors of the charter that they name, whose `admit` says how
+     * many must sign. `governed` holds the fields common to revocations and takedowns. */
+    out->charters[0] = find_charter(roll, type == FC_RECORD_CERTIFICATE ? &body->certificate.charter
                                                                         : &body->governed.charter);
     if (out->charters[0])
         out->needed = out->charters[0]->admit;
@@ -54,15 +73,22 @@ static enum fc_err trim_record(const struct roll *roll, const struct fc_record *
     struct signers signers;
     struct fc_signature kept[FC_SIGNATURES_MAX];
     uint32_t count = 0;
-    const bool needs_quorum =
+
+    /* Only charters and the "governed" types (certificates, revocations and takedowns) are
+     * trimmed. */
+    const bool is_governance_record =
         record->type == FC_RECORD_CHARTER || fc_record_is_governed(record->type);
-    if (record->signature_count <= 1 || !needs_quorum)
+    if (record->signature_count <= 1 || !is_governance_record)
         return FC_OK;
+
+    /* A record without surplus signatures need not be verified here: if one of them is bad, the
+     * ledger refuses the whole record. */
     if (fc_record_read_body(record, &body) != FC_OK ||
         !find_signers(roll, record->type, &body, &signers) ||
         record->signature_count <= signers.needed)
         return FC_OK;
 
+    /* Each signature is read into the next free element, and stays there only if it is good. */
     for (uint32_t i = 0; i < record->signature_count; i++) {
         fc_record_signature(record, i, &kept[count]);
         if (may_sign(&signers, &kept[count].signer) &&
@@ -87,6 +113,8 @@ static enum fc_err trim_enclosed(const struct roll *roll, struct fc_span *bytes,
     return err;
 }
 
+/* Evidence of double signing is itself unsigned, but encloses the two conflicting records. Appends
+ * new evidence, which has a different hash, if either of them was trimmed. */
 static enum fc_err trim_evidence(const struct roll *roll, const struct fc_record *record,
                                  struct fc_buf *out)
 {
