@@ -21,6 +21,8 @@ static enum fc_proof_validity explain_certificate(const struct fc_ledger *ledger
     bool disputed = false;
     const struct fc_held *charter = fc_ledger_charter(ledger, &disputed);
     const bool is_held = fc_ledger_find(ledger, &proof->head.certificate) != NULL;
+    /* A later charter has left the certificate out. That cannot be concluded for a recovery (r > 0)
+     * that is not stored: recoveries need not be carried over, so it may just not have arrived. */
     if (charter->charter.version > proof->charter_version && (is_held || proof->certificate.r == 0))
         return FC_PROOF_RETIRED_CHARTER;
     return disputed ? FC_PROOF_DISPUTED : FC_PROOF_UNKNOWN_CERTIFICATE;
@@ -42,6 +44,8 @@ static enum fc_proof_validity explain_refusal(const struct fc_ledger *ledger,
     if (err == FC_E_REVOKED && member.revocation &&
         member.revocation->revocation.mode == FC_REVOKE_REMOVE)
         return FC_PROOF_REMOVED;
+    /* Short of a removal, the ledger uses this code for two recoveries that contradict each
+     * other. */
     if (err == FC_E_REVOKED)
         return FC_PROOF_RECOVERIES_CONFLICT;
     if (err == FC_E_DENIED && !fc_ledger_in_force(ledger, &proof->head.certificate))
@@ -65,8 +69,12 @@ enum fc_proof_validity fc_proof_validity(const struct fc_ledger *ledger,
         err = fc_ledger_participant(ledger, &proof->participant, &member);
     if (err != FC_OK)
         return explain_refusal(ledger, proof, err);
+    /* The head is acceptable now, but the choice between rival charters may yet expel its
+     * signer. */
     if (fc_ledger_pin_may_expel(ledger, &proof->participant))
         return FC_PROOF_DISPUTED;
+    /* The feed was frozen at or after this version. Only the head that the revocation names is
+     * beyond doubt. */
     if (member.revocation &&
         !fc_hash_eq(&member.revocation->revocation.last_head, &proof->head_hash))
         return FC_PROOF_FROZEN_LATER;
@@ -81,6 +89,8 @@ enum fc_receipt_validity fc_receipt_validity(const struct fc_ledger *ledger,
         return receipt->is_owners_key ? FC_RECEIPT_VALID : FC_RECEIPT_NEEDS_RECORDS;
     if (fc_ledger_participant(ledger, &receipt->witness, &witness) != FC_OK)
         return FC_RECEIPT_NO_MEMBER;
+    /* `recovery_frozen` means that two of its recoveries conflict, and `unsettled` that it is
+     * certified only under a disputed charter. */
     if (witness.revocation || witness.recovery_frozen)
         return FC_RECEIPT_REVOKED;
     if (witness.unsettled || fc_ledger_pin_may_expel(ledger, &receipt->witness))

@@ -9,13 +9,14 @@ static const struct fc_body_field fields[] = {
     HASH_SET(fc_revocation, federation),
     HASH_SET(fc_revocation, charter),
     HASH_SET(fc_revocation, participant),
-    U64(fc_revocation, g, 1),
+    U64(fc_revocation, g, 1), /* covers the certificates up to this serial number */
     VERSION(fc_revocation, last_valid),
     HASH(fc_revocation, last_head),
     WORD(fc_revocation, mode, FC_REVOKE_FREEZE, FC_REVOKE_REMOVE, modes),
     TEXT(fc_revocation, reason, 0),
 };
 
+/* A `last_valid` of 0 means that no version of the feed is valid, so no head may be named. */
 static bool is_consistent(const void *object)
 {
     const struct fc_revocation *revocation = object;

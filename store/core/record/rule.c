@@ -102,6 +102,8 @@ struct fc_hash fc_rule_subject(struct fc_span key, const struct fc_hash *key_has
 bool fc_rule_shown(const struct fc_takedown *takedown, struct fc_rule *out)
 {
     const struct fc_hash no_content = fc_rule_no_content();
+    /* Apart from a block, a rule is shown as such only if it cannot withhold a member's document:
+     * it names no content, or its subject is the federation itself. */
     if (fc_rule_read(takedown->reason, out) &&
         (out->kind == FC_RULE_BLOCK || fc_hash_eq(&takedown->commitment, &no_content) ||
          fc_hash_eq(&takedown->participant, &takedown->federation)))
