@@ -72,8 +72,9 @@ static enum fc_err contested_or(struct fc_replica *replica, const struct fc_reco
     return err == FC_E_MISSING ? otherwise : err;
 }
 
-/* For a feed that is not held, only the very first head can be applied as a delta: a later
- * incarnation's first head builds on entries that are not here. */
+/* For a feed that is not stored, only the very first head can be applied as a delta: a later
+ * incarnation's first head builds on entries that are not here. An incarnation starts after the
+ * sequence number `floor`. */
 static enum fc_err relate_to_empty_feed(const struct fc_replica *replica,
                                         const struct fc_head *head)
 {
@@ -84,6 +85,9 @@ static enum fc_err relate_to_empty_feed(const struct fc_replica *replica,
     return first ? FC_OK : FC_E_GAP;
 }
 
+/* Compares a head with the stored feed, without asking whether its signer is authorised. A damaged
+ * feed and a new incarnation always need a catch-up. Within an incarnation, a later head with an
+ * earlier time is refused with FC_E_DENIED. */
 enum fc_err fc_replica_relate(struct fc_replica *replica, const struct fc_record *record,
                               const struct fc_head *head)
 {
@@ -108,8 +112,9 @@ enum fc_err fc_replica_relate(struct fc_replica *replica, const struct fc_record
     return head->version == held->version + 1 ? FC_OK : FC_E_GAP;
 }
 
-/* A new node accepts a contested feed as it finds it: nodes agree that it is contested, not on its
- * content. So does a node whose own head was set aside, since it has nothing to show either. */
+/* Whether this node has no usable copy of the head's incarnation; a feed is `aside` if it is hidden
+ * because its head is no longer valid. Such a node accepts a contested feed as it finds it: nodes
+ * agree that it is contested, not on its content. */
 static bool is_new_to_feed(const struct fc_replica_row *row, const struct fc_head *head)
 {
     return !row || row->feed.damaged || row->feed.aside ||
@@ -136,6 +141,9 @@ static enum fc_err relate_frozen(struct fc_replica *replica, const struct fc_rec
     return fc_replica_relate(replica, record, head);
 }
 
+/* The ledger first decides whether the head is authorised, and sets `*key` to the key that must
+ * have signed it. The head is then compared with the stored feed, and last with the clock. The
+ * caller verifies the signature. */
 enum fc_err fc_replica_judge(struct fc_replica *replica, const struct fc_record *record,
                              const struct fc_head *head, uint64_t now_ms, struct fc_key *key)
 {
@@ -181,6 +189,8 @@ enum fc_err fc_replica_judge(struct fc_replica *replica, const struct fc_record 
     return verdict;
 }
 
+/* Stores evidence that this head and a stored one fork the feed. Returns FC_E_ARG if no stored head
+ * conflicts with it. */
 enum fc_err fc_replica_contest(struct fc_replica *replica, const struct fc_record *record)
 {
     assert(replica->txn);

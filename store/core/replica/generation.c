@@ -127,6 +127,8 @@ enum fc_err fc_replica_generation_forget(struct fc_replica *replica, uint32_t ge
     return mark_del(replica, mark_drop, generation);
 }
 
+/* Stores `annotation` as the value of the generation's drop mark; an empty one restores the plain
+ * mark. Unfinished full syncs save their progress there (load_saved.h). */
 enum fc_err fc_replica_generation_annotate(struct fc_replica *replica, uint32_t generation,
                                            struct fc_span annotation)
 {

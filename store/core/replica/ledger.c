@@ -1,4 +1,7 @@
-/* Loading a ledger from the store. */
+/* Loading a ledger from the store. The ledger exists only in memory, and is rebuilt by adding the
+ * stored records in order of arrival. A record that depends on a later one is retried in another
+ * pass. This node's pins, its choices between rival charters, are restored too. Simulated replicas
+ * first look for an identical ledger in their shared pool. */
 #include <string.h>
 
 #include "store/core/ledger/pins.h"
@@ -89,10 +92,11 @@ enum fc_err fc_replica_ledger_load(struct fc_replica *replica, struct fc_txn *tx
 
     enum fc_err err = fc_ledger_create(&replica->federation, verifier, &ledger);
     if (err == FC_OK)
-        err = list_arrived(txn, FC_RECORD_HEAD, &hashes);
+        err = list_arrived(txn, FC_RECORD_HEAD, &hashes); /* all types except heads */
 
-    /* Two passes come before the pins, which would refuse what was stored for a rival. A carry list
-     * that was stored before its charter needs the second. */
+    /* The pins are first restored after the second pass, since the ledger then refuses the records
+     * that were stored for a rival charter. One pass is not enough: a carry list that arrived
+     * before its charter is only accepted in the second. */
     if (err == FC_OK)
         err = load_records(ledger, txn, &hashes);
     /* Repeat while that makes progress, and at least once after the pins. */

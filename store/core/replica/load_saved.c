@@ -10,6 +10,8 @@
 /* The value of a saved load's drop mark. */
 struct saved_row {
     struct fc_feed feed;
+    /* The version at which the transfer began (`since`, 0 if the load was never saved), the key
+     * hash `after` which it continues, and the number of `starts` without progress. */
     struct fc_load_saved at;
     /* H(key) of the first staged content. An older release purges that row before any other, so
      * the staged rows are complete as long as it is there. */
@@ -45,6 +47,7 @@ static enum fc_err first_content(struct fc_txn *txn, uint32_t generation, struct
 void fc_load_save(struct fc_load *load, fc_version since)
 {
     assert(load->mode == FC_LOAD_WHOLE && load->replica->txn);
+    /* Only progress resets the count of starts. */
     if (!fc_hash_eq(&load->saved.after, &load->at.key_hash))
         load->saved = (struct fc_load_saved){.since = since, .after = load->at.key_hash};
 }
@@ -83,6 +86,7 @@ static enum fc_err erase_if_ended(struct fc_replica *replica, uint32_t generatio
 enum fc_err fc_load_write_saved(struct fc_replica *replica)
 {
     enum fc_err err = FC_OK;
+    /* A load is `touched` if it changed in this transaction. */
     for (struct fc_load *load = replica->loads; load && err == FC_OK; load = load->next)
         if (is_resumable(load) && load->touched)
             err = write_progress(load);

@@ -1,9 +1,10 @@
 /* Saved loads: full syncs that survive a restart.
  *
- * Every commit stores how far each saved load has come, as the value of its generation's drop mark.
- * Opening the replica restores these loads, so takedowns, index rebuilds and purging treat them as
- * any other. A release that knows nothing of this sees an ordinary drop mark and purges the rows.
- */
+ * A full sync writes a new copy of the feed's rows, called a generation. Until that is complete it
+ * has a drop mark, a row which says that it may be purged (generation.c). Every commit stores how
+ * far each saved load has come as the value of that mark. Opening the replica restores these loads,
+ * so takedowns, index rebuilds and purging treat them like any other. A release that knows nothing
+ * of this sees an ordinary drop mark and purges the rows. */
 #ifndef FC_STORE_CORE_REPLICA_LOAD_SAVED_H
 #define FC_STORE_CORE_REPLICA_LOAD_SAVED_H
 

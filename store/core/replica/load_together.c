@@ -1,4 +1,6 @@
-/* Finishes several catch-ups at once. */
+/* Finishes several catch-ups (loads) at once, so that the search index receives their changes as
+ * one batch. Either all are applied or none. FC_E_AGAIN tells the caller to finish them one by one
+ * instead. */
 #include <assert.h>
 
 #include "store/core/replica/load_priv.h"
@@ -43,6 +45,8 @@ enum fc_err fc_load_finish_together(const struct fc_load_end *ends, size_t count
     }
 
     const struct fc_replica_state before = replica->state;
+    /* Set a savepoint. fc_replica_rollback returns to it, and fc_replica_release keeps the
+     * changes. */
     fc_kv_undo_mark(replica->txn);
     enum fc_err err = FC_OBSERVE(replica, batch_begin, fc_load_generation(ends[0].load), changes);
     for (size_t i = 0; i < count && err == FC_OK; i++)

@@ -55,6 +55,8 @@ bool fc_load_uses_generation(const struct fc_replica *replica, uint32_t generati
     return false;
 }
 
+/* Applies a new or lifted takedown to the rows that are staged for this feed: to one entry, or to
+ * all if `key_hash` is NULL. */
 enum fc_err fc_load_settle_takedown(struct fc_replica *replica, const struct fc_hash *participant,
                                     const struct fc_hash *key_hash)
 {
