@@ -1,4 +1,5 @@
-/* Incremental purging of the rows of dropped generations. */
+/* Incremental purging of dropped generations. A generation is one copy of a feed's rows, whose keys
+ * begin with its number (generation.c). */
 #include <assert.h>
 
 #include "store/core/replica/priv.h"
@@ -30,6 +31,7 @@ static enum fc_err purge_generation(struct fc_replica *replica, uint32_t generat
     if (err == FC_OK && *budget > 0)
         err = delete_range(replica->txn, FC_TABLE_LOCAL,
                            fc_span(missing_prefix, sizeof missing_prefix), budget);
+    /* If some budget is left, all rows are gone, and the drop mark can go too. */
     if (err == FC_OK && *budget > 0)
         err = fc_replica_generation_forget(replica, generation);
     return err;
@@ -57,6 +59,7 @@ enum fc_err fc_replica_tidy(struct fc_replica *replica, uint32_t rows_max, bool 
         if (err == FC_OK && budget > 0)
             err = next_dropped(replica, generation, &generation);
     }
+    /* FC_OK means that the budget ran out, and FC_E_MISSING that nothing is left to purge. */
     *more = err == FC_OK;
     if (err != FC_OK && err != FC_E_MISSING)
         return err;

@@ -4,6 +4,7 @@
 
 static const char key_scrubbed[] = "scrubbed";
 
+/* The row's value: the arrival log's epoch and last index, and the number of local takedowns. */
 struct mark {
     uint8_t b[24];
 };
@@ -27,6 +28,8 @@ enum fc_err fc_removals_load(struct fc_replica *replica)
         return err;
     err = fc_kv_get(txn, FC_TABLE_META, fc_span_str(key_scrubbed), &row);
     replica->removals = (struct fc_removals){.marked = err == FC_OK};
+    /* If the row is out of date, an older release has written to the store. Assume that it removed
+     * something. */
     if (err == FC_OK && !fc_span_eq(row, fc_span(mark.b, sizeof mark.b)))
         replica->removals.count++;
     fc_kv_abort(txn);

@@ -44,6 +44,7 @@ enum fc_err fc_replica_taken_down(struct fc_replica *replica,
         memcpy(key_hash.b, subjects.data + at + 32, 32);
         fc_buf_clear(&entry_buf);
         err = fc_replica_entry(replica, &participant, &key_hash, &entry_buf, &entry);
+        /* FC_CONTENT_REFUSED means that the entry's current document is withheld. */
         if (err == FC_OK && entry.state == FC_CONTENT_REFUSED)
             err = each(ctx, &participant, &entry);
         else if (err == FC_E_MISSING || err == FC_E_CORRUPT)
