@@ -73,7 +73,8 @@ static void on_rejected(void *ctx, const char *key, const char *text)
     struct fc_buf existing = {0};
     run->harvest->fault(run->harvest->ctx, key, text); /* before the client reuses `text` */
     run->counts->failed++;
-    bool known = fc_held_content(publisher, &key_hash, &existing) != FC_E_MISSING;
+    enum fc_err err = fc_held_content(publisher, &key_hash, &existing);
+    bool known = err != FC_E_MISSING && err != FC_E_WITHHELD;
     if (known)
         run->counts->changed--;
     else

@@ -48,7 +48,8 @@ static void on_rejected(void *ctx, const char *iri, const char *text)
     report_failure(run, iri, text); /* before the client overwrites its message */
     if (fc_part_is(fc_span_str(iri)))
         return;
-    bool known = fc_held_content(publisher, &key_hash, &existing) != FC_E_MISSING;
+    enum fc_err err = fc_held_content(publisher, &key_hash, &existing);
+    bool known = err != FC_E_MISSING && err != FC_E_WITHHELD;
     if (known)
         run->counts->changed--;
     else

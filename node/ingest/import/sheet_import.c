@@ -177,14 +177,16 @@ static enum fc_err collect_gone(void *ctx, const struct fc_message_entry *entry)
 static void on_refused(void *ctx, const char *key, const char *text)
 {
     struct run *run = ctx;
-    const struct fc_hash key_hash = fc_key_hash(fc_span_str(key));
-    if (exists(run, &key_hash))
+    struct fc_buf existing = {0};
+    run->result->counts.failed++;
+    const uint64_t number = ++run->result->problem_counts[ERRORS];
+    /* Reported first, because the client reuses `text`. */
+    run->import->rejected(run->import->ctx, key, text, number);
+    if (get_current(run, key, &existing) != FC_E_MISSING)
         run->result->counts.changed--;
     else
         run->result->counts.fresh--;
-    run->result->counts.failed++;
-    const uint64_t number = ++run->result->problem_counts[ERRORS];
-    run->import->rejected(run->import->ctx, key, text, number);
+    fc_buf_finish(&existing);
 }
 
 static enum fc_err put_offer(void *ctx, const struct fc_sheet_offer *offer)

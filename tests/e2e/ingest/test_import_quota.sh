@@ -30,3 +30,15 @@ refused 3 'skipped: the participant.s quota of 32 KiB is full; .*--quota-bytes' 
     fc solo import "$SCRATCH/forty.ttl"
 allow --quota-bytes 1GB
 fc solo import "$SCRATCH/forty.ttl" >/dev/null
+
+# An entry that was taken down counts as new, and only as failed if the node rejects it.
+fc solo takedown "Operator of solo" https://data.example/1 --local --reason test --quiet
+allow --quota-bytes 32KiB
+datasets 1 2 | sed 's/Set 1/A longer title than before/' >"$SCRATCH/two.ttl"
+refused 3 'quota of 32 KiB is full' fc solo import --keep "$SCRATCH/two.ttl"
+grep -q '\b0 new, 0 changed, 1 unchanged, 0 deleted, 1 failed' "$SCRATCH/out" || fail "$(cat "$SCRATCH/out")"
+
+# The same goes for a row of a sheet.
+printf '%s\n' ID,Title "https://data.example/1,$(printf 'Long %.0s' {1..40})" >"$SCRATCH/one.csv"
+fc solo import --keep "$SCRATCH/one.csv" >"$SCRATCH/out" 2>&1 && fail "the quota was ignored"
+grep -q '\b0 new, 0 changed, .* 1 failed' "$SCRATCH/out" || fail "$(cat "$SCRATCH/out")"
