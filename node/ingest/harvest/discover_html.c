@@ -8,6 +8,7 @@
 #include "node/ingest/harvest/discover.h"
 #include "node/os/fetch.h"
 #include "store/util/ascii.h"
+#include "store/util/text/html.h"
 
 /* Reads the quoted or bare value after the '=' at `*at`, and moves `*at` past it. */
 static struct fc_span read_value(struct fc_span tag, size_t *at)
@@ -82,7 +83,7 @@ bool fc_discover_in_page(const char *url, struct fc_span page, char found[FC_FET
         char text[FC_FETCH_URL_BYTES];
         if (is_catalogue_link(tag) && address.len > 0 && address.len < sizeof text) {
             memcpy(text, address.data, address.len);
-            text[address.len] = 0;
+            text[fc_html_to_text(text, address.len)] = 0; /* decodes "&amp;" */
             if (fc_fetch_resolve(url, text, found))
                 return true;
         }

@@ -28,6 +28,10 @@ static void a_page_names_its_catalogue(void **state)
         {"<link rel=\"alternate\" type=\"application/atom+xml\" href=\"/feed\">", ""},
         {"<link rel=\"alternate\" hreflang=\"fr\" href=\"/fr\">", ""},
         {"<link rel=\"alternate\" type=\"text/turtle\"", ""},
+        {"<link rel=alternate type=text/turtle href='c.ttl?a=1&amp;b=2&#38;c=3&#x26;d=4'>",
+         "https://data.example/en/c.ttl?a=1&b=2&c=3&d=4"},
+        {"<link rel=alternate type=text/turtle href='c.ttl?a=1&copy=2&amp;amp;b&'>",
+         "https://data.example/en/c.ttl?a=1&copy=2&amp;b&"},
         {"<link", ""},
         {"", ""},
     };
