@@ -10,6 +10,7 @@
 #include "node/ingest/crawl/credential.h"
 #include "node/ingest/harvest/discover.h"
 #include "node/state/config/outbound.h"
+#include "node/state/sources/feed_sources.h"
 #include "node/state/sources/missing_entries.h"
 #include "store/util/ascii.h"
 #include "store/util/config/option.h"
@@ -306,6 +307,49 @@ static enum fc_exit change_access(struct fc_cli *cli, const struct input *input,
     return FC_EXIT_OK;
 }
 
+static bool has_source_as(const struct fc_home *home, const char *as)
+{
+    struct fc_source *list = NULL;
+    size_t count = 0;
+    bool found = false;
+    if (fc_source_list(home, &list, &count) != FC_OK)
+        return false;
+    for (size_t i = 0; i < count && !found; i++)
+        found = strcmp(list[i].as, as) == 0;
+    free(list);
+    return found;
+}
+
+/* Replaces a participant's id or name with the name of its key, by which a feed's sources are
+ * found. A spelling that another source has is kept, because sources leave each other's entries
+ * alone only if they agree on it. A failure is only a warning: the key may be created later. */
+static void resolve_key_name(struct fc_cli *cli, struct fc_source *source)
+{
+    if (!source->as[0] || fc_publisher_has_key(&cli->home, source->as) ||
+        has_source_as(&cli->home, source->as))
+        return;
+
+    struct fc_client *client = NULL;
+    struct fc_hash id;
+    struct fc_message_participant participant;
+    struct fc_certificate certificate;
+    struct fc_feed_sources feed = {.count = 0};
+    enum fc_err err = fc_client_open(cli, &client);
+    if (err == FC_OK)
+        err = fc_client_find_participant(cli, client, source->as, &id);
+    if (err == FC_OK)
+        err = fc_client_participant(client, &id, &participant);
+    if (err == FC_OK)
+        err = fc_message_certificate(&participant, &certificate);
+    if (err == FC_OK)
+        err = fc_feed_sources_read(&cli->home, &certificate.feed_key, false, &feed);
+    if (err == FC_OK && feed.key_name[0])
+        memcpy(source->as, feed.key_name, sizeof source->as);
+    fc_feed_sources_finish(&feed);
+    fc_client_close(client);
+    cli->status = FC_EXIT_OK;
+}
+
 static enum fc_exit add_new(struct fc_cli *cli, const struct input *input)
 {
     struct fc_source source = {.every_ms = input->every_ms, .any_address = input->any_address};
@@ -341,6 +385,7 @@ static enum fc_exit add_new(struct fc_cli *cli, const struct input *input)
     (void)fc_source_display_url(find.found_url, source.catalogue);
     snprintf(source.kind, sizeof source.kind, "%s", find.harvester->name);
     snprintf(source.as, sizeof source.as, "%s", input->as ? input->as : "");
+    resolve_key_name(cli, &source);
     if (input->name) {
         snprintf(source.name, sizeof source.name, "%s", input->name);
     } else {

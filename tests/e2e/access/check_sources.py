@@ -175,6 +175,13 @@ class Sources(unittest.TestCase):
         self.assertIn("X25519", stored(reading_key, own))
         self.assertIn("is reserved", said)
 
+    def test_as_id(self):
+        """A participant's sources are found by the name of its key, so that replaces an id."""
+        own, url = firms()[9]
+        self.add(serve(self, self.respond).url + "/catalog.ttl", "--as", own[:12])
+        settings = json.loads((HOME / "sources" / self.name / "source.json").read_text())
+        self.assertEqual(settings["as"], url.removeprefix("https://"))
+
     def test_earlier(self):
         """A source of an earlier release goes on as before, with a warning."""
         url = serve(self, self.respond).url + "/catalog.ttl"
