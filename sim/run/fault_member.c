@@ -152,14 +152,14 @@ void fc_fault_remove(struct fc_run *run, struct fc_active_fault *fault, enum fc_
     apply_to_owners(run, fault, remove_feed, true);
 }
 
-/* Later joiners leave permanently. The initial nodes stay. */
+/* Later joiners leave permanently. The initial nodes and the hosted participants stay. */
 void fc_fault_leave(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {
     struct fc_world *world = run->fleet.world;
     uint32_t removed = 0;
+    uint32_t first = run->fleet.feeds > run->fleet.nodes ? run->fleet.feeds : run->fleet.nodes;
     (void)phase;
-    for (uint32_t i = run->fleet.nodes;
-         i < fc_world_count(world) && removed < fault->spec.pick.count; i++) {
+    for (uint32_t i = first; i < fc_world_count(world) && removed < fault->spec.pick.count; i++) {
         uint32_t via = pick_honest_node(run);
         if (run->left[i] || !may_govern(run, via))
             continue;

@@ -373,6 +373,18 @@ static void the_revoked_are_not_waited_for(void **state)
     }
 }
 
+static void a_joiner_leaves_and_hosted_participants_stay(void **state)
+{
+    (void)state;
+    struct fc_summary summary =
+        play("federation: {nodes: 4, feeds: 6}\n"
+             "faults: [{what: join, at: 5 s, count: 1}, {what: leave, at: 20 s, count: 1}]\n"
+             "run: {for: 30 s}\n",
+             0);
+    assert_string_equal(summary.failure, "");
+    assert_int_equal((int)summary.value[FC_MEASURE_NODES_UP], 4);
+}
+
 static void a_head_from_the_future_is_waited_for(void **state)
 {
     static const char *const skews[] = {"{what: skew, at: 1 s, for: 10 s, skew: 1 h, share: 50 %}",
@@ -494,6 +506,7 @@ int main(void)
         cmocka_unit_test(figures_do_not_hang_on_the_number_of_feeds),
         cmocka_unit_test(hyparview_withstands_restarts),
         cmocka_unit_test(the_revoked_are_not_waited_for),
+        cmocka_unit_test(a_joiner_leaves_and_hosted_participants_stay),
         cmocka_unit_test(a_head_from_the_future_is_waited_for),
         cmocka_unit_test(a_static_view_has_no_other_links),
         cmocka_unit_test(a_run_can_stop_early),
