@@ -83,6 +83,14 @@ void fc_fault_skew(struct fc_run *run, struct fc_active_fault *fault, enum fc_ph
         fc_world_skew(run->fleet.world, fault->nodes[i], skew_ms);
 }
 
+/* When the fault begins for the last time. Repetitions begin only before the run ends. */
+static uint64_t last_start_us(const struct fc_fault_spec *spec, uint64_t run_us)
+{
+    if (spec->every_us == 0 || spec->at_us >= run_us)
+        return spec->at_us;
+    return spec->at_us + (run_us - 1 - spec->at_us) / spec->every_us * spec->every_us;
+}
+
 /* A future-dated head waits until its time: this is when the last head signed by a fast clock
  * becomes valid. */
 uint64_t fc_fault_due_us(const struct fc_run *run)
@@ -92,7 +100,8 @@ uint64_t fc_fault_due_us(const struct fc_run *run)
     for (uint32_t i = 0; i < scenario->fault_count; i++) {
         const struct fc_fault_spec *spec = &scenario->faults[i];
         bool is_permanent = spec->for_us == 0;
-        uint64_t end_us = is_permanent ? scenario->run_us : spec->at_us + spec->for_us;
+        uint64_t start_us = last_start_us(spec, scenario->run_us);
+        uint64_t end_us = is_permanent ? scenario->run_us : start_us + spec->for_us;
         uint64_t skew_us = (uint64_t)(spec->skew_ms < 0 ? -spec->skew_ms : spec->skew_ms) * 1000;
         if (spec->kind != FC_FAULT_SKEW)
             continue;

@@ -409,6 +409,20 @@ static void a_head_from_the_future_is_waited_for(void **state)
     }
 }
 
+static void the_last_repetition_of_a_skew_is_waited_for(void **state)
+{
+    (void)state;
+    struct fc_summary summary =
+        play("federation: {nodes: 4}\n"
+             "workload: [{rate: 4/s, from: 1200 s, content: 300}]\n"
+             "faults: [{what: skew, at: 1 s, for: 10 s, every: 20 min, skew: 1 h, nodes: [1]}]\n"
+             "run: {for: 1215 s, settle: 30 s}\n"
+             "expect: {delivery: 100 %}\n",
+             0);
+    assert_string_equal(summary.failure, "");
+    assert_true(fc_run_passed(&summary));
+}
+
 static void a_static_view_has_no_other_links(void **state)
 {
     static const char *const ways[] = {"kind: full", "kind: light",
@@ -508,6 +522,7 @@ int main(void)
         cmocka_unit_test(the_revoked_are_not_waited_for),
         cmocka_unit_test(a_joiner_leaves_and_hosted_participants_stay),
         cmocka_unit_test(a_head_from_the_future_is_waited_for),
+        cmocka_unit_test(the_last_repetition_of_a_skew_is_waited_for),
         cmocka_unit_test(a_static_view_has_no_other_links),
         cmocka_unit_test(a_run_can_stop_early),
         cmocka_unit_test(nodes_without_a_hub_are_reported),
