@@ -62,6 +62,7 @@ void fc_fault_finish(struct fc_run *run)
     for (uint32_t i = 0; i < run->fault_count; i++) {
         free(run->faults[i]->nodes);
         free(run->faults[i]->rows);
+        free(run->faults[i]->keeps_down);
         free(run->faults[i]->outage.sites);
         free(run->faults[i]->outage.edges);
         free(run->faults[i]);

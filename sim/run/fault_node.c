@@ -148,7 +148,8 @@ enum fc_err fc_fault_read_trace(struct fc_run *run, struct fc_active_fault *faul
     if (!file)
         return fc_error_set(run->error, FC_E_MISSING, "%s: %s", fault->spec.path, strerror(errno));
 
-    enum fc_err err = FC_OK;
+    fault->keeps_down = calloc(run->fleet.nodes, sizeof *fault->keeps_down);
+    enum fc_err err = fault->keeps_down ? FC_OK : FC_E_NOMEM;
     while (err == FC_OK && getline(&line, &line_cap, file) >= 0) {
         struct fc_churn_row row;
         line_number++;
@@ -178,20 +179,37 @@ enum fc_err fc_fault_read_trace(struct fc_run *run, struct fc_active_fault *faul
     return err;
 }
 
+/* Skips the remaining rows, and brings back the nodes that the trace keeps down. */
+static void end_trace(struct fc_run *run, struct fc_active_fault *fault)
+{
+    fault->row_next = fault->row_count;
+    for (uint32_t node = 0; fault->keeps_down && node < run->fleet.nodes; node++)
+        if (fault->keeps_down[node])
+            fc_run_bring_back(run, node);
+}
+
 void fc_fault_trace(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {
     uint64_t start_us = fault->spec.at_us;
-    fault->begun = false; /* it ends with its file, regardless of the run */
-    while (phase != FC_PHASE_END && fault->row_next < fault->row_count) {
+    if (phase == FC_PHASE_END) {
+        end_trace(run, fault);
+        return;
+    }
+    if (fault->spec.for_us == 0)
+        fault->begun = false; /* it ends with its file, regardless of the run */
+    while (fault->row_next < fault->row_count) {
         const struct fc_churn_row *row = &fault->rows[fault->row_next];
         if (start_us + row->at_us > fc_run_now_us(run)) {
             fc_fault_go_on(run, fault, start_us + row->at_us);
             return;
         }
-        if (row->up)
+        if (row->up) {
+            fault->keeps_down[row->node] = false;
             fc_run_bring_back(run, row->node);
-        else if (run->faulty[row->node] == 0)
+        } else if (run->faulty[row->node] == 0) {
+            fault->keeps_down[row->node] = true;
             fc_run_take_down(run, row->node);
+        }
         fault->row_next++;
     }
 }

@@ -48,6 +48,7 @@ struct fc_active_fault {
     bool is_down;              /* the outage is in force */
     struct fc_churn_row *rows; /* of a trace */
     uint32_t row_count, row_next;
+    bool *keeps_down; /* for each node, whether the trace has it down */
 };
 struct fc_liar {
     enum fc_dishonesty kind;

@@ -4,7 +4,9 @@
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include <cmocka.h>
 
@@ -91,6 +93,24 @@ static void full_nodes_catch_up_and_return_when_churn_ends(void **state)
     assert_true(summary.value[FC_MEASURE_CATCH_UP_BYTES] > 100);
 }
 
+static void a_trace_ends_after_its_duration(void **state)
+{
+    (void)state;
+    char path[] = "/tmp/fedcat-trace-XXXXXX", yaml[256];
+    FILE *file = fdopen(mkstemp(path), "w");
+    assert_non_null(file);
+    fputs("1 0 down\n2 1 down\n3 2 down\n4 2 up\n8 3 down\n", file);
+    fclose(file);
+    snprintf(yaml, sizeof yaml,
+             "federation: {kind: light, nodes: 8}\n"
+             "faults: [{what: crash, nodes: [0]}, {what: trace, path: %s, for: 5 s}]\n"
+             "run: {for: 10 s}\n",
+             path);
+    struct fc_summary summary = sim_play(yaml);
+    unlink(path);
+    assert_int_equal((int)summary.value[FC_MEASURE_NODES_UP], 7); /* all but the crashed one */
+}
+
 static void contradictory_keys_are_refused(void **state)
 {
     (void)state;
@@ -120,6 +140,7 @@ int main(void)
         cmocka_unit_test(lengths_are_the_same_on_every_machine),
         cmocka_unit_test(nodes_are_up_for_their_share_of_the_time),
         cmocka_unit_test(full_nodes_catch_up_and_return_when_churn_ends),
+        cmocka_unit_test(a_trace_ends_after_its_duration),
         cmocka_unit_test(contradictory_keys_are_refused),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
