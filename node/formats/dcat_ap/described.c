@@ -139,40 +139,58 @@ static enum fc_err check_foreign(const struct fc_dcat_described *described, cons
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
+/* Memoises the checksums of a graph's nodes, since many paths may lead to one blank node. */
+struct checksums {
+    struct fc_hash_map known; /* node and depth -> uint64_t */
+    enum fc_err err;
+};
+
 /* Returns a checksum of a node's statements that does not depend on their order. Blank nodes are
  * hashed by their content, down to `depth` levels. */
-static uint64_t checksum_node(const struct fc_rdf *rdf, fc_rdf_id id, unsigned depth)
+static uint64_t checksum_node(struct checksums *checksums, const struct fc_rdf *rdf, fc_rdf_id id,
+                              unsigned depth)
 {
     /* A fixed key is safe: a forced collision only drops the publisher's own statements. */
     static const uint64_t key[2] = {0x9e3779b97f4a7c15u, 0xd1b54a32d192ed03u};
+    const uint32_t visit[2] = {id, depth};
+    const uint64_t *known = fc_hash_map_get(&checksums->known, fc_span(visit, sizeof visit));
+    if (known)
+        return *known;
+
     size_t count;
     const struct fc_rdf_triple *triples = fc_rdf_of(rdf, id, &count);
     uint64_t total = count;
-    for (size_t i = 0; i < count; i++) {
+    for (size_t i = 0; i < count && checksums->err == FC_OK; i++) {
         struct fc_rdf_term object = fc_rdf_term(rdf, triples[i].o);
         bool blank = object.kind == FC_RDF_BLANK;
-        uint64_t hash = blank && depth > 0 ? checksum_node(rdf, triples[i].o, depth - 1) : 0;
+        uint64_t hash =
+            blank && depth > 0 ? checksum_node(checksums, rdf, triples[i].o, depth - 1) : 0;
         hash = fc_quick_hash_keyed(key, fc_rdf_term(rdf, triples[i].p).text, hash + object.kind);
         hash = fc_quick_hash_keyed(key, blank ? fc_span("", 0) : object.text, hash);
         hash = fc_quick_hash_keyed(key, object.datatype, hash);
         total += fc_quick_hash_keyed(key, object.language, hash);
     }
+    if (checksums->err == FC_OK && fc_rdf_kind(rdf, id) == FC_RDF_BLANK)
+        checksums->err =
+            fc_hash_map_add(&checksums->known, fc_span(visit, sizeof visit), &total, sizeof total);
     return total;
 }
 
 /* Decides whether the graph's description of a node is exported, and records it if so. */
 static enum fc_err accept_description(struct fc_dcat_described *described, const struct fc_rdf *rdf,
                                       fc_rdf_id id, const struct fc_hash *participant,
-                                      bool *accepted)
+                                      struct checksums *checksums, bool *accepted)
 {
     enum { DEPTH = 4 };
     struct fc_span iri = fc_rdf_term(rdf, id).text;
     struct iri_digest digest = digest_iri("", iri);
     struct source source = {.feed = fc_get_be64(participant->b),
-                            .checksum = checksum_node(rdf, id, DEPTH)};
+                            .checksum = checksum_node(checksums, rdf, id, DEPTH)};
     const struct source *earlier = find_source(described, digest);
     bool is_foreign = false;
     *accepted = false;
+    if (checksums->err != FC_OK)
+        return checksums->err;
     /* Only the same feed may add to a description, and only with different statements. */
     if (earlier &&
         (described->once || earlier->checksum == source.checksum || earlier->feed != source.feed))
@@ -228,17 +246,19 @@ enum fc_err fc_dcat_described_take(struct fc_dcat_described *described, struct f
             filter.is_kept[triples[i].o] = 0;
 
     /* Decide once for each subject that is an IRI. */
+    struct checksums checksums = {0};
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < count && err == FC_OK; i++) {
         bool accepted;
         if ((i > 0 && triples[i].s == triples[i - 1].s) ||
             fc_rdf_term(rdf, triples[i].s).kind != FC_RDF_IRI)
             continue;
-        err = accept_description(described, rdf, triples[i].s, participant, &accepted);
+        err = accept_description(described, rdf, triples[i].s, participant, &checksums, &accepted);
         filter.is_kept[triples[i].s] = accepted;
         if (!accepted)
             rejected++;
     }
+    fc_hash_map_finish(&checksums.known);
 
     if (err == FC_OK && rejected > 0) {
         keep_referenced_blanks(&filter, triples, count);

@@ -184,12 +184,41 @@ static void agents_are_described(void **state)
     fc_dcat_members_finish(&members);
 }
 
+enum { LOOPS = 500 }; /* too many to follow every path */
+
+static void a_looped_node_is_described_once(void **state)
+{
+    struct fc_dcat_described *described;
+    const struct fc_dcat_others others = {NULL, find_holder, NULL};
+    (void)state;
+    assert_int_equal(fc_dcat_described_create(&others, false, &described), FC_OK);
+    for (int round = 0; round < 2; round++) {
+        size_t count;
+        struct fc_rdf *rdf = read_turtle("");
+        const struct fc_rdf_term root = fc_rdf_iri(set), blank = fc_rdf_blank("b");
+        assert_int_equal(fc_rdf_add(rdf, &root, &root, &blank), FC_OK);
+        for (int i = 0; i < LOOPS; i++) {
+            char iri[24];
+            (void)snprintf(iri, sizeof iri, "urn:p%d", i);
+            const struct fc_rdf_term property = fc_rdf_iri(iri);
+            assert_int_equal(fc_rdf_add(rdf, &blank, &property, &blank), FC_OK);
+        }
+        fc_rdf_sort(rdf);
+        assert_int_equal(fc_dcat_described_take(described, rdf, &ids[CITY]), FC_OK);
+        fc_rdf_all(rdf, &count);
+        assert_int_equal(count, round == 0 ? LOOPS + 1 : 0);
+        fc_rdf_destroy(rdf);
+    }
+    fc_dcat_described_destroy(described);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(whose_word_goes_first),
         cmocka_unit_test(each_node_once_by_its_own),
         cmocka_unit_test(agents_are_described),
+        cmocka_unit_test(a_looped_node_is_described_once),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
