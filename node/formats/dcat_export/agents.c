@@ -1,6 +1,7 @@
 #include "node/formats/dcat_export/agents.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 
 #include "node/formats/dcat_export/entry.h"
 #include "store/rdf/graph/names.h"
@@ -32,6 +33,7 @@ struct copier {
     const struct fc_rdf *from;
     struct fc_rdf *to;
     unsigned number; /* makes this copy's labels unique */
+    uint8_t *levels; /* per term: how many levels have been copied, starting at it */
 };
 
 static struct fc_rdf_term relabel_term(const struct copier *copier, fc_rdf_id id,
@@ -46,6 +48,11 @@ static struct fc_rdf_term relabel_term(const struct copier *copier, fc_rdf_id id
 
 static enum fc_err copy_node(const struct copier *copier, fc_rdf_id id, unsigned depth)
 {
+    /* A node is visited again only by a shorter path, which reaches further below it. */
+    if (copier->levels[id] > depth)
+        return FC_OK;
+    copier->levels[id] = (uint8_t)(depth + 1);
+
     size_t count;
     const struct fc_rdf_triple *triples = fc_rdf_of(copier->from, id, &count);
     enum fc_err err = FC_OK;
@@ -67,11 +74,16 @@ static enum fc_err copy_agent(struct agent_adder *adder, const struct fc_rdf *fr
     enum { DEPTH = 8 };
     bool record;
     fc_rdf_id id = fc_rdf_find_iri(from, iri);
-    struct copier copier = {from, to, adder->count++};
+    struct copier copier = {from, to, adder->count++, NULL};
     /* A resource listed in a catalogue is never an agent, even if it is used as one. */
     if (id == FC_RDF_NONE || fc_dcat_entry_listed(from, id, &record))
         return FC_OK;
-    return copy_node(&copier, id, DEPTH);
+    copier.levels = calloc(fc_rdf_term_count(from), sizeof *copier.levels);
+    if (!copier.levels)
+        return FC_E_NOMEM;
+    const enum fc_err err = copy_node(&copier, id, DEPTH);
+    free(copier.levels);
+    return err;
 }
 
 /* Adds an entry's statements about `iri` to the graph `agent`. An unavailable entry adds

@@ -13,6 +13,7 @@
 #include "node/formats/dcat_export/agents.h"
 #include "store/rdf/graph/names.h"
 #include "store/rdf/parse/read.h"
+#include "store/util/append.h"
 
 enum { CITY, RIVAL, OLD };
 static const struct fc_hash ids[] = {{{9}}, {{1}}, {{5}}};
@@ -212,6 +213,35 @@ static void a_looped_node_is_described_once(void **state)
     fc_dcat_described_destroy(described);
 }
 
+/* An office whose blank node links to itself by many properties. */
+static enum fc_err find_looped_entry(void *ctx, const struct fc_hash *participant,
+                                     struct fc_span key, struct fc_buf *content)
+{
+    (void)ctx, (void)participant, (void)key;
+    fc_buf_format(content, "{\"@id\":\"%s\",\"@type\":\"" FC_FOAF "Agent\",", office);
+    fc_buf_text(content, "\"" FC_FOAF "name\":\"Office\",\"urn:q\":{\"@id\":\"_:b\"");
+    for (int i = 0; i < LOOPS; i++)
+        fc_buf_format(content, ",\"urn:p%d\":{\"@id\":\"_:b\"}", i);
+    fc_buf_text(content, "}}");
+    return fc_buf_check(content);
+}
+
+static void a_looped_agent_is_copied(void **state)
+{
+    struct fc_dcat_described *described;
+    const struct fc_dcat_others others = {NULL, find_holder, NULL};
+    const struct fc_contexts contexts = {NULL, find_looped_entry, NULL, {{0}}};
+    struct fc_rdf *rdf = read_turtle("p:a dct:publisher <https://city.example/office> .");
+    size_t count;
+    (void)state;
+    assert_int_equal(fc_dcat_described_create(&others, false, &described), FC_OK);
+    assert_int_equal(fc_dcat_agents_add(rdf, described, &others, &contexts), FC_OK);
+    fc_rdf_all(rdf, &count);
+    assert_int_equal(count, LOOPS + 4);
+    fc_rdf_destroy(rdf);
+    fc_dcat_described_destroy(described);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -219,6 +249,7 @@ int main(void)
         cmocka_unit_test(each_node_once_by_its_own),
         cmocka_unit_test(agents_are_described),
         cmocka_unit_test(a_looped_node_is_described_once),
+        cmocka_unit_test(a_looped_agent_is_copied),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
