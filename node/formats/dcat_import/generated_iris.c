@@ -7,6 +7,7 @@
 #include "node/formats/dcat_import/split.h"
 #include "store/rdf/graph/names.h"
 #include "store/util/crypto.h"
+#include "store/util/hash_map.h"
 #include "store/util/list.h"
 #include "store/util/os/spill.h"
 
@@ -40,9 +41,16 @@ static void add_term(struct fc_hasher *hasher, const struct fc_rdf_term *term)
     }
 }
 
-/* Order-independent hash of all of a node's statements. */
-static struct fc_hash hash_of(const struct fc_rdf *rdf, fc_rdf_id node, unsigned depth)
+/* Order-independent hash of all of a node's statements. Many paths may lead to one blank node, so
+ * `memo` keeps the hashes by node and depth. */
+static struct fc_hash hash_of(const struct fc_rdf *rdf, fc_rdf_id node, unsigned depth,
+                              struct fc_hash_map *memo)
 {
+    const uint32_t visit[2] = {node, depth};
+    const struct fc_hash *known = fc_hash_map_get(memo, fc_span(visit, sizeof visit));
+    if (known)
+        return *known;
+
     struct fc_hash sum = {{0}};
     size_t count;
     const struct fc_rdf_triple *triples = fc_rdf_of(rdf, node, &count);
@@ -55,19 +63,27 @@ static struct fc_hash hash_of(const struct fc_rdf *rdf, fc_rdf_id node, unsigned
         if (value.kind != FC_RDF_BLANK) {
             add_term(&hasher, &value);
         } else if (depth < HASH_DEPTH_MAX) {
-            struct fc_hash below = hash_of(rdf, triples[i].o, depth + 1);
+            struct fc_hash below = hash_of(rdf, triples[i].o, depth + 1, memo);
             fc_hasher_add(&hasher, fc_span(below.b, sizeof below.b));
         }
         struct fc_hash statement_hash = fc_hasher_end(&hasher);
         for (size_t k = 0; k < sizeof sum.b; k++)
             sum.b[k] ^= statement_hash.b[k];
     }
+    if (depth > 0) {
+        const enum fc_err err =
+            fc_hash_map_add(memo, fc_span(visit, sizeof visit), &sum, sizeof sum);
+        (void)err; /* without memory, the hash is computed again */
+    }
     return sum;
 }
 
 struct fc_hash fc_dcat_content_hash(const struct fc_rdf *rdf, fc_rdf_id node)
 {
-    return hash_of(rdf, node, 0);
+    struct fc_hash_map memo = {0};
+    const struct fc_hash hash = hash_of(rdf, node, 0, &memo);
+    fc_hash_map_finish(&memo);
+    return hash;
 }
 
 /* Hashes the value of a property, scoped to the node's catalogue. Returns false if there is no

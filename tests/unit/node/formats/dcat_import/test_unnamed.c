@@ -12,6 +12,7 @@
 
 #include "node/formats/dcat_import/catalogue.h"
 #include "node/formats/dcat_import/split.h"
+#include "store/util/append.h"
 
 #define P                                                                                          \
     "@prefix c: <http://www.w3.org/ns/dcat#> . @prefix d: <http://purl.org/dc/terms/> . "          \
@@ -105,11 +106,35 @@ static void each_has_its_own_name(void **state)
     }
 }
 
+/* Splits a dataset whose blank node links to itself by `loops` properties. */
+static struct given split_looped(int loops)
+{
+    struct fc_buf text = {0};
+    fc_buf_text(&text, P "[ d:title 'a' ; d:spatial _:b ] .");
+    for (int i = 0; i < loops; i++)
+        fc_buf_format(&text, " _:b <urn:p%d> _:b .", i);
+    fc_buf_append(&text, "", 1);
+    assert_int_equal(fc_buf_check(&text), FC_OK);
+    const struct given given = split((const char *)text.data);
+    fc_buf_finish(&text);
+    return given;
+}
+
+static void a_looped_dataset_keeps_its_key(void **state)
+{
+    const struct given few = split_looped(3);
+    (void)state;
+    assert_string_equal(few.keys, "urn:fedcat:unnamed:8de4390d694e0c13e49b7493edafb643 ");
+    const struct given many = split_looped(500); /* too many to follow every path */
+    assert_memory_equal(many.keys, "urn:fedcat:unnamed:", 19);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_same_is_known_again),
         cmocka_unit_test(each_has_its_own_name),
+        cmocka_unit_test(a_looped_dataset_keeps_its_key),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
