@@ -4,12 +4,12 @@
 #include "node/formats/table/builder.h"
 #include "node/formats/table/number_format.h"
 #include "node/formats/table/zip_package.h"
+#include "store/util/crypto.h"
 
 struct ods_reader {
     struct fc_workbook_builder *builder;
-    char style[32]; /* the name of the style being defined */
-    /* names of the styles that hide a table, each padded to the size of `style` */
-    struct fc_buf hidden_styles;
+    struct fc_hash style;        /* the hashed name of the style being defined */
+    struct fc_buf hidden_styles; /* those of the styles that hide a table */
     uint32_t row, column, rows_repeated, columns_repeated;
     unsigned paragraphs;      /* how many the current cell has had */
     unsigned paragraph_depth; /* open elements within a paragraph, including itself */
@@ -48,12 +48,18 @@ static uint32_t store_text(struct ods_reader *reader, const char *text)
     return fc_table_builder_add_text(reader->builder, fc_span_str(text));
 }
 
+/* Style names have any length, so they are compared by their hashes. */
+static struct fc_hash hash_style_name(const char *name)
+{
+    return fc_hash("fedcat.ods.style", fc_span_str(name));
+}
+
 static void start_table(struct ods_reader *reader, const char **attributes)
 {
-    const char *style = fc_package_attribute(attributes, "style-name");
+    const struct fc_hash style = hash_style_name(fc_package_attribute(attributes, "style-name"));
     bool hidden = false;
-    for (size_t at = 0; at < reader->hidden_styles.len; at += sizeof reader->style)
-        hidden = hidden || equals((const char *)reader->hidden_styles.data + at, style);
+    for (size_t at = 0; at < reader->hidden_styles.len; at += sizeof style.b)
+        hidden = hidden || memcmp(reader->hidden_styles.data + at, style.b, sizeof style.b) == 0;
     fc_table_builder_begin_worksheet(
         reader->builder, store_text(reader, fc_package_attribute(attributes, "name")), hidden);
     reader->row = 1;
@@ -198,12 +204,11 @@ static void start_element(void *ctx, const char *name, const char **attributes)
     } else if (equals(name, "table")) {
         start_table(reader, attributes);
     } else if (equals(name, "style")) {
-        (void)snprintf(reader->style, sizeof reader->style, "%s",
-                       fc_package_attribute(attributes, "name"));
+        reader->style = hash_style_name(fc_package_attribute(attributes, "name"));
     } else if (equals(name, "table-properties") &&
                equals(fc_package_attribute(attributes, "display"), "false")) {
         fc_table_builder_append(reader->builder, &reader->hidden_styles,
-                                fc_span(reader->style, sizeof reader->style));
+                                fc_span(reader->style.b, sizeof reader->style.b));
     }
 }
 

@@ -234,6 +234,30 @@ static void columns_have_letters(void **state)
     assert_string_equal(fc_table_column_name(702, text), "AAA");
 }
 
+#define LONG_NAME "a-style-whose-name-has-more-than-32-bytes-"
+
+static void a_style_with_a_long_name_hides_a_worksheet(void **state)
+{
+    const struct fc_package_part parts[] = {
+        {"mimetype", BYTES("application/vnd.oasis.opendocument.spreadsheet")},
+        {"content.xml",
+         BYTES("<d><style name='" LONG_NAME "1'><table-properties display='false'/></style>"
+               "<table style-name='" LONG_NAME "1'>"
+               "<table-row><table-cell value='1'/></table-row></table>"
+               "<table style-name='" LONG_NAME "2'>"
+               "<table-row><table-cell value='2'/></table-row></table></d>")}};
+    struct fc_buf zip = {0};
+    struct fc_workbook book;
+    (void)state;
+    assert_int_equal(fc_package_write(parts, 2, &zip), FC_OK);
+    assert_int_equal(fc_workbook_read(fc_buf_span(&zip), &(struct fc_workbook_options){0}, &book),
+                     FC_OK);
+    assert_true(book.worksheets[0].hidden);
+    assert_false(book.worksheets[1].hidden);
+    fc_workbook_finish(&book);
+    fc_buf_finish(&zip);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -247,6 +271,7 @@ int main(void)
         cmocka_unit_test(each_encoding_gives_the_same),
         cmocka_unit_test(what_is_no_table_is_told),
         cmocka_unit_test(columns_have_letters),
+        cmocka_unit_test(a_style_with_a_long_name_hides_a_worksheet),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
