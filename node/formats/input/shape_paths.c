@@ -6,6 +6,7 @@
 #include "store/util/list.h"
 #include "store/util/os/directory.h"
 #include "store/util/os/file.h"
+#include "store/util/url.h"
 
 /* Returns the file: URL of a path, or NULL if it has none, like standard input. */
 static const char *file_url(struct fc_shape_paths *out, const char *path)
@@ -88,6 +89,24 @@ static enum fc_err add_candidate(struct fc_shape_paths *out, const char *path, s
     return err == FC_E_NOMEM ? err : FC_OK;
 }
 
+/* Offers the file of a file: URL. Its path is also tried as written, for a "%" left unescaped. */
+static enum fc_err add_candidate_url(struct fc_shape_paths *out, const char *url,
+                                     size_t *bytes_left)
+{
+    const char *written = url + strlen("file://");
+    struct fc_buf path = {0};
+    enum fc_err err = fc_percent_decode(fc_span_str(written), false, &path);
+    fc_buf_append(&path, "", 1);
+    if (err == FC_OK)
+        err = fc_buf_check(&path);
+    if (err == FC_OK)
+        err = add_candidate(out, (const char *)path.data, bytes_left);
+    fc_buf_finish(&path);
+    if (err == FC_E_NOMEM)
+        return err;
+    return add_candidate(out, written, bytes_left);
+}
+
 static enum fc_err add_neighbours(struct fc_shape_paths *out, const char *path, size_t *bytes_left)
 {
     const char *slash = strrchr(path, '/');
@@ -115,7 +134,7 @@ static enum fc_err add_candidates(struct fc_shape_paths *out, size_t *bytes_left
     for (size_t i = 0; i < out->loaded.missing_count && err == FC_OK; i++) {
         const char *iri = out->loaded.missing[i].iri;
         if (strncmp(iri, "file:///", 8) == 0)
-            err = add_candidate(out, iri + strlen("file://"), bytes_left);
+            err = add_candidate_url(out, iri, bytes_left);
     }
     for (size_t i = 0; i < count && err == FC_OK; i++)
         if (out->files[i].used)

@@ -120,6 +120,12 @@ has out '2 violations'
 validate 2 shapes.ttl --shapes data.ttl
 has err 'data.ttl has no SHACL shapes'
 
+# a relative import, in a folder whose URL has escapes
+mkdir -p 'a b+c/sub'
+echo "$prefixes ex:p owl:imports <sub/s.ttl> . ex:s sh:targetNode ex:a ." >'a b+c/m.ttl'
+cp shapes.ttl 'a b+c/sub/s.ttl'
+validate 3 data.ttl --shapes 'a b+c/m.ttl'
+
 # imports: missing, mapped, by file name, by ontology IRI
 mkdir profile
 echo "$prefixes ex:p owl:imports <https://e.example/v1/core> . ex:s sh:targetNode ex:a ." >profile/p.ttl
