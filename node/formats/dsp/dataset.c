@@ -183,7 +183,7 @@ static enum fc_dsp_outcome write_policies(struct fc_dsp_writing *w, struct fc_sp
     w->err = fc_dsp_policies_write(&w->scratch, w->node, &w->own, w->offer->key, &policies);
     if (policies.written > 0) {
         fc_json_made(w->json, "hasPolicy", fc_buf_span(&policies.offers));
-    } else if (policies.count == 0 && default_policy.len > 0) {
+    } else if (w->err == FC_OK && policies.count == 0 && default_policy.len > 0) {
         w->err = fc_dsp_policy_default_write(w->json, default_policy, w->offer->key);
     } else {
         outcome = policies.count == 0 ? FC_DSP_NO_POLICY : FC_DSP_FOREIGN;

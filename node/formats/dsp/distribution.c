@@ -154,9 +154,11 @@ static const char *look_up_endpoint(struct fc_dsp_writing *writer,
         return NULL;
     enum fc_err err = entries->endpoint(entries->ctx, service->id, &found);
     fc_buf_append(&found, "", 1);
-    if (err == FC_OK && !found.failed)
+    if (err == FC_OK)
+        err = fc_buf_check(&found);
+    if (err == FC_OK)
         endpoint = fc_dsp_scratch_join(&writer->scratch, (const char *)found.data, "");
-    if (err != FC_E_MISSING)
+    if (writer->err == FC_OK && err != FC_E_MISSING)
         writer->err = err;
     fc_buf_finish(&found);
     return valid_url_or_null(endpoint);

@@ -230,7 +230,8 @@ bool fc_xml_is_repeated(struct fc_xml_map *map, const char *key)
 {
     char label[24];
     fc_rdf_id id;
-    map->err = fc_rdf_intern_iri(map->rdf, key, &id);
+    if (map->err == FC_OK)
+        map->err = fc_rdf_intern_iri(map->rdf, key, &id);
     if (map->err != FC_OK)
         return false;
     fc_rdf_format(label, sizeof label, "described/%u", id);

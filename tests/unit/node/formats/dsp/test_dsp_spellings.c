@@ -145,6 +145,41 @@ static void test_other_vocabularies_use_the_description(void **state)
     expect(document, "'dcat:accessURL':{'@id':'https://x.example/2'}");
 }
 
+static enum fc_err fail_first_lookup(void *ctx, const char *id, struct fc_buf *endpoint)
+{
+    unsigned *lookups = ctx;
+    fc_buf_append(endpoint, id, strlen(id));
+    return (*lookups)++ == 0 ? FC_E_IO : FC_OK;
+}
+
+static enum fc_err find_no_content(void *ctx, const char *id, struct fc_buf *content)
+{
+    (void)ctx, (void)id, (void)content;
+    return FC_E_MISSING;
+}
+
+static void a_failed_lookup_fails_the_dataset(void **state)
+{
+    const struct fc_span content = fc_span_str(
+        "{\"@context\":\"http://www.w3.org/ns/odrl.jsonld\",\"@id\":\"urn:d\","
+        "\"@type\":\"dcat:Dataset\",\"hasPolicy\":{\"permission\":{\"action\":\"use\"}},"
+        "\"dcat:distribution\":[{\"dcat:accessService\":{\"@id\":\"https://a.example/\"}},"
+        "{\"dcat:accessService\":{\"@id\":\"https://b.example/\"}}]}");
+    unsigned lookups = 0;
+    const struct fc_dsp_entries entries = {fail_first_lookup, find_no_content, NULL, &lookups};
+    const struct fc_hash owner = {{1}};
+    struct fc_buf out = {0};
+    struct fc_dsp_offer offer;
+    enum fc_dsp_outcome outcome;
+    (void)state;
+    assert_int_equal(fc_dsp_offer_read(fc_span_str("urn:d"), &owner, content, &offer, &outcome),
+                     FC_OK);
+    offer.entries = &entries;
+    assert_int_equal(fc_dsp_dataset_write(&offer, fc_span_str(""), true, &out, &outcome), FC_E_IO);
+    fc_buf_finish(&out);
+    fc_dsp_offer_finish(&offer);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -152,6 +187,7 @@ int main(void)
         cmocka_unit_test(test_restrictions_stated_elsewhere_are_kept),
         cmocka_unit_test(test_odrl_terms_need_no_context),
         cmocka_unit_test(test_other_vocabularies_use_the_description),
+        cmocka_unit_test(a_failed_lookup_fails_the_dataset),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

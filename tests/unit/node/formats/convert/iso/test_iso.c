@@ -9,6 +9,7 @@
 #include <stdio.h>
 
 #include "node/formats/convert/iso/record.h"
+#include "node/formats/convert/xml_map/xml_map.h"
 #include "store/rdf/graph/names.h"
 #include "tests/support/data.h"
 
@@ -216,6 +217,17 @@ static void links_and_extents_mean_what_they_say(void **state)
     fc_catalogue_finish(&c);
 }
 
+static void the_check_for_repeats_keeps_an_error(void **state)
+{
+    struct fc_rdf *graph;
+    (void)state;
+    assert_int_equal(fc_rdf_create(&graph), FC_OK);
+    struct fc_xml_map map = {.rdf = graph, .err = FC_E_BOUND};
+    assert_false(fc_xml_is_repeated(&map, "urn:a"));
+    assert_int_equal(fc_xml_map_finish(&map), FC_E_BOUND);
+    fc_rdf_destroy(graph);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -225,6 +237,7 @@ int main(void)
         cmocka_unit_test(the_first_title_of_a_csw_record_is_the_main_one),
         cmocka_unit_test(a_response_with_bad_records),
         cmocka_unit_test(rdf_is_not_claimed),
-        cmocka_unit_test(a_real_series_in_iso_19115_3)};
+        cmocka_unit_test(a_real_series_in_iso_19115_3),
+        cmocka_unit_test(the_check_for_repeats_keeps_an_error)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
