@@ -164,6 +164,14 @@ static void add_jurisdictions_of_role(struct fc_row_builder *builder, unsigned r
     }
 }
 
+static bool repeats_country(const struct fc_desc_jurisdiction *items, uint32_t at)
+{
+    for (uint32_t i = 0; i < at; i++)
+        if (items[i].country && strcmp(items[i].country, items[at].country) == 0)
+            return true;
+    return false;
+}
+
 static void add_countries_to_card(struct fc_row_builder *builder)
 {
     enum { ON_CARD = 6 };
@@ -177,12 +185,11 @@ static void add_countries_to_card(struct fc_row_builder *builder)
             has_unknown = true;
             continue;
         }
-        bool is_listed = false;
-        for (uint32_t k = 0; !is_listed && k < count; k++)
-            is_listed = strcmp(countries[k], country) == 0;
-        if (!is_listed && count < ON_CARD)
+        if (repeats_country(jurisdictions->items, i))
+            continue;
+        if (count < ON_CARD)
             countries[count++] = country;
-        else if (!is_listed)
+        else
             omitted++;
     }
 

@@ -166,6 +166,23 @@ static void codes_have_names_or_are_left_out(void **state)
     assert_row(&about, "fr", "coverage", "France, Afrique, Alicante");
 }
 
+static void a_card_counts_each_country_once(void **state)
+{
+    static const struct fc_desc_jurisdiction items[] = {
+        {.country = "AT"}, {.country = "BE"}, {.country = "DE"}, {.country = "FR"},
+        {.country = "IT"}, {.country = "PL"}, {.country = "US"}, {.role = 1, .country = "US"}};
+    const struct fc_description about = {.jurisdictions = {items, 8}};
+    struct fc_fact_rows rows = rows_of(&about, "en");
+    const char *more = NULL;
+    (void)state;
+    for (uint32_t i = 0; i < rows.count && !more; i++)
+        if (rows.list[i].card.count > 0)
+            more = strchr(rows.list[i].card.items[0], '+');
+    assert_non_null(more);
+    assert_string_equal(more, "+1");
+    fc_fact_rows_finish(&rows);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -174,6 +191,7 @@ int main(void)
         cmocka_unit_test(rows_become_markup),
         cmocka_unit_test(a_dataset_without_a_licence_says_so),
         cmocka_unit_test(codes_have_names_or_are_left_out),
+        cmocka_unit_test(a_card_counts_each_country_once),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
