@@ -28,9 +28,13 @@ void fc_html_size(const struct fc_value_writer *writer, uint64_t bytes)
         scale *= 1000;
 
     /* Round to one decimal, or to a whole number from 10 upwards. */
-    uint64_t tenths = unit == 0 ? bytes * 10 : (bytes / (scale / 100) + 5) / 10;
-    if (tenths >= 100)
-        tenths = (tenths + 5) / 10 * 10;
+    uint64_t tenths;
+    if (unit == 0)
+        tenths = bytes * 10;
+    else if (bytes / scale < 10)
+        tenths = (bytes / (scale / 100) + 5) / 10;
+    else
+        tenths = (bytes / (scale / 10) + 5) / 10 * 10;
     fc_locale_append_number(writer->words, (double)tenths / 10, &number);
     fc_markup(writer->out, NULL, "%.*s\u00a0%s", FC_SPAN_ARGS(number), units[unit]);
     fc_buf_finish(&number);

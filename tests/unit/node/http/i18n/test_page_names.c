@@ -73,11 +73,9 @@ static void sizes_are_rounded(void **state)
     static const struct {
         uint64_t bytes;
         const char *told;
-    } cases[] = {{999, "999\u00a0B"},
-                 {1000, "1\u00a0kB"},
-                 {1250000, "1,3\u00a0MB"},
-                 {52400, "52\u00a0kB"},
-                 {UINT64_MAX, "18\u00a0EB"}};
+    } cases[] = {{999, "999\u00a0B"},     {1000, "1\u00a0kB"},   {1250000, "1,3\u00a0MB"},
+                 {9950, "10\u00a0kB"},    {10450, "10\u00a0kB"}, {10500, "11\u00a0kB"},
+                 {999499, "999\u00a0kB"}, {52400, "52\u00a0kB"}, {UINT64_MAX, "18\u00a0EB"}};
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct fc_buf out = {0};
