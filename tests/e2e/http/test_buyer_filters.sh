@@ -78,6 +78,8 @@ count_of() { # FACET VALUE
 counts="$(count_of hosting-only EU) $(count_of jurisdiction-only EU) $(count_of certified hds)"
 [ "$counts" = '4 2 1' ] || fail "the counts differ from the hits: $counts"
 search 'price_max=cheap' | grep -qF '10 EUR/month' || fail "price_max=cheap has no remedy"
+curl -fsS "$url/search?q=offer" >"$SCRATCH/form.html"
+grep -q 'name="lifecycle" value="retired"' "$SCRATCH/form.html" || fail "the form has no status filter"
 
 # A word that only looks like a filter is searched for as text, with a note.
 note_of() { curl -sG "$url/v1/search" --data-urlencode "q=$1" | jq -r '.note_code // ""'; }
