@@ -7,6 +7,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "node/http/i18n/messages.h"
 #include "node/http/offers/offers.h"
 #include "node/http/offers/sheet_plan.h"
 #include "node/http/server/keyless_members.h"
@@ -336,6 +337,9 @@ static bool read_options(struct fc_http_call *call, struct upload *upload)
          * the group may need two more. */
         upload->batch_offers = upload->batch_offers > 6 ? upload->batch_offers / 2 - 2 : 1;
     }
+
+    char languages[FC_LANGUAGE_LIST_BYTES];
+    fc_languages_read(fc_span_str(""), fc_http_header(call, "Accept-Language"), languages);
     upload->plan.options = (struct fc_sheet_options){
         .base = fc_sheet_base(&upload->participant, upload->base),
         .publisher = upload->publisher,
@@ -345,7 +349,7 @@ static bool read_options(struct fc_http_call *call, struct upload *upload)
         .participant = &upload->participant,
         .force = force,
         .audience_stated = audience_stated,
-        .locale = fc_offers_locale(fc_http_header(call, "Accept-Language")),
+        .locale = fc_offers_locale(languages),
     };
     return true;
 }

@@ -23,9 +23,10 @@ def fedcat(*words):
         stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
 
 
-def request(method, path, body=None, token=None):
+def request(method, path, body=None, token=None, extra_headers=()):
     """Returns the status and the text of the response."""
     headers = {"Content-Type": "application/json"} if body is not None else {}
+    headers.update(extra_headers)
     if token:
         headers["Authorization"] = f"Bearer {token}"
     link = http.client.HTTPConnection(NODE.hostname, NODE.port, timeout=60)

@@ -273,6 +273,15 @@ class Writes(unittest.TestCase):
             request("POST", f"{path}?{query}&plan={plan['plan']}", sheet, OWNER)
             self.assertEqual(self.outcome(), outcome)
 
+    def test_preview_follows_language_weights(self):
+        def preview(languages):
+            headers = {"Accept-Language": languages}
+            sheet = f"ID,Title,Description\n{KEY},after,Text\n"
+            return request("POST", f"{ACCOUNT}/sheet/preview", sheet, OWNER, headers)
+        self.prepare("new", dataset)
+        self.assertNotEqual(preview("de"), preview("fr"))
+        self.assertEqual(preview("de;q=0.1, fr"), preview("fr"))
+
     def test_mistakes_for_the_audience(self):
         """Publishing cannot be recalled, so they are refused before anything else happens."""
         entry, before = self.prepare("public", credential), version()
