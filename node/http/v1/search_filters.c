@@ -144,7 +144,8 @@ static bool read_price_max(struct reader *reader)
         snprintf(text, sizeof text, "<=%.*s%s", (int)given.len, (const char *)given.data,
                  memchr(given.data, '/', given.len) ? "" : "/month");
     char *comma = strchr(text, ',');
-    if (comma && strspn(comma + 1, "0123456789") != 3) /* a decimal comma */
+    /* A comma before three digits may separate thousands, unless the amount starts with "0,". */
+    if (comma && (strspn(comma + 1, "0123456789") != 3 || strncmp(text, "<=0,", 4) == 0))
         *comma = '.';
     if (len < 0 || (size_t)len >= sizeof text || !fc_range_price_read(fc_span_str(text), &range))
         return refuse(reader, "price_max",

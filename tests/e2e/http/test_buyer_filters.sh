@@ -71,6 +71,8 @@ asks 'hosting-only=DE&hosting-only=FR' 'linked sovereign'
 asks 'certified=secnumcloud&jurisdiction-only=EU&exit=stated&category=storage' sovereign
 asks 'price=paid&price_max=8,50+EUR/month' subsidiary
 asks 'price=paid&price_max=1' ''
+asks 'price=paid&price_max=0,999+EUR/hour' lapsed
+asks 'price=paid&price_max=0,005+EUR/hour' ''
 count_of() { # FACET VALUE
     search "facets=$1&facet_values=50" |
         jq --arg value "$2" '.facets[].values[] | select(.value == $value) | .count'
