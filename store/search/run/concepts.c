@@ -1,11 +1,22 @@
 /* Concept search: finds the documents that mention a thesaurus concept in any language, and adds
- * them to a query word's unit. A unit has FC_PLACES sets of documents: one per tier for the word
- * itself, then one per tier for its synonyms, then two for related concepts. */
+ * them to a query word's unit.
+ *
+ * A tier is the field in which a word occurs: name, keyword, provider, text or detail, from the
+ * most important on. A unit (struct fc_unit) holds a query word's documents, in these sets of
+ * `tiers`:
+ * - [tier]: those with the word itself;
+ * - [FC_TIERS + tier]: those with a synonym or translation;
+ * - [FC_PLACE_NEAR] and [FC_PLACE_FAR]: those with a related concept, in the name or elsewhere.
+ *   They only give partial hits, which fill up a short page.
+ *
+ * A word of the thesaurus is `loose` if it is ambiguous, and a `variant` if an earlier word has the
+ * same index terms. A "part" of a search reads one replica. */
 #include "store/search/run/priv.h"
 
+/* Which of a concept's words are searched for. */
 enum concept_use {
     ITSELF,    /* its unambiguous words */
-    NARROWER,  /* the same, for a kind of the concept that was asked for */
+    NARROWER,  /* the same, for a subtype of the concept that was asked for */
     AMBIGUOUS, /* its ambiguous words */
 };
 
@@ -70,6 +81,8 @@ static enum fc_err get_postings(struct fc_search_run *run, uint16_t concept, enu
     struct fc_cache *cache = &run->memory->concepts;
     const uint16_t key[2] = {concept, use == AMBIGUOUS};
     bool bypass_cache = run->query->declined_count > 0;
+    /* On a search's first use, tell the cache which commit is being searched, so that it drops the
+     * postings of any other. */
     if (!bypass_cache && !run->has_concepts) {
         fc_cache_enter(cache, run->number);
         run->has_concepts = true;
@@ -86,7 +99,9 @@ static enum fc_err get_postings(struct fc_search_run *run, uint16_t concept, enu
     return *postings ? FC_OK : FC_E_NOMEM;
 }
 
-/* Adds the forms that highlight and explain a word's matches. */
+/* Registers a word's space-separated index terms as "forms", which are later looked for in the
+ * hits' texts to highlight and explain them. fc_run_mark appends one form, and tags it with
+ * `run->origin`. The first form of a phrase records how many more follow. */
 static void add_forms(struct fc_search_run *run, const struct fc_concept_word *word,
                       enum fc_query_via via, struct fc_span terms)
 {
@@ -173,6 +188,8 @@ static enum fc_err add_concept(struct fc_search_run *run, uint16_t concept, enum
     return err;
 }
 
+/* Adds the documents with the concept's words, or those of its subtypes, as synonyms of the query
+ * word `typed`. */
 enum fc_err fc_run_concept(struct fc_search_run *run, uint16_t concept, struct fc_span typed,
                            struct fc_unit *unit)
 {
@@ -182,6 +199,7 @@ enum fc_err fc_run_concept(struct fc_search_run *run, uint16_t concept, struct f
     return err;
 }
 
+/* Adds the documents with one word to the unit's synonyms, unless the query excludes that word. */
 enum fc_err fc_run_synonym(struct fc_search_run *run, const struct fc_concept_word *word,
                            struct fc_span typed, struct fc_unit *unit)
 {
@@ -199,6 +217,8 @@ enum fc_err fc_run_synonym(struct fc_search_run *run, const struct fc_concept_wo
     return err;
 }
 
+/* For the catalogue's languages in which `concept` has no word, uses the words of `broader` as
+ * synonyms instead. */
 enum fc_err fc_run_broader(struct fc_search_run *run, uint16_t concept, uint16_t broader,
                            struct fc_span typed, struct fc_unit *unit)
 {
@@ -222,8 +242,8 @@ static enum fc_err add_related(struct fc_search_run *run, uint16_t concept, enum
     return add_concept(run, concept, use, NULL, unit);
 }
 
-/* Whether another word of the query means a related concept, or is related to it too. One word of a
- * document must not count for both. */
+/* Whether another word of the query means the concept `related`, or is related to it too. One word
+ * of a document must not count for both. Units with the same `group` belong to one phrase. */
 static bool is_shared(const struct fc_search_run *run, const struct fc_unit *unit, uint16_t related)
 {
     for (const struct fc_unit *other = run->units; other < run->units + run->unit_count; other++) {
@@ -239,6 +259,8 @@ static bool is_shared(const struct fc_search_run *run, const struct fc_unit *uni
     return false;
 }
 
+/* Adds as related: the ambiguous words of the unit's concept, what the word means outside its
+ * phrase (`alone`), and the concepts that the thesaurus lists as near. */
 static enum fc_err add_near_concepts(struct fc_search_run *run, struct fc_unit *unit)
 {
     struct fc_concept concept = fc_concept(unit->concept);
@@ -260,6 +282,8 @@ static enum fc_err add_narrower(struct fc_search_run *run, struct fc_unit *unit)
     return err;
 }
 
+/* Fills every unit's sets of related concepts. `others` are a word's uncertain or broader meanings,
+ * and are set only for words of the search box, which are marked `needed`. */
 enum fc_err fc_run_near(struct fc_search_run *run, bool narrower)
 {
     enum fc_err err = FC_OK;

@@ -1,6 +1,11 @@
-/* Explains a hit: for each query word (a unit), the field and the word that matched it, and the
- * expansion that led there. The index only knows the tier, so the hit's texts are searched for the
- * word's forms: the stems, prefixes and synonyms that the search looked up. */
+/* Explains a hit: for each query word, the field and the word that matched it, and the expansion
+ * that led there. For example, "hospital" matched "Krankenhaus" in the name, as a synonym.
+ *
+ * A query word's unit (struct fc_unit) only tells in which tier, or field, a document matched. So
+ * the hit's texts are searched for the word's forms: the stems, prefixes and synonyms that the
+ * search looked up. `run->forms` has those of all words. For each, `run->origins` says how it was
+ * derived (`via`) and from which query word or phrase (`group`). A synonym of several words has
+ * consecutive forms, and `following` in the first counts the others. */
 #include <string.h>
 
 #include "store/search/run/priv.h"
@@ -17,6 +22,8 @@ struct search {
     struct fc_firsts firsts; /* the first letters of the wanted forms */
 };
 
+/* Whether a word of a text is form `i`, or has it as its stem or prefix. A form that has a language
+ * of its own is stemmed in that, instead of the text's. */
 static bool matches_form(const struct fc_search_run *run, uint32_t i, int language,
                          const struct fc_word *word)
 {
@@ -32,6 +39,8 @@ static bool matches_form(const struct fc_search_run *run, uint32_t i, int langua
            fc_span_eq(fc_stem(run->index->analyser->stemmer, language, text), wanted);
 }
 
+/* Whether form `i` occurs anywhere inside the word. Phrases, and forms of one or two bytes, do not
+ * count. */
 static bool contains_form(const struct fc_search_run *run, uint32_t i, const struct fc_word *word)
 {
     const struct fc_form *form = &run->forms[i];
@@ -126,10 +135,12 @@ static bool find_in_tier(const struct search *search, const struct fc_cached_hit
     }
     if (tier == FC_TIER_PROVIDER) /* its name may come from another entry or a certificate */
         return find_in_text(search, hit->provider, cached->language);
+    /* The entry's key is indexed in the detail tier. */
     search->reason->field = fc_span_str("key");
     return tier == FC_TIER_DETAIL && find_in_text(search, hit->key, cached->language);
 }
 
+/* Tries the filter values that the query word names, such as the country for "France". */
 static bool find_property(const struct search *search, uint32_t doc)
 {
     struct fc_search_run *run = search->run;
@@ -145,9 +156,11 @@ static bool find_property(const struct search *search, uint32_t doc)
     return false;
 }
 
-/* Starts at the tier of `place` (see FC_PLACES), which gave the score. Less certain matches score
- * as a lower tier than the one they are in, so the other tiers are tried next. The last resort is
- * the first word of a phrase by itself. */
+/* `place` is the unit's set that gave the document its score: `tier` for the word itself, FC_TIERS
+ * + `tier` for a synonym, and from FC_PLACE_NEAR on for a related concept. That tier is searched
+ * first, or the name for a related concept. Less certain matches score as a lower tier than the one
+ * they are in, so the other tiers are tried next, and the insides of words. The last resort is the
+ * first word of a phrase by itself. */
 static bool find_reason(struct search *search, const struct fc_cached_hit *cached,
                         const struct fc_query_hit *hit, uint32_t doc, unsigned place)
 {

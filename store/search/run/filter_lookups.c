@@ -1,5 +1,6 @@
-/* Finds the documents that have a filter term (store/index/analyser/filter_values.h). The functions
- * are described in priv.h. */
+/* Finds the documents that have a filter term: an index term that is used for filtering, but is not
+ * counted in a facet. It consists of a byte for its kind and a value
+ * (store/index/analyser/filter_values.h). Each function adds its matches to `docs`. */
 #include "store/index/analyser/filter_values.h"
 #include "store/search/run/priv.h"
 
@@ -10,6 +11,8 @@ enum fc_err fc_run_filter_term(struct fc_search_run *run, unsigned kind, struct 
     return fc_run_item(run, FC_TAG_FILTER, fc_span(item.bytes, item.len), docs);
 }
 
+/* Finds the documents that have `text` as a value of the facet, or as another name for one. Other
+ * names are filter terms whose kind is the facet. */
 enum fc_err fc_run_named_value(struct fc_search_run *run, enum fc_facet facet, struct fc_span text,
                                struct fc_docs *docs)
 {
@@ -23,6 +26,8 @@ enum fc_err fc_run_named_value(struct fc_search_run *run, enum fc_facet facet, s
     return fc_run_filter_term(run, facet, value, docs);
 }
 
+/* Finds the documents with a term of this kind whose value passes `test`. It scans the index's rows
+ * chunk by chunk, and then the documents that are not merged into them yet. */
 enum fc_err fc_run_tested_terms(struct fc_search_run *run, uint8_t kind,
                                 bool (*test)(struct fc_span value, const void *ctx),
                                 const void *ctx, struct fc_docs *docs)

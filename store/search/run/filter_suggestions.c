@@ -1,5 +1,10 @@
 /* Query words that name a filter's value: "Frankreich", "CSV", "certified". They also match the
- * entries that have the value, and the result suggests the filter. */
+ * entries that have the value, and the result suggests the filter.
+ *
+ * While the words are matched, fc_run_named records each such value and its documents as a
+ * "property" in `run->properties`. Afterwards, fc_run_suggest turns those that any match has into
+ * suggestions. A unit holds one query word's documents, and its `group` number links it to its
+ * properties. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -24,6 +29,7 @@ static const struct {
     {"Parquet", FC_QUERY_FORMAT, "PARQUET"},
 };
 
+/* Adds the documents that have any label: the empty prefix matches all of the facet's values. */
 static enum fc_err find_labelled_docs(struct fc_search_run *run, const void *ctx,
                                       struct fc_docs *docs)
 {
@@ -99,13 +105,15 @@ static void find_names(struct fc_span text, struct names *names)
         names->language = fc_language_named(text);
 }
 
-/* An inflected name ("w Polsce") is recognised by its concept. */
+/* Adds to the unit the documents with any filter value that the word names. */
 enum fc_err fc_run_named(struct fc_search_run *run, struct fc_span typed, uint16_t concept,
                          struct fc_unit *unit)
 {
     struct names names = {0}, of_concept = {0};
     struct fc_span name = concept != FC_CONCEPT_NONE ? fc_concept(concept).name : fc_span_str("");
     find_names(typed, &names);
+    /* An inflected name ("w Polsce") is recognised through its concept's English name. A theme
+     * counts only if the typed text itself names it. */
     if (name.len > 0 && !names.country && !names.language && !names.kind) {
         find_names(name, &of_concept);
         of_concept.theme = names.theme;
@@ -144,6 +152,9 @@ static bool names_filter(const struct fc_search_run *run, const struct fc_unit *
     return false;
 }
 
+/* Returns the documents that have a query word which names no filter: "storage", but not
+ * "certified" or "EU". Related concepts, the sets from FC_PLACE_NEAR on, do not count. The caller
+ * destroys the result, which is NULL if out of memory. */
 struct fc_docs *fc_run_subject_docs(const struct fc_search_run *run)
 {
     struct fc_docs *docs = fc_docs_create();
@@ -214,19 +225,24 @@ static enum fc_err suggest_properties(struct fc_search_run *run)
             add_suggestion(run->result, (struct fc_query_filter){property->typed, property->field,
                                                                  value, count});
         } else {
+            /* The word stands for any label, so suggest the most frequent ones. */
             err = suggest_values(run, property->typed, FC_FACET_LABEL, 1);
         }
     }
     return err;
 }
 
-/* Without complete hits there are no facets, so the partial hits' kinds are suggested too. */
+/* Fills in the result's suggested filters. They normally come from the complete matches. If the
+ * page has only partial hits, which lack some of the words, the best of those are used. There are
+ * no facets then, so their kinds are suggested too. */
 enum fc_err fc_run_suggest(struct fc_search_run *run)
 {
     struct fc_docs *found = run->found, *levels[FC_UNITS_MAX + 1];
     if (run->result->total > 0 || run->result->hit_count == 0 || !run->base)
         return suggest_properties(run);
 
+    /* `run->base` has the matches of the query without its search box words. Of those, `levels[n]`
+     * gets the ones with at least n of the words. */
     enum fc_err err = fc_run_by_word_count(run, run->base, levels);
     uint32_t words_max = run->unit_count;
     while (err == FC_OK && words_max > 0 && fc_docs_count(levels[words_max]) == 0)

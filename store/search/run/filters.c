@@ -1,5 +1,10 @@
 /* Filters on an entry's description: licence, format, place, dates, price and the like. The keep_
- * functions narrow `docs` to those that match; the others add their matches to it. */
+ * functions narrow `docs` to those that match; the others add their matches to it.
+ *
+ * Named values are looked up as index terms. Dates, coordinates and prices are stored in columns of
+ * one number per document, and fc_run_narrow keeps the documents whose number is in a range. For an
+ * entry with several periods or areas, the columns hold only their overall extent. Extra terms for
+ * its gaps or single areas then refine the result. */
 #include <string.h>
 
 #include "store/index/analyser/filter_values.h"
@@ -82,6 +87,7 @@ static enum fc_err keep_covering(struct fc_search_run *run, uint32_t low, uint32
     return err;
 }
 
+/* Encodes days since 1970 as a column value. That is at least 1, because 0 means no value. */
 static uint32_t column_of_day(int32_t day)
 {
     int64_t value = (int64_t)day + FC_DAY_ZERO;
@@ -100,6 +106,8 @@ static enum fc_err keep_dated(struct fc_search_run *run, const struct fc_query_t
     int32_t low = term->low, high = term->high;
     if (term->match != FC_QUERY_RANGE && !fc_range_days(fc_run_value(run, term), &low, &high))
         return FC_E_ARG;
+    /* FC_QUERY_TIME has no column in the table. It falls through only with a reversed range, which
+     * matches nothing in any column. */
     if (term->field == FC_QUERY_TIME && low <= high)
         return keep_covering(run, column_of_day(low), column_of_day(high), docs);
     return fc_run_narrow(run, columns[term->field], column_of_day(low), column_of_day(high), docs);
@@ -109,6 +117,7 @@ static enum fc_err keep_dated(struct fc_search_run *run, const struct fc_query_t
 static enum fc_err add_overlapping(struct fc_search_run *run, const struct fc_docs *candidates,
                                    int64_t west, int64_t east, struct fc_docs *docs)
 {
+    /* Column values start at 1, so a range that was shifted below that overlaps nothing. */
     if (east < 1)
         return FC_OK;
     struct fc_docs *overlapping = fc_docs_copy(candidates);
@@ -148,6 +157,7 @@ static enum fc_err keep_with_area(struct fc_search_run *run, const struct fc_col
         return FC_E_NOMEM;
     struct fc_docs *covering = fc_docs_create();
     enum fc_err err = FC_E_NOMEM;
+    /* The area term without a value marks the documents that have several areas. */
     if (covering)
         err = fc_run_filter_term(run, FC_FILTER_AREA, (struct fc_span){0}, unconfirmed);
     fc_docs_and(unconfirmed, docs);
@@ -264,8 +274,10 @@ enum fc_err fc_run_filter(struct fc_search_run *run, const struct fc_query_term 
     const bool is_date_or_bbox = (unsigned)facet == FC_FACETS;
     if (is_date_or_bbox || (facet == FC_FACET_PRICE && fc_range_price_read(value, &range)))
         return add_by_narrowing(run, term, docs);
+    /* Such a field asks that all of an entry's countries lie in a given set. */
     if (fc_query_is_set(term->field))
         return fc_run_only_places(run, term, 1, docs);
+    /* A place that was typed, rather than chosen, also matches by the words of its name. */
     bool by_words =
         (facet == FC_FACET_PLACE || facet == FC_FACET_HOSTING) && term->match == FC_QUERY_WORD;
     enum fc_err err = fc_run_filter_value(run, facet, value, docs);

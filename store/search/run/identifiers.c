@@ -1,3 +1,6 @@
+/* A column has one big-endian 32-bit value per document, and is stored in pages of FC_COLUMN_PAGE
+ * documents. Those in `run->pending` are not merged into the pages yet, and are checked separately.
+ * `run->found` is the set of matches. */
 #include "store/search/run/identifiers.h"
 
 #include <string.h>

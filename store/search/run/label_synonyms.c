@@ -5,7 +5,8 @@
 #include "store/index/thesaurus/concepts.h"
 #include "store/search/run/priv.h"
 
-/* The words that a label covers, as they were typed. */
+/* Joins the words that a label covers, as they were typed. The parts of a compound all point to the
+ * same typed word, which is copied once. */
 static struct fc_span join_label_text(const struct fc_label_match *match, char out[UINT8_MAX])
 {
     size_t len = 0;
@@ -48,6 +49,8 @@ enum fc_err fc_label_synonyms_add(struct fc_search_run *run, struct fc_run_label
 {
     const struct fc_label_match *match = &labels->matches[word];
     enum fc_err err = FC_OK;
+    /* If a label starts at this word, look up its synonyms once. `labels->found` keeps their
+     * documents for all of the label's words, which end before number `labels->end`. */
     if (match->words > 0) {
         char text[UINT8_MAX];
         struct fc_span typed = join_label_text(match, text);
@@ -57,6 +60,7 @@ enum fc_err fc_label_synonyms_add(struct fc_search_run *run, struct fc_run_label
             err = add_concept(run, match->concepts[i], typed, &labels->found);
     }
 
+    /* If the current label covers this word, add each of its sets of documents to the word's. */
     for (unsigned place = 0; place < FC_PLACES && word < labels->end && err == FC_OK; place++) {
         const struct fc_docs *docs = labels->found.tiers[place];
         if (!docs)

@@ -1,5 +1,10 @@
-/* Finds the documents whose certificates are not valid at the time of a search. The index has a
- * term for each such period, or lapse (store/index/analyser/certificate_terms.c). */
+/* Finds the documents whose certificates, such as ISO 27001, are not valid at the time of a search.
+ *
+ * The index cannot know that time. So it lists a document under every scheme that it claims, and
+ * has an extra term for each "lapse": a range of days in which it has no valid certificate of that
+ * scheme (store/index/analyser/certificate_terms.c). A certificate for 2025 gives two: one from
+ * INT32_MIN to the end of 2024, and one from 2026 to INT32_MAX. A search subtracts the documents
+ * with a lapse that includes today. */
 #include "store/index/analyser/filter_values.h"
 #include "store/search/run/priv.h"
 
@@ -51,6 +56,8 @@ static enum fc_err add_merged_lapses(struct fc_search_run *run, uint32_t chunk,
     while (
         fc_kv_scan_next(&scan) &&
         fc_lapse_read(fc_span(scan.key.data + item_offset, scan.key.len - item_offset), &lapse)) {
+        /* Lapses with an open start are sorted by their last day, descending, and the others by
+         * their first day. So after either of these cases, no later row includes today. */
         if (lapse.first > today || (lapse.first == INT32_MIN && lapse.last < today))
             break;
         if (today <= lapse.last)
@@ -86,6 +93,7 @@ static enum fc_err add_lapsed(struct fc_search_run *run, struct fc_span name,
     return err;
 }
 
+/* Removes from `docs` those that have no certificate of this name that is valid now. */
 enum fc_err fc_run_drop_lapsed(struct fc_search_run *run, struct fc_span name, struct fc_docs *docs)
 {
     struct fc_buf pending = {0};
@@ -121,6 +129,8 @@ static enum fc_err count_lapsed(struct fc_search_run *run, struct fc_span name,
     return err;
 }
 
+/* Subtracts the lapsed matches from the counts of the facet `certified`, and drops the values that
+ * have none left. */
 enum fc_err fc_run_uncount_lapsed(struct fc_search_run *run, struct fc_tally *tally)
 {
     struct fc_buf pending = {0};
