@@ -1,4 +1,10 @@
-/* Phrase matching. The index has no word positions, so candidate texts are read. */
+/* Phrase matching. The index has no word positions, so it only finds the documents that have all of
+ * a phrase's words. Their texts are then read to check the order, and `run->found`, the set of
+ * matches, is narrowed. There are two modes:
+ * - Normally, at most FC_PHRASE_DOCS_MAX documents are read. If there are more, none is checked,
+ *   and the result's total is marked as an upper bound (`at_most`).
+ * - With `run->slice`, any number are checked, over several searches that each have a budget of
+ *   bytes to read. The outcomes are kept in a shared cache (subset.h). */
 #include <string.h>
 
 #include "store/model/description/document.h"
@@ -9,7 +15,8 @@
 
 enum { DOCUMENT_COST_BYTES = 256 }; /* finding a document takes as long as reading this much */
 
-/* The two sets that are cached for a phrase, stored in place of the first two tiers. */
+/* A phrase has two cached sets: the documents that were read, and those that have it. The cache
+ * holds arrays of FC_TIERS sets, of which these use the first two. */
 enum { CHECKED, MATCHING };
 
 struct phrase_search {
@@ -65,6 +72,8 @@ static enum fc_err search_provider_name(struct fc_search_run *run, uint32_t doc,
         return FC_OK;
 
     enum fc_err err = fc_run_doc(run, doc, &row);
+    /* An offer that names no provider is attributed to the participant that published it. Otherwise
+     * the provider's "place" is looked up, which is the entry or certificate that describes it. */
     if (err == FC_OK && names_no_provider)
         err = fc_run_member_name(run, row.generation, &text.text);
     else if (err == FC_OK)
@@ -181,6 +190,8 @@ static enum fc_err read_slice(struct fc_search_run *run, const struct fc_query_t
 static enum fc_err keep_in_slices(struct fc_search_run *run, struct fc_phrase phrase)
 {
     const struct fc_query_term *term = &run->query->terms[phrase.term];
+    /* The cache key. `providers` is a digest that changes with the providers' names. Only the used
+     * part of `text` counts. */
     struct {
         uint64_t epoch, field, providers;
         char text[FC_QUERY_TEXT_BYTES_MAX];

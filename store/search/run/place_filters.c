@@ -10,6 +10,8 @@
 static const char *find_country(enum fc_facet facet, struct fc_span text)
 {
     const struct fc_span name = fc_facet_text(facet, text);
+    /* Up to three bytes are read as a code, and more as a name. If neither lookup knows the text,
+     * the one for sites is tried, but only for the EEA. */
     const char *country = name.len <= 3 ? fc_country_find(name) : fc_country_named(name);
     const char *group = country ? NULL : fc_country_of_site(name);
     return group && strcmp(group, "EEA") == 0 ? group : country;
@@ -69,6 +71,8 @@ static enum fc_err add_enclosing_services(struct fc_search_run *run, struct fc_s
     return lookup.err;
 }
 
+/* Adds the documents that have the place among the facet's values. A group such as the EU also
+ * matches each of its members. */
 enum fc_err fc_run_any_place(struct fc_search_run *run, enum fc_facet facet, struct fc_span text,
                              struct fc_docs *docs)
 {
@@ -126,6 +130,8 @@ static enum fc_err add_within(struct fc_search_run *run, const void *ctx, struct
     return err;
 }
 
+/* Adds the documents whose countries all lie in the set that the terms make together. The terms are
+ * all of one field. */
 enum fc_err fc_run_only_places(struct fc_search_run *run, const struct fc_query_term *terms,
                                size_t count, struct fc_docs *docs)
 {

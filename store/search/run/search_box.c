@@ -1,6 +1,13 @@
 /* Matches the words of a search box. Every word except stop words must match, itself or by a
- * synonym in any language. Each becomes a unit (struct fc_unit), which has its documents and its
- * weight for ranking. */
+ * synonym in any language. Several words may form a phrase of the thesaurus, such as "air quality".
+ * A synonym of the phrase then counts for each of them.
+ *
+ * Each word becomes a unit (struct fc_unit), which has its weight for ranking and its documents.
+ * These are kept by tier, the field that matched: name, keyword, provider, text or detail.
+ * `tiers[tier]` has those with the word itself, and `tiers[FC_TIERS + tier]` those with a synonym.
+ * The synonyms' sets end at FC_PLACE_NEAR.
+ *
+ * For word i, `typed->words[i]` says how it was typed, and `typed->senses[i]` what it means. */
 #include <string.h>
 
 #include "store/index/thesaurus/concepts.h"
@@ -40,13 +47,15 @@ static struct fc_span join_phrase_text(struct fc_typed_query *typed, size_t from
     return fc_run_keep(typed->run, fc_span(text, len));
 }
 
-/* Adds the documents that have word `i` itself. A part or a correction ranks like a synonym. */
+/* Adds the documents that have word `i` itself. If it is a part of a typed compound, or a spelling
+ * correction, they rank like those with a synonym. */
 static enum fc_err find_word(struct fc_typed_query *typed, size_t i, struct fc_unit *unit)
 {
     const struct fc_typed_word *source = &typed->words[i];
     const struct fc_word *word = &typed->senses[i].word;
     struct fc_search_run *run = typed->run;
     const bool is_derived = source->is_part || source->respelled;
+    /* The lookups record `run->origin` with each word, to explain the hits later. */
     if (is_derived) {
         run->origin.via = source->is_part ? FC_VIA_PART : FC_VIA_SPELLING;
         run->origin.expansion = fc_run_keep(run, fc_folded_text(word));
@@ -54,7 +63,9 @@ static enum fc_err find_word(struct fc_typed_query *typed, size_t i, struct fc_u
 
     /* Compounds go first, while the cursor is still at the word's page of the dictionary. */
     enum fc_err err = fc_run_compounds(run, fc_folded_text(word), unit);
-    if (typed->senses[i].concept != FC_CONCEPT_NONE) /* English "use" is not Catalan "ús" */
+    /* Stem a word of the thesaurus only in the languages that have it: English "use" is not Catalan
+     * "ús". A mask of 0 means all languages. */
+    if (typed->senses[i].concept != FC_CONCEPT_NONE)
         run->word_languages = fc_known_word(fc_folded_text(word)).languages;
     if (err == FC_OK)
         err = fc_run_word(run, FC_QUERY_WORD, word,
@@ -63,6 +74,8 @@ static enum fc_err find_word(struct fc_typed_query *typed, size_t i, struct fc_u
     if (err == FC_OK && is_derived)
         fc_tiers_merge(unit->tiers + FC_TIERS, unit->tiers);
 
+    /* Also search for what was actually typed: the whole compound, or the prefix of an unfinished
+     * word. */
     run->origin = (struct fc_origin){.group = run->origin.group, .language = -1};
     if (err == FC_OK && source->is_part)
         err = fc_run_word(run, FC_QUERY_WORD, &source->original, source->text, unit);
@@ -82,8 +95,10 @@ static uint32_t phrase_word_count(const struct fc_typed_query *typed, size_t i)
     return count;
 }
 
-/* The words of a phrase together weigh as much as one and a half. A word without translations is
- * counted in one language only, so it seems rarer than it is. */
+/* A word's weight is its rarity, with three adjustments:
+ * - The words of a phrase together weigh as much as one and a half.
+ * - A word without a concept gets 70%. It has no translations, so it seems rarer than it is.
+ * - A general word that only qualifies the subject, such as "monthly", gets a third. */
 static uint32_t weigh_unit(const struct fc_unit *unit, uint32_t rarity, uint32_t phrase_words)
 {
     uint32_t weight = phrase_words > 1 ? 3 * rarity / (2 * phrase_words) : rarity;
@@ -96,7 +111,9 @@ static uint32_t weigh_unit(const struct fc_unit *unit, uint32_t rarity, uint32_t
 static enum fc_err require_unit(struct fc_search_run *run, uint32_t phrase_words,
                                 struct fc_unit *unit)
 {
-    /* A synonym deep in a long text is too weak for a complete hit. */
+    /* Unite the sets of the word itself and of its synonyms, except the last: a synonym in the
+     * detail tier, deep in a long text, is too weak for a complete hit. `run->needs` keeps this
+     * union for each word. */
     struct fc_docs *docs = fc_docs_or_of(unit->tiers, FC_TIERS + FC_TIER_DETAIL);
     if (!docs)
         return FC_E_NOMEM;
@@ -122,6 +139,7 @@ static enum fc_err find_synonyms(struct fc_typed_query *typed, size_t i, struct 
     return err;
 }
 
+/* Narrows `run->found` to the documents that match all words of the search box. */
 enum fc_err fc_run_typed(struct fc_search_run *run)
 {
     struct fc_typed_query typed = {.run = run, .stemmer = run->index->analyser->stemmer};
@@ -130,6 +148,7 @@ enum fc_err fc_run_typed(struct fc_search_run *run)
     enum fc_err err = fc_typed_read_words(&typed);
     if (err != FC_OK || typed.count == 0)
         return err;
+    /* Keep the matches so far. Partial hits, which lack some of the words, are drawn from them. */
     run->base = fc_docs_copy(run->found);
     if (!run->base)
         return FC_E_NOMEM;
@@ -145,6 +164,7 @@ enum fc_err fc_run_typed(struct fc_search_run *run)
         struct fc_unit unit = {0};
         if (sense->is_stop_word)
             continue;
+        /* A new word or phrase starts here. */
         if (sense->phrase_offset == 0) {
             fc_unit_finish(&synonyms);
             fc_run_next_group(run);

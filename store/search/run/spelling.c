@@ -1,5 +1,11 @@
 /* Spelling correction for words that occur in no document. All words one edit away are generated
- * and looked up. If none exists, the dictionary is scanned for words two edits from a long one. */
+ * and looked up. If none exists, the dictionary is scanned for words two edits from a long one. The
+ * end of the file splits words that were run together.
+ *
+ * The dictionary is the index's sorted list of words; each replica ("part") of a search has its
+ * own. For each word it has the number of postings rows, one per field and range of documents,
+ * which serves as an estimate of its frequency. fc_known_word looks a word up in the thesaurus
+ * instead, and gives its `languages` there. */
 #include <string.h>
 
 #include "store/search/read/unmerged.h"
@@ -70,6 +76,7 @@ static enum fc_err consider_candidate(struct respelling *state, struct fc_span w
         !may_be_meant(state, word, rows, known.languages))
         return FC_OK;
 
+    /* A word of the thesaurus is accepted even if no document has it. */
     bool visible = known.languages != 0;
     enum fc_err err = is_visible(state->run, word, &visible);
     if (visible) {
@@ -173,6 +180,8 @@ static enum fc_err try_edits(struct respelling *state)
     const char *word = (const char *)state->word.data, *alphabet = alphabet_of(state->word);
     char swapped[2 * LETTER_BYTES_MAX];
     enum fc_err err = FC_OK;
+    /* `size` is the length in bytes of the letter at `at`, and `next` that of the following one.
+     * The last round is past the end of the word, where only insertion applies. */
     for (size_t at = 0, size; at <= state->word.len && err == FC_OK; at += size) {
         bool end = at == state->word.len;
         size = end ? 1 : letter_bytes_at(state->word, at);
@@ -291,6 +300,7 @@ static enum fc_err try_dictionary(struct respelling *state, const struct fc_sear
             if (err == FC_OK)
                 err = fc_kv_seek(part->cursor, fc_index_span(&from), &key, &row);
         }
+        /* After several hopeless words in a row, seek past all that have the current prefix. */
         steps = dead_prefix > 0 ? steps + 1 : 0;
         if (err == FC_OK && steps > STEPS) {
             struct fc_index_key next = key_after_prefix(indexed, dead_prefix);
@@ -303,6 +313,7 @@ static enum fc_err try_dictionary(struct respelling *state, const struct fc_sear
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
+/* Writes the best correction of a folded word to `out`. `*len` is 0 if there is none. */
 enum fc_err fc_run_respelled(struct fc_search_run *run, struct fc_span word, uint32_t languages,
                              char out[FC_WORD_BYTES_MAX], size_t *len)
 {
@@ -346,6 +357,8 @@ static enum fc_err weigh_cut(struct fc_search_run *run, struct fc_span word, siz
     return err;
 }
 
+/* Finds the best split of a word that may be two, such as "iso27001". Both halves must be known
+ * words. `*at` gets the offset of the second, or 0 if there is no such split. */
 enum fc_err fc_run_cut(struct fc_search_run *run, struct fc_span word, size_t *at)
 {
     enum { PART_MIN = 3 };

@@ -4,6 +4,9 @@
 #include "store/search/read/facet_tally.h"
 #include "store/search/run/priv.h"
 
+/* How the index stores a value: as an item under a tag. A facet has its own tag, and the item is
+ * just the value. A keyword has the tag FC_TAG_FILTER, and its item starts with a byte for that
+ * kind of term. */
 struct term {
     uint8_t tag;
     size_t value_offset; /* in the item */
@@ -34,10 +37,13 @@ enum fc_err fc_subset_keep_value(struct fc_replica *replica, unsigned facet, str
     struct fc_query_matches all = {0};
     struct fc_docs *with_value = fc_docs_create();
 
+    /* An empty query is opened only to get access to the index. */
     fc_query_init(&query);
     enum fc_err err = FC_E_NOMEM;
     if (with_value)
         err = fc_query_matches_open(replica, &query, &all);
+    /* fc_run_item finds all documents with an exact value. A prefix takes two steps: the documents
+     * that are not merged yet, and then each chunk of merged ones. */
     if (err == FC_OK && prefix)
         fc_run_pending(all.run, term.tag, item, true, with_value);
     else if (err == FC_OK)
@@ -75,6 +81,8 @@ static enum fc_err count_feed(void *ctx, const struct fc_replica_row *row)
     return err;
 }
 
+/* Counts within one chunk of document numbers. Each value has a row there, whose key ends in the
+ * value and which holds its documents. */
 static enum fc_err count_chunk(struct counting *counting, const struct term *term, uint32_t chunk)
 {
     const struct fc_index_key from =

@@ -1,5 +1,11 @@
 /* Finds the documents that contain one synonym. It counts only in texts of its own language
- * (English "gift" must not match German "Gift"), and several words count only as a phrase. */
+ * (English "gift" must not match German "Gift"), and several words count only as a phrase.
+ *
+ * Results are arrays with a set of documents for each tier, the field that has the word: name,
+ * keyword, provider, text and detail, in this order. A set may be NULL. Besides words and stems,
+ * the index has stems with a marker byte appended: FC_TERM_PART for a part of a compound,
+ * FC_TERM_END for a known word at one end of an otherwise unknown one, and FC_TERM_IN_URL for a
+ * word in a URL. */
 #include <string.h>
 
 #include "store/index/analyser/word_terms.h"
@@ -10,6 +16,8 @@
 static enum fc_err add_term_docs(struct fc_search_run *run, struct fc_span term,
                                  unsigned tier_count, struct fc_docs *tiers[FC_TIERS])
 {
+    /* The dictionary tells which tiers and chunks have rows for the term. Pending documents are not
+     * merged into those rows yet, and are always checked. */
     struct fc_word_places places;
     enum fc_err err = fc_run_word_places(run, term, &places);
     for (uint8_t tier = 0; tier < tier_count && err == FC_OK; tier++) {
@@ -73,6 +81,7 @@ static enum fc_err add_compound_docs(struct fc_search_run *run, struct fc_span s
 {
     struct fc_docs *parts[FC_TIERS] = {0};
     enum fc_err err = add_marked_term_docs(run, stem, FC_TERM_PART, FC_TIERS, parts);
+    /* A match at only one end of a word counts in the first two tiers alone: names and keywords. */
     if (err == FC_OK)
         err = add_marked_term_docs(run, stem, FC_TERM_END, FC_TIER_KEYWORD + 1, parts);
     fc_tiers_demote(parts);
@@ -120,6 +129,7 @@ static enum fc_err drop_urls(struct fc_search_run *run, struct fc_span term,
     return err;
 }
 
+/* Finds the documents with a synonym of one word, whose index term is `term`. */
 static enum fc_err find_word_docs(struct fc_search_run *run, const struct fc_concept_word *synonym,
                                   struct fc_span term, struct fc_docs *tiers[FC_TIERS])
 {
@@ -128,6 +138,7 @@ static enum fc_err find_word_docs(struct fc_search_run *run, const struct fc_con
     if (!fc_word_next(&reader, &word))
         return FC_OK;
     struct fc_span folded = fc_span(word.text, word.len);
+    /* If stemming has changed an abbreviation, search for it as it is written. */
     if (is_abbreviation(synonym->text) && !fc_span_eq(folded, term)) {
         enum fc_err err = add_abbreviation_docs(run, folded, tiers);
         if (err != FC_OK)
@@ -160,8 +171,10 @@ static void intersect(struct fc_docs *tiers[FC_TIERS], struct fc_docs *const oth
     }
 }
 
-/* Keeps the documents in which each word follows the one before. The index has no pairs for most
- * phrases of the operator's thesauri; their words may be apart. */
+/* Keeps the documents in which each word follows the one before. The index has no positions, but it
+ * has a term for each pair of neighbouring words that the built-in thesaurus may need; `halves` are
+ * the words' contributions to those. It has none for most phrases of the operator's thesauri, whose
+ * words may therefore be apart. */
 static enum fc_err keep_adjacent(struct fc_search_run *run, int language,
                                  const struct fc_phrase_stems *phrase,
                                  struct fc_docs *tiers[FC_TIERS])
@@ -193,7 +206,8 @@ static enum fc_err find_phrase_docs(struct fc_search_run *run, int language,
         if (meaningful_apart)
             meaningful_apart = term.len > 2 && !(fc_small_word(term) & 1u << language);
 
-        /* The first word fills `tiers`, and the others narrow them. */
+        /* The first word fills `tiers`, and the others narrow them. Only the tiers before
+         * FC_TIER_DETAIL are searched. */
         struct fc_docs **target = i == 0 ? tiers : with_term;
         err = add_term_docs(run, term, FC_TIER_DETAIL, target);
         if (err == FC_OK && fc_language_compounds(language))
@@ -211,10 +225,10 @@ static enum fc_err find_phrase_docs(struct fc_search_run *run, int language,
     return err;
 }
 
-static enum fc_err find_synonym_in_part(struct fc_search_run *run,
-                                        const struct fc_concept_word *word,
-                                        struct fc_phrase_stems *terms,
-                                        struct fc_docs *tiers[FC_TIERS])
+static enum fc_err find_synonym_in_replica(struct fc_search_run *run,
+                                           const struct fc_concept_word *word,
+                                           struct fc_phrase_stems *terms,
+                                           struct fc_docs *tiers[FC_TIERS])
 {
     const struct fc_docs *in_language = NULL;
     enum fc_err err = fc_run_spoken(run, word->language, &in_language);
@@ -231,36 +245,41 @@ static enum fc_err find_synonym_in_part(struct fc_search_run *run,
     return err;
 }
 
+/* Finds a synonym's documents, and its index terms. `run->parts` has a search for each replica: the
+ * public one, then any private views, whose documents fc_part_lift_all renumbers and adds. */
 enum fc_err fc_run_synonym_docs(struct fc_search_run *run, const struct fc_concept_word *word,
                                 struct fc_phrase_stems *terms, struct fc_docs *tiers[FC_TIERS])
 {
     terms->len = 0;
-    enum fc_err err = find_synonym_in_part(run->parts[0], word, terms, tiers);
+    enum fc_err err = find_synonym_in_replica(run->parts[0], word, terms, tiers);
     for (uint32_t i = 1; i < run->part_count && err == FC_OK; i++) {
-        struct fc_docs *part_tiers[FC_TIERS] = {0};
-        err = find_synonym_in_part(run->parts[i], word, terms, part_tiers);
+        struct fc_docs *view_tiers[FC_TIERS] = {0};
+        err = find_synonym_in_replica(run->parts[i], word, terms, view_tiers);
         if (err == FC_OK)
-            err = fc_part_lift_all(run->parts[i], part_tiers, tiers, FC_TIERS);
-        fc_tiers_finish(part_tiers);
+            err = fc_part_lift_all(run->parts[i], view_tiers, tiers, FC_TIERS);
+        fc_tiers_finish(view_tiers);
     }
     return err;
 }
 
-/* Calls add_compound_docs for each part of a joint search. */
-static enum fc_err add_compound_docs_of_all_parts(struct fc_search_run *run, struct fc_span stem,
-                                                  struct fc_docs *tiers[FC_TIERS])
+/* Calls add_compound_docs for each replica of the search. */
+static enum fc_err add_compound_docs_of_all_replicas(struct fc_search_run *run, struct fc_span stem,
+                                                     struct fc_docs *tiers[FC_TIERS])
 {
     enum fc_err err = add_compound_docs(run->parts[0], stem, tiers);
     for (uint32_t i = 1; i < run->part_count && err == FC_OK; i++) {
-        struct fc_docs *part_tiers[FC_TIERS] = {0};
-        err = add_compound_docs(run->parts[i], stem, part_tiers);
+        struct fc_docs *view_tiers[FC_TIERS] = {0};
+        err = add_compound_docs(run->parts[i], stem, view_tiers);
         if (err == FC_OK)
-            err = fc_part_lift_all(run->parts[i], part_tiers, tiers, FC_TIERS);
-        fc_tiers_finish(part_tiers);
+            err = fc_part_lift_all(run->parts[i], view_tiers, tiers, FC_TIERS);
+        fc_tiers_finish(view_tiers);
     }
     return err;
 }
 
+/* Adds the documents with a compound that contains the folded word to the unit's synonyms, which
+ * start at `tiers[FC_TIERS]`. It tries the catalogue's languages that form compounds; for a word of
+ * the thesaurus, only those that have it. */
 enum fc_err fc_run_compounds(struct fc_search_run *run, struct fc_span word, struct fc_unit *unit)
 {
     enum { WORD_BYTES_MIN = 4 };
@@ -276,7 +295,7 @@ enum fc_err fc_run_compounds(struct fc_search_run *run, struct fc_span word, str
         if (stem.len <= sizeof last.text && !fc_span_eq(stem, fc_span(last.text, last.len))) {
             last.len = (uint8_t)stem.len;
             memcpy(last.text, stem.data, stem.len);
-            err = add_compound_docs_of_all_parts(run, stem, unit->tiers + FC_TIERS);
+            err = add_compound_docs_of_all_replicas(run, stem, unit->tiers + FC_TIERS);
         }
     }
     return err;
