@@ -1,5 +1,9 @@
 /* The facet `conforms`. Its values are not index terms, but the stored verdicts of validation
- * (store/derived/rules). */
+ * (store/derived/rules).
+ *
+ * A search has a "part" for each replica that it reads. A part's `view` is 0 for the public
+ * replica, and above 0 for a private view of restricted offers. Its `seen` is the set of visible
+ * documents, and `found` that of the matches. */
 #include "store/search/run/priv.h"
 
 #include "store/search/read/joint_search.h"
@@ -53,6 +57,8 @@ enum fc_err fc_run_verdict_of(const struct fc_search_run *run, uint32_t doc,
     return fc_verdict_sets_of(&part->verdicts, doc, verdict);
 }
 
+/* Counts the matches by verdict. The public ones are looked up, and all others have the views'
+ * verdict. */
 enum fc_err fc_run_verdict_counts(const struct fc_search_run *run, uint64_t counts[FC_VERDICTS])
 {
     struct fc_search_run *public = fc_run_public(run);

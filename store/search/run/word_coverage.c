@@ -1,5 +1,9 @@
 /* Groups documents by how many of the query's words they have. `levels[n]` holds those with at
- * least n, and is built up one word at a time. */
+ * least n, and is built up one word at a time.
+ *
+ * Each word has a unit in `run->units`, whose sets `tiers` hold the documents with the word, a
+ * synonym or, from FC_PLACE_NEAR on, a related concept. The words of a phrase have the same
+ * `group`, and count as one. General words, such as "monthly" or "map", do not count. */
 #include "store/search/run/priv.h"
 
 void fc_word_levels_finish(struct fc_docs *levels[FC_UNITS_MAX + 1])

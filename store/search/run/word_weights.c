@@ -1,9 +1,11 @@
-/* Units: the query words that affect ranking, each with its weight and its documents. A unit has a
- * set of documents for each "place" where the word can match: in each tier as itself, in each tier
- * as a synonym (FC_TIERS + tier), or as a related concept. The functions are described in
- * priv.h. */
+/* Units: the query words that affect ranking, each with its weight and its documents. A tier is a
+ * field of a document, such as its name. A unit has a set of documents for each "place" where the
+ * word can match: in each tier as itself, in each tier as a synonym (FC_TIERS + tier), or as a
+ * related concept in the name (FC_PLACE_NEAR) or elsewhere (FC_PLACE_FAR). The functions are
+ * declared in priv.h. */
 #include "store/search/run/priv.h"
 
+/* The places, best first. A word counts only in the first of them that has the document. */
 const uint8_t fc_places_by_weight[FC_PLACES] = {
     FC_TIER_NAME,
     FC_TIERS + FC_TIER_NAME,
@@ -44,6 +46,7 @@ void fc_tiers_merge(struct fc_docs *to[FC_TIERS], struct fc_docs *from[FC_TIERS]
         move_docs(&to[tier], &from[tier]);
 }
 
+/* Lowers the rank of matches: keywords count as text, and names as keywords. */
 void fc_tiers_demote(struct fc_docs *tiers[FC_TIERS])
 {
     move_docs(&tiers[FC_TIER_TEXT], &tiers[FC_TIER_KEYWORD]);
@@ -58,6 +61,7 @@ bool fc_tiers_empty(struct fc_docs *const tiers[FC_TIERS])
     return true;
 }
 
+/* Returns the best place in which the document has the word, or FC_PLACES if there is none. */
 unsigned fc_unit_place(const struct fc_unit *unit, uint32_t doc)
 {
     for (unsigned order = 0; order < FC_PLACES; order++)
@@ -89,7 +93,8 @@ static uint32_t log2_sixteenths(uint64_t value)
     return 16 * integer + fraction;
 }
 
-/* The inverse document frequency. */
+/* The inverse document frequency of a word that `docs` have, among the visible (`seen`)
+ * documents. */
 uint32_t fc_run_rarity(const struct fc_search_run *run, const struct fc_docs *docs)
 {
     uint64_t all = fc_docs_count(run->seen), with_word = fc_docs_count_and(docs, run->seen);
@@ -132,6 +137,8 @@ static bool has_any_set(const struct fc_unit *unit)
     return false;
 }
 
+/* Lets a word take part in ranking, under the number (`group`) of the current word or phrase. The
+ * unit's sets are taken over or freed. */
 void fc_run_take_unit(struct fc_search_run *run, struct fc_unit *unit)
 {
     unit->group = run->origin.group;

@@ -1,3 +1,14 @@
+/* A label is a name of a concept in one language, and a vocabulary (or scheme) is one of the
+ * operator's thesauri, such as GEMET. The steps are:
+ * 1. The expansion words, in which compounds are split, are joined into tokens, one per typed word.
+ * Each language gets a score for how likely the query is to be in it.
+ * 2. From left to right, the longest run of tokens that is a label is found. The concepts with that
+ * label are its candidates.
+ * 3. Candidates are rejected if they are in an unlikely language, or contradict what the built-in
+ * thesaurus made of the same words.
+ * 4. The best remaining candidate of each vocabulary is chosen.
+ *
+ * Sets of languages are bit masks. */
 #include "store/search/thesaurus/match.h"
 
 #include "store/index/thesaurus/concepts.h"
@@ -47,7 +58,8 @@ static struct fc_span token_text(const struct token *token)
 
 /* -- tokens and their languages ---------------------------------------------------------------- */
 
-/* Makes one token of each typed word, which rejoins the parts of a compound. */
+/* Makes one token of each typed word. The parts of a compound point to the same typed text, and are
+ * rejoined. */
 static void read_tokens(struct matcher *matcher)
 {
     for (size_t first = 0, end = 0; first < matcher->word_count; first = end) {
@@ -97,6 +109,8 @@ static bool is_foreign(const struct matcher *matcher, const struct token *token,
     for (size_t i = 0; i < matcher->token_count; i++)
         if (&matcher->tokens[i] != token)
             fc_language_guess_count(&others, matcher->tokens[i].known_in);
+    /* Going by the other words alone, and ignoring the reader's language, do `languages` score less
+     * than half of the best? */
     return 2 * best_score(&others, -1, languages) < best_score(&others, -1, ALL_LANGUAGES);
 }
 
@@ -201,6 +215,7 @@ static void find_longest(const struct matcher *matcher, size_t from, struct phra
 
 /* -- agreement with the built-in table --------------------------------------------------------- */
 
+/* The text names the given concept, names another one, or is marked as ambiguous. */
 enum { SAME = 1, OTHER = 2, AMBIGUOUS = 4 };
 
 /* What the built-in table has for a text, compared with `concept`: a set of the flags above. */
@@ -223,8 +238,9 @@ static unsigned compare_with_built_in(struct fc_stemmer *stemmer, int language, 
     return flags;
 }
 
-/* The built-in table chose `concept` for the same words. A candidate has another meaning if more of
- * its preferred labels name other concepts there: GEMET's "cloud" is weather, not computing. */
+/* Whether the candidate means something other than `concept`, which the built-in table chose for
+ * the same words. Its preferred labels in other languages are looked up in that table, and vote.
+ * GEMET's "cloud" is "Wolke" in German, so it is about weather, not computing. */
 static bool has_other_meaning(const struct matcher *matcher, const struct candidate *candidate,
                               uint16_t concept)
 {
@@ -245,6 +261,7 @@ static bool has_other_meaning(const struct matcher *matcher, const struct candid
     return votes > 0;
 }
 
+/* Whether the built-in table marks the word as ambiguous in any of these languages. */
 static bool is_ambiguous(const struct matcher *matcher, const struct token *token,
                          uint32_t languages)
 {
@@ -267,6 +284,9 @@ static bool is_acceptable(const struct matcher *matcher, const struct phrase *ph
     if (single && is_foreign(matcher, phrase->first, candidate->languages))
         return false;
 
+    /* The built-in table has also divided the words into phrases; `phrase_offset` is a word's
+     * position in its own. A label that reaches across several of those is accepted, and one that
+     * covers only a part of one is rejected. */
     const bool spans_built_in_phrases = matcher->words[end - 1].phrase_offset < end - 1 - first;
     if (spans_built_in_phrases)
         return true;
@@ -276,6 +296,8 @@ static bool is_acceptable(const struct matcher *matcher, const struct phrase *ph
     if (starts_inside_phrase || ends_inside_phrase)
         return false;
 
+    /* The label covers exactly one built-in word or phrase, so the meanings must agree. If the
+     * table chose none, only a single ambiguous word is rejected. */
     if (word->concept != FC_CONCEPT_NONE)
         return !has_other_meaning(matcher, candidate, word->concept);
     return !single || !is_ambiguous(matcher, phrase->first, candidate->languages);
@@ -316,6 +338,8 @@ static void choose_concepts(const struct matcher *matcher, const struct phrase *
     }
 
     for (size_t i = 0; i < phrase->count && match->concept_count < FC_LABEL_CONCEPTS_MAX; i++) {
+        /* A winner must equal the overall best in exactness and language, and beat all others of
+         * its vocabulary. */
         bool wins = weights[i] > 0 && weights[i] >> DETAIL_BITS == best >> DETAIL_BITS;
         for (size_t k = 0; k < phrase->count && wins; k++)
             if (k != i && schemes[k] == schemes[i] && weights[k] >= weights[i])

@@ -135,6 +135,7 @@ static enum fc_err add_label(struct reader *reader, fc_rdf_id id, bool preferred
 /* Language files need not have skos:inScheme, so the namespace identifies the vocabulary. */
 static struct fc_span namespace_of(struct fc_rdf_term term)
 {
+    /* Start before the last character, so that a trailing separator is ignored. */
     size_t len = term.kind == FC_RDF_IRI ? term.text.len - 1 : 0;
     while (len > 0 && !strchr("/#:", term.text.data[len - 1]))
         len--;

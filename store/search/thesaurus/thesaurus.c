@@ -128,6 +128,7 @@ static bool analyse_label(struct fc_stemmer *stemmer, int language, struct fc_sp
             return false;
         out->hashes[out->words++] = (uint32_t)fc_concept_hash(folded);
         fc_label_key_add(&out->key, stemmer, language, folded, fc_small_word(folded));
+        /* The count of content words has grown unless this was a stop word. */
         searchable =
             searchable || (out->key.content_words > content_words && fc_utf8_length(folded) > 1);
     }
