@@ -8,8 +8,10 @@ struct fees {
     bool is_free, is_paid;
 };
 
-/* The conditions of access are given as types of a statement of rights. Older terms combine two
- * conditions, as in "licence-provided-free-of-charge". */
+/* Records whether the node's rights (dct:rights) say "free of charge" or "fee required". The
+ * condition is the dct:type (FC_PROP_NATURE) of a statement of rights, or else the statement's own
+ * IRI. Only the end of the IRI is compared, because older terms combine two conditions, as in
+ * "licence-provided-free-of-charge". */
 static void read_fees(struct fc_describer *describer, const struct fc_desc_node *node,
                       struct fees *fees)
 {

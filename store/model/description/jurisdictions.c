@@ -1,5 +1,12 @@
-/* The countries whose law an offer is under: through its provider's seat, headquarters and parents,
- * its subcontractors, its transfers of data and its contracts. */
+/* Finds the countries whose law an offer is under.
+ *
+ * Each result is a country in a role: the provider's seat (its registered office), its
+ * headquarters, a parent company, a subcontractor, a transfer of data, or the law that governs the
+ * contract. Parents and subcontractors are followed transitively.
+ *
+ * A buyer must be able to tell three cases apart for each role: the document names parties (perhaps
+ * without a known country, which is then NULL), it denies having any ("subContractors": "none"), or
+ * it does not mention the role. */
 #include <stdlib.h>
 #include <strings.h>
 
@@ -27,11 +34,14 @@ static bool is_none(const struct fc_desc_object *object)
            (strcasecmp(text, "none") == 0 || fc_span_ends(fc_span_str(text), "rdf-syntax-ns#nil"));
 }
 
+/* Returns the country of a text or an address, or NULL if it is unknown. */
 static const char *country_of(struct fc_describer *describer, struct fc_desc_object *object)
 {
     const char *text = object->node ? NULL : object->text;
     const char *code = text ? fc_country_of_site(fc_span_str(text)) : NULL;
-    if (code || (text && fc_country_named(fc_span_str(text)))) { /* "Europe" stays unknown */
+    /* A name that only the lenient fc_country_named accepts is "Europe". It must stay unknown, and
+     * the fallback below would read it as the EU. */
+    if (code || (text && fc_country_named(fc_span_str(text)))) {
         object->is_used = code != NULL;
         return code;
     }
@@ -50,6 +60,7 @@ static bool add_countries(struct collector *collector, const struct fc_desc_node
             fc_desc_objects_of(collector->describer, node, *properties);
         for (uint32_t i = 0; i < objects.count; i++) {
             stated = true;
+            /* "none" denies the role. As the country of a named party, it only means unknown. */
             if (is_none(&objects.items[i]) && !jurisdiction.party) {
                 collector->none |= 1U << jurisdiction.role;
                 objects.items[i].is_used = true;
@@ -71,7 +82,9 @@ static const char *name_of(struct fc_describer *describer, struct fc_desc_object
     return node ? fc_desc_id(node) : fc_desc_scalar(describer, link);
 }
 
-/* Adds the parties that `property` leads to, and those behind them. */
+/* Adds the parties that `property` links to, and recursively their parents and subcontractors. All
+ * get the same `role`, so a subcontractor's parent counts as a subcontractor. A party that is not
+ * described, or is more than `hops` links away, is added with an unknown country. */
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by the hops */
 static void add_parties(struct collector *collector, const struct fc_desc_node *from,
                         enum fc_property property, enum fc_jurisdiction_role role, unsigned hops)
@@ -110,6 +123,7 @@ static void add_parties(struct collector *collector, const struct fc_desc_node *
     }
 }
 
+/* Calls add_parties in a new traversal, so that a party can appear in several roles. */
 static void add_chain(struct collector *collector, const struct fc_desc_node *from,
                       enum fc_property property, enum fc_jurisdiction_role role)
 {
@@ -117,8 +131,8 @@ static void add_chain(struct collector *collector, const struct fc_desc_node *fr
     add_parties(collector, from, property, role, CHAIN_HOPS_MAX);
 }
 
-/* Adds a provider's seat, headquarters, parents and subcontractors. If `node` is NULL or silent,
- * the first two are added with an unknown country. */
+/* Adds a provider's seat, headquarters, parents and subcontractors. If `node` is NULL or does not
+ * state its seat or headquarters, these are added with an unknown country. */
 static void add_provider(struct collector *collector, const struct fc_desc_node *node)
 {
     const struct fc_desc_jurisdiction seat = {.role = FC_JURISDICTION_SEAT};
@@ -129,6 +143,7 @@ static void add_provider(struct collector *collector, const struct fc_desc_node 
     if (!add_countries(collector, node, FC_PROPS(FC_PROP_HEADQUARTERS), headquarters))
         add_jurisdiction(collector, headquarters);
     add_chain(collector, node, FC_PROP_PARENT, FC_JURISDICTION_PARENT);
+    /* fc_describe_jurisdictions adds the main subject's subcontractors. */
     if (node != collector->describer->main)
         add_chain(collector, node, FC_PROP_SUBCONTRACTOR, FC_JURISDICTION_SUBCONTRACTOR);
 }
@@ -145,6 +160,9 @@ static const struct fc_desc_node *provider_node(const struct fc_describer *descr
     return source ? &describer->nodes[source->number] : NULL;
 }
 
+/* Adds each provider. The main subject counts as one if it is a company, or if it is an offer that
+ * states headquarters or a parent itself. Such an offer also stands in for providers that are only
+ * named, which would otherwise add unknown countries. */
 static void add_providers(struct collector *collector)
 {
     const struct fc_describer *describer = collector->describer;
@@ -173,7 +191,9 @@ static void add_governing_law(struct collector *collector)
     }
 }
 
-/* A dataset whose publisher merely has an address says nothing about foreign law. */
+/* Whether the entry gets jurisdictions at all. Services and companies always do. Other entries do
+ * only if they state more than an address: a dataset whose publisher merely has one says nothing
+ * about foreign law. */
 static bool is_relevant(const struct fc_describer *describer)
 {
     if (strcmp(describer->about->kind, "service") == 0 || describer->class == FC_CLASS_PARTICIPANT)
@@ -198,7 +218,8 @@ static int compare_jurisdictions(const void *a, const void *b)
  * unstated and its items are dropped. The same goes for the headquarters. */
 static struct fc_desc_jurisdictions finish_jurisdictions(struct collector *collector)
 {
-    const unsigned required = (1U << FC_JURISDICTION_SEAT) | (1U << FC_JURISDICTION_HEADQUARTERS);
+    const unsigned required_roles =
+        (1U << FC_JURISDICTION_SEAT) | (1U << FC_JURISDICTION_HEADQUARTERS);
     struct fc_desc_jurisdiction *items = collector->list.items;
     unsigned roles_with_country = 0, stated_roles = 0;
     uint32_t count = 0;
@@ -210,22 +231,23 @@ static struct fc_desc_jurisdictions finish_jurisdictions(struct collector *colle
 
     for (uint32_t i = 0; i < collector->list.count; i++) {
         const unsigned role = 1U << items[i].role;
-        if ((role & required) && !(role & roles_with_country))
+        if ((role & required_roles) && !(role & roles_with_country))
             continue;
         stated_roles |= role;
         complete = complete && items[i].country;
         items[count++] = items[i];
     }
 
-    const unsigned none = collector->none & ~stated_roles & ~required;
-    const unsigned all = (1U << FC_JURISDICTION_ROLES) - 1;
+    /* A denial counts only if no party has that role. A seat and headquarters cannot be denied. */
+    const unsigned denied_roles = collector->none & ~stated_roles & ~required_roles;
+    const unsigned all_roles = (1U << FC_JURISDICTION_ROLES) - 1;
     const bool is_offer = fc_document_is_offer(fc_span_str(collector->describer->about->kind));
     return (struct fc_desc_jurisdictions){
         .items = items,
         .count = count,
-        .none = (uint8_t)none,
-        .unstated = (uint8_t)(is_offer ? all & ~stated_roles & ~none : 0),
-        .complete = complete && (stated_roles & required) == required};
+        .none = (uint8_t)denied_roles,
+        .unstated = (uint8_t)(is_offer ? all_roles & ~stated_roles & ~denied_roles : 0),
+        .complete = complete && (stated_roles & required_roles) == required_roles};
 }
 
 void fc_describe_jurisdictions(struct fc_describer *describer)

@@ -1,6 +1,14 @@
-/* Follows an offer's links to other entries, and adds (grafts) what these state to its statements
- * before it is described. Each step follows the links that the previous one brought in. They are
- * taken in sorted order, so that every replica stops at the same link when a limit is reached. */
+/* Completes an offer from the other entries that it links to.
+ *
+ * An offer often gives only the IRI of its provider, data centre or price, which is published as an
+ * entry of its own. The statements of that entry are copied into the offer's (grafted), so that the
+ * rest of the description reads them as if they were in one document. The linked entries come from
+ * the offer's stored supplement, or from a callback while that supplement is being built
+ * (supplement.h).
+ *
+ * Grafted statements may have links of their own, so the work proceeds in steps, each of which
+ * follows the links that the previous one brought in. They are taken in sorted order, so that every
+ * replica stops at the same link when a limit is reached. */
 #include <stdlib.h>
 
 #include "store/model/codes/gazetteer.h"
@@ -12,7 +20,7 @@
 
 enum link_rule {
     NOT_FOLLOWED,
-    PASS_THROUGH, /* the link is not looked up, but those of its node are */
+    PASS_THROUGH, /* the target is not looked up, but the links within it are */
     OPTIONAL,     /* often a mere web address or name, so a miss is not reported */
     REQUIRED,     /* a miss is reported as unresolved */
 };
@@ -71,6 +79,7 @@ static bool is_reference(const struct fc_desc_node *node)
 {
     if (node->is_subject)
         return false;
+    /* NGSI-LD writes a link as {"type": "Relationship", "object": IRI}. */
     if (fc_stmt_has_type_named(node->source, "Relationship"))
         return true;
     for (uint32_t i = 0; i < node->objects.count; i++) {
@@ -93,7 +102,9 @@ static bool is_linkable_iri(const char *text)
     return is_global && fc_iri_ok(text);
 }
 
-/* The key that the linked entry would have (store/model/document/identity.c). */
+/* Returns the key that the entry behind a reference would have, or NULL. It mirrors how keys are
+ * chosen in store/model/document/identity.c. "href" is TM Forum's member for the target, and
+ * "object" is NGSI-LD's. */
 static const char *target_of(struct fc_describer *describer, const struct fc_stmt_node *node)
 {
     if (is_linkable_iri(node->id))
@@ -106,6 +117,9 @@ static const char *target_of(struct fc_describer *describer, const struct fc_stm
     return is_linkable_iri(address) ? address : NULL;
 }
 
+/* Whether the link is listed as unresolved if no entry is found. There are two exceptions among the
+ * REQUIRED links: a provider whose name the reference already gives, and exit terms or a legal
+ * document written as a string, which may just be the URL of a web page. */
 static bool should_report_missing(const struct fc_desc_object *object,
                                   const struct fc_desc_node *node)
 {
@@ -117,6 +131,7 @@ static bool should_report_missing(const struct fc_desc_object *object,
     return rules[property] == REQUIRED;
 }
 
+/* Whether the IRI is that of a known country or town, which needs no entry. */
 static bool is_place(const struct link *link)
 {
     const bool may_be_place =
@@ -125,6 +140,7 @@ static bool is_place(const struct link *link)
            (fc_country_of_site(fc_span_str(link->iri)) || fc_gazetteer_find(link->iri).country);
 }
 
+/* Queues the object if it refers to something that the document does not describe itself. */
 static void queue_link(struct assembly *assembly, const struct fc_desc_object *object,
                        const struct fc_desc_node *node)
 {
@@ -193,6 +209,8 @@ static void add_copy(struct fc_describer *describer, struct fc_desc_list *list, 
                            fc_desc_copy(describer, (const char *)text.data, text.len));
 }
 
+/* Records that a link added no statements. `hit_limit` is false if there is no such entry, and true
+ * if the link had to be skipped. Whatever was skipped may have named a governing law. */
 static void leave_unresolved(struct assembly *assembly, const struct link *link, bool hit_limit)
 {
     struct fc_description *about = assembly->describer->about;
@@ -235,6 +253,7 @@ static void follow_link(struct assembly *assembly, const struct link *link, unsi
     if (step > FC_LINK_STEPS_MAX || assembly->graft_count == FC_LINKED_ENTRIES_MAX ||
         entry.statements.len > FC_SUPPLEMENT_BYTES_MAX - assembly->grafted_bytes)
         entry.statements.len = 0;
+    /* `made` is the supplement that is being built, if any. */
     if (extras->made)
         fc_supplement_append(extras->made, &entry);
     if (entry.statements.len > 0)
@@ -255,6 +274,7 @@ static int compare_links(const void *a, const void *b)
     return (left->node->number > right->node->number) - (left->node->number < right->node->number);
 }
 
+/* Whether the IRI is among the first `count` that were looked up. */
 static bool was_tried(const struct assembly *assembly, uint32_t count, const char *iri)
 {
     const char *const *tried = (const char *const *)assembly->tried.items;
@@ -279,6 +299,8 @@ static bool take_step(struct assembly *assembly, unsigned step)
 
     for (uint32_t i = 0; i < assembly->pending.count && !describer->failed; i++) {
         const struct link *link = &links[i];
+        /* Each node that refers to an IRI needs its own graft. A string is skipped if the previous
+         * link has the same IRI. */
         const bool repeated = i > 0 && !link->node && strcmp(link[-1].iri, link->iri) == 0;
         if (repeated || was_tried(assembly, tried_before, link->iri))
             continue;
@@ -295,16 +317,17 @@ static bool take_step(struct assembly *assembly, unsigned step)
     return assembly->graft_count > grafts_before && describer->main;
 }
 
+/* Adds the issuers of the grafted entries to `other_issuers`, except for the offer's own. */
 static void add_linked_issuers(struct assembly *assembly)
 {
     struct fc_describer *describer = assembly->describer;
-    const char *own = fc_desc_first_scalar(describer, describer->credential, FC_PROP_ISSUER);
+    const char *own_issuer = fc_desc_first_scalar(describer, describer->credential, FC_PROP_ISSUER);
     const struct fc_desc_strings linked = fc_desc_strings_of(describer, &assembly->issuers);
     struct fc_desc_list all = {0};
     for (uint32_t i = 0; i < describer->about->other_issuers.count; i++)
         fc_desc_add_string(describer, &all, describer->about->other_issuers.items[i]);
     for (uint32_t i = 0; i < linked.count; i++)
-        if (fc_desc_compare(linked.items[i], own) != 0)
+        if (fc_desc_compare(linked.items[i], own_issuer) != 0)
             fc_desc_add_string(describer, &all, linked.items[i]);
     describer->about->other_issuers = fc_desc_strings_of(describer, &all);
 }
@@ -312,10 +335,12 @@ static void add_linked_issuers(struct assembly *assembly)
 void fc_describe_links(struct fc_describer *describer)
 {
     struct fc_description *about = describer->about;
-    const bool is_catalogued =
+    /* A dataset or data service outside a credential links only to the services that give access to
+     * it. */
+    const bool is_data =
         describer->class == FC_CLASS_DATA_SERVICE || strcmp(about->kind, "dataset") == 0;
     struct assembly assembly = {.describer = describer,
-                                .services_only = is_catalogued && !describer->credential};
+                                .services_only = is_data && !describer->credential};
     if (!fc_document_is_offer(fc_span_str(about->kind)) && describer->class != FC_CLASS_PARTICIPANT)
         return;
 

@@ -22,6 +22,8 @@ struct fc_desc_objects fc_desc_preferred_objects(struct fc_describer *describer,
                                                  enum fc_property property)
 {
     struct fc_desc_objects all = fc_desc_objects_of(describer, node, property);
+    /* The objects are sorted by rank. Skip leading empty texts, then keep those of the first
+     * rank. */
     while (all.count > 0 && !all.items[0].node && all.items[0].len == 0)
         all = (struct fc_desc_objects){all.items + 1, all.count - 1};
     while (all.count > 1 && all.items[all.count - 1].rank != all.items[0].rank)
@@ -33,6 +35,7 @@ struct fc_desc_node *fc_desc_node_of(struct fc_describer *describer, struct fc_d
 {
     if (object->node)
         return object->node->source->properties ? object->node : NULL;
+    /* Only a text with a colon can be an IRI or a blank node's label. */
     if (object->len == 0 || !strchr(object->text, ':'))
         return NULL;
     const struct fc_stmt_node *found = fc_statements_find(describer->statements, object->text);
@@ -70,6 +73,8 @@ void fc_desc_search_resources(struct fc_describer *describer, const struct fc_de
 {
     if (fc_desc_search(describer, describer->main, search))
         return;
+    /* Try the document's other resources whose credentials have the same issuer as the main
+     * subject's, and the nodes one hop from them. */
     for (uint32_t i = 0; i < describer->statements->subject_count; i++) {
         struct fc_desc_node *node =
             &describer->nodes[describer->statements->subjects[i].node->number];

@@ -1,5 +1,12 @@
-/* Maps each node's properties to their meanings, once, and puts its objects in an order that does
- * not depend on the order of the statements. */
+/* Prepares a document's RDF nodes for the steps of the description (describer.h).
+ *
+ * All values of a node become one array of objects. Each object has the meaning of its property
+ * (dct:title and schema:name are both FC_PROP_TITLE), and a rank that says which of such synonyms
+ * is preferred. Lists, language maps and NGSI-LD wrappers are replaced by the values in them.
+ *
+ * The array is sorted, so that the description does not depend on the order of the statements.
+ * Blank nodes have no id to sort by, so they are ordered by a hash of their content, their
+ * fingerprint. */
 #include <stdlib.h>
 
 #include "store/model/description/describer.h"
@@ -9,6 +16,8 @@
 
 _Static_assert(FC_PROP_COUNT <= UINT8_MAX, "an object has one byte for its property");
 
+/* The work budget (describer.h) is the base, plus the factor times the cost of reading every object
+ * once. */
 enum {
     BUDGET_BASE = 100000,
     BUDGET_FACTOR = 16, /* how often each object can be read, on average */
@@ -31,6 +40,8 @@ static uint64_t hash_values(struct fc_describer *describer, uint64_t name_hash,
         uint64_t hash = hash_text(hash_text(name_hash, value->text), value->language);
         if (value->kind == FC_STMT_LIST)
             hash += hash_values(describer, name_hash, value->items, level);
+        /* A node with an id counts by its id alone. A blank node counts by its content, while
+         * levels remain. */
         else if (value->kind == FC_STMT_NODE && (level > 0 || value->node->id))
             hash += fingerprint(describer, value->node, value->node->id ? 0 : level - 1);
         sum += fc_quick_hash_fold(hash, FC_FNV_BASIS);
@@ -121,6 +132,8 @@ static bool is_language_key(const char *name)
         return true;
     if (!fc_language_ok(name))
         return false;
+    /* Any two letters will do, with or without a subtag. Three must be a known code, or "und"
+     * (undetermined). */
     const bool is_language =
         name[2] == '\0' || name[2] == '-' || fc_iso639_alpha2(name) || strcmp(name, "und") == 0;
     /* These are more likely vCard's name and phone number, and a latitude. */
@@ -155,6 +168,7 @@ struct mapping {
     struct fc_describer *describer;
     struct fc_desc_node *node;          /* NULL in the first pass */
     struct fc_property_meaning meaning; /* of the current property */
+    /* The objects so far: all of the node's, and the ordered ones of the current property. */
     uint32_t count, position;
 };
 
@@ -167,6 +181,9 @@ static void add_objects(struct mapping *mapping, const struct fc_stmt_value *val
     for (; value; value = value->next) {
         struct fc_desc_node *node =
             value->kind == FC_STMT_NODE ? &mapping->describer->nodes[value->node->number] : NULL;
+        /* A map or wrapper is flattened only at the first reference to it, and not within another.
+         * `inlined_at` remembers that reference, so that the second pass decides as the first
+         * did. */
         if (value->kind == FC_STMT_LIST) {
             add_objects(mapping, value->items, language, true);
         } else if (node && node->is_language_map && !language &&
@@ -219,6 +236,7 @@ static void warn_misspelt(struct fc_describer *describer, const char *iri,
 static void map_properties(struct fc_describer *describer, struct fc_desc_node *node)
 {
     struct mapping mapping = {.describer = describer};
+    /* First pass: count the objects. A single literal, the usual case, needs no call. */
     for (const struct fc_stmt_property *p = node->source->properties; p; p = p->next)
         if (p->values->text && !p->values->next)
             mapping.count++;
@@ -230,6 +248,7 @@ static void map_properties(struct fc_describer *describer, struct fc_desc_node *
     if (!node->objects.items)
         return;
 
+    /* Second pass: store them. */
     mapping = (struct mapping){.describer = describer, .node = node};
     for (const struct fc_stmt_property *p = node->source->properties; p; p = p->next) {
         mapping.meaning = describer->dialect
@@ -299,7 +318,7 @@ void fc_desc_remap_nodes(struct fc_describer *describer)
     const struct fc_stmt_node *main = describer->main->source;
     const struct fc_stmt_node *credential =
         describer->credential ? describer->credential->source : NULL;
-    describer->warnings.count = 0;
+    describer->warnings.count = 0; /* mapping will give the same warnings again */
     fc_desc_map_nodes(describer);
     describer->main = describer->failed ? NULL : &describer->nodes[main->number];
     describer->credential =
@@ -307,7 +326,7 @@ void fc_desc_remap_nodes(struct fc_describer *describer)
 }
 
 /* Appends the objects of `from` to `list`, which will become the objects of `to`. The originals are
- * marked as used. */
+ * marked as used, so that their texts are not indexed twice. */
 static void move_objects(struct fc_describer *describer, struct fc_desc_list *list,
                          struct fc_desc_node *to, struct fc_desc_node *from, uint16_t rank_offset)
 {
@@ -326,7 +345,9 @@ static void move_objects(struct fc_describer *describer, struct fc_desc_list *li
 static void move_sections(struct fc_describer *describer, struct fc_desc_list *list,
                           struct fc_desc_node *to, struct fc_desc_objects sections, unsigned levels)
 {
-    enum { SECTION_RANK = 0x4000 }; /* after all of the node's own */
+    /* A section is a nested object that only groups properties, such as Simpl's "dataProperties".
+     * This offset ranks its values after all of the node's own. */
+    enum { SECTION_RANK = 0x4000 };
     for (uint32_t i = 0; i < sections.count; i++) {
         struct fc_desc_node *section = sections.items[i].node;
         if (!section || section->visit_mark == describer->visit_mark)
