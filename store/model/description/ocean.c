@@ -26,7 +26,8 @@ static bool has_state(const struct fc_stmt_node *asset, const char *member, cons
     return fc_desc_compare(text_named(node_of(indexed_values(asset, member)), "state"), state) == 0;
 }
 
-/* Assets that are only unlisted (5) or paused (4) are current. The purgatory is a block list. */
+/* An asset's status is the numeric "state" of its NFT. States 4 (paused) and 5 (unlisted) still
+ * count as current. The "purgatory" is Ocean's block list. */
 const struct fc_code *fc_ocean_lifecycle(const struct fc_stmt_node *asset)
 {
     static const char *const states[][2] = {

@@ -1,11 +1,17 @@
-/* Collects the texts that no field of the description has used, so that they are searched too. */
+/* Collects the texts that no field of the description has used, so that a search finds them too.
+ * Only prose is wanted: IRIs, numbers, hashes and the contents of proofs are left out. This step
+ * runs after those that read texts, which set `is_used` on what they take. */
 #include <stdlib.h>
 
 #include "store/model/description/describer.h"
 #include "store/model/document/text.h"
 #include "store/util/ascii.h"
 
-/* Whether it is a number, a date, a hash or a signature: all digits, or long and without blanks. */
+/* Whether the text is a machine's token rather than words. It must be ASCII, have no space anywhere
+ * after a letter, and be one of:
+ * - a number or date: no letters, not counting a "T" or "Z" after the first digit;
+ * - a hash or id: SHORTEST_HEX or more hexadecimal digits, and nothing else;
+ * - a key or signature: SHORTEST_HASH or more characters, including a digit. */
 static bool is_opaque_token(const char *text)
 {
     enum { SHORTEST_HASH = 32, SHORTEST_HEX = 24 /* 96 bits, as in generated ids */ };
@@ -34,7 +40,8 @@ static bool is_prose(const char *text)
            strcmp(text, "true") != 0 && strcmp(text, "false") != 0;
 }
 
-/* Hides what is stated about a proof, a checksum or a key. */
+/* Excludes a node's texts from the search, and those of the blank nodes nested up to `levels` below
+ * it. A subject of the document is never excluded. */
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by the levels */
 static void hide_from_search(struct fc_desc_node *node, unsigned levels)
 {
@@ -48,6 +55,8 @@ static void hide_from_search(struct fc_desc_node *node, unsigned levels)
     }
 }
 
+/* Whether a property's unused texts are indexed. These properties hold technical data, coordinates
+ * or fixed codes. */
 static bool is_searched(enum fc_property property)
 {
     return property != FC_PROP_IGNORED && property != FC_PROP_STATUS &&
@@ -63,8 +72,8 @@ static void add_prose(struct fc_describer *describer, struct fc_desc_list *texts
                        sizeof(struct fc_desc_text));
 }
 
-/* Free text in fields that are meant for codes and numbers, which the index does not read as text.
- */
+/* Adds the prose in fields that usually hold codes or numbers, such as the price "on request" or an
+ * unknown format. Those texts count as used, but search_texts.c does not list their fields. */
 static void add_free_texts(struct fc_describer *describer, struct fc_desc_list *texts)
 {
     const struct fc_description *about = describer->about;
@@ -91,6 +100,9 @@ void fc_describe_other_texts(struct fc_describer *describer)
 {
     enum { HIDDEN_LEVELS = 4 };
     struct fc_desc_list texts = {0};
+
+    /* Hide the nodes that are values of an ignored property (proofs, checksums, keys and the like)
+     * or of credentialStatus. */
     for (uint32_t i = 0; i < describer->statements->node_count; i++) {
         for (const enum fc_property *property = FC_PROPS(FC_PROP_IGNORED, FC_PROP_STATUS);
              *property; property++) {
@@ -101,6 +113,8 @@ void fc_describe_other_texts(struct fc_describer *describer)
         }
     }
 
+    /* Collect the unused prose of the other nodes. A node with `inlined_at` is skipped, because its
+     * texts have been copied to the node that refers to it. */
     for (uint32_t i = 0; i < describer->statements->node_count; i++) {
         const struct fc_desc_node *node = &describer->nodes[i];
         for (uint32_t k = 0; !node->is_hidden && !node->inlined_at && k < node->objects.count;
@@ -114,6 +128,7 @@ void fc_describe_other_texts(struct fc_describer *describer)
     }
 
     add_free_texts(describer, &texts);
+    /* Sort, so that the result does not depend on the order of the nodes. */
     if (texts.count > 1)
         qsort(texts.items, texts.count, sizeof(struct fc_desc_text), fc_desc_compare_texts);
     describer->about->other_texts = fc_desc_texts_of(describer, &texts);

@@ -1,4 +1,6 @@
-/* The places that an entry covers, and their bounding boxes. */
+/* The places that an entry covers. A document may name a place (by IRI or label), give its
+ * geometry, or both. Names go into the description's `places`. Geometries become `areas`: one
+ * bounding box for each polygon, line or point. */
 #include "store/model/codes/gazetteer.h"
 #include "store/model/description/describer.h"
 #include "store/model/document/country.h"
@@ -7,11 +9,12 @@
 
 enum { GEOMETRY_LEVELS = 2 }; /* how deeply a geometry may be nested within a place */
 
-/* Adds a box for each part of a geometry. Like the three functions below, it returns false if the
- * input is not a geometry. */
+/* Adds a box for each part of a geometry. Like add_point, add_corners and add_coordinates, it
+ * returns false if the input is not a geometry. */
 static bool add_geometry(struct fc_describer *describer, struct fc_desc_list *areas,
                          const char *text)
 {
+    /* Most geometries have one part. One with more is parsed again, once their number is known. */
     struct fc_bbox single;
     const size_t count = text ? fc_bbox_parts(fc_span_str(text), &single, 1) : 0;
     struct fc_bbox *parts = count > 1 ? fc_desc_alloc(describer, count * sizeof *parts) : &single;
@@ -58,7 +61,10 @@ static bool is_number(const struct fc_desc_object *object)
            object->text[strspn(object->text, "-+.0123456789eE")] == '\0';
 }
 
-/* GeoJSON's arrays arrive as one list of numbers, in which only a closed ring ends a part. */
+/* Adds GeoJSON coordinates that were written as JSON arrays, not within a string. Reading the
+ * document has flattened them to x, y, x, y and so on. They are rewritten as "BOX(x y,x y,...)" for
+ * fc_bbox_parts, which takes two positions as corners, and splits a longer list wherever a ring
+ * closes. */
 static bool add_coordinates(struct fc_describer *describer, struct fc_desc_list *areas,
                             struct fc_desc_objects numbers)
 {
@@ -74,15 +80,18 @@ static bool add_coordinates(struct fc_describer *describer, struct fc_desc_list 
     return list && add_geometry(describer, areas, fc_desc_printf(describer, "BOX(%s)", list));
 }
 
-/* A place often has both a geometry of several parts and the box around them. */
+/* Whether `box` is a single box that encloses several `parts`. A place often states both, and the
+ * parts are more precise. */
 static bool is_box_around(const struct fc_desc_list *box, const struct fc_desc_list *parts)
 {
-    const double rounding = 0.1;
+    const double tolerance_degrees = 0.1;
     if (box->count != 1 || parts->count < 2)
         return false;
     const struct fc_bbox *outer = box->items, inner = fc_bbox_around(parts->items, parts->count);
-    return outer->south <= inner.south + rounding && outer->north >= inner.north - rounding &&
-           outer->west <= inner.west + rounding && outer->east >= inner.east - rounding;
+    return outer->south <= inner.south + tolerance_degrees &&
+           outer->north >= inner.north - tolerance_degrees &&
+           outer->west <= inner.west + tolerance_degrees &&
+           outer->east >= inner.east - tolerance_degrees;
 }
 
 static void add_areas(struct fc_describer *describer, struct fc_desc_list *areas,
@@ -93,9 +102,10 @@ static void add_areas(struct fc_describer *describer, struct fc_desc_list *areas
         fc_desc_append(describer, areas, &boxes[i], sizeof *boxes);
 }
 
-/* Adds the areas of a node, and returns whether it has any. Its geometries are read one synonym
- * (rank) at a time, so that a box that only encloses the parts of another can be dropped. The
- * centroid is the last resort. */
+/* Adds the areas of a node, and returns whether it has any. A node may state its geometry under
+ * several properties, such as dcat:bbox and locn:geometry. They are read one at a time (the objects
+ * of one property have the same `rank`), so that a box that only encloses the parts of another can
+ * be dropped. The centroid is the last resort. */
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by the levels */
 static bool add_node_geometry(struct fc_describer *describer, struct fc_desc_list *areas,
                               const struct fc_desc_node *node, unsigned levels)
@@ -116,6 +126,7 @@ static bool add_node_geometry(struct fc_describer *describer, struct fc_desc_lis
             else if (levels > 0)
                 add_node_geometry(describer, &found, object->node, levels - 1);
         }
+        /* If all the property's values are numbers, they are the coordinates of one geometry. */
         if (numbers == end - i)
             add_coordinates(describer, &found,
                             (struct fc_desc_objects){objects.items + i, numbers});
@@ -154,19 +165,20 @@ static void complete_labels(struct fc_describer *describer, struct fc_desc_value
         return;
     }
 
-    const char *code = known.is_country ? known.country : NULL;
-    if (!code && place->iri)
-        code = fc_country_find(fc_span_str(place->iri));
+    const char *country = known.is_country ? known.country : NULL;
+    if (!country && place->iri)
+        country = fc_country_find(fc_span_str(place->iri));
     /* Trust the label only without an IRI, or with one from GeoNames or a list of countries
-     * ("Country", "countries"). With any other, Luxembourg may be the city. */
-    bool by_label =
+     * ("ountr" matches both "Country" and "countries"). With any other, Luxembourg may be the
+     * city. */
+    bool trust_label =
         !place->iri || strstr(place->iri, "geonames.org") || strstr(place->iri, "ountr");
-    if (!code && by_label && place->labels.count > 0)
-        code = fc_country_find(fc_span_str(place->labels.items[0].text));
+    if (!country && trust_label && place->labels.count > 0)
+        country = fc_country_find(fc_span_str(place->labels.items[0].text));
 
     struct fc_desc_list labels = {0};
-    if (code) {
-        fc_desc_append(describer, &labels, &(struct fc_desc_text){code, NULL},
+    if (country) {
+        fc_desc_append(describer, &labels, &(struct fc_desc_text){country, NULL},
                        sizeof(struct fc_desc_text));
         for (uint32_t i = 0; i < place->labels.count; i++)
             fc_desc_append(describer, &labels, &place->labels.items[i],

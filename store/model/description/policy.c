@@ -1,4 +1,8 @@
-/* Terms, and policies in ODRL 2.2 (w3.org/TR/odrl-model). Each rule also has a form as short texts:
+/* Reads an offer's terms and conditions, and its usage policies in ODRL 2.2 (w3.org/TR/odrl-model).
+ *
+ * A policy is a list of rules. A rule permits, prohibits or demands an action, under constraints. A
+ * constraint is a comparison (left operand, operator, right operand), or a group of constraints
+ * joined by "and", "or" or "xone" (exactly one). Each rule is also written as short texts:
  * "prohibition sell", "permission use spatial isPartOf EU". */
 #include "store/model/description/describer.h"
 #include "store/model/document/text.h"
@@ -146,6 +150,8 @@ static const char *constraint_text(struct fc_describer *describer,
 
 /* -- rules ------------------------------------------------------------------------------------- */
 
+/* Returns "KIND ACTION CONSTRAINT" for each top-level constraint, or just "KIND ACTION" if the rule
+ * has none. */
 static struct fc_desc_strings rule_texts(struct fc_describer *describer,
                                          const struct fc_desc_rule *rule)
 {
@@ -170,6 +176,8 @@ static void add_rules(struct fc_describer *describer, struct fc_desc_list *list,
     for (uint32_t i = 0; i < rules.count; i++) {
         const struct fc_desc_node *node = rules.items[i].node;
         struct fc_desc_objects actions = fc_desc_objects_of(describer, node, FC_PROP_ACTION);
+        /* A rule with several actions becomes one rule for each, with the constraints of both the
+         * rule and that action. */
         for (uint32_t k = 0; k < actions.count && describer->budget > 0; k++) {
             struct fc_desc_rule rule = {.kind = kind,
                                         .action = name_of(describer, &actions.items[k])};
@@ -183,6 +191,7 @@ static void add_rules(struct fc_describer *describer, struct fc_desc_list *list,
             rule.texts = rule_texts(describer, &rule);
             fc_desc_append(describer, list, &rule, sizeof rule);
         }
+        /* A rule may have duties attached, which are listed as obligations of their own. */
         if (levels > 0)
             add_rules(describer, list, "obligation",
                       fc_desc_objects_of(describer, node, FC_PROP_OBLIGATION), levels - 1);
@@ -239,8 +248,10 @@ static struct fc_desc_policy policy_in_text(struct fc_describer *describer, cons
     return (struct fc_desc_policy){.rules = rules.items, .count = rules.count};
 }
 
-/* The offers of an asset are alternatives. Gaia-X and Simpl list policies that all apply. */
-static bool is_offer(const struct fc_desc_node *asset, const struct fc_desc_node *policy)
+/* Whether the policy is an odrl:Offer: it has that type, or has no type and its asset uses
+ * "hasPolicy". A buyer chooses one of an asset's ODRL offers, whereas Gaia-X and Simpl list
+ * policies that all apply. */
+static bool is_odrl_offer(const struct fc_desc_node *asset, const struct fc_desc_node *policy)
 {
     if (!policy)
         return false;
@@ -258,7 +269,7 @@ struct fc_desc_policies fc_desc_read_policies(struct fc_describer *describer,
         struct fc_desc_node *inner = fc_desc_node_of(describer, &objects.items[i]);
         struct fc_desc_policy policy =
             inner ? policy_of(describer, inner) : policy_in_text(describer, objects.items[i].text);
-        policy.alternative = is_offer(node, inner);
+        policy.alternative = is_odrl_offer(node, inner);
         if (policy.alternative)
             offer_count++;
         if (policy.count > 0 || policy.alternative)
@@ -291,6 +302,8 @@ struct fc_desc_strings fc_desc_conditions(struct fc_describer *describer,
 
 /* -- terms ------------------------------------------------------------------------------------- */
 
+/* Returns the id of the first policy that has one, or NULL. A buyer quotes it to negotiate a
+ * contract. */
 static const char *offer_id(struct fc_describer *describer)
 {
     struct fc_desc_objects policies =
@@ -300,12 +313,13 @@ static const char *offer_id(struct fc_describer *describer)
         const char *id = fc_desc_first_scalar(describer, policy->node, FC_PROP_POLICY_ID);
         if (!id)
             id = fc_desc_iri(describer, policy);
-        /* Connectors also make ids of three Base64 words, which are not IRIs. */
+        /* Connectors also make ids of three Base64 words joined by colons, which are not IRIs. So
+         * any text with a colon is accepted, unless it looks like prose or JSON. */
         if (!id)
             id = fc_desc_scalar(describer, policy);
         if (id && strchr(id, ':') && !strpbrk(id, " \n{"))
             return id;
-        policy->is_used = false;
+        policy->is_used = false; /* not an id, so leave it to the full-text search */
     }
     return NULL;
 }
@@ -317,6 +331,7 @@ static bool is_hash(const char *text)
     return strspn(text, "0123456789abcdefABCDEF") == SHA256_HEX_LEN && text[SHA256_HEX_LEN] == '\0';
 }
 
+/* Returns the URLs or texts of the node's terms and conditions, or else their descriptions. */
 static struct fc_desc_strings terms_of(struct fc_describer *describer,
                                        const struct fc_desc_node *node)
 {

@@ -1,5 +1,16 @@
-/* An offer's price plans: its own price, those of its offers, or a duty to pay in its policy. Plans
- * are alternatives, and all the charges of one plan are due. */
+/* Reads an offer's prices as plans.
+ *
+ * A charge is one amount, such as 10 EUR a month (charge.c). A plan is a set of charges that are
+ * all due, and a buyer chooses one plan. Documents nest their prices under these properties:
+ * - FC_PROP_PLAN (schema:offers): each value is an alternative, with prices of its own;
+ * - FC_PROP_PRICE_COMPONENT: the values form a bundle, which is one plan;
+ * - FC_PROP_OFFER (schema:priceSpecification) and FC_PROP_PRICING: single prices.
+ *
+ * Single prices do not say how they combine, so they are collected as ungrouped charges. Those of
+ * the same type and unit are then taken as alternatives, and the others as adding up. So "50 once",
+ * "10 a month" and "100 a year" give two plans, each with the set-up fee.
+ *
+ * Finally, one charge is chosen as the main charge, which is shown as the offer's price. */
 #include <stdlib.h>
 #include <strings.h>
 
@@ -12,7 +23,7 @@ enum { PRICE_LEVELS_MAX = 4 }; /* of offers within offers */
 
 struct prices {
     struct fc_desc_list plans;
-    struct fc_desc_list loose; /* charges that are not part of a plan yet */
+    struct fc_desc_list ungrouped; /* charges that are not part of a plan yet */
 };
 
 /* Adds a plan, unless none of its charges has an amount. */
@@ -29,7 +40,7 @@ static void add_plan(struct fc_describer *describer, struct fc_desc_list *plans,
     }
 }
 
-/* -- plans from loose charges ------------------------------------------------------------------ */
+/* -- grouping charges into plans --------------------------------------------------------------- */
 
 /* Charges are of one kind, and so alternatives, if they have the same type and unit. Those without
  * an amount come last. */
@@ -62,22 +73,23 @@ static int compare_charges(const void *a, const void *b)
 
 /* The first plan has the cheapest charge of each kind. Every other charge makes one more plan, in
  * which it replaces the charge of its kind: listing all combinations could take for ever. */
-static void plan_loose_charges(struct fc_describer *describer, struct fc_desc_list *loose,
-                               const char *name, struct fc_desc_list *plans)
+static void group_into_plans(struct fc_describer *describer, struct fc_desc_list *ungrouped,
+                             const char *name, struct fc_desc_list *plans)
 {
     struct fc_desc_list cheapest = {0};
-    if (loose->count > 1)
-        qsort(loose->items, loose->count, sizeof(struct fc_desc_charge), compare_charges);
-    fc_desc_unique(describer, loose, sizeof(struct fc_desc_charge), compare_charges);
+    if (ungrouped->count > 1)
+        qsort(ungrouped->items, ungrouped->count, sizeof(struct fc_desc_charge), compare_charges);
+    fc_desc_unique(describer, ungrouped, sizeof(struct fc_desc_charge), compare_charges);
 
-    const struct fc_desc_charge *all = loose->items;
-    for (uint32_t i = 0; i < loose->count; i++)
+    const struct fc_desc_charge *all = ungrouped->items;
+    for (uint32_t i = 0; i < ungrouped->count; i++)
         if (i == 0 || compare_kinds(&all[i - 1], &all[i]) != 0)
             fc_desc_append(describer, &cheapest, &all[i], sizeof *all);
     add_plan(describer, plans, name, cheapest);
 
-    for (uint32_t i = 1, kind = 0; i < loose->count && describer->budget > 0 && !describer->failed;
-         i++) {
+    /* `kind` is the index in `cheapest` of the charge that all[i] is an alternative to. */
+    for (uint32_t i = 1, kind = 0;
+         i < ungrouped->count && describer->budget > 0 && !describer->failed; i++) {
         if (compare_kinds(&all[i - 1], &all[i]) != 0) {
             kind++;
             continue;
@@ -121,53 +133,61 @@ static bool has_amount(const struct fc_desc_charge *charges, uint32_t count,
 
 /* Whether an offer's own price only repeats one of its detailed prices, as it often does. */
 static bool is_repeated(struct fc_describer *describer, const struct prices *inner,
-                        struct fc_desc_charge own)
+                        struct fc_desc_charge node_price)
 {
     const struct fc_desc_plan *plans = inner->plans.items;
-    fc_desc_charge_complete(describer, &own);
-    bool repeated = own.is_number && has_amount(inner->loose.items, inner->loose.count, &own);
-    for (uint32_t i = 0; own.is_number && !repeated && i < inner->plans.count; i++)
-        repeated = has_amount(plans[i].charges, plans[i].count, &own);
+    fc_desc_charge_complete(describer, &node_price);
+    bool repeated = node_price.is_number &&
+                    has_amount(inner->ungrouped.items, inner->ungrouped.count, &node_price);
+    for (uint32_t i = 0; node_price.is_number && !repeated && i < inner->plans.count; i++)
+        repeated = has_amount(plans[i].charges, plans[i].count, &node_price);
     return repeated;
 }
 
 static void read_prices(struct fc_describer *describer, const struct fc_desc_node *node,
-                        const struct fc_desc_charge *outer, unsigned levels, struct prices *out);
+                        const struct fc_desc_charge *parent_price, unsigned levels,
+                        struct prices *out);
 
-/* Reads the nodes that a property leads to. Those without an amount complete `own`, or else are
- * charges whose amount is in another document. */
+/* Adds to `out` the prices of the nodes in `links`. `node_price` is what the node that has these
+ * links states itself; its amount may be missing. */
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by the levels */
-static void read_linked(struct fc_describer *describer, struct fc_desc_objects links,
-                        struct fc_desc_charge *own, unsigned levels, struct prices *out)
+static void read_nested_prices(struct fc_describer *describer, struct fc_desc_objects links,
+                               struct fc_desc_charge *node_price, unsigned levels,
+                               struct prices *out)
 {
     for (uint32_t i = 0; i < links.count && describer->budget > 0; i++) {
         const enum fc_property property = links.items[i].property;
         const struct fc_desc_node *node = fc_desc_node_of(describer, &links.items[i]);
-        const uint32_t count_before = out->plans.count + out->loose.count;
+        const uint32_t count_before = out->plans.count + out->ungrouped.count;
+        /* Skip a link back to the offer, and a price that is no longer current. */
         if (node == describer->main || fc_desc_lifecycle(describer, node))
             continue;
 
+        /* The charges of an alternative are grouped at once, so that they do not combine with those
+         * of other alternatives. */
         if (node && levels > 0 && property == FC_PROP_PLAN) {
             struct prices offer = {.plans = out->plans};
-            read_prices(describer, node, own, levels - 1, &offer);
-            if (offer.loose.count > 0)
-                plan_loose_charges(describer, &offer.loose,
-                                   fc_desc_first_scalar(describer, node, FC_PROP_TITLE),
-                                   &offer.plans);
+            read_prices(describer, node, node_price, levels - 1, &offer);
+            if (offer.ungrouped.count > 0)
+                group_into_plans(describer, &offer.ungrouped,
+                                 fc_desc_first_scalar(describer, node, FC_PROP_TITLE),
+                                 &offer.plans);
             out->plans = offer.plans;
         } else if (node && levels > 0) {
-            read_prices(describer, node, own, levels - 1, out);
+            read_prices(describer, node, node_price, levels - 1, out);
         }
-        if (out->plans.count + out->loose.count > count_before)
+        if (out->plans.count + out->ungrouped.count > count_before)
             continue;
 
-        /* The link gave no price. */
-        if (own->amount && node) {
+        /* The link gave no price. If the linking node has an amount, the target may supply its
+         * currency, unit or type. Otherwise the amount is presumably in another document, and an
+         * empty charge is added so that the plan does not look fully known. */
+        if (node_price->amount && node) {
             const struct fc_desc_charge details = fc_desc_read_charge(describer, node);
-            fc_desc_charge_inherit(own, &details);
-        } else if (!own->amount &&
+            fc_desc_charge_inherit(node_price, &details);
+        } else if (!node_price->amount &&
                    (property == FC_PROP_OFFER || property == FC_PROP_PRICE_COMPONENT)) {
-            add_charge(describer, &out->loose, (struct fc_desc_charge){0});
+            add_charge(describer, &out->ungrouped, (struct fc_desc_charge){0});
         }
     }
 }
@@ -179,39 +199,43 @@ static void append_all(struct fc_describer *describer, struct fc_desc_list *to, 
         fc_desc_append(describer, to, (const char *)items + (i * bytes), bytes);
 }
 
-/* Adds to `out` the node's own price and those of the nodes below it. `outer` is the parent's
- * price. The node inherits its currency, and also its unit and type unless the parent has a
- * different amount. */
+/* Adds to `out` the node's own price and those of the nodes below it. The node inherits the
+ * currency of `parent_price`, and also its unit and type unless the parent has a different
+ * amount. */
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by the levels */
 static void read_prices(struct fc_describer *describer, const struct fc_desc_node *node,
-                        const struct fc_desc_charge *outer, unsigned levels, struct prices *out)
+                        const struct fc_desc_charge *parent_price, unsigned levels,
+                        struct prices *out)
 {
-    struct fc_desc_charge own = fc_desc_read_charge(describer, node);
+    struct fc_desc_charge node_price = fc_desc_read_charge(describer, node);
     struct prices inner = {0}, bundle = {0};
-    const struct fc_desc_charge currency_only = {.currency = outer->currency};
-    const bool repeats_outer = !outer->amount || fc_desc_compare(outer->amount, own.amount) == 0;
-    fc_desc_charge_inherit(&own, repeats_outer ? outer : &currency_only);
+    const struct fc_desc_charge currency_only = {.currency = parent_price->currency};
+    const bool repeats_parent =
+        !parent_price->amount || fc_desc_compare(parent_price->amount, node_price.amount) == 0;
+    fc_desc_charge_inherit(&node_price, repeats_parent ? parent_price : &currency_only);
 
     /* The components of a bundle are all due, so they form one plan. */
-    read_linked(describer, fc_desc_objects_of(describer, node, FC_PROP_PRICE_COMPONENT), &own,
-                levels, &bundle);
+    read_nested_prices(describer, fc_desc_objects_of(describer, node, FC_PROP_PRICE_COMPONENT),
+                       &node_price, levels, &bundle);
     const struct fc_desc_plan *nested = bundle.plans.items;
     for (uint32_t i = 0; i < bundle.plans.count; i++)
-        append_all(describer, &bundle.loose, nested[i].charges, nested[i].count, sizeof own);
-    if (bundle.loose.count > 0)
+        append_all(describer, &bundle.ungrouped, nested[i].charges, nested[i].count,
+                   sizeof node_price);
+    if (bundle.ungrouped.count > 0)
         add_plan(describer, &inner.plans, fc_desc_first_scalar(describer, node, FC_PROP_TITLE),
-                 bundle.loose);
+                 bundle.ungrouped);
     const bool is_bundle = inner.plans.count > 0; /* its own price is a total at best */
 
     for (const enum fc_property *property = FC_PROPS(FC_PROP_PLAN, FC_PROP_OFFER, FC_PROP_PRICING);
          *property; property++)
-        read_linked(describer, fc_desc_objects_of(describer, node, *property), &own, levels,
-                    &inner);
-    if (own.amount && !is_bundle && !is_repeated(describer, &inner, own))
-        add_charge(describer, &inner.loose, own);
+        read_nested_prices(describer, fc_desc_objects_of(describer, node, *property), &node_price,
+                           levels, &inner);
+    if (node_price.amount && !is_bundle && !is_repeated(describer, &inner, node_price))
+        add_charge(describer, &inner.ungrouped, node_price);
 
     append_all(describer, &out->plans, inner.plans.items, inner.plans.count, sizeof *nested);
-    append_all(describer, &out->loose, inner.loose.items, inner.loose.count, sizeof own);
+    append_all(describer, &out->ungrouped, inner.ungrouped.items, inner.ungrouped.count,
+               sizeof node_price);
 }
 
 /* Adds the "payAmount" of a duty to pay (ODRL 2.2, section 3.3) to the charges at `ctx`. */
@@ -230,45 +254,51 @@ static bool find_payment(struct fc_describer *describer, struct fc_desc_node *no
     return charge.amount != NULL;
 }
 
+/* Reads the plans from the first source that has any price: the offer's price properties, the data
+ * of Ocean Protocol's indexer, or a duty to pay in its ODRL policy. */
 static struct fc_desc_list read_plans(struct fc_describer *describer)
 {
     struct prices prices = {0};
     read_prices(describer, describer->main, &(struct fc_desc_charge){0}, PRICE_LEVELS_MAX, &prices);
 
-    if (prices.plans.count + prices.loose.count == 0 &&
+    if (prices.plans.count + prices.ungrouped.count == 0 &&
         describer->dialect == &fc_vocabulary_ocean) {
         const struct fc_desc_list listed = fc_ocean_service_prices(describer);
         const struct fc_desc_charge *charges = listed.items;
         for (uint32_t i = 0; i < listed.count; i++)
-            add_charge(describer, &prices.loose, charges[i]);
+            add_charge(describer, &prices.ungrouped, charges[i]);
     }
-    if (prices.plans.count + prices.loose.count == 0 &&
+    if (prices.plans.count + prices.ungrouped.count == 0 &&
         fc_desc_has(describer->main, FC_PROP_POLICY)) {
         const enum fc_property *via =
             FC_PROPS(FC_PROP_POLICY, FC_PROP_PERMISSION, FC_PROP_OBLIGATION, FC_PROP_CONSTRAINT,
                      FC_PROP_ACTION);
-        const struct fc_desc_search search = {
-            .via = via, .read = find_payment, .ctx = &prices.loose, .hops = 6, .find_all = true};
+        const struct fc_desc_search search = {.via = via,
+                                              .read = find_payment,
+                                              .ctx = &prices.ungrouped,
+                                              .hops = 6,
+                                              .find_all = true};
         fc_desc_search(describer, describer->main, &search);
     }
 
-    if (prices.loose.count > 0)
-        plan_loose_charges(describer, &prices.loose, NULL, &prices.plans);
+    if (prices.ungrouped.count > 0)
+        group_into_plans(describer, &prices.ungrouped, NULL, &prices.plans);
     return prices.plans;
 }
 
-/* -- the price that stands for all ------------------------------------------------------------- */
+/* -- the main charge --------------------------------------------------------------------------- */
 
-/* Ranks a charge as the one to show for the offer; lower is better. Amounts in fully known plans
- * come first, then those in other plans, then texts, then zeros. Within each band, monthly prices
- * lead, followed by the types below, and euros break a tie. */
+/* Ranks a charge as the one to show for the offer; lower is better. There are four bands: numbers
+ * in plans whose amounts are all known, numbers in other plans, texts such as "on request", and
+ * zeros. Within a band of numbers, monthly prices lead, followed by the types below, and euros
+ * break a tie. */
 static unsigned rank_of(const struct fc_desc_charge *charge, bool in_known_plan)
 {
     static const unsigned by_type[] = {[FC_CHARGE_RECURRING] = 1,
                                        [FC_CHARGE_USAGE] = 2,
                                        [FC_CHARGE_UNSTATED] = 3,
                                        [FC_CHARGE_ONCE] = 4};
-    enum { INCOMPLETE = 16, TEXT = 32, ZERO = 48 };
+    enum { INCOMPLETE = 16, TEXT = 32, ZERO = 48 }; /* the first rank of each later band */
     if (!charge->is_number)
         return TEXT;
     const unsigned type = charge->per == FC_PER_MONTH ? 0 : by_type[charge->type];
@@ -324,8 +354,9 @@ static struct fc_desc_plans sort_plans(struct fc_desc_list plans)
     return (struct fc_desc_plans){plans.items, plans.count};
 }
 
-/* Sets the flag at `ctx`, and returns whether the node states it. If the main subject's price type
- * is "free", its prices are dropped with a warning. */
+/* A callback for fc_desc_search. Sets the flag at `ctx` to whether the node says that it is free of
+ * charge, and returns whether it says either way. If the main subject's price type is "free", its
+ * prices are dropped with a warning. */
 static bool read_free_flag(struct fc_describer *describer, struct fc_desc_node *node, void *ctx)
 {
     struct fc_description *about = describer->about;
@@ -362,6 +393,7 @@ static const char *details_of(struct fc_describer *describer)
         return NULL;
     if (addresses.count > 0) {
         const char *address = *(const char **)addresses.items;
+        /* If a URL member holds something other than a URL, the description is used instead. */
         if (fc_iri_ok(address) || !fc_desc_has(objects.items[0].node, FC_PROP_URL))
             return address;
     }
