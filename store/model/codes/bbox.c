@@ -1,5 +1,13 @@
-/* Bounding boxes of geometries. The notations differ in little but their axis order, so one scanner
- * reads the numbers of all of them. */
+/* Bounding boxes of geometries. The notations differ in little but their punctuation and axis
+ * order:
+ * - WKT: POLYGON((6 50,7 50,7 51,6 50))
+ * - GeoJSON: {"coordinates": [[[6,50],[7,50],[7,51],[6,50]]]}
+ * - GML: <gml:lowerCorner>50 6</gml:lowerCorner>, with the order set by its srsName
+ * - schema.org: 50 6 51 7
+ *
+ * So none is fully parsed. A scan_* function for each finds the axis order and the runs of numbers,
+ * and add_positions reads those. Each ring, line or point gets a box, and the hull collects the box
+ * around them all. */
 #include "store/model/codes/bbox.h"
 
 #include <math.h>
@@ -49,6 +57,9 @@ static void hull_add(struct hull *hull, struct fc_bbox box)
         crosses ? box.west < 0 || box.east > 0 : box.west < 0 && box.east > 0;
     const struct fc_bbox plain = {crosses ? -180 : box.west, box.south, crosses ? 180 : box.east,
                                   box.north};
+
+    /* The same box in longitudes from 0 to 360. There the seam is at Greenwich, so a box across it
+     * takes the whole range. */
     double west = 0, east = 360;
     if (!spans_greenwich) {
         west = box.west + (box.west < 0 ? 360 : 0);
@@ -173,11 +184,14 @@ static bool crosses_antimeridian(const struct scan *scan)
 {
     const struct position *ring = scan->first;
     const struct fc_bbox *box = &scan->part;
+    /* Such a box starts on its southern side, with a positive longitude and then a negative one. */
     if (scan->position_count < 2 || ring[0].x <= 0 || ring[1].x >= 0 || ring[0].y > box->south)
         return false;
     if (scan->position_count == 2)
         return scan->has_corners;
 
+    /* A rectangle has five positions, as the first is repeated. Read the wrong way round, it spans
+     * more than half the globe. */
     const double width = box->east - box->west;
     if (scan->position_count != 5 || !(width > 180 && width < 360))
         return false;
@@ -236,6 +250,7 @@ static void add_position(struct scan *scan, double first, double second)
     const double x = scan->axes == LATITUDE_FIRST ? second : first;
     const double y = scan->axes == LATITUDE_FIRST ? first : second;
     const struct fc_bbox old = scan->position_count > 0 ? scan->part : (struct fc_bbox){x, y, x, y};
+    /* Larger values cannot be degrees, even allowing for rounding and for longitudes up to 360. */
     scan->invalid |= !(fabs(x) <= 360 && fabs(y) <= 91);
     scan->part = (struct fc_bbox){fmin(x, old.west), fmin(y, old.south), fmax(x, old.east),
                                   fmax(y, old.north)};
@@ -243,6 +258,7 @@ static void add_position(struct scan *scan, double first, double second)
         scan->first[scan->position_count] = (struct position){x, y};
     scan->position_count++;
 
+    /* A ring is closed when it returns exactly to its first position. */
     const bool closes_ring =
         scan->position_count > 3 && fabs(x - scan->first[0].x) + fabs(y - scan->first[0].y) <= 0;
     if (closes_ring || scan->is_multipoint)
@@ -271,6 +287,8 @@ static void add_positions(struct scan *scan, struct fc_span text, const char *al
             continue;
         }
         if (is_one_of(c, position_ends)) {
+            /* A position needs two numbers. A part ends at WKT's ")", or at the second bracket of
+             * GeoJSON's "]]". */
             scan->invalid = count == 1;
             if (c == ')' || (c == ']' && count == 0))
                 end_part(scan);
@@ -290,6 +308,7 @@ static enum axes axes_of_crs(struct fc_span name)
 {
     if (fc_span_contains(name, "CRS84") || fc_span_contains(name, "CRS:84"))
         return LONGITUDE_FIRST;
+    /* Otherwise the name must end in a code from 4000 to 4999, as "EPSG:4326" does. */
     size_t start = name.len;
     while (start > 0 && fc_ascii_digit(name.data[start - 1]))
         start--;
@@ -369,7 +388,7 @@ static void scan_geojson(struct scan *scan, struct fc_span text)
             commas++;
         *scan = empty;
         scan->has_corners = true;
-        scan->dimensions = commas == 5 ? 3 : 2;
+        scan->dimensions = commas == 5 ? 3 : 2; /* six numbers are two corners with heights */
         add_positions(scan, numbers, "");
     }
 }

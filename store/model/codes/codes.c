@@ -1,5 +1,11 @@
-/* A text is read as a sequence of known phrases, the longest first. It has a code if all of its
- * words are known and they agree: one unknown word could be "not" or "non-commercial". */
+/* Finds the code that a text names. The text is normalised to a key (table.h), and looked up whole
+ * in a hash table of known phrases. If that fails, it is read as a sequence of phrases, the longest
+ * first. It has a code if all of its words are known and they agree: one unknown word could be
+ * "not" or "non-commercial".
+ *
+ * Each phrase leads to a row with a role (enum fc_code_role). "Creative Commons Attribution 3.0
+ * Germany Licence" has the elements CC and BY, a version, a port (national adaptation) and a
+ * filler, which combine to "CC-BY-3.0-DE". The code without a version, "CC-BY", is its family. */
 #include "store/model/codes/codes.h"
 
 #include <stdio.h>
@@ -93,6 +99,7 @@ static bool add_phrase(struct parsed_name *parsed, const struct fc_code_row *row
 {
     switch (row->role) {
     case FC_CODE_VALUE:
+        /* A family and one of its versions agree, in either order, and the version is kept. */
         if (!parsed->code || fc_code_narrows(&row->code, parsed->code))
             parsed->code = &row->code;
         return parsed->code == &row->code || fc_code_narrows(parsed->code, &row->code);
@@ -117,7 +124,9 @@ static bool read_phrases(enum fc_code_list list, const struct fc_code_key *key,
     for (size_t pos = 0; pos < key->len;) {
         const struct fc_code_row *row = fc_code_next_phrase(list, key, &pos);
         const bool is_digit = !row && key->ends[pos] && fc_ascii_digit(key->text[pos]);
-        if (is_digit && list == FC_CODES_SCHEME && out->code) { /* an unlisted edition */
+        /* A digit after a certification scheme belongs to an edition that is not listed, and is
+         * skipped. */
+        if (is_digit && list == FC_CODES_SCHEME && out->code) {
             pos++;
             continue;
         }
@@ -138,7 +147,9 @@ static const struct fc_code *find_variant(const struct fc_code *code, const char
     return variant ? variant : code;
 }
 
-/* The Creative Commons licence with the elements that were spelled out. */
+/* Returns the Creative Commons licence that has the elements of the parsed code, if any, and those
+ * named separately: "CC-BY-4.0" with "NonCommercial" gives "CC-BY-NC-4.0". Returns NULL if there is
+ * none. */
 static const struct fc_code *find_cc_license(const struct parsed_name *parsed)
 {
     const struct fc_code *code = parsed->code;
@@ -167,7 +178,8 @@ static const struct fc_code *license_of(const struct parsed_name *parsed)
     else if (parsed->elements & (NC | ND | SA) & ~elements_of(code->code))
         return NULL; /* a restriction that this licence does not have */
     if (code && parsed->version && strchr(code->code, '.') && !strstr(code->code, parsed->version))
-        return NULL; /* two versions */
+        return NULL; /* the code has a version, and the text names another */
+    /* Narrow a family to the named version, and then a version to the named port. */
     if (code && !code->family)
         code = find_variant(code, parsed->version);
     return code && code->family ? find_variant(code, parsed->port) : code;
@@ -264,6 +276,8 @@ const struct fc_code *fc_code_read_license_name(const struct fc_code_key *key, s
     for (size_t pos = 0; pos < key->len;) {
         const struct fc_code_row *row = fc_code_next_phrase(FC_CODES_LICENSE, key, &pos);
         struct parsed_name extended = parsed;
+        /* Stop before a phrase that is unknown, conflicts, or would spoil the licence found so
+         * far. */
         if (!row || !add_phrase(&extended, row) || (license_of(&parsed) && !license_of(&extended)))
             break;
         parsed = extended;
@@ -277,6 +291,8 @@ const struct fc_code *fc_code_next_with_iri(enum fc_code_list list, size_t *posi
 {
     while (*position < sizeof rows / sizeof rows[0]) {
         const struct fc_code *code = &rows[(*position)++].code;
+        /* `rows` holds all the lists. A row belongs to this one if a lookup there leads back to
+         * it. */
         if (code->iri && fc_code_find(list, fc_span_str(code->iri)) == code)
             return code;
     }
@@ -287,6 +303,7 @@ const struct fc_code *fc_code_each(enum fc_code_list list, size_t *position)
 {
     while (*position < sizeof rows / sizeof rows[0]) {
         const struct fc_code *code = &rows[(*position)++].code;
+        /* As above, the lookup tests whether the row belongs to this list. */
         if (code->code && fc_code_find_exact(list, fc_span_str(code->code)) == code)
             return code;
     }

@@ -1,5 +1,9 @@
-/* Build tool that compiles the code lists (store/model/codes/README.md) into C tables.
- *   fc-codes OUTPUT FOLDER */
+/* Build tool that compiles the code lists (store/model/codes/README.md) into C tables. Usage:
+ * fc-codes OUTPUT FOLDER
+ *
+ * A row of a list has the form "CODE | name | IRI | family | open = phrase, phrase", where the
+ * phrases are other ways to write the code. The output, which codes.c includes, has the rows of all
+ * lists, and one hash table from normalised phrases (keys) to rows (table.h). */
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -86,6 +90,7 @@ static void add_row(struct compiler *compiler, enum fc_code_role role,
         (void)snprintf(text, sizeof text, "%s%s", relative ? compiler->base : "", columns[i]);
         (void)fprintf(compiler->out, text[0] ? "\"%s\", " : "NULL%s, ", text);
         compiler->hash = fc_fnv(compiler->hash, fc_span(text, strlen(text) + 1));
+        /* The code must be unique, but another row may already have the name or the IRI. */
         if (role == FC_CODE_VALUE && i != FAMILY)
             add_phrase(compiler, fc_span_str(text), i != CODE);
     }
@@ -176,6 +181,8 @@ static void read_list(struct compiler *compiler, const char *folder)
 static void add_languages(struct compiler *compiler)
 {
     const struct fc_iso639 *language;
+    /* Add a row for each language. Its IRI ends in its three-letter code in capitals. An item
+     * without a name is only a second code, such as "ger" beside "deu". */
     for (size_t i = 0; (language = fc_iso639_at(i)); i++) {
         char upper[4] = "";
         for (size_t k = 0; k < 3; k++)
@@ -186,6 +193,7 @@ static void add_languages(struct compiler *compiler)
         }
     }
 
+    /* Add all three-letter codes as phrases. */
     for (size_t i = 0; (language = fc_iso639_at(i)); i++)
         if (select_row(compiler, language->alpha2))
             add_phrase(compiler, fc_span_str(language->alpha3), false);

@@ -33,7 +33,8 @@ static const struct id_range id_ranges[] = {
 #include "place_ranges.inc"
 };
 
-/* Pairs of code and name, sorted by code. */
+/* Pairs of code and name, sorted by code. The codes include those of NUTS ("DE21"), the keys of
+ * German states ("09"), and the GeoNames ids of continents. */
 static const char *const regions[][2] = {
 #include "regions.inc"
 };
@@ -102,6 +103,7 @@ static int compare_geoname(const void *id, const void *row)
     return (wanted > found) - (wanted < found);
 }
 
+/* `path` is what follows "geonames.org/" in an IRI, and begins with the place's id. */
 static struct fc_gazetteer_place find_geoname(const char *path)
 {
     unsigned long id = fc_ascii_digit(*path) ? strtoul(path, NULL, 10) : 0;
@@ -146,6 +148,8 @@ struct fc_gazetteer_place fc_gazetteer_find(const char *iri)
         if (!country && fc_ascii_upper(code[0]) && fc_ascii_upper(code[1]))
             country = fc_country_find(fc_span(code, strnlen(code, registers[i].country_letters)));
         struct fc_gazetteer_place place = {.country = country, .name = region_name(code)};
+        /* Both a NUTS code and a German municipality's key begin with the code of the larger
+         * region. */
         if (strstr(iri, "/nuts/"))
             add_regions_around(&place, code);
         else if (strstr(iri, "politicalGeocoding/") && strlen(code) > STATE_KEY_LEN &&
@@ -173,7 +177,8 @@ static uint64_t hash_of_name(struct fc_span name)
     return fc_fnv(FC_FNV_BASIS, fc_span(folded, fc_fold(name, folded, sizeof folded)));
 }
 
-/* The hashes of the folded names, computed on first use and constant afterwards. */
+/* The hashes of the names without case and accents, computed on first use and constant afterwards.
+ * A region has two, for the alternatives in a name such as "Attiki / Αττική". */
 static pthread_once_t hashed = PTHREAD_ONCE_INIT;
 static uint64_t city_hashes[CITIES], region_hashes[REGIONS][2];
 

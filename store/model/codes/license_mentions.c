@@ -1,6 +1,12 @@
-/* Scans a text word by word for URLs and for the phrases of lists/license_words.txt. Their rows are
- * "name" (a licence name begins here), "negation", "other-..." (a restriction) and "neutral"
- * (resembles one of these, but means nothing). */
+/* Scans a text word by word for licence URLs, and for the phrases of lists/license_words.txt. The
+ * code of such a phrase is not a licence, but says what the phrase does:
+ * - "name": a licence's name begins here, and is then read with the list of licences;
+ * - "negation": as in "not under CC BY";
+ * - "other-...": a restriction in words, which has the same code in the list of licences;
+ * - "neutral": it resembles one of these, but means nothing.
+ *
+ * The scan errs on the side of "not open": a negation nearby cancels an open licence, but never a
+ * closed one. */
 #include "store/model/codes/license_mentions.h"
 
 #include "store/model/codes/codes.h"
@@ -47,8 +53,8 @@ static void add_mention(struct fc_license_mentions *found, const struct fc_code 
         found->codes[CAPACITY - 1] = code;
 }
 
-/* Moves the reader past a phrase that begins at offset `start` of the text and has a key of `len`
- * bytes. */
+/* Moves the reader past a phrase that begins at offset `start` of the text. Only the length of its
+ * normalised key, `len`, is known, so words are consumed until their key is that long. */
 static void skip_words(struct fc_word_reader *reader, size_t start, size_t len)
 {
     struct fc_code_key key;
@@ -123,8 +129,9 @@ void fc_license_mentions_add(struct fc_span text, struct fc_license_mentions *fo
     unsigned negated_words = 0; /* words that the last negation still applies to */
     struct fc_word word;
     for (size_t end = 0; fc_word_next(&reader, &word); end = reader.pos) {
-        const bool continues_list =
-            code && code->open && text.data[end] == ','; /* "not CC0, ODbL" */
+        /* A negation ends at punctuation, except for a comma after an open licence: "not CC0,
+         * ODbL". Here `code` is still the previous mention, and `end` is where it ended. */
+        const bool continues_list = code && code->open && text.data[end] == ',';
         if (negated_words > 0) {
             const bool clause_ended = has_punctuation(text, end, word.at) && !continues_list;
             negated_words = clause_ended ? 0 : negated_words - 1;
@@ -132,7 +139,7 @@ void fc_license_mentions_add(struct fc_span text, struct fc_license_mentions *fo
 
         code = read_mention(&reader, word.at);
         if (code_starts_with(code, "negation"))
-            negated_words = NEGATED_WORDS + 1;
+            negated_words = NEGATED_WORDS + 1; /* it is decremented before the next word is read */
         else if (code_starts_with(code, "other-"))
             found->restriction = fc_code_find_exact(FC_CODES_LICENSE, fc_span_str(code->code));
         else if (code && !code_starts_with(code, "neutral") &&
