@@ -1,4 +1,9 @@
-/* Providers, publishers, creators and contacts, and a participant's own address. */
+/* Reads the agents of an entry, which are the organisations and people that it names: providers,
+ * publishers, creators and contacts. If the entry is about a company rather than an offer, it also
+ * reads that company's address and registration numbers.
+ *
+ * An agent may be a described node, or just an IRI or a name. Throughout, `describer->main` is the
+ * node that the entry is about, and `describer->about` is the description being built. */
 #include "store/model/description/describer.h"
 #include "store/model/document/contact.h"
 #include "store/model/document/country.h"
@@ -19,6 +24,8 @@ static const char *country_within(struct fc_describer *describer, const struct f
 static const char *country_of(struct fc_describer *describer, struct fc_desc_object *object,
                               unsigned levels)
 {
+    /* Try the addresses within the object, then its title if the object stands for a country, and
+     * then its own text or IRI. */
     const struct fc_desc_node *inner = levels > 0 ? fc_desc_node_of(describer, object) : NULL;
     const char *country = inner ? country_within(describer, inner, levels - 1) : NULL;
     if (!country &&
@@ -77,7 +84,9 @@ static const char *first_valid_contact(struct fc_describer *describer,
     return found;
 }
 
-/* The names of the organisation that a person or a vCard belongs to. */
+/* Returns the names of the organisation that a person or a vCard belongs to. It is given either as
+ * one node, or as literal names. These are read from the raw statements, so their cost is charged
+ * to the work budget here. */
 static struct fc_desc_texts organisation_of(struct fc_describer *describer,
                                             const struct fc_stmt_node *node)
 {
@@ -148,6 +157,7 @@ static void read_shared_node(struct fc_describer *describer, struct fc_desc_agen
     fc_desc_add_texts(describer, &names,
                       fc_desc_preferred_objects(describer, describer->main, FC_PROP_LEGAL_NAME));
     bool has_legal_name = names.count > 0;
+    /* A different rank means a different property, such as foaf:name beside dct:title. */
     for (uint32_t i = 1; !has_legal_name && i < titles.count; i++)
         if (titles.items[i].rank != titles.items[0].rank)
             fc_desc_add_texts(describer, &names, (struct fc_desc_objects){&titles.items[i], 1});
@@ -196,6 +206,8 @@ static struct fc_desc_agents responsible_parties(struct fc_describer *describer)
             const char *role = fc_desc_first_scalar(describer, parties.items[i].node, FC_PROP_ROLE);
             if (!role || strcasecmp(fc_iri_local(role), roles[k]) != 0)
                 continue;
+            /* An attribution wraps its agent (prov:agent), whereas a related party may be the agent
+             * itself. */
             struct fc_desc_objects inner =
                 fc_desc_objects_of(describer, parties.items[i].node, FC_PROP_VALUE);
             struct fc_desc_agent agent =
@@ -268,8 +280,9 @@ static bool is_acronym(const char *name)
     return name[strspn(name, "ABCDEFGHIJKLMNOPQRSTUVWXYZ.")] == '\0';
 }
 
-/* Whether the names are translations, spellings or abbreviations of one name. Portals often give
- * all their departments the same IRI, so that one node has dozens of names. */
+/* Whether the names are translations, spellings or abbreviations of one name: ignoring case, each
+ * language has at most one full name and one acronym. Portals often give all their departments the
+ * same IRI, so that one node has dozens of names. */
 static bool is_one_name(struct fc_desc_texts names)
 {
     enum { COMPARED_NAMES = 48 }; /* each is compared with all the others */
@@ -315,6 +328,7 @@ static void choose_provider(struct fc_describer *describer, struct fc_desc_agent
         chosen.names = fc_desc_texts_of(describer, &names);
 
     about->several_providers = several || !is_one_name(chosen.names);
+    /* A single node with unrelated names keeps its IRI and country, but gets no name. */
     if (!about->several_providers)
         about->provider = chosen;
     else if (agents.count == 1)
@@ -367,7 +381,7 @@ static void use_provider_as_contact(struct fc_describer *describer)
 }
 
 /* Whether the node's statements were copied from another entry. */
-static bool is_linked(const struct fc_stmt_node *node)
+static bool is_from_linked_entry(const struct fc_stmt_node *node)
 {
     return node && node->properties && node->properties->values->issuers == FC_STMT_GRAFTED;
 }
@@ -381,6 +395,8 @@ void fc_describe_agents(struct fc_describer *describer)
     about->creators = read_agents(describer, FC_PROP_CREATOR);
     about->contacts = read_agents(describer, FC_PROP_CONTACT);
 
+    /* The providers are the first of these that the document has: stated providers, publishers,
+     * parties with a provider's role, owners, creators. */
     about->providers = read_agents(describer, FC_PROP_PROVIDER);
     if (about->providers.count == 0)
         about->providers = publishers.count > 0 ? publishers : responsible_parties(describer);
@@ -394,9 +410,10 @@ void fc_describe_agents(struct fc_describer *describer)
         use_provider_as_contact(describer);
 
     about->country = fc_desc_country(describer, describer->main);
-    about->name_is_linked = about->provider.names.count > 0 && is_linked(about->provider.node);
+    about->name_is_linked =
+        about->provider.names.count > 0 && is_from_linked_entry(about->provider.node);
     about->country_is_linked =
-        !about->country && about->provider.country && is_linked(about->provider.node);
+        !about->country && about->provider.country && is_from_linked_entry(about->provider.node);
     if (!fc_document_is_offer(fc_span_str(about->kind)))
         describe_participant(describer);
 }

@@ -64,7 +64,7 @@ const struct fc_code *fc_desc_lifecycle(struct fc_describer *describer,
     const struct fc_code *found = NULL;
     for (uint32_t i = 0; !found && i < objects.count; i++) {
         const char *text = fc_desc_scalar(describer, &objects.items[i]);
-        objects.items[i].is_used = false;
+        objects.items[i].is_used = false; /* leave the text to the full-text search too */
         if (text)
             found = fc_desc_cache_code(describer->cache, FC_CODES_LIFECYCLE, fc_span_str(text));
         if (text && !found && fc_iri_ok(text))

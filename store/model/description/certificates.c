@@ -1,4 +1,9 @@
-/* The certificates that an offer claims, each with its scheme, auditor, link and dates. */
+/* Reads the certificates that an offer claims, each with its auditor, link, dates and scheme. A
+ * scheme is the standard that is certified, such as ISO 27001, as an item of a code list.
+ *
+ * Documents claim them in four ways: as a Gaia-X label level, under a property for certifications,
+ * as a product characteristic (the DOME marketplace), or as answers in a questionnaire (the UK's
+ * G-Cloud). */
 #include <stdio.h>
 #include <strings.h>
 
@@ -49,7 +54,7 @@ static void append_certificate(struct fc_describer *describer, struct claims *cl
 }
 
 /* Returns the length of the first item of "A, B and C". Sets `*separator_len` to the length of the
- * separator after it. */
+ * separator after it. A slash separates too, except in "ISO/IEC". */
 static size_t item_length(const char *text, size_t *separator_len)
 {
     size_t len = 0;
@@ -127,9 +132,13 @@ static bool is_inactive(struct fc_describer *describer, const struct fc_desc_nod
     for (size_t i = 0; i < sizeof words / sizeof words[0]; i++)
         if (strcasecmp(word, words[i]) == 0)
             return true;
+    /* This code list has only statuses that are not current, such as "withdrawn". */
     return fc_code_find(FC_CODES_LIFECYCLE, fc_span_str(status)) != NULL;
 }
 
+/* Reads the validity from "valid from" and "valid until", or else from the start and end of a
+ * nested period or of the node itself. Of several dates, the earliest start and the latest end
+ * count. */
 static void read_dates(struct fc_describer *describer, const struct fc_desc_node *node,
                        struct fc_desc_certificate *out)
 {
@@ -267,6 +276,7 @@ void fc_describe_certificates(struct fc_describer *describer)
     if (fc_desc_has(describer->main, FC_PROP_CERTIFIED_FLAG))
         add_gcloud_answers(describer, &claims);
 
+    /* An entry that is itself an inactive certificate counts as withdrawn. */
     if (fc_stmt_has_type_named(describer->main->source, "Certification") &&
         is_inactive(describer, describer->main))
         describer->about->lifecycle = fc_code_find(FC_CODES_LIFECYCLE, fc_span_str("withdrawn"));

@@ -1,4 +1,10 @@
-/* One charge of a price plan: its amount, currency, type, unit and period. */
+/* Reads one charge of a price plan: its amount, currency, type (once, recurring or by usage), unit
+ * and period.
+ *
+ * Vocabularies spread the unit and period over different properties, so there are two steps.
+ * fc_desc_read_charge joins them into one text, the written unit, such as "GB/month". After the
+ * charge has inherited what it lacks from an enclosing price, fc_desc_charge_complete parses that
+ * text. Its words are looked up in a multilingual list of price terms. */
 #include <stdlib.h>
 #include <strings.h>
 
@@ -18,7 +24,8 @@ static const struct fc_code *find_price_term(struct fc_span text)
     return fc_code_find(FC_CODES_PRICE_TERM, text);
 }
 
-/* The families in lists/price_terms.txt are "period", "measure", "item" and "type". `term` may be
+/* Each term in codes/lists/price_terms.txt may have a family: "period" (month), "measure" (GB,
+ * request), "item" (things bought singly: user, server) or "type" (once, recurring). `term` may be
  * NULL. */
 static bool is_in_family(const struct fc_code *term, const char *family)
 {
@@ -78,6 +85,7 @@ static bool read_duration(struct fc_span text, struct unit *out)
     const char *letter = strchr(letters, text.data[text.len - 1] | 0x20); /* in lower case */
     const struct fc_span number = fc_span(text.data + prefix_len, text.len - prefix_len - 1);
     const uint32_t count = parse_period_count(number);
+    /* Hours need the "T", and nothing else may have it: "PT1M" is a minute, not a month. */
     if (!letter || count == 0 || is_time != (*letter == 'h'))
         return false;
     *out = (struct unit){.period = periods[letter - letters], .periods = count};
@@ -123,6 +131,8 @@ static struct unit read_unit(struct fc_span text)
     if (is_in_family(whole_term, "type"))
         return (struct unit){.counted = text, .term = whole_term};
 
+    /* Remove a final period from the text, and the number before it if there is one. What remains
+     * is the thing that is counted. */
     struct fc_span rest = text;
     const struct fc_code *last = find_price_term(take_last_word(&rest));
     if (is_in_family(last, "period")) {
@@ -142,7 +152,8 @@ static struct unit read_unit(struct fc_span text)
     return unit;
 }
 
-/* Maps a unit to one of the few in which prices are compared. */
+/* Maps a unit to one of the few in which prices are compared. An item is disregarded, so "per user
+ * per month" compares as a monthly price. The only measure that is compared is GB per month. */
 static enum fc_price_unit comparable_unit(const struct unit *unit)
 {
     const bool is_plain = unit->counted.len == 0 || is_in_family(unit->term, "item");
@@ -195,9 +206,11 @@ static const char *written_unit_of(struct fc_describer *describer, const struct 
     const char *period = quantity_of(describer, node, FC_PROP_PRICE_PERIOD);
     const char *periods = fc_desc_first_scalar(describer, node, FC_PROP_PRICE_PERIODS);
 
-    if (period &&
-        parse_period_count(fc_span_str(period)) > 0) /* the length of a contract, in `unit` */
+    /* A bare number as the period (schema:billingDuration) is the length of the contract, not what
+     * the price is for. */
+    if (period && parse_period_count(fc_span_str(period)) > 0)
         period = NULL;
+    /* TM Forum gives the number of periods separately: "3" and "month" become "3 month". */
     if (period && periods &&
         (parse_period_count(fc_span_str(periods)) > 1 || is_fractional_count(fc_span_str(periods))))
         period = fc_desc_printf(describer, "%s %.*s", periods, UNIT_BYTES, period);
@@ -263,11 +276,13 @@ struct fc_desc_charge fc_desc_read_charge(struct fc_describer *describer,
     read_amount(describer, node, AMOUNT_LEVELS, &charge);
     const char *type = fc_desc_first_scalar(describer, node, FC_PROP_PRICE_TYPE);
     const struct fc_code *term = type ? find_price_term(fc_span_str(type)) : NULL;
-    const struct fc_desc_charge own = {.currency =
-                                           fc_desc_first_scalar(describer, node, FC_PROP_CURRENCY),
-                                       .written_unit = written_unit_of(describer, node),
-                                       .type = type_of(term)};
-    fc_desc_charge_inherit(&charge, &own);
+    /* What is stated within a nested amount takes precedence over what the node states beside
+     * it. */
+    const struct fc_desc_charge stated_on_node = {
+        .currency = fc_desc_first_scalar(describer, node, FC_PROP_CURRENCY),
+        .written_unit = written_unit_of(describer, node),
+        .type = type_of(term)};
+    fc_desc_charge_inherit(&charge, &stated_on_node);
     const bool has_nonzero_amount = charge.amount && strpbrk(charge.amount, "123456789");
     if (is_on_request(term) && !has_nonzero_amount)
         charge.amount = "on request";
@@ -310,6 +325,8 @@ static const char *currency_code(const char *text)
     return is_euro ? "EUR" : text;
 }
 
+/* Infers a charge's type from its unit. The unit may name the type ("one-off"). Otherwise a price
+ * for anything but items is by usage ("per GB"), and one for a period is recurring. */
 static enum fc_charge_type implied_type(const struct unit *unit)
 {
     if (is_in_family(unit->term, "type"))
@@ -336,6 +353,8 @@ void fc_desc_charge_complete(struct fc_describer *describer, struct fc_desc_char
     charge->period = unit.is_fractional ? NULL : unit.period;
     charge->periods = unit.periods;
     charge->per = comparable_unit(&unit);
+    /* Measures and users get their standard names. Anything else that is counted stays as
+     * written. */
     if (is_in_family(unit.term, "measure") || (unit.term && strcmp(unit.term->code, "user") == 0))
         charge->unit = unit.term->code;
     else if (unit.counted.len > 0 && !is_in_family(unit.term, "type"))
