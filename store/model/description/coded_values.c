@@ -1,4 +1,9 @@
-/* Reads objects as licences, formats, themes and other values that may be in a code list. */
+/* Reads licences, formats, themes and other values that may be in a code list (codes/codes.h).
+ *
+ * A document may give such a value as an IRI, as a text, or as a node that describes it. Each
+ * becomes a struct fc_desc_value, with the IRI and labels as written, and the code that any of them
+ * names. Throughout, `list` is the code list to search, or FC_DESC_NO_CODES. A licence that is not
+ * open is called closed; in case of doubt, the closed one prevails. */
 #include "store/model/codes/license_mentions.h"
 #include "store/model/description/describer.h"
 #include "store/model/document/text.h"
@@ -20,7 +25,9 @@ static struct fc_desc_texts one_label(struct fc_describer *describer, const char
     return (struct fc_desc_texts){label, 1};
 }
 
-/* A node that describes a value may identify it by another IRI, a code or only a text. */
+/* Fills in what `out` lacks from a node that describes the value. The properties below are tried in
+ * order: the first known text gives the code, the first IRI gives the IRI, and the first other text
+ * is the label if the node has no name. */
 static void read_value_node(struct fc_describer *describer, const struct fc_desc_node *node,
                             int list, struct fc_desc_value *out)
 {
@@ -38,7 +45,7 @@ static void read_value_node(struct fc_describer *describer, const struct fc_desc
         else if (text && out->labels.count == 0)
             out->labels = one_label(describer, text, objects.items[0].language);
         else if (text)
-            objects.items[0].is_used = false;
+            objects.items[0].is_used = false; /* leave it to the full-text search */
     }
     if (out->labels.count == 0 && !out->iri)
         out->labels = fc_desc_descriptions(describer, node);
@@ -73,7 +80,8 @@ static const struct fc_code *duration_code(struct fc_describer *describer,
     return NULL;
 }
 
-/* Some portals name a licence as the type of a licence document. A closed one prevails. */
+/* Some portals name a licence as the dct:type (FC_PROP_NATURE) of a licence document. Of several
+ * types, a closed one prevails. */
 static const struct fc_code *license_by_type(struct fc_describer *describer,
                                              const struct fc_desc_node *node)
 {
@@ -117,7 +125,8 @@ static struct fc_desc_value read_value(struct fc_describer *describer,
         value.labels = one_label(describer, text, object->language);
     }
 
-    /* If a licence's IRI and name disagree, it is not taken for open. */
+    /* Without a code so far, take it from a label. A label that names a closed licence also
+     * overrides an open one. Only licences have `open` set. */
     for (uint32_t i = 0; (!value.code || value.code->open) && i < value.labels.count; i++) {
         const struct fc_code *code = code_of_label(describer, list, value.labels.items[i].text);
         if (code && (!value.code || !code->open))
@@ -132,6 +141,8 @@ bool fc_desc_value(struct fc_describer *describer, struct fc_desc_object *object
     struct fc_desc_node *node = object->node ? object->node : fc_desc_node_of(describer, object);
     if (node && node->cached_value && node->cached_value_list == list) {
         *out = *node->cached_value;
+        /* Such a value may be compared by its label, so even a cached one is charged for that
+         * text. */
         if (out->labels.count > 0 && !out->iri)
             describer->budget -=
                 (int64_t)strlen(out->labels.items[0].text) / FC_DESC_BYTES_PER_COST;
@@ -221,6 +232,7 @@ static bool has_code(const struct fc_desc_list *values)
 static void add_preferred(struct fc_describer *describer, struct fc_desc_list *values,
                           struct fc_desc_objects objects, int list)
 {
+    /* Each run of objects with the same rank comes from one property. */
     for (uint32_t i = 0, end = 0; i < objects.count && !has_code(values); i = end) {
         struct fc_desc_list candidates = {0};
         while (end < objects.count && objects.items[end].rank == objects.items[i].rank)
@@ -232,7 +244,8 @@ static void add_preferred(struct fc_describer *describer, struct fc_desc_list *v
     }
 }
 
-/* Adds a licence, unless the list has it or one of its versions. */
+/* Adds a licence, unless the list has it or one of its versions. A version replaces its family:
+ * "CC-BY-4.0" replaces "CC-BY". */
 static void add_license(struct fc_describer *describer, struct fc_desc_list *values,
                         struct fc_desc_value value)
 {
@@ -256,6 +269,7 @@ static bool add_named_licenses(struct fc_describer *describer, struct fc_desc_li
     for (uint32_t i = 0; i < value.labels.count && describer->budget > 0; i++) {
         const struct fc_span text = fc_span_str(value.labels.items[i].text);
         describer->budget -= (int64_t)text.len / 8; /* scanning a text costs more than reading it */
+        /* A label that is just a licence's name has been considered by read_value. */
         if (!value.code || !find_code(describer, FC_CODES_LICENSE, value.labels.items[i].text))
             fc_license_mentions_add(text, &found);
     }
@@ -267,6 +281,7 @@ static bool add_named_licenses(struct fc_describer *describer, struct fc_desc_li
         /* Only the first licence keeps the value's labels, so that they are searched. */
         struct fc_desc_value named = value.code || i > 0 ? (struct fc_desc_value){0} : value;
         named.code = found.codes[i];
+        /* The value's IRI cannot be assigned to one of several licences. */
         if (found.count != 1)
             named.iri = NULL;
         add_license(describer, values, named);
@@ -295,7 +310,9 @@ struct fc_desc_values fc_desc_licenses(struct fc_describer *describer,
         if (fc_desc_value(describer, &stated.items[i], FC_CODES_LICENSE, &value))
             add_named_licenses(describer, &values, value);
 
-    /* Dublin Core's elements have no licence property, and many portals follow them. */
+    /* Also look for licences in statements of rights: Dublin Core's elements have no licence
+     * property, and many portals follow them. The IRI of such a statement is kept only if it is a
+     * known licence. */
     for (uint32_t i = 0; i < rights.count; i++) {
         if (fc_desc_value(describer, &rights.items[i], FC_CODES_LICENSE, &value)) {
             if (!value.code)
@@ -313,7 +330,8 @@ struct fc_desc_values fc_desc_formats(struct fc_describer *describer,
     add_preferred(describer, &values, fc_desc_objects_of(describer, node, FC_PROP_FORMAT),
                   FC_CODES_FORMAT);
     if (!has_code(&values)) {
-        /* A named format is more exact than a media type such as application/zip. */
+        /* Media types come second, because a named format is more exact than, say, application/zip.
+         * If there are unknown formats, only known media types are added to them. */
         struct fc_desc_list types = {0};
         add_preferred(describer, &types, fc_desc_objects_of(describer, node, FC_PROP_MEDIA_TYPE),
                       FC_CODES_FORMAT);

@@ -158,9 +158,9 @@ static int compare_periods(const void *a, const void *b)
     return order ? order : fc_desc_compare(left->end, right->end);
 }
 
-/* Collects the periods that the entry covers. `own` is the start and end that a dataset states
- * directly. */
-static void describe_periods(struct fc_describer *describer, struct fc_desc_period own)
+/* Collects the periods that the entry covers. `direct_period` is the start and end that a dataset
+ * states without a nested period. */
+static void describe_periods(struct fc_describer *describer, struct fc_desc_period direct_period)
 {
     struct fc_desc_objects objects = fc_desc_objects_of(describer, describer->main, FC_PROP_PERIOD);
     struct fc_desc_list periods = {0};
@@ -169,12 +169,12 @@ static void describe_periods(struct fc_describer *describer, struct fc_desc_peri
         if (period.start || period.end)
             fc_desc_append(describer, &periods, &period, sizeof period);
     }
-    if (own.start || own.end)
-        fc_desc_append(describer, &periods, &own, sizeof own);
+    if (direct_period.start || direct_period.end)
+        fc_desc_append(describer, &periods, &direct_period, sizeof direct_period);
 
     if (periods.count > 1) {
-        qsort(periods.items, periods.count, sizeof own, compare_periods);
-        fc_desc_unique(describer, &periods, sizeof own, compare_periods);
+        qsort(periods.items, periods.count, sizeof direct_period, compare_periods);
+        fc_desc_unique(describer, &periods, sizeof direct_period, compare_periods);
     }
     describer->about->periods = periods.items;
     describer->about->period_count = periods.count;
@@ -197,15 +197,16 @@ void fc_describe_dates(struct fc_describer *describer)
     bool is_dataset = describer->class == FC_CLASS_DATASET;
     /* A dataset's own start and end are the time that it covers; any other subject's are its
      * validity. */
-    struct fc_desc_period own = period_of_node(describer, describer->main);
-    struct fc_desc_period valid = is_dataset ? (struct fc_desc_period){0} : own;
+    struct fc_desc_period direct_period = period_of_node(describer, describer->main);
+    struct fc_desc_period valid = is_dataset ? (struct fc_desc_period){0} : direct_period;
     struct fc_desc_objects stated =
         fc_desc_objects_of(describer, describer->main, FC_PROP_VALIDITY);
     if (stated.count > 0) {
         valid = period_of(describer, stated.items);
-        valid.start = valid.start == valid.end ? NULL : valid.start; /* one date is the end */
+        /* For a single date, parse_period returns the same pointer twice. That date is the end. */
+        valid.start = valid.start == valid.end ? NULL : valid.start;
     }
-    describe_periods(describer, is_dataset ? own : (struct fc_desc_period){0});
+    describe_periods(describer, is_dataset ? direct_period : (struct fc_desc_period){0});
 
     about->issued = fc_desc_read_date(describer, describer->main, FC_PROP_ISSUED, false);
     if (!about->issued)

@@ -41,7 +41,9 @@ static void add_keywords(struct fc_describer *describer, struct fc_desc_list *ke
     }
 }
 
-/* An offer prefers its title to a legal name, which belongs to a provider that shares its id. */
+/* Returns the main subject's titles. A legal name normally comes first, but on an offer it may
+ * belong to a provider that shares the offer's id. So an offer prefers its title, and has none if
+ * the legal name has already been used for the provider. */
 static struct fc_desc_texts titles_of(struct fc_describer *describer)
 {
     struct fc_desc_objects legal_names =
@@ -56,7 +58,8 @@ static struct fc_desc_texts titles_of(struct fc_describer *describer)
     return fc_desc_names(describer, describer->main);
 }
 
-/* Call it after the agents, whose names are not alternative titles. */
+/* Sets the titles, descriptions and keywords. Names that nothing has used become alternative
+ * titles, so this must run after fc_describe_agents has taken the provider's. */
 static void describe_texts(struct fc_describer *describer)
 {
     struct fc_description *about = describer->about;
@@ -109,8 +112,9 @@ static struct fc_desc_strings read_scalars(struct fc_describer *describer,
     return fc_desc_strings_of(describer, &list);
 }
 
-/* An offer contains personal data if any of its resources does: yes overrides no, and no overrides
- * unknown. */
+/* A search callback that merges the node's statement about personal data into the flag at `ctx`.
+ * The search looks at a node's resources only if the node itself does not say. Among them, yes
+ * overrides no, and no overrides unknown, which is the order of the enum. */
 static bool find_personal_data(struct fc_describer *describer, struct fc_desc_node *node, void *ctx)
 {
     enum fc_desc_flag *result = ctx;
@@ -140,7 +144,9 @@ static struct fc_desc_values inherited_values(struct fc_describer *describer,
     return fc_desc_values_of(describer, &values);
 }
 
-/* Statements of rights are often a licence or access rights, which have fields of their own. */
+/* Sorts out the general statements of rights (dct:rights). A known access right is used as such if
+ * the entry states no others, and a repetition of its only licence is dropped. The rest become
+ * `rights`. */
 static void describe_rights(struct fc_describer *describer)
 {
     struct fc_description *about = describer->about;
@@ -170,8 +176,8 @@ static void describe_rights(struct fc_describer *describer)
         about->access_rights = fc_desc_values_of(describer, &access);
 }
 
-/* Germany's access point for mobility data wraps the standard in a node. The value "other" names no
- * standard. */
+/* Adds the node's data standards (mobilityDCAT-AP). Germany's access point for mobility data wraps
+ * each in a node. The value "other" names no standard. */
 static void add_data_standards(struct fc_describer *describer, struct fc_desc_list *standards,
                                const struct fc_desc_node *node)
 {
@@ -275,7 +281,7 @@ static unsigned original_language_score(const char *code)
 /* Guesses the document's language. Among the declared languages, one that a title has wins; then
  * the first, if they are ordered, or else the likeliest. If none is declared, it is the language of
  * the texts. */
-static const char *own_language(struct fc_describer *describer)
+static const char *guess_language(struct fc_describer *describer)
 {
     const struct fc_description *about = describer->about;
     struct fc_desc_texts texts = about->titles;
@@ -283,6 +289,7 @@ static const char *own_language(struct fc_describer *describer)
         texts = about->descriptions;
     struct fc_desc_objects stated =
         fc_desc_objects_of(describer, describer->main, FC_PROP_LANGUAGE);
+    /* Only the items of a list or of a plain JSON array have a position. */
     bool ordered = stated.count > 0 && stated.items[0].position > 0;
     const char *best = NULL;
     unsigned best_score = 0;
@@ -333,7 +340,7 @@ void fc_describe(struct fc_describer *describer)
         describe_values(describer);
         fc_describe_categories(describer);
         fc_describe_supporting(describer);
-        describer->about->language = source_language ? source_language : own_language(describer);
+        describer->about->language = source_language ? source_language : guess_language(describer);
     }
     fc_describe_other_texts(describer);
     fc_describe_warnings(describer);

@@ -76,8 +76,8 @@ struct fc_describer {
     /* The subject that the entry is about, and the credential that states it. Either may be
      * NULL. */
     struct fc_desc_node *main, *credential;
-    enum fc_term_class class;            /* of the main subject */
-    const struct fc_vocabulary *dialect; /* the document's dialect; may be NULL */
+    enum fc_term_class class;            /* the main subject's class */
+    const struct fc_vocabulary *dialect; /* a format with its own names, such as Ocean's; or NULL */
     struct fc_desc_list warnings;        /* strings */
     /* Nodes can be shared in ways that make the description far larger than the document. So
      * reading an object spends budget, which starts in proportion to the document's size. Once it
