@@ -31,6 +31,8 @@ unsigned fc_desc_language_rank(const char *language, const char *reader, const c
             tag++;
     }
 
+    /* The other languages follow in this order: English if the reader named any language, the
+     * document's own, untagged texts, English otherwise, and the rest. */
     if (rank > 0 && same_language(effective, "en"))
         return rank;
     if (same_language(language, own))

@@ -1,4 +1,8 @@
-/* Files and services, and the licences, formats and addresses that an entry gets from them. */
+/* Lists an entry's distributions, which are the ways to get its data: first its files
+ * (dcat:distribution), the most useful leading, and then the services that give access to it.
+ *
+ * The entry's licences and formats include those of its distributions, so they are collected here
+ * too, as are its endpoints, documentation and dataspace connector. */
 #include <stdlib.h>
 
 #include "store/core/record/part.h"
@@ -6,7 +10,8 @@
 #include "store/model/document/text.h"
 #include "store/util/ascii.h"
 
-/* Whether the first word of `text` is `prefix`, alone or followed by a name for bytes. */
+/* Whether the first word of `text` is `prefix`, alone or followed by a name for bytes in English,
+ * French (octet) or Finnish ("t" for tavu). */
 static bool is_byte_unit(const char *text, const char *prefix)
 {
     static const char *const names[] = {"",  "b",     "bs",     "byte", "bytes",
@@ -57,6 +62,7 @@ static uint64_t parse_size(const char *text)
     }
     if ((*text == 'e' || *text == 'E') && (fc_ascii_digit(text[1]) || text[1] == '+')) {
         char *end;
+        /* The modulus only bounds the loop for absurd exponents. */
         for (unsigned long power = strtoul(text + 1, &end, 10) % 64; power > 0; power--)
             size *= 10;
         text = end;
@@ -110,19 +116,23 @@ static struct fc_desc_distribution read_distribution(struct fc_describer *descri
     return out;
 }
 
+/* Appends a distribution for each object that is a described node or at least an IRI. Skips the
+ * entry's own node, and nodes that are listed already. `service` says whether they are services or
+ * files. */
 static void add_distributions(struct fc_describer *describer, struct fc_desc_list *list,
                               struct fc_desc_objects objects, bool service)
 {
     for (uint32_t i = 0; i < objects.count; i++) {
+        /* `node` is NULL if the document states nothing about the target. */
         struct fc_desc_node *node = fc_desc_node_of(describer, &objects.items[i]);
-        struct fc_desc_node *marked = node ? node : objects.items[i].node;
+        struct fc_desc_node *target = node ? node : objects.items[i].node;
         const char *iri = fc_desc_iri(describer, &objects.items[i]);
         objects.items[i].is_used = iri != NULL;
         const bool is_usable = node ? node != describer->main : iri != NULL;
-        if (!is_usable || (marked && marked->is_listed))
+        if (!is_usable || (target && target->is_listed))
             continue;
-        if (marked)
-            marked->is_listed = true;
+        if (target)
+            target->is_listed = true;
         struct fc_desc_distribution distribution = read_distribution(describer, node, iri, service);
         fc_desc_append(describer, list, &distribution, sizeof distribution);
     }
@@ -145,6 +155,7 @@ static uint32_t rank_of(struct fc_describer *describer, const struct fc_desc_dis
     if (strstr(url, "/documentation/"))
         return RANK_DOCUMENT;
 
+    /* Without a known format, go by the extension in the URL. */
     if (!code && dot && !strchr(dot, '/'))
         code = fc_desc_cache_code(describer->cache, FC_CODES_FORMAT, fc_span_str(dot + 1));
     const char *word = code ? fc_desc_printf(describer, " %s ", code->code) : NULL;
@@ -195,8 +206,9 @@ static void sort_distributions(struct fc_describer *describer, struct fc_desc_di
     memcpy(items, sorted, count * sizeof *sorted);
 }
 
-/* Returns the node that has the distributions. That is the main subject, except in a part of a
- * large dataset, which states them of the whole dataset (store/core/record/part.h). */
+/* Returns the node that has the distributions, which is normally the main subject. A very large
+ * dataset is split over several entries, its parts (store/core/record/part.h). In a part, the
+ * distributions belong to the node whose id is the key of the whole dataset. */
 static const struct fc_desc_node *dataset_of(struct fc_describer *describer)
 {
     const char *key = describer->statements->key;
@@ -208,7 +220,8 @@ static const struct fc_desc_node *dataset_of(struct fc_describer *describer)
     return node ? &describer->nodes[node->number] : describer->main;
 }
 
-/* The services that name the dataset, instead of being named by it. */
+/* Adds the services that link to the dataset (dcat:servesDataset), rather than being linked from
+ * it. */
 static void add_services_serving(struct fc_describer *describer, struct fc_desc_list *list,
                                  const struct fc_desc_node *dataset)
 {
@@ -295,6 +308,7 @@ static void list_distributions(struct fc_describer *describer)
     struct fc_desc_objects files = fc_desc_objects_of(describer, dataset, FC_PROP_DISTRIBUTION);
     struct fc_desc_list list = {0};
     add_distributions(describer, &list, files, false);
+    /* Position 0 means that the document gives the files in no order, so they need a fixed one. */
     if (list.count > 1 && files.items[0].position == 0)
         sort_distributions(describer, list.items, list.count, false);
     if (list.count == 0 && fc_desc_has(dataset, FC_PROP_DOWNLOAD_URL)) { /* it is its own file */
@@ -304,6 +318,8 @@ static void list_distributions(struct fc_describer *describer)
     }
 
     uint32_t file_count = list.count;
+    /* The "service" members of a DID document are not distributions, unless the document is an
+     * asset in a dialect such as Ocean Protocol's. */
     if (!describer->statements->did || describer->dialect)
         add_distributions(describer, &list, fc_desc_objects_of(describer, dataset, FC_PROP_SERVICE),
                           true);
@@ -311,6 +327,8 @@ static void list_distributions(struct fc_describer *describer)
         add_services_of(describer, &list, i);
     add_services_serving(describer, &list, dataset);
 
+    /* Ids are derived from the numbers, so these are assigned before the files are sorted by
+     * rank. */
     struct fc_desc_distribution *items = list.items;
     for (uint32_t i = 0; i < list.count; i++)
         items[i].number = i;
@@ -341,6 +359,8 @@ static bool names_dataspace(const char *text)
                     (strchr(text, ' ') && strcasestr(text, "dataspace protocol")));
 }
 
+/* Whether the node is a connector by its class, or says that it conforms to the Dataspace
+ * Protocol. */
 static bool claims_dataspace(struct fc_describer *describer, const struct fc_desc_node *node)
 {
     struct fc_desc_values standards =
@@ -354,6 +374,9 @@ static bool claims_dataspace(struct fc_describer *describer, const struct fc_des
     return claims;
 }
 
+/* A search callback that sets the URL of the Dataspace Protocol connector. In a document that uses
+ * the protocol's context, any endpoint is one. Elsewhere the node must claim to be a connector, and
+ * its access URL will also do. */
 static bool find_connector(struct fc_describer *describer, struct fc_desc_node *node, void *ctx)
 {
     const bool *is_dataspace_document = ctx;
@@ -415,6 +438,7 @@ static void add_restrictions_if_all_open(struct fc_describer *describer,
         if (!items[i].code || !items[i].code->open)
             return;
 
+    /* Look at the resources, plans and prices that the offer consists of. */
     if (describer->class != FC_CLASS_CATALOG) {
         const struct fc_desc_search search = {
             .via = FC_PROPS(FC_PROP_PART, FC_PROP_PLAN, FC_PROP_OFFER),
@@ -424,6 +448,7 @@ static void add_restrictions_if_all_open(struct fc_describer *describer,
             .find_all = true};
         fc_desc_search(describer, describer->main, &search);
     }
+    /* Look at the nodes that stand for the further entries of a split dataset. */
     for (uint32_t i = 0; i < describer->statements->node_count; i++) {
         const char *id = fc_desc_has(&describer->nodes[i], FC_PROP_LICENSE)
                              ? fc_desc_id(&describer->nodes[i])
@@ -453,6 +478,8 @@ void fc_describe_distributions(struct fc_describer *describer)
         add_values(describer, &licenses, about->distributions[i].licenses);
         add_values(describer, &formats, about->distributions[i].formats);
     }
+    /* Without any licence so far, use those of its resources, plans and prices, or else its
+     * credential's. */
     if (licenses.count == 0) {
         const struct fc_desc_search search = {
             .via = FC_PROPS(FC_PROP_PART, FC_PROP_PLAN, FC_PROP_OFFER),

@@ -1,4 +1,7 @@
-/* Reads a document: its statements, their description and the summary of that. */
+/* Reads a document in three stages: its RDF statements, the typed description that is made from
+ * them (`about`, description.h), and a summary of that in the flat members of struct fc_document.
+ * On request it also lists the facts, which are the description's fields as pairs of field and text
+ * (facts.h). */
 #include "store/model/description/document.h"
 
 #include "store/model/description/describer.h"
@@ -41,6 +44,8 @@ static const char *wrapping_member(const struct fc_stmt_node *root)
     return NULL;
 }
 
+/* Checks that the document has an identifier that can be its entry's key, and otherwise tells the
+ * publisher how to add one. */
 static enum fc_err check_key(const struct fc_statements *statements, struct fc_error *error)
 {
     const char *key = statements->key;
@@ -52,6 +57,7 @@ static enum fc_err check_key(const struct fc_statements *statements, struct fc_e
                             (int)fc_utf8_fit(fc_span_str(member), 60), member);
     }
     if (!key) {
+        /* This prefix covers both "application/vc+..." and "application/vp+...". */
         bool is_credential =
             strncmp(statements->media_type, "application/v", strlen("application/v")) == 0;
         return fc_error_set(error, FC_E_SUBJECT,
@@ -78,6 +84,7 @@ static enum fc_err describe(const struct request *request, struct fc_document *o
     out->key = fc_summary_text(&describer, out->statements.key, FC_CONTENT_BYTES_MAX);
     out->id_bytes = out->statements.id_bytes;
     fc_describe(&describer);
+    /* Malformed attestations are left out; only a lack of memory is an error. */
     if (request->extras && fc_attestations_unpack(request->extras->attestations, &out->arena,
                                                   &out->about.attestations) == FC_E_NOMEM)
         describer.failed = true;

@@ -1,4 +1,6 @@
-/* The facts of store/model/description/facts.h, as a flat list made from the description. */
+/* Flattens a description into facts, for the API and the pages. A fact is a field of facts.h with
+ * one text, such as (FC_FACT_FORMATS, "CSV"). A field with several values has several facts in a
+ * row. */
 #include "store/model/description/describer.h"
 #include "store/model/document/country.h"
 #include "store/model/document/text.h"
@@ -72,12 +74,14 @@ static const char *fact_text_of(const struct fc_describer *describer, enum fc_do
     const char *label = fc_summary_label(describer, value);
     if (value->code)
         return value->code->code;
+    /* A place that is a country has its two-letter code as its first label. */
     if (field == FC_FACT_COVERAGE && value->labels.count > 0) {
         const char *first = value->labels.items[0].text;
         return strlen(first) == 2 && fc_country_find(fc_span_str(first)) ? first : label;
     }
     if (field == FC_FACT_LANGUAGES)
         return fc_language_ok(local_name(label)) ? local_name(label) : NULL;
+    /* In these fields, the last segment of an unknown IRI stands in for the code. */
     bool coded = field == FC_FACT_ACCESS || field == FC_FACT_FORMATS || field == FC_FACT_FREQUENCY;
     return coded ? local_name(label) : label;
 }
@@ -109,6 +113,8 @@ static void add_date(struct facts *facts, enum fc_document_field field, const ch
                   : fc_desc_first_scalar(facts->describer, facts->describer->main, property));
 }
 
+/* Adds one contact, merged from all. A name that is really an e-mail address or an IRI is skipped,
+ * and a contact's own IRI serves as its URL if none is stated. */
 static void add_contact(struct facts *facts)
 {
     const struct fc_description *about = facts->describer->about;
