@@ -58,6 +58,7 @@ static bool check_caught_up(const struct fc_erasure_pass *pass)
     char date[FC_DATE_TEXT_BYTES], age[FC_CLOCK_TEXT_BYTES];
     if (fc_client_status(pass->client, &status) != FC_OK)
         return false; /* the pass reports that the node is gone */
+    /* Caught up means: in sync with a peer, no full sync under way, and no restore pending. */
     if (status.running && status.core.in_sync_with > 0 && status.core.loading == 0 &&
         !status.health.restored)
         return true;
@@ -68,6 +69,7 @@ static bool check_caught_up(const struct fc_erasure_pass *pass)
         alone = fc_ledger_node_count(ledger) == (is_listed ? 1u : 0u);
     }
     fc_ledger_destroy(ledger);
+    /* `newest_ms` is 0 if the node holds no feed at all. */
     if (alone || status.newest_ms == 0)
         return true;
 

@@ -125,6 +125,8 @@ static enum fc_err audit_admin_change(const struct fc_cli *cli, const char *meth
 static enum fc_exit add_grant(struct fc_cli *cli, const struct input *input,
                               const struct fc_hash *participant)
 {
+    /* `may_apply` is false for a publisher's or reader's token, whose rights come from the token
+     * itself. */
     struct fc_caller user = {.may_apply = true};
     struct fc_grant grant = {.participant = *participant};
     /* Find the role that --role names. Without the option this stops at the first, publisher. */
@@ -156,6 +158,8 @@ static enum fc_exit add_grant(struct fc_cli *cli, const struct input *input,
     return FC_EXIT_USAGE;
 }
 
+/* Revokes the matching grants. The user is given by a token's name, or by an id prefix of at least
+ * SHORT_ID_DIGITS. A NULL `participant` matches all. */
 static enum fc_exit revoke_grants(struct fc_cli *cli, const struct input *input,
                                   const struct fc_hash *participant, const struct fc_grant *grants,
                                   size_t count)

@@ -1,4 +1,9 @@
-/* `fedcat leave`: withdraws a participant from the federation. */
+/* `fedcat leave`: withdraws a participant from the federation. It pauses the participant's sources,
+ * deletes its entries, retires its nodes, and writes an unsigned revocation (the "removal") for the
+ * governors.
+ *
+ * The order matters: peers refuse a retired node, so this node is retired last, once a peer has all
+ * the earlier changes. Every step can be repeated after an interruption. */
 #include <inttypes.h>
 #include <stdlib.h>
 
@@ -50,6 +55,7 @@ struct departure {
     uint64_t paused, deleted, retired;
 };
 
+/* Whether another participant runs a node other than this one. */
 static bool has_other_nodes(const struct departure *departure)
 {
     for (size_t i = 0; i < fc_ledger_node_count(departure->ledger); i++) {
@@ -67,19 +73,19 @@ static bool has_other_nodes(const struct departure *departure)
 static enum fc_exit check_peer_reachable(struct departure *departure, uint64_t entries)
 {
     struct fc_participant owner;
-    bool listed = fc_identity_by_node(departure->ledger, &departure->cli->home,
-                                      &departure->this_node, &owner);
-    bool done = entries == 0 &&
-                fc_ledger_participant_node_count(departure->ledger, &departure->member.id) == 0;
-    departure->needs_peer = has_other_nodes(departure) && (listed || !done);
+    bool is_members_node = fc_identity_by_node(departure->ledger, &departure->cli->home,
+                                               &departure->this_node, &owner);
+    bool is_withdrawn = entries == 0 && fc_ledger_participant_node_count(
+                                            departure->ledger, &departure->member.id) == 0;
+    departure->needs_peer = has_other_nodes(departure) && (is_members_node || !is_withdrawn);
     if (!departure->needs_peer)
         return FC_EXIT_OK;
-    if (listed && fc_client_running(departure->wait.client) &&
+    if (is_members_node && fc_client_running(departure->wait.client) &&
         fc_peer_wait_connection(&departure->wait, true) == FC_OK)
         return FC_EXIT_OK;
 
     const char *problem;
-    if (!listed)
+    if (!is_members_node)
         problem = "this node is not a member's node";
     else if (fc_client_running(departure->wait.client))
         problem = "this node has no peer";
@@ -147,7 +153,8 @@ static enum fc_exit wait_for_peer(struct departure *departure)
     return FC_EXIT_PARTLY;
 }
 
-/* The publisher has opened the key already, unless the node signs with it. */
+/* Gets the secret feed key. The publisher has it open if this process signs (`own`); otherwise it
+ * is an unprotected key in keys/. */
 static enum fc_exit open_feed_key(struct departure *departure, struct fc_keyfile *key)
 {
     char **names = NULL, *path = NULL;
@@ -202,6 +209,8 @@ static enum fc_exit retire_nodes(struct departure *departure)
         status = wait_for_peer(departure);
     if (status == FC_EXIT_OK)
         status = retire_selected(departure, true);
+    /* If this node was just retired, wait for the peers to disconnect, which shows that they have
+     * received the retirement. */
     if (status != FC_EXIT_OK || departure->retired == others || !departure->needs_peer ||
         fc_peer_wait_connection(&departure->wait, false) == FC_OK)
         return status;
@@ -211,6 +220,8 @@ static enum fc_exit retire_nodes(struct departure *departure)
     return FC_EXIT_OK;
 }
 
+/* Writes the unsigned revocation. `g` numbers the participant's certificates, and the revocation
+ * covers all of them so far. */
 static enum fc_exit write_removal(struct departure *departure, const struct fc_held *charter,
                                   const char *path)
 {

@@ -132,6 +132,8 @@ static enum fc_exit list_nodes(struct fc_cli *cli, const struct fc_ledger *ledge
     fc_json_array(json, "nodes");
     struct listing listing = {ledger, json};
     enum fc_err err = FC_OK;
+    /* An operator has no nodes while it is revoked, or its certificate depends on a disputed
+     * charter (`unsettled`). */
     if (!owner->unsettled && !owner->revocation)
         err = fc_ledger_claimed_nodes(ledger, &owner->id, list_node, &listing);
     fc_json_end(json);
@@ -194,6 +196,8 @@ static enum fc_exit warn_if_own_node(struct fc_cli *cli, const struct fc_ledger 
     return FC_EXIT_PARTLY;
 }
 
+/* Signs and submits a descriptor, the record that announces or retires a node. `path` is the
+ * operator's feed key. */
 static enum fc_exit add_or_drop_node(struct fc_cli *cli, struct fc_client *client,
                                      const struct input *input, const struct fc_ledger *ledger,
                                      const struct fc_participant *owner, const char *path)

@@ -94,6 +94,8 @@ static enum fc_exit check_replaced(struct fc_cli *cli, const char *path,
     else if (old_charter && !fc_ledger_find(ledger, &old_charter->record.hash))
         problem = "has a charter that this node lacks";
 
+    /* Under the same charter, every certificate and revocation in the file must still be known, or
+     * have been superseded. */
     for (size_t i = 0; old_charter && !problem && i < fc_ledger_participant_count(old_ledger);
          i++) {
         struct fc_participant old_member, new_member;
@@ -117,7 +119,8 @@ static enum fc_exit check_replaced(struct fc_cli *cli, const char *path,
     return problem ? FC_EXIT_REFUSED : FC_EXIT_OK;
 }
 
-/* A record comes after those that it depends on, so that the file can also be submitted. */
+/* Orders records so that each comes after those that it depends on, and the file can also be
+ * submitted. Record types are numbered in that order. */
 static int compare_by_dependency(const void *a, const void *b)
 {
     const struct fc_held *left = *(const struct fc_held *const *)a;
@@ -167,6 +170,7 @@ static enum fc_err write_records(const struct fc_cli *cli, const struct fc_ledge
     for (size_t i = 0; i < fc_ledger_record_count(ledger); i++)
         if (is_needed(ledger, fc_ledger_record_at(ledger, i), disputed))
             list[(*count)++] = fc_ledger_record_at(ledger, i);
+    /* The newest checkpoint is the only one kept: it dates the file. */
     if (checkpoint)
         list[(*count)++] = checkpoint;
     qsort(list, *count, sizeof(void *), compare_by_dependency);
