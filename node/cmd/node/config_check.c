@@ -239,6 +239,7 @@ static bool claim_port(struct check *check, const char *address)
     return check->are_ports_unknown;
 }
 
+/* Tests an address by listening on it. FC_E_LOCKED means that the port is in use. */
 static void check_address(struct check *check, const char *setting, const char *address)
 {
     struct fc_error error = {0};
@@ -252,7 +253,8 @@ static void check_address(struct check *check, const char *setting, const char *
     }
 }
 
-/* Skips ipc:// and the names of network interfaces. */
+/* Converts a ZeroMQ endpoint, in which "*" means any host or any port, to HOST:PORT and checks
+ * that. Skips ipc:// and the names of network interfaces. */
 static void check_endpoint(struct check *check, const char *setting, const char *endpoint)
 {
     struct fc_endpoint_parts parts;
@@ -295,6 +297,7 @@ enum fc_exit fc_config_check(struct fc_cli *cli, const struct fc_config *config)
         return FC_EXIT_MISSING;
     }
 
+    /* The warnings are consecutive NUL-terminated strings. */
     const char *warnings = (const char *)config->path_warnings.data;
     for (size_t at = 0; at < config->path_warnings.len; at += strlen(warnings + at) + 1)
         fc_cli_warn(cli, "%s", warnings + at);

@@ -2,8 +2,9 @@
 
 #include "node/os/clock.h"
 
-/* Numbers are compared per signer, so a thief cannot use them up with an older key. The first is 2,
- * because a running node may sign 1 meanwhile. */
+/* Returns the sequence number for the node's next descriptor; the highest number wins. Only
+ * descriptors by the current feed key are considered, so a thief cannot use the numbers up with an
+ * older key. The first is 2, because a running node may sign 1 meanwhile. */
 static uint64_t next_seq(const struct fc_ledger *ledger, const struct fc_certificate *certificate,
                          const struct fc_key *node_key)
 {

@@ -60,8 +60,10 @@ static enum fc_err start_comparison(const struct fc_peer_wait *wait, const struc
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
-/* Compares with each peer in turn until one lacks nothing (`ahead` is 0). A peer's first result may
- * come from a comparison that was already running, so only its second counts. */
+/* Asks for a comparison on every poll, and moves to the next peer after POLLS_PER_PEER polls. The
+ * node's status shows only its latest finished comparison (`audit`): `count` rises with each one,
+ * and `ahead` is 0 if that peer lacked nothing. A peer's first result may come from a comparison
+ * that began before this call, so only the second in a row counts. */
 enum fc_err fc_peer_wait_replicated(const struct fc_peer_wait *wait)
 {
     enum { POLLS_PER_PEER = 25 };

@@ -8,6 +8,7 @@
 
 enum { PEERS_SHOWN = 16 };
 
+/* Stops the listing with FC_E_KNOWN at a descriptor that retires this node. */
 static enum fc_err stop_at_retirement(void *node_key, uint64_t index,
                                       const struct fc_record *record)
 {
@@ -33,6 +34,8 @@ void fc_status_bootstrap_fetch(struct fc_client *client, struct fc_status_bootst
     *out = (struct fc_status_bootstrap){.retired = is_retired(client)};
     if (fc_client_call(client, FC_VERB_BOOTSTRAP_REPORT, NULL, &in) != FC_OK)
         return;
+    /* The reply is [JSON report, revocation], where the latter is nil or [participant, mode,
+     * reason]. */
     fc_unpack_array(&in, 2, 2);
     fc_buf_put(&out->report, fc_unpack_bin(&in, FC_RESPONSE_BYTES_MAX));
     if (!fc_unpack_nil(&in)) {

@@ -24,6 +24,8 @@ void fc_status_governance_json(struct fc_client *client, struct fc_json *json)
         fc_json_null(json, "governance");
 }
 
+/* Prints the latest settled charter, unless it is the first, which nobody can dispute. If the
+ * charter in force (`version`) is later, also says when the next one settles. */
 static void print_settlement(const struct fc_json_value *report, uint64_t version)
 {
     const uint64_t settled = fc_state_file_number(report, "settled_version");

@@ -14,6 +14,8 @@
 
 enum { POLL_MS = 200, DELETES_PER_DELTA = 512 /* with the longest keys, these fit one delta */ };
 
+/* Whether the source publishes to the publisher's feed. Its `as` names a feed key or a participant,
+ * and is empty for the operator. */
 static bool publishes_to(struct fc_cli *cli, const struct fc_publisher *publisher,
                          const struct fc_source *source)
 {
@@ -138,7 +140,7 @@ enum fc_exit fc_withdraw_entries(struct fc_cli *cli, struct fc_publisher *publis
                                  uint64_t *deleted)
 {
     struct key_list keys = {0};
-    publisher->forces = true;
+    publisher->forces = true; /* also delete groups and the reading key */
     enum fc_err err =
         fc_client_entries_all(publisher->client, &publisher->participant, collect_key, &keys);
     if (err == FC_OK)

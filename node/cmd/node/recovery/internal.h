@@ -36,8 +36,9 @@ void fc_announce_describe(const struct fc_config *config, struct fc_descriptor *
 
 /* -- feed_recovery.c --------------------------------------------------------------------------- */
 
-/* Drafts the participant's next recovery, which keeps the versions up to `held` and skips `skip`
- * incarnations. Its feed key is still the one in force, and its spans borrow from the ledger. */
+/* Drafts the participant's next recovery: a certificate with which its recovery key replaces the
+ * feed key. The old key's versions stay valid up to `held`, and `skip` incarnation numbers are left
+ * unused. The caller sets the new feed key. The spans in `out` borrow from the ledger. */
 enum fc_exit fc_recovery_draft(struct fc_cli *cli, const struct fc_ledger *ledger,
                                const struct fc_hash *participant, fc_version held, uint16_t skip,
                                struct fc_certificate *out);
@@ -116,9 +117,10 @@ struct fc_kept_nodes {
     const struct fc_key *self;
 };
 
-/* Signs a descriptor for each node that stays, and then a cut-off, unless the new key has already
- * signed one. Stores the records, appends them to `records`, and lists the nodes. `ledger` must
- * include the recovery. */
+/* After a recovery, signs a descriptor for each node that stays, and then a cut-off: a record that
+ * voids the old feed key's descriptors. Signs nothing if the new key already has a cut-off. Stores
+ * the records, appends them to `records`, and lists the nodes. `ledger` must include the
+ * recovery. */
 enum fc_exit fc_kept_nodes_sign(struct fc_cli *cli, const struct fc_ledger *ledger,
                                 const struct fc_kept_nodes *kept, struct fc_buf *records);
 
