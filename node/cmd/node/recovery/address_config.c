@@ -91,6 +91,8 @@ enum fc_exit fc_address_config_update(struct fc_cli *cli, const char *address, c
 {
     char announced[FC_OPERATOR_ENDPOINT_BYTES] = "",
          listen_endpoint[FC_OPERATOR_ENDPOINT_BYTES] = "";
+    /* By default, listen on all interfaces at the announced port. With "none", both lists become
+     * empty. */
     if (address && strcmp(address, "none") != 0 && fc_operator_endpoint(address, announced))
         (void)snprintf(listen_endpoint, sizeof listen_endpoint, "tcp://0.0.0.0%s",
                        strrchr(announced, ':'));

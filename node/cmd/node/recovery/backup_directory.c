@@ -42,6 +42,8 @@ static int open_marker(const char *path, int flags)
     return fd;
 }
 
+/* Classifies a backup that has the marker file. The marker holds the node's key in hexadecimal, and
+ * is locked while its writer is alive. */
 static enum fc_backup_state state_of_incomplete(const char *path, const struct fc_key *node_key)
 {
     char hex[HEX_BYTES];

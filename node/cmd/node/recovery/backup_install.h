@@ -6,7 +6,8 @@
 
 /* Verifies and installs the store, adds the configuration and sources that the home lacks, and
  * marks the node as restored. The node must be stopped. `force` moves an existing store aside.
- * Prints its errors, and the next step unless the restore is `guided`. */
+ * Prints its errors. Also tells the operator the next step, unless `guided` says that the caller
+ * carries on itself. */
 enum fc_exit fc_backup_install(struct fc_cli *cli, const char *backup, bool force, bool guided);
 
 #endif

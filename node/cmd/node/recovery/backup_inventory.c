@@ -1,10 +1,12 @@
 /* Backup inventory: what a node has besides its store, without any secret. A backup keeps it as
  * node.json and sources/; a restore keeps the former in the home as restored-from.json.
  *
- *     {"node_key": "<hex>", "feed_keys": {"<hex>": "NAME", ...}, "tokens": ["NAME", ...],
- *      "token_rights": {"NAME": {"role": ..., "participant": ..., "options": [...]}, ...}, ...}
+ * node.json has the node's public key ("node_key"), a map from each public feed key to its name in
+ * keys/ ("feed_keys"), the names of "reading_keys" and "tokens", each token's "token_rights", the
+ * "grants", and the "marks" (the flag files of node/state/home/marks.h). A restore uses it to name
+ * the new keys like the old ones, and to tell the operator what is missing.
  *
- * Backups of the first releases have none. */
+ * Backups of the first releases have no inventory. */
 #include "node/cmd/node/recovery/internal.h"
 
 #include <stdlib.h>
@@ -64,7 +66,8 @@ static enum fc_err describe_grants(const struct fc_home *home, struct fc_json *j
     for (size_t i = 0; i < count && err == FC_OK; i++) {
         fc_json_object(json, NULL);
         fc_json_hash(json, "user", &grants[i].user);
-        /* The name of a token's holder may be that of an applicant's contact person. */
+        /* A grant without an issuer is a token's. Store its subject, because the holder's name may
+         * be personal data, such as that of an applicant's contact person. */
         fc_json_text(json, "name", grants[i].issuer[0] ? grants[i].name : grants[i].subject);
         fc_json_hash(json, "participant", &grants[i].participant);
         fc_json_text(json, "role", fc_grant_role_names[grants[i].role]);
@@ -211,7 +214,8 @@ static enum fc_err restore_marks(const struct fc_home *home, const struct fc_jso
     return err;
 }
 
-/* Marks the participants whose keys on the backed-up node had all been replaced. */
+/* Sets FC_MARK_MOVED for each participant of which the backed-up node had only replaced feed keys.
+ * Such a participant was already publishing from another node. */
 static enum fc_err mark_moved(const struct fc_home *home, const struct fc_json_value *inventory,
                               const struct fc_ledger *ledger)
 {
@@ -254,6 +258,7 @@ enum fc_err fc_inventory_restore(const struct fc_cli *cli, const char *backup,
     struct fc_buf text = {0};
     char *from = fc_path_join(backup, name_in_backup);
     enum fc_err err = from ? fc_file_read(from, INVENTORY_BYTES, &text) : FC_E_NOMEM;
+    /* A backup without an inventory is treated as having an empty one. */
     if (err == FC_E_MISSING) {
         fc_buf_text(&text, "{}");
         err = fc_buf_check(&text);
@@ -317,7 +322,8 @@ static bool has_file(const struct fc_home *home, const char *prefix, const char 
     return fc_home_has(home, relative);
 }
 
-/* Other participants may have lent their keys to the old node. */
+/* Warns of the reading keys that other participants had lent to the old node. Each of `names` is
+ * "PARTICIPANT-KEY": the id, and the first 16 digits of the public key. */
 static void report_lent_keys(const struct fc_cli *cli, const struct fc_json_value *names,
                              const struct fc_owners *owners, bool stolen)
 {
@@ -383,6 +389,7 @@ void fc_inventory_report(const struct fc_cli *cli, const struct fc_json_value *i
         if (name && fc_home_name_fits(name) && !has_file(&cli->home, "tokens/", name, ".token"))
             report_token(cli, inventory, name);
     }
+    /* Every inventory has "tokens", so its absence means that there is no inventory. */
     if (!tokens)
         fc_cli_warn(cli, "programs that publish over HTTP need new tokens: fedcat token new");
 

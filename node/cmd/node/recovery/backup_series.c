@@ -145,6 +145,7 @@ enum fc_exit fc_backup_series_prune(struct fc_cli *cli, const struct fc_backup_s
     size_t foreign = 0;
     const size_t count = list_older_backups(series, &list, newest, older, &foreign);
     enum fc_exit status = FC_EXIT_OK;
+    /* `newest` is not in the list, but counts towards `keep`. */
     for (size_t i = series->keep - 1; i < count; i++)
         if (remove_backup(cli, series, older[i].path,
                           "is not among the newest that --keep asks for") != FC_EXIT_OK)

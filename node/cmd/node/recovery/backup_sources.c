@@ -30,6 +30,7 @@ static enum fc_err save_keys(const struct fc_home *home, const struct fc_home *b
     struct fc_buf keys = {0};
     enum fc_err err = fc_source_keys_read(home, name, FC_SOURCE_KEYS, &keys);
     if (err == FC_OK)
+        /* Add the list from an earlier restore, if the source still has one. */
         err = fc_source_keys_read(home, name, FC_SOURCE_BACKUP_KEYS, &keys);
     if (err == FC_OK)
         err = fc_source_keys_write(backup, name, FC_SOURCE_BACKUP_KEYS, fc_buf_span(&keys));
@@ -119,6 +120,9 @@ static enum fc_err restore_keys(const struct restoring *restoring, const struct 
     return err;
 }
 
+/* Adds a source from the backup, flagged `needs_check` so that it is compared with the feed before
+ * it publishes. If the home already has the source, its settings are kept, and its list of entries
+ * is restored only if it still awaits that check. */
 static enum fc_err restore_source(const struct restoring *restoring, struct fc_source *source)
 {
     struct fc_source existing;

@@ -1,3 +1,11 @@
+/* The node runs a "survey" (net/core/survey.h): it asks other nodes whether they hold anything
+ * newer. Each of them is then silent, asked (no answer yet), ahead, behind or current. The overall
+ * result is, from worst to best: no node is current, too few are, a majority is, or complete. This
+ * file polls the survey over the control socket.
+ *
+ * A node is `own` if it belongs to this node's operator or to a participant that is being
+ * recovered. It may be the dead machine, so its silence does not count. `core.loading` is the
+ * number of full syncs under way. */
 #include "node/cmd/node/recovery/catch_up.h"
 
 #include <errno.h>
@@ -35,6 +43,7 @@ static pid_t spawn_node(const struct fc_cli *cli, int log)
         (void)unsetenv(FC_RESTORED_VARIABLE);
         return child;
     }
+    /* Checking the parent again catches one that died before prctl took effect. */
     if (prctl(PR_SET_PDEATHSIG, SIGTERM) == 0 && getppid() == parent &&
         dup2(log, STDOUT_FILENO) >= 0 && dup2(log, STDERR_FILENO) >= 0)
         execv("/proc/self/exe", arguments);
@@ -138,6 +147,7 @@ enum fc_exit fc_catch_up_wait(struct fc_cli *cli, struct fc_catch_up *run,
      * federation would prolong the wait for ever. */
     uint64_t progress_us = fc_clock_mono_us(), transfer_us = progress_us, bytes_in = 0;
     bool explained = cli->quiet || cli->json;
+    /* Restart the survey if the node was already running, so that no earlier answer counts. */
     enum fc_err err = fetch_survey(client, owners, run->child == 0, run);
     while (err == FC_OK) {
         err = fc_client_status(client, &node_status);
@@ -163,6 +173,8 @@ enum fc_exit fc_catch_up_wait(struct fc_cli *cli, struct fc_catch_up *run,
         err = fetch_survey(client, owners, false, run);
     }
 
+    /* Whatever the others have answered, this node has not caught up while a full sync is
+     * unfinished. */
     if (node_status.core.loading > 0 && run->result > FC_SURVEY_TOO_FEW)
         run->result = FC_SURVEY_TOO_FEW;
     run->disputed = node_status.disputed;
