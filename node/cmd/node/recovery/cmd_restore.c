@@ -1,5 +1,14 @@
-/* `restore`: installs a backup and, with recovery keys, replaces a dead machine. Every step checks
- * what is already done, so the command can be interrupted and repeated. */
+/* `restore`: installs a backup and, with recovery keys, replaces a dead machine.
+ *
+ * Without --recovery, only the store and settings are put back, for a node that still has its keys.
+ * With it, the restore is "guided": it also creates a node key, announces the new node so that
+ * peers accept it (replacement_node.c), catches up, and gives the feeds new keys (takeover.c). The
+ * "owners" are the participants whose recovery keys were given. --caught-up is the operator's word
+ * that no peer has newer data.
+ *
+ * Every step checks what is already done, so the command can be interrupted and repeated.
+ * HOME/restoring names the backup of an unfinished restore (fc_restoring_begin and
+ * fc_restoring_end). */
 #include <stdlib.h>
 #include <string.h>
 
@@ -53,6 +62,7 @@ static void check(struct argp_state *state)
 {
     struct input *input = state->input;
     char endpoint[FC_OPERATOR_ENDPOINT_BYTES];
+    /* A URL in place of the backup directory counts as --via. */
     if (input->path && fc_member_is_url(input->path)) {
         if (input->via_count > VIA_OPTIONS)
             argp_error(state, "too many URLs");
@@ -116,8 +126,10 @@ static enum fc_exit install_backup(struct fc_cli *cli, const struct input *input
     } else if (fc_client_node_runs(cli)) {
         return refuse_running(cli);
     } else {
-        /* Record the restore before a first store appears, or an interrupted command could not be
-         * repeated. */
+        /* HOME/restoring must never attribute a store to the wrong backup. If there is no store
+         * yet, write it first, so that an interrupted command can be repeated, and remove it if no
+         * store results. If a store is being replaced, remove it first; it is written again
+         * below. */
         const bool is_first_store = !fc_home_has(&cli->home, "store/data.mdb");
         if (is_first_store)
             err = fc_home_create(&cli->home);
@@ -182,6 +194,8 @@ static enum fc_exit announce(struct fc_cli *cli, const struct fc_announcement *a
     return status;
 }
 
+/* Matches the recovery keys to participants. Unmatched keys are kept for now, because the ledger is
+ * not final until the node has caught up. */
 static enum fc_exit identify_owners(struct fc_cli *cli, struct fc_owners *owners)
 {
     struct fc_ledger *ledger = NULL;

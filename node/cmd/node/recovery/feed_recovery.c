@@ -1,8 +1,11 @@
 /* Feed recovery: the recovery key opens a new incarnation of a feed under a new feed key. Shared by
  * `recover`, `takeover` and `restore`. All these functions print their errors.
  *
- * Certificates are ordered by (g, r). The governors raise g when they issue one, with r = 0; each
- * recovery extends a certificate by raising r. */
+ * Certificates are ordered by (g, r). The governors raise g when they issue one, with r = 0. A
+ * recovery "extends" a certificate: it is a copy with a higher r, a new feed key and a new
+ * incarnation, signed by the recovery key. Its `floor` is the sequence number of the old key's last
+ * version that stays valid. The value FC_PROVISIONAL_FLOOR is reserved for the temporary recovery
+ * with which a restore announces a new node (replacement_node.c). */
 #include "node/cmd/node/recovery/internal.h"
 
 #include <errno.h>
@@ -42,8 +45,9 @@ static const struct fc_certificate *newest_governor_certificate(
     return best ? &best->certificate : current;
 }
 
-/* Whether a later feed key waits for a dispute to be settled. It counts on nodes that have pinned
- * its charter, and they would drop all that it signed if an older certificate displaced it. */
+/* Whether the governors have certified a later feed key under a charter that is still in dispute
+ * here. Nodes that have pinned that charter accept the key. If a recovery of the older certificate
+ * `base` displaced it, they would drop everything that it has signed. */
 static bool has_unsettled_key(const struct fc_ledger *ledger, const struct fc_certificate *base,
                               uint16_t incarnation)
 {
@@ -81,6 +85,8 @@ enum fc_exit fc_recovery_draft(struct fc_cli *cli, const struct fc_ledger *ledge
     }
 
     out->feed_key = current->feed_key;
+    /* Start from the current floor, unless that is the provisional one, which is no real
+     * version. */
     out->floor = current->floor == FC_PROVISIONAL_FLOOR ? 0 : current->floor;
     if (fc_certificate_recover(ledger, held, out) != FC_OK || out->r > RECOVERIES_PER_CERTIFICATE) {
         fc_cli_warn(cli,
@@ -93,6 +99,8 @@ enum fc_exit fc_recovery_draft(struct fc_cli *cli, const struct fc_ledger *ledge
     /* Step past the reserved value, which a thief could hit by choosing the feed's last version. */
     if (out->floor == FC_PROVISIONAL_FLOOR)
         out->floor++;
+
+    /* Skip numbers only if that leaves room for another recovery. */
     if (out->r + skip < RECOVERIES_PER_CERTIFICATE && out->incarnation + skip < UINT16_MAX) {
         out->r += skip;
         out->incarnation = (uint16_t)(out->incarnation + skip);
@@ -119,7 +127,8 @@ static void temporary_key_name(const char *name, uint16_t incarnation,
     (void)snprintf(out, FC_HOME_NAME_BYTES_MAX, "%.40s-next-%u", name, incarnation);
 }
 
-/* An interruption can leave a key without its counter, or the reverse. Neither can ever sign. */
+/* Deletes a key file without its signing counter, or a counter without its key, as an interruption
+ * may leave them. Neither can ever sign. */
 static enum fc_err discard_incomplete(const char *path)
 {
     struct fc_keyfile key;

@@ -1,5 +1,10 @@
-/* The nodes that stay after a recovery. The new feed key signs for each, and then a cut-off
- * (store/core/ledger/cut_off.h), so that the old key can add no other. */
+/* Decides which of a participant's nodes stay after a recovery.
+ *
+ * A node is authorised by a descriptor that its operator's feed key has signed, and a replaced key,
+ * perhaps a thief's, could go on signing them. So the new key signs a descriptor for each current
+ * node, and then a "cut-off" (store/core/ledger/cut_off.h), which voids the descriptors of earlier
+ * keys. The cut-off states how many descriptors share its timestamp, and takes effect only when
+ * they have all arrived. No node is thus shut out in between. */
 #include "node/cmd/node/descriptor.h"
 #include "node/cmd/node/recovery/internal.h"
 #include "node/control/cli/passphrase.h"
@@ -56,7 +61,9 @@ static struct fc_descriptor current_descriptor(const struct fc_node *node)
     return descriptor;
 }
 
-/* A thief may have changed this node's endpoints, so the configuration has precedence. */
+/* Signs for this node. A thief may have changed its endpoints in the ledger, so they come from the
+ * configuration. The ledger's are kept only if the node listens but the configuration names no
+ * public endpoint. */
 static void sign_self(struct signing *signing)
 {
     const struct fc_kept_nodes *kept = signing->kept;

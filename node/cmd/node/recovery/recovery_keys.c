@@ -60,7 +60,8 @@ static void add_reading_key(struct fc_owners *owners, char *path, const struct f
     saved->public_key = *public_key;
 }
 
-/* Keys of other kinds are skipped; an unreadable one is kept, so that opening it says why. */
+/* Adds a folder's recovery keys and exported reading keys. Keys of other kinds are skipped; an
+ * unreadable one is added, so that opening it says why. */
 static enum fc_exit add_folder(struct fc_cli *cli, const char *folder, struct fc_owners *owners)
 {
     struct fc_directory files;
@@ -115,7 +116,9 @@ enum fc_exit fc_owners_open(struct fc_cli *cli, const char *const *places, uint3
 static const char *identify_owner(const struct fc_ledger *ledger, struct fc_owner *owner)
 {
     owner->id = (struct fc_hash){{0}};
-    bool disputed = false; /* a pin may void a revocation, and a new machine has no pins */
+    /* While charters are disputed, a revocation is not final: pinning a charter may void it, and a
+     * new machine has no pins. */
+    bool disputed = false;
     (void)fc_ledger_charter(ledger, &disputed);
     const char *problem = "no participant that this node knows has this recovery key";
     for (size_t i = 0; i < fc_ledger_participant_count(ledger); i++) {
@@ -145,6 +148,8 @@ enum fc_exit fc_owners_identify(struct fc_cli *cli, const struct fc_ledger *ledg
         if (identify_owner(ledger, &owners->list[i]) == NULL) /* no problem */
             usable++;
 
+    /* Compact the list. Drop unusable keys with a warning, if there will be no later attempt, and
+     * drop duplicates silently. */
     for (size_t i = 0; i < owners->count; i++) {
         struct fc_owner *owner = &owners->list[i];
         bool dropped = fc_hash_is_zero(&owner->id) && (is_final || usable == 0);
@@ -302,6 +307,7 @@ enum fc_exit fc_owners_choose_key_names(struct fc_cli *cli, const struct fc_ledg
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s/fedcat.yaml: %s", cli->home.path, error.text);
 
+    /* Each owner keeps the first name that works, so the order below is the order of preference. */
     for (size_t i = 0; i < owners->count; i++)
         if (fc_hash_eq(&owners->list[i].id, operator_id))
             try_name(&naming, &owners->list[i], config->operator_name, true);

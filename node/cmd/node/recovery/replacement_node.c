@@ -90,6 +90,8 @@ static enum fc_exit find_dead_node(struct plan *plan)
     if (plan->retires_dead_node)
         return FC_EXIT_OK;
 
+    /* No owner's node was named. If the backup's node is in the ledger all the same, its operator
+     * is not among the owners. */
     size_t count = 0;
     struct fc_node node;
     if (has_named_node && !announcement->replaces &&
@@ -99,6 +101,7 @@ static enum fc_exit find_dead_node(struct plan *plan)
         return FC_EXIT_USAGE;
     }
 
+    /* Count the owners' nodes, and take the first as the candidate. */
     for (size_t i = 0; i < fc_ledger_node_count(plan->ledger); i++) {
         fc_ledger_node_at(plan->ledger, i, &node);
         const struct fc_owner *owner = owner_of(plan, &node.key);
@@ -110,6 +113,9 @@ static enum fc_exit find_dead_node(struct plan *plan)
 
     if (count == 0)
         plan->node_owner = former_operator(plan);
+    /* Retire the candidate only if it is the only one and nothing named another node. Retire
+     * nothing after --replaces none, or if there is neither a node nor --replaces. Otherwise the
+     * operator must choose. */
     plan->retires_dead_node = count == 1 && !has_named_node && !announcement->replaces;
     if (replaces_none || plan->retires_dead_node || (count == 0 && !announcement->replaces))
         return FC_EXIT_OK;
@@ -120,6 +126,8 @@ static enum fc_exit find_dead_node(struct plan *plan)
     return FC_EXIT_USAGE;
 }
 
+/* Derives the provisional feed key from the secret recovery key and the incarnation (big-endian).
+ * Returns its public half. */
 static struct fc_key derive_provisional_key(const struct fc_owner *owner, uint16_t incarnation,
                                             struct fc_sign_key *secret)
 {
@@ -141,12 +149,16 @@ void fc_announce_describe(const struct fc_config *config, struct fc_descriptor *
     char *const *list = announced ? config->announce : config->listen;
     uint32_t count = announced ? config->announce_count : config->listen_count;
     descriptor->region = fc_span_str(config->region);
+    /* Wildcard addresses are left out, because peers cannot dial them. */
     for (uint32_t i = 0; i < count && descriptor->endpoint_count < FC_ENDPOINTS_MAX; i++)
         if (fc_endpoint_valid(fc_span_str(list[i])) && !strstr(list[i], "//0.0.0.0:") &&
             !strstr(list[i], "//[::]:"))
             descriptor->endpoints[descriptor->endpoint_count++] = fc_span_str(list[i]);
 }
 
+/* Appends the provisional recovery, the dead node's retirement and the new node's descriptor. If an
+ * earlier attempt's provisional recovery is in force, its key is derived again and no new recovery
+ * is signed. */
 static enum fc_exit sign_records(const struct plan *plan, const struct fc_certificate *in_force,
                                  struct fc_buf *records)
 {
@@ -221,8 +233,9 @@ static enum fc_exit add_records(struct plan *plan)
     return status;
 }
 
-/* Appends the recovery that certifies the signer of this node's descriptor, the retirements by that
- * signer, and the descriptor itself. */
+/* Appends what a peer needs to accept this node: the recovery (a certificate with r > 0) that
+ * certifies the signer of the node's descriptor, the retirements by that signer, and the descriptor
+ * itself. */
 static void collect_announcement(const struct fc_ledger *ledger, const struct fc_node *self,
                                  struct fc_buf *out)
 {
