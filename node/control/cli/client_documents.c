@@ -39,11 +39,12 @@ static enum fc_err deliver_item(struct batch *batch, struct item *item)
     const uint8_t *strings = batch->strings.data;
     entry->key = fc_span(strings + item->key, entry->key.len);
     entry->media_type = fc_span(strings + item->media_type, entry->media_type.len);
+    /* A missing or withheld document is an ordinary result. After any other error, ask for this
+     * document alone, so that the client has the node's error message. */
     if (item->content_err != FC_OK && item->content_err != FC_E_MISSING &&
         item->content_err != FC_E_WITHHELD)
-        item->content_err =
-            fc_client_content(batch->client, &item->entry.participant, &entry->key_hash,
-                              &item->content); /* retry alone to get the node's error */
+        item->content_err = fc_client_content(batch->client, &item->entry.participant,
+                                              &entry->key_hash, &item->content);
     return batch->wanted->each(batch->wanted->ctx, &item->entry, item->content_err,
                                fc_buf_span(&item->content));
 }

@@ -13,6 +13,7 @@ bool fc_client_await_offers(struct fc_client *client, uint64_t timeout_us)
     while (fc_client_call(client, FC_VERB_PENDING_OFFERS, NULL, &in) == FC_OK) {
         fc_unpack_array(&in, 1, 1);
         const uint64_t pending = fc_unpack_uint(&in, UINT64_MAX);
+        /* Without a running node, nothing happens between calls, so waiting would not help. */
         if (pending == 0 || pending > LONG_QUEUE || !fc_client_running(client) ||
             fc_clock_mono_us() >= deadline_us)
             return pending == 0;

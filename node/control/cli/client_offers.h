@@ -1,5 +1,6 @@
-/* What commands ask a node about assembled and attested offers. A node of an earlier release has
- * neither. */
+/* What commands ask a node about assembled and attested offers. In the background, a node completes
+ * each offer with text from the entries that it links to (its supplement), and finds the labels and
+ * register rows that attest it. A node of an earlier release does neither. */
 #ifndef FC_NODE_CONTROL_CLI_CLIENT_OFFERS_H
 #define FC_NODE_CONTROL_CLI_CLIENT_OFFERS_H
 

@@ -60,6 +60,7 @@ enum fc_err fc_client_own_offer(struct fc_client *client, const struct fc_hash *
     fc_message_put_hash(&arguments, participant);
     fc_message_put_hash(&arguments, key_hash);
     enum fc_err err = fc_client_call(client, FC_VERB_OWN_OFFER, &arguments, &in);
+    /* FC_E_FORMAT means that the node's release predates restricted offers, so it has none. */
     if (err != FC_OK)
         return err == FC_E_FORMAT ? FC_E_MISSING : err;
     fc_own_offer_get(&in, &offer);
@@ -75,6 +76,7 @@ enum fc_err fc_client_encrypted_keys(struct fc_client *client, const struct fc_h
 {
     enum fc_err err = FC_OK;
     size_t done = 0;
+    /* Make one call even if `count` is 0, so that the node's errors are still reported. */
     do {
         const size_t batch_count = count - done < FC_OPS_MAX ? count - done : FC_OPS_MAX;
         struct fc_buf arguments = {0};

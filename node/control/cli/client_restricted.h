@@ -1,4 +1,6 @@
-/* Client calls for a participant's own restricted offers, by their real keys. */
+/* Client calls for a participant's own restricted offers. Such an offer has two keys: the real key,
+ * which its publisher chose, and the opaque key of the encrypted entry that holds it in the feed.
+ * These calls take hashes of real keys. */
 #ifndef FC_NODE_CONTROL_CLI_CLIENT_RESTRICTED_H
 #define FC_NODE_CONTROL_CLI_CLIENT_RESTRICTED_H
 

@@ -6,7 +6,8 @@
 #include "node/os/terminal.h"
 #include "store/core/ledger/rules.h"
 
-/* The detail may quote the section, whose text anyone can choose. */
+/* Sets the message for a malformed list. `detail` may quote the list, whose text anyone can choose,
+ * so it is first made safe for a terminal. */
 static void set_malformed(const char *detail, struct fc_error *error)
 {
     char safe[FC_ERROR_TEXT_BYTES] = "";
@@ -18,7 +19,8 @@ static void set_malformed(const char *detail, struct fc_error *error)
     fc_error_set(error, FC_E_FORMAT, "the list of issuers is malformed: %s", safe);
 }
 
-/* `detail` says what is malformed. */
+/* Sets the list's state and, if the list cannot be used, the matching message. `detail` is used
+ * only for FC_ISSUERS_MALFORMED. */
 static void set_state(struct fc_issuers *issuers, enum fc_issuers_state state, const char *detail,
                       struct fc_error *error)
 {
@@ -58,7 +60,6 @@ enum fc_err fc_client_issuers(struct fc_client *client, const struct fc_hash *ma
     return FC_OK;
 }
 
-/* The node compares the section with its later versions. */
 enum fc_err fc_client_counting_issuers(struct fc_client *client, struct fc_issuers *out,
                                        struct fc_error *error)
 {
@@ -86,6 +87,9 @@ enum fc_err fc_client_issuers_in_force(struct fc_client *client, const struct fc
     struct fc_ruling ruling = {0};
     bool disputed = false;
     *out = (struct fc_issuers){0};
+
+    /* Find the governors' rule for the list. A rule for the whole federation is filed under the
+     * federation's id, which is the hash of the first charter. */
     if (fc_ledger_charter(ledger, &disputed))
         ruling =
             fc_ledger_ruling(ledger, &fc_ledger_charter_version(ledger, 1)->record.hash, &name);
@@ -93,6 +97,10 @@ enum fc_err fc_client_issuers_in_force(struct fc_client *client, const struct fc
         set_state(out, FC_ISSUERS_NONE, NULL, error);
         return FC_OK;
     }
+
+    /* During a dispute, the node must compare several versions of the list. Otherwise the rule
+     * names the list: a rule is stored as a takedown record, whose `commitment` is the hash of the
+     * list's manifest. */
     if (disputed)
         return fc_client_counting_issuers(client, out, error);
     return fc_client_issuers(client, &ruling.held->takedown.commitment, out, error);

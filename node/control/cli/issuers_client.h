@@ -13,8 +13,9 @@
 FC_MUST_USE enum fc_err fc_client_issuers(struct fc_client *client, const struct fc_hash *manifest,
                                           struct fc_issuers *out, struct fc_error *error);
 
-/* Fetches the result of fc_issuers_in_force on the node. A node of an earlier release refuses the
- * call. */
+/* Fetches the issuers that count now, as the node works them out (fc_issuers_in_force). While the
+ * charter is disputed, those are only the keys and schemes that every later version of the list
+ * also grants. A node of an earlier release refuses the call. */
 FC_MUST_USE enum fc_err fc_client_counting_issuers(struct fc_client *client, struct fc_issuers *out,
                                                    struct fc_error *error);
 

@@ -76,6 +76,7 @@ bool fc_mistyped_option_is(const struct fc_cli *cli, const char *argument)
     const size_t name_len = strcspn(argument, "=");
     if (strcspn(argument, "./") < name_len)
         return false;
+    /* Also try the first word alone, as in the quoted argument "for partners". */
     return is_option_name(cli, fc_span(argument, name_len)) ||
            is_option_name(cli, fc_span(argument, strcspn(argument, "= ")));
 }

@@ -62,10 +62,12 @@ enum fc_err fc_output_keep(const struct fc_cli *cli, const struct fc_ledger *led
     struct fc_record_file old, replacement = {0};
     enum fc_err err =
         fc_overwrite_guard_is_regular_file(path) ? fc_record_file_read(path, &old) : FC_E_MISSING;
+    /* Anything but a readable file of records has nothing to keep. */
     if (err != FC_OK)
         return err == FC_E_NOMEM ? err : FC_OK;
 
     fc_buf_put(&replacement.bytes, next);
+    /* If the new contents are not a file of records, they preserve none of the old ones. */
     if (fc_buf_check(&replacement.bytes) != FC_OK || fc_record_file_split(&replacement) != FC_OK)
         replacement.count = 0;
 

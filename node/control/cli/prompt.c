@@ -51,6 +51,8 @@ void fc_ask_text(struct fc_ask *ask, const struct fc_question *question, const c
     fc_ask_check *check = question->check;
     if (ask->status != FC_EXIT_OK)
         return;
+    /* Without a prompt: use the given value or else the default, and validate it unless it is
+     * empty. */
     if (*value || !ask->terminal) {
         if (!*value && !question->default_answer)
             add_missing_option(ask, question->option);

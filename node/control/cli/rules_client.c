@@ -21,7 +21,7 @@ static void get_block(struct fc_unpack *in, struct fc_block *block)
     block->lifted = fc_unpack_uint(in, 1) == 1;
 }
 
-/* Reads the start of a page and returns its number of items. */
+/* Reads the start of a paged response, [[item...], more], and returns its number of items. */
 static uint32_t page_begin(struct fc_unpack *in)
 {
     fc_unpack_array(in, 2, 2);
@@ -32,18 +32,18 @@ enum fc_err fc_client_blocks(struct fc_client *client, const struct fc_hash *par
                              bool hosted, fc_block_each *each, void *ctx)
 {
     enum fc_err err = FC_OK;
-    uint64_t seen = 0;
+    uint64_t offset = 0;
     for (bool more = true; more && err == FC_OK;) {
         struct fc_buf arguments = {0};
         struct fc_unpack in;
         fc_pack_array(&arguments, 3);
         fc_message_put_hash_or_nil(&arguments, participant);
         fc_pack_uint(&arguments, hosted);
-        fc_pack_uint(&arguments, seen);
+        fc_pack_uint(&arguments, offset);
         err = fc_client_call(client, FC_VERB_BLOCKS, &arguments, &in);
         if (err != FC_OK)
             return is_unknown_verb(err) ? FC_OK : err;
-        for (uint32_t left = page_begin(&in); left > 0 && err == FC_OK; left--, seen++) {
+        for (uint32_t left = page_begin(&in); left > 0 && err == FC_OK; left--, offset++) {
             struct fc_block block;
             get_block(&in, &block);
             err = in.err == FC_OK ? each(ctx, &block) : in.err;
@@ -87,6 +87,7 @@ enum fc_err fc_client_covered(struct fc_client *client, const struct fc_hash *pa
         fc_pack_array(&arguments, 4);
         fc_message_put_hash(&arguments, participant);
         fc_message_put_hash_or_nil(&arguments, which == FC_COVERED_BLOCKED ? NULL : key_hash);
+        /* The third argument asks the node to scan the feed rather than look up one entry. */
         fc_pack_uint(&arguments, which != FC_COVERED_ENTRY);
         fc_message_put_hash_or_nil(&arguments, first ? NULL : &entry.entry.key_hash);
         err = fc_client_call(client, FC_VERB_COVERED, &arguments, &in);
@@ -160,6 +161,7 @@ enum fc_err fc_client_ruleset(struct fc_client *client, const struct fc_hash *ha
     *out = NULL;
     if (err == FC_OK) {
         err = fc_client_section(client, hash ? hash : &current, &data);
+        /* The rule set exists, but some of its pieces have yet to arrive. */
         if (err == FC_E_MISSING)
             err = FC_E_AGAIN;
     }

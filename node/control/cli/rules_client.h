@@ -1,5 +1,9 @@
-/* Asks a node about the rules: blocked keys, the entries they cover, decisions, sections and rule
- * sets. */
+/* Asks a node about the governors' rules (protocol.md, 11.10): blocked keys, the entries they
+ * cover, decisions, sections and rule sets.
+ *
+ * A block takes down every version of an entry until it is lifted. A section is a named body of
+ * data that the governors sign, such as the rule set; it is cut into pieces, which a manifest lists
+ * by hash. */
 #ifndef FC_NODE_CONTROL_CLI_RULES_CLIENT_H
 #define FC_NODE_CONTROL_CLI_RULES_CLIENT_H
 
@@ -13,7 +17,7 @@ struct fc_block {
     struct fc_span name;   /* of the participant */
     struct fc_span key;    /* empty if the feed has no such entry */
     struct fc_span reason; /* without the rule's tag */
-    uint64_t serial;
+    uint64_t serial;       /* of several rules for one key, the highest serial wins */
     bool lifted;
 };
 

@@ -49,6 +49,7 @@ static enum fc_err fetch_verdict(struct fc_client *client, const struct fc_messa
     fc_message_put_hash(&arguments, &entry->participant);
     fc_message_put_hash(&arguments, &entry->entry.key_hash);
     enum fc_err err = fc_client_call(client, FC_VERB_VERDICT, &arguments, &in);
+    /* A node of an earlier release refuses the verb with FC_E_FORMAT. */
     if (err != FC_OK)
         return err == FC_E_FORMAT || err == FC_E_MISSING ? FC_OK : err;
     fc_unpack_array(&in, 1, 1);
@@ -100,7 +101,7 @@ enum fc_err fc_verdict_entry_json(struct fc_json *json, struct fc_client *client
         err = fc_json_dump(verdict, &text);
     if (verdict && err == FC_OK) {
         fc_json_text(json, "conforms", fc_json_get_text(verdict, "conforms"));
-        fc_json_made(json, "validation", fc_buf_span(&text));
+        fc_json_made(json, "validation", fc_buf_span(&text)); /* inserts `text` as raw JSON */
     }
     fc_buf_finish(&text);
     fc_json_free(verdict);

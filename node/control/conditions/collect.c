@@ -46,6 +46,7 @@ enum fc_err fc_conditions_of_service(struct fc_service *service, uint64_t now_ms
     struct fc_call call = {.service = service, .replica = service->replica, .now_ms = now_ms};
     struct fc_message_status status;
     struct fc_unpack in;
+    /* Call the handler of FC_VERB_HEALTH directly, without arguments, and parse its response. */
     fc_unpack_init(&call.in, fc_span(NULL, 0));
     enum fc_err err = service->home ? fc_service_health(&call) : FC_E_MISSING;
     if (err == FC_OK)
