@@ -1,3 +1,15 @@
+/* The "owners" are the participants whose recovery keys were given. A takeover has these steps:
+ *
+ * 1. Catch up from the other nodes, because a recovery voids all versions that this node lacks.
+ * Most of them must answer, unless --caught-up is given.
+ * 2. For each owner, create a feed key, certify it with the recovery key, and sign an empty version
+ * with it. Withdraw the reading key if it may have been stolen.
+ * 3. Sign for the owners' nodes with the new keys, import the saved reading keys, and check groups
+ * and sources.
+ * 4. Wait until a peer has received all this.
+ *
+ * The "inventory" is the backup's list of what the old node had (backup_inventory.c). It is NULL
+ * unless a backup was restored. */
 #include "node/cmd/node/recovery/takeover.h"
 #include "node/control/rpc/write_request.h"
 
@@ -40,7 +52,7 @@ struct session {
     struct fc_hash operator_id;
     char *taken_path;
     /* The contents of HOME/taken-over, and the result of fc_key_report_fetch. */
-    struct fc_buf list, key_report;
+    struct fc_buf taken_lines, key_report;
     struct fc_json *json;
 };
 
@@ -57,18 +69,18 @@ static bool was_created_here(const struct session *session, const struct fc_key 
 {
     char line[LINE_BYTES];
     format_taken_line(session, key, line);
-    return session->list.len > 0 &&
-           memmem(session->list.data, session->list.len, line, sizeof line) != NULL;
+    return session->taken_lines.len > 0 &&
+           memmem(session->taken_lines.data, session->taken_lines.len, line, sizeof line) != NULL;
 }
 
 static enum fc_exit record_created_key(struct session *session, const struct fc_key *key)
 {
     char line[LINE_BYTES];
     format_taken_line(session, key, line);
-    fc_buf_append(&session->list, line, sizeof line);
-    enum fc_err err = fc_buf_check(&session->list);
+    fc_buf_append(&session->taken_lines, line, sizeof line);
+    enum fc_err err = fc_buf_check(&session->taken_lines);
     if (err == FC_OK)
-        err = fc_file_write(session->taken_path, fc_buf_span(&session->list), 0600, false);
+        err = fc_file_write(session->taken_path, fc_buf_span(&session->taken_lines), 0600, false);
     if (err == FC_OK)
         return FC_EXIT_OK;
     return fc_cli_fail(session->cli, err, "%s", session->taken_path);
@@ -157,6 +169,7 @@ static enum fc_exit take_over_feed(struct session *session, const struct fc_owne
     if (err != FC_OK)
         return fc_cli_fail(session->cli, err, "%s", owner->path);
     const struct fc_certificate *certificate = &member.certificate->certificate;
+    /* Test the key by signing. One that only needs its passphrase counts as working. */
     if (was_created_here(session, &certificate->feed_key)) {
         err = sign_heartbeat(session, &owner->id);
         if (err == FC_OK || err == FC_E_PASSPHRASE) {
@@ -174,9 +187,10 @@ static enum fc_exit take_over_feed(struct session *session, const struct fc_owne
     return status;
 }
 
-/* Whether a hosted participant's feed key was replaced by one that the backed-up node did not have.
- * Nothing tells on which machine, so the participant may have moved to another host. A thief may
- * have that key, though, so after a theft only the backup's own evidence counts. */
+/* Whether a hosted participant may have moved to another node, and so should not be taken over. The
+ * sign is that its current feed key replaced an earlier one, and was neither on the backed-up node
+ * nor created here. After a theft that key may be the thief's, so the move then counts only if the
+ * backup itself already showed it (FC_MARK_MOVED). */
 static bool may_have_moved(void *ctx, const struct fc_owner *owner)
 {
     const struct session *session = ctx;
@@ -193,6 +207,8 @@ static bool may_have_moved(void *ctx, const struct fc_owner *owner)
            !fc_json_get(feed_keys, fc_hex_of(&certificate->feed_key));
 }
 
+/* Connects to the node, loads the ledger, decides which owners are taken over, and names their new
+ * keys. */
 static enum fc_exit open_session(struct session *session)
 {
     const struct fc_takeover *takeover = session->takeover;
@@ -209,7 +225,7 @@ static enum fc_exit open_session(struct session *session)
         return fc_cli_fail(cli, err, "%s/keys/node.key", cli->home.path);
     session->node_key = key.public_key;
 
-    err = fc_file_read(session->taken_path, LIST_BYTES, &session->list);
+    err = fc_file_read(session->taken_path, LIST_BYTES, &session->taken_lines);
     if (err != FC_OK && err != FC_E_MISSING)
         return fc_cli_fail(cli, err, "%s", session->taken_path);
 
@@ -272,6 +288,7 @@ static enum fc_exit finish_feeds(struct session *session)
     struct fc_config *config = NULL;
     struct fc_error error = {0};
 
+    /* Reload the ledger, which now has the recoveries. */
     fc_ledger_destroy(session->ledger);
     enum fc_exit status = fc_governance_from(cli, session->client, &session->ledger);
     if (status != FC_EXIT_OK)
@@ -297,8 +314,9 @@ static enum fc_exit finish_feeds(struct session *session)
     return status;
 }
 
-/* Whether the published reading key dates from the backup. If no peer was asked it must, unless an
- * earlier attempt of this restore created it. */
+/* Whether the published reading key `key` dates from the backup. It does if the inventory lists it.
+ * If no peer was asked, the store has nothing newer than the backup, so it also does unless its
+ * file is here, which means that an earlier attempt of this restore created it. */
 static bool is_from_backup(const struct session *session, const struct fc_hash *participant,
                            const struct fc_key *key)
 {
@@ -310,8 +328,10 @@ static bool is_from_backup(const struct session *session, const struct fc_hash *
            (takeover->inventory && takeover->caught_up && !is_here);
 }
 
-/* Whether the saved keys suggest that the published reading key was replaced after the backup, in a
- * version that is lost. It may have been stolen, so nothing more is encrypted to it. */
+/* Whether the published reading key seems to have been replaced after the backup, in a version that
+ * is lost. The sign is that the operator has supplied another reading key, which the backup does
+ * not know. The reason may have been a theft, so nothing more should be encrypted to the published
+ * key. */
 static bool is_reading_key_outdated(const struct session *session, const struct fc_owner *owner)
 {
     const struct fc_json_value *inventory = session->takeover->inventory;
@@ -346,6 +366,8 @@ static enum fc_exit take_over_feeds(struct session *session)
         const struct fc_owner *owner = &takeover->owners->list[i];
         const struct fc_publisher_options key = {.as = owner->name};
         enum fc_err err = FC_OK;
+        /* Normally the owner may not sign on top of versions from a key that the governors imposed.
+         * --stolen allows it. */
         if (takeover->stolen)
             err = fc_foreign_heads_adopt(&session->cli->home, session->ledger, &owner->id);
         enum fc_exit feed_status = err == FC_OK
@@ -456,7 +478,7 @@ enum fc_exit fc_takeover_run(struct fc_cli *cli, struct fc_takeover *takeover)
 
     fc_ledger_destroy(session.ledger);
     fc_client_close(session.client);
-    fc_buf_finish(&session.list);
+    fc_buf_finish(&session.taken_lines);
     fc_buf_finish(&session.key_report);
     free(session.taken_path);
     fc_catch_up_stop(&run);

@@ -40,6 +40,8 @@ static enum fc_exit store_records(struct fc_cli *cli, struct fc_record_file *fil
         for (size_t i = 0; i < pending && err == FC_OK; i++) {
             struct fc_hash hash;
             err = fc_client_submit_record(client, file->records[i].bytes, &hash);
+            /* FC_E_UNKNOWN means that the record depends on one that is not stored yet. Only
+             * failures of the store or the node end the loop. */
             if (err == FC_E_UNKNOWN)
                 file->records[file->count++] = file->records[i];
             if (err != FC_E_IO && err != FC_E_FULL && err != FC_E_NOMEM && err != FC_E_CLOSED)
@@ -71,6 +73,7 @@ enum fc_exit fc_members_fetch(struct fc_recovery_members *members)
         fetched = fetched || fetch_status == FC_EXIT_OK;
         fc_record_file_finish(&file);
     }
+    /* A failed download is an error only if no member delivered its records. */
     return status != FC_EXIT_OK || fetched ? status : fetch_status;
 }
 

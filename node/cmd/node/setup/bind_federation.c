@@ -82,8 +82,8 @@ enum fc_exit fc_federation_bind(struct fc_cli *cli, const char *source, struct f
     return save_bootfile(cli, boot);
 }
 
-/* The node rereads bootstrap.json by itself, unless it is of a release without bootstrap reports.
- */
+/* Saves the bootstrap file for a running node, which rereads it by itself. Older releases do not;
+ * they are recognised by rejecting FC_VERB_BOOTSTRAP_REPORT. */
 static enum fc_exit update_running_node(struct fc_cli *cli, struct fc_client *client,
                                         struct fc_bootfile *boot)
 {

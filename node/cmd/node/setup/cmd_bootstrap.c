@@ -93,7 +93,8 @@ static enum fc_exit add_seeds(struct fc_cli *cli, const struct input *input,
     return fc_cli_fail(cli, err, "seeds");
 }
 
-/* A line of a zone file. The text has no character that would need escaping. */
+/* Prints a line of a zone file, splitting the text into DNS strings of at most TXT_STRING_BYTES.
+ * The text has no character that would need escaping. */
 static void print_zone_line(FILE *out, const char *name, struct fc_span text)
 {
     fprintf(out, "%s. %d IN TXT", name, TTL_SECONDS);
@@ -181,6 +182,7 @@ static enum fc_exit write_output(struct fc_cli *cli, struct fc_client *client,
     if (err != FC_OK)
         return fc_client_fail(cli, client, err, "status");
 
+    /* If the file to be replaced holds signed records, back it up first. */
     err = input->out ? fc_output_keep(cli, NULL, input->out, fc_span_str("")) : FC_OK;
     if (err == FC_OK)
         err = fc_file_draft_open(input->out ? input->out : "-", &draft);

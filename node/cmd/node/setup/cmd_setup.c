@@ -1,4 +1,9 @@
-/* `fedcat setup`: founds a federation and its first node. It can be repeated to resume. */
+/* `fedcat setup`: founds a federation and its first node.
+ *
+ * The first run creates the keys and writes the "draft", HOME/founding.fcr: the first charter and
+ * the operator's certificate, signed by the founding governor. If more signatures are needed, the
+ * other governors sign a copy, and `fedcat setup FILE` merges it into the draft. The run that finds
+ * the draft fully signed creates the store. */
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -121,8 +126,10 @@ static enum fc_exit write_charter(struct fc_cli *cli, const struct input *input,
     return status;
 }
 
-/* Finds the governor key: the one given with --key, else one named like the operator's keys. */
-static enum fc_exit find_governor_key(struct fc_cli *cli, const struct input *input, char **path)
+/* Gets the path of the governor key given with --key. Without that option it is
+ * keys/governor-operator.key, which is created if necessary. The caller frees the path. */
+static enum fc_exit find_or_create_governor_key(struct fc_cli *cli, const struct input *input,
+                                                char **path)
 {
     struct fc_key public_key;
     const char *name = input->key ? input->key : "operator";
@@ -152,7 +159,7 @@ static enum fc_exit create_draft(struct fc_cli *cli, struct input *input, const 
     char *key = NULL;
     enum fc_exit status = fc_operator_make(cli, &input->operator);
     if (status == FC_EXIT_OK)
-        status = find_governor_key(cli, input, &key);
+        status = find_or_create_governor_key(cli, input, &key);
     if (status == FC_EXIT_OK)
         status = write_charter(cli, input, key, &charter);
     if (status == FC_EXIT_OK) {
@@ -277,7 +284,7 @@ static enum fc_exit check_same_key(struct fc_cli *cli, const struct input *input
     enum fc_exit status = fc_founding_draft_read(cli, path, &draft);
     if (status != FC_EXIT_OK)
         return status;
-    if (find_governor_key(cli, input, &key_path) == FC_EXIT_OK &&
+    if (find_or_create_governor_key(cli, input, &key_path) == FC_EXIT_OK &&
         fc_keyfile_read(key_path, &key) == FC_OK &&
         !fc_proof_governs(draft.terms, &key.public_key)) {
         fc_cli_warn(cli,
