@@ -38,6 +38,7 @@ static void blank_invalid_lines(const struct fc_rdf_stream *stream, uint8_t *tex
         if (fc_utf8_valid(fc_span(text + from, to - from)) && !memchr(text + from, 0, to - from))
             continue;
 
+        /* Quote only the line's ASCII start, which is safe to print. */
         ascii_end = from;
         while (text[ascii_end] > 0 && text[ascii_end] < 0x80)
             ascii_end++;

@@ -1,3 +1,6 @@
+/* Recording only appends an "item", a statement with its line, to a list. For lookups,
+ * fc_rdf_lines_select builds two sorted arrays of item indexes, in one allocation of twice the
+ * number of chosen items: `order` has them all, and `starts` has the earliest of each subject. */
 #include "store/rdf/parse/source_locations.h"
 
 #include "store/util/list.h"
@@ -154,6 +157,7 @@ struct fc_rdf_location fc_rdf_lines_find(const struct fc_rdf_lines *lines,
         item = lines->starts[at];
     }
 
+    /* The item belongs to the last file that begins at or before it. */
     size_t after = fc_lower_bound(i, lines->source_count, lines->sources[i].first <= item);
     const struct fc_rdf_source *source = after > 0 ? &lines->sources[after - 1] : NULL;
     return (struct fc_rdf_location){source ? source->name : NULL, lines->items[item].line,

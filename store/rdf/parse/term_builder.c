@@ -1,3 +1,5 @@
+/* In the reader, `odds` is the list of warnings, which is NULL in strict mode, and `fault` is the
+ * fatal error. fc_rdf_say sets that error, with a line and column, unless it is already set. */
 #include "store/rdf/parse/term_builder.h"
 
 #include <stdlib.h>
@@ -57,7 +59,8 @@ static enum fc_err intern(struct fc_rdf_reader *reader, const struct fc_rdf_term
     return err;
 }
 
-/* Fast path: whether an absolute IRI needs no repair, as most do not. */
+/* Fast path: whether the text begins with "scheme://" and has only characters that never need
+ * repair, as most IRIs do. */
 static bool is_plain_iri(struct fc_span text)
 {
     const uint8_t *colon = text.len ? memchr(text.data, ':', text.len) : NULL;
@@ -68,8 +71,8 @@ static bool is_plain_iri(struct fc_span text)
     return fc_char_run_length(FC_BYTE_PLAIN, text) == text.len;
 }
 
-/* A prefixed name such as "dct:title" where an IRI is expected. No registered scheme has the name
- * of a well-known prefix, so it is expanded. */
+/* In lenient mode, expands a prefixed name such as "dct:title" that was written where an IRI is
+ * expected. That is safe because no registered scheme has the name of a well-known prefix. */
 static enum fc_err expand_known_prefix(struct fc_rdf_reader *reader, struct fc_buf *iri)
 {
     struct fc_span text = fc_buf_span(iri);
@@ -163,7 +166,8 @@ enum fc_err fc_rdf_take_node(struct fc_rdf_reader *reader, struct fc_span iri, f
     return err;
 }
 
-/* "CSV" is a file type, not a relative reference to a file. */
+/* Whether the text is a single word such as "CSV", which is more likely a file type than a relative
+ * reference. */
 static bool is_word(struct fc_span text)
 {
     return text.len > 0 && fc_span_is_made_of(text, FC_ASCII_ALNUM "-_+");
@@ -265,8 +269,9 @@ static enum fc_err repair_datatype(struct fc_rdf_reader *reader, struct fc_span 
     return fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_DATATYPE, given, empty_span());
 }
 
-/* An invalid date is kept as it is: any repair would be a guess. Searches read all of
- * ISO 8601, whichever of the two datatypes it has. */
+/* Warns about an invalid xsd:date or xsd:dateTime, which is kept as it is: any repair would be a
+ * guess. Every form of ISO 8601 passes under either datatype, because searches understand them
+ * all. */
 static enum fc_err check_date(struct fc_rdf_reader *reader, const struct fc_rdf_term *literal)
 {
     static const char date[] = FC_XSD "date", time[] = FC_XSD "dateTime";
@@ -304,6 +309,7 @@ enum fc_err fc_rdf_take_literal(struct fc_rdf_reader *reader, struct fc_span tex
 
     if (err == FC_OK)
         err = intern(reader, &term, id);
+    /* FC_E_FORMAT without a message comes from the graph, which refused the text. */
     if (err == FC_E_FORMAT && !reader->fault->text[0]) {
         bool has_nul = text.len > 0 && memchr(text.data, 0, text.len);
         err = fc_rdf_diagnostic(

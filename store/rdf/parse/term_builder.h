@@ -15,7 +15,7 @@
 /* The state that all parsers share. All pointers are borrowed. */
 struct fc_rdf_reader {
     struct fc_rdf *rdf;
-    struct fc_error *fault;
+    struct fc_error *fault;          /* receives the error that ends parsing */
     struct fc_rdf_diagnostics *odds; /* collects the warnings; NULL in strict mode */
     const struct fc_contexts *contexts;
     struct fc_span document_base; /* the document's URL, or empty if unknown */

@@ -1,5 +1,12 @@
-/* Parser for Turtle, N-Triples, N-Quads and TriG (RDF 1.1). The usual library, serd, crashes on
- * deep nesting, reports no line for a statement, and stops at the first malformed IRI. */
+/* Recursive-descent parser for Turtle, N-Triples, N-Quads and TriG (RDF 1.1). The usual library,
+ * serd, crashes on deep nesting, reports no line for a statement, and stops at the first malformed
+ * IRI.
+ *
+ * One grammar covers all four. In lenient mode any mixture is accepted; in strict mode,
+ * fc_turtle_check_abbreviation and allows_syntax refuse what the chosen syntax lacks. The
+ * fc_rdf_take_* functions (term_builder.h) add terms and statements to the graph. A term that was
+ * skipped with a warning is FC_RDF_NONE, and statements with it are dropped. In the reader, `odds`
+ * is the list of warnings and `fault` the fatal error. */
 #include <string.h>
 
 #include "store/rdf/graph/characters.h"
@@ -68,6 +75,7 @@ static enum fc_err read_collection(struct fc_turtle *parser, fc_rdf_id *id)
             err = fc_rdf_take_triple(parser->reader, next, parser->first, item);
         cell = next;
     }
+    /* An empty list has no cell, so this adds nothing for it. */
     if (err == FC_OK)
         err = fc_rdf_take_triple(parser->reader, cell, parser->rest, parser->nil);
     parser->depth--;
@@ -175,7 +183,7 @@ static enum fc_err read_properties(struct fc_turtle *parser, fc_rdf_id subject)
  * was. */
 static enum fc_err read_triples(struct fc_turtle *parser, bool *is_graph, fc_rdf_id *subject)
 {
-    bool nested = false, empty = true, may_name_graph = *is_graph;
+    bool is_bracketed = false, empty = true, may_name_graph = *is_graph;
     const unsigned line = next_line(parser);
     enum fc_err err;
     *is_graph = false;
@@ -189,7 +197,7 @@ static enum fc_err read_triples(struct fc_turtle *parser, bool *is_graph, fc_rdf
         break;
     case '[':
         err = read_blank_node_properties(parser, subject, &empty);
-        nested = true;
+        is_bracketed = true;
         break;
     default:
         err = fc_turtle_read_iri(parser, false, subject);
@@ -200,9 +208,10 @@ static enum fc_err read_triples(struct fc_turtle *parser, bool *is_graph, fc_rdf
     uint8_t next = fc_turtle_peek(&parser->lexer);
     *is_graph = may_name_graph && empty && next == '{';
     /* "[ :p :o ] ." needs no further properties. */
-    const bool is_complete = nested && !empty && (next == '.' || next == '}');
+    const bool is_complete = is_bracketed && !empty && (next == '.' || next == '}');
     if (*is_graph || is_complete)
         return FC_OK;
+    /* If the subject is on a line of its own, record that line as the start of its description. */
     if (line != next_line(parser))
         fc_rdf_take_start(parser->reader, *subject, line);
     return read_properties(parser, *subject);
@@ -272,7 +281,8 @@ static enum fc_err read_statement(struct fc_turtle *parser)
     return err;
 }
 
-/* Reads one directive, statement or graph. */
+/* Reads one directive, statement or graph. The two flags of fc_turtle_read_directive say whether it
+ * is a prefix rather than a base, and whether it began with "@". */
 static enum fc_err read_next(struct fc_turtle *parser)
 {
     bool any_case = !parser->lexer.strict;

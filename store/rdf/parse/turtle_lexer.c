@@ -152,7 +152,8 @@ static bool is_forbidden_in_iri(uint8_t c)
 }
 
 /* Returns the ">" that ends an IRI, or NULL if it is unterminated. Sets `*plain` if the IRI has no
- * escapes or forbidden characters. */
+ * escapes or forbidden characters. Real data has IRIs with spaces, line breaks and angle brackets,
+ * which lenient mode repairs later, so these alone do not end the search. */
 static const uint8_t *find_iri_end(const struct fc_turtle_lexer *lexer, bool *plain)
 {
     bool has_newline = false, has_space = false, nested = false;
@@ -205,6 +206,8 @@ enum fc_err fc_turtle_lex_iri(struct fc_turtle_lexer *lexer, struct fc_buf *scra
     while (at < end) {
         const uint8_t *start = at;
         size_t before = scratch->len;
+        /* Strict mode refuses a forbidden character even if it is written as an escape. Whatever is
+         * not an escape is copied. */
         bool escaped = decode_unicode_escape(lexer, &at, scratch) && !scratch->failed;
         uint8_t c = escaped ? scratch->data[before] : *start;
         if (lexer->strict && is_forbidden_in_iri(c))
@@ -356,6 +359,7 @@ static const uint8_t *skip_local_name(const struct fc_turtle_lexer *lexer, bool 
     static const char may_be_escaped[] = "_~.-!$&'()*+,;=/?#@%";
     const uint8_t *at = lexer->at, *end = at;
     unsigned len;
+    /* Fast path for ASCII. A local name cannot start with a hyphen. */
     if (at < lexer->end && *at != '-') {
         at += fc_char_run_length(FC_BYTE_NAME, fc_span(at, (size_t)(lexer->end - at)));
         end = at;
