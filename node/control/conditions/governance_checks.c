@@ -20,15 +20,20 @@ static void add_expiring_certificate(const struct fc_condition_check *check,
 enum fc_err fc_conditions_check_membership(const struct fc_condition_check *check)
 {
     const struct fc_message_status *status = check->status;
+    /* `endings` lists the first few hosted participants whose certificates have expired or soon
+     * will. The others are only counted. */
     for (uint32_t i = 0; i < status->ending_count; i++)
         add_expiring_certificate(check, FC_CONDITION_CERTIFICATE_ENDING, status->endings[i].name,
                                  status->endings[i].until_ms);
     fc_conditions_add_count(check->out, FC_CONDITION_CERTIFICATE_ENDING,
                             status->ending_total - status->ending_count);
+
+    /* `certificate_ms` is when the operator's own certificate expires, or 0 if it has none. */
     if (status->certificate_ms > 0 && status->certificate_ms < check->now_ms + week_ms &&
         status->health.membership == FC_MEMBERSHIP_MEMBER)
         add_expiring_certificate(check, FC_CONDITION_OPERATOR_CERTIFICATE_ENDING,
                                  fc_span_str("the operator"), status->certificate_ms);
+
     fc_conditions_add_count(check->out, FC_CONDITION_ENTRIES_BLOCKED,
                             fc_blocked_entries(check->replica, check->home));
     return FC_OK;
@@ -76,6 +81,7 @@ enum fc_err fc_conditions_check_decisions(const struct fc_condition_check *check
 {
     struct fc_pending_summary summary;
     fc_pending_summary_read(check->home, &summary);
+    /* Renewals have a condition of their own, so they are not counted here. */
     if (summary.decisions > summary.renewals)
         fc_conditions_add_count(check->out, FC_CONDITION_DECISIONS_PENDING,
                                 summary.decisions - summary.renewals);

@@ -1,4 +1,7 @@
-/* Conditions of the node itself: its peers, its clock and its disk. */
+/* Conditions of the node itself: its peers, its clock and its disk.
+ *
+ * fc_conditions_add_count with a count of 0 raises nothing, so it is often passed a count or a bool
+ * without a test. */
 #include <inttypes.h>
 #include <stdlib.h>
 
@@ -22,35 +25,42 @@ static void check_peers(const struct fc_condition_check *check)
     const struct fc_message_status *status = check->status;
     const struct fc_core_status *core = &status->core;
     const uint64_t synced_ms = core->synced_ms ? core->synced_ms : status->started_ms;
+    /* `open` counts the connected peers, and `current_with` those that the node is in sync with,
+     * apart from feeds that wait for disk space. */
     if (core->open == 0 && status->health.expects_peers)
         fc_conditions_add_count(check->out, FC_CONDITION_NO_PEERS, 1);
     if (core->open > 0 && core->current_with == 0 && check->now_ms > synced_ms + BEHIND_AFTER_MS)
         fc_conditions_add_count(check->out, FC_CONDITION_BEHIND, 1);
 
-    const char *unready = fc_show_unready(status);
+    const char *unready_reason = fc_show_unready(status);
     /* Scripts search the output of `status` for "in sync", so a warning must not contain it. */
-    if (unready && !status->health.restored)
+    if (unready_reason && !status->health.restored)
         fc_conditions_add(check->out, FC_CONDITION_NOT_READY, "%s",
-                          strstr(unready, "in sync") ? "it has never caught up with a peer"
-                                                     : unready);
+                          strstr(unready_reason, "in sync") ? "it has never caught up with a peer"
+                                                            : unready_reason);
 }
 
 enum fc_err fc_conditions_check_network(const struct fc_condition_check *check)
 {
     const struct fc_message_status *status = check->status;
     struct fc_conditions *out = check->out;
+    /* fc_show_refused: the node takes itself for a member, but at least half of the members that it
+     * reaches do not. */
     if (status->health.left || status->health.membership == FC_MEMBERSHIP_REVOKED ||
         fc_show_refused(status))
         fc_conditions_add_count(out, FC_CONDITION_NOT_A_MEMBER, 1);
     else if (status->running)
         check_peers(check);
+    /* `unanswered` counts the host names for which no name server has answered. */
     if (status->unanswered > 0)
         fc_conditions_add(out, FC_CONDITION_NO_NAME_SERVER, "%.*s",
                           (int)status->unanswered_host.len,
                           (const char *)status->unanswered_host.data);
     fc_conditions_add_count(out, FC_CONDITION_CLOCK_DOUBTFUL, status->clock.view != FC_CLOCK_GOOD);
+    /* A feed is held back if its head is dated in the future, so that other nodes defer it. */
     fc_conditions_add_count(out, FC_CONDITION_FEED_HELD_BACK, status->held_back.feeds);
     fc_conditions_add_count(out, FC_CONDITION_DOCUMENTS_MISSING, status->missing);
+    /* A witness here is a node whose checkpoints match no state of this node. */
     fc_conditions_add_count(out, FC_CONDITION_CHECKPOINTS_DIFFER, status->witness_count);
     fc_conditions_add_count(out, FC_CONDITION_MIRROR_FAILING,
                             fc_sparql_status_is_failing(check->home));
@@ -71,6 +81,8 @@ static void check_backup(const struct fc_condition_check *check)
                           fc_clock_age(check->now_ms - last_ms, age));
 }
 
+/* Reports an overdue erasure, and too little disk space for the next one, which writes a new copy
+ * of the database. */
 static enum fc_err check_erasure(const struct fc_condition_check *check)
 {
     struct fc_erasure erasure;

@@ -1,6 +1,17 @@
-/* Certificates are ordered by two counters. `g` counts the governors' certificates for a
+/* Terms, from protocol.md, section 11:
+ *
+ * The chain is the sequence of charters from the first to the one in force. Two charters with the
+ * same predecessor are rivals, and governance is disputed until the operator pins one of them.
+ *
+ * A record counts if it was signed under a charter of the chain, and every later charter names it
+ * in its carry list; one that a charter leaves out has lapsed. fc_ledger_in_force tests only this.
+ * A record that counts may still be superseded by a later one.
+ *
+ * Certificates are ordered by two counters. `g` numbers the governors' certificates for a
  * participant, and is 1 for its admission. `r` counts the owner's key recoveries since that
- * certificate. */
+ * certificate. A revocation covers the certificates up to its own `g`.
+ *
+ * The ledger has one struct fc_held for each record, so equal pointers mean the same record. */
 #include "node/control/oversight/decision.h"
 
 #include <stdlib.h>
@@ -76,7 +87,8 @@ static enum fc_err find_history(struct fc_classifier *classifier, const struct f
     return FC_OK;
 }
 
-/* A participant whose certificates have all lapsed is not listed, but still has a name. */
+/* Sets the decision's participant and its name. A participant whose certificates have all lapsed is
+ * not listed in the ledger, so its name is taken from one of those. */
 static enum fc_err set_participant(struct fc_classifier *classifier, const struct fc_hash *id,
                                    struct fc_decision *out)
 {
@@ -123,6 +135,7 @@ static enum fc_decision_status uncounted_status(const struct fc_ledger *ledger,
     return disputed ? FC_DECISION_STATUS_DISPUTED : FC_DECISION_STATUS_NO_EFFECT;
 }
 
+/* Whether the record has a signature under this key, valid or not. */
 static bool claims_signature(const struct fc_record *record, const struct fc_key *key)
 {
     for (uint32_t i = 0; i < record->signature_count; i++) {
@@ -182,7 +195,9 @@ static bool counted_for(const struct fc_ledger *ledger, const struct fc_held *ea
            fc_hash_eq(charter_of(earlier), charter_of(later));
 }
 
-/* A later certificate ends the revocations that covered the one before it (protocol.md, 11.6). */
+/* Classifies a governors' certificate after the first. It ends the revocations that covered the one
+ * before it (protocol.md, 11.6), so it is a readmission if one of those was a removal, the end of a
+ * freeze if all were freezes, and a renewal if there were none. */
 static enum fc_decision_kind later_certificate_kind(const struct fc_ledger *ledger,
                                                     const struct fc_held *held,
                                                     struct history history)
@@ -215,6 +230,7 @@ static void find_changes(const struct fc_ledger *ledger, const struct fc_held *h
                          struct history history, struct fc_decision *out)
 {
     const struct fc_certificate *later = &held->certificate, *previous = NULL;
+    /* The previous certificate has the highest (g, r) among those with a lower g. */
     for (size_t i = 0; i < history.count; i++) {
         const struct fc_held *other = history.records[i];
         const struct fc_certificate *candidate = &other->certificate;
@@ -247,6 +263,8 @@ static enum fc_decision_status certificate_status(const struct fc_ledger *ledger
         return FC_DECISION_STATUS_NO_EFFECT;
 
     const struct fc_certificate *current = &member.certificate->certificate;
+    /* The ledger has passed over this certificate although it is the later one, for example a
+     * renewal by governors who were unaware of a recovery (protocol.md, 11.5). */
     if (certificate->g > current->g ||
         (certificate->g == current->g && certificate->r > current->r))
         return FC_DECISION_STATUS_NO_EFFECT;
@@ -286,7 +304,8 @@ static bool ends_with(struct fc_span text, const char *end)
     return text.len >= len && memcmp(text.data + text.len - len, end, len) == 0;
 }
 
-/* `revoke --remove` may pad a reason with spaces and non-breaking spaces (two bytes each). */
+/* Strips trailing spaces and non-breaking spaces (two bytes each), with which `revoke --remove` may
+ * pad a reason. */
 static struct fc_span without_padding(struct fc_span text)
 {
     while (ends_with(text, " ") || ends_with(text, "\u00a0"))
@@ -334,7 +353,9 @@ static bool is_key_of(const struct fc_takedown *takedown, struct fc_span section
     return fc_hash_eq(&takedown->key, &key);
 }
 
-/* Nodes go by the hash of a section's name, whatever the tag says. */
+/* Classifies a rule that sets a section. Such a rule has the federation's id in place of a
+ * participant, and the hash of the section's name as its key. Nodes go by that hash, whatever name
+ * the tag gives. */
 static enum fc_decision_kind section_kind(const struct fc_takedown *takedown)
 {
     bool on;
@@ -360,6 +381,8 @@ static enum fc_decision_status rule_status(const struct fc_ledger *ledger,
     return ruling.held == held ? FC_DECISION_STATUS_IN_FORCE : FC_DECISION_STATUS_SUPERSEDED;
 }
 
+/* Takedown records also carry the governors' rules: a rule is a takedown whose reason ends in a tag
+ * such as "[rule 3: block this key]" (protocol.md, 11.10). fc_rule_shown parses the tag. */
 static enum fc_err classify_takedown(struct fc_classifier *classifier, const struct fc_held *held,
                                      struct fc_decision *out)
 {
@@ -369,6 +392,7 @@ static enum fc_err classify_takedown(struct fc_classifier *classifier, const str
     const bool is_rule = fc_rule_shown(takedown, &rule);
     out->reason = without_block_tag(rule.reason);
     if (!is_rule) {
+        /* Only a dispute can keep a takedown that counts from covering its content. */
         const bool covers = fc_ledger_takedown(ledger, &takedown->participant, &takedown->key,
                                                &takedown->commitment) != NULL;
         out->kind = FC_DECISION_KIND_TAKEDOWN;
@@ -385,6 +409,7 @@ static enum fc_err classify_takedown(struct fc_classifier *classifier, const str
             out->name = rule.section;
     }
 
+    /* A rule for the whole federation concerns no participant or entry. */
     if (fc_hash_eq(&takedown->participant, &takedown->federation))
         return FC_OK;
     out->key_hash = takedown->key;
@@ -408,6 +433,8 @@ static void apply_privacy(const struct fc_classifier *classifier, const struct f
 
 /* -- all kinds --------------------------------------------------------------------------------- */
 
+/* Classifies a certificate, revocation or takedown. Its status is first worked out as if the record
+ * counted, and then overridden if it does not. */
 static enum fc_err classify_governed(struct fc_classifier *classifier, const struct fc_held *held,
                                      struct fc_decision *out)
 {
@@ -431,6 +458,8 @@ static enum fc_err classify_governed(struct fc_classifier *classifier, const str
     return err;
 }
 
+/* Evidence holds two contradictory records of the same type, so the first tells the kind and the
+ * participant. */
 static enum fc_err classify_evidence(struct fc_classifier *classifier,
                                      const struct fc_evidence *evidence, struct fc_decision *out)
 {

@@ -14,7 +14,8 @@ enum fc_err fc_decision_details_read(struct fc_replica *replica, const struct fc
         struct fc_imposition imposition = {0};
         err = fc_imposition_of(replica, held, &imposition);
         out->imposed = imposition.what;
-        /* Also flag a recovery that the owner did not make, even if it never took effect. */
+        /* Also flag a key recovery (r > 0) that the owner did not make, even if it never took
+         * effect. */
         if (!out->imposed && held->certificate.r > 0)
             out->imposed = fc_ledger_imposes(fc_replica_ledger(replica), &held->certificate);
     }

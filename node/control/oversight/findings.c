@@ -1,3 +1,7 @@
+/* Terms, from protocol.md, 11.2: the chain is the sequence of charters that this node follows, from
+ * the first to the one in force. Two charters with the same predecessor are rivals. An operator
+ * decides between them by pinning one, and a charter is settled once it and all before it are
+ * pinned. Other nodes' checkpoints show which charter they follow. */
 #include "node/control/oversight/findings.h"
 
 #include <inttypes.h>
@@ -54,8 +58,8 @@ __attribute__((format(printf, 4, 5))) static void report(const struct inspection
 
 /* -- charters ---------------------------------------------------------------------------------- */
 
-static void find_missing_charter(const struct inspection *inspection,
-                                 const struct fc_settlement *settlement)
+static void report_missing_charter(const struct inspection *inspection,
+                                   const struct fc_settlement *settlement)
 {
     if (!fc_hash_is_zero(&settlement->awaited))
         report(
@@ -73,7 +77,7 @@ static void find_missing_charter(const struct inspection *inspection,
 
 /* Reports new rivals of settled charters. Returns whether there is any rival, even one that the
  * operator has acknowledged. */
-static bool find_rivals(const struct inspection *inspection)
+static bool report_rivals(const struct inspection *inspection)
 {
     bool has_rival = false;
     for (uint64_t version = 2; version <= fc_ledger_settled_version(inspection->ledger);
@@ -124,7 +128,7 @@ static void report_side(const struct inspection *inspection, const struct fc_has
 }
 
 /* Reports each other charter that operators follow, with the number of those operators. */
-static enum fc_err find_split(const struct inspection *inspection)
+static enum fc_err report_split(const struct inspection *inspection)
 {
     const size_t total = fc_ledger_checkpoint_count(inspection->ledger);
     struct follower *followers = calloc(total + 1, sizeof *followers);
@@ -142,6 +146,7 @@ static enum fc_err find_split(const struct inspection *inspection)
             followers[count++] = (struct follower){checkpoint->charter, checkpoint->participant};
     }
 
+    /* Sort by charter, keeping each operator once, and report each run of equal charters. */
     count = fc_sort_unique(followers, count, sizeof *followers, compare_followers);
     for (size_t first = 0, end = 0; first < count; first = end) {
         while (end < count && fc_hash_eq(&followers[end].charter, &followers[first].charter))
@@ -152,8 +157,10 @@ static enum fc_err find_split(const struct inspection *inspection)
     return FC_OK;
 }
 
-/* During a dispute, the rules of both sides are suspended, which `status` already says. */
-static void find_privacy_rule(const struct inspection *inspection)
+/* Reports a "private on" rule that neither counts nor is outranked by a "private off". Nothing is
+ * reported during a dispute: the rules of both sides are then suspended, which `status` already
+ * says. */
+static void report_privacy_rule(const struct inspection *inspection)
 {
     const struct fc_hash federation = fc_replica_federation(inspection->replica);
     struct fc_privacy_state state = {0};
@@ -174,7 +181,7 @@ static void find_privacy_rule(const struct inspection *inspection)
 
 /* -- members ----------------------------------------------------------------------------------- */
 
-static enum fc_err find_imposed_keys(const struct inspection *inspection)
+static enum fc_err report_imposed_keys(const struct inspection *inspection)
 {
     static const char *const texts[] = {[FC_IMPOSED_FEED_KEY] = "a feed key that it did not choose",
                                         [FC_IMPOSED_RECOVERY_KEY] = "another recovery key",
@@ -201,7 +208,7 @@ static enum fc_err find_imposed_keys(const struct inspection *inspection)
     return err;
 }
 
-static enum fc_err find_claimed_nodes(const struct inspection *inspection)
+static enum fc_err report_claimed_nodes(const struct inspection *inspection)
 {
     struct fc_buf names = {0};
     enum fc_err err = FC_OK;
@@ -230,15 +237,16 @@ enum fc_err fc_findings_each(const struct fc_home *home, struct fc_replica *repl
     enum fc_err err = fc_settling_state(replica, &settlement);
     if (err != FC_OK)
         return err;
-    find_missing_charter(&inspection, &settlement);
-    if (find_rivals(&inspection))
-        err = find_split(&inspection);
-    find_privacy_rule(&inspection);
+    report_missing_charter(&inspection, &settlement);
+    /* Operators can follow different charters only if there are rivals. */
+    if (report_rivals(&inspection))
+        err = report_split(&inspection);
+    report_privacy_rule(&inspection);
     if (err == FC_OK)
-        err = find_imposed_keys(&inspection);
+        err = report_imposed_keys(&inspection);
     if (err != FC_OK)
         return err;
-    return find_claimed_nodes(&inspection);
+    return report_claimed_nodes(&inspection);
 }
 
 static void count_finding(void *ctx, const struct fc_finding *finding)
