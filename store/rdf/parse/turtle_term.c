@@ -217,6 +217,8 @@ static enum fc_err read_prefixed_name(struct fc_turtle *parser, bool is_property
         return FC_OK;
     }
 
+    /* With an unknown prefix, a property is skipped, and a node becomes a blank node so that its
+     * statements are kept. */
     err = expand_name(parser, prefix, local, &known);
     if (err != FC_OK || (is_property && !known))
         return err;
@@ -280,8 +282,9 @@ enum fc_err fc_turtle_read_literal(struct fc_turtle *parser, fc_rdf_id *id)
         err =
             fc_rdf_diagnostic(parser->reader, FC_RDF_DIAGNOSTIC_TEXT, string, fc_span_str(warning));
 
-    const uint8_t *string_start =
-        parser->lexer.token_start; /* a literal's line is that of its string */
+    /* A literal's line is that of its string, so this is restored after the language or
+     * datatype. */
+    const uint8_t *string_start = parser->lexer.token_start;
     if (err == FC_OK && fc_turtle_accept(&parser->lexer, '@')) {
         err = fc_turtle_lex_language(&parser->lexer, &language);
         if (err == FC_OK && language.len == 0)
@@ -319,7 +322,8 @@ static enum fc_err read_number(struct fc_turtle *parser, fc_rdf_id *id)
     return intern_bare_literal(parser, number, type, id);
 }
 
-/* In "true.ex:s", the full stop ends a statement unless the prefix "true.ex" is declared. */
+/* Consumes `word`, which is "true" or "false", if it comes next. "true.ex:s" is ambiguous: it is
+ * one name if the prefix "true.ex" is declared, and otherwise a boolean and a full stop. */
 static bool take_boolean(struct fc_turtle *parser, const char *word)
 {
     struct fc_turtle_lexer *lexer = &parser->lexer;
@@ -355,6 +359,7 @@ enum fc_err fc_turtle_init(struct fc_turtle *parser, struct fc_rdf_reader *reade
                            enum fc_rdf_syntax syntax, struct fc_span bytes)
 {
     *parser = (struct fc_turtle){.reader = reader, .syntax = syntax};
+    /* A reader without a list of warnings (`odds`) is strict. */
     parser->lexer =
         (struct fc_turtle_lexer){.strict = !reader->odds, .error = reader->fault, .line = 1};
     parser->lexer.begin = parser->lexer.at = parser->lexer.token_start = parser->lexer.counted =

@@ -57,6 +57,8 @@ static enum fc_err add_property(struct fc_xml_attributes *attributes, const char
     return FC_OK;
 }
 
+/* Stores a syntax attribute in its member of `attributes`, and appends any other to the
+ * properties. */
 static enum fc_err classify_attribute(struct fc_rdf_reader *reader,
                                       const struct fc_xml_names *names, const char *name,
                                       const char *value, struct fc_xml_attributes *attributes)
@@ -71,6 +73,7 @@ static enum fc_err classify_attribute(struct fc_rdf_reader *reader,
                  {"datatype", &attributes->datatype, false},
                  {"parseType", &attributes->parse_type, true}};
 
+    /* Without a prefix, "type" and the names marked `bare` are in RDF's namespace. */
     const char *ns = FC_RDF_NS;
     struct fc_span local = fc_span_str(name);
     bool bare = strcmp(name, "type") == 0;

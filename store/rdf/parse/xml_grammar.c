@@ -1,7 +1,12 @@
 /* RDF/XML grammar (RDF 1.1 XML Syntax, section 7), driven by XML parser events.
  *
- * It keeps a stack of the open elements. The state of an element's parent decides how its start tag
- * is read (start_element), and its own state what its end tag adds (end_element). */
+ * Node elements and property elements alternate: in <dcat:Dataset><dct:publisher><foaf:Agent>, the
+ * middle one is a property that links two nodes. The grammar keeps a stack of the open elements.
+ * The state of an element's parent decides how its start tag is read (start_element), and its own
+ * state what its end tag adds (end_element).
+ *
+ * The fc_rdf_take_* functions (term_builder.h) add terms and statements to the graph. `pairs` is a
+ * tag's attributes: alternating names and values, ending with NULL. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -59,6 +64,7 @@ static struct fc_span empty_span(void)
     return fc_span("", 0);
 }
 
+/* Warns and returns FC_OK in lenient mode. In strict mode, fails with FC_E_FORMAT. */
 static enum fc_err report_problem(struct fc_xml_grammar *grammar, const char *name,
                                   const char *message)
 {
@@ -140,6 +146,7 @@ static enum fc_err intern_rdf_id(struct fc_xml_grammar *grammar, const char *nam
     if (err != FC_OK || !fc_rdf_is_strict(grammar->reader) || *id == FC_RDF_NONE)
         return err;
 
+    /* Grow the bitmap of used ids to cover this one, then test and set its bit. */
     if (*id / 8 >= grammar->used_ids_len) {
         size_t len = *id / 8 * 2 + 64;
         uint8_t *grown = realloc(grammar->used_ids, len);
@@ -209,6 +216,7 @@ static enum fc_err start_node(struct fc_xml_grammar *grammar, struct element *el
     if (err == FC_OK)
         fc_rdf_take_start(grammar->reader, *id, grammar->line);
 
+    /* Any element name but rdf:Description also gives the node's type. */
     if (err == FC_OK && !fc_xml_is_rdf(ns, local, "Description")) {
         err = join_name(grammar, ns, local, &class);
         if (err == FC_OK)
@@ -274,7 +282,8 @@ static enum fc_err intern_property(struct fc_xml_grammar *grammar, struct elemen
     return fc_rdf_take_property(grammar->reader, full, id);
 }
 
-/* rdf:parseType specifies the element's content. */
+/* Starts a property with rdf:parseType. Its content is the properties of a new blank node
+ * ("Resource"), a list of nodes ("Collection"), or else an XML literal. */
 static enum fc_err start_parse_type(struct fc_xml_grammar *grammar, struct element *element,
                                     const struct fc_xml_attributes *attributes)
 {
@@ -476,6 +485,9 @@ static void separate_blocks(struct fc_xml_grammar *grammar, const char *name)
         fc_buf_append(&grammar->text, " ", 1);
 }
 
+/* Handles a start tag according to the parent's state, and sets the state of the new element, which
+ * is OUTSIDE on entry. The root may be rdf:RDF, a single node or, in lenient mode, a CSW
+ * envelope. */
 static enum fc_err start_element(struct fc_xml_grammar *grammar, struct element *parent,
                                  struct element *element, const char *name, const char **pairs)
 {

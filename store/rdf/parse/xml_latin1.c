@@ -46,15 +46,17 @@ enum fc_err fc_xml_text_from_latin(struct fc_span text, struct fc_spill_text *ou
     for (size_t i = 0; i < text.len && declaration.len > 0 && err == FC_OK; i++) {
         const uint8_t *at = text.data + i;
         uint32_t code = *at;
+        /* Another XML declaration starts a concatenated file. */
         if (code == '<' && text.len - i > 5 && memcmp(at, "<?xml", 5) == 0 && fc_ascii_space(at[5]))
-            declaration =
-                find_latin_declaration(fc_span(at, text.len - i)); /* a concatenated file starts */
+            declaration = find_latin_declaration(fc_span(at, text.len - i));
+        /* Blank out encoding="...", which is no longer true of the output. */
         if (at >= declaration.data && at < declaration.data + declaration.len)
             code = ' ';
         if (code >= 0x80 && code < 0xa0)
             code = windows[code - 0x80];
         fc_char_append(&piece, code);
 
+        /* Pass the output on when a piece is full, and at the end. */
         if (piece.len < PIECE_BYTES && i + 1 < text.len)
             continue;
         err = fc_buf_check(&piece);
