@@ -3,6 +3,8 @@
 #include "node/control/rpc/call.h"
 #include "store/core/local/settling.h"
 
+/* Writes which charter is settled, and when the next one will be. A node settles a charter by
+ * itself once it has been undisputed for `period_ms`; 0 means never. */
 static void settlement_json(struct fc_json *json, const struct fc_settlement *settlement,
                             uint64_t period_ms)
 {

@@ -16,6 +16,8 @@ static void append_url(const char *base, const struct fc_proof *proof, struct fc
     fc_buf_append(out, "", 1);
 }
 
+/* Turns an HTTP error response into an error code and a message. A fedcat node sends a JSON body
+ * with "code" and "detail". */
 static enum fc_err explain_status(unsigned status, struct fc_span body, struct fc_error *error)
 {
     struct fc_json_value *problem = NULL;

@@ -19,6 +19,8 @@ static void put_certificate(struct fc_json *json, const struct fc_attestation *a
                             uint64_t now_ms)
 {
     if (attestation->scheme) {
+        /* A scheme's code may name one edition of it. "scheme" is always the general code;
+         * "edition" is written only if the attestation's code is more specific. */
         const struct fc_code *scheme = fc_code_without_edition(attestation->scheme);
         fc_json_text(json, "scheme", scheme->code);
         put_text(json, "edition", scheme != attestation->scheme ? attestation->scheme->code : NULL);

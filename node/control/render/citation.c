@@ -27,6 +27,7 @@ static const char *doi_of(const char *id)
                                            "http://dx.doi.org/"};
     for (size_t i = 0; id && i < sizeof prefixes / sizeof prefixes[0]; i++) {
         size_t len = strlen(prefixes[i]);
+        /* A DOI is "10.", a registrant code of at least four digits, a slash and a suffix. */
         if (strncasecmp(id, prefixes[i], len) == 0 && strncmp(id + len, "10.", 3) == 0 &&
             strspn(id + len + 3, "0123456789") >= 4 && strchr(id + len, '/'))
             return id + len;
@@ -105,6 +106,9 @@ void fc_citation_write(const struct fc_description *description, const char *lan
     if (!title || !description->kind || strcmp(description->kind, "dataset") != 0)
         return;
 
+    /* Cite the provider if there is no publisher. If there are several providers other than the
+     * creators (equal pointers mean the same list), `provider` has no name, so no publisher is
+     * cited. */
     const bool has_separate_providers = description->several_providers &&
                                         description->providers.items != description->creators.items;
     if (!publisher || has_separate_providers)

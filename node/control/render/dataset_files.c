@@ -110,6 +110,7 @@ static enum fc_err list_part(struct listing *listing, struct fc_span key)
         fc_document_finish(&part);
     } else if (err == FC_E_MISSING || err == FC_E_WITHHELD || err == FC_E_JSON ||
                err == FC_E_SUBJECT || err == FC_E_BOUND) {
+        /* Skip a part that is absent, taken down or not a readable description. */
         files->missing++;
         files->at = (struct fc_files_position){.part = files->at.part + 1};
         err = FC_OK;
@@ -135,6 +136,7 @@ enum fc_err fc_files_list(struct fc_files *files,
     if (files->at.part == 0)
         list_distributions(&listing, files->about);
 
+    /* Parts are numbered from 1, in the sorted order of their keys. */
     enum fc_err err = fc_part_each_reference(files->key, files->content, add_key, &part_keys);
     struct fc_span *keys = (struct fc_span *)(void *)part_keys.data;
     size_t count = fc_sort_unique(keys, part_keys.len / sizeof *keys, sizeof(struct fc_span),

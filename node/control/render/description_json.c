@@ -114,6 +114,8 @@ static void put_flag(const struct writer *writer, const char *key, enum fc_desc_
 
 /* -- an offer's terms -------------------------------------------------------------------------- */
 
+/* Writes "certifications": first those that a trusted issuer attests, then those that the document
+ * merely claims. */
 static void put_certificates(const struct writer *writer, const struct fc_description *about)
 {
     const struct fc_desc_certificates claimed = about->certificates;
@@ -127,6 +129,8 @@ static void put_certificates(const struct writer *writer, const struct fc_descri
     fc_attested_certifications_json(writer->json, about->attestations, writer->files->now_ms);
     for (uint32_t i = 0; i < claimed.count; i++) {
         const struct fc_desc_certificate *certificate = &claimed.items[i];
+        /* "scheme" is the general code. "edition" is written only if the certificate names a
+         * particular edition of that scheme. */
         const struct fc_code *scheme =
             certificate->scheme ? fc_code_without_edition(certificate->scheme) : NULL;
         begin_value(writer, &certificate->name, false);
@@ -375,7 +379,7 @@ static void put_bbox(const struct writer *writer, const char *key, const struct 
         return;
     snprintf(text, sizeof text, "[%.9g,%.9g,%.9g,%.9g]", box->west, box->south, box->east,
              box->north);
-    fc_json_made(writer->json, key, fc_span_str(text));
+    fc_json_made(writer->json, key, fc_span_str(text)); /* inserts `text` as raw JSON */
 }
 
 static void put_coverage(const struct writer *writer, const struct fc_description *about)

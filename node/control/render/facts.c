@@ -21,6 +21,7 @@ static const struct {
 
 void fc_facts_json(struct fc_json *json, const struct fc_document_fact *facts, uint32_t count)
 {
+    /* Each round writes one field, from the run of facts that belong to it. */
     for (uint32_t i = 0; i < count;) {
         int field = facts[i].field;
         enum fc_fact_form form = fields[field].form;

@@ -1,4 +1,6 @@
-/* Rendering of an offer's key facts (store/model/description/facts.h) as JSON and as text. */
+/* Rendering of an offer's key facts (store/model/description/facts.h) as JSON and as text. A fact
+ * is one value of one field, such as the price or a label; a field with several values has one fact
+ * for each. */
 #ifndef FC_NODE_CONTROL_RENDER_FACTS_H
 #define FC_NODE_CONTROL_RENDER_FACTS_H
 
