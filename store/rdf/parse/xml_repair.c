@@ -84,6 +84,7 @@ static unsigned html_entity_code(struct fc_span name)
     if (!found)
         return 0;
 
+    /* Count the names before the match. */
     unsigned code = 0xa0;
     for (const char *c = latin1_entities; c < found; c++)
         if (*c == ' ')
@@ -132,7 +133,10 @@ static bool is_reference_character(uint8_t c)
     return c > ' ' && c < 0x80 && !strchr("&;<>\"'=/", c);
 }
 
-/* An "&" either starts a reference or is a literal ampersand. */
+/* Handles the "&" at the current position. A reference to a forbidden character becomes a space.
+ * Other numeric references and XML's own entities are kept, and so is every name if the document
+ * declares entities. A known HTML entity becomes a numeric reference. Anything else is a literal
+ * ampersand, and is escaped. */
 static enum fc_err repair_ampersand(struct repair *repair)
 {
     static const char *const predefined[] = {"amp", "lt", "gt", "quot", "apos", NULL};

@@ -1,4 +1,5 @@
-/* The private parts of compiled shapes. Term numbers are those of the shapes graph. */
+/* The parts of compiled SHACL shapes that only the compiler and the validator use. Every fc_rdf_id
+ * here is an id in the shapes graph. */
 #ifndef FC_STORE_RDF_SHACL_COMPILED_H
 #define FC_STORE_RDF_SHACL_COMPILED_H
 
@@ -10,8 +11,8 @@
 
 /* A constraint's parameters, in the form that the validator needs. */
 struct fc_shacl_operands {
-    fc_rdf_id parameter;
-    const fc_rdf_id *members;  /* the constraint's `values`, sorted by number */
+    fc_rdf_id parameter;       /* the value of the main parameter, such as the class of sh:class */
+    const fc_rdf_id *members;  /* the ids of the constraint's `values`, sorted for binary search */
     unsigned node_kinds;       /* for sh:nodeKind: the allowed FC_SHACL_KIND_ bits */
     size_t regex;              /* for sh:pattern: an index into the shapes' `regexes` */
     struct fc_xsd_value bound; /* for sh:minInclusive and the other range constraints */
@@ -44,7 +45,8 @@ struct fc_shacl_target {
 
 struct fc_shacl_shapes {
     const struct fc_rdf *graph;
-    struct fc_shacl_graph background; /* its `rdf` is NULL if there is none */
+    /* Vocabularies that count as part of every data graph. Its `rdf` is NULL if there are none. */
+    struct fc_shacl_graph background;
     struct fc_arena arena;
     struct fc_shacl_shape *list;
     struct fc_shacl_traits *traits; /* one for each shape in `list` */

@@ -52,6 +52,8 @@ static const char *text_of(struct fc_rdf_term term)
 static void merge_value_constraint(struct fc_shacl_field *field,
                                    const struct fc_shacl_constraint *constraint)
 {
+    /* For each component that a field stores as a whole, the member that receives it.
+     * FC_SHACL_QUALIFIED_MAX_COUNT is the last component. */
     const struct fc_shacl_constraint **const slots[FC_SHACL_QUALIFIED_MAX_COUNT + 1] = {
         [FC_SHACL_IN] = &field->in,
         [FC_SHACL_PATTERN] = &field->pattern,
@@ -70,6 +72,8 @@ static void merge_value_constraint(struct fc_shacl_field *field,
         field->node_kinds &= constraint->operands->node_kinds;
 }
 
+/* Merges a property shape into its field. The tightest counts win, but a minimum that is only a
+ * warning or an info just makes the field recommended. */
 static void merge_shape(struct fc_shacl_field *field, const struct fc_shacl_shape *shape)
 {
     bool mandatory = shape->severity == FC_SHACL_VIOLATION;
@@ -123,6 +127,7 @@ static void merge_nested(struct fc_shacl_field *field)
     if (!field->alternatives)
         return;
 
+    /* Alternatives supply only a datatype and a class, so they are merged into a scratch field. */
     struct fc_shacl_field first = {0};
     for (size_t i = 0; i < field->alternatives->shape_count; i++)
         merge_node_shape(&first, field->alternatives->shapes[i]);
@@ -132,6 +137,8 @@ static void merge_nested(struct fc_shacl_field *field)
         field->class_iri = first.class_iri;
 }
 
+/* Groups property shapes by predicate, with the most severe first, so that those take precedence in
+ * merging. */
 static int by_predicate(const void *a, const void *b)
 {
     const struct fc_shacl_shape *x = *(const struct fc_shacl_shape *const *)a;

@@ -6,8 +6,9 @@
 
 enum { FC_SHACL_KIND_IRI = 1, FC_SHACL_KIND_BLANK = 2, FC_SHACL_KIND_LITERAL = 4 };
 
-/* All active property shapes with one predicate as their path, merged. Counts come from shapes of
- * severity sh:Violation only. Pointers are valid as long as the shapes, and NULL if absent. */
+/* A form field: the merged requirements of all active property shapes whose path is the same
+ * predicate. Counts come from shapes of severity sh:Violation only. Pointers are valid as long as
+ * the shapes, and NULL if absent. */
 struct fc_shacl_field {
     const char *predicate;
     const struct fc_shacl_shape *shape; /* the first of them */

@@ -4,9 +4,9 @@
 #include "store/util/list.h"
 #include "store/util/sorted.h"
 
-enum {
-    LINEAR_SCAN_STATEMENTS = 64
-}; /* up to this many statements, a scan beats comparing predicates by text */
+/* Up to this many statements, a scan beats a binary search, which must compare predicates by
+ * text. */
+enum { LINEAR_SCAN_STATEMENTS = 64 };
 
 static void drop_inverse(struct fc_shacl_graph *graph)
 {
@@ -62,6 +62,8 @@ enum fc_err fc_shacl_graph_invert(struct fc_shacl_graph *graph)
     graph->object_starts = calloc((size_t)graph->term_count + 2, sizeof *graph->object_starts);
     bool allocated = by_predicate && graph->by_object && graph->object_starts;
     if (allocated) {
+        /* Two stable sorts, by predicate and then by object, give the order by object and
+         * predicate. */
         counting_sort(graph, graph->all.triples, false, by_predicate, graph->object_starts);
         counting_sort(graph, by_predicate, true, graph->by_object, graph->object_starts);
     } else {

@@ -1,4 +1,11 @@
-/* Compiles each shape of a shapes graph: its path, annotations, targets and notices. */
+/* Compiles a SHACL shapes graph. It finds the shapes (discover.c), reads each one's path,
+ * annotations, targets and constraints (constraints.c), and then finds the recursive ones
+ * (cycles.c).
+ *
+ * A bad shape does not fail the compilation. fc_shacl_reader_reject writes its first mistake to
+ * `reader->problem`; the shape is then deactivated, and the text becomes a "notice" for the user.
+ * Only running out of memory (`reader->failed`) is an error. A "keyword" (FC_SH_*) stands for one
+ * of SHACL's properties. */
 #include <stdlib.h>
 
 #include "store/rdf/shacl/compile/cycles.h"
@@ -76,6 +83,8 @@ static void add_unchecked_notices(struct fc_shacl_reader *reader,
     fc_rdf_id last = FC_RDF_NONE;
     for (int keyword = FC_SH_TARGET; keyword <= FC_SH_EXPRESSION; keyword++) {
         if (fc_shacl_read_all(reader, shape->id, keyword).count > 0) {
+            /* This only formats the text: add_notice clears the problem, and the shape stays
+             * active. */
             fc_shacl_reader_reject(reader, keyword,
                                    "is not part of SHACL Core and is left unchecked", FC_RDF_NONE);
             add_notice(reader, shape, FC_SHACL_NOTICE_UNCHECKED, lead);
@@ -86,6 +95,8 @@ static void add_unchecked_notices(struct fc_shacl_reader *reader,
         }
     }
 
+    /* A custom component shows by its parameters. Consecutive statements for the same one get a
+     * single notice. */
     for (size_t i = 0; i < about.count; i++) {
         fc_rdf_id component = reader->terms[about.triples[i].p].component;
         if (component != FC_RDF_NONE && component != last) {
@@ -133,6 +144,7 @@ static void read_annotations(struct fc_shacl_reader *reader, struct fc_shacl_sha
     shape->group = read_first(reader, shape->id, FC_SH_GROUP);
     shape->default_value = read_first(reader, shape->id, FC_SH_DEFAULT_VALUE);
 
+    /* The kinds from FC_XSD_INTEGER on are the numeric ones. */
     bool is_numeric =
         order.text.data && fc_xsd_parse(&order, &value) && value.kind >= FC_XSD_INTEGER;
     if (is_numeric) {
