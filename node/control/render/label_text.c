@@ -32,6 +32,7 @@ static struct sentence sentence_with_detail(const struct fc_attestation *attesta
                                  ", which your membership certificate does not name, so it counts "
                                  "as a copy. Publish it in that member's feed, or ask the "
                                  "governors to correct your certificate."};
+    /* The remaining problem is FC_PROBLEM_LIST_MISSING. */
     return (struct sentence){
         "The catalogue has no valid copy of the status list ",
         " that covers it. Get the signed list from the issuer and publish it."};
@@ -180,6 +181,7 @@ const char *fc_label_loss_text(const struct fc_label_loss *loss, bool dry_run,
 
 void fc_label_losses_json(struct fc_json *json, const char *name, struct fc_label_losses *losses)
 {
+    /* Indexed by the loss's `cause`. */
     static const char *const causes[] = {"offer", "linked_entry", "label"};
     if (losses->named_count == 0)
         return;

@@ -1,3 +1,18 @@
+/* Planning starts at fc_part_plan_make, at the end of this file. An operation on a single part is
+ * only checked against its dataset. For an operation on a dataset, the planner:
+ *
+ * 1. collects the keys of the parts that its old or its new document refers to;
+ * 2. if the audience changes, plans a put of each part for the new audience (a "move"), splitting
+ * the dataset again if a part is too large to encrypt;
+ * 3. plans the deletion, or the new status, of the other parts.
+ *
+ * For example, publishing a public dataset for a group, with a document that keeps part 0 but drops
+ * part 1, also puts part 0 for that group and deletes part 1. A part on which the request has an
+ * operation of its own is left to that operation.
+ *
+ * The plan uses real keys, which the publisher chose, and plain documents; offers.c encrypts them.
+ * A group of NULL means public. A status of 0 means that the entry is absent or cannot be
+ * decrypted. */
 #include "node/control/restricted/dataset_parts.h"
 
 #include <stdlib.h>
@@ -23,6 +38,7 @@ static enum fc_err refuse(const struct planner *planner, enum fc_err err, const 
     return fc_group_owner_fail(&planner->rewrite->owner, err, "%s", message);
 }
 
+/* Whether the requester may read the participant's restricted offers. */
 static bool may_read(const struct planner *planner)
 {
     return planner->rewrite->request->asker >= FC_ASKER_OWNER;
@@ -77,7 +93,8 @@ static enum fc_err read_document(const struct planner *planner,
     enum fc_err err = fc_replica_content(owner->context.replica, &owner->participant,
                                          &entry->op->key_hash, document_buf);
     *document = err == FC_OK ? fc_buf_span(document_buf) : fc_span(NULL, 0);
-    /* Publishing or deleting an entry is how a damaged document is removed. */
+    /* Treat a damaged document as empty too, because publishing or deleting the entry is how the
+     * damage is removed. */
     return fc_group_error_is_fatal(err) && err != FC_E_CORRUPT ? err : FC_OK;
 }
 
@@ -93,6 +110,7 @@ static enum fc_err set_add(struct fc_hash_map *set, const struct fc_hash *hash)
     return fc_hash_map_add(set, fc_span(hash->b, sizeof hash->b), NULL, 0);
 }
 
+/* Fills in `rewrite->requested_keys` on first use. */
 static enum fc_err list_requested_keys(struct fc_group_rewrite *rewrite)
 {
     const struct fc_author *author = rewrite->request->author;
@@ -104,7 +122,8 @@ static enum fc_err list_requested_keys(struct fc_group_rewrite *rewrite)
     return err;
 }
 
-/* Whether the request has an operation of its own on the entry, under either of its keys. */
+/* Whether the request has an operation of its own on the entry, under its real key or under the key
+ * of its encrypted entry. */
 static bool is_requested(const struct planner *planner, const struct fc_rewrite_target *entry)
 {
     const struct fc_hash_map *requested = &planner->rewrite->requested_keys;
@@ -113,6 +132,8 @@ static bool is_requested(const struct planner *planner, const struct fc_rewrite_
            (entry->is_restricted && set_has(requested, &encrypted));
 }
 
+/* Whether the document refers to the part. Parts are told apart by the binary digits that end their
+ * keys. */
 static bool references_part(struct fc_span document, struct fc_span part)
 {
     const struct fc_span wanted = fc_part_digits(part);
@@ -136,6 +157,8 @@ static enum fc_err check_part_put(const struct planner *planner,
     if (dataset->is_restricted && !fc_audience_is_set(audience) &&
         audience->otherwise == FC_AUDIENCE_PUBLIC_IF_NEW)
         return refuse(planner, FC_E_DENIED, FC_OFFER_NEEDS_AUDIENCE);
+    /* A restricted dataset's status is not copied to a public part unless the requester may read
+     * it. */
     if (dataset->status != 0 && (dataset->is_public || audience->group || may_read(planner)))
         planner->plan->entry.op.status = dataset->status;
     return FC_OK;
@@ -172,6 +195,8 @@ static enum fc_err plan_single_part(const struct planner *planner)
         return FC_OK;
     }
 
+    /* A deletion or change of status needs no check if the operator forces it, or if the dataset's
+     * key (fc_part_whole) is of a kind that cannot have parts. */
     if (!is_put && (rewrite->request->asker == FC_ASKER_FORCING ||
                     !fc_part_can_belong_to(fc_part_whole(planner->key))))
         return FC_OK;
@@ -218,8 +243,8 @@ static enum fc_err add_part_if_present(struct planner *planner, uint64_t prefix,
 }
 
 /* Finds the parts of a dataset whose document was erased. The store has no index by prefix, and the
- * keys of restricted parts are hidden, so this tries the short keys: an even split of the largest
- * dataset uses no others. */
+ * keys of restricted parts are hidden, so this tries every part number of up to DIGITS_MAX binary
+ * digits: 0, 1, 00, 01 and so on. An even split of the largest dataset uses no others. */
 static enum fc_err probe_part_keys(struct planner *planner)
 {
     enum { DIGITS_MAX = 10 };
@@ -295,8 +320,9 @@ static enum fc_err add_move(struct planner *planner, struct related_entry *part,
     return add_put(planner, (const char *)key.data, document);
 }
 
-/* Plans a put for each part of the new document that has another audience, or with `all` for each
- * part that the feed has. */
+/* Plans a put for each part of the new document that has another audience. With `all`, which
+ * prepares a new split, it does so whatever the part's audience, and fails if the request has an
+ * operation of its own on a part. */
 static enum fc_err add_moves(struct planner *planner, bool all)
 {
     const struct fc_span document = planner->plan->entry.content.bytes;
@@ -338,6 +364,8 @@ static void clear_planned_puts(struct planner *planner)
 static enum fc_err split_for_group(struct planner *planner)
 {
     struct fc_part_plan *plan = planner->plan;
+    /* Plan a move of every part, only to load their documents. The new parts then replace those
+     * puts. */
     clear_planned_puts(planner);
     enum fc_err err = add_moves(planner, true);
     if (err != FC_OK)
@@ -391,6 +419,8 @@ static enum fc_err plan_other_part(struct planner *planner, struct fc_span key)
 
     struct related_entry part;
     enum fc_err err = related_open(planner, key, &part);
+    /* A part follows its dataset unless the request or the plan already deals with it. A requester
+     * who may not read can affect only parts with the dataset's own audience. */
     const bool follows = err == FC_OK && entry_exists(&part.found) &&
                          !is_requested(planner, &part.found) &&
                          !set_has(&planner->planned, &part.op.key_hash) &&
@@ -426,7 +456,9 @@ static enum fc_err plan_parts(struct planner *planner)
     return err;
 }
 
-/* Whether the operation itself will be refused, so that nothing may be revealed about the parts. */
+/* Whether the operation itself will be refused, so that nothing may be revealed about the parts.
+ * All that a requester who may not read can do to a restricted dataset is replace it within its
+ * group. */
 static bool lacks_right(const struct planner *planner)
 {
     const char *group = planner->rewrite->request->audience.group;

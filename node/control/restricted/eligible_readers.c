@@ -29,7 +29,9 @@ static enum fc_reader_state state_by_ledger(const struct fc_ledger *ledger,
 {
     if (member->revocation)
         return FC_READER_REVOKED;
-    /* Retired governors can start a dispute, and a pin does not undo what was read during it. */
+    /* Treat as contested a member with conflicting key recoveries, and one that may lose its
+     * membership when a dispute between charters is settled by a pin. Retired governors can start
+     * such a dispute, and the pin does not undo what was read during it. */
     if (member->contested || member->recovery_frozen ||
         fc_ledger_pin_may_expel(ledger, &member->id))
         return FC_READER_CONTESTED;
@@ -71,6 +73,8 @@ static enum fc_err hash_imposition(void *ctx, const struct fc_imposition *imposi
     return FC_OK;
 }
 
+/* If the participant can read, adds its id, the hash of its reading key's document and its imposed
+ * certificates to the fingerprint. */
 static enum fc_err hash_key_entry(void *ctx, const struct fc_hash *participant,
                                   const struct fc_entry *entry)
 {
@@ -101,6 +105,7 @@ enum fc_err fc_roster_fingerprint(struct fc_replica *replica, const struct fc_ho
         fc_hasher_add(&fingerprint.hasher,
                       fc_span(waiting.list[i].participant.b, sizeof(struct fc_hash)));
     free(waiting.list);
+    /* Visit the reading key's entry in every feed that has one. */
     if (err == FC_OK)
         err = fc_replica_holders(replica, &key_hash, hash_key_entry, &fingerprint);
     *out = fc_hasher_end(&fingerprint.hasher);
@@ -179,8 +184,8 @@ static enum fc_err find_row(struct fc_roster *roster, const struct fc_hash *part
     return FC_OK;
 }
 
-/* A provider's consent to keys that the governors imposed on a member is kept as a mark in the
- * home, one for each imposition. */
+/* A provider's consent to keys that the governors imposed on a member is kept as a marker file in
+ * the home, one for each imposition. */
 struct consent {
     const struct fc_home *home;
     const struct fc_hash *provider;
@@ -195,6 +200,8 @@ static struct fc_hash consent_id(const struct consent *consent,
                     fc_span(keys.b, sizeof keys.b));
 }
 
+/* Returns FC_E_DENIED, which stops the iteration, if the provider has not confirmed this
+ * imposition. */
 static enum fc_err check_consent(void *ctx, const struct fc_imposition *imposition)
 {
     const struct consent *consent = ctx;
@@ -220,7 +227,6 @@ enum fc_err fc_roster_confirm(const struct fc_roster *roster, const struct fc_ha
     return err == FC_OK && consent.count == 0 ? FC_E_MISSING : err;
 }
 
-/* The built-in group needs no consent: governors can read it by admitting anyone. */
 enum fc_err fc_roster_find(struct fc_roster *roster, const struct fc_hash *provider,
                            const struct fc_restricted_group *group,
                            const struct fc_hash *participant, enum fc_reader_state *state,
@@ -228,6 +234,8 @@ enum fc_err fc_roster_find(struct fc_roster *roster, const struct fc_hash *provi
 {
     const struct fc_restricted_member *listed = fc_roster_member(group, participant);
     enum fc_err err = find_row(roster, participant, state, key);
+    /* No consent is needed for a key that the group already lists, nor for the built-in group,
+     * which governors can read anyway by admitting anyone. */
     if (err != FC_OK || *state != FC_READER_READS ||
         strcmp(group->name, FC_GROUP_OF_MEMBERS) == 0 ||
         (listed && fc_key_eq(&listed->reading_key, key)))
@@ -293,6 +301,8 @@ enum fc_err fc_roster_update(struct fc_roster *roster, const struct fc_hash *pro
         enum fc_reader_state state;
         struct fc_key key;
         err = fc_roster_find(roster, provider, group, &member->participant, &state, &key);
+        /* A zero key means no access. Any change from a non-zero key takes access away from that
+         * key, and this outweighs `grew` below. */
         if (!fc_key_eq(&key, &member->reading_key)) {
             grew = true;
             shrank = shrank || !fc_key_is_zero(&member->reading_key);

@@ -1,5 +1,10 @@
 /* The roster: which participants can read restricted offers now, and with which reading keys,
- * according to the ledger and the feeds. */
+ * according to the ledger and the feeds.
+ *
+ * The provider is the participant that owns a group. It chooses the members of its named groups,
+ * while the built-in group "members" holds every member of the federation that can read. Keys that
+ * the governors certified for a member without its choosing them are imposed (protocol.md, 11.13).
+ * Governors could use those to read in the member's name, so the provider must confirm them. */
 #ifndef FC_NODE_CONTROL_RESTRICTED_ELIGIBLE_READERS_H
 #define FC_NODE_CONTROL_RESTRICTED_ELIGIBLE_READERS_H
 

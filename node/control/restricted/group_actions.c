@@ -1,4 +1,8 @@
-/* Requests that create, change and delete groups, or publish a reading key. */
+/* Requests that create, change and delete groups, or publish a reading key.
+ *
+ * An action changes a draft, which is the decrypted copy of a group; group_updates.c later encrypts
+ * the drafts into the delta. "The index" is the encrypted entry that lists all of the participant's
+ * groups (owner.h). */
 #include <stdlib.h>
 
 #include "node/control/restricted/group_check_cache.h"
@@ -130,6 +134,7 @@ static enum fc_err remove_members(struct fc_group_rewrite *rewrite, const char *
         group->member_count--;
         memmove(member, member + 1,
                 (group->member_count - (size_t)(member - group->members)) * sizeof *member);
+        /* The removed member knows the current key, so later offers need a new one. */
         err = fc_rewrite_rotate_key(draft);
     }
     return err;
@@ -143,7 +148,9 @@ static enum fc_err delete_group(struct fc_group_rewrite *rewrite, const char *na
     enum fc_err err = fc_group_owner_load_named(owner, name, &group, &is_stale);
     if (err == FC_OK) {
         err = fc_rewrite_group_has_offers(rewrite, &group, &has_offers);
-    } else if (err == FC_E_DENIED) { /* it cannot be opened, and so is of no use */
+    } else if (err == FC_E_DENIED) {
+        /* A group that cannot be decrypted is of no use, so discard the error message and delete
+         * it. */
         owner->context.text[0] = '\0';
         err = FC_OK;
     }
@@ -156,6 +163,8 @@ static enum fc_err delete_group(struct fc_group_rewrite *rewrite, const char *na
                                    "another group; fedcat group show lists them");
     }
 
+    /* The index has the form of a group, whose members are the key hashes of the groups'
+     * entries. */
     struct fc_restricted_id id = fc_restricted_group_id(&index->naming_secret, fc_span_str(name));
     struct fc_hash key_hash = fc_key_hash(fc_span_str(id.text));
     struct fc_restricted_member *row = fc_roster_member(index, &key_hash);
@@ -179,6 +188,7 @@ static enum fc_err publish_reading_key(struct fc_group_rewrite *rewrite)
         return fc_group_owner_fail(owner, FC_E_DENIED, "the node cannot load the reading key: %s",
                                    fc_err_text(err));
     }
+    /* The index, if there is one, must be encrypted again for the new key. */
     owner->index_is_stale = owner->has_index;
     return fc_rewrite_publish_key(rewrite);
 }
@@ -209,7 +219,8 @@ static enum fc_err discard_all(struct fc_group_rewrite *rewrite)
     return err == FC_E_CLOSED || err == FC_E_MISSING ? FC_OK : err;
 }
 
-/* The provider has checked one reading key, so it must still be the published one. */
+/* Accepts the keys that the governors have set for one member. The request names the reading key
+ * that the provider has checked, which must still be the published one. */
 static enum fc_err confirm_member(struct fc_group_rewrite *rewrite)
 {
     const struct fc_audience *audience = &rewrite->request->audience;
