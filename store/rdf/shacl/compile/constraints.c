@@ -110,6 +110,7 @@ static bool read_pattern(const struct draft *draft)
     } else if (err == FC_E_NOMEM) {
         reader->failed = true;
     } else if (reader->problem.len == 0) {
+        /* Start the message with "sh:pattern ", and complete it here. */
         fc_shacl_reader_reject(reader, draft->keyword, "", FC_RDF_NONE);
         fc_shacl_term_put(&reader->problem, &pattern);
         fc_buf_text(&reader->problem, " is not a valid regular expression: ");
@@ -163,7 +164,8 @@ static bool read_languages(const struct draft *draft)
     return set_members(draft, list);
 }
 
-/* A closed shape allows the predicates of its property shapes, even of deactivated ones. */
+/* Reads sh:closed, and lists the predicates that the shape allows: those of its property shapes,
+ * even of deactivated ones, and its sh:ignoredProperties. */
 static bool read_closed(const struct draft *draft)
 {
     struct fc_shacl_reader *reader = draft->reader;
@@ -319,6 +321,8 @@ static bool read_constraint(const struct draft *draft)
 void fc_shacl_read_constraints(struct fc_shacl_reader *reader, struct fc_shacl_shape *shape)
 {
     size_t capacity = 0;
+    /* The first keywords are the components' main parameters, and have the same numbers as the
+     * components. */
     for (int keyword = 0; keyword <= FC_SH_LAST_COMPONENT; keyword++)
         capacity += fc_shacl_read_all(reader, shape->id, keyword).count;
     struct fc_shacl_constraint *list = fc_shacl_reader_alloc(reader, capacity, sizeof *list);

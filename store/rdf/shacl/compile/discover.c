@@ -78,6 +78,8 @@ static void mark_members(struct fc_shacl_reader *reader, fc_rdf_id parent, fc_rd
 /* Targets and parameters make their subject a shape, and some make their object one. */
 static void mark_statement(struct fc_shacl_reader *reader, const struct fc_rdf_triple *statement)
 {
+    /* Look for the predicate among the keywords that imply a shape. These come first, and end with
+     * sh:qualifiedValueShape. */
     int keyword = 0;
     while (keyword <= FC_SH_QUALIFIED_VALUE_SHAPE && reader->keywords[keyword] != statement->p)
         keyword++;

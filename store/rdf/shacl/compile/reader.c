@@ -114,7 +114,9 @@ bool fc_shacl_read_list(struct fc_shacl_reader *reader, int keyword, fc_rdf_id h
                         struct fc_shacl_list *list)
 {
     size_t count = 0;
-    fc_rdf_id checkpoint = head; /* Brent's cycle detection */
+    /* Count the cells. To detect a cycle (Brent's method), remember a cell at doubling intervals
+     * and watch for it to come round again. */
+    fc_rdf_id checkpoint = head;
     *list = (struct fc_shacl_list){0};
     for (fc_rdf_id cell = head; cell != reader->rdf_nil; count++) {
         if ((count & (count - 1)) == 0) /* 0 or a power of two */

@@ -1,3 +1,7 @@
+/* ICU accepts most XPath patterns, but gives some parts another meaning: the escapes for digits,
+ * words and spaces, ".", "$", and punctuation in character classes. The translator copies the
+ * pattern in one pass, and spells those parts out. In ICU's sets, "&&" is intersection and "--" is
+ * subtraction. */
 #include "store/rdf/shacl/literal/regex_syntax.h"
 
 #include "store/util/append.h"
@@ -58,6 +62,8 @@ static void put_property(struct translation *state, bool negated)
 
     struct fc_span name = fc_span(state->at + 1, (size_t)(end - state->at - 1));
     bool block = fc_span_begins(name, fc_span_str("Is"));
+    /* A character that is newer than Unicode 15.0 counts as unassigned. So it is added to the
+     * categories C and Cn, and removed from all others. */
     bool unassigned = fc_ascii_eq(name, "C") || fc_ascii_eq(name, "Cn");
     fc_buf_text(state->out, negated ? "[^[\\p{" : "[[\\p{");
     if (block) {
@@ -110,6 +116,8 @@ static void put_escape(struct translation *state)
 /* Translates the members of a class, up to its "]" or the "-[" of a subtraction. */
 static void put_members(struct translation *state)
 {
+    /* A "-" makes a range only after a single character that does not itself end a range, and not
+     * at the end of the class. Any other "-" is a literal. */
     bool may_start_range = false, in_range = false;
     while (!state->problem && *state->at && *state->at != ']' && strncmp(state->at, "-[", 2) != 0) {
         char c = *state->at++;
@@ -167,7 +175,8 @@ static void apply_inline_flags(struct translation *state)
     }
 }
 
-/* In XPath the flag i does not affect "." or categories; ICU would also take long to fold them. */
+/* Translates one character, escape or class. In XPath the flag i does not affect "." or categories,
+ * and ICU would take long to fold their case, so the flag is switched off around them. */
 static void put_next_token(struct translation *state)
 {
     char c = *state->at++;
@@ -218,10 +227,8 @@ const char *fc_regex_translate(const char *pattern, const char *flags, struct fc
 
 uint64_t fc_regex_compile_cost(const char *pattern, const char *flags)
 {
-    enum {
-        CATEGORY_COST = 100,
-        FOLDED_CLASS_COST = 1000
-    }; /* ICU builds these from its Unicode tables */
+    /* ICU builds categories and case-insensitive classes from its Unicode tables, which is slow. */
+    enum { CATEGORY_COST = 100, FOLDED_CLASS_COST = 1000 };
     struct translation state = {.at = pattern, .ignore_case = strchr(flags, 'i') != NULL};
     uint64_t cost = strlen(pattern);
     while (*state.at) {

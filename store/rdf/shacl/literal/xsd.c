@@ -236,6 +236,8 @@ bool fc_xsd_parse(const struct fc_rdf_term *term, struct fc_xsd_value *value)
     if (!parse_lexical_form(type, (const char *)term->text.data, &value->time))
         return false;
     value->kind = type->kind;
+    /* Only instants with the same parts can be compared. A required zone makes no difference to
+     * that. */
     value->parts = type->parts & ~(unsigned)FC_XSD_ZONE;
     return true;
 }

@@ -22,7 +22,7 @@ enum fc_xsd_kind {
 struct fc_xsd_value {
     enum fc_xsd_kind kind;
     struct fc_span text; /* borrowed */
-    unsigned parts;      /* of an instant */
+    unsigned parts;      /* which parts an instant has: FC_XSD_YEAR and so on */
     struct fc_xsd_time time;
 };
 
