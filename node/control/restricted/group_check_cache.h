@@ -1,5 +1,9 @@
-/* Remembers whose groups were found up to date, so that a publish need not open all of them. A
- * group that a delta encrypts for is always checked, whatever is remembered here. */
+/* Remembers whose groups were found up to date, so that a publish need not decrypt all of them. A
+ * group is up to date if it is encrypted for exactly the current reading keys of those members who
+ * may read. That remains true until the owner's feed or the roster (eligible_readers.h) changes, so
+ * a check records the state of both.
+ *
+ * A group that a delta encrypts for is always checked, whatever is remembered here. */
 #ifndef FC_NODE_CONTROL_RESTRICTED_GROUP_CHECK_CACHE_H
 #define FC_NODE_CONTROL_RESTRICTED_GROUP_CHECK_CACHE_H
 
@@ -19,8 +23,8 @@ struct fc_group_checks { /* all zero is empty */
 
 void fc_group_checks_finish(struct fc_group_checks *checks);
 
-/* Returns the check which records that a feed without a group index has no restricted offers at its
- * current version. */
+/* The cache also serves feeds without groups, to remember that a scan found no restricted offers in
+ * them. Returns such a check, whose `roster` is zero, for the feed's current version. */
 struct fc_group_check fc_group_check_unrestricted(struct fc_replica *replica,
                                                   const struct fc_hash *participant);
 

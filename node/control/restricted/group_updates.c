@@ -1,4 +1,14 @@
-/* The groups that a delta uses or changes: checking them, new keys, and writing their entries. */
+/* Keeps a participant's groups up to date as part of the delta that it is about to sign.
+ *
+ * A group's entry holds the group keys, encrypted for each member's reading key. A group that the
+ * delta uses is decrypted into a draft and compared with the roster, which says who may read now.
+ * If readers were only added, the entry is written again with the same keys. If a reading key lost
+ * its access (FC_ROSTER_SHRANK), the group also gets a new key for future offers. A stale group,
+ * one that was encrypted for a reading key that its owner has since replaced, is treated in the
+ * same way.
+ *
+ * The group index (owner.h) lists all groups. Operations added here were not requested, so they are
+ * counted in `out->extra_count`. */
 #include <stdio.h>
 
 #include "node/control/restricted/rewrite.h"
@@ -121,6 +131,7 @@ static enum fc_err add_to_index(struct fc_group_rewrite *rewrite, const char *na
         if (err == FC_OK)
             err = prepend_new_key(index);
         owner->has_index = true;
+        /* The check that the feed has no restricted offers must no longer be cached. */
         rewrite->out->is_checked = false;
     }
 
@@ -217,6 +228,8 @@ static enum fc_err refresh_group(struct fc_group_rewrite *rewrite, const struct 
     enum fc_roster_change change = FC_ROSTER_SAME;
     bool is_stale;
     enum fc_err err = fc_group_owner_load(&rewrite->owner, key_hash, &group, &is_stale);
+    /* Skip a group that cannot be opened. If it just has not arrived yet, it must be checked again
+     * later. */
     if (err != FC_OK) {
         if (err == FC_E_AGAIN)
             usage->is_complete = false;
@@ -251,12 +264,14 @@ enum fc_err fc_rewrite_refresh_groups(struct fc_group_rewrite *rewrite)
     if (!owner->has_index || owner->index_err != FC_OK || !owner->has_key)
         return FC_OK;
 
+    /* Describe the state in which the groups are checked, for the cache (group_check_cache.h). */
     check->participant = owner->participant;
     bool has_feed = fc_replica_feed_kept(context->replica, &owner->participant, &feed) == FC_OK;
     check->version = has_feed ? feed.version : 0;
     enum fc_err err =
         fc_roster_fingerprint(context->replica, context->home, context->now_ms, &check->roster);
 
+    /* Add up what the delta must hold in any case. */
     struct delta_usage usage = {
         .ops = rewrite->out->op_count, .bytes = rewrite->bytes, .is_complete = true};
     if (rewrite->index_is_changed)
@@ -268,6 +283,7 @@ enum fc_err fc_rewrite_refresh_groups(struct fc_group_rewrite *rewrite)
         }
     }
 
+    /* Encrypt a stale index again, if it fits. */
     if (owner->index_is_stale && !rewrite->index_is_changed) {
         usage.ops++;
         usage.bytes += entry_bytes_max(&owner->index);
@@ -285,6 +301,7 @@ enum fc_err fc_rewrite_refresh_groups(struct fc_group_rewrite *rewrite)
     return err;
 }
 
+/* Encrypts a group, or the index, and adds it to the delta under the entry key `id`. */
 static enum fc_err write_group(struct fc_group_rewrite *rewrite,
                                const struct fc_restricted_group *group,
                                const struct fc_restricted_id *id)

@@ -14,13 +14,16 @@ struct search {
     bool is_incomplete; /* an offer's document is not here, so any key may be in use */
 };
 
+/* Whether a withheld document lacks a takedown by the governors, so that other nodes may still have
+ * it. */
 static bool is_withheld_only_here(const struct fc_group_owner *owner, const struct fc_entry *entry)
 {
     return !fc_ledger_takedown(fc_replica_ledger(owner->context.replica), &owner->participant,
                                &entry->key_hash, &entry->commitment);
 }
 
-/* Removes the offer's key from the candidates. Stops the scan with FC_E_CLOSED. */
+/* Removes the group key that the offer is encrypted with from the candidates. Returns FC_E_CLOSED
+ * to stop the scan once the answer is known. */
 static enum fc_err strike_key_of_offer(void *ctx, const struct fc_entry *entry)
 {
     struct search *search = ctx;
@@ -62,7 +65,8 @@ static int compare_keys(const void *a, const void *b)
     return memcmp(a, b, sizeof(struct fc_group_key));
 }
 
-/* The current key, keys[0], is always kept. The search's keys must be sorted. */
+/* Removes the keys that are still candidates after the scan, which must be sorted. The current key,
+ * keys[0], is always kept. */
 static void drop_unused_keys(struct fc_restricted_group *group, const struct search *search)
 {
     size_t kept = 1;
@@ -112,7 +116,7 @@ enum fc_err fc_rewrite_group_has_offers(struct fc_group_rewrite *rewrite,
         .owner = &rewrite->owner,
         .keys = malloc(bytes),
         .unused_count = group->key_count,
-        .stop_at = group->key_count - 1,
+        .stop_at = group->key_count - 1, /* one key in use settles it */
     };
     if (!search.keys)
         return FC_E_NOMEM;

@@ -1,4 +1,12 @@
-/* Rewrites operations on real keys into operations on public and encrypted entries. */
+/* Rewrites a request's operations into those of the delta.
+ *
+ * A request names an offer by its real key, the one that its publisher chose. A public entry is
+ * stored under that key (`target->op->key`), and a restricted offer under an opaque key derived
+ * from it (`target->id`). A change of audience between public and a group therefore becomes two
+ * operations: a put under one key and a deletion of the other. The second is counted in
+ * `extra_count`, so that the user is told of only one change.
+ *
+ * A draft is the decrypted group for which documents are encrypted. */
 #include <stdlib.h>
 
 #include "node/control/restricted/dataset_parts.h"
@@ -55,7 +63,8 @@ static enum fc_err put_encrypted(struct fc_group_rewrite *rewrite,
     return err;
 }
 
-/* An entry keeps its status when it is published again, also when it moves. */
+/* Returns the status to publish with. Unless the request's puts set the status, an existing entry
+ * keeps its own, even if its audience changes. */
 static enum fc_status status_of_put(const struct fc_group_rewrite *rewrite,
                                     const struct fc_rewrite_target *target)
 {
@@ -203,6 +212,8 @@ static enum fc_err change_entry(struct fc_group_rewrite *rewrite, struct fc_rewr
 {
     const struct fc_publish_request *request = rewrite->request;
     const bool is_put = target->op->kind == FC_OP_PUT;
+    /* The entry must exist already for a deletion, a change of status, or an edit
+     * (FC_AUDIENCE_UNCHANGED). Parts that an edit adds may be new. */
     const bool needs_entry = !is_put || (request->audience.otherwise == FC_AUDIENCE_UNCHANGED &&
                                          !target->follows_dataset);
     /* Whoever may replace a dataset may also delete the parts that it no longer has. */
@@ -212,6 +223,7 @@ static enum fc_err change_entry(struct fc_group_rewrite *rewrite, struct fc_rewr
     if (!may_read && !is_put)
         target->is_restricted = false;
     if (needs_entry && !target->is_public && !(target->is_restricted && may_read)) {
+        /* If the groups cannot be opened, the entry may well exist, so report that instead. */
         enum fc_err err = fc_group_owner_check_index(&rewrite->owner);
         return err == FC_OK ? FC_E_MISSING : err;
     }
@@ -241,11 +253,13 @@ static enum fc_err change_entry(struct fc_group_rewrite *rewrite, struct fc_rewr
 static bool skips_status(const struct fc_group_rewrite *rewrite,
                          const struct fc_rewrite_target *part)
 {
+    /* Allow twice the largest document for padding and encoding. */
     const size_t sealed_bytes_max = 2 * (size_t)FC_RESTRICTED_DOCUMENT_BYTES_MAX;
     return part->op->kind == FC_OP_STATUS && part->is_restricted &&
            (!part->group || rewrite->bytes + sealed_bytes_max > FC_REWRITE_BYTES_MAX);
 }
 
+/* Rewrites the operations that were planned for a dataset's parts. All of them count as extra. */
 static enum fc_err change_parts(struct fc_group_rewrite *rewrite, const struct fc_part_plan *plan,
                                 struct fc_group_draft *draft)
 {

@@ -8,10 +8,12 @@
 #include "store/util/list.h"
 #include "store/util/pack.h"
 
+/* How many more groups to decrypt before trying again to open an offer. */
 enum { GROUPS_PER_ATTEMPT = 16 };
 
 struct fc_restricted_id fc_group_index_id(void)
 {
+    /* A secret of zeros gives the index the same key in every feed. */
     static const struct fc_naming_secret none;
     return fc_restricted_group_id(&none, fc_span_str(FC_GROUP_INDEX_NAME));
 }
@@ -150,6 +152,7 @@ enum fc_err fc_group_owner_load(struct fc_group_owner *owner, const struct fc_ha
     if (err == FC_OK)
         err = fc_restricted_group_recover(fc_buf_span(&stored.document), &stored.place,
                                           &owner->key.secret, out, NULL);
+    /* The published reading key is not here or does not open the group, so try the earlier ones. */
     if (err == FC_E_DENIED) {
         *is_stale = true;
         err = decrypt_with_home_keys(owner, &stored, out);
@@ -272,7 +275,8 @@ enum fc_err fc_group_owner_open_offer(struct fc_group_owner *owner, const struct
     *out = (struct fc_restricted_opened){0};
     enum fc_err err = read_stored(owner, key_hash, &stored);
 
-    /* Try the keys not tried yet; if none fits, load more groups and repeat. */
+    /* An offer does not name its group. Try the keys not tried yet; if none fits (FC_E_DENIED),
+     * load more groups and repeat. */
     for (size_t tried = 0; err == FC_OK;) {
         err = FC_E_DENIED;
         if (tried < owner->keyring_count)

@@ -2,9 +2,12 @@
  * The feed is the only state, so a restored node, or one that took the feed over, needs only the
  * key.
  *
+ * The entry keys of groups and restricted offers are opaque. Each is a hash of the participant's
+ * naming secret and of the group's name or the offer's real key (protocol.md, section 15).
+ *
  * The group index is a group entry without readers, under the same key in every feed. It holds the
- * naming secret and lists H(key) of each group in place of members. One look-up therefore tells
- * whether a feed has groups, and none of them has to be searched for. */
+ * naming secret, and lists the key hash of each group's entry in place of members. One look-up
+ * therefore tells whether a feed has groups, and none of them has to be searched for. */
 #ifndef FC_NODE_CONTROL_RESTRICTED_OWNER_H
 #define FC_NODE_CONTROL_RESTRICTED_OWNER_H
 
@@ -19,8 +22,8 @@ struct fc_group_owner {
     struct fc_group_context context;
     struct fc_hash participant;
     bool has_index;
-    enum fc_err
-        index_err; /* why the index cannot be opened; FC_OK if it is open or there is none */
+    /* Why the index cannot be opened; FC_OK if it is open or there is none. */
+    enum fc_err index_err;
     struct fc_restricted_group index;
     bool index_is_stale;       /* it was encrypted with a reading key that has been replaced */
     bool has_published_key;    /* the feed has a reading key */

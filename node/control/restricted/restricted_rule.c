@@ -15,6 +15,8 @@ enum fc_err fc_restricted_check_allowed(const struct fc_group_context *context)
     if (!ruling.held || ruling.rule.kind != FC_RULE_SECTION)
         return FC_OK;
 
+    /* A rule names its data by the hash of a manifest, in `takedown.commitment`. Work out the hash
+     * that "forbid" has, and compare. */
     struct fc_buf manifest = {0};
     enum fc_err err = fc_manifest_write(fc_span_str(fc_restricted_rule_data(true)), &manifest);
     const struct fc_hash forbidding = fc_piece_hash(fc_buf_span(&manifest));

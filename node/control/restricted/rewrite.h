@@ -1,6 +1,10 @@
 /* Internal to this folder: the state of one publish request while it is rewritten. A request names
- * real keys and carries plain documents; rewriting turns it into the operations of the delta, on
- * public and encrypted entries. */
+ * offers by their real keys, which the publisher chose, and carries plain documents. Rewriting
+ * turns it into the operations of the delta, in which a restricted offer is an encrypted entry
+ * under an opaque key.
+ *
+ * write_decision.c runs the steps: fc_rewrite_offers or fc_rewrite_action, then
+ * fc_rewrite_refresh_groups, then fc_rewrite_write_groups. */
 #ifndef FC_NODE_CONTROL_RESTRICTED_REWRITE_H
 #define FC_NODE_CONTROL_RESTRICTED_REWRITE_H
 
@@ -26,10 +30,10 @@ struct fc_group_draft {
 
 struct fc_group_rewrite {
     const struct fc_publish_request *request;
-    struct fc_encrypted_batch *out;
-    struct fc_group_owner owner;
-    struct fc_roster roster;
-    bool has_puts;    /* the request has a put */
+    struct fc_encrypted_batch *out; /* the batch: the delta's operations and documents so far */
+    struct fc_group_owner owner;    /* the publisher's reading key and list of groups */
+    struct fc_roster roster;        /* who may read now */
+    bool has_puts;                  /* the request has a put */
     bool is_forced;   /* the request deletes encrypted entries directly, without decrypting them */
     uint32_t ops_max; /* the most operations that the delta may have */
     size_t bytes;     /* of the documents in `out` */
