@@ -1,3 +1,7 @@
+/* Most of this file turns a constraint into a noun phrase for the values that it allows, using the
+ * table `forms` near the end. For example, an sh:or of two datatypes becomes "a date (xsd:date) or
+ * a year (xsd:gYear)". Constraints refer to shapes and shapes have constraints, so put_constraint
+ * and put_shape call each other; `level` is the depth of that recursion. */
 #include "store/rdf/shacl/report/phrases.h"
 
 #include "store/rdf/graph/names.h"
@@ -226,8 +230,10 @@ static bool is_required(const struct fc_shacl_shape *shape)
     return has_component(shape, FC_SHACL_HAS_VALUE);
 }
 
-/* Whether a constraint describes a single value, and no other one of the shape does so more
- * precisely. */
+/* Whether a constraint is worth mentioning in the description of a single value. A node kind is not
+ * if the shape has a datatype or languages. Neither a node kind nor a datatype is if it lists the
+ * values or names their class. Counts and the other constraints in the last test concern all values
+ * together, or their properties. */
 static bool describes_value(const struct fc_shacl_shape *shape, enum fc_shacl_component component)
 {
     if (component == FC_SHACL_NODE_KIND &&
@@ -248,6 +254,7 @@ static bool put_values(struct fc_violation_phrase *phrase, const char *lead,
     bool appended = false;
     for (size_t i = 0; i < shape->constraint_count && i < LISTED_MEMBERS; i++) {
         const struct fc_shacl_constraint *constraint = &shape->constraints[i];
+        /* That text with a language tag must not be empty goes without saying. */
         const bool obvious = constraint->component == FC_SHACL_MIN_LENGTH &&
                              constraint->number <= 1 && has_component(shape, FC_SHACL_LANGUAGE_IN);
         if (obvious || !describes_value(shape, constraint->component))
@@ -285,6 +292,7 @@ static void put_properties(struct fc_violation_phrase *phrase, const struct fc_s
             continue;
         if (named > 0)
             fc_phrase_add(phrase, named + 1 == count ? " and " : ", ");
+        /* With one or two properties, there is space to describe their values too. */
         if (count <= 2)
             put_property(phrase, property, level);
         else

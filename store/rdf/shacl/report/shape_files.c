@@ -1,3 +1,6 @@
+/* Loading has two passes. The first parses files one by one, only to learn what each imports and
+ * declares (its "outline"), and follows the imports to choose the files. The second parses the
+ * chosen files again, into the shapes graph or the vocabulary graph. */
 #include "store/rdf/shacl/report/shape_files.h"
 
 #include "store/rdf/graph/names.h"
@@ -183,7 +186,8 @@ static bool matches(const struct loader *loader, size_t index, const char *iri, 
     const struct fc_span wanted = last_segment(normalise_iri(iri));
     if (match == BY_OPTION)
         return file->iri && fc_span_eq(normalise_iri(file->iri), normalise_iri(iri));
-    /* HealthDCAT-AP declares the ontology that it imports: such a file is not that ontology. */
+    /* A file never resolves its own import. HealthDCAT-AP's shapes, for example, declare the
+     * ontology that they import, but do not contain it. */
     if (has_iri(&loader->outlines[index].imports, iri))
         return false;
     if (match == BY_LOCATION)

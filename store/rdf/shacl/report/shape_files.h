@@ -1,8 +1,11 @@
 /* Loads a set of shape and vocabulary files, and resolves owl:imports among them. It does no I/O.
  *
- * An import is resolved by the first of these that fits: a file whose `iri` it is; another file
- * that declares it (as an owl:Ontology, its owl:versionIRI, a skos:ConceptScheme, or the subject of
- * a description among shapes); another file whose name ends it. */
+ * An imported IRI is resolved to the first of these that exists:
+ * - a file to which the caller gave that `iri`;
+ * - the file at that file: URL;
+ * - a file that declares the IRI as an owl:Ontology, an owl:versionIRI or a skos:ConceptScheme, or
+ *   that has shapes and describes the IRI with Dublin Core;
+ * - a file whose name is the IRI's last segment, if need be ignoring extensions. */
 #ifndef FC_STORE_RDF_SHACL_REPORT_SHAPE_FILES_H
 #define FC_STORE_RDF_SHACL_REPORT_SHAPE_FILES_H
 

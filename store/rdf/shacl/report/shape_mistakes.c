@@ -88,6 +88,8 @@ static void check_term(const struct finder *finder, const char *iri, const char 
         const struct fc_span word = fc_span(at, strcspn(at, " "));
         if (fc_span_eq(word, fc_span_str(name)))
             return;
+        /* A word that differs only in case is the best suggestion; otherwise take the first similar
+         * one. */
         if (fc_ascii_eq(word, name) || (similar.len == 0 && is_similar(word, name)))
             similar = word;
     }
@@ -117,6 +119,7 @@ static void check_namespace(struct finder *finder, const char *iri)
     finder->report(finder->ctx, line);
 }
 
+/* Reports a shape that is referred to but is the subject of no statement. */
 static void check_reference(const struct finder *finder, fc_rdf_id shape)
 {
     char line[LINE_BYTES];
