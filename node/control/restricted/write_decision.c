@@ -22,7 +22,9 @@ void fc_encrypted_batch_abandon(const struct fc_encrypted_batch *batch, const st
         (void)!fc_reading_key_remove(home, participant, &batch->made_key);
 }
 
-/* Only the node writes encrypted entries and reading keys. */
+/* Refuses operations on the keys of groups, reading keys and encrypted offers, because only the
+ * node writes those entries. There are two exceptions: an operator may force the deletion of any of
+ * them, and a requester who may read may delete an encrypted offer. */
 static enum fc_err check_reserved(const struct fc_group_rewrite *rewrite, const struct fc_op *op)
 {
     static const char *const protections[] = {
@@ -114,6 +116,8 @@ static enum fc_err lock_if_index_is_lost(struct fc_group_rewrite *rewrite)
     enum fc_err err = fc_replica_entries_all(owner->context.replica, &owner->participant, NULL,
                                              stop_at_offer, NULL);
     out->is_checked = err == FC_OK;
+    /* An `index_err` without `has_index` marks the index as lost. FC_E_MISSING from the scan itself
+     * only means that there is no feed yet. */
     owner->index_err = err == FC_E_KNOWN ? FC_E_MISSING : FC_OK;
     return err == FC_E_KNOWN || err == FC_E_MISSING ? FC_OK : err;
 }
@@ -131,6 +135,7 @@ static enum fc_err rewrite_request(struct fc_group_rewrite *rewrite)
 {
     const struct fc_audience *audience = &rewrite->request->audience;
     enum fc_group_action action = audience->action;
+    /* A request with a group but no operations only asks whether that group can be used. */
     bool only_checks =
         action == FC_GROUP_PUBLISH && audience->group && rewrite->request->author->op_count == 0;
     enum fc_err err =
@@ -138,7 +143,8 @@ static enum fc_err rewrite_request(struct fc_group_rewrite *rewrite)
     if (err != FC_OK || only_checks || action == FC_GROUP_DISCARD || !rewrite->out->uses_groups)
         return err;
 
-    /* A change of one group writes that group alone. */
+    /* Creating, deleting or changing the members of one group writes that group alone. Other
+     * requests, unless forced, also bring the remaining groups up to date. */
     bool changes_one_group = action >= FC_GROUP_NEW && action <= FC_GROUP_DELETE;
     if (!rewrite->is_forced && !changes_one_group)
         err = fc_rewrite_refresh_groups(rewrite);

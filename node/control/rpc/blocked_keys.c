@@ -1,4 +1,8 @@
-/* Handlers for BLOCKS and COVERED: blocked keys, and the entries that a takedown covers. */
+/* Handlers for BLOCKS and COVERED: blocked keys, and the entries that a takedown covers.
+ *
+ * A block is a governors' rule that takes down every version of an entry and of its parts, until
+ * another rule lifts it. Rules are stored as takedown records, and a ruling is the rule in force
+ * for one key (protocol.md, 11.10). */
 #include <stdlib.h>
 
 #include "node/control/rpc/call.h"
@@ -129,6 +133,7 @@ static enum fc_err put_if_covered(void *ctx, const struct fc_entry *entry)
 {
     struct covered_listing *covered_listing = ctx;
     const struct fc_ledger *ledger = fc_replica_ledger(covered_listing->page.call->replica);
+    /* The subject is the key hash of the dataset for a part, and the entry's own otherwise. */
     struct fc_hash subject = fc_rule_subject(entry->key, &entry->key_hash);
     bool covered;
     if (covered_listing->dataset)

@@ -5,11 +5,13 @@
 #include <stdarg.h>
 #include <stdio.h>
 
+/* Checks that the handler has read all arguments, and that they were well-formed. */
 enum fc_err fc_call_ready(struct fc_call *call)
 {
     return fc_unpack_end(&call->in);
 }
 
+/* Sets the message that is sent with the response's error code. */
 void fc_call_say(struct fc_call *call, const char *format, ...)
 {
     va_list arguments;
@@ -18,6 +20,7 @@ void fc_call_say(struct fc_call *call, const char *format, ...)
     va_end(arguments);
 }
 
+/* Whether the page has space for another item. If not, notes that more pages follow. */
 bool fc_page_room(struct fc_page *page)
 {
     if (page->count < page->max && page->items.len < FC_SERVICE_PAGE_BYTES)
@@ -26,6 +29,8 @@ bool fc_page_room(struct fc_page *page)
     return false;
 }
 
+/* Writes [[item...], more] as the response's body, and frees the items. `err` is the result of the
+ * iteration, where FC_E_AGAIN only means that the page was full. */
 enum fc_err fc_page_end(struct fc_page *page, enum fc_err err)
 {
     struct fc_buf *body = &page->call->body;

@@ -30,6 +30,8 @@ enum fc_err fc_early_lists_store(const struct fc_early_lists *early, struct fc_r
         if (list.len == 0)
             continue;
         const enum fc_err err = fc_replica_add_record(replica, list);
+        /* Skip a list whose charter has not arrived, that is stored already, or whose charter lost
+         * to a pinned rival. */
         if (err != FC_OK && err != FC_E_UNKNOWN && err != FC_E_KNOWN && err != FC_E_EXCLUDED)
             return err;
     }

@@ -12,7 +12,8 @@ static uint32_t bit_if(bool condition, enum fc_warning warning)
     return condition ? 1U << warning : 0;
 }
 
-/* Returns the bit of the warning with this name, or 0 if there is none. */
+/* Returns the bit of the warning with this name, or 0 if there is none. Statuses and lifecycle
+ * codes that deserve a warning have the same name as that warning. */
 static uint32_t bit_named(const char *name)
 {
     for (unsigned i = 0; name && i < FC_WARNINGS; i++)
@@ -24,7 +25,8 @@ static uint32_t bit_named(const char *name)
 uint32_t fc_warnings_of_keys(struct fc_replica *replica, const struct fc_participant *member)
 {
     struct fc_imposition imposition;
-    /* The store is read only for a participant with foreign keys, so an error keeps the warning. */
+    /* The look-up reads the store only if the ledger shows keys that the member did not choose, so
+     * the warning is still given if it fails. */
     if (fc_imposition_latest(replica, &member->id, &imposition) == FC_OK && !imposition.certificate)
         return 0;
     const bool is_current = fc_ledger_imposes_now(fc_replica_ledger(replica),

@@ -21,6 +21,8 @@ struct fc_health fc_health_of(const struct fc_service *service)
     return health;
 }
 
+/* Returns the state of the peer sessions: from a snapshot on threads other than the event loop, and
+ * all zero if the node is stopped. */
 static struct fc_core_status core_status(const struct fc_service *service)
 {
     struct fc_core_status core = {0};
@@ -64,6 +66,8 @@ enum fc_err fc_service_basic_health(struct fc_call *call)
     const struct fc_home *home = call->service->home;
     fc_pack_array(&call->body, 8);
     fc_pack_uint(&call->body, health.membership);
+    /* Once the operator has accepted a restored state as it is, the node no longer waits for
+     * peers. */
     fc_pack_uint(&call->body, health.expects_peers && !(home && fc_restored_accepted(home)));
     fc_pack_uint(&call->body, home && fc_restored_pending(home));
     fc_pack_uint(&call->body, fc_lapsed_count(home, fc_replica_ledger(call->replica)));
@@ -106,9 +110,11 @@ void fc_health_get_basic_status(struct fc_unpack *in, struct fc_message_status *
     get_verdicts(in, &health.verdicts);
     fc_message_get_status(in, out);
     out->core.refusing = refusing;
+    /* This older response has no `current_with` (peers in sync apart from feeds that wait for disk
+     * space), so use the stricter count. */
     out->core.current_with = out->core.in_sync_with;
     out->health = health;
-    /* The daemon remembers the operator that it once had. */
+    /* The daemon still reports the operator that it once had, but a non-member has none. */
     if (health.membership == FC_MEMBERSHIP_NONE)
         out->operator_id = (struct fc_hash){{0}};
 }

@@ -14,7 +14,7 @@
 struct search {
     struct fc_replica *replica;
     const struct fc_home *home;
-    struct fc_key_set feed, recovery, governor;
+    struct fc_key_set feed, recovery, governor; /* the keys of each kind in the home */
     fc_key_gap_visitor *visit;
     void *ctx;
 };
@@ -25,6 +25,7 @@ static void report_gap(struct search *search, enum fc_key_gap gap, const uint8_t
     search->visit(search->ctx, gap, id, name);
 }
 
+/* Whether the key has never been exported. An export leaves a marker file in the home. */
 static bool is_unsaved(const struct search *search, const struct fc_key *key)
 {
     return fc_mark_find(search->home, FC_MARK_EXPORTED, key->b) != FC_OK;
@@ -78,6 +79,7 @@ enum fc_err fc_key_gaps_each(const struct fc_home *home, struct fc_replica *repl
     for (uint32_t i = 0; err == FC_OK && charter && i < charter->charter.governor_count; i++) {
         const struct fc_governor *governor = &charter->charter.governors[i];
         const struct fc_keyfile *file = fc_key_set_find(&search.governor, &governor->key);
+        /* A key that signs through an external command has no secret here to export. */
         if (file && !file->has_command && is_unsaved(&search, &governor->key))
             report_gap(&search, FC_GAP_GOVERNOR_KEY_UNSAVED, governor->key.b, governor->name);
     }

@@ -1,5 +1,6 @@
 /* Handlers for RULESET, which names the rule set in force, and for PIECE and KEEP_PIECE, which
- * carry the data of its sections. */
+ * fetch and store one piece of the data that a governors' rule refers to
+ * (store/core/rules/section.h). */
 #include "node/control/rpc/call.h"
 #include "store/core/rules/pieces.h"
 #include "store/derived/rules/cache.h"
@@ -10,6 +11,7 @@ enum fc_err fc_service_ruleset(struct fc_call *call)
     enum fc_err err = fc_call_ready(call);
     if (err != FC_OK)
         return err;
+    /* the hash is zero if there is none */
     (void)fc_ruleset_ruling(fc_replica_ledger(call->replica), &ruling);
     fc_pack_array(&call->body, 1);
     fc_message_put_hash(&call->body, &ruling.hash);
