@@ -23,7 +23,9 @@ static void record_validity(struct fc_analyser *analyser, struct fc_buf *periods
 }
 
 /* Makes the entry match `label:` for the certificate's scheme and all broader ones and, if
- * `certifies`, `certified:` too. It is counted only under the scheme without its edition. */
+ * `certifies`, `certified:` too. Facet counts list it only under the scheme without its edition:
+ * "iso-27001" for "iso-27001:2022". The other codes become filter terms, which match but are not
+ * counted. */
 static void add_listed_scheme(struct fc_analyser *analyser, struct fc_buf *periods,
                               const struct fc_desc_certificate *certificate, bool certifies)
 {
@@ -54,6 +56,7 @@ static void add_unlisted_scheme(struct fc_analyser *analyser, struct fc_buf *per
         return;
 
     char shortened[FC_INDEX_VALUE_BYTES];
+    /* Count the name only if its normalised form is new to this entry. */
     if (fc_terms_add_alias(analyser, FC_FACET_CERTIFIED, text))
         fc_terms_add_value(analyser, FC_FACET_CERTIFIED, fc_facet_shorten(text, shortened));
     record_validity(analyser, periods, name, certificate);
@@ -95,7 +98,8 @@ static void add_lapses(struct fc_analyser *analyser, struct validity_period *per
 
 void fc_certificate_terms_add(struct fc_analyser *analyser, const struct fc_description *about)
 {
-    /* A label names a scheme, but is not certified itself. */
+    /* An entry of the kind "compliance" is a label. It names a scheme, but is not certified
+     * itself. */
     const bool is_label = about->kind && strcmp(about->kind, "compliance") == 0;
     struct fc_buf periods = {0};
     for (uint32_t i = 0; i < about->certificates.count; i++) {

@@ -1,4 +1,6 @@
-/* Filter terms: the facet values that an entry is counted and filtered by. */
+/* Filter terms: the facet values that an entry is counted and filtered by. A "value" appears in the
+ * facet's counts, whereas an "alias" or a "filter" term only matches. A code is an item of a
+ * controlled list, and its family is the broader code: CC-BY for CC-BY-4.0. */
 #include "store/index/analyser/filter_terms.h"
 
 #include <string.h>
@@ -127,6 +129,8 @@ void fc_filter_terms_add(struct fc_analyser *analyser, const struct fc_document 
     add_keywords(analyser, about->keywords);
     add_languages(analyser, document);
 
+    /* Add the facets that come straight from a member of the description. `source` is that member's
+     * offset, or 0 for the facets that have code of their own. */
     for (unsigned facet = 0; facet < FC_FACETS_INDEXED; facet++) {
         const void *values = (const char *)about + fc_facets[facet].source;
         if (fc_facets[facet].source != 0)

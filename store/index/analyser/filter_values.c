@@ -74,8 +74,9 @@ static struct fc_span strip_prefix(struct fc_span text, const char *prefix)
     return len > 0 ? fc_span(text.data + len, text.len - len) : text;
 }
 
-/* The last segment of a licence's or an act's URL does not identify it, nor does a gazetteer's
- * number. Those keep their host and path. */
+/* Reduces an HTTP URL to its last segment, and leaves other texts unchanged. That segment does not
+ * identify a licence or an act, nor anything if it has no letter, like a gazetteer's number. Such
+ * URLs keep their host and path. */
 struct fc_span fc_facet_text(enum fc_facet facet, struct fc_span text)
 {
     struct fc_span rest = strip_prefix(strip_prefix(text, "http://"), "https://");
@@ -96,6 +97,8 @@ struct fc_span fc_facet_text(enum fc_facet facet, struct fc_span text)
 
 struct fc_span fc_facet_shorten(struct fc_span text, char out[FC_INDEX_VALUE_BYTES])
 {
+    /* The result is the start of the text, '~' and the hash in hexadecimal. One byte is left for
+     * fc_hex's terminator. */
     enum { HASH_BYTES = 6, KEPT_BYTES = FC_INDEX_VALUE_BYTES - 2 * HASH_BYTES - 2 };
     char folded[FC_INDEX_EQUAL_TEXT_MAX];
     if (text.len <= FC_INDEX_VALUE_BYTES)

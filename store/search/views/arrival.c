@@ -1,3 +1,9 @@
+/* For example, a view gains documents 0 and 1 while the public index has documents 0 to 9. It then
+ * writes a mark with the key 2 and the value 10, and both documents sort between the public ones 9
+ * and 10.
+ *
+ * An index's epoch changes when it is rebuilt, which renumbers its documents. A "part" of a search
+ * reads one replica; its `view` is 0 for the public one. */
 #include "store/search/views/arrival.h"
 
 #include "store/search/read/joint_search.h"
@@ -24,6 +30,7 @@ static uint32_t public_before(struct fc_span mark, const struct fc_index *index)
 static enum fc_err plan_next_mark(struct fc_index *index, const struct fc_index *public,
                                   bool *needed, uint32_t *before)
 {
+    /* The last mark is the row before the first key of the next kind of row. */
     struct fc_index_key end = fc_index_key_doc(FC_INDEX_ARRIVED + 1, 0);
     struct fc_kv_cursor *cursor;
     struct fc_span key, last;
@@ -71,6 +78,7 @@ static enum fc_err arrival_in(struct fc_search_run *part, uint32_t doc, uint64_t
         *arrival = (uint64_t)doc << 32 | UINT32_MAX;
         return FC_OK;
     }
+    /* The first mark with a key above `doc` is the one that covers it. */
     struct fc_index_key from = fc_index_key_doc(FC_INDEX_ARRIVED, doc + 1);
     struct fc_span key, mark;
     enum fc_err err = fc_kv_seek(part->cursor, fc_index_span(&from), &key, &mark);

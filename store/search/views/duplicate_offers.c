@@ -5,6 +5,7 @@
 #include "store/search/read/joint_search.h"
 #include "store/util/list.h"
 
+/* The two views that are compared: the one that holds the cache, and an earlier one. */
 enum { OWN, OTHER, SIDES };
 
 /* One of two views, as it was when they were last compared. */
@@ -50,7 +51,7 @@ void fc_copies_destroy(struct fc_copies *copies)
 
 /* Returns the cached overlap with the view of this epoch, or else empties the oldest slot for
  * it. */
-static struct overlap *overlap_with(struct fc_copies *copies, uint64_t epoch)
+static struct overlap *find_or_evict_overlap(struct fc_copies *copies, uint64_t epoch)
 {
     for (size_t i = 0; i < FC_QUERY_VIEWS_MAX; i++)
         if (copies->overlaps[i].sides[OTHER].epoch == epoch)
@@ -134,7 +135,8 @@ static void drop_stale_pairs(struct overlap *overlap, struct fc_search_run *cons
     overlap->count = kept;
 }
 
-/* Document numbers are reassigned with a new index and after an aborted transaction. */
+/* Document numbers are reassigned with a new index, which has another epoch, and after an aborted
+ * transaction. `part->number` is the commit being searched, or 0 if its data may still change. */
 static bool has_same_numbers(const struct side *side, const struct fc_search_run *part)
 {
     return side->commit > 0 && part->number > 0 && side->epoch == part->index->epoch;
@@ -181,7 +183,7 @@ static enum fc_err add_copies(struct fc_search_run *part, struct fc_search_run *
     if (!*copies)
         return FC_E_NOMEM;
 
-    struct overlap *overlap = overlap_with(*copies, other->index->epoch);
+    struct overlap *overlap = find_or_evict_overlap(*copies, other->index->epoch);
     enum fc_err err = update_overlap(overlap, parts);
     if (err != FC_OK) {
         overlap_finish(overlap);
@@ -204,6 +206,7 @@ enum fc_err fc_run_join_seen(struct fc_search_run *run)
     enum fc_err err = run->seen ? FC_OK : FC_E_NOMEM;
     for (uint32_t i = 0; i < run->part_count && err == FC_OK; i++) {
         struct fc_search_run *part = run->parts[i];
+        /* Part 0 is the public replica, which is not compared. */
         for (uint32_t earlier = 1; earlier < i && err == FC_OK; earlier++)
             err = add_copies(part, run->parts[earlier]);
         if (err == FC_OK)

@@ -21,6 +21,7 @@ struct merge {
     size_t count;
 };
 
+/* Orders by name if there are sort keys, and otherwise by score; then by arrival. */
 static int compare_candidates(const void *a, const void *b, void *ctx)
 {
     const struct candidate *left = a, *right = b;
@@ -81,7 +82,9 @@ static enum fc_err translate_start(const struct merge *merge, struct fc_search_r
     }
     if (err == FC_OK && owner != part) {
         err = fc_arrival_first_doc(part, arrival, &doc);
-        /* An ascending page starts at the number after `doc`, modulo 2^32. */
+        /* `doc` is now this part's first document after the cursor's. A page excludes its start, so
+         * for an ascending one step back. From 0 this wraps around, and the page's own increment
+         * undoes that. */
         if (fc_sort_ascends(merge->run->query->sort))
             doc--;
     }
@@ -89,7 +92,8 @@ static enum fc_err translate_start(const struct merge *merge, struct fc_search_r
     return err;
 }
 
-/* Calls `find` on the joint run, whose matches are temporarily narrowed to one part's. */
+/* Calls `find` on the joint run, whose matches (`found`) are temporarily narrowed to one part's
+ * documents (`shown`). */
 static enum fc_err rank_part(struct fc_search_run *part, fc_page_finder *find,
                              struct fc_page_start start, uint32_t wanted, struct fc_ranked *list,
                              uint32_t *count)

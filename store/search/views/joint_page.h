@@ -1,5 +1,7 @@
-/* Paging in a joint run. Each part finds its own next documents, and the lists are merged. Ties are
- * broken by arrival, so a position in one part is a position in all of them. */
+/* Paging in a search over several replicas (a joint run; store/search/read/joint_search.h). Each
+ * replica's "part" finds its own next documents, and the lists are merged. Ties are broken by an
+ * order of arrival that spans all replicas (arrival.h), so a position in one part can be translated
+ * to all others. */
 #ifndef FC_STORE_SEARCH_VIEWS_JOINT_PAGE_H
 #define FC_STORE_SEARCH_VIEWS_JOINT_PAGE_H
 
