@@ -1,3 +1,7 @@
+/* A violation has three English texts: the problem ("dct:title is missing", put_problem), what is
+ * expected ("at least one value", phrases.c), and the fix ("Add dct:title.", put_fix). The table
+ * `wordings` has the fixed words for each kind of constraint, or "component". Words that end in a
+ * space are completed with the constraint's parameter or the kind of value. */
 #include "store/rdf/shacl/report/violation.h"
 
 #include "store/rdf/graph/names.h"
@@ -62,6 +66,8 @@ static bool is_one_of(enum fc_shacl_component component, uint32_t set)
     return (set >> component) & 1;
 }
 
+/* Sets of components. PAIRS compare a property with another one. Those in NAMES_TERM have a
+ * parameter that names the one allowed class, datatype, kind or value. */
 #define BIT(name)  (UINT32_C(1) << FC_SHACL_##name)
 #define BOUNDS     (BIT(MIN_EXCLUSIVE) | BIT(MIN_INCLUSIVE) | BIT(MAX_EXCLUSIVE) | BIT(MAX_INCLUSIVE))
 #define PAIRS      (BIT(EQUALS) | BIT(DISJOINT) | BIT(LESS_THAN) | BIT(LESS_THAN_OR_EQUALS))
@@ -74,7 +80,8 @@ static bool is_single_constraint(const struct fc_shacl_shape *shape)
     return !shape->path && shape->property_count == 0 && shape->constraint_count == 1;
 }
 
-/* A sh:node whose shape has a single constraint is worded as that constraint. */
+/* Returns the constraint to describe. For an sh:node whose shape has just one constraint on the
+ * value itself, that is the inner constraint, which says more. Any other is returned as it is. */
 static const struct fc_shacl_constraint *unwrap_node_constraint(
     const struct fc_shacl_constraint *constraint)
 {
@@ -103,7 +110,7 @@ static bool is_choice_of(const struct fc_shacl_constraint *constraint, uint32_t 
     return constraint->shape_count > 0;
 }
 
-/* `constraint` is an sh:datatype, or a choice of them. */
+/* Whether `constraint`, an sh:datatype or a choice of them, allows this datatype. */
 static bool wants_datatype(const struct fc_shacl_constraint *constraint, struct fc_span datatype)
 {
     if (constraint->component == FC_SHACL_DATATYPE)
@@ -178,7 +185,14 @@ static void put_details(struct fc_violation_phrase *phrase, const struct fc_shac
     fc_phrase_add(phrase, result->detail_count > 0 ? ")" : "");
 }
 
-/* What is wrong with one value: the words after "which". */
+/* Appends what is wrong with one value: the words after "which". The most specific case that
+ * applies is used:
+ * - for sh:xone, an unknown number of alternatives fit, or several;
+ * - the datatype is right but the text is not: "is not valid as a date (xsd:date)";
+ * - the datatype is wrong: "has the datatype xsd:integer";
+ * - it is the wrong kind of value altogether: "is plain text";
+ * - it has none of several allowed classes;
+ * - otherwise the words from the table, with the parameter or the nested reasons. */
 static void put_value_problem(struct fc_violation_phrase *phrase,
                               const struct fc_shacl_result *result, unsigned level)
 {
@@ -189,7 +203,8 @@ static void put_value_problem(struct fc_violation_phrase *phrase,
         component == FC_SHACL_DATATYPE || is_choice_of(constraint, BIT(DATATYPE));
     const bool needs_class = component == FC_SHACL_CLASS || is_choice_of(constraint, BIT(CLASS));
 
-    /* The result of an sh:node has the number of matches only in its detail, if that was kept. */
+    /* Find the result that has the number of matching alternatives. If an sh:node was unwrapped,
+     * that is its first detail, which is NULL if details were not kept. */
     const struct fc_shacl_result *inner =
         constraint == result->constraint ? result : result->details;
 
@@ -271,6 +286,7 @@ static void put_typed_example(struct fc_violation_phrase *phrase,
 static void put_fix(struct fc_violation_phrase *phrase, const struct fc_shacl_result *result)
 {
     const struct fc_shacl_constraint *constraint = unwrap_node_constraint(result->constraint);
+    /* Of several allowed datatypes, suggest the first. */
     if (is_choice_of(constraint, BIT(DATATYPE)))
         constraint = &constraint->shapes[0]->constraints[0];
     const enum fc_shacl_component component = constraint->component;
@@ -339,6 +355,8 @@ static const char *save_short_name(struct writer *writer, const struct fc_rdf_te
     return term->kind == FC_RDF_BLANK ? "[]" : save_term_text(writer, term);
 }
 
+/* Fills `out->allowed` with the parameter of each alternative, with the constraint's single
+ * parameter, or with the members of its list. */
 static void list_allowed(struct writer *writer, const struct fc_shacl_constraint *constraint,
                          struct fc_violation *out)
 {

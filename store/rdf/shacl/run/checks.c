@@ -1,4 +1,9 @@
-/* The constraint components that do not refer to other shapes. */
+/* Checks the SHACL constraints that do not refer to other shapes.
+ *
+ * A check has a "focus" node, which is being validated, and its "values": the nodes that the
+ * shape's path reaches from it. Sets of nodes are ranges of `run->stack`, and are popped by
+ * resetting its count. Work is charged in steps with fc_shacl_run_spend, which returns false once
+ * the run has stopped. No result is recorded after that, so a test may then return anything. */
 #include "store/rdf/shacl/run/internal.h"
 
 #include "store/rdf/graph/names.h"
@@ -64,6 +69,8 @@ static bool has_datatype(const struct fc_shacl_check *check, const struct fc_rdf
         datatype = fc_span_str(term->language.len > 0 ? FC_RDF_NS "langString" : FC_XSD "string");
     if (term->kind != FC_RDF_LITERAL || !fc_span_eq(datatype, check->constraint->parameter.text))
         return false;
+    /* The text must also be valid for the datatype. Plain and language-tagged strings need no
+     * parsing. */
     size_t parsed_bytes = term->datatype.len > 0 ? term->text.len : 0;
     return fc_shacl_run_spend_bytes(check->run, parsed_bytes) && fc_xsd_parse(term, &value);
 }
@@ -254,6 +261,8 @@ static void fail_by_membership(struct fc_shacl_check *check, struct fc_shacl_set
     }
 }
 
+/* For sh:disjoint, reports the values that the other property has too. For sh:equals (`equal`),
+ * reports those that it lacks, and then those that only it has. */
 static void check_equals_or_disjoint(struct fc_shacl_check *check, bool equal)
 {
     struct fc_shacl_run *run = check->run;

@@ -1,14 +1,22 @@
-/* Validates a node against a shape, including the shapes that it refers to.
+/* Validates a node against a shape, including the shapes that it refers to. `evaluate` checks a
+ * shape's constraints and can collect results. `conforms` only answers yes or no, and remembers
+ * answers in "memos", one for each pair of a node and a shape.
  *
  * SHACL leaves recursion undefined. Here a node conforms to a recursive shape unless a finite chain
- * of reasons shows that it does not (the greatest fixed point). A solver computes this with an
- * explicit stack, so that long chains and dense cycles in the data take linear time.
+ * of reasons shows that it does not (the greatest fixed point). Suppose that a person needs a name
+ * and may know only persons, and that A and B know each other. If both have names, both conform. If
+ * A has none, A fails, and so does B.
  *
- * The solver evaluates pairs of a node and a shape, each of which has a memo. If a pair needs
- * others that have not been started, they are pushed, and it is evaluated again once they are done.
- * A pair that has been started is assumed to conform, and the pair that asked is recorded as its
- * dependent. When a pair fails, its dependents are evaluated again. A failure is final, so this
- * terminates. */
+ * Shapes that refer to each other share a `cycle` number, which is 0 for all others. A solver works
+ * on one such group with an explicit stack, so that long chains and dense cycles in the data take
+ * linear time. If a pair needs others that have not been `started`, they are pushed, and it is
+ * evaluated again once they are done. A pair that has been started is assumed to conform (`holds`),
+ * and the pair that asked is recorded as its dependent. After a full evaluation a pair is
+ * `settled`. When a pair fails, its dependents are `queued` to be evaluated again. A failure is
+ * final, so this terminates.
+ *
+ * A shape is "partly ignored" (`partial`) if it, or one that it refers to, has constraints that we
+ * cannot check, such as SPARQL. */
 #include <stdlib.h>
 
 #include "store/rdf/shacl/run/internal.h"
@@ -80,6 +88,8 @@ static void check_logical(struct fc_shacl_evaluator *evaluator, struct fc_shacl_
             break;
     }
 
+    /* sh:and and sh:node need all shapes to pass. sh:or and sh:xone need one, and sh:xone also
+     * fails on two certain matches. */
     bool valid;
     if (constraint->component == FC_SHACL_AND || constraint->component == FC_SHACL_NODE)
         valid = passed == constraint->shape_count;
@@ -207,7 +217,9 @@ static bool assume_conforms(struct fc_shacl_evaluator *evaluator, uint32_t index
         solver->waiting = true;
         fc_shacl_nodes_push(evaluator->run, &solver->stack, index);
     } else if (memo->holds && !solver->waiting && fc_shacl_run_spend(evaluator->run, 4)) {
-        /* Prepend a link to the memo's list of dependents (see internal.h). */
+        /* Prepend a link to the memo's list of dependents. A link is two items: the dependent, and
+         * the previous head. The head, `first`, is the position just after the newest link, or
+         * 0. */
         fc_shacl_nodes_push(evaluator->run, &evaluator->dependents, solver->current);
         fc_shacl_nodes_push(evaluator->run, &evaluator->dependents, memo->first);
         memo->first = evaluator->dependents.count;
@@ -241,6 +253,7 @@ static void evaluate_top_pair(struct fc_shacl_evaluator *evaluator, struct fc_sh
     solver->waiting = false;
     run->memos[index].started = true;
     if (!pair.settled && pair.holds) {
+        /* A memo's `operand` is the index of its shape. */
         bool holds = evaluate(evaluator, &run->shapes->list[pair.operand], pair.node, NULL);
         if (solver->waiting)
             return;
@@ -288,6 +301,7 @@ static bool conforms(struct fc_shacl_evaluator *evaluator, const struct fc_shacl
         return true;
 
     uint32_t memo = fc_shacl_memo_find(run, FC_SHACL_MEMO_CONFORMS, node, shape->index);
+    /* A shape that is not recursive is simply evaluated. */
     if (cycle == 0 && memo == FC_SHACL_NO_MEMO) {
         uint64_t steps_before = run->steps_left;
         bool holds = evaluate(evaluator, shape, node, NULL);
@@ -296,6 +310,8 @@ static bool conforms(struct fc_shacl_evaluator *evaluator, const struct fc_shacl
         return holds;
     }
 
+    /* A new pair of a recursive shape starts out as conforming. While its cycle is being solved,
+     * the answer is provisional. Otherwise it is already known, or a new solver finds it. */
     if (memo == FC_SHACL_NO_MEMO)
         memo = fc_shacl_memo_add(run, FC_SHACL_MEMO_CONFORMS, node, shape->index, true);
     if (memo == FC_SHACL_NO_MEMO)

@@ -28,7 +28,8 @@ static inline fc_shacl_node fc_shacl_check_value(const struct fc_shacl_check *ch
 struct fc_shacl_result *fc_shacl_check_fail(struct fc_shacl_check *check, fc_shacl_node value,
                                             uint64_t found);
 
-/* Checks the current constraint, which comes before FC_SHACL_NOT in the component table. */
+/* Checks the current constraint, which must be one that refers to no other shape. Those come before
+ * FC_SHACL_NOT in the component table. */
 void fc_shacl_check_simple(struct fc_shacl_check *check);
 
 /* -- evaluate.c -------------------------------------------------------------------------------- */
@@ -40,8 +41,10 @@ struct fc_shacl_solver;
 struct fc_shacl_evaluator {
     struct fc_shacl_run *run;
     struct fc_shacl_solver *solver; /* the innermost one; NULL outside recursive shapes */
-    /* The storage of the memos' lists of dependents. A link takes two items: the dependent memo's
-     * index, and the position just after the next link, or 0. */
+    /* Linked lists for the solver of recursive shapes (evaluate.c). Each memo, a stored answer for
+     * a node and a shape, has a list of the memos that relied on it. A link takes two items: the
+     * dependent memo's index, and a reference to the next link. A reference is the position just
+     * after a link, so that 0 can end the list. */
     struct fc_shacl_nodes dependents;
     uint64_t reports; /* counts the calls of fc_shacl_evaluate, and so identifies the current one */
     unsigned depth;   /* the current nesting of shapes */

@@ -1,5 +1,9 @@
-/* Evaluates property paths and class membership over the data and background graphs. Sets are
- * pushed on the run's stack, without duplicates; the caller pops them. */
+/* Evaluates SHACL property paths and class membership. Statements come from the data graph and from
+ * the "background" graph of vocabularies, so a predicate has an id in each (struct fc_shacl_ids).
+ *
+ * A set of nodes is a range of `run->stack`, without duplicates. Each function pushes its result on
+ * top, and the caller pops it by resetting the stack's count. fc_shacl_run_spend charges steps to
+ * the work limit, and returns false once the run has stopped. */
 #include "store/rdf/shacl/run/internal.h"
 
 #include "store/util/quick_hash.h"
@@ -71,6 +75,7 @@ static struct fc_shacl_set follow_predicate(struct fc_shacl_run *run, struct fc_
                                             bool inverse, struct fc_shacl_set from)
 {
     size_t first = run->stack.count, sources = 0;
+    /* Going backwards needs the index by object, which is built on first use. */
     if (inverse && predicate.data != FC_RDF_NONE)
         fc_shacl_run_check_alloc(run, fc_shacl_graph_invert(&run->data) == FC_OK);
     for (size_t i = 0; i < from.count && !run->stopped; i++) {
@@ -206,6 +211,8 @@ struct fc_shacl_set fc_shacl_superclasses(struct fc_shacl_run *run, fc_shacl_nod
     return transitive_closure(run, &up, self);
 }
 
+/* Whether `type` is a subclass of `wanted`, directly or not. The answer is memoised under
+ * `wanted_term`, the id of that class in the shapes graph. */
 static bool is_subclass(struct fc_shacl_run *run, fc_shacl_node type, fc_shacl_node wanted,
                         fc_rdf_id wanted_term)
 {
