@@ -1,4 +1,6 @@
-/* Place terms: what an entry covers, where its data is stored, and whose law it is under. */
+/* Place terms: what an entry covers, where its data is stored, and whose law it is under. A "value"
+ * appears in a facet's counts, whereas an "alias" or a "filter" term only matches. The gazetteer is
+ * the built-in list of cities and regions. */
 #include "store/index/analyser/filter_terms.h"
 #include "store/model/codes/gazetteer.h"
 #include "store/model/document/country.h"
@@ -73,6 +75,7 @@ static void add_covered_place(struct fc_analyser *analyser, const struct fc_desc
     for (uint32_t i = 0; i < place->labels.count; i++) {
         const struct fc_span label = fc_span_str(place->labels.items[i].text);
         const char *group = fc_country_of_site(label);
+        /* Any name of the EEA is stored as "EEA", which is what searches look up. */
         add_served_place(analyser, group && strcmp(group, "EEA") == 0 ? fc_span_str(group) : label);
     }
     for_each_name(analyser, known.name, add_served_place);
@@ -80,9 +83,10 @@ static void add_covered_place(struct fc_analyser *analyser, const struct fc_desc
 
 /* -- sets of countries ------------------------------------------------------------------------- */
 
-/* Adds the countries of an entry whose countries are all known. It is counted under each single
- * country or group that contains them all. `items` points to the first of `count` pointers to
- * country codes, which are `stride` bytes apart. */
+/* Adds the terms for the filters `hosting-only` and `jurisdiction-only`, for an entry whose
+ * countries are all known. It is counted under each single country or group that contains them all:
+ * {DE} under DE, EU and EEA, but {DE, NO} only under EEA. `items` points to the first of `count`
+ * pointers to country codes, which are `stride` bytes apart. */
 static void add_country_set(struct fc_analyser *analyser, enum fc_facet facet, const void *items,
                             size_t stride, uint32_t count)
 {

@@ -1,5 +1,9 @@
 /* Price terms: whether an offer is free, its currency, and its amounts as values of columns.
- * Nothing is converted between currencies or units. */
+ * Nothing is converted between currencies or units.
+ *
+ * An offer has plans, which are alternatives, and each plan has charges, which add up. A charge is
+ * an amount per unit, such as 5 EUR per month. The main charge is the one that stands for the
+ * offer's price. */
 #include <strings.h>
 
 #include "store/index/analyser/filter_terms.h"
@@ -104,6 +108,7 @@ void fc_price_terms_add(struct fc_analyser *analyser, const struct fc_descriptio
                 add_price_class(analyser, "on-request");
     }
 
+    /* The classes do not exclude each other: an offer with a free and a paid plan has both. */
     if (is_free || about->is_partly_free)
         add_price_class(analyser, "free");
     if (has_cost || about->is_partly_free || (about->free == FC_DESC_NO && !is_free))

@@ -47,6 +47,8 @@ static void add_dates(struct fc_buf *terms, const struct fc_description *about)
         else if (date.zone == '-')
             seconds += zone;
     }
+    /* Clamp the time to the column's range. 0 means no value, and UINT32_MAX would become 0 when it
+     * is inverted for an ascending sort. */
     if (seconds < 1)
         seconds = 1;
     if (seconds > UINT32_MAX - 1)

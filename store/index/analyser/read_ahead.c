@@ -76,6 +76,7 @@ enum fc_err fc_read_ahead_read(struct fc_read_ahead *ahead, struct fc_txn *txn, 
         memcpy(ahead->last.b, scan.key.data + sizeof generation, sizeof ahead->last.b);
         scan.err = submit_entry(ahead, txn, scan.value);
     }
+    /* `through` means that the scan has reached the end of the generation. */
     if (scan.through) {
         ahead->generation++;
         ahead->last = (struct fc_hash){0};
@@ -97,6 +98,8 @@ enum fc_err fc_read_ahead_take(struct fc_read_ahead *ahead, uint32_t generation,
 {
     int order = -1;
     *found = false;
+    /* Drop results until one is for this entry or a later one. A later one is kept for the next
+     * call. */
     while (order < 0) {
         if (!ahead->has_front) {
             enum fc_err err = fc_team_take(ahead->pool, &ahead->front);

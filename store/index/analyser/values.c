@@ -34,6 +34,9 @@ void fc_equal_terms_get(struct fc_equal_terms *terms, struct fc_span value,
     memcpy(out, slot->term, FC_INDEX_EQUAL_BYTES);
 }
 
+/* A text that is in the facet's code list becomes that code. Countries and EU themes are recognised
+ * by name too. Anything else is folded: put in lower case, without accents. Countries are then
+ * stored in capitals. */
 size_t fc_index_facet_value(enum fc_facet facet, struct fc_span text,
                             char out[FC_INDEX_VALUE_BYTES])
 {

@@ -1,4 +1,6 @@
-/* Declarations that are private to store/index/postings. */
+/* Declarations that are private to store/index/postings. The kinds of rows (NAME, ENTRY, PURGED and
+ * so on) are those of rows.h. A generation is one stored copy of a feed. It is "staged" while a
+ * full sync fetches it, and "filling" while a rebuild has yet to index some of its entries. */
 #ifndef FC_STORE_INDEX_POSTINGS_INTERNAL_H
 #define FC_STORE_INDEX_POSTINGS_INTERNAL_H
 
