@@ -264,6 +264,8 @@ static void put_triples(struct fc_rdf_turtle *turtle, const struct writer *write
     const struct fc_rdf_triple *last = &triples[count - 1];
     bool same_subject = turtle->open && is_same_as_last(writer, &turtle->subject, triples->s);
     bool same_predicate = same_subject && is_same_as_last(writer, &turtle->predicate, triples->p);
+    /* Separate the statement from what precedes it. With none open, the document's first statement
+     * gets a new line, and any later one a space. */
     if (!turtle->open)
         fc_buf_text(writer->out, turtle->ended ? " " : "\n");
     else if (!same_subject)
@@ -304,6 +306,7 @@ enum fc_err fc_rdf_turtle_add(struct fc_rdf_turtle *turtle, struct fc_rdf *rdf)
 {
     size_t count;
     uint32_t *labels = NULL;
+    /* Repair the terms that strict parsers would refuse, and give the blank nodes stable labels. */
     enum fc_err err = fc_rdf_strict(rdf, NULL);
     if (err == FC_OK)
         err = fc_rdf_blank_names(rdf, &labels, NULL);
@@ -324,6 +327,9 @@ enum fc_err fc_rdf_turtle_add(struct fc_rdf_turtle *turtle, struct fc_rdf *rdf)
     return flush_text(turtle);
 }
 
+/* Formats a graph into `text` without its last full stop, for fc_rdf_turtle_add_written. It needs
+ * no shared state, so threads can format graphs in parallel. `number` is the graph's position in
+ * the document. */
 enum fc_err fc_rdf_turtle_write(struct fc_rdf *rdf, uint32_t number, struct fc_buf *text)
 {
     size_t count;

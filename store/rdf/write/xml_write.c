@@ -172,6 +172,7 @@ static void put_property(struct writer *writer, const struct fc_rdf_triple *trip
         return;
     }
 
+    /* A namespace without a well-known prefix is declared on the element itself, as "ns". */
     put_raw(writer, "    <");
     put_raw(writer, prefix ? prefix : "ns");
     put_raw(writer, ":");

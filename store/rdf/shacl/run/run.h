@@ -1,4 +1,8 @@
-/* The state of a validation: its nodes, its work budget, its memo table and its results. */
+/* The state of one SHACL validation, a "run": its nodes, its work budget in steps, its table of
+ * memoised answers ("memos") and its results.
+ *
+ * Three graphs take part, each with its own term ids: the data being validated, the background
+ * (vocabularies that count as part of the data), and the shapes. */
 #ifndef FC_STORE_RDF_SHACL_RUN_RUN_H
 #define FC_STORE_RDF_SHACL_RUN_RUN_H
 

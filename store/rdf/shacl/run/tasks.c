@@ -18,7 +18,9 @@ static void add_task(struct fc_shacl_run *run, struct fc_shacl_tasks *tasks, fc_
         fc_shacl_run_check_alloc(run, false);
 }
 
-/* Lists the shapes that target a class or its superclasses, and returns their memo. */
+/* Appends the shapes that target a class or its superclasses to `list`, and records their range in
+ * a memo, so that this is done once for each class. Returns the memo's index, or FC_SHACL_NO_MEMO
+ * if the run has stopped. */
 static uint32_t list_class_shapes(struct fc_shacl_run *run, struct fc_shacl_nodes *list,
                                   fc_shacl_node type)
 {
@@ -85,6 +87,8 @@ void fc_shacl_find_tasks(struct fc_shacl_run *run, struct fc_shacl_tasks *tasks)
     const struct fc_shacl_target *targets = run->shapes->targets;
     size_t count = run->shapes->target_count;
     struct fc_shacl_range all = run->data.all;
+    /* Targets are sorted by kind: nodes first, then classes, and those for a predicate's subjects
+     * and objects last. */
     bool has_predicate_targets = count > 0 && targets[count - 1].kind >= FC_SHACL_TARGET_SUBJECTS;
 
     tasks->count = tasks->class_shapes.count = 0;

@@ -121,6 +121,8 @@ static void run_tasks(struct fc_shacl_validator *validator, uint32_t part, uint3
     }
 }
 
+/* Whether a result can be explained by the failures of its constraint's shapes. An sh:xone can only
+ * if none of them matched. */
 static bool has_details(const struct fc_shacl_result *result)
 {
     enum fc_shacl_component component = result->constraint->component;
