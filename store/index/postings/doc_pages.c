@@ -1,5 +1,7 @@
-/* Writer for DOCS, ENTRY and WRITTEN_NAME rows. Documents mostly arrive in number order, so their
- * shared page stays open and is written once. */
+/* Writes the rows that identify documents: ENTRY maps an entry to its document number, DOCS maps a
+ * page of consecutive numbers back to their entries and folded names, and WRITTEN_NAME holds a name
+ * as written if folding loses detail. Documents mostly arrive in number order, so their shared page
+ * stays open and is written once. */
 #include "store/index/postings/internal.h"
 
 #include <string.h>

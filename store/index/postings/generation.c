@@ -1,6 +1,12 @@
-/* The life cycle of a generation (one copy of a feed) in the index. It is staged and indexed during
- * a full sync, becomes visible when the feed switches to it, and is hidden and purged once it is
- * dropped. Updates are skipped while the index is absent or stale (fc_index_idle). */
+/* The life cycle of a generation (one copy of a feed) in the index:
+ * 1. STAGED: a full sync is fetching it. Its entries are indexed in large batches, in order of key
+ * hash, and `upto` in its row is the last one done. `index->staged` estimates how many wait, in all
+ * generations together.
+ * 2. HELD: the feed has switched to it. The remaining entries are indexed, and it becomes visible.
+ * 3. DROPPED: it is hidden at once, and purged in steps.
+ *
+ * Showing and hiding changes only the stored set of visible documents, FC_SET_SEEN. Updates are
+ * skipped while the index is absent or stale (fc_index_idle). */
 #include <stdlib.h>
 #include <string.h>
 
@@ -31,6 +37,8 @@ void fc_index_judge(const struct fc_ledger *ledger, bool aside, struct fc_index_
     if (aside || fc_ledger_participant(ledger, &row->participant, &member) != FC_OK)
         return;
 
+    /* A revoked participant's entries are either all hidden, or shown up to the last valid version
+     * and marked as contested. */
     row->contested = member.contested || member.recovery_frozen || member.revocation;
     row->seen_max = UINT64_MAX;
     if (member.revocation)
@@ -152,7 +160,8 @@ void fc_index_forget_ahead(struct fc_index *index, uint32_t generation)
     index->early = NULL;
 }
 
-/* Collects all pending entries of a generation, writing whenever the buffer is full. */
+/* Buffers all of a generation's entries that are not indexed yet, and writes whenever the buffer is
+ * full. */
 static enum fc_err buffer_unindexed(struct fc_bulk *bulk, uint32_t generation)
 {
     uint32_t added;
@@ -178,7 +187,8 @@ static enum fc_err index_rest_in_bulk(struct fc_index *index, uint32_t generatio
     return err;
 }
 
-/* A small feed's pending entries become separate rows, to be merged together with other feeds'. */
+/* Up to this many waiting entries are not indexed in bulk. Each gets a pending row of its own, to
+ * be merged later together with other feeds'. */
 enum { SMALL_SYNC_ENTRIES = 256 };
 
 /* Indexes the generation's entries whose key hashes are above `upto`. */
@@ -210,7 +220,8 @@ static enum fc_err index_rest_one_by_one(struct fc_index *index, uint32_t genera
 }
 
 /* Called when a full sync has received all its entries. Full syncs run in parallel and end close
- * together, so this indexes what all of them have staged. */
+ * together, so this indexes what all of them have staged. `next` returns their generations one by
+ * one, and then 0. */
 enum fc_err fc_index_generation_through(struct fc_index *index, uint32_t (*next)(void *ctx),
                                         void *ctx)
 {
@@ -255,7 +266,8 @@ enum fc_err fc_index_follow(struct fc_index *index, uint32_t (*next)(void *ctx),
     if (err == FC_OK)
         err = fc_bulk_write(bulk);
     fc_bulk_destroy(bulk);
-    /* Counts left over from abandoned syncs must not cause a rescan at every commit. */
+    /* If the chunk was not filled, the estimate included entries of abandoned syncs. Reset it, or
+     * every commit would scan again. */
     if (chunk_space > 0)
         index->staged = 0;
     return err;

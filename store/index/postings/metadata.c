@@ -1,5 +1,12 @@
-/* The INFO row, which stores an index's metadata. The table can hold two indexes (see state.h), and
- * their INFO rows also say which of them is active. */
+/* The INFO row, which stores an index's metadata.
+ *
+ * The table can hold two indexes, so that one serves queries while its replacement is built. One
+ * has plain keys, and the one on the "other side" has a prefix byte. Each has an INFO row with its
+ * role: active (FC_INDEX_ASKED), being built (FC_INDEX_NEXT) or being cleared (FC_INDEX_RETIRED).
+ *
+ * A row is trusted only if it has this program's index version and the current position of the
+ * replica's arrival log. Otherwise the index has another format or has missed changes, and is
+ * stale. The stored members are described in state.h. */
 #include "store/index/postings/priv.h"
 
 /* Offsets in the row. The numbers are big-endian, and the first is the index's version. */
@@ -55,6 +62,7 @@ enum fc_err fc_index_write(struct fc_index *index)
     fc_put_be64(row + ARRIVALS_AT, index->arrivals);
     fc_put_be32(row + INFO_BYTES, index->held_from);
     fc_put_be32(row + INFO_BYTES + 4, index->held_to);
+    /* `whole` is the transaction without this side's key prefix, which info_key adds itself. */
     return fc_kv_put(index->whole, FC_TABLE_INDEX, info_key(index->other_side),
                      fc_span(row, index->filling ? INFO_FILLING_BYTES : INFO_BYTES));
 }
@@ -84,6 +92,8 @@ static void load_info_row(struct fc_index *index, bool other_side, struct fc_spa
     static const uint8_t zero_row[INFO_BYTES];
     row = row.len > 0 ? row : fc_span(zero_row, sizeof zero_row);
     unsigned state = row.data[STATE_AT] & ((1u << ROLE_SHIFT) - 1);
+    /* `filler` holds a rebuild's buffers. They are invalid if they contain work that was not
+     * committed, or belong to the other index. */
     if (index->filler_ahead || index->other_side != other_side)
         fc_index_drop_filler(index);
     fc_purge_forget(index);
@@ -106,12 +116,13 @@ static void load_info_row(struct fc_index *index, bool other_side, struct fc_spa
     }
 }
 
+/* Loads the state of the active index. If neither side has a usable one, the index is stale. */
 enum fc_err fc_index_open(struct fc_index *index, struct fc_txn *txn, uint64_t arrivals)
 {
     struct fc_span row;
     index->arrivals = arrivals;
-    /* The other side is active only if its index is complete and has the role FC_INDEX_ASKED
-     * (0). */
+    /* The other side is active only if its index is complete and has the role FC_INDEX_ASKED. That
+     * role is 0, so comparing the whole byte tests both. */
     enum fc_err err = get_info_row(index, txn, true, &row);
     bool other_side = err == FC_OK && row.data[STATE_AT] == COMPLETE;
     if (!other_side && (err == FC_OK || err == FC_E_MISSING))
@@ -128,7 +139,7 @@ enum fc_err fc_index_open_second(struct fc_index *second, const struct fc_index 
 {
     struct fc_span row;
     if (asked->stale || asked->filling)
-        return FC_E_MISSING; /* the whole table is cleared */
+        return FC_E_MISSING; /* rebuilding the active index clears the whole table */
     enum fc_err err = get_info_row(asked, txn, !asked->other_side, &row);
     if (err == FC_OK && role_of(row) != FC_INDEX_NEXT && role_of(row) != FC_INDEX_RETIRED)
         return FC_E_MISSING;

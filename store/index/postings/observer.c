@@ -1,3 +1,10 @@
+/* `replica->index` is the active index. `replica->second` is NULL except during an online rebuild,
+ * when it is first the replacement and then the retired index. The fc_index_* updates do nothing
+ * for an index that is NULL or stale, so they are simply called for both.
+ *
+ * Each index has a metadata row (metadata.c), which a commit writes if `changed` is set. It records
+ * `replica->state.index`, which is not a search index but the position of the arrival log.
+ * fc_observer_invalidate deletes the metadata rows, so that no program trusts what is stored. */
 #include "store/index/postings/observer.h"
 
 #include <assert.h>
@@ -105,6 +112,7 @@ enum fc_err fc_indexes_begin_next(struct fc_replica *replica)
     next->other_side = !replica->index->other_side;
     next->role = FC_INDEX_NEXT;
     fc_index_enter(next, replica->txn);
+    /* It starts out stale, and gets its epoch when filling begins. */
     return fc_index_reset(next, 0, false);
 }
 

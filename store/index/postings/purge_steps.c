@@ -51,6 +51,7 @@ static enum fc_err purge_step(struct fc_index *index, uint32_t docs_max, bool *m
     enum fc_err err = index->purging ? FC_OK : begin_batch(index, docs_max, &cost_bytes);
     if (err == FC_OK)
         err = fc_merge_write_terms(index->purging, index->purge_step_bytes, &cost_bytes);
+    /* If the step's budget is not used up, all terms have been written. */
     if (err == FC_OK && cost_bytes < index->purge_step_bytes)
         return end_batch(index, more);
     if (err != FC_OK)
@@ -58,6 +59,8 @@ static enum fc_err purge_step(struct fc_index *index, uint32_t docs_max, bool *m
     return err;
 }
 
+/* Does one step of idle work: merges the pending documents, then purges deleted ones, and when none
+ * is left, merges old tail rows (tails.h). Sets `*more` if work remains. */
 enum fc_err fc_index_tidy(struct fc_index *index, uint32_t rows_max, bool *more)
 {
     *more = false;
