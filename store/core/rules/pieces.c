@@ -1,3 +1,6 @@
+/* A section rule is stored as a takedown record (store/core/record/rule.h). Its participant is the
+ * federation's id, its key is the hash of the section's name, and its `commitment` is the hash of
+ * the manifest. */
 #include "store/core/rules/pieces.h"
 
 #include <assert.h>
