@@ -138,6 +138,8 @@ static void look_up_seed(const struct fc_join_request *join, const struct fc_see
                          out);
     fc_dns_release(lookup);
 
+    /* `foreign` counts the records of other federations than the known one or, if none is known,
+     * than that of the first record. */
     if (!knows_federation && out->foreign > 0) {
         fc_bootfile_finish(&out->peers);
         snprintf(out->summary, sizeof out->summary,
@@ -162,6 +164,8 @@ static enum fc_exit resolve_seeds(struct fc_join_request *join, struct fc_join_a
             if (!join->url[0])
                 memcpy(join->url, listing.url, sizeof join->url);
         } else if (address->kind == FC_JOIN_SEED) {
+            /* The seed gave no peers, so this address has failed. If it lists only another
+             * federation, the whole join is refused too. */
             address->status = listing.foreign > 0 ? FC_EXIT_REFUSED : FC_EXIT_MISSING;
             if (listing.foreign > 0 && join->source)
                 status = check_same_federation(join, address->text, &listing.foreign_federation);
@@ -283,8 +287,9 @@ static enum fc_exit fetch_peers(struct fc_cli *cli, struct fc_join_address *addr
     return status;
 }
 
-/* Takes one entry from each address in turn, so that none can crowd out the others. A seed that is
- * down now is kept, because the node retries it. */
+/* Merges the addresses' peers and seeds into `join->boot`. Takes one from each address in turn, so
+ * that none can crowd out the others. A seed that is down now is kept, because the node retries
+ * it. */
 static void merge_peers(struct fc_join_request *join)
 {
     uint32_t dropped = 0;
@@ -368,6 +373,7 @@ enum fc_exit fc_join_enter(struct fc_join_request *join)
     if (overall_status(join) != FC_EXIT_OK)
         return overall_status(join);
 
+    /* A store that was restored and has not caught up counts as new: it may lack later charters. */
     const bool is_new_store =
         !fc_home_has(&join->cli->home, "store/data.mdb") || fc_restored_pending(&join->cli->home);
     enum fc_exit status = FC_EXIT_OK;

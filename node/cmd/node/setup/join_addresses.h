@@ -1,5 +1,9 @@
-/* The addresses given to `join`: URLs, files, endpoints and DNS seeds. One that fails is reported
- * and skipped; a step fails only when none is left. All these functions print their errors. */
+/* The addresses given to `join`: members' URLs, bootstrap files, endpoints and DNS seeds (names
+ * whose TXT records list peers). Each yields a struct fc_bootfile, with the federation's id and
+ * peers to dial, and these are merged. Call the steps in the order below.
+ *
+ * An address that fails is reported and skipped; a step fails only when none is left. All these
+ * functions print their errors. */
 #ifndef FC_NODE_CMD_NODE_SETUP_JOIN_ADDRESSES_H
 #define FC_NODE_CMD_NODE_SETUP_JOIN_ADDRESSES_H
 
@@ -23,8 +27,9 @@ struct fc_join_request {
     struct fc_hash charter; /* --charter; or zero */
     struct fc_join_address *addresses;
     size_t count;
-    struct fc_bootfile boot;         /* merged from all addresses */
-    const char *source;              /* an address that worked, for messages */
+    struct fc_bootfile boot; /* merged from all addresses */
+    /* The first address that named the federation, for messages; NULL until one has. */
+    const char *source;
     char url[FC_TEXT_BYTES_MAX + 1]; /* a member's page according to a seed; or "" */
 };
 

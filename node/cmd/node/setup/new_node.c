@@ -103,8 +103,8 @@ enum fc_exit fc_new_node_make(struct fc_cli *cli, const struct fc_new_node *plan
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s", cli->home.path);
 
-    /* Create the key that may need a passphrase first, so that a failure leaves no partial
-     * identity. */
+    /* Create the keys of a new operator, and otherwise only read those that are here. The key that
+     * may need a passphrase comes first, so that a failure leaves no partial identity. */
     if ((is_new_operator && !plan->recovery_elsewhere) ||
         fc_identity_has_key(&cli->home, "recovery", name))
         status = fc_new_node_key(cli, FC_KEY_RECOVERY, name, plan->sealed, &keys->recovery);

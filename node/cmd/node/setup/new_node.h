@@ -24,7 +24,8 @@ struct fc_new_node_keys {
 enum fc_exit fc_new_node_make(struct fc_cli *cli, const struct fc_new_node *plan,
                               struct fc_new_node_keys *keys);
 
-/* Creates one key in keys/ unless it exists. */
+/* Gets the public half of a key in keys/, creating the key unless it exists. A `sealed` key is
+ * protected with a passphrase. */
 enum fc_exit fc_new_node_key(struct fc_cli *cli, enum fc_key_kind kind, const char *name,
                              bool sealed, struct fc_key *public_key);
 

@@ -11,6 +11,7 @@ enum fc_err fc_newcomer_charters_write(struct fc_cli *cli, struct fc_client *cli
     enum fc_err err = FC_OK;
     (void)fc_privacy_state_load(&cli->home, &privacy);
     boot->is_private = privacy.rule_on;
+    /* The first charter is in `boot->charter`. Append the later ones until FC_E_MISSING. */
     for (uint64_t version = 2; err == FC_OK; version++) {
         const size_t before = boot->charters.len;
         err = fc_client_charter(client, version, &boot->charters, NULL);
@@ -29,7 +30,7 @@ bool fc_newcomer_charters_have(const struct fc_bootfile *boot, const struct fc_h
 {
     struct fc_unpack in;
     struct fc_record record;
-    *last = boot->federation;
+    *last = boot->federation; /* the hash of the first charter */
     fc_unpack_init(&in, fc_buf_span(&boot->charters));
     while (!fc_hash_eq(last, charter) && in.pos < in.len &&
            fc_record_parse(fc_unpack_any(&in), &record) == FC_OK)

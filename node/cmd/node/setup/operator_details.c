@@ -85,6 +85,7 @@ void fc_operator_ask(struct fc_ask *ask, struct fc_operator *details, bool needs
     static const struct fc_question country = {
         "--country", "Its two-letter country code, such as DE", NULL, check_country};
     static const struct fc_question url = {"--url", "Its website or DID", NULL, fc_governance_text};
+    /* The third member is the default answer: NULL requires an answer, and "" allows none. */
     struct fc_question address = {
         "--address",
         needs_address ? "Public address of this node, such as node.example.org"
