@@ -61,6 +61,8 @@ enum fc_err fc_holder_list_update(struct fc_holder_list *list, struct fc_replica
     const struct fc_arrival_mark mark = fc_replica_arrival_mark(replica);
     struct fc_ledger_updates updates;
     enum fc_err err;
+    /* Start from scratch if the ledger's changes cannot be listed, or if a restore or repair has
+     * begun a new arrival log (epoch). */
     if (fc_ledger_updates_since(fc_replica_ledger(replica), &list->ledger, &updates) &&
         mark.epoch == list->mark.epoch) {
         err = check_changed_feeds(list, replica, key_hash, &updates);

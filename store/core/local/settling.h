@@ -1,4 +1,5 @@
-/* Automatic pins. A charter that has been in force here for a period without a rival is pinned, so
+/* Automatic pins. A pin is this node's choice of a charter over any rival with the same
+ * predecessor. A charter that has been in force here for a period without a rival is pinned, so
  * that the keys that it retired can no longer dispute it (docs/reference/protocol.md, 11.2). */
 #ifndef FC_STORE_CORE_LOCAL_SETTLING_H
 #define FC_STORE_CORE_LOCAL_SETTLING_H
@@ -11,7 +12,7 @@ struct fc_settlement {
     bool automatic;             /* the node pinned it by itself */
     const struct fc_held *next; /* the charter of the chain after it, or NULL */
     uint64_t next_since_ms;     /* when that one's period began; 0: not yet */
-    struct fc_hash awaited;     /* see fc_replica_pin_when_held; zero: none */
+    struct fc_hash awaited;     /* a charter to pin when it arrives, or zero */
 };
 
 /* Reports how far the charters are settled. The records are borrowed from the ledger. Returns the

@@ -1,3 +1,7 @@
+/* A privacy rule is stored as a takedown record (store/core/record/rule.h), whose `commitment` is
+ * the hash of the manifest of "on" or "off". The decision has three steps: find the "off" rule in
+ * force, if any; look for a stored "on" rule that it does not outrank; and do the same for the "on"
+ * rule that the node remembers, if the ledger has lost it. */
 #include "store/core/rules/privacy.h"
 
 #include "store/core/ledger/pins.h"
@@ -67,6 +71,8 @@ static enum fc_err visit_rule(void *ctx, const struct fc_held *held, uint64_t se
     const bool in_force = fc_ledger_in_force(scan->ledger, &on.record);
     const bool ignored = !in_force && on.version < scan->memory->public_version;
 
+    /* If the remembered rule's hash is unknown, any "on" rule with at least its serial stands for
+     * it. */
     if (fc_hash_is_zero(&remembered->record))
         scan->found_remembered |= serial >= remembered->serial;
     else
@@ -78,6 +84,7 @@ static enum fc_err visit_rule(void *ctx, const struct fc_held *held, uint64_t se
         return FC_OK;
     scan->result.on |= !ignored;
     scan->has_on_in_force |= in_force;
+    /* Report a rule that is not in force, preferring one that is obeyed to one that is ignored. */
     if (!in_force && (!ignored || !scan->result.doubtful))
         scan->result.doubtful = held;
     return FC_OK;

@@ -1,6 +1,7 @@
-/* Data of a section of the rules (protocol.md, section 11.10). It is cut into pieces, which a
- * manifest lists by hash; the governors sign the manifest's hash. The manifest and each piece
- * travel as an entry of any feed, whose key follows from the hash. */
+/* The data of a section: a named part of the federation's rules, such as its shapes or its privacy
+ * setting (protocol.md, section 11.10). It is cut into pieces, which a manifest lists by hash; the
+ * governors sign the manifest's hash. The manifest and each piece travel as an entry of any feed,
+ * the carrier, whose key follows from the hash. */
 #ifndef FC_STORE_CORE_RULES_SECTION_H
 #define FC_STORE_CORE_RULES_SECTION_H
 
