@@ -6,7 +6,9 @@
 
 enum { MINUTE_MS = 60 * 1000 };
 
-/* Finds the member in good standing whose current feed key this is. */
+/* Finds the member whose current feed key this is. It must be in good standing: not revoked or
+ * contested, without conflicting recoveries (`recovery_frozen`), and not certified only under a
+ * disputed charter (`unsettled`). */
 static enum fc_err find_witness(const struct fc_ledger *ledger, const struct fc_sign_key *secret,
                                 struct fc_participant *out)
 {
