@@ -1,6 +1,12 @@
 /* `fedcat review`: collects the pending items, lets a governor choose among them, signs the chosen
  * ones, and submits those that then have enough signatures. The rest are saved for the other
- * governors. */
+ * governors, in HOME/to-sign.fcr or --out (`path` below). With --records there is no node: only the
+ * FILE arguments are reviewed, and everything goes to --out.
+ *
+ * An item (node/governance/review_queue.h) is one record to sign: a charter, or a "decision", which
+ * is a certificate, revocation or takedown. Its `tally` counts its signatures, and it is "complete"
+ * when it has enough. It is `named` if it came from a FILE argument. The "terms" are the validity
+ * and quotas of new certificates, as set by --days and the like. */
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -142,6 +148,9 @@ static enum fc_exit choose_hash(struct fc_cli *cli, const char *text, struct fc_
     return FC_EXIT_MISSING;
 }
 
+/* Chooses every item, except those already signed with these keys and those that need an explicit
+ * choice: lapsed decisions that no current governor signed (`unverified`), declined items,
+ * readmissions and possible duplicates. */
 static void choose_all(const struct fc_cli *cli, struct fc_review *review)
 {
     for (size_t i = 0; i < review->count; i++)
@@ -164,6 +173,8 @@ static bool choose_numbers(const struct fc_cli *cli, struct fc_review *review, c
     while (*text) {
         char *end = NULL;
         unsigned long number = strtoul(text, &end, 10);
+        /* The last `part_count` items are not listed, so they have no number (see
+         * review_parts.c). */
         if (end == text || number == 0 || number > review->count - review->part_count)
             return false;
         review->items[number - 1].chosen = true;
@@ -191,7 +202,8 @@ static enum fc_exit prompt_for_choice(struct fc_cli *cli, struct fc_review *revi
     return status;
 }
 
-/* Returns whether a chosen section of the rules was skipped because it does not load. */
+/* Deselects the proposals for the federation's rules whose data cannot be loaded. Returns whether
+ * there were any. */
 static bool skip_unloadable(const struct fc_cli *cli, struct fc_review *review)
 {
     bool skipped = false;
@@ -276,6 +288,7 @@ static enum fc_exit save_and_submit(struct fc_cli *cli, const struct input *inpu
     if (status == FC_EXIT_OK && !input->common.records)
         status = fc_outcome_submit(cli, review, &complete);
     if (status == FC_EXIT_OK && !input->common.records) {
+        /* Now rewrite the file without the complete records, or delete it if nothing is left. */
         fc_outcome_drop(cli, review);
         status = fc_outcome_save(cli, path, false, NULL, review, &kept);
         if (status == FC_EXIT_OK && kept == 0 && written > 0)
@@ -335,6 +348,8 @@ static enum fc_exit collect_items(struct fc_cli *cli, const struct input *input,
 
     size_t named = review->count;
     status = fc_review_add_file(cli, path, ledger, review);
+    /* Items of the kind "signature" are existing records, not ones drafted by this run. Those from
+     * the output file must stay in it. */
     for (size_t i = named; i < review->count; i++)
         review->items[i].saved = strcmp(review->items[i].kind, "signature") == 0;
     if (status == FC_EXIT_OK || status == FC_EXIT_MISSING)
@@ -376,7 +391,9 @@ static enum fc_exit choose(struct fc_cli *cli, const struct input *input,
     return FC_EXIT_OK;
 }
 
-/* Refuses a choice that includes an item to which the given terms were not applied. */
+/* Refuses a choice that includes an item to which the given terms were not applied. Terms apply
+ * only to the certificates that this run drafts from an application or as a renewal, and if there
+ * are FILE arguments, only to theirs. */
 static enum fc_exit check_terms(const struct fc_cli *cli, const struct input *input,
                                 const struct fc_review *review)
 {
@@ -400,8 +417,9 @@ static enum fc_exit check_terms(const struct fc_cli *cli, const struct input *in
     return FC_EXIT_OK;
 }
 
-/* Whether a signature by one of the keys would count. Under a charter that the ledger lacks, any
- * key may. */
+/* Whether a signature by one of the keys would count. A decision is signed by the governors of the
+ * charter that it names, and a new charter by both the previous governors and its own. If the
+ * ledger lacks the charter to check against, any key may count. */
 static bool would_count(const struct fc_own_keys *own_keys, const struct fc_ledger *ledger,
                         const struct fc_record *record)
 {
@@ -459,8 +477,10 @@ static enum fc_exit run_review(struct fc_cli *cli, const struct input *input, co
 {
     struct fc_review review = {0};
     bool any_chosen = false, any_complete = false; /* a returned file may already be fully signed */
+    /* With --yes FILE, the file's records are saved for the other governors even if there is
+     * nothing to sign here. */
     bool must_forward = input->yes && input->path_count > 0 && !input->common.records;
-    bool refused = false;
+    bool refused = false; /* the review goes on, but ends in FC_EXIT_REFUSED */
     struct fc_rotation_guard guard = {.ledger = ledger, .from_file = input->common.records != NULL};
 
     /* Build and annotate the list. */
@@ -537,6 +557,7 @@ static enum fc_exit review_all(struct fc_cli *cli, struct input *input)
     if (status == FC_EXIT_OK && !common->records)
         status = fc_review_submit_finished_files(cli, ledger, input->paths, &input->path_count);
 
+    /* If every FILE was simply submitted, stop here, unless an option asks for a review. */
     const bool all_files_submitted = files > 0 && input->path_count == 0;
     const bool wants_review = cli->json || input->yes || input->hash || input->only_count > 0 ||
                               input->member_count > 0 || input->dismiss_count > 0;

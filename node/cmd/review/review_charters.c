@@ -1,5 +1,12 @@
-/* Checks and signs drafts of the next charter in a governor's review. A refused draft is removed
- * from the review and `*refused` is set, so that the other items are still signed. */
+/* Checks and signs drafts of the next charter in a governor's review.
+ *
+ * Replacing the charter is called a rotation, and has two dangers. The new charter lists the
+ * decisions (certificates, revocations and takedowns) that it "carries" over, and all others lapse,
+ * so a draft goes stale when a further decision is made. And two complete successors of one charter
+ * are "rivals", which halt governance. The checks for both are in node/governance/rotation_guard.h.
+ *
+ * A refused draft is removed from the review and `*refused` is set, so that the other items are
+ * still signed. */
 #include "node/cmd/review/internal.h"
 
 #include <inttypes.h>
@@ -26,6 +33,7 @@ static enum fc_exit check_item(struct fc_cli *cli, const struct fc_rotation_guar
                                const struct fc_next_charter *draft)
 {
     struct fc_signature_tally tally = fc_tally_of(draft->record, guard->ledger, NULL);
+    /* The draft became complete only now, by merging the signatures of several copies. */
     if (fc_tally_complete(&tally) && !item->came_complete)
         return fc_rotation_check_merged(cli, guard, draft);
     /* Remember a draft that current governors have signed, for `fedcat charter refresh` and for the
@@ -39,8 +47,9 @@ static enum fc_exit check_item(struct fc_cli *cli, const struct fc_rotation_guar
     return fc_rotation_check_draft(cli, guard, draft);
 }
 
-/* Whether the rotation is over, or the draft omits decisions and the review has one that carries
- * more. */
+/* Whether the draft is obsolete: either its predecessor already has a successor, or it omits
+ * decisions in force while another draft in the review carries more. The second rule does not apply
+ * to a draft that arrived fully signed. */
 static bool is_superseded(const struct fc_review *review, const struct fc_ledger *ledger,
                           const struct fc_review_item *item, const struct fc_next_charter *draft)
 {
@@ -64,7 +73,7 @@ static bool is_superseded(const struct fc_review *review, const struct fc_ledger
 }
 
 enum fc_exit fc_review_check_charters(struct fc_cli *cli, const struct fc_rotation_guard *guard,
-                                      bool signing, struct fc_review *review, bool *refused)
+                                      bool signs_all, struct fc_review *review, bool *refused)
 {
     struct fc_rotation_guard with_pending = *guard;
     struct fc_buf pending = {0};
@@ -80,7 +89,9 @@ enum fc_exit fc_review_check_charters(struct fc_cli *cli, const struct fc_rotati
         bool superseded = !item->named && is_superseded(review, guard->ledger, item, &draft);
         status = superseded ? FC_EXIT_REFUSED : check_item(cli, &with_pending, item, &draft);
         if (status == FC_EXIT_REFUSED) {
-            *refused = *refused || item->named || item->chosen || (signing && !superseded);
+            /* Removing a draft is a failure only if the governor asked for it: by naming its file,
+             * by choosing it, or by signing everything while it is not obsolete. */
+            *refused = *refused || item->named || item->chosen || (signs_all && !superseded);
             fc_review_remove(review, i);
             status = FC_EXIT_OK;
         }
@@ -111,6 +122,7 @@ enum fc_exit fc_review_sign_charters(struct fc_cli *cli, const struct fc_rotatio
                                      const struct fc_signing *signing, struct fc_review *review,
                                      bool *refused)
 {
+    /* Check again, because the decisions that were just signed may be complete now. */
     enum fc_exit status = fc_review_check_charters(cli, guard, false, review, refused);
     bool has_complete_charter = false;
     for (size_t i = 0; i < review->count; i++)
@@ -118,6 +130,7 @@ enum fc_exit fc_review_sign_charters(struct fc_cli *cli, const struct fc_rotatio
             has_complete_charter =
                 fc_next_charter_complete(&review->items[i].parsed, guard->ledger);
 
+    /* Once one draft is complete, signing another could create a rival. */
     for (size_t i = 0; i < review->count && status == FC_EXIT_OK; i++) {
         struct fc_review_item *item = &review->items[i];
         if (!item->chosen || item->parsed.type != FC_RECORD_CHARTER)

@@ -1,4 +1,5 @@
-/* Declining in `review`, and showing who has declined (node/state/pending/declines.h). */
+/* Declining in `review`, and showing who has declined. A decline (node/state/pending/declines.h) is
+ * a governor's signed refusal of an item, with a reason. */
 #include "node/cmd/review/internal.h"
 
 #include <stdlib.h>

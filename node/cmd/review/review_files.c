@@ -50,11 +50,12 @@ enum fc_exit fc_review_sign_founding(struct fc_cli *cli, const struct fc_governa
     enum fc_exit status = ask.status;
     fc_ask_finish(&ask);
     if (yes)
-        return fc_governance_cosign(cli, input, path, 0);
+        return fc_governance_cosign(cli, input, path, 0); /* 0: sign records of every type */
     fc_cli_warn(cli, "%s was not signed: give your --key, and answer yes or add --yes", path);
     return status;
 }
 
+/* A recovery is a certificate that the participant's recovery key signed; `r` counts these. */
 static bool is_recovery(const struct fc_record *record)
 {
     struct fc_certificate certificate;

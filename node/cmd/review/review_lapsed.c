@@ -1,6 +1,11 @@
-/* Lapsed decisions in a governor's review: complete ones that a rotation left out, and partly
- * signed ones that name an earlier charter. Each is offered as a new record under the charter in
- * force. The partly signed ones are kept in HOME/lapsed.fcr until they are signed or dismissed. */
+/* Lapsed decisions in a governor's review. A decision (a certificate, revocation or takedown) names
+ * the charter under which it was signed. When that charter is replaced, the decision lapses unless
+ * the new one carries it over.
+ *
+ * There are two kinds. Complete decisions that were left out are still in the ledger. Partly signed
+ * ("unfinished") ones are not, so they are kept in HOME/lapsed.fcr until they are signed or
+ * dismissed. Both are "reissued": offered as a new, unsigned record under the charter in force,
+ * with the old record in the item's `lapsed`. */
 #include "node/cmd/review/internal.h"
 
 #include <inttypes.h>
@@ -114,6 +119,9 @@ static bool is_being_decided(const struct fc_review *review, const struct fc_has
     return false;
 }
 
+/* Removes the certificates that this run drafted for participants with such a pending decision,
+ * because a newer certificate would end a revocation. Records that already exist (the kind
+ * "signature") stay. */
 static void hold_back_certificates(struct fc_cli *cli, struct fc_review *review)
 {
     for (size_t i = review->count; i-- > 0;) {

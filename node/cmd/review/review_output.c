@@ -101,6 +101,7 @@ static void put_participant(struct fc_json *json, const struct fc_ledger *ledger
     fc_json_end(json);
 }
 
+/* Takedown records also encode the governors' rules, such as blocks. Returns which one this is. */
 static const char *takedown_action(const struct fc_takedown *takedown)
 {
     static const char *const actions[] = {[FC_RULE_BLOCK] = "block",
@@ -122,6 +123,7 @@ static void put_action(struct fc_json *json, const struct fc_ledger *ledger,
     struct fc_takedown takedown;
     if (record->type == FC_RECORD_CERTIFICATE &&
         fc_certificate_parse(record, &certificate) == FC_OK) {
+        /* `g` numbers the certificates that the governors issue to a participant, from 1. */
         if (item->readmits)
             action = "readmit";
         else
