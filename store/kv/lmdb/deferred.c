@@ -24,7 +24,9 @@ bool fc_lmdb_deferred_view(struct fc_lmdb_deferred *deferred, uint64_t in_file,
         *view = deferred->view;
         fc_overlay_retain(view->overlay);
     }
-    /* The file is ahead of an overlay only between the commit of its flush and its removal. */
+    /* The number is that of the file's commit under the overlay, plus the deferred commits. This
+     * also holds for a snapshot that is ahead of the overlay: that happens only between a flush and
+     * the overlay's removal, when both have the same rows. */
     uint32_t commits = deferred->view.commit;
     *number = deferred->offset + (commits > 0 ? deferred->in_file + commits : in_file);
     pthread_mutex_unlock(&deferred->mutex);
@@ -58,6 +60,8 @@ void fc_lmdb_deferred_flushed(struct fc_lmdb_deferred *deferred, uint32_t commit
 {
     struct fc_overlay_view view = deferred->view;
     pthread_mutex_lock(&deferred->mutex);
+    /* Keep our numbering continuous. For example, if five deferred commits became one in the file,
+     * the offset grows by four. */
     if (view.commit > 0) {
         deferred->in_file += commits;
         deferred->offset += view.commit - commits;

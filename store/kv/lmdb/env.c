@@ -1,5 +1,7 @@
-/* Opening and closing the LMDB environment, including the replay of the journal after a crash.
- * recovery.h decides what is replayed. */
+/* Opening and closing the LMDB environment, including the replay of the journal after a crash. The
+ * replay starts from the base, an earlier commit that is complete on disk; a commit's `head` is its
+ * header in the data file. journal.h explains the base and the file's mark, and recovery.h decides
+ * what is replayed. */
 #include <assert.h>
 #include <errno.h>
 #include <stdlib.h>
@@ -108,7 +110,7 @@ static enum fc_err create_data_file(struct lmdb *lmdb)
     mdb_env_close(lmdb->env);
     lmdb->env = NULL;
     if (!err)
-        err = fc_lmdb_publish(lmdb->dir);
+        err = fc_lmdb_publish(lmdb->dir); /* renames the draft into place */
     if (err == FC_E_IO && fc_lmdb_is_full(lmdb->dir))
         err = FC_E_FULL;
     if (err)
@@ -251,6 +253,7 @@ static enum fc_err replay_into_overlay(struct lmdb *lmdb, MDB_txn *base, struct 
 static enum fc_err open_unreplayed(struct lmdb *lmdb, const struct fc_lmdb_recovery *recovery)
 {
     MDB_txn *base = NULL;
+    /* Undo the partial replay, by rolling the file back to its base again. */
     enum fc_err err = fc_lmdb_pages_return(recovery->fd, recovery->journal.base.head, true);
     if (!err)
         err = open_base(lmdb, recovery);

@@ -75,6 +75,9 @@ enum fc_err fc_lmdb_flush_or_replay(struct lmdb *lmdb)
     return !err && lmdb->unreplayed ? FC_E_FULL : err;
 }
 
+/* Deferring starts once the allowance of direct commits is used up. It is off during a rewrite
+ * (`written`), while a crash's journal awaits its replay, and when the overlay or the map is nearly
+ * full. */
 bool fc_lmdb_can_defer(const struct lmdb *lmdb)
 {
     const struct fc_overlay *overlay = lmdb->deferred.view.overlay;
