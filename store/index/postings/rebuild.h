@@ -1,5 +1,7 @@
-/* Rebuilds the search index from the entries, in steps. A renewal is an online rebuild, which fills
- * a second index while the first serves queries.
+/* Rebuilds the search index from the entries, in steps. There are two kinds of rebuild. A stale
+ * index is cleared and refilled in place, and searches are refused meanwhile. A healthy one gets a
+ * "renewal": a second index is filled while the first serves queries, and then replaces it. The
+ * functions with "build" in their names advance whichever is under way.
  *
  * These functions open their own transactions, so none may be open. They return FC_E_ARG if the
  * replica has no index. After a store error they may be called again. */

@@ -1,7 +1,14 @@
-/* Incremental index rebuild: the old rows are deleted, then all feeds' entries are indexed in
- * batches. Each feed's generation is current from the start and has a mark up to which it is
- * indexed; entries above the mark are pending, as in a full sync, and otherwise handled normally.
- * So entries may be added, changed and deleted between batches, and no final step is needed. */
+/* Incremental index rebuild: the old rows are deleted, then all feeds' entries are indexed
+ * ("filling"). A step, or batch, is one transaction. It is divided into slices, between which the
+ * time is checked.
+ *
+ * Each feed's generation (its stored copy) is indexed in order of key hash, and its row records how
+ * far, in `upto`. Changes to entries up to there update the index as usual, and later entries are
+ * picked up when the rebuild reaches them. So entries may be added, changed and deleted between
+ * steps, and no catching up is needed at the end.
+ *
+ * Most of a document's rows are written at once. Its words and name are "held" in memory with those
+ * of many others, then sorted and written together; see struct filler. */
 #include <stdatomic.h>
 #include <stdlib.h>
 
@@ -32,12 +39,15 @@ static uint32_t next_slice(struct fc_fill_step *step)
 
 /* -- clearing ---------------------------------------------------------------------------------- */
 
-/* When the active index is rebuilt in place, there is no second one in the table. */
+/* Whether this is the active index (FC_INDEX_ASKED) being rebuilt in place. There is then no second
+ * one in the table. */
 static bool owns_table(const struct fc_index *index)
 {
     return index->role == FC_INDEX_ASKED && !index->other_side;
 }
 
+/* Of two indexes, the one on the "other side" has a prefix byte that sorts after all plain keys. A
+ * scan of the plain one must stop there. */
 static bool belongs_to_other_index(const struct fc_index *index, struct fc_span key)
 {
     return index->role != FC_INDEX_ASKED && !index->other_side &&
@@ -47,6 +57,7 @@ static bool belongs_to_other_index(const struct fc_index *index, struct fc_span 
 /* Clearing the whole table is much faster than deleting rows, but cannot be done in short steps. */
 enum { LONG_STEP_ROWS = 1024 * 1024 };
 
+/* Deletes up to `rows_max` of the index's rows, but not the INFO row with its metadata. */
 static enum fc_err clear_rows(struct fc_index *index, uint32_t rows_max, bool *more)
 {
     struct fc_kv_scan scan = fc_kv_scan(index->txn, FC_TABLE_INDEX, (struct fc_span){0});
@@ -82,6 +93,7 @@ enum fc_err fc_index_clear(struct fc_index *index, struct fc_fill_step *step, bo
 
 enum fc_err fc_index_fill_begin(struct fc_index *index, uint64_t epoch)
 {
+    /* Start from an empty index that is not stale, so that it receives updates. */
     enum fc_err err = fc_index_reset(index, epoch, true);
     index->filling = true;
     return err;
@@ -270,7 +282,8 @@ static enum fc_err purge_and_complete(struct fc_index *index, uint32_t rows)
     return FC_OK;
 }
 
-/* Sorting on the caller's thread is the longest step, so fewer documents are held then. */
+/* If another thread sorts (`is_timed`), the limit is scaled up, by default to a whole chunk.
+ * Sorting on the caller's thread is the longest step, so fewer documents are held then. */
 static bool has_buffered_enough(const struct fc_index *index, const struct filler *filler)
 {
     uint32_t held_max =
@@ -307,6 +320,8 @@ static enum fc_err buffer_entries(struct fc_index *index, struct filler *filler,
         return FC_OK;
     }
 
+    /* Nothing is held. If no entries are left either, spend the rest of the step on the final
+     * purge. */
     for (; all_indexed && err == FC_OK && index->filling && slice > 0; slice = next_slice(step))
         err = purge_and_complete(index, slice);
     return err;
@@ -385,6 +400,7 @@ enum fc_err fc_index_fill(struct fc_index *index, struct fc_fill_step *step)
 {
     struct filler *filler;
     enum fc_err err = get_or_create_filler(index, &filler);
+    /* `filler_ahead` makes an abort discard the buffers, which would no longer match the store. */
     index->changed = index->filler_ahead = true;
     if (err == FC_OK) {
         if (step->has_time)

@@ -46,6 +46,7 @@ static enum fc_err first_tail(struct fc_txn *txn, struct fc_index_key *key, uint
     *chunk = UINT32_MAX;
     if (!fc_kv_scan_next(&scan))
         return fc_kv_scan_end(&scan);
+    /* The key is a byte for the kind of row, two for the chunk, one for the tier, and the word. */
     if (scan.key.len > 4) {
         *key = fc_tail_postings_key(scan.key);
         *chunk = (uint32_t)key->b[1] << 8 | key->b[2];
@@ -113,6 +114,7 @@ enum fc_err fc_tail_patch(struct fc_index *index, struct fc_span key, struct fc_
         return fc_index_row_put(index, &tail_key, fc_buf_span(&index->value));
     }
 
+    /* Otherwise rewrite the main row, which absorbs any tail. */
     if (tail.len > 0)
         err = patch_row_and_tail(index, row, tail, change);
     else

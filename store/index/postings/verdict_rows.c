@@ -43,6 +43,7 @@ enum fc_err fc_verdict_rows_forget(struct fc_index *index, uint32_t generation,
     uint32_t doc = 0;
     index->part_changes++;
     enum fc_err err = fc_index_doc_find(index->txn, generation, &main_key_hash, &doc);
+    /* Its verdict is not known here, so remove the document from every set. */
     for (unsigned set = 1; set <= FC_VERDICT_SETS && err == FC_OK; set++) {
         struct fc_index_key key =
             fc_verdict_key_chunk(fc_verdict_key_set(set), doc >> FC_DOCS_CHUNK_BITS);
@@ -51,6 +52,8 @@ enum fc_err fc_verdict_rows_forget(struct fc_index *index, uint32_t generation,
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
+/* Removes documents of one chunk from the generation's violation rows. It first lists the kinds of
+ * violation that have a row for the chunk, and then updates each. */
 static enum fc_err purge_violations(struct fc_index *index, uint32_t generation,
                                     const uint32_t *docs, size_t count)
 {

@@ -1,8 +1,9 @@
-/* The index rows that hold verdicts (store/derived/rules), as sets of documents. A document's
- * content never changes, so an update needs no invalidation: its new document is in no set. The
- * index only removes from these rows.
+/* The index rows that hold verdicts (store/derived/rules), as sets of documents, with one row for
+ * each chunk of 65,536 document numbers. An updated entry needs no invalidation: it gets a new
+ * document number, which is in no set. The validator adds documents to these rows; the index only
+ * removes them. The keys and values are:
  *
- * 'J' 0 -> the stamp of the rules and the program that the other rows were made with
+ * 'J' 0 -> the stamp: a hash of the rules and the program that made the other rows
  * 'J' 1 verdict chunk -> documents
  * 'J' 2 generation, kind of violation, chunk -> documents */
 #ifndef FC_STORE_INDEX_POSTINGS_VERDICT_ROWS_H
