@@ -1,5 +1,10 @@
-/* A large dataset is taken down with one record for each of its parts, because earlier releases
- * need them. Governors see and sign them as one decision. */
+/* A dataset that is too large for one entry continues in further entries, its "parts". It is taken
+ * down with one record for each part, because earlier releases need them, but governors see and
+ * sign these as one decision.
+ *
+ * To that end, the parts' items are moved to the end of the review's list (the last
+ * `review->part_count` items), which is not shown. Each has the id of its dataset's item in
+ * `shown_with`. */
 #include <stdlib.h>
 
 #include "node/cmd/review/internal.h"
@@ -8,8 +13,9 @@
 #include "store/core/record/part.h"
 #include "store/core/record/rule.h"
 
-/* Parses a takedown or block. Returns false for other items, including lapsed ones, lifts and rules
- * that are not about an entry. */
+/* Parses a takedown of one content, or a block of all versions of a key. A block is a takedown
+ * whose reason encodes a rule. Returns false for other items, including lapsed ones, lifts of
+ * blocks, and rules that are not about an entry. */
 static bool read_takedown(const struct fc_review_item *item, struct fc_takedown *takedown,
                           struct fc_rule *rule)
 {
@@ -45,6 +51,8 @@ static struct fc_review_item *find_dataset_item(struct fc_review *review,
     return NULL;
 }
 
+/* Links the item to its dataset's if it takes down a part. A takedown has only the hash of the
+ * entry's key, so the node is asked for the key. */
 static void mark_if_part(struct fc_client *client, struct fc_review *review,
                          struct fc_review_item *item)
 {
@@ -110,6 +118,8 @@ void fc_review_choose_parts(struct fc_review *review)
     for (size_t i = review->count - review->part_count; i < review->count; i++) {
         struct fc_review_item *part = &review->items[i];
         const struct fc_review_item *shown = shown_item_of(review, part);
+        /* A part follows a dataset that was chosen or declined. Otherwise it keeps its own
+         * choice. */
         if (shown->chosen || shown->declined_here)
             part->chosen = shown->chosen;
     }

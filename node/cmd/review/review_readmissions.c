@@ -36,6 +36,8 @@ void fc_review_skip_readmissions(const struct fc_cli *cli, struct fc_review *rev
 {
     for (size_t i = 0; i < review->count; i++) {
         struct fc_review_item *item = &review->items[i];
+        /* Skip a readmission that would be signed or submitted, unless the user passed it in a FILE
+         * with all its signatures. */
         const bool was_passed_complete = item->named && item->came_complete;
         const bool would_proceed = item->chosen || item->tally.have >= item->tally.need;
         if (!item->readmits || was_passed_complete || !would_proceed)

@@ -21,8 +21,9 @@ static const char *copy_file_name(struct fc_validate_data *data, const char *fil
     return name;
 }
 
-/* Adds JSON-LD that begins on `line` of the file. If it was `encoded`, as in a JWT, all of it
- * counts as being on that line. `odds` holds the parser's diagnostics. */
+/* Adds JSON-LD that begins on `line` of the file, and converts the parser's line numbers to the
+ * file's. If the text was `encoded`, as in a JWT, all of it counts as being on that line. The
+ * catalogue's `odds` are the parser's diagnostics. */
 static enum fc_err add_json(struct fc_validate_data *data, const char *base, struct fc_span text,
                             unsigned line, bool encoded)
 {
@@ -41,6 +42,8 @@ static enum fc_err add_json(struct fc_validate_data *data, const char *base, str
     return err;
 }
 
+/* Adds a document as `publish` would read it. It may hold several JSON-LD texts: its own, and the
+ * payload of each JWT in it. */
 static enum fc_err add_document(struct fc_validate_data *data, const char *base,
                                 const struct fc_validate_unit *unit)
 {
@@ -93,12 +96,14 @@ enum fc_err fc_validate_data_add(struct fc_validate_data *data,
         fc_rdf_say(&data->error, 0, 0, "the file is empty");
         return FC_E_FORMAT;
     }
+    /* A unit with a line is a single document; one without is a whole file. */
     if (unit->line > 0)
         err = add_document(data, reading->base, unit);
     else
         err = fc_catalogue_file_add(&data->catalogue, &file, &reading->format, &data->error);
     if (err == FC_OK || err == FC_E_NOMEM)
         return err;
+    /* This sets the message only if the parser has left none. */
     fc_rdf_say(&data->error, 0, 0, "%s",
                err == FC_E_ARG
                    ? "cannot detect the format from the file's name or content: specify --format"
@@ -128,7 +133,8 @@ void fc_validate_data_notices(const struct fc_validate_data *data,
 {
     const struct fc_catalogue *catalogue = &data->catalogue;
     fc_validate_diagnostics(outcome, &catalogue->odds);
-    /* The files of an archive have a diagnostic of their own. */
+    /* `unread_files` counts both a table's rows and an archive's files. The latter have a
+     * diagnostic (in `odds`), and so were reported above. */
     if (catalogue->unread_files > 0 && catalogue->odds.kept[FC_RDF_DIAGNOSTIC_UNREAD][0].count == 0)
         fc_validate_notice(outcome, FC_VALIDATE_UNREADABLE,
                            "%s: rows that cannot be read, and were not checked: %" PRIu64,

@@ -9,7 +9,8 @@
 
 enum { KINDS_SHOWN = 10 };
 
-/* Appends the text by which findings are grouped, and a NUL. */
+/* Appends the text by which findings are grouped, and a NUL. It has the severity, the class and the
+ * remedy. If the remedy does not name the property, the problem is used instead. */
 static void put_kind(struct fc_buf *out, const struct fc_violation *violation)
 {
     fc_buf_text(out, fc_violation_severity_name(violation->severity));

@@ -156,6 +156,7 @@ static enum fc_err read_path(struct fc_validate_inputs *inputs, const char *path
     struct stat status;
     if (strcmp(path, "-") != 0 && stat(path, &status) == 0 && S_ISDIR(status.st_mode))
         return read_folder(inputs, path, level);
+    /* A file named on the command line is read whatever its extension. */
     if (level == 0 || is_input(path))
         return read_file(inputs, path);
     inputs->skipped++;

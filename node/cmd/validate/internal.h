@@ -23,14 +23,14 @@ void fc_validate_turtle_end(struct fc_buf *out, bool conforms);
 
 /* -- with_rules.c ------------------------------------------------------------------------------ */
 
-/* Validates one unit against the federation's rules. `judge` belongs to the calling thread. */
-void fc_validate_unit_with_rules(struct fc_document_validator *judge,
+/* Validates one unit against the federation's rules. `validator` belongs to the calling thread. */
+void fc_validate_unit_with_rules(struct fc_document_validator *validator,
                                  const struct fc_validate_read_options *reading,
                                  const struct fc_validate_unit *unit,
                                  struct fc_validate_outcome *outcome);
 
 /* The same for a catalogue that was read already. */
-void fc_validate_with_rules(struct fc_document_validator *judge, struct fc_validate_data *data,
+void fc_validate_with_rules(struct fc_document_validator *validator, struct fc_validate_data *data,
                             struct fc_validate_outcome *outcome);
 
 /* -- with_shapes.c ----------------------------------------------------------------------------- */

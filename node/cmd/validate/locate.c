@@ -31,6 +31,8 @@ static fc_rdf_id find_value(const struct search *search, fc_rdf_id node, uint64_
     return found;
 }
 
+/* Whether the node has the violation's class, or both have none. The class is a short name such as
+ * "dcat:Distribution", so only its local part is compared with the end of the IRI. */
 static bool has_focus_class(const struct search *search, fc_rdf_id node)
 {
     const char *name = search->violation->focus_class;
@@ -44,6 +46,8 @@ static bool has_focus_class(const struct search *search, fc_rdf_id node)
            fc_span_eq(fc_span(iri.data + iri.len - local.len, local.len), local);
 }
 
+/* Whether the node could be the violation's blank focus node. It must have the same class, and the
+ * same number of values (for min_count and the like) or else the offending value. */
 static bool matches_violation(const struct search *search, fc_rdf_id node)
 {
     uint64_t values;
@@ -80,12 +84,15 @@ struct fc_rdf_location fc_validate_locate(const struct fc_validate_data *data, f
     struct fc_rdf_triple triple = {FC_RDF_NONE, FC_RDF_NONE, FC_RDF_NONE};
     uint64_t values;
     search.property = violation->path ? fc_rdf_find_iri(rdf, violation->path) : FC_RDF_NONE;
+    /* A blank focus node has no name. Search with increasing depth, to find the nearest match. */
     if (violation->focus)
         triple.s = fc_rdf_find_iri(rdf, violation->focus);
     else if (entry != FC_RDF_NONE)
         for (unsigned depth = 1; depth <= DEPTH_MAX && triple.s == FC_RDF_NONE; depth++)
             triple.s = find_blank(&search, entry, depth);
 
+    /* Point at the offending value. A missing value (min_count) has no line, so point at the focus
+     * node then, or at the entry if that was not found. */
     if (triple.s == FC_RDF_NONE)
         triple.s = entry;
     else if (strcmp(violation->code, "min_count") != 0)

@@ -1,5 +1,7 @@
-/* Finds the input line of a violation that was found in an entry's document, not in the input's
- * graph. */
+/* Finds the input line of a violation of the federation's rules. Those are checked on each entry's
+ * document, not on the input's graph, so the violation has only strings. This maps them back to a
+ * statement in that graph, whose line is known. The "focus node" is SHACL's term for the node at
+ * fault. */
 #ifndef FC_NODE_CMD_VALIDATE_LOCATE_H
 #define FC_NODE_CMD_VALIDATE_LOCATE_H
 

@@ -83,7 +83,8 @@ void fc_validate_diagnostics(struct fc_validate_outcome *outcome,
 {
     uint64_t more = 0;
     for (enum fc_rdf_diagnostic_kind kind = 0; kind < FC_RDF_DIAGNOSTIC_KINDS; kind++) {
-        /* An invalid date is kept as it is: judging it is up to the shapes. */
+        /* An invalid date is kept as it is, for the shapes to judge. The other two kinds are about
+         * input that was deliberately not read, such as an archive's unrelated files. */
         if (kind == FC_RDF_DIAGNOSTIC_DATE || kind == FC_RDF_DIAGNOSTIC_SKIPPED ||
             kind == FC_RDF_DIAGNOSTIC_LEFT_OUT)
             continue;

@@ -1,5 +1,6 @@
-/* What validating one unit gave: findings and notices. A worker thread collects them for the
- * report; on the report's own thread they can go there at once. */
+/* The result of validating one unit of input. A "finding" is a constraint that the data breaks; a
+ * "notice" says that something could not be read or checked. A worker thread collects them for the
+ * report; on the report's own thread, findings can be printed at once. */
 #ifndef FC_NODE_CMD_VALIDATE_OUTCOME_H
 #define FC_NODE_CMD_VALIDATE_OUTCOME_H
 
