@@ -70,6 +70,8 @@ static bool needs_journal(const struct fc_lmdb_recovery *recovery, uint64_t newe
            (recovery->mark == FC_JOURNAL_NONE && journal_covers(&recovery->journal, newest));
 }
 
+/* Restores the header of the journal's base, the commit from which its intact records are then
+ * replayed. */
 static enum fc_err roll_back_to_base(struct fc_lmdb_recovery *recovery)
 {
     enum fc_err err = fc_lmdb_recovery_mark(recovery);
@@ -112,6 +114,7 @@ static void report_lost_changes(const struct fc_journal_left *journal,
     for (uint32_t i = 0; i < FC_JOURNAL_COMMITS_MAX && damage->lost_change; i++) {
         struct fc_span changes = fc_buf_span(&journal->changes[i]);
         struct fc_journal_change change;
+        /* Element i holds commit base + i + 1. Skip the commits that are kept. */
         if (journal->base.number + i < damage->kept)
             continue;
         while (fc_journal_change_take(&changes, &change) && change.table < FC_TABLE_COUNT)

@@ -207,6 +207,8 @@ enum fc_err fc_lmdb_commit(struct fc_txn *base)
     }
 
     fc_lmdb_close_cursors(txn);
+    /* `changes` stays empty without a journal. If it has overflowed (`failed`), the journal must
+     * still be told, to prepare for a commit that bypasses it. */
     bool uses_journal = txn->write && (changes->len > 0 || changes->failed);
     int rc = uses_journal ? commit_journaled(txn) : mdb_txn_commit(txn->txn);
     if (rc)
