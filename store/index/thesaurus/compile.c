@@ -54,7 +54,8 @@ struct concept
     bool specific, general;
 };
 
-/* A word or phrase of a concept. struct fc_concept_word explains the flags. */
+/* A word or phrase of a concept. It is `loose` if it is ambiguous or merely `related`, and a
+ * `variant` if an earlier word of the concept has the same index terms. */
 struct word {
     uint64_t hash, terms; /* the hashes of its stems, and of its index terms */
     uint32_t text, concept, language, line;
@@ -201,12 +202,16 @@ static void add_word(struct table *table, struct concept *concept, int language,
     }
 
     add_forms(table, language, text);
+    /* Register each two neighbouring words of a phrase, so that the index records them as a pair
+     * wherever a text has them (pairs.h). */
     for (size_t i = 1; i < stems.words; i++)
         add_pair(table, fc_pair(language, stems.halves[i - 1], stems.halves[i]));
 
     uint64_t terms_hash = fc_concept_hash(fc_span(terms.text, terms.len));
     uint64_t hash = fc_concept_hash(fc_span(stems.text, stems.len));
-    /* Compare it with the concept's earlier words that have the same language and index terms. */
+    /* If an earlier word of the concept has the same language and index terms, this one finds no
+     * further documents. It is kept as a variant, only to recognise it in queries. Even that is
+     * skipped for a related word, and for a phrase with the same stems. */
     bool variant = false;
     for (uint32_t i = concept->first; i < table->word_count; i++) {
         const struct word *other = &table->words[i];
@@ -237,6 +242,7 @@ static void add_word(struct table *table, struct concept *concept, int language,
 
 /* -- files ------------------------------------------------------------------------------------- */
 
+/* The stop words are written as a pseudo-concept with this name. */
 static bool is_stop_word_list(const struct table *table, const struct concept *concept)
 {
     return fc_span_eq(text_of(table, concept->name), fc_span_str("small words"));
@@ -349,7 +355,8 @@ static bool equal_when_folded(struct fc_span a, struct fc_span b)
                       fc_span(other, fc_fold(b, other, sizeof other)));
 }
 
-/* Within a language, a word may belong to two concepts only if both mark it as ambiguous. */
+/* Within a language, a word may belong to two concepts only if both mark it as ambiguous. Variants
+ * and related words are exempt, and a specific concept may repeat an ordinary one's word. */
 static void check_ambiguity(struct table *table, const struct word *word, const struct word *other)
 {
     char text[2 * UINT8_MAX];
@@ -453,6 +460,7 @@ static void put_concept(struct table *table, const struct concept *concept, stru
     put_number(out, concept->name, 3);
     put_number(out, concept->first, 3);
     put_number(out, concept->count, 1);
+    /* The number of the concept's file is its subject field. */
     put_number(out, concept->file | flags, 1);
     put_links(table, concept, concept->see, FC_CONCEPT_NEAR_MAX, out);
     put_links(table, concept, concept->broader, 1, out);
@@ -540,7 +548,8 @@ static void add_all_names(struct name_set *names)
         add_names(names, fc_value_names(i));
 }
 
-/* Appends the hash set of names, and returns its number of slots. */
+/* Appends the hash set of the names of countries, themes, languages and kinds, and returns its
+ * number of slots. The first pass only counts them. */
 static uint32_t write_names(struct fc_buf *out)
 {
     struct name_set names = {0};
@@ -571,6 +580,8 @@ static void put_texts(struct table *table, struct fc_buf *out)
     fc_buf_finish(&texts);
 }
 
+/* Appends all sections, in the order of table.h. `counts` gets the number of rows in each, except
+ * the last, FC_CONCEPTS_TEXTS. */
 static void put_table(struct table *table, struct fc_buf *out, uint32_t counts[FC_CONCEPTS_TEXTS])
 {
     struct fc_buf texts = {0}, forms = {0}, stop_words = {0};

@@ -133,6 +133,8 @@ bool fc_concept_find(struct fc_stemmer *stemmer, int language, struct fc_span st
     uint32_t slots = count_of(FC_CONCEPTS_STEMS), first = fc_concept_slot(hash, slots);
     for (;;) {
         const uint8_t *row = row_of(FC_CONCEPTS_STEMS, (first + *at) % slots);
+        /* A slot holds a word's index plus 1, or 0 if it is free. `*at` counts the slots probed so
+         * far. */
         uint32_t word = fc_concept_read_be24(row);
         if (word == 0)
             return false;

@@ -1,6 +1,8 @@
-/* Word pairs, which let the index match the thesaurus's phrases without storing word positions.
- * Two neighbouring words are indexed as a pair only if they begin like two neighbours in a phrase
- * of that language. Comparing beginnings covers inflections without stemming. */
+/* Word pairs, which let the index match the thesaurus's phrases without storing word positions. Two
+ * neighbouring words are indexed as a pair only if they begin like two neighbours in a phrase of
+ * that language. For "air quality", the pair is "air" and "qua", and each is called a half.
+ * Comparing beginnings covers inflections without stemming. The pairs of all phrases are kept in a
+ * Bloom filter for each language. */
 #ifndef FC_STORE_INDEX_THESAURUS_PAIRS_H
 #define FC_STORE_INDEX_THESAURUS_PAIRS_H
 

@@ -19,6 +19,8 @@ static bool add_stem(struct fc_phrase_stems *out, struct fc_span stem)
     return true;
 }
 
+/* A stem is too ambiguous if it has fewer than three letters, or has three and has lost at least
+ * two. */
 static bool is_ambiguous_stem(struct fc_span stem, struct fc_span word)
 {
     enum { SHORT_STEM = 3, LETTERS_LOST = 2 };
