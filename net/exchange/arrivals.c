@@ -1,3 +1,10 @@
+/* The replica appends each accepted record or head to its arrival log. This file reads the log from
+ * `core->seen_index` on, and reports each new row. The log's epoch changes after a restore or
+ * repair, which invalidates all positions in it.
+ *
+ * Each session has two positions in this log: `pushed` is the last arrival that the broadcast
+ * module has dealt with for that peer, and `told` is where the range in the next message to it
+ * starts (net/session/cursor.h). */
 #include "net/exchange/arrivals.h"
 
 #include <stdlib.h>
@@ -38,6 +45,8 @@ static bool grow_relay_table(struct fc_core *core)
 static bool may_relay(struct fc_core *core, const struct fc_hash *participant)
 {
     struct fc_relayed *slot;
+    /* Find the participant's slot, or take over an idle one. If another participant is using it,
+     * grow the table and try again. */
     for (;;) {
         if (core->relayed_cap == 0 && !grow_relay_table(core)) {
             core->err = FC_E_NOMEM;
@@ -71,6 +80,7 @@ static enum fc_err collect_arrival(void *ctx, const struct fc_arrival *arrival)
     return FC_OK;
 }
 
+/* Whether the arrival is a rule that ends the block of an entry. */
 static bool is_lift(const struct fc_core *core, const struct fc_arrival *arrival)
 {
     struct fc_rule rule;
@@ -99,6 +109,8 @@ static void report_arrival(struct fc_core *core, const struct fc_pending_source 
         observer->accepted(observer->ctx, key, arrival);
     if (arrival->type == FC_RECORD_REVOCATION || arrival->type == FC_RECORD_CERTIFICATE)
         fc_best_head_review(core, arrival);
+    /* These may make records acceptable that were declined. A charter or its carry list also starts
+     * a comparison with the peers that had them. */
     if (arrival->type == FC_RECORD_CHARTER || arrival->type == FC_RECORD_CARRY ||
         arrival->type == FC_RECORD_CERTIFICATE)
         fc_declined_forget(core, arrival->type != FC_RECORD_CERTIFICATE);
@@ -117,12 +129,13 @@ static void report_arrival(struct fc_core *core, const struct fc_pending_source 
     enum fc_spread_way way = pushed ? FC_SPREAD_PUSHED : FC_SPREAD_FETCHED;
     if (own)
         way = FC_SPREAD_OWN;
-    core->telling = arrival->index;
+    core->telling = arrival->index; /* read by the module's callbacks */
     if (relayed)
         core->spread_ops->on_accepted(core->spread, arrival, way, key, pushed ? from->tag : 0,
                                       core->now_us);
 
-    /* A spread module takes a peer with a higher version to be up to date: use the cursor too. */
+    /* The broadcast module skips a peer that has a higher version. If this head may be better all
+     * the same, every peer is shown a gap. */
     bool by_cursor = fc_best_head_may_replace_newer(core, arrival);
     for (uint32_t i = 0; i < core->session_count; i++) {
         struct fc_session *session = core->sessions[i];

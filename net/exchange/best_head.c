@@ -26,6 +26,8 @@ static bool may_readmit(const struct fc_ledger *ledger, const struct fc_certific
     /* Only the governors' later certificates can: not the first (g = 1), nor a recovery (r > 0). */
     if (certificate->g == 1 || certificate->r != 0)
         return false;
+    /* Look for an earlier revocation or recovery of the same participant. `g` is the serial number
+     * of the governors' certificate that each refers to. */
     size_t count = fc_ledger_record_count(ledger);
     for (size_t i = 0; i < count; i++) {
         const struct fc_held *held = fc_ledger_record_at(ledger, i);
@@ -59,7 +61,7 @@ void fc_best_head_review(struct fc_core *core, const struct fc_arrival *arrival)
     fc_history_finish(&core->history);
     core->freezes++;
     for (uint32_t i = 0; i < core->session_count; i++) {
-        core->sessions[i]->sync.audit = true;
+        core->sessions[i]->sync.audit = true; /* requests a full comparison */
         fc_session_wake(core->sessions[i]);
     }
 }
@@ -104,8 +106,9 @@ bool fc_best_head_may_be_better(struct fc_core *core, const struct fc_participan
         (struct fc_frozen_head){feed.version, fc_frozen_names(&freeze, &feed.head_hash)});
 }
 
-/* The last version up to `before` that `after` is based on: a later incarnation keeps those up to
- * its floor. */
+/* Returns the last version up to `before` that is still part of the feed at `after`. A new
+ * incarnation keeps the sequence numbers up to its certificate's `floor`. For example, moving from
+ * 1.9 to 2.8 with a floor of 7 keeps 1.7. */
 static fc_version last_surviving_version(const struct fc_ledger *ledger,
                                          const struct fc_hash *participant, fc_version before,
                                          fc_version after)

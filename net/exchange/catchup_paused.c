@@ -19,7 +19,7 @@ static void drop_oldest(struct fc_core *core)
 {
     fc_load_abort(core->paused->load);
     remove_at(core, 0);
-    core->tidy_due = true;
+    core->tidy_due = true; /* its rows must be purged */
 }
 
 static bool ensure_list(struct fc_core *core)
@@ -71,6 +71,9 @@ void fc_paused_restore(struct fc_core *core)
     (void)fc_core_store_failed(core, err);
 }
 
+/* A peer cannot resume a sync if it does not support REST requests, or if its head is older than
+ * the one that the sync began with. Asking it would discard the progress, so other peers get some
+ * time first. */
 uint64_t fc_paused_ask_at_us(const struct fc_core *core, const struct fc_session *session,
                              const struct fc_pending *pending)
 {

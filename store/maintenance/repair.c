@@ -35,6 +35,7 @@ enum fc_err fc_verify_scan(struct fc_verify *verify, enum fc_table table, struct
 
 /* -- repairs ----------------------------------------------------------------------------------- */
 
+/* Queues a repair of one row for fc_verify_apply_fixes, unless this run only checks. */
 enum fc_err fc_verify_fix(struct fc_verify *verify, enum fc_fix_kind kind, enum fc_table table,
                           struct fc_span key)
 {
@@ -86,9 +87,9 @@ static enum fc_err apply_fix(struct fc_verify *verify, const struct fc_replica_r
         return err == FC_E_MISSING ? FC_OK : err;
     case FC_FIX_PUT:
         return fc_kv_put(verify->txn, table, key, fc_span("", 0));
-    case FC_FIX_LOSE:
+    case FC_FIX_LOSE: /* the entry's content is lost */
         return mark_content_missing(verify, row, key, true);
-    case FC_FIX_MISS:
+    case FC_FIX_MISS: /* it was missing already, but not listed */
         return mark_content_missing(verify, row, key, false);
     }
     return FC_OK;
@@ -108,7 +109,8 @@ enum fc_err fc_verify_apply_fixes(struct fc_verify *verify, const struct fc_repl
 
 /* -- generations ------------------------------------------------------------------------------- */
 
-/* Lower bound: the first one that is not smaller. */
+/* `generations` is a sorted list of the numbers that prefix the rows of each stored feed. Returns
+ * the index of the first that is not below `generation`. */
 static size_t generation_position(const struct fc_verify *verify, uint32_t generation)
 {
     return fc_lower_bound(i, verify->generation_count, verify->generations[i] < generation);

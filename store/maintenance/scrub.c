@@ -71,7 +71,8 @@ static enum fc_err run_transaction(struct fc_scrub *scrub,
     return err;
 }
 
-/* An index that is being rebuilt defers its purging, and one that is being replaced gets none. */
+/* Whether the search index is being rebuilt, which defers its purging, or replaced by a new one (a
+ * renewal), in which case it is not purged at all. The pass completes that work first. */
 static bool index_is_unfinished(const struct fc_replica *replica)
 {
     return replica->index && (fc_replica_index_state(replica) != FC_INDEX_READY ||
@@ -146,6 +147,7 @@ static enum fc_err copy_and_switch(struct fc_scrub *scrub, size_t bytes, bool lo
 {
     bool more = true;
     enum fc_err err = fc_rewrite_copy(scrub->rewrite, bytes, &more);
+    /* Too much has changed during the copy, so the pass starts again. */
     if (err == FC_E_AGAIN) {
         fc_rewrite_destroy(scrub->rewrite);
         scrub->rewrite = NULL;
