@@ -12,14 +12,17 @@
 enum { REFERRED = 128, TOP_LEVEL = FC_DCAT_IS_ENTRY | FC_DCAT_IS_CATALOGUE | FC_DCAT_IS_RECORD };
 
 struct search {
+    /* The graph, and arrays indexed by term id. `type` is the id of rdf:type. The nodes in `queue`
+     * from `done` to `queued` are still to be expanded. */
     const struct fc_rdf *rdf;
     uint8_t *kinds;
     fc_rdf_id *owners, *queue, type;
     size_t terms, queued, done;
 };
 
-/* Breadth-first search from all nodes without an owner that have one of the `wanted` flags and none
- * of the `unwanted`. */
+/* Makes each ownerless node with one of the `wanted` flags and none of the `unwanted` its own
+ * owner. A breadth-first search from all of them at once then gives each node that they lead to the
+ * nearest as its owner. Links to classes (rdf:type) are not followed. */
 static void assign_owners(struct search *search, uint8_t wanted, uint8_t unwanted)
 {
     for (fc_rdf_id id = 0; id < search->terms; id++)

@@ -129,6 +129,7 @@ static void put_from_strings(struct fc_buf *out, const struct fc_violation *viol
         put_iri(out, fc_span_str(violation->focus));
     else
         fc_buf_text(out, "[]");
+    /* A complex path, such as a sequence, is only available as text, and is omitted. */
     if (is_iri(violation->path) && !strchr(violation->property, ' ')) {
         put_key(out, "sh:resultPath");
         put_iri(out, fc_span_str(violation->path));

@@ -9,14 +9,15 @@
 #include "store/util/thread_pool.h"
 
 enum {
+    /* Larger units, and archives, are validated on the calling thread. */
     SMALL_BYTES = 256 * 1024,
     WAITING_BYTES = 8 * 1024 * 1024, /* of inputs, and again of their findings */
 };
 
-/* One thread's validator. Exactly one member is set. */
+/* One thread's validator, for shapes or for the federation's rules. Exactly one member is set. */
 struct tools {
-    struct fc_shacl_validator *validator;
-    struct fc_document_validator *judge;
+    struct fc_shacl_validator *shape_validator;
+    struct fc_document_validator *rule_validator;
 };
 
 struct job {
@@ -41,8 +42,8 @@ static void destroy_tools(void *ctx, void *arg)
     (void)ctx;
     if (!tools)
         return;
-    fc_shacl_validator_destroy(tools->validator);
-    fc_document_validator_destroy(tools->judge);
+    fc_shacl_validator_destroy(tools->shape_validator);
+    fc_document_validator_destroy(tools->rule_validator);
     free(tools);
 }
 
@@ -54,9 +55,9 @@ static void *create_tools(void *ctx)
         return NULL;
     enum fc_err err;
     if (plan->rules)
-        err = fc_document_validator_create(plan->rules, &tools->judge);
+        err = fc_document_validator_create(plan->rules, &tools->rule_validator);
     else
-        err = fc_shacl_validator_create(plan->shapes.shapes, &tools->validator);
+        err = fc_shacl_validator_create(plan->shapes.shapes, &tools->shape_validator);
     if (err == FC_OK)
         return tools;
     destroy_tools(ctx, tools);
@@ -68,12 +69,12 @@ static void validate_unit(const struct fc_validate_plan *plan, const struct tool
 {
     struct fc_validate_data data = {.name = NULL};
     if (plan->rules) {
-        fc_validate_unit_with_rules(tools->judge, &plan->reading, unit, outcome);
+        fc_validate_unit_with_rules(tools->rule_validator, &plan->reading, unit, outcome);
         return;
     }
     fc_validate_credentials(unit, outcome);
     if (fc_validate_data_check(&data, fc_validate_data_add(&data, &plan->reading, unit), outcome))
-        fc_validate_with_shapes(&plan->shapes, tools->validator, &data, outcome);
+        fc_validate_with_shapes(&plan->shapes, tools->shape_validator, &data, outcome);
     fc_validate_data_finish(&data);
 }
 
@@ -109,6 +110,8 @@ static struct fc_validate_outcome direct_outcome(struct scheduler *scheduler)
                                         .number = ++scheduler->units};
 }
 
+/* Reports all earlier jobs, to keep the order, and then validates the unit. With --merge, it only
+ * adds the unit to the common graph. */
 static enum fc_err validate_on_this_thread(struct scheduler *scheduler,
                                            const struct fc_validate_unit *unit)
 {
@@ -166,9 +169,9 @@ static enum fc_err validate_merged(struct scheduler *scheduler)
     if (!scheduler->merged.name || scheduler->merge_failed)
         return FC_OK;
     if (scheduler->plan->rules)
-        fc_validate_with_rules(scheduler->tools->judge, &scheduler->merged, &outcome);
+        fc_validate_with_rules(scheduler->tools->rule_validator, &scheduler->merged, &outcome);
     else
-        fc_validate_with_shapes(&scheduler->plan->shapes, scheduler->tools->validator,
+        fc_validate_with_shapes(&scheduler->plan->shapes, scheduler->tools->shape_validator,
                                 &scheduler->merged, &outcome);
     return fc_validate_report_add_outcome(scheduler->report, &outcome);
 }

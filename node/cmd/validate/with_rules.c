@@ -24,15 +24,16 @@ struct part {
 };
 
 struct rule_check {
-    struct fc_document_validator *judge;
+    struct fc_document_validator *validator;
     const struct fc_validate_read_options *reading;
     struct fc_validate_outcome *outcome;
     struct fc_validate_data *data;
-    bool selected;      /* the data's lines are ready for lookups */
+    bool lines_indexed; /* the data's lines are ready for lookups */
     struct part *parts; /* of the entry that comes next */
     size_t part_count;
 };
 
+/* Copies a violation and all its strings into the outcome's arena. */
 static struct fc_violation copy_violation(struct fc_validate_outcome *outcome,
                                           const struct fc_violation *from)
 {
@@ -52,24 +53,24 @@ static struct fc_violation copy_violation(struct fc_validate_outcome *outcome,
 }
 
 /* `iri` is the entry's, or NULL; `line` is where its document begins, or 0. */
-static void add_findings(struct rule_check *check, const struct fc_conformance *judgement,
+static void add_findings(struct rule_check *check, const struct fc_conformance *conformance,
                          const char *iri, unsigned line)
 {
     struct fc_validate_outcome *outcome = check->outcome;
     struct fc_validate_entry entry;
     struct fc_buf class_name = {0};
     const fc_rdf_id node = iri ? fc_rdf_find_iri(check->data->catalogue.rdf, iri) : FC_RDF_NONE;
-    if (!check->selected)
+    if (!check->lines_indexed)
         fc_validate_record_error(outcome, fc_rdf_lines_select(&check->data->lines, NULL));
-    check->selected = true;
+    check->lines_indexed = true;
     fc_validate_record_error(outcome,
                              fc_validate_data_entry(check->data, node, NULL, &class_name, &entry));
     entry.iri = iri;
     if (!entry.class_name)
-        entry.class_name = judgement->kind;
+        entry.class_name = conformance->kind;
 
-    for (uint32_t i = 0; i < judgement->result_count && outcome->err == FC_OK; i++) {
-        const struct fc_violation *violation = &judgement->results[i];
+    for (uint32_t i = 0; i < conformance->result_count && outcome->err == FC_OK; i++) {
+        const struct fc_violation *violation = &conformance->results[i];
         struct fc_validate_finding finding = {
             .violation = copy_violation(outcome, violation),
             .entry = entry,
@@ -84,19 +85,20 @@ static void add_findings(struct rule_check *check, const struct fc_conformance *
     fc_buf_finish(&class_name);
 }
 
-static void add_notices(struct rule_check *check, const struct fc_conformance *judgement,
+static void add_notices(struct rule_check *check, const struct fc_conformance *conformance,
                         const char *name)
 {
-    const uint32_t omitted = judgement->violations + judgement->warnings - judgement->result_count;
-    if (judgement->outcome == FC_CONFORMANCE_NO_RULE)
+    const uint32_t omitted =
+        conformance->violations + conformance->warnings - conformance->result_count;
+    if (conformance->outcome == FC_CONFORMANCE_NO_RULE)
         fc_validate_notice(check->outcome, FC_VALIDATE_NO_TARGET,
                            "%s: no rule applies to this entry (%s), so it was not checked", name,
-                           judgement->kind);
-    else if (judgement->outcome == FC_CONFORMANCE_UNCHECKED)
+                           conformance->kind);
+    else if (conformance->outcome == FC_CONFORMANCE_UNCHECKED)
         fc_validate_notice(check->outcome,
-                           strcmp(judgement->reason, "unreadable") == 0 ? FC_VALIDATE_UNREADABLE
-                                                                        : FC_VALIDATE_INCOMPLETE,
-                           "%s: not checked: %s", name, judgement->detail);
+                           strcmp(conformance->reason, "unreadable") == 0 ? FC_VALIDATE_UNREADABLE
+                                                                          : FC_VALIDATE_INCOMPLETE,
+                           "%s: not checked: %s", name, conformance->detail);
     else
         check->outcome->checked++;
     if (omitted > 0)
@@ -122,18 +124,19 @@ static enum fc_err validate_document(void *ctx, const struct fc_validate_unit *u
 {
     const struct rule_check *outer = ctx;
     struct fc_validate_data data = {.name = NULL};
-    struct rule_check check = {.judge = outer->judge, .outcome = outer->outcome, .data = &data};
+    struct rule_check check = {
+        .validator = outer->validator, .outcome = outer->outcome, .data = &data};
     const struct fc_judge_input input = {.content = unit->bytes};
-    struct fc_conformance judgement;
+    struct fc_conformance conformance;
     struct fc_arena arena = {0};
     char name[1024];
     fc_validate_credentials(unit, check.outcome);
-    enum fc_err err = fc_document_validator_run(check.judge, &input, &judgement);
+    enum fc_err err = fc_document_validator_run(check.validator, &input, &conformance);
     if (err != FC_OK)
         return err;
     fc_rdf_format(name, sizeof name, "%s:%u", unit->file, unit->line);
-    add_notices(&check, &judgement, name);
-    if (judgement.result_count == 0)
+    add_notices(&check, &conformance, name);
+    if (conformance.result_count == 0)
         return FC_OK;
 
     /* The graph only serves to find lines, so what could be read is enough. */
@@ -142,7 +145,7 @@ static enum fc_err validate_document(void *ctx, const struct fc_validate_unit *u
         err = fc_rdf_join_graphs(data.catalogue.rdf);
     if (err == FC_OK) {
         fc_rdf_sort(data.catalogue.rdf);
-        add_findings(&check, &judgement, subject_of(unit->bytes, &arena), unit->line);
+        add_findings(&check, &conformance, subject_of(unit->bytes, &arena), unit->line);
     }
     fc_arena_finish(&arena);
     fc_validate_data_finish(&data);
@@ -197,16 +200,16 @@ static enum fc_err validate_entry(void *ctx, const char *iri, struct fc_span doc
 {
     struct rule_check *check = ctx;
     const struct fc_judge_input input = {document, fc_span_str(iri), find_part, check};
-    struct fc_conformance judgement;
+    struct fc_conformance conformance;
     if (fc_part_is(input.key))
         return save_part(check, iri, document);
-    enum fc_err err = fc_document_validator_run(check->judge, &input, &judgement);
+    enum fc_err err = fc_document_validator_run(check->validator, &input, &conformance);
     drop_parts(check);
     if (err != FC_OK)
         return err;
-    add_notices(check, &judgement, iri);
-    if (judgement.result_count > 0)
-        add_findings(check, &judgement, iri, 0);
+    add_notices(check, &conformance, iri);
+    if (conformance.result_count > 0)
+        add_findings(check, &conformance, iri, 0);
     return check->outcome->err;
 }
 
@@ -217,6 +220,7 @@ static void add_split_fault(void *ctx, const char *name, const char *text)
                        name, text);
 }
 
+/* Converts schema.org datasets to DCAT and finalises the graph, as `import` does. */
 static enum fc_err close_catalogue(struct fc_validate_data *data)
 {
     enum fc_err err = fc_schema_org_to_dcat(&data->catalogue);
@@ -239,10 +243,10 @@ static void validate_catalogue(struct rule_check *check)
     drop_parts(check);
 }
 
-void fc_validate_with_rules(struct fc_document_validator *judge, struct fc_validate_data *data,
+void fc_validate_with_rules(struct fc_document_validator *validator, struct fc_validate_data *data,
                             struct fc_validate_outcome *outcome)
 {
-    struct rule_check check = {.judge = judge, .outcome = outcome, .data = data};
+    struct rule_check check = {.validator = validator, .outcome = outcome, .data = data};
     fc_validate_record_error(outcome, close_catalogue(data));
     if (outcome->err == FC_OK)
         validate_catalogue(&check);
@@ -258,8 +262,9 @@ static bool is_json(const struct fc_validate_unit *unit)
     return json;
 }
 
-/* JSON may be meant for `publish` or for `import`. It is for `import` if it was converted or has a
- * catalogue; so is everything that is not JSON. */
+/* Whether a file is a catalogue for `import`, not documents for `publish`. Everything that is not
+ * JSON is. JSON is if it needed a converter, has a dcat:Catalog, or has datasets and an
+ * "@graph". */
 static bool is_for_import(const struct fc_validate_data *data, const struct fc_validate_unit *unit)
 {
     const struct fc_rdf *rdf = data->catalogue.rdf;
@@ -269,15 +274,17 @@ static bool is_for_import(const struct fc_validate_data *data, const struct fc_v
             fc_rdf_find_iri(rdf, FC_DCAT "Dataset") != FC_RDF_NONE);
 }
 
-void fc_validate_unit_with_rules(struct fc_document_validator *judge,
+void fc_validate_unit_with_rules(struct fc_document_validator *validator,
                                  const struct fc_validate_read_options *reading,
                                  const struct fc_validate_unit *unit,
                                  struct fc_validate_outcome *outcome)
 {
     struct fc_validate_data data = {.name = NULL};
-    struct rule_check check = {.judge = judge, .reading = reading, .outcome = outcome};
+    struct rule_check check = {.validator = validator, .reading = reading, .outcome = outcome};
     struct fc_validate_inputs inputs = {
         .ctx = &check, .each = validate_document, .fault = add_unreadable};
+    /* A unit with a line is a single document. A whole file is parsed first, to see what it
+     * holds. */
     if (unit->line > 0) {
         fc_validate_record_error(outcome, validate_document(&check, unit));
         return;
@@ -286,6 +293,6 @@ void fc_validate_unit_with_rules(struct fc_document_validator *judge,
     if (err != FC_E_NOMEM && !is_for_import(&data, unit))
         fc_validate_record_error(outcome, fc_validate_inputs_split(&inputs, unit));
     else if (fc_validate_data_check(&data, err, outcome))
-        fc_validate_with_rules(judge, &data, outcome);
+        fc_validate_with_rules(validator, &data, outcome);
     fc_validate_data_finish(&data);
 }

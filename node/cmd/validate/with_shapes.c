@@ -34,6 +34,8 @@ static int compare_locations(const void *a, const void *b)
     return (left->index > right->index) - (left->index < right->index);
 }
 
+/* Finds the line of the offending value. If that is missing (sh:minCount) or the path is complex,
+ * finds that of the focus node. If the focus node is only referred to, finds that of its entry. */
 static struct fc_rdf_location locate(const struct fc_validate_data *data,
                                      const struct fc_shacl_result *result, fc_rdf_id entry)
 {
@@ -63,6 +65,7 @@ static enum fc_err locate_results(struct fc_validate_data *data, struct located_
 {
     struct fc_validate_owners owners;
     enum fc_err err = fc_validate_owners_find(data->catalogue.rdf, &owners);
+    /* A bitmap, by term id, of the nodes whose lines will be looked up. */
     uint8_t *subjects = err == FC_OK ? calloc(owners.count / 8 + 1, 1) : NULL;
     for (size_t i = 0; i < count && subjects; i++) {
         const fc_rdf_id focus = list[i].result->focus_id;
@@ -171,6 +174,7 @@ static void put_targets(struct fc_violation_phrase *phrase, const struct fc_shac
         }
     }
 
+    /* Pick the sample at even intervals. */
     const size_t named = count < CLASSES_NAMED ? count : CLASSES_NAMED;
     for (size_t i = 0; i < named; i++) {
         const struct fc_rdf_term term = fc_rdf_iri(targets[i * count / named]);
@@ -195,6 +199,8 @@ static void report_no_target(const struct fc_validate_shapes *shapes,
     }
     put_targets(&phrase, shapes->shapes, data->catalogue.rdf, classes, found);
     fc_validate_record_error(outcome, fc_buf_check(&phrase.text));
+    /* If a JSON-LD context is missing, that is the likely cause, and the input counts as
+     * unreadable. */
     fc_validate_notice(outcome,
                        fc_catalogue_lacks_context(&data->catalogue) ? FC_VALIDATE_UNREADABLE
                                                                     : FC_VALIDATE_NO_TARGET,
@@ -264,6 +270,7 @@ struct slices {
 static size_t validate_slice(void *ctx, void *tools, void *job)
 {
     struct slices *slices = ctx;
+    /* The job is a pointer to the slice's report, which gives its index. */
     const uint32_t i = (uint32_t)((struct fc_shacl_report *)job - slices->reports);
     const struct fc_shacl_options options = {.part = i, .parts = SLICES};
     (void)tools;
@@ -276,6 +283,7 @@ static void validate_large(const struct fc_validate_shapes *shapes, struct fc_va
                            struct fc_validate_outcome *outcome)
 {
     struct slices slices = {.rdf = data->catalogue.rdf};
+    /* The jobs report a size of 0, so `bytes_max` never pauses a worker. */
     const struct fc_thread_pool_plan plan = {
         .ctx = &slices, .bytes_max = 1, .work = validate_slice};
     struct fc_thread_pool *pool = NULL;
