@@ -1,5 +1,11 @@
-/* The catch-up scheduler: chooses which pending head to fetch next and from which peer, and ends
- * transfers that stall. */
+/* The catch-up scheduler: chooses which feed to fetch next and from which peer, and ends transfers
+ * that stall.
+ *
+ * A head that cannot be applied as a delta waits in its session's pending list with FC_WAIT_LOAD.
+ * While fewer than FC_LOADS_MAX transfers (loads) are receiving, the sessions take turns to start
+ * one. A peer is suspect for a while after a transfer from it has failed, and is then asked only if
+ * no other has anything to fetch. A transfer in FC_STAGE_THROUGH is fully received, and only waits
+ * to be applied. */
 #include "net/exchange/catchup.h"
 
 #include <stdlib.h>
@@ -27,7 +33,8 @@ static uint32_t count_loading(const struct fc_core *core, const struct fc_sessio
     return count;
 }
 
-/* The disk space that the transfers in progress have yet to take. */
+/* Returns the disk space that the transfers in progress have yet to take. A full sync (`whole`)
+ * writes as it receives, so its received bytes are deducted. */
 static uint64_t promised_bytes(const struct fc_core *core)
 {
     uint64_t bytes = 0;
@@ -41,8 +48,9 @@ static uint64_t promised_bytes(const struct fc_core *core)
     return bytes;
 }
 
-/* A bootstrap peer in its first sync may be a newcomer's only honest peer. Until a transfer from it
- * fails, neither the failures nor the slowness of other peers make it wait. */
+/* A bootstrap peer in its first sync may be a newcomer's only honest peer. Once it is known to be a
+ * member (not `unproven`), and until a transfer from it fails, neither the failures nor the
+ * slowness of other peers make it wait. */
 static bool has_priority(const struct fc_session *session)
 {
     return session->first_sync && !session->unproven && session->peer->load_failed_us == 0;
@@ -90,6 +98,7 @@ static struct fc_pending *find_candidate(struct fc_core *core, struct fc_session
         enum fc_err err = fc_accept_judge(core, session->pending[i].bytes, &record, &head);
         if (fc_core_store_failed(core, err))
             return NULL;
+        /* FC_E_GAP means that the head is valid, but does not directly follow the stored one. */
         const bool is_wanted = err == FC_OK || err == FC_E_GAP;
         if (is_wanted && fc_space_fits(core, &head, promised_bytes(core), needed_bytes))
             return &session->pending[i];

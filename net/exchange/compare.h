@@ -12,7 +12,7 @@ enum {
     FC_AUDIT_WAIT_MAX = 64,               /* if at most this many are missing */
     FC_COMPARE_GUESS = 12,      /* symbols an audit asks for: most of the time nothing differs */
     FC_COMPARE_ROUNDS_MAX = 16, /* of symbols; then all items are requested */
-    FC_COMPARE_LISTS_MAX = 64,
+    FC_COMPARE_LISTS_MAX = 64,  /* SKETCH messages that a list of items may take */
 };
 
 /* Starts a comparison by sending COMPARE. */

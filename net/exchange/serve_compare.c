@@ -1,5 +1,11 @@
-/* The responder's side of set reconciliation (compare.h). It answers COMPARE with coded symbols or
- * a list of items, and FETCH with the records that items stand for (net/session/holding.h). */
+/* The responder's side of set reconciliation (compare.h). Each stored record or head is represented
+ * by a 16-byte item, and the set of them is the node's holding (net/session/holding.h).
+ *
+ * COMPARE is answered with coded symbols (net/wire/riblt.h), from which the peer decodes the
+ * difference between the two sets; it asks for more until that succeeds. A request may include a
+ * tally, a summary from which the size of the difference is estimated. If that is large, the items
+ * are simply listed. The peer then sends FETCH with the items that it lacks, and gets their
+ * records. */
 #include "net/exchange/serve.h"
 
 #include <stdlib.h>
@@ -44,6 +50,7 @@ static void send_symbols(struct fc_core *core, struct fc_session *session,
     fc_buf_finish(&coded);
 }
 
+/* Sends the next page of the sorted items: those above `request->after`. */
 static void send_items(struct fc_core *core, struct fc_session *session,
                        const struct fc_wire_compare *request, struct fc_holding *own)
 {
@@ -123,7 +130,9 @@ static int compare_wanted(const void *a, const void *b)
     return fc_holding_compare(&((const struct wanted *)a)->item, &((const struct wanted *)b)->item);
 }
 
-/* For a requested head, the current one is sent instead if it is newer. */
+/* Called for each stored item; marks the requested items that it satisfies. Heads of one feed begin
+ * with the same tag, and a request for a head is also satisfied by a newer one. `held->feed` is
+ * NULL unless the item is a head. */
 static enum fc_err find_wanted(void *ctx, const struct fc_held_item *held)
 {
     struct lookup *lookup = ctx;
@@ -177,7 +186,7 @@ static void send_found(struct fc_core *core, struct fc_session *session,
             append_found(core, &lookup->found[position], &records, &count);
     if (records.failed)
         core->err = FC_E_NOMEM;
-    message.records.looked = position;
+    message.records.looked = position; /* how many of the requested items this answers */
     message.records.records = (struct fc_wire_list){count, fc_buf_span(&records)};
     fc_session_send(core, session, &message);
     fc_buf_finish(&records);

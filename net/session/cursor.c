@@ -25,6 +25,8 @@ static bool has_no_relevant_pending(const struct fc_session *session,
     return true;
 }
 
+/* Whether the cursor is at the end of the peer's log. A routine comparison that has found nothing
+ * missing so far (`auditing`) may be in progress. */
 static bool has_read_all(const struct fc_session *session)
 {
     const struct fc_sync *sync = &session->sync;
@@ -44,6 +46,8 @@ bool fc_cursor_has_all_that_fits(const struct fc_core *core, const struct fc_ses
 
 void fc_cursor_note_synced(struct fc_core *core, struct fc_session *session)
 {
+    /* Being in sync does not count if the peer is not yet known to be a member, or if a charter
+     * that this node has pinned is still missing. */
     if (session->unproven || !fc_cursor_is_synced(session) ||
         fc_replica_lacks_pinned_charter(core->config.replica))
         return;
@@ -112,7 +116,8 @@ void fc_cursor_restart_all(struct fc_core *core)
     }
 }
 
-/* Evicted records are fetched again, for as long as that brings the ledger anything new. */
+/* Pending records that were evicted from a full list (pending.h) are fetched again, but only if the
+ * ledger has changed since the last such attempt. */
 static void refetch_evicted(struct fc_core *core, struct fc_session *session)
 {
     const struct fc_ledger_id ledger = fc_ledger_id(fc_replica_ledger(core->config.replica));

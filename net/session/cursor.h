@@ -1,5 +1,15 @@
-/* Sync cursor: how far a peer's arrival log has been processed. In struct fc_sync, `reached` is the
- * cursor and `index` is the end of that log as far as it is known. */
+/* Sync cursor: how far a peer's arrival log has been processed. Every node numbers the records and
+ * heads that it accepts, and its pushes, announcements and pings carry a mark: the range of those
+ * numbers that the message accounts for. A range that starts beyond the cursor reveals a gap.
+ *
+ * For example, with the cursor at 10, the mark (10, 12] moves it to 12. The mark (15, 17] then
+ * starts a sync, and is remembered, so that the cursor jumps to 17 once it reaches 15. A new epoch
+ * means that the peer's log has restarted, and resets the cursor.
+ *
+ * In struct fc_sync, `reached` is the cursor and `index` is the end of the log as far as it is
+ * known. `needed` requests a sync, which reads the log page by page or, with `compare_first`,
+ * compares the two nodes' sets of records. `again` says that the response in flight must not move
+ * the cursor. */
 #ifndef FC_NET_CURSOR_H
 #define FC_NET_CURSOR_H
 
