@@ -156,7 +156,9 @@ bool fc_space_fits(struct fc_core *core, const struct fc_head *head, uint64_t pr
 
     const struct fc_waiting_feed *known = fc_space_waiting(core, &head->participant);
     const uint64_t estimated = estimate_growth(core, head);
-    /* A new version that is no larger than the one held may have undone what did not fit. */
+    /* Use the larger of the typical estimate and the ratio that an abandoned transfer has measured.
+     * The measurement is ignored for a newer version that is no larger than the stored one, which
+     * may have removed what did not fit. */
     const bool is_measured = known && (estimated > 0 || head->version <= known->version);
     const uint64_t permille = is_measured ? at_most(known->measured_permille, permille_max) : 0;
     const uint64_t measured = at_most(head->bytes, stated_max) * permille / 1000;
@@ -185,7 +187,8 @@ bool fc_space_is_used_up(const struct fc_core *core, const struct fc_hash *parti
            !(participant && is_own(core, participant));
 }
 
-/* The last byte is left to the driver, which measures: a guess must not end a transfer. */
+/* Never reduces the free space to 0, which would end transfers on a mere estimate. Only the
+ * driver's measurement (fc_space_set) can do that. */
 void fc_space_spend(struct fc_core *core, uint64_t bytes)
 {
     uint64_t *free_bytes = &core->space.disk.free_bytes;

@@ -1,3 +1,7 @@
+/* In this file, `monitor` is ZeroMQ's socket monitor, which reports accepted and ended connections.
+ * The owner is the transport's thread, which reads the messages. The watching thread drains the
+ * monitor too, so that it sees new connections while the owner is busy, and queues those events for
+ * the owner. */
 #include "net/transport/receive_backlog.h"
 
 #include <linux/tcp.h>
@@ -120,8 +124,9 @@ static struct fc_intake_event take_event(struct fc_intake *intake, size_t at)
     return event;
 }
 
-/* The owner takes all events before it admits a key, so a connection that it has not heard of
- * has delivered nothing and can be forgotten. The list has room for the event. */
+/* Queues an event for the owner; the caller has reserved the space. If a connection ends while its
+ * ACCEPTED event is still queued, both events are dropped. That is safe because the owner takes all
+ * events before it admits a key, so the connection has delivered nothing. */
 static void queue_event(struct fc_intake *intake, struct fc_intake_event event)
 {
     for (size_t i = intake->event_count; event.kind == FC_MONITOR_ENDED && i-- > 0;) {
@@ -169,6 +174,8 @@ static uint64_t bytes_received(int fd)
     return read_tcp_info(fd, &info) ? info.tcpi_bytes_received : 0;
 }
 
+/* Closes the connections that send too much before they have authenticated. A connection counts as
+ * authenticated once we have sent it more than a refused handshake takes. */
 static void check_handshakes(struct fc_intake *intake)
 {
     intake->has_handshakes = false;
