@@ -15,6 +15,8 @@ struct range {
     uint64_t min, max;
 };
 
+/* The bounds on a visit's length, on the wait after a failed one, and on the wait after a
+ * successful one. */
 static const struct range stay_us = {3 * SECOND_US, MINUTE_US};
 static const struct range retry_us = {2 * SECOND_US, 10 * MINUTE_US};
 static const struct range revisit_us = {2 * MINUTE_US, 360 * MINUTE_US};
@@ -83,7 +85,8 @@ static void hang_up(struct fc_visits *visits, struct fc_visit *visit)
         visits->host->drop(visits->host->ctx, &visit->key);
 }
 
-/* A peer that was down for some time is tried again within about a quarter of that time. */
+/* Schedules the next visit. After a success, the wait is twice the time for which the peer has been
+ * listed. After a failure, it is a quarter of the time for which the peer has been failing. */
 static void end_visit(struct fc_visits *visits, struct fc_visit *visit, bool synced,
                       uint64_t now_us)
 {

@@ -1,3 +1,6 @@
+/* A place (registry_internal.h) is a link or a dial. It is `ours` if this node chose the hub,
+ * `named` if the operator did, and `near` if it was chosen for its short round trip rather than its
+ * rank. fc_view_note adds a key to a set until a given time, and fc_view_noted tests for it. */
 #include "net/view/hub_selection.h"
 
 #include "net/view/output.h"
@@ -11,7 +14,9 @@ enum {
     NEAR_GAIN_US = 1000,               /* a smaller gain in round trip is noise */
 };
 
-/* Compared field by field; lower is better. */
+/* A hub's rank. Hubs that respond come first, and among them those of an operator to which there is
+ * no other link. The lower score then wins; `operator_score` is ignored between two `shared`
+ * hubs. */
 struct rank {
     bool missed; /* did not respond the last time */
     bool shared; /* another link leads to the same operator */
@@ -142,6 +147,8 @@ static bool find_best_hub(struct fc_view *view, const struct links *links,
     *exists = false;
     for (uint32_t i = 0; i < SAMPLE_MAX && fc_view_walk_next(&walk, &node); i++) {
         struct rank rank = rank_of(view, &node);
+        /* For an additional link, any link with the same operator makes the hub shared. For a
+         * replacement, only one that it would not displace does. */
         rank.shared = is_shared(links, &node.participant, to_beat ? rank.node_score : UINT64_MAX);
         if ((to_beat && !is_better(&rank, to_beat)) || (found && !is_better(&rank, &best)))
             continue;
@@ -170,6 +177,7 @@ static uint32_t count_links(const struct fc_view *view, enum fc_registry_state s
     return count;
 }
 
+/* Each linked named hub replaces one ranked link, but at least one of those remains. */
 uint32_t fc_hubs_wanted(const struct fc_view *view)
 {
     uint32_t wanted =
@@ -242,7 +250,9 @@ struct fc_registry_place *fc_hubs_surplus(struct fc_view *view)
     uint32_t chosen = 0, wanted = fc_hubs_wanted(view);
     for (uint32_t i = 0; i < view->count; i++) {
         struct fc_registry_place *place = &view->places[i];
-        if (wanted != FC_REGISTRY_HUBS) /* two links are always left to chance */
+        /* Only a full set of links may include one that was chosen for its round trip, so that two
+         * are always left to the random ranking. */
+        if (wanted != FC_REGISTRY_HUBS)
             place->near = false;
         if (place->state == ACTIVE && place->ours && !place->named && !fc_registry_is_local(place))
             chosen++;
@@ -258,8 +268,8 @@ struct fc_registry_place *fc_hubs_surplus(struct fc_view *view)
 bool fc_hubs_is_nearer(const struct fc_view *view, const struct fc_key *key)
 {
     const struct fc_view_host *host = &view->host;
-    uint64_t own_us = host->round_trip_us(host->ctx, key);
-    if (own_us == 0 || fc_hubs_wanted(view) < FC_REGISTRY_HUBS ||
+    uint64_t candidate_us = host->round_trip_us(host->ctx, key);
+    if (candidate_us == 0 || fc_hubs_wanted(view) < FC_REGISTRY_HUBS ||
         fc_view_noted(&view->hubs.full, key, view->now_us)) {
         return false;
     }
@@ -267,12 +277,15 @@ bool fc_hubs_is_nearer(const struct fc_view *view, const struct fc_key *key)
         if (view->places[i].state != ACTIVE)
             continue;
         uint64_t other_us = host->round_trip_us(host->ctx, &view->places[i].key);
-        if (own_us >= other_us / 4 * 3 || own_us + NEAR_GAIN_US > other_us)
+        /* It must beat every link by a quarter, and by at least NEAR_GAIN_US. */
+        if (candidate_us >= other_us / 4 * 3 || candidate_us + NEAR_GAIN_US > other_us)
             return false;
     }
     return true;
 }
 
+/* If every dial-only node audits once per `interval_us`, a hub gets one audit per AUDIT_SPACING_US.
+ * Audits fall due every AUDIT_US, so each runs with the probability AUDIT_US / `interval_us`. */
 bool fc_hubs_may_audit(const struct fc_view *view)
 {
     const struct fc_view_host *host = &view->host;

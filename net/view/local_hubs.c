@@ -79,6 +79,7 @@ bool fc_local_hubs_pick(struct fc_view *view, struct fc_key *out)
         *local = (struct fc_local_hubs){.searching = true};
     const bool is_needed =
         view->dial_only && counts.named == 0 && counts.ordinary + counts.local < wanted;
+    /* Enough dials are in progress: wait for their outcome. */
     if (is_needed && counts.ordinary + counts.local + counts.pending >= wanted) {
         local->at_us = view->now_us + STEP_US;
         return false;

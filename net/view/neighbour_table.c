@@ -54,7 +54,9 @@ bool fc_registry_may_seek(void *ctx, const struct fc_key *key)
 {
     struct fc_view *view = ctx;
     const struct fc_registry_place *place = fc_registry_find(view, key);
-    /* A dial-only node has few links and may have few hubs, so it does not wait for an audit. */
+    /* An existing link may be used if it is idle and the peer chose it, or if it is a local
+     * fallback. A dial-only node has few links and may have few hubs, so it may also use a link
+     * that it opened for an audit. */
     bool idle = place && place->state == CONTACT &&
                 (!place->ours || (view->dial_only && place->purpose == AUDIT));
     bool local = place && fc_registry_is_local(place) && place->state != LEAVING;

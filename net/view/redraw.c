@@ -35,9 +35,12 @@ bool fc_redraw_pick(struct fc_view *view, bool (*usable)(void *view, const struc
     uint32_t chosen = 0;
     if (view->now_us < fc_redraw_deadline_us(view))
         return false;
+    /* Count the neighbours that this node has chosen since the redraw began. It ends when they fill
+     * the protected part of the view. */
     for (uint32_t i = 0; i < view->count; i++) {
         struct fc_registry_place *place = &view->places[i];
-        /* Colluders accept every request, but a full honest node accepts only a swap. */
+        /* A link from an ordinary search does not count. Colluders accept every request while a
+         * full honest node accepts only a swap, so such links favour the colluders. */
         if (place->ours && place->purpose == SEEK)
             place->early = true;
         if (place->state == ACTIVE && place->ours && !place->early && !place->named)

@@ -1,5 +1,11 @@
-/* State and timing of the registry view, shared by its source files. An audit is a short link to a
- * random node, to compare data with it. A node is "missed" after it failed to respond. */
+/* State and timing of the registry view, shared by its source files. This view chooses a node's
+ * neighbours from the registry, the ledger's list of all nodes. It dials a node and sends NEIGHBOR;
+ * if that is accepted, the link carries broadcasts. The host is the core, whose callbacks the view
+ * uses.
+ *
+ * A "place" is the entry for one link or dial. An audit is a short link to a random node, to
+ * compare data with it. A node is "missed" after it failed to respond. A request with swap priority
+ * asks a full node to evict a neighbour. */
 #ifndef FC_NET_VIEW_REGISTRY_INTERNAL_H
 #define FC_NET_VIEW_REGISTRY_INTERNAL_H
 
