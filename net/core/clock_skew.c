@@ -58,6 +58,7 @@ static void collect_peer_times(struct fc_core *core, uint64_t least_ms, uint64_t
         const struct fc_session *session = core->sessions[i];
         struct fc_node node;
         struct fc_feed feed;
+        /* Skip sessions that are not open with a member, and this operator's own nodes. */
         if (fc_session_of(core, &session->key) != session ||
             fc_ledger_node(ledger, &session->key, &node) != FC_OK ||
             fc_hash_eq(&node.participant, &self.participant))
@@ -75,7 +76,8 @@ static void collect_peer_times(struct fc_core *core, uint64_t least_ms, uint64_t
     }
 }
 
-/* A clock that was right is trusted until it jumps. */
+/* A clock that was found right (`believed`) is trusted until it jumps, which shows as a change in
+ * its offset from the monotonic clock. */
 static bool is_still_trusted(const struct fc_clock_watch *watch, int64_t offset_ms)
 {
     int64_t jumped_ms = offset_ms - watch->offset_ms;

@@ -134,8 +134,9 @@ static void dispatch(struct fc_core *core, struct fc_session *session,
                          "a message before the handshake finished");
 }
 
-/* Messages above a peer's rate limit are dropped: its marks will reveal the gap, and anti-entropy
- * (net/exchange/sync.h) closes it. A peer that persists loses its link. */
+/* Returns false if the message exceeds the peer's rate limit and must be dropped. Anti-entropy
+ * (net/exchange/sync.h) later fetches what was lost. A third token bucket, `dropped`, limits the
+ * drops themselves: the first is logged, and a peer that empties it loses its link. */
 static bool check_rate_limits(struct fc_core *core, struct fc_session *session, size_t len)
 {
     if (!fc_bucket_take(&session->messages, 1, core->now_us))
@@ -176,8 +177,9 @@ static bool acknowledges_blocks(const struct fc_session *session, const struct f
            (message->kind == FC_WIRE_FEED && session->bytes_out >= FC_BLOCK_BYTES);
 }
 
-/* What an unproven peer sends is either data, which is checked as usual, or a request. A new kind
- * of message counts as a request. */
+/* An unproven peer is a bootstrap peer that is not yet known to be a member (unproven.c). It may
+ * send data, which is checked as usual, but no requests. Any kind of message that is not listed
+ * here counts as a request. */
 static bool is_denied_to_unproven(const struct fc_session *session, enum fc_wire_kind kind)
 {
     static const enum fc_wire_kind harmless[] = {
@@ -230,7 +232,8 @@ void fc_dispatch_message(struct fc_core *core, const struct fc_event *event)
     enum fc_err err = fc_wire_decode(event->bytes, &message);
     if (err == FC_OK && drop_push_if_overloaded(session, event, &message))
         return;
-    /* The link is fast (`wide`) if it has sent everything (`clear`) by then. */
+    /* If the send queue is empty (`clear`) when the peer acknowledges blocks, the link counts as
+     * fast (`wide`). */
     if (err == FC_OK && acknowledges_blocks(session, &message))
         session->wide = event->clear;
     if (err == FC_OK && is_denied_to_unproven(session, message.kind))

@@ -5,6 +5,8 @@
 
 bool fc_probe_dials_only(const struct fc_core *core, const struct fc_key *key)
 {
+    /* Several participants may claim one node key. For this node, prefer its own operator's
+     * claim. */
     const bool is_self = fc_key_eq(key, &core->config.node_key);
     const struct fc_hash operator_id = is_self ? core->config.participant : (struct fc_hash){{0}};
     struct fc_node node;
@@ -27,8 +29,8 @@ static uint32_t recent_timeouts(const struct fc_core *core, const struct fc_peer
     return core->now_us - peer->timed_out_us < FC_PROBE_MEMORY_US ? peer->timeouts : 0;
 }
 
-/* Waits are counted, not added up: after a pause of this node itself, it reads what has arrived
- * before it gives up. */
+/* The timeout is a number of short waits rather than one deadline. If this node itself was paused,
+ * that uses up only one wait, so it reads what has arrived before it gives up. */
 void fc_probe_run(struct fc_core *core, struct fc_session *session)
 {
     if (session->state != FC_SESSION_OPEN || core->now_us < session->probe_at_us)

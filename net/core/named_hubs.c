@@ -165,6 +165,7 @@ static bool may_be_named(const struct fc_named_hubs *hubs, const struct fc_ledge
                          const struct fc_hash *id)
 {
     struct fc_participant member;
+    /* A member with any trait (traits.h) may have been renamed or revoked. */
     if (fc_ledger_traits(ledger, id) != 0 || fc_ledger_participant(ledger, id, &member) != FC_OK)
         return true;
     for (uint32_t i = 0; i < hubs->name_count; i++) {

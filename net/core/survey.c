@@ -100,6 +100,8 @@ static void poll_node(struct fc_core *core, struct fc_survey_node *node, bool as
     const struct fc_survey *survey = core->survey;
     struct fc_session *session = fc_session_of(core, &node->key);
     const bool may_answer = session || core->now_us < survey->begun_us + CONNECT_US;
+    /* A node has answered once a comparison with it has ended during this survey, and all that it
+     * had has arrived. Without a new answer, only SILENT and ASKED can change. */
     if (session && session->sync.compared_us >= survey->begun_us && fc_cursor_is_synced(session) &&
         !fc_replica_lacks_pinned_charter(core->config.replica))
         node->state = session->sync.is_current ? FC_SURVEY_CURRENT : FC_SURVEY_BEHIND;
@@ -126,6 +128,8 @@ void fc_survey_run(struct fc_core *core)
     if (survey->begun_us == 0) {
         survey->begun_us = core->now_us;
         survey->secret = fc_rng_next(&core->rng);
+        /* The survey asks about the heads accepted up to this time: now, or the time given to
+         * fc_core_withhold. */
         core->surveyed_ms = core->withheld_ms ? core->withheld_ms : core->wall_ms;
         for (uint32_t i = 0; i < core->session_count; i++)
             core->sessions[i]->sync.is_current = false;

@@ -1,6 +1,13 @@
-/* Plumtree's lazy push: an update is only announced over the links outside its tree, in batches. A
- * link's queue is a bit in each recent update (recent.h). The host is told when an announcement is
- * deferred, and when none is left (`settle`). */
+/* Plumtree's lazy push: over the links outside an update's broadcast tree, the update is only
+ * announced, in batches.
+ *
+ * A struct fc_recent (recent.h) describes the latest update of one feed or record. A link has no
+ * queue of its own: its queue is the set of those entries that have its FC_RECENT_ANNOUNCE bit, and
+ * `queued` counts them.
+ *
+ * The host, which is the core, must know how each peer will learn of an update. `defer` promises it
+ * an announcement. `settle` withdraws the promise: with true because the peer has everything
+ * already, and with false to leave the rest to anti-entropy. */
 #include "net/spread/internal.h"
 
 void fc_tree_queue(struct fc_spread *spread, struct fc_recent *recent, uint16_t link)
@@ -11,6 +18,7 @@ void fc_tree_queue(struct fc_spread *spread, struct fc_recent *recent, uint16_t 
         return;
     fc_recent_add(recent, FC_RECENT_ANNOUNCE, link);
 
+    /* The first announcement starts the batch's timer. Links beyond the first few share one. */
     uint64_t *at_us = link < FC_TREE_FEW_LINKS ? &peer->flush_at_us : &spread->flush_many_at_us;
     if (peer->queued++ == 0 && *at_us == FC_TREE_NEVER)
         *at_us = spread->now_us + FC_TREE_BATCH_US +
@@ -40,6 +48,7 @@ static void abandon_queue(struct fc_spread *spread, uint16_t link)
     spread->host.settle(spread->host.ctx, &spread->links[link].key, false);
 }
 
+/* Stops waiting for an update that a peer has announced. */
 void fc_tree_forget_wanted(struct fc_spread *spread, struct fc_recent *recent)
 {
     if (recent->is_wanted)
@@ -68,10 +77,14 @@ struct fc_recent *fc_tree_recent(struct fc_spread *spread, uint64_t id)
 
     recent = fc_recents_add(&spread->recents, id, spread->now_us);
     if (recent)
+        /* No link has pushed it, announced it or been asked for it yet. */
         recent->from = recent->heard = recent->asked = FC_GROUP_NONE;
     return recent;
 }
 
+/* An announcement has the stored version (`held`), and the distance from its source in hops and as
+ * a latency (`far`). Zero hops tells the peer that the update was fetched, so no push of it is on
+ * its way. */
 static struct fc_spread_news announcement_of(const struct fc_recent *recent)
 {
     uint32_t hops = recent->hops + 1u;

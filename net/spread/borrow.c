@@ -25,13 +25,16 @@ void fc_tree_note_update(const struct fc_spread *spread, struct fc_group *group)
     group->grown = true;
 }
 
+/* Whether the group has a usable tree: it is shared by all publishers, or its source's distance is
+ * known, or it has carried something (`grown`) and the link to its parent is still open. */
 bool fc_tree_exists(const struct fc_spread *spread, const struct fc_group *group)
 {
     return fc_tree_is_shared(spread, group->id) || group->far != FC_SPREAD_FAR_UNKNOWN ||
            (group->grown && fc_tree_is_open(spread, group->parent));
 }
 
-/* Only a tree's own updates keep it short, so one that has had none for long is not lent. */
+/* A tree can be lent if this node is its source, or has a parent link that is not about to close.
+ * Only a tree's own updates keep its paths short, so one that has had none for long is not lent. */
 static bool can_lend(const struct fc_spread *spread, const struct fc_group *group)
 {
     uint16_t age = (uint16_t)(stamp_of(spread->now_us) - group->updated);
@@ -55,9 +58,10 @@ static bool should_become_lender(const struct fc_spread *spread, uint32_t lender
             spread->host.random(spread->host.ctx, FC_TREE_NEW_LENDER_ODDS) == 0);
 }
 
-/* The detour by the lender's source is shorter if the update enters the tree in many places, so its
- * first hops go over all links. They may cost 2/5 of a push per node while lenders are few, and
- * therefore far, and 1/16 later. */
+/* Returns for how many hops a borrowed update is sent over all links. Entering the tree in many
+ * places shortens the detour by the lender's source. Flooding n hops costs about USUAL_LINKS^n
+ * pushes. The budget is 2/5 of a push per extra node while lenders are few, and therefore far away,
+ * and 1/16 later. */
 static uint32_t flood_hops(const struct fc_spread *spread, uint32_t lenders)
 {
     size_t nodes = extra_nodes(spread);
@@ -69,6 +73,8 @@ static uint32_t flood_hops(const struct fc_spread *spread, uint32_t lenders)
     return hops;
 }
 
+/* Chooses the nearest lender for the next update of the feed `own`. Returns false if the feed
+ * should use or build its own tree, as it does after FC_TREE_BORROWS loans. */
 bool fc_tree_borrow(struct fc_spread *spread, struct fc_group *own, struct fc_tree_loan *loan)
 {
     const struct fc_group *group, *nearest = NULL;
@@ -91,6 +97,9 @@ bool fc_tree_borrow(struct fc_spread *spread, struct fc_group *own, struct fc_tr
     return true;
 }
 
+/* Whether to push a borrowed update over this link. The push's `tag` says how many hops of flooding
+ * are left (fc_tree_wide_of). `lender` is NULL if that tree is unknown here. A tree's branches are
+ * its "eager" links, and a graft is a peer's request to become one. */
 bool fc_tree_carries_borrowed(const struct fc_spread *spread, const struct fc_group *lender,
                               uint16_t link, uint32_t tag)
 {
@@ -103,7 +112,8 @@ bool fc_tree_carries_borrowed(const struct fc_spread *spread, const struct fc_gr
             spread->host.random(spread->host.ctx, FC_TREE_SHORTCUT_ODDS) == 0)
             return true;
     }
-    /* While the tree moves, the way to its source may still lead over the old links. */
+    /* While the tree moves, the way to its source may still lead over a closing link or the former
+     * parent (`before`). */
     if (peer->leaving || (lender && link == lender->before))
         return true;
     if (peer->bypass_until_us > spread->now_us) /* it has sent a graft recently */
