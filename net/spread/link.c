@@ -1,6 +1,6 @@
 /* Plumtree's table of links, their latencies, and sending over them. A link is an index into the
  * table, or FC_GROUP_NONE. The first FC_TREE_FEW_LINKS are searched linearly, and a hub's further
- * ones through a hash table. */
+ * ones through a hash table. A group (groups.h) is this node's state for one broadcast tree. */
 #include "net/spread/internal.h"
 
 /* Fibonacci hashing of the key's first eight bytes. */
@@ -33,6 +33,7 @@ static bool grow_table(struct fc_spread *spread)
         fc_tree_limit(spread, "plumtree-link-limit", FC_GROUPS_LINKS_MAX);
         return false;
     }
+    /* Each group and each recent update has bit sets of links, which must grow too. */
     if (!fc_groups_widen(&spread->groups, cap - 1) || !fc_recents_widen(&spread->recents, cap - 1))
         return false;
     struct fc_tree_link *links = realloc(spread->links, cap * sizeof *links);
