@@ -45,6 +45,8 @@ static void emit_strings(struct sink *sink, enum fc_document_tier tier,
     }
 }
 
+/* Emits the values' labels. For keywords, such as themes, the last segment of the IRI is searched
+ * too. */
 static void emit_values(struct sink *sink, enum fc_document_tier tier, struct fc_desc_values values)
 {
     for (uint32_t i = 0; i < values.count; i++) {
@@ -77,7 +79,8 @@ static void emit_agents(struct sink *sink, const struct fc_description *about)
     struct fc_desc_agents providers = about->providers;
     for (uint32_t i = 0; i < providers.count; i++)
         emit_agent(sink, &providers.items[i]);
-    /* Skip the publisher if it is the same agent as the first provider. */
+    /* Skip the publisher if it is the first provider. That is then a copy of it, so the pointers
+     * are equal. */
     if (providers.count > 0 && (about->publisher.names.items != providers.items[0].names.items ||
                                 about->publisher.iri != providers.items[0].iri)) {
         emit_agent(sink, &about->publisher);

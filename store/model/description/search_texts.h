@@ -1,4 +1,5 @@
-/* Lists the texts of a description for the search index, each with its tier of importance. */
+/* Lists the texts of a description for the search index. Each has a tier, which says how much a
+ * match in it counts: names most, then keywords, providers, descriptions and details. */
 #ifndef FC_STORE_MODEL_DESCRIPTION_SEARCH_TEXTS_H
 #define FC_STORE_MODEL_DESCRIPTION_SEARCH_TEXTS_H
 

@@ -1,4 +1,14 @@
-/* Chooses the subject that a document is about, and the kind of its entry. */
+/* Chooses a document's main subject, and the kind of its entry ("service", "dataset" and so on).
+ *
+ * A document may describe several subjects, such as a service, its provider and a compliance
+ * credential. The main one is that whose class has the lowest rank in FC_CLASS_TABLE
+ * (vocabulary/terms.h), which also gives the kind.
+ *
+ * There are two stages. fc_describe_kind makes the choice by which the governors' rule sets
+ * validate an entry. All releases must reach the same verdicts, so it never changes.
+ * fc_describe_subject then improves on it for display and search: it prefers the offer whose id is
+ * the entry's key, keeps other issuers from adding to the subject, and recognises further
+ * formats. */
 #include <assert.h>
 
 #include "store/model/description/describer.h"
@@ -13,6 +23,8 @@ static const struct {
 } classes[] = {FC_CLASS_TABLE(ROW)};
 #undef ROW
 
+/* Returns a subject's class, which may come from the credential around it. `credential` may be
+ * NULL. */
 static enum fc_term_class class_of(const struct fc_desc_node *node,
                                    const struct fc_desc_node *credential)
 {
@@ -92,7 +104,7 @@ void fc_describe_kind(struct fc_describer *describer)
 
 /* An offer's document may also describe what the offer refers to, such as its catalogue or a
  * dataset that it serves. The offer that has the entry's key is then the main subject. */
-static void prefer_own_subject(struct fc_describer *describer)
+static void prefer_subject_with_key(struct fc_describer *describer)
 {
     const struct fc_statements *statements = describer->statements;
     for (uint32_t i = 0; !describer->credential && i < statements->subject_count; i++) {
@@ -108,7 +120,9 @@ static void prefer_own_subject(struct fc_describer *describer)
     }
 }
 
-/* Scores a credential by what its issuer states about the main subject; higher is better. */
+/* Scores a credential by what its issuer states about the main subject; higher is better. Each
+ * criterion is a bit that outweighs all lower ones. IS_HOLDER means that the issuer is also the
+ * holder of the presentation. */
 static unsigned credential_score(struct fc_describer *describer,
                                  const struct fc_stmt_node *credential)
 {
@@ -160,17 +174,20 @@ static void choose_credential(struct fc_describer *describer)
     }
 }
 
-/* If the chosen credential's issuer states anything about a node, removes what others state about
- * it. The issuers of the remaining nodes, credentials aside, are listed in `other_issuers`. */
+/* Keeps other issuers from adding claims to the chosen credential's. If its issuer states anything
+ * about a node, what others state about that node is removed. Nodes that only others describe stay,
+ * and their issuers are listed in `other_issuers`. Sets of issuers are bit masks over
+ * `statements->issuers`. */
 static void keep_to_one_issuer(struct fc_describer *describer)
 {
     const struct fc_statements *statements = describer->statements;
-    const uint32_t own_issuer = fc_stmt_issuer_bit(describer->credential->source);
+    const uint32_t chosen_issuer = fc_stmt_issuer_bit(describer->credential->source);
     uint32_t other_issuers = 0;
     for (uint32_t i = 0; i < statements->node_count; i++) {
         const uint32_t issuers = fc_stmt_issuers_of(statements->nodes[i]);
-        if (issuers & own_issuer)
-            fc_stmt_keep_issuer(statements->nodes[i], own_issuer);
+        if (issuers & chosen_issuer)
+            fc_stmt_keep_issuer(statements->nodes[i], chosen_issuer);
+        /* the node is not itself a credential */
         else if (!fc_stmt_issuer_bit(statements->nodes[i]))
             other_issuers |= issuers;
     }
@@ -191,6 +208,7 @@ static const struct fc_stmt_node *node_named(const struct fc_stmt_node *node, co
     return value && value->kind == FC_STMT_NODE && !value->next ? value->node : NULL;
 }
 
+/* Returns the class of an Ocean Protocol asset, or FC_CLASS_UNKNOWN if the node is not one. */
 static enum fc_term_class ocean_class(const struct fc_stmt_node *asset)
 {
     const struct fc_stmt_node *metadata = node_named(asset, "metadata");
@@ -204,6 +222,8 @@ static enum fc_term_class ocean_class(const struct fc_stmt_node *asset)
     return fc_stmt_has_type_named(metadata, "algorithm") ? FC_CLASS_PRODUCT : FC_CLASS_RESOURCE;
 }
 
+/* The same for an asset of the ENVITED-X dataspace. It has no title itself, but a nested
+ * description whose property tells its class. */
 static enum fc_term_class envited_x_class(const struct fc_desc_node *asset)
 {
     static const struct {
@@ -222,7 +242,9 @@ static enum fc_term_class envited_x_class(const struct fc_desc_node *asset)
     return FC_CLASS_UNKNOWN;
 }
 
-/* Sets the dialect, and returns the class that it gives the subject. */
+/* Detects a dialect: a format that is recognised by its shape, and has its own table of property
+ * names. Sets it, and returns the class that it gives the subject, or FC_CLASS_UNKNOWN if there is
+ * none. */
 static enum fc_term_class recognise_dialect(struct fc_describer *describer)
 {
     enum fc_term_class class = ocean_class(describer->main->source);
@@ -265,7 +287,9 @@ static enum fc_term_class guess_class(const struct fc_describer *describer)
     return fc_stmt_values_named(subject, "apis") ? FC_CLASS_API : FC_CLASS_UNKNOWN; /* APIs.json */
 }
 
-/* Refines the result of fc_describe_kind, which must stay the same in all releases. */
+/* Finds a class for a subject that fc_describe_kind left unknown. A service keeps its class, but
+ * may still be in a dialect. A dialect changes the meanings of properties, so the nodes are then
+ * mapped again. */
 static void correct_kind(struct fc_describer *describer)
 {
     const bool is_unknown = describer->class == FC_CLASS_UNKNOWN;
@@ -287,7 +311,7 @@ void fc_describe_subject(struct fc_describer *describer)
     const struct fc_statements *statements = describer->statements;
     fc_describe_kind(describer);
     if (describer->main)
-        prefer_own_subject(describer);
+        prefer_subject_with_key(describer);
     if (describer->main && describer->credential &&
         (statements->issuer_count > 1 || statements->presentation)) {
         choose_credential(describer);

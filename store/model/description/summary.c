@@ -1,4 +1,6 @@
-/* The flat members of struct fc_document: one value of the description for each. */
+/* Fills in the summary: the flat members of struct fc_document, such as `name` and `license`. Where
+ * the description has several values or languages, the summary picks one, and cuts it to a maximum
+ * length. Its `labels` are the names of the offer's certifications. */
 #include "store/model/description/describer.h"
 #include "store/model/document/text.h"
 #include "store/util/text.h"
@@ -34,20 +36,21 @@ const char *fc_summary_label(const struct fc_describer *describer,
     return value->iri ? value->iri : value->code->code;
 }
 
-static void add_word(struct fc_describer *describer, struct fc_desc_list *words, const char *text)
+static void add_list_item(struct fc_describer *describer, struct fc_desc_list *list,
+                          const char *text)
 {
     bool is_iri = text && fc_iri_ok(text);
     fc_desc_add_string(
-        describer, words,
+        describer, list,
         fc_summary_text(describer, text,
                         is_iri ? FC_SUMMARY_FIELD_BYTES_MAX : FC_SUMMARY_WORD_BYTES_MAX));
 }
 
-static char **finish_words(struct fc_describer *describer, struct fc_desc_list *words,
-                           uint32_t *count)
+static char **finish_list(struct fc_describer *describer, struct fc_desc_list *list,
+                          uint32_t *count)
 {
-    *count = fc_desc_strings_of(describer, words).count;
-    return (char **)words->items;
+    *count = fc_desc_strings_of(describer, list).count;
+    return (char **)list->items;
 }
 
 static void fill_lists(struct fc_describer *describer, struct fc_document *out)
@@ -56,13 +59,15 @@ static void fill_lists(struct fc_describer *describer, struct fc_document *out)
     struct fc_desc_list themes = {0};
     struct fc_desc_list labels = {0};
     for (uint32_t i = 0; i < about->themes.count; i++)
-        add_word(describer, &themes, fc_summary_label(describer, &about->themes.items[i]));
+        add_list_item(describer, &themes, fc_summary_label(describer, &about->themes.items[i]));
     for (uint32_t i = 0; i < about->hvd_categories.count; i++)
-        add_word(describer, &themes, fc_summary_label(describer, &about->hvd_categories.items[i]));
+        add_list_item(describer, &themes,
+                      fc_summary_label(describer, &about->hvd_categories.items[i]));
     for (uint32_t i = 0; i < about->certifications.count; i++)
-        add_word(describer, &labels, fc_summary_label(describer, &about->certifications.items[i]));
-    out->themes = finish_words(describer, &themes, &out->theme_count);
-    out->labels = finish_words(describer, &labels, &out->label_count);
+        add_list_item(describer, &labels,
+                      fc_summary_label(describer, &about->certifications.items[i]));
+    out->themes = finish_list(describer, &themes, &out->theme_count);
+    out->labels = finish_list(describer, &labels, &out->label_count);
 }
 
 /* The subject's own licences, else all those of its distributions, separated by commas. */
@@ -130,7 +135,9 @@ static void fill_subjects(struct fc_describer *describer, struct fc_document *ou
     }
 }
 
-/* "tagus" and "loire" are the older and the newer release of Gaia-X. */
+/* Names the family of formats that the document belongs to. "tagus" and "loire" are the older and
+ * the newer release of Gaia-X. A credential counts as Tagus if it uses version 1 of the W3C's
+ * model, and otherwise as Loire. Other documents are told by their class and namespaces. */
 static const char *format_of(const struct fc_describer *describer)
 {
 #define IS_DCAT(id, kind, rank, dcat) dcat,
@@ -159,7 +166,8 @@ static const char *format_of(const struct fc_describer *describer)
     return is_gaia_x ? "loire" : "json";
 }
 
-/* A date that cannot be read is shown as it is written. */
+/* Returns the parsed `date`. If that is NULL, returns the first of the properties as it is written,
+ * from the credential or else the subject. */
 static char *validity_of(struct fc_describer *describer, const char *date,
                          const enum fc_property *properties)
 {
@@ -211,6 +219,6 @@ void fc_summary_fill_rest(struct fc_describer *describer, struct fc_document *ou
     out->endpoint = field_text(describer, endpoint_of(describer));
     out->license = field_text(describer, license_of(describer));
     for (uint32_t i = 0; i < about->keywords.count; i++)
-        add_word(describer, &keywords, about->keywords.items[i].text);
-    out->keywords = finish_words(describer, &keywords, &out->keyword_count);
+        add_list_item(describer, &keywords, about->keywords.items[i].text);
+    out->keywords = finish_list(describer, &keywords, &out->keyword_count);
 }

@@ -16,7 +16,7 @@ enum {
 struct fc_linked_entry {
     struct fc_span iri; /* the IRI by which the offer links to it */
     struct fc_span key;
-    struct fc_hash commitment;
+    struct fc_hash commitment; /* the salted hash of its content, to detect changes */
     bool is_restricted;
     struct fc_span issuer; /* of its credential; may be empty */
     /* Packed as in store/model/document/graft.h. Empty if a limit left them out. */

@@ -1,5 +1,6 @@
-/* Supporting entries, which exist for the offers that they belong to: addresses, prices, labels and
- * the like. */
+/* Recognises supporting entries, which are published only so that offers can refer to them:
+ * addresses, prices, signed labels and the like. They rarely have a title, so one is made up from
+ * their certification scheme, address or class. */
 #include <ctype.h>
 
 #include "store/model/description/describer.h"
@@ -38,6 +39,8 @@ bool fc_desc_is_part_of_offer(const struct fc_describer *describer)
     if (type_among(describer->main->source, types) ||
         type_among(describer->about->credential, types))
         return true;
+    /* TM Forum's prices and specifications may have no class, and are told by their members or
+     * id. */
     return describer->class == FC_CLASS_UNKNOWN &&
            (fc_desc_has(describer->main, FC_PROP_PRICE_TYPE) ||
             fc_desc_has(describer->main, FC_PROP_CHARACTERISTIC) ||
@@ -53,7 +56,8 @@ static bool is_supporting(const struct fc_describer *describer)
     return fc_is_one_of(describer->about->kind, kinds) || fc_desc_is_part_of_offer(describer);
 }
 
-/* Whether the document has a credential that is a label or a status list. */
+/* Whether the document has a credential from which attestations are checked: a signed label about
+ * an offer, or a list of revoked credentials. */
 static bool has_evidence(const struct fc_describer *describer)
 {
     static const char *const types[] = {
@@ -107,6 +111,7 @@ static const char *class_text(struct fc_describer *describer)
     if (!type)
         type = specific_type(describer->about->credential);
 
+    /* Split the name's camel case into words. */
     for (const char *at = type; at && *at && len < NAME_BYTES; at++) {
         const unsigned char c = (unsigned char)*at;
         if (!fc_ascii_letter(c) && !fc_ascii_digit(c))

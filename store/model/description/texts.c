@@ -99,6 +99,7 @@ const char *fc_desc_iri(struct fc_describer *describer, struct fc_desc_object *o
     const char *colon = text ? strchr(text, ':') : NULL;
     if (!colon || !fc_iri_ok(text))
         return NULL;
+    /* Anything but "scheme:/..." may be a compact IRI such as "ex:terms". */
     const char *expanded =
         colon[1] == '/' ? NULL : fc_statements_iri(describer->statements, describer->arena, text);
     return expanded ? expanded : text;
@@ -176,7 +177,8 @@ struct fc_desc_texts fc_desc_descriptions(struct fc_describer *describer,
     return fc_desc_texts_of(describer, &texts);
 }
 
-/* An object of these properties describes an address, whereas others are the address. */
+/* Whether a node under this property usually states its address in a member, as in {"@id": "urn:t",
+ * "url": "https://..."}. Under other properties, the node's IRI is the address. */
 static bool has_address_inside(enum fc_property property)
 {
     return property == FC_PROP_ENDPOINT || property == FC_PROP_TERMS ||
@@ -190,6 +192,7 @@ static const char *address_of(struct fc_describer *describer, struct fc_desc_obj
     const char *address = fc_desc_iri(describer, object);
     if (!object->node)
         return address ? address : fc_desc_text(describer, object);
+    /* A node's address is in the first of these members that gives one, or else is its id. */
     const enum fc_property *property =
         FC_PROPS(FC_PROP_ENDPOINT, FC_PROP_URL, FC_PROP_API_DESCRIPTION, FC_PROP_HOST,
                  FC_PROP_ACCESS_URL, FC_PROP_VALUE);

@@ -40,6 +40,9 @@ static bool is_technical(const struct fc_describer *describer)
            (statements->key && fc_part_is(fc_span_str(statements->key)));
 }
 
+/* Warns if the entry has no title, or no class by which it is listed. FC_CLASS_CATALOG_PART is a
+ * lone distribution or catalogue record. A signed label or status list (`has_evidence`) needs no
+ * class. */
 static void warn_of_empty_entry(struct fc_describer *describer)
 {
     const struct fc_description *about = describer->about;
@@ -74,7 +77,8 @@ static bool is_like_main(const struct fc_describer *describer, const struct fc_d
            fc_desc_has(node, FC_PROP_TITLE);
 }
 
-/* Counts the other subjects of the main one's class that this visit has not marked. */
+/* Counts the other subjects that have a title and the main one's class, and that mark_related has
+ * not marked. */
 static uint32_t count_unmarked_offers(const struct fc_describer *describer)
 {
     uint32_t count = 0;
@@ -87,7 +91,8 @@ static uint32_t count_unmarked_offers(const struct fc_describer *describer)
     return count;
 }
 
-/* Marks the nodes that this one refers to, and the node itself if it refers to the main subject. */
+/* Marks the nodes that this one refers to, and the node itself if it refers to the main subject.
+ * Merely being a credential's subject does not count. */
 static void mark_related(struct fc_describer *describer, struct fc_desc_node *node)
 {
     for (uint32_t i = 0; i < node->objects.count; i++) {
@@ -100,12 +105,15 @@ static void mark_related(struct fc_describer *describer, struct fc_desc_node *no
     }
 }
 
-/* An entry shows one offer. Others in its document are lost, unless they only add to that one. */
+/* An entry shows only one offer, so this warns if its document has further, unrelated ones. An
+ * offer counts as related if it refers to the main one, or if another node refers to it. Being
+ * listed by a catalogue does not count, unless that catalogue is the main subject. */
 static void warn_of_further_offers(struct fc_describer *describer)
 {
     if (describer->statements->subject_count < 2 ||
         !fc_document_is_offer(fc_span_str(describer->about->kind)))
         return;
+    /* With nothing marked yet, this counts all further offers. */
     describer->visit_mark++;
     if (count_unmarked_offers(describer) == 0)
         return;
@@ -133,7 +141,8 @@ static bool is_about_license(const char *name)
     return next && strchr("sScC", next) && !strcasestr(name, "attribution");
 }
 
-/* The name of a property about a licence, in a node from which no licence was read; or NULL. */
+/* Returns the name of a property that seems to state a licence, or NULL. It is called for nodes
+ * from which no licence was read. */
 static const char *unread_license(const struct fc_stmt_node *node)
 {
     for (const struct fc_stmt_property *p = node ? node->properties : NULL; p; p = p->next) {
