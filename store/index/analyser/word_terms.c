@@ -29,8 +29,8 @@ size_t fc_word_terms(struct fc_stemmer *stemmer, int language, struct fc_span wo
     if (!fc_span_eq(stem, word))
         count = append_term(out, count, stem, 0);
 
-    /* Try to split the whole word into known parts. Failing that, a known word at one of its ends
-     * gives less certain parts. */
+    /* Try to split an unknown word entirely into known parts. Failing that, try the less certain
+     * splits, whose parts get another marker. */
     size_t part_count = fc_compound_parts(stemmer, language, word, parts);
     char marker = part_count > 0 ? FC_TERM_PART : FC_TERM_END;
     if (part_count == 0)

@@ -4,8 +4,7 @@
  * Results are arrays with a set of documents for each tier, the field that has the word: name,
  * keyword, provider, text and detail, in this order. A set may be NULL. Besides words and stems,
  * the index has stems with a marker byte appended: FC_TERM_PART for a part of a compound,
- * FC_TERM_END for a known word at one end of an otherwise unknown one, and FC_TERM_IN_URL for a
- * word in a URL. */
+ * FC_TERM_END for a part from a less certain split, and FC_TERM_IN_URL for a word in a URL. */
 #include <string.h>
 
 #include "store/index/analyser/word_terms.h"
@@ -81,7 +80,7 @@ static enum fc_err add_compound_docs(struct fc_search_run *run, struct fc_span s
 {
     struct fc_docs *parts[FC_TIERS] = {0};
     enum fc_err err = add_marked_term_docs(run, stem, FC_TERM_PART, FC_TIERS, parts);
-    /* A match at only one end of a word counts in the first two tiers alone: names and keywords. */
+    /* The less certain parts count only in the first two tiers: names and keywords. */
     if (err == FC_OK)
         err = add_marked_term_docs(run, stem, FC_TERM_END, FC_TIER_KEYWORD + 1, parts);
     fc_tiers_demote(parts);
