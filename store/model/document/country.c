@@ -8,7 +8,8 @@
 #include "store/util/quick_hash.h"
 #include "store/util/text/words.h"
 
-/* Names are folded (fc_fold), each between two bars; their order does not matter. */
+/* `names` has the form "|allemagne|germany|", in any order. They are folded (fc_fold): in lower
+ * case and without accents. */
 struct country {
     char alpha2[3], alpha3[4];
     const char *names;
@@ -150,12 +151,15 @@ const char *fc_country_of_site(struct fc_span text)
         return by_alpha2(text);
     if (is_one_of(text, eea_names))
         return "EEA";
+    /* The table has "Europe" as a name of the EU, but a site in Europe may be outside it. */
     if (is_one_of(text, europe_names) || fc_span_ends(text, "/EUROPE") ||
         fc_span_ends(text, "/Europe"))
         return NULL;
     if (fc_ascii_eq(text, "USA"))
         return "US";
-    /* Sites are named after airports and towns, so only a code in capitals is a subdivision. */
+    /* Site codes can look like country codes. So three letters ("BHS") count only as a name, with
+     * "USA" above as the exception. "XX-..." counts as a code only if it is shaped like an ISO
+     * 3166-2 subdivision ("DE-BY"), unlike "de-fra" or "EU-W1". */
     const bool has_suffix = text.len > 3 && text.data[2] == '-';
     const bool is_subdivision =
         has_suffix && fc_ascii_upper(text.data[0]) && text.len <= 6 && !fc_ascii_begins(text, "EU");

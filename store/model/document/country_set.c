@@ -50,6 +50,7 @@ bool fc_country_set_read(struct fc_country_set *set, struct fc_span list)
     bool all_known = list.len > 0;
     while (list.len > 0) {
         const struct fc_span name = fc_span_take(&list, ',');
+        /* fc_country_of_site knows "EEA", but refuses three-letter codes such as "DEU". */
         const char *code = name.len == 3 ? fc_country_find(name) : NULL;
         if (!code)
             code = fc_country_of_site(name);

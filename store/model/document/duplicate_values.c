@@ -51,6 +51,8 @@ static struct fc_stmt_value *writable(const struct fc_stmt_value *value)
     return (struct fc_stmt_value *)(uintptr_t)value;
 }
 
+/* Unlinks each value that equals an earlier one, which inherits its issuers. `last` is the last
+ * value kept so far, and `count` is how many were kept. */
 static void remove_duplicates(struct fc_stmt_builder *builder, const struct fc_stmt_value *first)
 {
     struct fc_stmt_table seen = {0};

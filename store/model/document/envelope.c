@@ -1,5 +1,10 @@
-/* Unwraps a document recursively, down to its subjects. Here a "verifiable" is a credential or a
- * presentation, as JSON or as a JWT. */
+/* Unwraps a document recursively, down to its subjects.
+ *
+ * In the W3C's Verifiable Credentials, a presentation lists credentials ("verifiableCredential"),
+ * and a credential has subjects ("credentialSubject"). Here a "verifiable" is either of the two. It
+ * may be written as a JSON object, as a JWT in a string, or "enveloped": as a JWT in a data: URL,
+ * which is usually the id of an object. In a document without credentials, the top-level nodes are
+ * the subjects. */
 #include "store/model/document/envelope.h"
 
 #include <stdarg.h>
@@ -16,8 +21,9 @@
 
 enum {
     CATALOGUE_LEVELS = 6, /* of catalogues in catalogues */
-    /* The limit on JWTs is counted in parts. A JWT counts as two. The outer JSON, a JWT's
-     * disclosures and a subject that is only an id count as one each. */
+    /* The limit on JWTs is enforced as a budget. A JWT spends two units, for its header and
+     * payload. The outer JSON, a JWT's disclosures and a subject that is only an id spend one
+     * each. */
     PART_BUDGET = 2 * FC_ENVELOPE_TOKENS_MAX + 1,
     PARTS_FOR_TOKEN = 5, /* must be left for another JWT to be opened */
 };
@@ -27,8 +33,8 @@ struct opener {
     struct fc_arena *arena;
     struct fc_error *error;
     bool strict;
-    size_t parts;    /* spent of PART_BUDGET */
-    enum fc_err err; /* the first failure */
+    size_t budget_spent; /* spent of PART_BUDGET */
+    enum fc_err err;     /* the first failure */
 };
 
 __attribute__((format(printf, 3, 4))) static void fail(struct opener *opener, enum fc_err err,
@@ -66,7 +72,7 @@ static const struct fc_json_view *parse_json(struct opener *opener, struct fc_sp
     const struct fc_json_view *root = NULL;
     struct fc_error error;
     enum fc_err err = fc_json_view_load(opener->arena, text, opener->strict, &root, &error);
-    opener->parts++;
+    opener->budget_spent++;
     if (err != FC_OK && !where && opener->error) {
         opener->error->line = error.line;
         opener->error->column = error.column;
@@ -132,12 +138,14 @@ static void merge_claims(struct opener *opener, const struct fc_json_view *verif
         add_time_claim(opener, verifiable, "validUntil", fc_json_view_get(payload, "exp"));
 }
 
+/* Inserts the claims that an SD-JWT discloses (sd_jwt.h) into its payload. Invalid disclosures
+ * (FC_E_DENIED) and an unsupported hash (FC_E_UNKNOWN) are reported as a malformed document. */
 static void disclose(struct opener *opener, const struct fc_json_view *payload, struct fc_span text)
 {
     enum fc_err err = fc_sd_jwt_disclose(opener->arena, payload, text);
     opener->envelope->selective = true;
     if (text.len > 0 && memchr(text.data, '~', text.len))
-        opener->parts++;
+        opener->budget_spent++;
     if (err != FC_OK) {
         fail(opener, err == FC_E_DENIED || err == FC_E_UNKNOWN ? FC_E_JSON : err,
              "disclosures of an SD-JWT: %s",
@@ -156,7 +164,7 @@ static void open_jwt(struct opener *opener, struct fc_span token, unsigned depth
         fail(opener, FC_E_JSON, "an enveloped credential is not a compact JWT");
         return;
     }
-    if (opener->parts + PARTS_FOR_TOKEN > PART_BUDGET) {
+    if (opener->budget_spent + PARTS_FOR_TOKEN > PART_BUDGET) {
         fail(opener, FC_E_BOUND, "more than %d JWTs in one document", FC_ENVELOPE_TOKENS_MAX);
         return;
     }
@@ -169,6 +177,8 @@ static void open_jwt(struct opener *opener, struct fc_span token, unsigned depth
     if (!payload || opener->err != FC_OK)
         return;
 
+    /* Version 1.1 of the model has the verifiable in the claim "vc" or "vp". In 2.0, it is the
+     * payload itself. */
     const struct fc_json_view *verifiable = fc_json_view_get(payload, "vc");
     if (!fc_json_view_is_object(verifiable))
         verifiable = fc_json_view_get(payload, "vp");
@@ -180,6 +190,7 @@ static void open_jwt(struct opener *opener, struct fc_span token, unsigned depth
     merge_claims(opener, verifiable, header, payload);
     append_part(opener, &opener->envelope->texts, verifiable, NULL);
     open_verifiable(opener, verifiable, depth);
+    /* If it turned out to be a credential, record the JWT that it came from. */
     struct fc_envelope_part *last = opener->envelope->credentials.last;
     if (last && last->json == verifiable)
         last->token = token;
@@ -193,12 +204,14 @@ static void add_credential(struct opener *opener, const struct fc_json_view *cre
          item = fc_json_view_after(subjects, item)) {
         if (item->kind == FC_JSON_OBJECT || item->kind == FC_JSON_TEXT) {
             if (item->kind == FC_JSON_TEXT)
-                opener->parts++;
+                opener->budget_spent++;
             append_part(opener, &opener->envelope->subjects, item, credential);
         }
     }
 }
 
+/* Opens a value that is, in this order, an enveloped JWT, a JWT in a string, a presentation or a
+ * credential. Anything else is ignored. */
 static void open_verifiable(struct opener *opener, const struct fc_json_view *value, unsigned depth)
 {
     const bool is_object = fc_json_view_is_object(value);
@@ -242,6 +255,7 @@ static void add_plain_node(struct opener *opener, const struct fc_json_view *nod
         const struct fc_json_view *list = fc_member_named(node, listed[i]);
         for (const struct fc_json_view *item = fc_json_view_first(list); item;
              item = fc_json_view_after(list, item)) {
+            /* Only items with one of DCAT's classes count. */
             const struct fc_key_rank *rank = fc_key_rank_of(item);
             if (rank && rank->dcat)
                 add_plain_node(opener, item, depth + 1);
@@ -266,6 +280,9 @@ static void open_list(struct opener *opener, const struct fc_json_view *list)
     }
 }
 
+/* Opens a JSON document. Besides a verifiable or plain JSON-LD, it may be one of three non-standard
+ * wrappers: {"jwtCredential": JWT}, {"selfDescriptionCredential": credential}, or {"claims": [...],
+ * "verifiableCredentials": [...]}. */
 static void open_root(struct opener *opener, const struct fc_json_view *root)
 {
     const char *token = fc_json_view_text(fc_member_named(root, "jwtCredential"));

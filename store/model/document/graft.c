@@ -1,10 +1,12 @@
-/* The packed form is one array for each node, the root first:
+/* The packed form is MessagePack, with one array for each node, the root first:
+ * - A node is [id, statements]. The statements are a binary, so that they can be skipped. It holds
+ *   two arrays: the names of the node's types, and its properties as [name, [value...]].
+ * - A name is [text, 0] if it has no IRI, and otherwise [IRI, 1 + the offset of its local name].
+ * - A value is [kind, text, language, datatype] for a literal, [kind, position among the packed
+ *   nodes] for a node, or [kind, [value...]] for a list.
  *
- *     node:  [id, binary with [name...] and [[name, [value...]]...]]
- *     name:  [text, 0 without an IRI, else 1 + where its local name starts]
- *     value: [kind, text, language, datatype], [kind, node's position] or [kind, [value...]]
- *
- * Texts are binary and end in their NUL, so that they are used in place; empty stands for none. */
+ * Texts are binaries that include their NUL, so that they can be used in place. An empty binary
+ * stands for NULL. */
 #include "store/model/document/graft.h"
 
 #include <stdlib.h>
@@ -185,6 +187,7 @@ static struct fc_stmt_node *target_of(struct grafter *grafter, struct packed_nod
 static const struct fc_stmt_value *unpack_values(struct grafter *grafter, unsigned depth)
 {
     struct fc_unpack *in = &grafter->in;
+    /* At the depth limit, only an empty list is accepted. */
     const uint32_t count_max = depth < FC_JSON_LOAD_DEPTH_MAX ? UINT32_MAX : 0;
     const uint32_t count = fc_unpack_array(in, 0, count_max);
     struct fc_stmt_value *values = fc_stmt_alloc(&grafter->builder, count * sizeof *values);
@@ -267,6 +270,8 @@ static void unpack_node_list(struct grafter *grafter)
     }
 }
 
+/* Adds the root's statements to the anchor, and then those of each node that they refer to. The
+ * queue grows during the loop. */
 static void graft_nodes(struct grafter *grafter, const struct fc_stmt_node *anchor, const char *iri)
 {
     if (!anchor) {

@@ -1,4 +1,9 @@
-/* What an envelope says about its document: the key of its entry, its media type and its proof. */
+/* Derives from a document's envelope the key of its entry, its media type and its kind of proof.
+ *
+ * The key identifies the entry within its feed, so publishing a document again must give the same
+ * key in every release. It is normally an IRI that the document has as an id (choose_key). Without
+ * one, a UUID, URL or the like stands in (substitute_key). A key that is too long is replaced by
+ * one with its hash (shorten_key). */
 #include <string.h>
 
 #include "store/model/document/envelope.h"
@@ -17,7 +22,8 @@ struct chooser {
     enum fc_err err;
 };
 
-/* Returns the subject that the key comes from, or NULL if there is none. */
+/* Returns the subject that the key comes from: the first of those whose type has the lowest rank
+ * (key_rank.h). Returns NULL if there is none. */
 static const struct fc_envelope_part *main_subject(const struct fc_envelope *envelope)
 {
     const struct fc_envelope_part *best = envelope->subjects.first;
@@ -31,8 +37,9 @@ static const struct fc_envelope_part *main_subject(const struct fc_envelope *env
             credential = subject->credential;
             credential_rank = fc_key_rank_of(credential);
         }
-        /* A compliance credential names a service, but does not describe it. And before October
-         * 2022, Gaia-X put the type on the credential alone. */
+        /* The credential's type counts instead in two cases: a compliance credential names a
+         * service, but does not describe it; and before October 2022, Gaia-X put the type on the
+         * credential alone. */
         if (!rank || (credential_rank && credential_rank->rank == FC_KEY_RANK_COMPLIANCE))
             rank = credential_rank;
         const unsigned order = rank ? rank->rank : (unsigned)FC_KEY_RANK_OTHER;
@@ -128,6 +135,7 @@ static const char *global_name(struct chooser *chooser, const char *text)
 {
     if (!text)
         return NULL;
+    /* A bare DOI, such as "10.5281/zenodo.1". */
     if (strncmp(text, "10.", 3) == 0 && strspn(text + 3, "0123456789") >= 4 && strchr(text, '/'))
         text = concatenate(chooser, "https://doi.org/", text);
     const struct fc_span span = fc_span_str(text ? text : "");
@@ -173,7 +181,8 @@ static bool is_product_offering(const struct fc_json_view *subject)
            (address && strcasestr(address, "/productOffering/"));
 }
 
-/* An offering's id is often just a number of its provider's catalogue. */
+/* Makes a URN from a TM Forum offering's id, which is often just a number in its provider's
+ * catalogue. */
 static const char *product_offering_key(struct chooser *chooser, const struct fc_json_view *subject)
 {
     const struct fc_json_view *id = fc_json_view_get(subject, "id");
@@ -225,7 +234,7 @@ static void shorten_key(struct chooser *chooser, const struct fc_envelope_part *
     if (!subject || strlen(subject) + 1 + HASH_DIGITS > FC_KEY_BYTES_MAX)
         return;
     const struct fc_hash hash = fc_hash("fedcat.id.1", fc_span_str(out->key));
-    suffix[0] = strchr(subject, '#') ? '-' : '#';
+    suffix[0] = strchr(subject, '#') ? '-' : '#'; /* an IRI can have only one "#" */
     fc_hex(hash.b, HASH_DIGITS / 2, suffix + 1);
     out->id_bytes = strlen(out->key);
     out->key = concatenate(chooser, subject, suffix);
