@@ -279,6 +279,7 @@ static void check_addresses(struct check *check)
     for (uint32_t i = 0; i < config->listen_count; i++)
         check_endpoint(check, "listen", config->listen[i]);
     check_endpoint(check, "notify.listen", config->notify.listen);
+    /* The default address is not checked: if its port is taken, the node uses another. */
     if (config->http.listen_given && config->http.listen[0])
         check_address(check, "http.listen", config->http.listen);
     else if (config->http.listen_from_environment)

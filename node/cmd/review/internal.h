@@ -33,9 +33,10 @@ enum fc_exit fc_review_submit_finished_files(struct fc_cli *cli, const struct fc
 
 /* Removes the charter drafts that are rivals, or that omit a decision which is in force or is
  * complete in this review. Sets `*refused` only if the governor named the draft's file, chose it,
- * or is `signing` all items. Superseded drafts that were not named are removed silently. */
+ * or is signing everything (`signs_all`). Superseded drafts that were not named are removed
+ * silently. */
 enum fc_exit fc_review_check_charters(struct fc_cli *cli, const struct fc_rotation_guard *guard,
-                                      bool signing, struct fc_review *review, bool *refused);
+                                      bool signs_all, struct fc_review *review, bool *refused);
 
 /* Signs the chosen charters. Call it after the other items were signed. */
 enum fc_exit fc_review_sign_charters(struct fc_cli *cli, const struct fc_rotation_guard *guard,
