@@ -1,7 +1,11 @@
-/* Finds which issuers state something about a node, and filters its values by issuer. */
+/* Finds which issuers state something about a node, and filters its values by issuer.
+ *
+ * The credentials in one document may have different issuers, and describe the same node. So each
+ * issuer has a bit, and each value has the bits of those that state it (statements.h). */
 
 #include "store/model/document/stmt_builder.h"
 
+/* The cast is valid because every node is the first member of a struct fc_stmt_draft. */
 uint32_t fc_stmt_issuer_bit(const struct fc_stmt_node *credential)
 {
     return credential ? ((const struct fc_stmt_draft *)credential)->issuer_bit : 0;

@@ -26,7 +26,8 @@ static void create_key(void)
     has_key = pthread_key_create(&key, destroy_cache) == 0;
 }
 
-/* Every version of the Gaia-X context defines "gx" as its own URL. */
+/* Makes up a context for a version of Gaia-X that this node does not have. Every version defines
+ * "gx" as the context's own URL. Returns FC_E_MISSING for any other URL. */
 static enum fc_err guess_gaia_x(struct fc_span url, struct fc_buf *text)
 {
     static const char start[] = "https://w3id.org/gaia-x/";
@@ -97,6 +98,7 @@ enum fc_err fc_processor_acquire(struct fc_ld **ld)
 void fc_processor_release(struct fc_ld *ld)
 {
     struct thread_cache *cache = has_key ? pthread_getspecific(key) : NULL;
+    /* fc_ld_lossless_end returns false if the processor has cached too much to be used again. */
     if (cache && fc_ld_lossless_end(ld))
         cache->ld = ld;
     else

@@ -8,8 +8,9 @@
 #include "store/model/document/json_members.h"
 #include "store/model/document/text.h"
 
-/* The columns are: type, rank, whether the type is a suffix, and whether a catalogue can list
- * it. */
+/* The columns are: type, rank, whether the type is a suffix, and whether a catalogue can list it.
+ * Ranks 1 to 6 are things that are offered, 7 is who offers them, and the rest are statements about
+ * either. */
 static const struct fc_key_rank ranks[] = {
     {"Catalog", 2, false, true},
     {"Catalogue", 2, false, true},

@@ -1,3 +1,10 @@
+/* An SD-JWT has the form "JWT~disclosure~disclosure~". A disclosure is a JSON array in base64url:
+ * [salt, name, value] for an object's member, or [salt, value] for an array's item. In the claim's
+ * place, the payload has the disclosure's hash: in the object's "_sd" array, or as the item {"...":
+ * hash}.
+ *
+ * All disclosures are decoded and hashed first. Then the payload is walked, and each claim is
+ * placed where its hash is found. */
 #include "store/model/document/sd_jwt.h"
 
 #include <string.h>

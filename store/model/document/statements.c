@@ -1,7 +1,16 @@
-/* Opens a document's envelope, expands each of its JSON texts, and passes the result to the builder
- * (stmt_builder.h). The first attempt is a trial, with a cached processor and a part of the limits. Only a
- * document that exceeds that part needs a new processor. This file also implements
- * isolated_reader.h. */
+/* Opens a document's envelope, expands each of its JSON texts as JSON-LD, and passes the result to
+ * the builder (stmt_builder.h).
+ *
+ * Compiling JSON-LD contexts is slow, so each thread keeps a processor that caches them. But cached
+ * work does not count towards the processor's limits, and the result must not depend on what a
+ * thread has read before. So there are up to three attempts, each made if the last exceeded its
+ * limits (FC_E_BOUND):
+ * 1. A trial with the cached processor, under limits so low that a document that passes would also
+ * pass without the cache.
+ * 2. A new processor with the full limits.
+ * 3. A new processor that ignores all contexts, and so reads members by their names.
+ *
+ * This file also implements isolated_reader.h, which makes only the first two. */
 #include "store/model/document/statements.h"
 
 #include <string.h>
@@ -48,7 +57,8 @@ static bool has_authority(const char *text)
     return text[0] == ':' && text[1] == '/' && text[2] == '/';
 }
 
-/* The first definition of a prefix counts. */
+/* Records a context's term as a prefix if its value looks like a namespace, for fc_statements_iri.
+ * The first definition of a prefix counts. */
 static void record_prefix(struct fc_stmt_builder *builder, const struct fc_json_view *term)
 {
     const char *iri = fc_json_view_text(term);
@@ -92,7 +102,9 @@ static enum fc_err on_unknown_context(void *ctx, struct fc_span url)
     return builder->err;
 }
 
-/* Whether a text only surrounds JWTs. What it states must not pass for what they have signed. */
+/* Whether a JSON text only surrounds JWTs: it is the plain JSON around them, or a JWT that is not
+ * itself a credential. Its nodes are kept apart from theirs, so that what it states cannot pass for
+ * what they have signed. */
 static bool is_wrapper(const struct fc_envelope *envelope, const struct fc_envelope_part *text)
 {
     const bool outermost = text == envelope->texts.first;
@@ -131,6 +143,7 @@ static enum fc_err build(const struct reading *reading, struct fc_ld *ld,
     }
 
     if (builder.err == FC_OK) {
+        /* Ids that are looked up from here on belong to the outermost text. */
         builder.text_number = 1;
         builder.in_wrapper = false;
         fc_stmt_merge_duplicates(&builder);
@@ -173,9 +186,8 @@ static enum fc_err build_with_new_processor(const struct reading *reading,
     return err;
 }
 
-/* Only a new processor decides that a document exceeds the limits, so that the result does not
- * depend on what the thread has read before. The caller's contexts may change and are not cached.
- */
+/* Makes the attempts described at the top. The caller's `contexts` may change and are never cached,
+ * so the second attempt is also made if the trial met an unknown context that they may have. */
 static enum fc_err build_statements(const struct reading *reading,
                                     const struct fc_contexts *contexts)
 {

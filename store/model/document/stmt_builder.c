@@ -1,5 +1,10 @@
-/* Turns expanded JSON-LD into nodes: merges those with one id, turns reverse properties round and
- * dissolves graphs. Strings are copied, unless they are in the document's text. */
+/* Turns expanded JSON-LD, which is a tree of items, into a graph of nodes. Items with the same id
+ * are merged into one node, a reverse property becomes an ordinary one of the other node, and named
+ * graphs are merged into the rest. Each value is tagged with the issuer of the credential that it
+ * stands in.
+ *
+ * A draft is a node together with the builder's bookkeeping. Strings are copied, unless they are in
+ * the document's text. */
 #include "store/model/document/stmt_builder.h"
 
 #include <string.h>
@@ -7,9 +12,9 @@
 #include "store/model/document/text.h"
 #include "store/rdf/graph/names.h"
 
-enum {
-    LINEAR_SEARCH_ITEMS = 32
-}; /* up to this many properties or types of a node are searched linearly */
+/* A node's first properties and types are searched linearly. Those beyond this number go into the
+ * builder's hash table `names`. */
+enum { LINEAR_SEARCH_ITEMS = 32 };
 
 /* A property under construction. */
 struct property {
@@ -83,6 +88,8 @@ struct fc_stmt_draft *fc_stmt_node(struct fc_stmt_builder *builder, struct fc_sp
     const bool is_label = text && text[0] == '_' && text[1] == ':';
     struct fc_stmt_slot *slot = NULL;
     if (text && (global || is_label || fc_iri_ok(text))) {
+        /* Scope 0 is the whole document. Blank node labels, and ids in the JSON around JWTs, are
+         * local to their JSON text. */
         const uint32_t scope = is_label || builder->in_wrapper ? builder->text_number : 0;
         slot = fc_stmt_put(builder, &builder->tables->nodes, scope, fc_span(text, id.len));
     }
@@ -101,7 +108,8 @@ struct fc_stmt_draft *fc_stmt_node(struct fc_stmt_builder *builder, struct fc_sp
     return draft;
 }
 
-/* JSON-LD takes "gx:name" for an IRI if the prefix is undefined, so the scheme must be credible. */
+/* Splits a name into its IRI and local name. JSON-LD takes "gx:name" for an IRI if the prefix is
+ * undefined, so a name counts as one only with "://" or a known scheme. */
 static struct fc_stmt_name split_name(const char *text, size_t len)
 {
     if (len > 8 && (memcmp(text, "http://", 7) == 0 || memcmp(text, "https://", 8) == 0)) {
@@ -254,7 +262,8 @@ static void add_literal(struct fc_stmt_builder *builder, struct values *values,
     struct fc_stmt_value *value = new_value(builder, values, FC_STMT_STRING);
     if (!value)
         return;
-    /* An array or object may also have "@json" after another type. */
+    /* A JSON literal has the type "@json", the only keyword that can be a type. An array or object
+     * is one too, even if another type precedes "@json". */
     if ((item->type.len > 0 && item->type.data[0] == '@') || json->kind == FC_JSON_ARRAY ||
         json->kind == FC_JSON_OBJECT) {
         value->kind = FC_STMT_JSON;
@@ -359,8 +368,8 @@ void fc_stmt_add_text(struct fc_stmt_builder *builder, const struct fc_ld_items 
     }
 }
 
-/* Finds or adds the node of the object at `at`. If that is a part of the envelope, records which
- * node it became. */
+/* Finds or adds the node of the JSON object that begins at `at`. If the envelope lists that object
+ * as a presentation, credential or subject, records which node it became, for subjects.c. */
 static struct fc_stmt_draft *node_at(struct fc_stmt_builder *builder, const uint8_t *at,
                                      struct fc_span id, bool global)
 {
@@ -427,8 +436,8 @@ static uint32_t issuer_bit(struct fc_stmt_builder *builder, const struct fc_ld_i
            !fc_span_eq(id, fc_span_str(builder->issuers.items[number])))
         number++;
     if (number == builder->issuers.count) {
-        /* This copy is not charged to `copy_bytes_left`, because that could change the verdicts of
-         * rule sets. */
+        /* This copy is not charged to `copy_bytes_left`. Charging it could push a document over the
+         * limit, and so change a verdict on which all releases must agree. */
         char *text = id.len > 0 ? fc_stmt_alloc(builder, id.len + 1) : NULL;
         if (text) {
             memcpy(text, id.data, id.len);
@@ -442,6 +451,8 @@ static uint32_t issuer_bit(struct fc_stmt_builder *builder, const struct fc_ld_i
 static struct fc_stmt_draft *add_node(struct fc_stmt_builder *builder,
                                       const struct fc_ld_item *item)
 {
+    /* `has_id` is false for the "id" of plain JSON, which merges nodes only if it is an IRI or a
+     * blank node label. */
     struct fc_stmt_draft *draft = node_at(builder, item->at, item->id, item->has_id);
     const uint32_t outer_bit = builder->issuer_bit;
     if (!draft)
@@ -455,8 +466,8 @@ static struct fc_stmt_draft *add_node(struct fc_stmt_builder *builder,
 
     for (const struct fc_ld_name *type = item->types; type; type = type->next)
         add_type(builder, draft, type->iri);
-    /* An item's properties all differ. So while the node has only those, each further one is
-     * new. */
+    /* An item has no property twice. So as long as all the node's properties were added by this
+     * loop (before == added_here), the next one is new, and need not be searched for. */
     uint32_t added_here = 0;
     for (const struct fc_ld_property *property = item->properties.first; property;
          property = property->next) {
