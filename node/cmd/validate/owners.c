@@ -11,9 +11,9 @@
  * other node can own a TOP_LEVEL one. */
 enum { REFERRED = 128, TOP_LEVEL = FC_DCAT_IS_ENTRY | FC_DCAT_IS_CATALOGUE | FC_DCAT_IS_RECORD };
 
+/* `kinds` and `owners` are indexed by term id, and `type` is the id of rdf:type. The nodes in
+ * `queue` from `done` to `queued` are still to be expanded. */
 struct search {
-    /* The graph, and arrays indexed by term id. `type` is the id of rdf:type. The nodes in `queue`
-     * from `done` to `queued` are still to be expanded. */
     const struct fc_rdf *rdf;
     uint8_t *kinds;
     fc_rdf_id *owners, *queue, type;
