@@ -1,5 +1,10 @@
-/* Lists a document's subjects and credentials: first those of its envelope, in that order, then
- * those that only the statements show, because of aliases, references or @included. */
+/* Lists a document's subjects and credentials as nodes. They come from two sources, in this order.
+ *
+ * The envelope (envelope.h) has found them in the JSON as written. To learn which nodes those JSON
+ * objects become, their positions in the text are registered before the nodes are built.
+ *
+ * The finished graph is then searched for others, which the envelope missed because the document
+ * uses aliases, references or @included. */
 #include <string.h>
 
 #include "store/model/document/key_rank.h"
@@ -83,6 +88,7 @@ static struct fc_stmt_draft *node_for_reference(struct lister *lister,
     if (!id)
         return NULL;
     const char *iri = fc_statements_iri(lister->out, lister->builder->arena, id);
+    /* For a valid IRI, NULL can only mean that memory ran out. */
     if (!iri && fc_iri_ok(id) && lister->builder->err == FC_OK)
         lister->builder->err = FC_E_NOMEM;
     return fc_stmt_node(lister->builder, fc_span_str(iri ? iri : id), true);
@@ -103,6 +109,7 @@ static void list_envelope(struct lister *lister, const struct fc_envelope *envel
     }
 }
 
+/* Whether the node has one of DCAT's classes, so that a catalogue can list it. */
 static bool can_be_listed(const struct fc_stmt_node *node)
 {
     for (uint32_t i = 0; i < node->type_count && i < TYPES_CHECKED; i++) {
@@ -175,6 +182,8 @@ static void write_results(struct lister *lister)
     if (!subjects)
         return;
 
+    /* Mark the nodes that have a credential, so that the second loop skips their pairs without
+     * one. */
     begin_pass(lister);
     for (uint32_t i = 0; i < lister->subjects.count; i += 2) {
         const struct fc_stmt_node *node = lister->subjects.items[i];
@@ -209,8 +218,8 @@ void fc_stmt_list_subjects(struct fc_stmt_builder *builder, const struct fc_enve
     for (uint32_t i = 0; i < builder->top_nodes.count; i++)
         list_credentials(&lister, builder->top_nodes.items[i], 0);
 
-    /* Top-level nodes are subjects only in a plain document, not where they surround
-     * credentials. */
+    /* Top-level nodes are subjects only in a plain document, not where they surround credentials.
+     * The last two tests are for the non-standard wrappers that envelope.c opens. */
     const bool is_plain = lister.credentials.count == 0 && !out->presentation &&
                           !envelope->bare_jwt && !envelope->jwt && !envelope->enveloped &&
                           !fc_member_named(envelope->root, "selfDescriptionCredential") &&

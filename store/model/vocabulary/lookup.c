@@ -1,4 +1,10 @@
-/* Looks names up in the hash table that compile.c makes of the vocabularies. */
+/* Finds the meaning of a property or class, in the hash table that compile.c makes of the
+ * vocabularies.
+ *
+ * The table is keyed by local name alone, ignoring case and separators, so one probe passes the
+ * "title" of every vocabulary. The name's namespace then decides between them (enum match). Its own
+ * vocabulary is the one with that namespace. The fallback table gives meanings to names in any
+ * namespace or none. */
 #include "store/model/vocabulary/compiled.h"
 #include "store/model/vocabulary/tables.h"
 #include "store/util/ascii.h"
@@ -81,6 +87,8 @@ static enum match match_of(const struct fc_vocabulary_slot *slot, unsigned vocab
     return BY_PLAIN_NAME;
 }
 
+/* Returns the best match, or NULL. Sets `*misspelt` if the name's vocabulary lists all its names
+ * (`complete`), and yet the match is not an exact one there, as for dct:licence. */
 static const struct fc_vocabulary_slot *find_best_match(const struct fc_stmt_name *name,
                                                         bool is_class, bool *misspelt)
 {
@@ -112,9 +120,10 @@ struct fc_property_meaning fc_vocabulary_property(const struct fc_stmt_name *nam
     const struct fc_vocabulary_slot *slot = find_best_match(name, false, &misspelt);
     if (!slot)
         return (struct fc_property_meaning){.property = FC_PROP_OTHER};
-    /* Names of plain JSON rank after the fallback table, whichever table has them. */
+    /* Synonyms rank by vocabulary, and then by position in their row. A name of plain JSON that
+     * only another table has ranks after the fallback table. */
     unsigned group = !name->iri && slot->vocabulary != FALLBACK ? VOCABULARIES : slot->vocabulary;
-    const bool is_shown = slot->meaning > FC_PROP_IGNORED; /* nor is it FC_PROP_OTHER */
+    const bool is_shown = slot->meaning > FC_PROP_IGNORED; /* neither ignored nor FC_PROP_OTHER */
     return (struct fc_property_meaning){
         .property = (enum fc_property)slot->meaning,
         .rank = (uint16_t)(group * FC_VOCABULARY_RANKS + slot->position),
