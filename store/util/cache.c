@@ -1,3 +1,6 @@
+/* Each entry is in two structures. Its key's hash selects a set of four slots (ways), which is all
+ * that a lookup searches; a full set drops its least recently used entry. All entries are also in
+ * one queue by age, from which they are evicted at the byte limit. */
 #include "store/util/cache.h"
 
 #include <stdlib.h>

@@ -54,6 +54,7 @@ enum fc_err fc_hash_table_reserve(struct fc_hash_table *table, uint32_t more)
     while (needed > max_entries(cap))
         cap *= 2;
 
+    /* fc_wide_alloc is like malloc, but uses huge pages for large tables. */
     struct fc_hash_table larger = {.cap = (uint32_t)cap};
     larger.slots = cap <= UINT32_MAX ? fc_wide_alloc(cap * sizeof *larger.slots) : NULL;
     if (!larger.slots)

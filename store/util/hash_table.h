@@ -22,7 +22,7 @@ struct fc_hash_table { /* all zero is empty */
     uint32_t count, cap; /* cap is 0 or a power of two */
 };
 
-/* frees the memory and leaves the table empty */
+/* Frees the memory and leaves the table empty. */
 void fc_hash_table_finish(struct fc_hash_table *table);
 void fc_hash_table_clear(struct fc_hash_table *table); /* keeps the memory */
 

@@ -34,7 +34,9 @@ static inline uint64_t fc_quick_hash_keyed(const uint64_t key[2], struct fc_span
         hash = fc_quick_hash_fold(fc_quick_hash_load(at) ^ key[0],
                                   fc_quick_hash_load(at + 8) ^ key[1] ^ hash);
     }
-    const uint8_t *last = bytes.len < 16 ? at : at + len - 16; /* may overlap what is hashed */
+    /* Finish with the last 16 bytes, which may overlap those already hashed. For an input of 8 to
+     * 15 bytes, the two words overlap each other. */
+    const uint8_t *last = bytes.len < 16 ? at : at + len - 16;
     return fc_quick_hash_fold(fc_quick_hash_load(last) ^ key[1],
                               fc_quick_hash_load(at + len - 8) ^ key[0] ^ hash);
 }
@@ -49,8 +51,8 @@ static inline uint64_t fc_quick_hash(uint64_t seed, struct fc_span bytes)
     return fc_quick_hash_fold(hash, key[0]);
 }
 
-/* 64-bit FNV-1a. Only for values that are stored and so must never change: the thesaurus table and
- * the fingerprint of the search index. */
+/* 64-bit FNV-1a. Use it for values that must be the same on every machine and in every release,
+ * such as those in generated tables and the fingerprint of the search index. */
 #define FC_FNV_BASIS 0xcbf29ce484222325U
 
 static inline uint64_t fc_fnv_byte(uint64_t hash, uint8_t byte)
