@@ -54,6 +54,8 @@ static uint32_t read_code_point(struct fc_json_parser *parser, const uint8_t **a
 {
     const uint8_t *start = *at;
     uint32_t code = read_escape(at, end);
+    /* Regular means neither U+0000 nor an unpaired surrogate. U+0000 is only flagged, for the
+     * caller to refuse. */
     bool regular = code != 0 && (code < HIGH_SURROGATES || code >= SURROGATES_END);
     bool is_unicode_escape = *at - start > 2;
     if (code == '/' || is_unicode_escape)

@@ -1,6 +1,14 @@
-/* Builds a tree of struct fc_json_view by recursive descent. All three kinds of JSON tree are built
- * here; inside.h describes them (enum fc_json_tree). Functions that return false have stored the
- * error in the loader's parser. */
+/* Builds a tree of struct fc_json_view by recursive descent. `loader->tree` selects one of three
+ * kinds:
+ * - FC_JSON_TREE_IN_PLACE (view.h) points into the caller's text, and does not change it.
+ * - FC_JSON_TREE_DOCUMENT (view_load.h) is built on a copy of the text, in which strings are
+ *   NUL-terminated. Arrays and objects record their length in the text.
+ * - FC_JSON_TREE_VALUE (json.h) is built on such a copy too. Strings and numbers are validated,
+ *   arrays get an index, and a scalar counts as a level of nesting.
+ *
+ * Duplicate names are found while an object is read, or by sorting afterwards if it is large.
+ * `loader->duplicates` says whether the first or the last is kept, or the text is refused.
+ * Functions that return false have stored the error in the loader's parser. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -277,6 +285,7 @@ const struct fc_json_view *fc_json_view_build(struct fc_json_parser *parser)
         (void)fc_json_parser_fail(parser);
         return NULL;
     }
+    /* The zero defaults select FC_JSON_TREE_IN_PLACE, and refuse duplicate names. */
     struct fc_json_loader loader = {
         .parser = *parser, .depth_max = FC_JSON_VIEW_DEPTH_MAX, .values_max = SIZE_MAX};
     struct fc_json_view *top = fc_arena_alloc(parser->arena, sizeof *top);
@@ -289,6 +298,8 @@ const struct fc_json_view *fc_json_view_build(struct fc_json_parser *parser)
     return ok ? top : NULL;
 }
 
+/* Sets `*len` to the length of the text without trailing white space, if it is certainly strict
+ * JSON and has none of the `unwanted` features (enum fc_json_seen). Otherwise sets it to 0. */
 enum fc_err fc_json_regular_len(struct fc_span text, unsigned unwanted, size_t *len)
 {
     *len = 0;

@@ -1,3 +1,7 @@
+/* Every document is parsed leniently, because whatever is already stored must stay readable. For a
+ * strict load, the slower fc_strict_check runs as well, but only if the lenient pass failed or met
+ * something that strict JSON may forbid. The parser flags such things as FC_JSON_SEEN_IRREGULAR; a
+ * document without them is called regular. */
 #include "store/util/json/view_load.h"
 
 #include <string.h>
@@ -74,6 +78,8 @@ static enum fc_err load_leniently(struct fc_arena *arena, struct fc_span text,
     }
 
     (void)fc_json_parser_peek(parser);
+    /* check_strictly counts an empty array or object twice, so it may find too many values in a
+     * document that has more than half the limit. */
     *needs_strict_check = parser->err != FC_OK || parser->at < parser->end ||
                           loader.has_duplicates || (parser->seen & FC_JSON_SEEN_IRREGULAR) ||
                           loader.values > FC_JSON_LOAD_VALUES_MAX / 2;

@@ -1,3 +1,6 @@
+/* While there are mappings, a watcher thread reads the resident size from /proc/self/statm every
+ * PAUSE_NS. If it is over the budget, the pages of all mappings are dropped at once, and those
+ * still in use fault back in. */
 #include "store/util/os/memory_budget.h"
 
 #include <fcntl.h>
@@ -14,9 +17,9 @@
 enum {
     PAUSE_NS = 2 * 1000 * 1000,
     STEPS_PER_CHECK = 16,
-    /* Pages of files, code included, may always take this much plus a share of the mappings.
-     * Otherwise a job whose hash tables alone exceed the budget would take a page fault for each
-     * lookup. */
+    /* Nothing is released while file-backed pages, including the program's code, take at most
+     * FLOOR_BYTES plus 1/FLOOR_DIVISOR of the mappings' size. Otherwise a job whose other memory
+     * alone exceeds the budget would take a page fault for each lookup. */
     FLOOR_BYTES = 32 * 1024 * 1024,
     FLOOR_DIVISOR = 32,
 };
