@@ -1,3 +1,7 @@
+/* An allocation has no header: its size tells how it was made. Below HUGE_PAGE_BYTES it comes from
+ * malloc. Anything larger is a mapping, of huge pages up to FC_SPILL_BYTES and of a temporary file
+ * beyond. While a memory budget is in force and has mappings to release (it is "tight"), all
+ * mappings use files. */
 #include "store/util/os/spill.h"
 
 #include <fcntl.h>

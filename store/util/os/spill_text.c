@@ -88,6 +88,7 @@ enum fc_err fc_spill_text_map(struct fc_spill_text *text, const char *path)
     if (bytes == MAP_FAILED)
         return fc_spill_text_load(text, path);
     fc_resident_add(bytes, size);
+    /* At this size, fc_spill_free will unmap it like one of its own allocations. */
     *text = (struct fc_spill_text){bytes, size, size};
     return FC_OK;
 }

@@ -5,23 +5,25 @@
 
 #include "store/util/text/name_list.h"
 
-/* The classes of words, which audience_words.txt describes, in the order of class_names. */
+/* The classes of words in audience_words.txt, in the order of class_names. A text has the union of
+ * its words' classes. */
 enum {
-    AUDIENCE = 1 << 0,
-    PUBLIC = 1 << 1,
-    SECRET = 1 << 2,
-    EVERYONE = 1 << 3,
-    FEW = 1 << 4,
+    AUDIENCE = 1 << 0, /* asks who may read: "Audience", "For" */
+    PUBLIC = 1 << 1,   /* asks or says that everyone may read: "Public" */
+    SECRET = 1 << 2,   /* asks or says that not everyone may read: "Confidential" */
+    EVERYONE = 1 << 3, /* says that everyone may read, but is no heading by itself: "all" */
+    FEW = 1 << 4,      /* says that only some may read, but is no heading by itself: "partners" */
     YES = 1 << 5,
     NO = 1 << 6,
-    VAGUE = 1 << 7,
-    FILLER = 1 << 8,
+    VAGUE = 1 << 7,  /* may ask who may read, or something else: "Status" */
+    FILLER = 1 << 8, /* is ignored next to the others: the "is" of "is_public" */
 };
 
 static const char *const class_names[] = {"audience", "public", "secret", "everyone", "few",
                                           "yes",      "no",     "vague",  "filler"};
 
 static const struct {
+    /* For example "en secret" and "|confidential|restricted|". */
     const char *language_and_class, *names;
 } rows[] = {
 #include "audience_words.inc"
@@ -97,6 +99,8 @@ static struct fc_span without_note(struct fc_span name)
 
 enum fc_audience_label fc_audience_label_of(struct fc_span name)
 {
+    /* Words combine: "For partners" (AUDIENCE and FEW) is like "Restricted", and "For all" is like
+     * "Public". */
     const unsigned classes = classes_of(without_note(name));
     if (means_secret(classes) || ((classes & FEW) && (classes & AUDIENCE)))
         return FC_LABEL_IS_SECRET;
@@ -114,9 +118,14 @@ bool fc_audience_asks_secrecy(enum fc_audience_label label, struct fc_span value
     const unsigned classes = classes_of(value);
     if (label == FC_LABEL_VAGUE)
         return means_secret(classes) || (classes & FEW);
+
+    /* Under any other label, only two kinds of value are safe. One says "public" or "everyone", and
+     * nothing against it. */
     const unsigned harmless = PUBLIC | EVERYONE | AUDIENCE | FILLER;
     if ((classes & (PUBLIC | EVERYONE)) && !(classes & ~harmless))
         return false;
+
+    /* The other is a bare answer: "yes" under a label such as "Public", and otherwise "no". */
     const unsigned public_answer = label == FC_LABEL_IS_PUBLIC ? YES : NO;
     return classes != public_answer;
 }

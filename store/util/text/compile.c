@@ -1,5 +1,13 @@
 /* Build tool that compiles a data table (store/util/text/README.md) into the rows of a C array.
- *   fc-table TABLE OUTPUT */
+ * Usage: fc-table TABLE OUTPUT
+ *
+ * A table begins with directives ("@...") that declare its columns and checks. Each row has
+ * columns, and may end in names, which indented lines continue. The row
+ * "AT | AUT = Austria, Autriche" becomes {"AT", "AUT", "|austria|autriche|"}.
+ *
+ * The first column is the key, which must be unique. With @grouped, consecutive rows share a key
+ * and form a group instead. Their second columns are the group's members, and every group must have
+ * the same members in the same order. */
 #include <regex.h>
 #include <stdarg.h>
 #include <stdio.h>
@@ -11,6 +19,8 @@
 #include "store/util/text/words.h"
 
 enum { COLUMNS = 8, LINE_BYTES = 512 };
+/* How names are written out: unchanged (EXACT), without case and accents (FOLDED), or also without
+ * punctuation (WORDS). */
 enum name_form { NO_NAMES, EXACT, FOLDED, WORDS };
 
 struct column {
