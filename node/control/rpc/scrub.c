@@ -12,11 +12,14 @@ enum fc_err fc_service_scrub(struct fc_call *call)
     const struct fc_service *service = call->service;
     uint64_t ticket = fc_unpack_uint(&call->in, UINT64_MAX);
     enum fc_err err = fc_call_ready(call);
-    if (err == FC_OK) /* offers hold copies of what they link */
+    /* Assembled offers hold copies of text from the entries that they link to, so update them
+     * first. */
+    if (err == FC_OK)
         err = fc_service_catch_up_offers(service);
     if (err != FC_OK)
         return err;
 
+    /* Only a running node has a `scrub` callback. It returns FC_E_AGAIN until the work is done. */
     if (service->scrub)
         err = service->scrub(service->scrub_ctx, &ticket);
     else if (fc_scrub_needed(call->replica))

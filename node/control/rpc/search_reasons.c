@@ -34,7 +34,7 @@ static uint64_t filter_number(enum fc_facet facet)
 {
     static const uint8_t released[] = {5,  6,  7,  8,  9,  10, 3,  11, 15, 16,
                                        17, 18, 19, 20, 21, 22, 23, 28, 29};
-    enum { NEWER_FACET_OFFSET = 11 };
+    enum { NEWER_FACET_OFFSET = 11 }; /* facet 19, the first after the table, gets 30 */
     const unsigned number = fc_facets[facet].number;
     return number < sizeof released ? released[number] : number + NEWER_FACET_OFFSET;
 }

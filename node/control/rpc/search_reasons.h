@@ -5,11 +5,14 @@
 #include "store/search/read/result.h"
 #include "store/util/pack.h"
 
-/* How much a command asks for. An older node refuses a level that it does not know. */
+/* How much detail a command asks for in the response to ASK, the search verb. An older node refuses
+ * a level that it does not know. */
 enum fc_ask_level {
-    FC_ASK_PLAIN,
-    FC_ASK_EXPLAINED,
-    FC_ASK_CHECKED, /* such a node also has the facets from number 19 on, and prices with units */
+    FC_ASK_PLAIN,     /* only the hits */
+    FC_ASK_EXPLAINED, /* also why each hit matched, and suggested filters */
+    /* Also each hit's signature check, warnings, card and attestations. A node that accepts this
+     * level also has the facets from number 19 on, and prices with units. */
+    FC_ASK_CHECKED,
 };
 
 void fc_reasons_pack(struct fc_buf *out, const struct fc_query_reason *reasons, uint32_t count);

@@ -1,7 +1,15 @@
 /* The handler for NEWS, which `search --follow` polls for new and changed entries that match a
- * query. The client sends its position in the replica's arrivals. The entries after it are tested
- * in batches, by running the query restricted to their keys. The response has the matches and the
- * new position. */
+ * query.
+ *
+ * The node keeps no state between polls. The client sends its position in the arrival log, which
+ * lists entries (struct fc_news) in the order in which this node received them. The entries after
+ * that position are tested in batches, by running the query restricted to their keys. The response
+ * has the matches and the new position.
+ *
+ * An entry is tested only once, so the position stops before one that is not ready: its document
+ * has not arrived, it awaits assembly (the copying of facts from the entries that it links to), or
+ * the query needs its verdict. A newer client sends a second position, in the list of offers that
+ * assembly has changed since. */
 #include <stdio.h>
 
 #include "node/control/rpc/call.h"
@@ -27,7 +35,8 @@ struct subscription {
     struct {
         struct fc_hash participant, key_hash;
     } candidates[BATCH_ENTRIES];
-    uint32_t count, examined, match_count;
+    /* The numbers of `candidates`, of arrivals examined in this request, and of `matches`. */
+    uint32_t count, examined_count, match_count;
     struct fc_buf matches; /* packed [participant, key hash] pairs */
     bool more, has_pending_offers;
 };
@@ -52,6 +61,7 @@ static enum fc_err match_candidates(struct subscription *subscription)
 
     struct fc_query query = subscription->query;
     struct fc_query_result *result = NULL;
+    /* Add the clause "and the key is one of the candidates'". */
     enum fc_err err = fc_query_clause(&query, false);
     for (uint32_t i = 0; i < subscription->count && err == FC_OK; i++) {
         err = fc_query_term(&query, FC_QUERY_KEY, FC_QUERY_EQUAL,
@@ -157,12 +167,14 @@ static enum fc_err add_candidate(struct subscription *subscription,
     return FC_OK;
 }
 
+/* Makes an arrival a candidate and moves the position past it. Returns FC_E_CLOSED to end the scan.
+ * Encrypted entries are never waited for. */
 static enum fc_err examine_arrival(void *ctx, const struct fc_news *arrival)
 {
     struct subscription *subscription = ctx;
     if (!fc_restricted_is(arrival->entry.key) && must_wait(subscription, arrival))
         return FC_E_CLOSED; /* stop here until it has its content and its verdict */
-    if (subscription->examined++ == REQUEST_ENTRIES_MAX) {
+    if (subscription->examined_count++ == REQUEST_ENTRIES_MAX) {
         subscription->more = true;
         return FC_E_CLOSED;
     }
@@ -242,8 +254,10 @@ enum fc_err fc_service_news(struct fc_call *call)
         return err;
 
     const bool with_changes = call->arguments > BASIC_ARGUMENTS;
-    /* While the index is being rebuilt, arrivals wait until they are searchable. */
-    if (epoch != now.epoch) /* start from now */
+    /* A position is valid only within one epoch of the arrival log. Given any other, as in a first
+     * poll, start after the latest arrival. While the index is being rebuilt, the position stays
+     * where it is. */
+    if (epoch != now.epoch)
         subscription.mark = (struct fc_news_mark){.index = now.index, .version = UINT64_MAX};
     else if (fc_replica_index_state(call->replica) == FC_INDEX_READY)
         err = examine_arrivals(&subscription);

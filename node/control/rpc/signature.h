@@ -23,8 +23,9 @@ struct fc_signature_store {
                                  struct fc_span content, struct fc_did_choice *choice);
 };
 
-/* The callbacks of struct fc_credential_resolver and struct fc_standing_source; `store` is a struct
- * fc_signature_store. */
+/* These two functions find a DID document, and the copies of a status list, among the catalogue's
+ * entries. They are the callbacks of struct fc_credential_resolver and struct fc_standing_source;
+ * `store` is a struct fc_signature_store. */
 FC_MUST_USE enum fc_err fc_signature_find_did(void *store, const char *did, struct fc_buf *out,
                                               struct fc_credential_source *source);
 FC_MUST_USE enum fc_err fc_signature_find_entries(

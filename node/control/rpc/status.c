@@ -89,6 +89,8 @@ static void describe_network(const struct fc_ledger *ledger, const struct fc_sna
                              struct fc_message_status *status)
 {
     status->core = snapshot->core;
+    /* The audit is the latest full comparison with a peer. The witnesses are the nodes whose
+     * checkpoints match no state of this node. */
     status->audit_name = operator_name(ledger, &snapshot->core.audit.peer);
     for (uint32_t i = 0; i < snapshot->witness_count; i++) {
         struct fc_message_witness *witness = &status->witnesses[status->witness_count++];
@@ -123,6 +125,7 @@ static enum fc_err put_status(struct fc_call *call, const struct fc_snapshot *sn
     describe_federation(service, &status);
     describe_certificates(service, call->now_ms, &status);
     enum fc_err err = describe_store(call->replica, &status);
+    /* Look for feeds whose head is dated in the future only if the newest head is. */
     if (err == FC_OK && fc_held_back_until(status.newest_ms, call->now_ms) != 0)
         err = fc_held_back(call->replica, call->now_ms, &status.held_back);
     describe_network(fc_replica_ledger(call->replica), snapshot, &status);
@@ -267,6 +270,8 @@ enum fc_err fc_service_hubs(struct fc_call *call)
         fc_pack_bin(&call->body, fc_span_str(hub.name));
         fc_pack_bin(&call->body, fc_span(hub.key.b, sizeof hub.key.b));
         fc_pack_uint(&call->body, hub.state);
+        /* The states after FC_NAMED_HUB_SELF mean that the hub is not used, for which a revocation
+         * may be the reason. */
         fc_pack_uint(&call->body,
                      hub.state > FC_NAMED_HUB_SELF &&
                          fc_revocation_matches_hub(fc_replica_ledger(call->replica), hub.name));

@@ -36,6 +36,7 @@ static enum fc_err capture_core(const struct fc_core *core, struct fc_snapshot *
 
 enum fc_err fc_snapshot_make(const struct fc_service *service, struct fc_snapshot *snapshot)
 {
+    /* Clear everything but the array of peers, which is reused. */
     *snapshot = (struct fc_snapshot){.peers = snapshot->peers, .peer_cap = snapshot->peer_cap};
     enum fc_err err = fc_kv_stat(fc_replica_kv(service->replica), &snapshot->store);
     if (err == FC_OK && service->core)

@@ -9,6 +9,7 @@
 
 struct fc_snapshot {
     struct fc_core_status core;
+    /* Nodes whose checkpoints match no state of this node. */
     struct fc_core_witness witnesses[FC_MESSAGE_WITNESSES_MAX];
     uint32_t witness_count;
     struct fc_peer_info *peers;

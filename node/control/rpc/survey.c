@@ -1,5 +1,6 @@
-/* Handlers that ask other nodes. SURVEY starts or continues a survey (net/core/survey.h). COMPARE
- * starts a full comparison with one peer, which STATUS reports as an audit. */
+/* Handlers that ask other nodes. SURVEY starts or continues a survey, which asks them whether they
+ * hold anything newer (net/core/survey.h). COMPARE starts a full comparison with one peer, which
+ * STATUS reports as an audit. Both need a running node, without which `service->core` is NULL. */
 #include "net/core/survey.h"
 #include "node/control/rpc/call.h"
 
@@ -26,7 +27,7 @@ enum fc_err fc_service_survey(struct fc_call *call)
         fc_pack_bin(&call->body, fc_span(nodes[i].key.b, sizeof nodes[i].key.b));
         fc_message_put_hash(&call->body, &nodes[i].participant);
         fc_pack_uint(&call->body, nodes[i].state);
-        fc_pack_uint(&call->body, nodes[i].own);
+        fc_pack_uint(&call->body, nodes[i].own); /* whether it has this node's operator */
         fc_pack_bin(&call->body, fc_span(certificate->recovery_key.b, sizeof(struct fc_key)));
         fc_pack_str(&call->body, certificate->name);
     }

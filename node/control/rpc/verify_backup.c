@@ -34,6 +34,8 @@ static void report_progress(void *ctx, const struct fc_verify_progress *position
         service->progress(service->progress_ctx, position->done, position->total);
 }
 
+/* The arguments are [repair] for the whole store, or [1, part, participant] for one step of a
+ * repair (store/maintenance/repair_steps.h). The response is [[damage...], total count]. */
 enum fc_err fc_service_verify(struct fc_call *call)
 {
     bool repair = fc_unpack_uint(&call->in, 1) == 1;

@@ -1,8 +1,9 @@
 #include "node/control/rpc/write_request.h"
 
-/* The options are one number: three flags, and above them the asker XORed with FC_ASKER_OWNER. That
- * makes it 0 for an operator's ordinary request, as in earlier releases, so that a new command
- * still works with a node that has not been restarted. */
+/* The options are one number: three flags in bits 0 to 2, and the requester's rights (enum
+ * fc_asker) in bits 3 and 4. The rights are XORed with FC_ASKER_OWNER. That makes the number 0 for
+ * an operator's ordinary request, as in earlier releases, so that a new command still works with a
+ * node that has not been restarted. UNCHANGED and NOT_STATED encode `audience.otherwise`. */
 enum { SETS_STATUS = 1, UNCHANGED = 2, NOT_STATED = 4, ASKER_SHIFT = 3, OPTIONS_MAX = 31 };
 
 static unsigned options_of(const struct fc_write *write)

@@ -16,8 +16,10 @@ struct fc_write {
     uint32_t op_count;
     const struct fc_content *contents;
     uint32_t content_count;
-    const struct fc_message_condition *condition; /* or NULL */
-    bool puts_set_status;                         /* as in struct fc_author */
+    /* The state that an entry must be in for the write to go ahead, or NULL. */
+    const struct fc_message_condition *condition;
+    /* Whether a put also sets the status of an existing entry, which otherwise keeps its own. */
+    bool puts_set_status;
     bool prepares; /* the delta is returned, to be signed elsewhere */
 };
 
