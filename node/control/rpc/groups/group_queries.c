@@ -1,4 +1,10 @@
-/* Handlers of the verbs that read a participant's own groups and restricted offers. */
+/* Handlers of the verbs that read a participant's own groups and restricted offers. service.h lists
+ * their arguments and responses.
+ *
+ * The node decrypts both with the participant's reading key (node/control/restricted/owner.h).
+ * Clients know an offer by its real key, while the feed stores it under an opaque key. A
+ * participant without a group index has no groups. Here, FC_E_AGAIN means that a document has not
+ * arrived from peers yet. */
 #include "node/control/restricted/eligible_readers.h"
 #include "node/control/restricted/owner.h"
 #include "node/control/rpc/call.h"
@@ -61,6 +67,7 @@ struct listing {
     const char *problem; /* why the last of them could not */
 };
 
+/* Adds an offer to a page of OWN_OFFERS. Skips one that cannot be decrypted. */
 static enum fc_err add_listed(struct listing *listing, const struct fc_entry *stored)
 {
     enum fc_err err = put_offer(&listing->owner, stored, false, &listing->page.items);
@@ -81,6 +88,8 @@ static const char *explain_unopened(enum fc_err err)
     return "the offer is damaged: publish it again, or delete it";
 }
 
+/* Adds an offer's line to a page of OWN_EXPORT. One that cannot be decrypted gets a line with the
+ * error and the key of its encrypted entry. */
 static enum fc_err add_exported(struct listing *listing, const struct fc_entry *stored)
 {
     struct fc_group_owner *owner = &listing->owner;
@@ -108,6 +117,8 @@ static enum fc_err add_exported(struct listing *listing, const struct fc_entry *
     return err;
 }
 
+/* Adds an encrypted offer to the batch. Returns FC_E_CLOSED to end the scan when the batch is
+ * full. */
 static enum fc_err collect_offer(void *ctx, const struct fc_entry *entry)
 {
     enum { ENTRIES_PER_PASS = 1024 };
@@ -254,6 +265,8 @@ enum fc_err fc_service_groups(struct fc_call *call)
     uint32_t count = 0;
     if (err == FC_OK && !names)
         err = FC_E_NOMEM;
+    /* The index has the form of a group, whose members are the key hashes of the groups'
+     * entries. */
     for (size_t i = 0; i < owner.index.member_count && err == FC_OK; i++) {
         struct fc_restricted_group group;
         bool is_stale;
@@ -287,6 +300,8 @@ static enum fc_err put_member(struct fc_roster *roster, const struct fc_hash *pr
     enum fc_reader_state state;
     struct fc_key key;
     enum fc_err err = fc_roster_find(roster, provider, group, id, &state, &key);
+    /* A member that may read is pending until the group's entry lists its current key. A group
+     * without keys is the built-in one before its first use, and has no entry to wait for. */
     if (state == FC_READER_READS && group->key_count > 0 &&
         (!listed || !fc_key_eq(&listed->reading_key, &key))) {
         state = FC_READER_PENDING;

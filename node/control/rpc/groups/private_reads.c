@@ -1,5 +1,8 @@
-/* Requests that are answered as a participant reads them, from its private views and the public
- * replica; and the status of all views. */
+/* Handlers for AS_READER and VIEWS.
+ *
+ * A private view is a replica that holds, decrypted, the restricted offers that one reading key
+ * opens (node/state/restricted/views.h). AS_READER wraps another request, and answers it from a
+ * participant's views together with the public replica. VIEWS reports the status of all views. */
 
 #include "node/control/rpc/call.h"
 #include "node/control/rpc/offers.h"
@@ -11,8 +14,8 @@
 /* How long a running node spends updating views before it answers FC_E_AGAIN. */
 enum { PREPARE_US = 30 * 1000 };
 
-/* The sources of a read are the private views, followed by the public replica. An entry in an
- * earlier source hides the same entry in a later one. */
+/* The sources of a read are the private views, followed by the public replica, whose index is
+ * therefore `view_count`. An entry in an earlier source hides the same entry in a later one. */
 static struct fc_replica *source_at(const struct fc_call *call, size_t index)
 {
     return index < call->view_count ? call->views[index] : call->replica;
@@ -108,6 +111,7 @@ struct search {
     uint32_t count;
 };
 
+/* Adds one participant's entry to the results, unless an earlier source has it too. */
 static enum fc_err put_holder(void *ctx, const struct fc_hash *participant,
                               const struct fc_entry *entry)
 {
@@ -161,6 +165,7 @@ static enum fc_err handle_content(struct fc_call *call, struct fc_private_snapsh
     err = fc_service_content(call);
     if (err != FC_E_CORRUPT || source == call->view_count)
         return err;
+    /* A view is derived data, so report its damage and have the client try again. */
     fc_private_snapshot_report_damage(snapshot, source);
     return FC_E_AGAIN;
 }
@@ -237,8 +242,9 @@ static void explain_error(struct fc_call *call, enum fc_err err)
 }
 
 /* Whether this call may use the views. They are updated by the thread that writes the replica, and
- * only between its transactions. */
-static bool has_views(const struct fc_call *call)
+ * only between its transactions. Other threads use readers' replicas, whose commit number is not
+ * 0. */
+static bool may_use_views(const struct fc_call *call)
 {
     return call->service->private_views && fc_replica_commit_number(call->replica) == 0 &&
            !fc_replica_writing(call->replica);
@@ -254,7 +260,7 @@ enum fc_err fc_service_as_reader(struct fc_call *call)
     enum fc_err err = fc_call_ready(call);
     if (err != FC_OK)
         return err;
-    if (!has_views(call))
+    if (!may_use_views(call))
         return FC_E_DENIED;
 
     fc_service_refresh_offers(call->service);
@@ -269,6 +275,7 @@ enum fc_err fc_service_as_reader(struct fc_call *call)
         return err;
     }
 
+    /* Continue with the wrapped request's arguments. */
     call->views = snapshot.views;
     call->view_count = snapshot.count;
     fc_unpack_init(&call->in, arguments);
@@ -305,7 +312,7 @@ enum fc_err fc_service_views(struct fc_call *call)
 {
     struct fc_page page = {.call = call};
     enum fc_err err = fc_call_ready(call);
-    if (err == FC_OK && has_views(call))
+    if (err == FC_OK && may_use_views(call))
         err = fc_private_views_status(call->service->private_views, call->service->core != NULL,
                                       put_view, &page);
     return fc_page_end(&page, err);

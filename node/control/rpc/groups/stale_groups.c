@@ -25,6 +25,8 @@ static enum fc_err add_provider(void *ctx, const struct fc_hash *participant,
     return fc_buf_check(ctx);
 }
 
+/* Counts the groups whose readers have changed, or that were encrypted for a reading key that the
+ * provider has since replaced. The index's members are the key hashes of the groups' entries. */
 static enum fc_err count_stale(struct survey *survey, struct fc_group_owner *owner, uint64_t *count)
 {
     enum fc_err err = FC_OK;

@@ -17,12 +17,15 @@ const char *fc_alert_reason_name(enum fc_alert_reason reason)
 
 /* -- one attestation --------------------------------------------------------------------------- */
 
-/* Whether `then_ms` is within the last 30 days. */
+/* Whether `then_ms` is within the last 30 days, or in other words whether today was "soon" as seen
+ * from then. */
 static bool is_recent(uint64_t then_ms, uint64_t now_ms)
 {
     return fc_expiry_soon(now_ms, then_ms);
 }
 
+/* Whether two attestations can stand in for each other: they have the same scheme in any edition,
+ * and either both or neither are about the provider. */
 static bool same_scheme(const struct fc_attestation *a, const struct fc_attestation *b)
 {
     return a->scheme && b->scheme &&
@@ -41,7 +44,10 @@ static bool is_covered(struct fc_attestations all, const struct fc_attestation *
     return false;
 }
 
-/* Returns whether the attestation needs an alert, and if so sets `*reason`. */
+/* Returns whether the attestation needs an alert, and if so sets `*reason`. It does if it expires
+ * soon, expired recently, or was ended before an end date that has yet to come, and in each case
+ * only if no other attestation in `all` takes its place. A revocation is no longer reported once
+ * the date of its status list (`list_ms`) is not recent. */
 static bool find_reason(struct fc_attestations all, const struct fc_attestation *attestation,
                         uint64_t now_ms, enum fc_alert_reason *reason)
 {
@@ -71,6 +77,7 @@ static bool find_reason(struct fc_attestations all, const struct fc_attestation 
 
 /* -- the sum ----------------------------------------------------------------------------------- */
 
+/* What is to be added to an alert: one attestation, or a whole alert from a response. */
 struct finding {
     const struct fc_hash *participant;
     enum fc_alert_reason reason;
@@ -136,7 +143,8 @@ struct collector {
     uint32_t cost;
 };
 
-/* An offer counts once for each scheme. */
+/* Whether no earlier attestation of the same scheme needs an alert. An offer counts only once for
+ * each scheme. */
 static bool is_first_alert(struct fc_attestations all, uint32_t index, uint64_t now_ms)
 {
     enum fc_alert_reason reason;
@@ -157,6 +165,8 @@ static enum fc_err collect_attestation(struct collector *collector,
                               .of_offers = scanned->is_offer,
                               .count = 1,
                               .until_ms = attestation->until_ms};
+    /* An attestation about the provider comes with each of its offers, but counts only for the
+     * participant. */
     const bool repeats_participant =
         scanned->is_offer && attestation->kind == FC_ATTESTATION_PROVIDER;
     if (!attestation->scheme || !attestation->issuer_name || repeats_participant ||
@@ -176,6 +186,7 @@ static enum fc_err collect_attestation(struct collector *collector,
     return err;
 }
 
+/* The scan's callback. Returns FC_E_AGAIN to pause the scan once this call has done enough work. */
 static enum fc_err collect_scanned(void *ctx, const struct fc_attested_item *scanned)
 {
     struct collector *collector = ctx;

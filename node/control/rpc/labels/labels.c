@@ -1,3 +1,10 @@
+/* Handlers for LABELS, LABEL_ALERTS and LABEL_LOSSES. All use a resumable scan
+ * (store/derived/offers/attested_scan.h), which visits a participant at position 0 and then each of
+ * its attested offers. A callback pauses the scan with FC_E_AGAIN. `scan.count` is the number of
+ * participants still to finish, so 0 means that the scan is complete.
+ *
+ * LABELS normally reads the public replica. Inside AS_READER, it reads the reader's private views
+ * instead, which hold decrypted restricted offers, one view after the other. */
 #include "node/control/rpc/labels/labels.h"
 
 #include <stdlib.h>
@@ -176,7 +183,8 @@ static enum fc_err stop_at_offer(void *ctx, const struct fc_attested_item *scann
 }
 
 /* The response is [may have labels, losses]. A request without changes only asks whether the
- * participant has any attested offer: the scan then stays unfinished if it finds one. */
+ * participant has any attested offer. For that, the scan pauses at the first one, so an unfinished
+ * scan means yes. With changes, the scan is not run, and the flag is always set. */
 static enum fc_err put_losses(struct fc_call *call, struct fc_label_forecast forecast)
 {
     struct fc_label_losses losses = {0};
