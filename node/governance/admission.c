@@ -49,7 +49,9 @@ static uint16_t next_incarnation(const struct fc_ledger *ledger, const struct fc
                       1);
 }
 
-/* Sets the certificate's number and quotas and, for an existing member, how its feed continues. */
+/* Sets the certificate's number and quotas and, for an existing member, how its feed continues:
+ * with which key, in which incarnation, and from which floor, the sequence number after which that
+ * incarnation starts. */
 static void apply_terms(struct fc_certificate *certificate, const struct fc_ledger *ledger,
                         const struct fc_held *charter, const struct fc_admission *terms)
 {
@@ -83,10 +85,12 @@ static void apply_terms(struct fc_certificate *certificate, const struct fc_ledg
 static enum fc_exit check_owner(struct fc_cli *cli, const char *from,
                                 const struct fc_ledger *ledger, const struct fc_certificate *wanted)
 {
-    struct fc_hash first = fc_participant_id(&wanted->feed_key, &wanted->recovery_key);
+    /* A new participant's id is the hash of its keys. An application with any other id is a
+     * renewal. */
+    struct fc_hash id_of_keys = fc_participant_id(&wanted->feed_key, &wanted->recovery_key);
     struct fc_participant before;
     bool known = fc_ledger_participant(ledger, &wanted->participant, &before) == FC_OK;
-    if (!known && !fc_hash_eq(&first, &wanted->participant)) {
+    if (!known && !fc_hash_eq(&id_of_keys, &wanted->participant)) {
         fc_cli_warn(cli, "%s: cannot renew a participant that this node does not know", from);
         return FC_EXIT_REFUSED;
     }
@@ -147,6 +151,7 @@ static uint64_t renewal_start(const struct fc_certificate *current)
 {
     const uint64_t notice_ms = FC_EXPIRY_SOON_DAYS * day_ms;
     const uint64_t now_ms = fc_clock_wall_ms();
+    /* A certificate of 30 days or less is due for renewal from just after its start. */
     uint64_t offered_ms = current->not_before_ms + 1;
     if (current->not_after_ms - current->not_before_ms > notice_ms)
         offered_ms = current->not_after_ms - notice_ms;
@@ -188,6 +193,7 @@ enum fc_exit fc_admission_certificate(struct fc_cli *cli, const char *from,
     if (err == FC_OK && (!fc_record_signed_by(application, &request->wanted.feed_key) ||
                          !fc_record_signed_by(application, &request->wanted.recovery_key)))
         err = FC_E_SIGNATURE;
+    /* The federation's id is the hash of its first charter. */
     const struct fc_held *first = fc_ledger_charter_version(ledger, 1);
     if (err == FC_OK && first && !fc_hash_eq(&request->wanted.federation, &first->record.hash))
         err = FC_E_FEDERATION;

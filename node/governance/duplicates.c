@@ -107,7 +107,11 @@ static struct fc_hash hash_of_key(const struct fc_key *key)
 
 /* A certificate's URL speaks for either one did:web or all of them on its host. Labels count in the
  * feed of any member who speaks for an offer's issuer, so an overlap between two members must not
- * go unnoticed. Hashes that do not apply are zero. */
+ * go unnoticed.
+ *
+ * For example, https://example.org overlaps with https://example.org/a, which does not overlap with
+ * https://example.org/b. To find that by look-ups alone, a URL is indexed under `exact` and
+ * `on_host`, and searches for `overlap`. Hashes that do not apply are zero. */
 struct did_traits {
     struct fc_hash exact;   /* equal for two URLs that speak for the same DIDs */
     struct fc_hash on_host; /* equal for all URLs that speak for one DID on this host */
@@ -121,6 +125,7 @@ static struct did_traits did_traits_of(struct fc_span url)
     struct fc_did_web_scope scope;
     if (!fc_did_web_scope(url, &scope))
         return (struct did_traits){0};
+    /* Hash the host's hash again, so that "one DID on this host" differs from "the whole host". */
     const struct fc_hash on_host = fc_key_hash(fc_span(scope.host.b, sizeof scope.host.b));
     if (fc_hash_is_zero(&scope.document))
         return (struct did_traits){.exact = scope.host, .overlap = on_host};
@@ -159,7 +164,8 @@ static int compare_hashes(const void *a, const void *b)
                        &((const struct trait_entry *)b)->hash);
 }
 
-/* Returns false if memory runs out. */
+/* Records that `holder` has the trait with this hash, unless it is zero. Returns false if memory
+ * runs out. */
 static bool insert_trait(struct fc_duplicates *index, struct fc_hash hash,
                          const struct holder *holder)
 {
@@ -328,6 +334,7 @@ void fc_duplicates_describe(const struct fc_duplicates *index, const struct fc_r
     if (fc_ledger_participant(index->ledger, participant, &known) == FC_OK && !known.revocation)
         traits_of(&known.certificate->certificate, before);
 
+    /* For each trait that is new to this participant, find another participant who has it. */
     for (int i = 0; i < TRAITS; i++)
         if (!fc_hash_eq(&traits[i], &before[i]))
             others[i] = other_holder(index, traits[i], participant);

@@ -1,3 +1,8 @@
+/* A takedown record is either a plain takedown or, if its reason ends in a tag, a rule
+ * (protocol.md, 11.10); fc_rule_shown parses the tag. A plain takedown, a block and the lift of a
+ * block concern one entry. Their `commitment` identifies a version of its document, except that a
+ * lift names no version. A section rule sets data for the whole federation, such as the rule set,
+ * and its `commitment` is the hash by which that data is fetched. */
 #include "node/governance/entry_preview.h"
 
 #include <inttypes.h>

@@ -19,7 +19,9 @@ struct member { /* a participant in the ledger */
     struct fc_hash id;
     struct fc_key recovery_key, feed_key;
     struct fc_span url;
-    bool shares_url; /* with a later one that is not revoked and has another recovery key */
+    /* Set in the first member with a URL if a later one has the same URL, is not revoked, and has
+     * another recovery key. */
+    bool shares_url;
 };
 
 struct reader {
@@ -51,7 +53,9 @@ static void report_error(struct reader *reader, const struct fc_hosted *item, si
                     what);
 }
 
-/* Scores how well a heading names one of the columns, from 0 (not at all) to 3 (exactly). */
+/* Scores how well a heading names one of the columns, from 0 (not at all) to 3 (exactly). To accept
+ * other languages, it borrows the headings known for spreadsheets of offers: `fields` lists the
+ * fields there that resemble each column. */
 static int heading_score(const char *text, size_t column)
 {
     static const enum fc_sheet_field_id fields[COLUMNS][2] = {{FC_COL_TITLE, FC_COL_PUBLISHER},
@@ -63,7 +67,9 @@ static int heading_score(const char *text, size_t column)
     if (!fc_heading_find(text, &heading) ||
         (heading.field != fields[column][0] && heading.field != fields[column][1]))
         return 0;
-    return heading.synonym ? 2 : 1; /* "Name" and "Land" are synonyms of "Titel" and "Ort" */
+    /* A synonym ranks above a field's own heading: "Name" and "Land", which fit best here, are
+     * synonyms of "Titel" and "Ort". */
+    return heading.synonym ? 2 : 1;
 }
 
 /* Returns a bit for each column that the row names. */
@@ -102,6 +108,7 @@ static enum fc_exit find_columns(struct reader *reader)
         }
     }
 
+    /* Name the first column that the best row lacked. */
     size_t missing = NAME_COLUMN;
     while (missing < URL_COLUMN && (best & (1u << missing)))
         missing++;
@@ -221,7 +228,8 @@ static void finish_reader(struct reader *reader)
     free(reader->members);
 }
 
-/* A new key in place of one that was moved away would make another participant of the row. */
+/* Reports a new row that has only one of its two keys in keys/. A participant's id is derived from
+ * both, so generating the missing one would turn the row into another participant. */
 static void check_key_pair(struct reader *reader, const struct fc_hosted *item)
 {
     char text[FC_HOME_NAME_BYTES_MAX + 160];
@@ -235,8 +243,9 @@ static void check_key_pair(struct reader *reader, const struct fc_hosted *item)
     report_error(reader, item, URL_COLUMN, text);
 }
 
-/* Marks a row that is already a participant, by either of its keys. If neither is on this node,
- * that is an error: hosting it here would duplicate it. */
+/* Marks a row as a member if a key that this node has for it is in a certificate. Reports an error
+ * if the row's URL belongs to a member with another recovery key, because hosting it here would
+ * duplicate that member. */
 static void find_member(struct reader *reader, struct fc_hosted *item)
 {
     const struct fc_home *home = &reader->cli->home;
@@ -251,6 +260,7 @@ static void find_member(struct reader *reader, struct fc_hosted *item)
         item->participant = (*found)->id;
         row.recovery_key = (*found)->recovery_key;
     }
+
     found = tfind(&row, &reader->members_by_url, by_url);
     if (found && ((*found)->shares_url || by_recovery_key(*found, &row) != 0))
         report_error(reader, item, URL_COLUMN,
