@@ -14,7 +14,8 @@ bool fc_proposal_is_issuers(const struct fc_takedown *takedown)
 {
     struct fc_rule rule;
     const struct fc_hash name = fc_key_hash(fc_span_str(FC_ISSUERS_SECTION));
-    /* The ledger goes by the key's hash, whatever name the tag shows. */
+    /* A rule names its section twice: as text in the tag that ends its reason, and by hash in
+     * `key`. The ledger goes by the hash. */
     return fc_rule_shown(takedown, &rule) && rule.kind == FC_RULE_SECTION &&
            fc_hash_eq(&takedown->key, &name);
 }

@@ -77,6 +77,7 @@ static void print_keys(const struct fc_issuer *issuer, const struct fc_issuer *b
 void fc_issuer_print(const struct fc_issuer *issuer, const struct fc_issuer *before,
                      const char *indent, FILE *out)
 {
+    /* Compared with itself, the issuer shows no changes. */
     if (!before)
         before = issuer;
     print_escaped(out, issuer->name);

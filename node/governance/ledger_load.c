@@ -1,4 +1,9 @@
-/* Builds a command's own ledger, from a file of records or from this node. */
+/* Builds a command's own ledger, from a file of records or from this node.
+ *
+ * A ledger refuses a record until it has those that the record depends on, and keeps only a limited
+ * number of records that have no effect. Refused records are therefore tried again. If two rival
+ * charters have the same predecessor, records alone do not decide between them: the node's operator
+ * pins one, and the command's ledger must be given the same pin. */
 #include "node/governance/ledger_load.h"
 
 #include <stdlib.h>
@@ -39,6 +44,8 @@ static enum fc_err add_file_records(struct fc_ledger *ledger, const struct fc_re
     return err;
 }
 
+/* Creates a ledger from a file. The federation's id is the hash of the first charter, without which
+ * this returns FC_E_UNKNOWN. */
 enum fc_err fc_governance_load(const struct fc_record_file *file, struct fc_ledger **ledger)
 {
     struct fc_hash federation = {{0}};
@@ -56,7 +63,8 @@ enum fc_err fc_governance_load(const struct fc_record_file *file, struct fc_ledg
     return add_file_records(*ledger, file);
 }
 
-/* The charters in force come first, so that no flood of rivals keeps them out. */
+/* Adds the charters that the node follows, from version 1 until one is missing. They come first, so
+ * that no flood of rivals keeps them out. */
 static enum fc_err add_chain(struct fc_client *client, struct fc_ledger *ledger)
 {
     struct fc_buf charter = {0};
@@ -76,6 +84,7 @@ static enum fc_err add_chain(struct fc_client *client, struct fc_ledger *ledger)
     return err == FC_E_NOMEM ? err : FC_OK;
 }
 
+/* Pins `charter` and its ancestors, which settles any dispute in their favour. */
 enum fc_err fc_governance_follow(struct fc_ledger *ledger, const struct fc_record_file *file,
                                  const struct fc_hash *charter)
 {
@@ -102,6 +111,7 @@ static enum fc_err follow_pins(struct fc_client *client, struct fc_ledger *ledge
 {
     struct fc_buf charter = {0};
     struct fc_record record;
+    /* Version 0 asks for the charter in force. */
     enum fc_err err = fc_client_charter(client, 0, &charter, NULL);
     if (err == FC_OK)
         err = fc_record_parse(fc_buf_span(&charter), &record);
@@ -132,6 +142,7 @@ static enum fc_err add_record(void *ctx, uint64_t index, const struct fc_record 
     return fc_buf_check(&download->refused.bytes);
 }
 
+/* Adds the records of one response, each of which is [index, type, record]. */
 static enum fc_err add_page(struct download *download, struct fc_unpack *in, bool *more)
 {
     enum fc_err err = FC_OK;
@@ -220,6 +231,7 @@ enum fc_exit fc_ledger_load_from(struct fc_cli *cli, struct fc_client *client,
     enum fc_err err = fc_client_charter(client, 1, &charter, NULL);
     if (err == FC_OK)
         err = fc_record_parse(fc_buf_span(&charter), &first);
+    /* The node has verified its records, so this verifier accepts every signature. */
     if (err == FC_OK)
         err = fc_ledger_create(&first.hash, fc_verifier_of_stored(), ledger);
     fc_buf_finish(&charter);

@@ -199,6 +199,7 @@ bool fc_member_charters(struct fc_member_client *member, struct fc_bootfile *out
     const bool is_disputed = fc_json_as_bool(fc_json_get(response, "disputed"));
     fc_json_free(response);
 
+    /* Walk back from the charter in force to the first, whose hash is the federation's id. */
     while (has_hash && valid && !fc_hash_eq(&hash, &out->federation))
         valid = prepend_charter(member, &hash, &out->charters);
     if (!valid) {
@@ -230,6 +231,7 @@ enum fc_exit fc_member_nodes(struct fc_member_client *member, const struct fc_ke
 {
     char after[96] = "/v1/nodes?after=";
     fc_hex(from->b, 32, after + strlen(after));
+    /* If too few nodes follow `from`, wrap around to the start of the list. */
     const char *const paths[] = {after, "/v1/nodes"};
     enum fc_exit status = FC_EXIT_OK;
     for (size_t i = 0; i < 2 && status == FC_EXIT_OK && out->node_count < NODES_WANTED; i++) {
@@ -256,6 +258,7 @@ static enum fc_exit append_record(struct fc_member_client *member,
     char path[96] = "/v1/records/";
     uint8_t hash[32];
     struct fc_buf record = {0};
+    /* Skip heads, and checkpoints that would each need a request of their own. */
     if (type && (strcmp(type, "head") == 0 || (!bytes && strcmp(type, "checkpoint") == 0)))
         return FC_EXIT_OK;
 

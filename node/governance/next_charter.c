@@ -8,6 +8,8 @@
 #include "store/util/os/file.h"
 #include "store/util/pack.h"
 
+/* Looks among `records` for the carry list that the draft commits to: its version, length and
+ * Merkle root must match. */
 static void find_carry_list(struct fc_span records, struct fc_next_charter *draft)
 {
     struct fc_unpack in;
@@ -97,6 +99,8 @@ enum fc_err fc_drafts_add(const char *path, const struct fc_next_charter *draft,
     struct fc_buf bytes = {0};
     const struct fc_record *newest = draft->record;
     struct fc_span carry = draft->carry;
+    /* Other drafts of this federation are kept only from this version on. A complete draft thus
+     * also drops its rivals. */
     const uint64_t oldest_kept = complete ? draft->charter.version + 1 : draft->charter.version;
 
     enum fc_err err = read_drafts(path, &file);

@@ -27,6 +27,7 @@ bool fc_no_effect_pending(const struct fc_cli *cli, const struct fc_ledger *ledg
     if (effect == FC_DECISION_REPEATS)
         fc_cli_note(cli, "%s is not needed: another record in force does the same",
                     fc_record_line(record, line));
+    /* SETTLED and OUTRANKED both mean that a later decision overrides the record. */
     if (effect != FC_DECISION_SETTLED && effect != FC_DECISION_OUTRANKED)
         return false;
     fc_cli_warn(cli, "%s cannot take effect: %s", fc_record_line(record, line),
@@ -42,7 +43,8 @@ bool fc_no_effect_stored(const struct fc_cli *cli, const struct fc_ledger *ledge
     bool revokes = held->record.type == FC_RECORD_REVOCATION;
     enum fc_decision_effect effect = fc_ledger_effect(ledger, &held->record);
     bool overtaken = effect == FC_DECISION_SETTLED || effect == FC_DECISION_OUTRANKED;
-    /* A first certificate is still needed: without it, the removal names no participant. */
+    /* `g` numbers a participant's certificates. The first gets no warning even if a removal
+     * overrides it, because without it the removal would name no participant. */
     bool renews = held->record.type == FC_RECORD_CERTIFICATE && held->certificate.g > 1;
     if (overtaken && (revokes || renews)) {
         fc_cli_warn(cli, "%s is stored but is not in force: %s",
