@@ -110,6 +110,8 @@ static void put_certificate(FILE *out, const struct fc_certificate *certificate,
     const struct fc_held *charter = ledger ? fc_ledger_charter(ledger, NULL) : NULL;
     bool is_member =
         ledger && fc_ledger_participant(ledger, &certificate->participant, &known) == FC_OK;
+    /* `g` numbers a participant's certificates from 1. A revocation covers those up to its own
+     * `g`. */
     bool lifts_revocation =
         is_member && known.revocation && known.revocation->revocation.g < certificate->g;
 
@@ -155,6 +157,8 @@ static void put_revocation(FILE *out, const struct fc_revocation *revocation,
     put_reason(out, revocation->reason);
 }
 
+/* A takedown record may also be a rule, which a tag at the end of its reason states (protocol.md,
+ * 11.10). fc_rule_shown parses that tag. */
 static void put_takedown(FILE *out, const struct fc_takedown *takedown,
                          const struct fc_ledger *ledger)
 {

@@ -29,6 +29,7 @@ void fc_records_warn_age(const struct fc_cli *cli, const char *path, const struc
     uint64_t now_ms = fc_clock_wall_ms(), dated_ms = newest ? newest->checkpoint.time_ms : now_ms;
     struct stat info;
     char age[FC_CLOCK_TEXT_BYTES];
+    /* Go by the file's modification time if that is earlier than the newest checkpoint. */
     if (stat(path, &info) == 0 && S_ISREG(info.st_mode) && info.st_mtime > 0 &&
         (uint64_t)info.st_mtime * 1000 < dated_ms)
         dated_ms = (uint64_t)info.st_mtime * 1000;

@@ -69,7 +69,8 @@ enum fc_exit fc_outcome_submit(struct fc_cli *cli, const struct fc_review *revie
     return status;
 }
 
-/* Another signature may have arrived while the governor was deciding. */
+/* Whether the copy in applications/ has a signature that the item lacks. One may have arrived while
+ * the governor was deciding. */
 static bool has_newer_copy(const struct fc_cli *cli, const struct fc_review_item *item)
 {
     struct fc_buf bytes = {0};
@@ -92,6 +93,7 @@ void fc_outcome_drop(const struct fc_cli *cli, const struct fc_review *review)
 {
     for (size_t i = 0; i < review->count; i++) {
         const struct fc_review_item *item = &review->items[i];
+        /* Signing an item cancels an earlier `review --drop` of it. */
         if (item->chosen)
             fc_hash_folder_remove(&cli->home, &fc_folder_dropped, &item->parsed.hash);
         if (!fc_tally_complete(&item->tally) && has_newer_copy(cli, item))
@@ -137,6 +139,7 @@ static enum fc_exit send_to(struct fc_cli *cli, const char *url, bool submitted,
     size_t sent_finished = 0, sent_for_review = 0;
     enum fc_exit last = fc_member_open(cli, url, &member);
     enum fc_exit status = last; /* the first failure */
+    /* Continue after the node refuses an item, but not after any other failure. */
     for (size_t i = 0; i < review->count && (last == FC_EXIT_OK || last == FC_EXIT_REFUSED); i++) {
         const struct fc_review_item *item = &review->items[i];
         bool finished = fc_tally_complete(&item->tally) &&
@@ -229,6 +232,7 @@ enum fc_exit fc_outcome_report(struct fc_cli *cli, const struct fc_ledger *ledge
     enum fc_exit status = FC_EXIT_OK;
     if (err != FC_OK)
         status = fc_cli_fail(cli, err, "finished.fcr");
+    /* The sponsor is the member's node through which this node applied to join. */
     else if (fc_outbox_sponsor(&cli->home, sponsor))
         fc_cli_warn(cli,
                     "no peer accepts this node yet, so the running node sends them to %s; if that "

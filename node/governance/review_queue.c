@@ -94,8 +94,8 @@ static enum fc_exit add_item(struct fc_cli *cli, struct fc_review *review,
     return FC_EXIT_OK;
 }
 
-/* Whether the review has a certificate for the participant; with `from_governor`, one from a
- * governor. */
+/* Whether the review has a certificate for the participant. With `from_governor`, only one that
+ * came as a record to co-sign (the kind "signature") counts, not one that this review drafted. */
 static bool has_certificate_for(const struct fc_review *review, const struct fc_hash *participant,
                                 bool from_governor)
 {
@@ -108,7 +108,8 @@ static bool has_certificate_for(const struct fc_review *review, const struct fc_
     return false;
 }
 
-/* A second certificate for the same participant would split the signatures between the two. */
+/* Whether a governor has already drafted a certificate for this record's participant. A second one
+ * would split the signatures between the two. */
 static bool is_answered_by_others(const struct fc_review *review, const struct fc_record *record)
 {
     struct fc_hash participant;
@@ -180,8 +181,9 @@ static enum fc_exit add_record(struct fc_cli *cli, const char *path, const struc
     return add_item(cli, review, &item);
 }
 
-/* Whether the record still needs a decision. If it can have no effect, prints why, provided that
- * the user named its file or that it was outranked and would otherwise vanish unseen. */
+/* Whether the record still needs a decision. If it can have no effect, prints why in two cases: the
+ * user named its file, or it is a revocation that a renewal has overtaken (FC_DECISION_OUTRANKED),
+ * perhaps by accident, and would otherwise vanish unseen. */
 static bool is_undecided(const struct fc_cli *cli, const struct fc_ledger *ledger,
                          const struct fc_record *record, struct fc_review *review)
 {
@@ -260,8 +262,10 @@ static enum fc_err add_received_record(void *ctx, const struct fc_record *record
         is_undecided(collector->cli, collector->ledger, record, collector->review))
         collector->status =
             add_record(collector->cli, "applications", record, &no_carry_list, collector->review);
+    /* The count stays the same if the record was skipped, or merged into an existing item. */
     if (collector->review->count > old_count)
         collector->review->items[old_count].received_over_http = true;
+    /* The error only stops the iteration; the real failure is in `status`. */
     return collector->status == FC_EXIT_OK ? FC_OK : FC_E_NOMEM;
 }
 
@@ -341,6 +345,7 @@ enum fc_exit fc_review_add_blocked(struct fc_cli *cli, const struct fc_ledger *l
         err = fc_record_file_split(&file);
 
     enum fc_exit status = FC_EXIT_OK;
+    /* FC_E_VERSION means that the node's release has no blocks. */
     if (err != FC_OK && err != FC_E_VERSION)
         status = fc_cli_fail(cli, err, "cannot list the blocked entries");
     for (size_t i = 0; i < file.count && status == FC_EXIT_OK; i++) {
@@ -357,6 +362,7 @@ enum fc_exit fc_review_add_blocked(struct fc_cli *cli, const struct fc_ledger *l
 
 bool fc_review_is_on_hold(const struct fc_review_item *item)
 {
+    /* The exception is a fully signed copy in a file that the user named. */
     return item->readmits && !item->chosen && !(item->named && item->came_complete);
 }
 

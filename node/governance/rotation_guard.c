@@ -36,6 +36,8 @@ static enum fc_err count_omissions(const struct fc_rotation_guard *guard,
     *count = omitted.count;
     free(omitted.list);
 
+    /* Also count the decisions under the current charter that are being submitted now, unless the
+     * ledger or the carry list has them. */
     fc_unpack_init(&in, guard->pending);
     while (in.pos < in.len && in.err == FC_OK) {
         struct fc_record record;
@@ -126,6 +128,7 @@ enum fc_exit fc_rotation_check_draft(struct fc_cli *cli, const struct fc_rotatio
 {
     size_t omitted = 0;
     enum fc_exit status = check_rival(cli, guard, draft);
+    /* Refusing to sign cannot stop a draft that is complete already. */
     if (status != FC_EXIT_OK || fc_next_charter_complete(draft->record, guard->ledger))
         return status;
 
@@ -183,8 +186,10 @@ static bool carries_more(const struct fc_next_charter *next, const struct fc_nex
 /* Checks `draft` against `old`, another draft with the same predecessor from the file at `path`.
  * `key_name` is set if `old` is the latest draft that this key signed.
  *
- * Any two quorums share a governor, so there are no rivals while each key signs one draft. The
- * exception is a draft that is out of date, which no governor with current records completes. */
+ * Any two quorums share a governor, so there are no rivals while each key signs one draft. A key
+ * may sign a second only if the user has abandoned the first, or if the first is out of date, which
+ * no governor with current records completes. It is out of date if the new draft carries more, or
+ * if it omits decisions that are known here. */
 static enum fc_exit check_earlier_draft(struct fc_cli *cli, const struct fc_rotation_guard *guard,
                                         const struct fc_next_charter *draft,
                                         const struct fc_next_charter *old, const char *key_name,
@@ -225,6 +230,8 @@ static enum fc_exit check_remembered(struct fc_cli *cli, const struct fc_rotatio
     char *path = fc_drafts_path(cli, use_key_file ? name : NULL);
     enum fc_exit status = fc_drafts_read(cli, path, &file);
     bool none_signed_yet = true;
+    /* Go from the newest draft to the oldest. A key has signed all drafts in its own file, but not
+     * all in the home's. */
     for (size_t i = file.count; i-- > 0 && status == FC_EXIT_OK;) {
         struct fc_next_charter old;
         if (!fc_next_charter_read(&file.records[i], fc_buf_span(&file.bytes), &old) ||
@@ -324,6 +331,7 @@ static enum fc_exit check_signed_decisions(struct fc_cli *cli,
 enum fc_exit fc_rotation_check_merged(struct fc_cli *cli, const struct fc_rotation_guard *guard,
                                       const struct fc_next_charter *draft)
 {
+    /* Hide the signatures, because most checks are skipped for a complete draft. */
     struct fc_record unsigned_record = *draft->record;
     struct fc_next_charter unsigned_draft = *draft;
     unsigned_record.signature_count = 0;

@@ -1,5 +1,13 @@
-/* Checks that keep a charter rotation from undoing decisions or from creating rival charters. Each
- * prints why it refuses. Records other than a next charter pass. */
+/* Checks that keep a rotation, the replacement of the charter by the next, from going wrong in two
+ * ways:
+ *
+ * - A new charter has a carry list of the decisions (certificates, revocations and takedowns) that
+ *   stay in force. Any that it omits lapses. For example, a member that is admitted while the draft
+ *   is collecting signatures would lose its membership.
+ * - Two complete charters with the same predecessor are rivals, and halt governance until every
+ *   operator has chosen one. Complete means having all the signatures needed.
+ *
+ * Each check prints why it refuses. Records other than a next charter pass. */
 #ifndef FC_NODE_GOVERNANCE_ROTATION_GUARD_H
 #define FC_NODE_GOVERNANCE_ROTATION_GUARD_H
 
@@ -11,7 +19,7 @@ struct fc_rotation_guard {
     const struct fc_ledger *ledger; /* NULL: there is neither a node nor a records file */
     bool from_file;                 /* the ledger is from --records, and may be out of date */
     struct fc_span pending;         /* complete decisions that are submitted with the charter */
-    bool allow_lapse, allow_rival;
+    bool allow_lapse, allow_rival;  /* the user accepts omissions, or a rival */
     const char *abandon; /* hash prefix of an earlier draft that nobody will complete; or NULL */
 };
 
