@@ -29,6 +29,7 @@ static enum fc_err check_last_delta(struct fc_erasure_pass *pass,
 {
     struct fc_message_participant owner;
     struct fc_certificate certificate;
+    /* A serial of 0 means that the key has signed nothing yet. */
     *verdict = (struct verdict){.stored = last->serial == 0};
     if (verdict->stored)
         return FC_OK;
@@ -53,6 +54,7 @@ static enum fc_err erase_once(struct fc_erasure_pass *pass, const char *key_path
         err = check_last_delta(pass, &last, verdict);
     if (err != FC_OK)
         return err;
+    /* Passing the last delta's hash allows its documents to be erased too. */
     return fc_counter_erase(
         key_path, verdict->stored || verdict->superseded ? &last.head_hash : NULL, result);
 }

@@ -31,8 +31,9 @@ static void visit_pending(struct fc_erasure_pass *pass, const char *path, const 
         fc_erasure_remove(pass, path, "deleted an expired application or pending record");
 }
 
-/* Operators keep copies such as to-sign.fcr.backup here, so only a suffix that looks random counts:
- * one with both a small letter and, after its first character, a capital. */
+/* Deletes the temporary files NAME.fcr.XXXXXX in the home itself. Operators keep copies such as
+ * to-sign.fcr.backup here, so only a suffix that looks random counts: one with both a small letter
+ * and, after its first character, a capital. */
 static void visit_home(struct fc_erasure_pass *pass, const char *path, const char *name)
 {
     size_t stem = fc_erasure_temporary_stem_len(name);

@@ -32,6 +32,8 @@ static void erase_old_store(struct fc_erasure_pass *pass, const char *path, cons
     }
     bool directory = lstat(full, &status) == 0 && S_ISDIR(status.st_mode);
     bool has_store = has_file(full, "data.mdb") || has_file(full, "store/data.mdb");
+    /* The name of a store that fedcat set aside contains the time at which it did so. This is 0 for
+     * any other name, and for a symbolic link. */
     uint64_t set_aside_ms = directory ? fc_erasure_old_store_time_ms(name) : 0;
     free(full);
 

@@ -41,14 +41,17 @@ enum fc_err fc_erasure_pass_init(struct fc_erasure_pass *pass, struct fc_cli *cl
     return err;
 }
 
-/* A set-aside store gets its grace period from the start of the schedule at the earliest, because
- * the release that set it aside may have given no warning. */
+/* Returns the time after which a store must have been set aside for a scheduled pass to keep it.
+ * The grace period is half of the time allowed for erasure. It runs from the start of the schedule
+ * (`since_ms`) at the earliest, because the release that set the store aside may have given no
+ * warning; until it has passed once, the result is 0, which keeps them all. */
 static uint64_t grace_from_ms(const struct fc_erasure_pass *pass, const struct fc_erasure *erasure)
 {
     uint64_t grace_ms = fc_erasure_within_ms(&pass->cli->home) / 2;
     return erasure->since_ms + grace_ms <= pass->now_ms ? pass->now_ms - grace_ms : 0;
 }
 
+/* Records the pass in erasure.json, with the first thing that it could not erase as the problem. */
 static void update_schedule(struct fc_erasure_pass *pass, struct fc_erasure *erasure)
 {
     snprintf(erasure->problem, sizeof erasure->problem, "%s",

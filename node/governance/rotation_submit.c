@@ -27,8 +27,10 @@ static enum fc_exit check_charters(struct fc_cli *cli, const struct fc_record_fi
             fc_next_charter_complete(draft.record, ledger))
             status = fc_rotation_check_submission(cli, &guard, &draft);
         enum fc_err err = add_record(ledger, &file->records[i]);
+        /* In a file, a carry list (the decisions that a charter keeps in force) precedes its
+         * charter. The ledger accepts it only after that charter, so add it again. */
         if (err == FC_OK && i > 0 && file->records[i - 1].type == FC_RECORD_CARRY)
-            err = add_record(ledger, &file->records[i - 1]); /* it needs its charter */
+            err = add_record(ledger, &file->records[i - 1]);
         if (err != FC_OK)
             status = fc_cli_fail(cli, err, "cannot check the next charter");
     }
@@ -55,6 +57,9 @@ static enum fc_exit report_ineffective(struct fc_cli *cli, const struct fc_recor
 
         if (!fc_record_is_governed(record->type) || !held)
             continue;
+        /* A stored decision has no effect if it does not count under the charter in force, or if a
+         * later one overrides it. The fc_no_effect_* functions test for the latter, and print the
+         * warning themselves. */
         bool counts = fc_ledger_in_force(ledger, &record->hash);
         if (counts && !fc_no_effect_stored(cli, ledger, held))
             continue;
@@ -81,6 +86,8 @@ enum fc_exit fc_rotation_submit(struct fc_cli *cli, struct fc_span records, bool
         err = fc_record_file_split(&file);
     enum fc_exit status = err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "records");
 
+    /* A file with a charter is checked before it is submitted. Any other is checked afterwards, for
+     * decisions that had no effect. */
     bool has_charter = err == FC_OK && fc_record_file_last(&file, FC_RECORD_CHARTER);
     if (has_charter)
         status = fc_governance_of_node(cli, true, &ledger);

@@ -7,7 +7,7 @@
 #include "store/derived/rules/ruleset_summary.h"
 
 struct proposal {
-    enum fc_err err;
+    enum fc_err err; /* of loading `after`; FC_E_AGAIN if it is not available here */
     struct fc_error error;
     struct fc_ruleset *before, *after;
     bool before_unknown; /* a rule set is in force, but this node cannot load it */
@@ -18,7 +18,8 @@ bool fc_proposal_is_ruleset(const struct fc_takedown *takedown)
     struct fc_rule rule;
     const struct fc_span name = fc_span_str(FC_RULESET_SECTION);
     const struct fc_hash name_hash = fc_key_hash(name);
-    /* The ledger goes by the key's hash, whatever name the tag shows. */
+    /* A rule names its section twice: as text in the tag that ends its reason, and by hash in
+     * `key`. The ledger goes by the hash; a match of either gets the preview. */
     return fc_rule_shown(takedown, &rule) && rule.kind == FC_RULE_SECTION &&
            (fc_span_eq(rule.section, name) || fc_hash_eq(&takedown->key, &name_hash));
 }

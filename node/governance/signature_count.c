@@ -64,6 +64,7 @@ struct fc_signature_tally fc_tally_of(const struct fc_record *record,
                                       const struct fc_ledger *ledger,
                                       const struct fc_record_file *file)
 {
+    /* Without a charter to check against, all signatures are counted, and `known` stays false. */
     struct fc_signature_tally tally = {.have = record->signature_count};
     const struct fc_held *held = ledger ? fc_ledger_charter(ledger, NULL) : NULL;
     if (record->type == FC_RECORD_CHARTER) {

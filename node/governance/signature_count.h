@@ -12,7 +12,7 @@ struct fc_signature_tally {
     uint32_t have, need, have_before, need_before;
     bool on_hold;      /* set by `review`: not complete, however many have signed */
     bool known;        /* `need` is known */
-    bool after;        /* a later charter: the *_before fields apply */
+    bool after;        /* it is a charter after the first, so the *_before fields apply */
     bool before_known; /* `need_before` is known */
 };
 

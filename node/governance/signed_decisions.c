@@ -46,6 +46,8 @@ static enum fc_err split_unique(struct fc_record_file *file)
     return FC_OK;
 }
 
+/* Merges `records` into the key's file. Keeps only the decisions that the key has signed, under the
+ * charter in force or under an unknown one. */
 static enum fc_err add_to_file(const char *path, const struct fc_key *key,
                                const struct fc_ledger *ledger, struct fc_span records)
 {
@@ -93,7 +95,9 @@ static enum fc_err read_waiting(const struct fc_cli *cli, const struct fc_ledger
 {
     struct fc_work work;
     enum fc_err err = fc_work_collect(&cli->home, ledger, fc_clock_wall_ms(), &work);
-    for (size_t i = 0; i < work.count; i++) /* copies that add up to enough are not decided yet */
+    /* Leave out a record whose merged copies add up to enough signatures: it is not decided yet.
+     * fc_next_charter_complete counts the signatures of any type of record. */
+    for (size_t i = 0; i < work.count; i++)
         if (work.items[i].kind == FC_WORK_PARTLY_SIGNED &&
             !fc_next_charter_complete(&work.items[i].record, ledger))
             fc_buf_put(out, work.items[i].record.bytes);

@@ -109,6 +109,8 @@ enum fc_exit fc_takedowns_check_in_force(struct fc_cli *cli, const struct fc_led
     if (!read_rule(record, &takedown, &rule))
         return FC_EXIT_OK;
     struct fc_ruling ruling = fc_ledger_ruling(ledger, &takedown.participant, &takedown.key);
+    /* The rule in force need not be this record, as long as it says the same: it is of the same
+     * kind and, for a section, names the same data. */
     if (ruling.rule.kind == rule.kind &&
         (rule.kind != FC_RULE_SECTION ||
          fc_hash_eq(&ruling.held->takedown.commitment, &takedown.commitment)))
@@ -116,6 +118,7 @@ enum fc_exit fc_takedowns_check_in_force(struct fc_cli *cli, const struct fc_led
 
     if (fc_ledger_is_suspended(ledger, &record->hash)) {
         bool is_private;
+        /* "private on" needs no warning, because nodes obey it even while it is suspended. */
         if (!fc_privacy_rule_is(&takedown, &is_private) || !is_private)
             fc_cli_warn(cli, "the rule was stored but is suspended, because a rival charter omits "
                              "it: once a charter is pinned, sign it again with fedcat review");

@@ -1,4 +1,9 @@
-/* Writes unsigned takedown records: blocks, lifts, and ordinary takedowns of single versions. */
+/* Writes unsigned takedown records.
+ *
+ * An ordinary takedown covers one version of an entry, named by its commitment. A takedown whose
+ * reason ends in a tag, such as "[rule 3: block this key]", is a rule (protocol.md, 11.10). A block
+ * covers all versions of an entry and its parts, until a lift ends it. Of the rules for one key,
+ * the one with the highest serial (here 3) is in force. */
 #ifndef FC_NODE_GOVERNANCE_TAKEDOWNS_H
 #define FC_NODE_GOVERNANCE_TAKEDOWNS_H
 
