@@ -48,7 +48,8 @@ static bool is_empty(const struct fc_home *home, const char *folder)
     return empty;
 }
 
-static bool is_harvest_draft(const char *name)
+/* Whether `name` is NAME.XXXXXX for one of the files that a harvest writes. */
+static bool is_temporary_file(const char *name)
 {
     static const char *const written[] = {"report.json", "state.json", "seen.ndjson", "offers",
                                           "keys",        "published",  "ledger",      NULL};
@@ -57,7 +58,7 @@ static bool is_harvest_draft(const char *name)
 
 static void visit_file(struct fc_erasure_pass *pass, const char *path, const char *name)
 {
-    if (is_harvest_draft(name))
+    if (is_temporary_file(name))
         fc_erasure_remove(pass, path, "deleted a temporary file");
 }
 

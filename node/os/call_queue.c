@@ -63,13 +63,14 @@ static void *worker_main(void *arg)
         while (!worker->call)
             pthread_cond_wait(&worker->assigned, &lock);
         complete_call(worker->call, true);
+        /* Calls wait only for their own kind, so this worker takes the next one of that kind. */
         assign(worker, dequeue_waiting(worker->kind, NULL));
     }
     return NULL;
 }
 
-/* Starts a new worker if none is idle. Returns NULL if that fails. */
-static struct worker *find_idle_worker(void)
+/* Returns an idle worker, starting a new one if there is none. Returns NULL if that fails. */
+static struct worker *find_or_start_worker(void)
 {
     struct worker *worker = workers;
     while (worker && worker->kind)
@@ -101,7 +102,7 @@ static enum fc_err submit_locked(struct fc_background_call *call)
             running++;
     struct worker *worker = NULL;
     if (kind->running_max == 0 || running < kind->running_max)
-        worker = find_idle_worker();
+        worker = find_or_start_worker();
     if (worker) {
         assign(worker, call);
         pthread_cond_signal(&worker->assigned);

@@ -21,7 +21,8 @@ struct fc_dns_lookup {
     uint8_t packet[NS_MAXMSG];
 };
 
-/* glibc keeps IPv6 servers on the heap, in a second list, and res_nclose frees them. */
+/* Makes the resolver ask only the query's server. glibc keeps IPv6 servers on the heap, in a second
+ * list, which it uses where the first has the family 0; res_nclose frees them. */
 static bool use_server(res_state resolver, const struct fc_dns_query *query)
 {
     struct sockaddr_in v4 = {.sin_family = AF_INET, .sin_port = htons(query->port)};
@@ -48,7 +49,8 @@ static bool use_server(res_state resolver, const struct fc_dns_query *query)
     return true;
 }
 
-/* The data of a TXT record is a sequence of strings, each after its length (RFC 1035, 3.3.14). */
+/* Appends a TXT record's text and a NUL, or nothing if it is malformed or contains a NUL. Its data
+ * is a sequence of strings, each after its length (RFC 1035, 3.3.14). */
 static void append_text(struct fc_buf *texts, const uint8_t *data, size_t len)
 {
     size_t start = texts->len;

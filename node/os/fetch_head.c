@@ -6,6 +6,8 @@
 #include <strings.h>
 #include <time.h>
 
+/* Resolves `address` against `base` and drops its fragment. The curl_url_* calls return 0 on
+ * success. */
 bool fc_fetch_resolve(const char *base, const char *address, char out[FC_FETCH_URL_BYTES])
 {
     CURLU *url = curl_url();
@@ -23,6 +25,7 @@ bool fc_fetch_resolve(const char *base, const char *address, char out[FC_FETCH_U
     return resolved;
 }
 
+/* Copies `text`, or "" if it is NULL or too long. */
 static void copy_if_it_fits(char *out, size_t size, const char *text)
 {
     size_t len = text ? strlen(text) : 0;
@@ -75,6 +78,8 @@ static void read_links(const char *value, struct fc_fetch_head *head)
     }
 }
 
+/* Whether the headers show an exhausted rate limit, or that Cloudflare's or AWS's firewall stepped
+ * in. */
 static bool is_throttled(CURL *curl)
 {
     static const char *const remaining[] = {"X-RateLimit-Remaining", "X-Rate-Limit-Remaining",

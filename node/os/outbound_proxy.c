@@ -181,6 +181,8 @@ enum fc_outbound_host fc_outbound_host_classify(const char *host)
     return is_local_name(name) ? FC_OUTBOUND_PRIVATE : classify_addresses(name, 0);
 }
 
+/* Whether a no_proxy item can match a host. A bracketed IPv6 network is accepted without a
+ * check. */
 static bool is_valid_exception(const char *item)
 {
     struct fc_ip_network network;

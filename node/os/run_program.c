@@ -128,7 +128,7 @@ static enum fc_err collect_output(pid_t pid, int input, uint64_t deadline_ms, si
         if (poll(&pipe_end, 1, exited ? 0 : POLL_MS) > 0)
             len = read(input, chunk, sizeof chunk);
         if (len == 0)
-            pipe_end.fd = -1;
+            pipe_end.fd = -1; /* end of file: from now on, poll only sleeps */
         if (len > 0)
             fc_buf_append(out, chunk, (size_t)len);
         fc_wipe(chunk, sizeof chunk);
@@ -174,8 +174,9 @@ static enum fc_err run_line(const char *line, struct setup *setup, int output, s
                             struct fc_buf *out, struct fc_error *fault)
 {
     char *text = strdup(line);
+    /* Each word but the last takes at least two bytes, and the list ends with NULL. */
     char **words = (char **)calloc(strlen(line) / 2 + 2, sizeof *words);
-    int pipe_fds[2] = {-1, -1}, error = 0;
+    int pipe_fds[2] = {-1, -1}, spawn_errno = 0;
     pid_t pid = 0;
     enum fc_err err = FC_E_NOMEM;
     fc_error_clear(fault);
@@ -186,16 +187,16 @@ static enum fc_err run_line(const char *line, struct setup *setup, int output, s
         goto out;
     }
 
-    error = pipe2(pipe_fds, O_CLOEXEC) == 0 ? 0 : errno;
-    if (error == 0) {
+    spawn_errno = pipe2(pipe_fds, O_CLOEXEC) == 0 ? 0 : errno;
+    if (spawn_errno == 0) {
         setup->files[output] = pipe_fds[1];
-        error = spawn_program(words, setup, &pid);
+        spawn_errno = spawn_program(words, setup, &pid);
         close(pipe_fds[1]);
     }
-    if (error == 0)
+    if (spawn_errno == 0)
         err = supervise(pid, pipe_fds[0], limits, out, fault);
     else
-        err = fc_error_set(fault, FC_E_MISSING, "cannot be started: %s", strerror(error));
+        err = fc_error_set(fault, FC_E_MISSING, "cannot be started: %s", strerror(spawn_errno));
 out:
     if (pipe_fds[0] >= 0)
         close(pipe_fds[0]);
@@ -225,6 +226,8 @@ static int open_terminal(struct termios *modes)
 /* Also restores the modes: a program that is killed at its PIN prompt leaves the echo off. */
 static void take_terminal_back(int terminal, const struct termios *modes)
 {
+    /* This process is now a background job, which SIGTTOU would stop when it changes the
+     * terminal. */
     sigset_t blocked, before;
     sigemptyset(&blocked);
     sigaddset(&blocked, SIGTTOU);
@@ -296,6 +299,7 @@ void fc_program_append_word(struct fc_buf *line, const char *word)
     const bool needs_quotes = !*word || strpbrk(word, " \t\r\n'\"");
     fc_buf_format(line, "%s%s", line->len > 0 ? " " : "", needs_quotes ? "'" : "");
     for (const char *at = word; *at; at++)
+        /* For a single quote: close the quotes, write it in double quotes, and reopen them. */
         if (*at == '\'')
             fc_buf_format(line, "'\"'\"'");
         else

@@ -88,6 +88,8 @@ static enum fc_err read_output_file(int fd, size_t bytes_max, struct fc_buf *out
 
 enum fc_err fc_spawn_self_and_wait(struct fc_self_run *run)
 {
+    /* The input fits into the pipe, and the outputs go to in-memory files, so neither process can
+     * block the other. */
     int pipe_fds[2];
     if (run->input.len > PIPE_BUF)
         return FC_E_ARG;
