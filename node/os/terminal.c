@@ -59,7 +59,7 @@ void fc_terminal_put(FILE *out, struct fc_span text, unsigned columns, bool pad)
         shown++;
     }
     if (truncated) {
-        fputs("\xe2\x80\xa6", out);
+        fputs("\xe2\x80\xa6", out); /* an ellipsis */
         shown++;
     }
     for (; pad && shown < columns; shown++)
@@ -100,6 +100,9 @@ static void flush_character(struct filter *filter)
     filter->len = 0;
 }
 
+/* Collects bytes until they form a whole character, or cannot become one, and passes that to
+ * fc_terminal_put. The four bytes from FC_TERMINAL_PLAIN on index `colours`; for any lower byte,
+ * the subtraction wraps around to beyond the table. */
 static ssize_t filter_write(void *cookie, const char *bytes, size_t count)
 {
     static const char *const colours[] = {"\033[0m", "\033[1m", "\033[31m", "\033[32m"};
