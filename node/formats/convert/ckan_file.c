@@ -38,6 +38,9 @@ bool fc_ckan_is_dkan(struct fc_span response)
            fc_span_eq(fc_json_skim_member(first, "type"), fc_span_str("\"Dataset\""));
 }
 
+/* CKAN's JSON does not name its format, so the first package is checked for typical members. A
+ * response of the API, which has "success", needs less evidence, and may have no packages at
+ * all. */
 static bool detect(struct fc_span text)
 {
     const struct fc_span first = first_item(packages_in(text));
@@ -82,11 +85,13 @@ static void add_package(struct fc_json_map *map, struct fc_json_sequence *sequen
     const size_t deleted_before = map->catalogue->inventory.deleted.count;
     if (package)
         fc_ckan_package_add(map, site, package);
-    /* Reports are public, so this one does not name the package. */
+    /* A package that is left out shows as a new deletion in the inventory. Reports are public, so
+     * this one does not name the package. */
     if (map->catalogue->inventory.deleted.count > deleted_before)
         fc_catalogue_report_omission(map->catalogue, "a package that is not a public dataset");
 }
 
+/* Adds the packages in one top-level JSON value of the file: a response, an array or a package. */
 static void add_value(struct fc_json_map *map, const struct fc_catalogue_file *file,
                       struct fc_json_sequence *sequence, struct fc_span value)
 {
@@ -104,6 +109,7 @@ static void add_value(struct fc_json_map *map, const struct fc_catalogue_file *f
         add_package(map, sequence, site, packages);
 
     sequence->malformed_at = is_list && skim.broken ? skim.at : NULL;
+    /* A search response says how many packages match on all pages; don't expect those left out. */
     if (fc_json_skim_count(fc_json_skim_member(fc_json_skim_member(value, "result"), "count"),
                            &count)) {
         size_t left_out = map->catalogue->inventory.deleted.count;

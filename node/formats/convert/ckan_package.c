@@ -45,8 +45,9 @@ static const struct fc_json_view *find_extra(const struct fc_json_view *object, 
     return NULL;
 }
 
-/* The ISO form of a date as DKAN writes it, "Mon, 02/11/2013 - 05:13". The order of day and month
- * is a setting of the site, so the weekday decides. Any other text is returned as it is. */
+/* Returns the ISO form of a date as DKAN writes it, "Mon, 02/11/2013 - 05:13". The order of day and
+ * month is a setting of the site, so both are tried. If both give a date, the one that falls on the
+ * stated weekday wins. Any other text, or one that stays ambiguous, is returned as it is. */
 static const char *dkan_date(struct fc_json_map *map, const char *text)
 {
     static const char *const weekdays[] = {/* from that of 1970-01-01 */
@@ -106,7 +107,10 @@ static void add_size(struct fc_json_map *map, fc_rdf_id subject, const char *pro
         fc_json_map_add(map, subject, property, FC_JSON_AS_COUNT, text);
 }
 
-/* The first of the identifier, URL and title that is a known licence; else the URL or a name. */
+/* Adds one licence, from the first of these that applies:
+ * 1. its URL, id, title or "license" field, if our code list has an IRI for it;
+ * 2. our name for its id, unless there is a URL or the id is a catch-all such as "other-open";
+ * 3. its URL or name as written. */
 static void add_license(struct fc_json_map *map, fc_rdf_id subject, const char *property,
                         const struct fc_json_view *value)
 {
@@ -185,6 +189,8 @@ static const struct fc_json_rule resource_rules[] = {
     FC_JSON_END};
 static const struct fc_json_shape resource_shape = {FC_DCAT "Distribution", resource_rules};
 
+/* Adds a resource, CKAN's term for a file or link, as a distribution. Its IRI is its page on the
+ * portal. Without a licence of its own, it inherits the package's. */
 static void add_resource(struct fc_json_map *map, fc_rdf_id subject, const char *property,
                          const struct fc_json_view *resource)
 {
@@ -214,7 +220,8 @@ static void add_resource(struct fc_json_map *map, fc_rdf_id subject, const char 
 }
 
 /* Agents are blank nodes, because each package has its own copy of its organisation, and the copies
- * may be from different times. */
+ * may be from different times. The flat_* shapes read fields of the package itself, not of a nested
+ * object. */
 FC_JSON_SHAPE(
     agent, FC_FOAF "Agent",
     FC_JSON_RULE("title_translated|name_translated|title|display_name|name|publisher_name|",
@@ -314,8 +321,9 @@ static bool is_dkan(const struct fc_json_view *package)
            fc_json_view_is(fc_json_view_get(package, "type"), "Dataset");
 }
 
-/* DCAT-AP allows one publisher: a stated one wins over the package's organisation. In DKAN, that
- * is a group, and the maintainer is the site. */
+/* DCAT-AP allows one publisher, so the first source that adds a statement wins: "publisher", the
+ * publisher_* fields, then the package's organisation. DKAN stores the organisation as a group, and
+ * the site as the maintainer. */
 static void add_publisher(struct fc_json_map *map, fc_rdf_id subject, const char *property,
                           const struct fc_json_view *package)
 {
@@ -400,7 +408,8 @@ static bool is_public_dataset(const struct fc_json_view *package)
     return !fc_json_view_is(type, "harvest") && !fc_json_view_is(type, "showcase");
 }
 
-/* The link to the original record shows that the package was added. */
+/* Whether the package was added before, going by an IRI that adding it puts into the graph: the URL
+ * of its original record, or else its key. */
 static bool is_added(const struct fc_json_map *map, const char *original)
 {
     return fc_rdf_find_iri(map->catalogue->rdf, original) != FC_RDF_NONE;
@@ -419,7 +428,7 @@ void fc_ckan_package_add(struct fc_json_map *map, struct fc_span site,
         inventory->unidentified++;
         return;
     }
-    name = name ? name : id; /* it may be an object */
+    name = name ? name : id; /* "name" may be an object, which has no text */
     if (!is_public_dataset(fields)) {
         fc_inventory_report_deletion(inventory, id);
         return;

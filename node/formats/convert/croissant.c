@@ -3,6 +3,7 @@
 #include "node/formats/convert/json_map/skim.h"
 #include "node/formats/convert/schema_org_documents.h"
 
+/* Accepts a typed object with Croissant's context, unless its type is from DCAT. */
 static bool detect(struct fc_span text)
 {
     const struct fc_span context = fc_json_skim_member(text, "@context");

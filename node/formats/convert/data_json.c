@@ -1,3 +1,10 @@
+/* Finds the records in a data.json file and gives each a key; data_json_dataset.c maps their
+ * fields.
+ *
+ * The file may be huge, so it is only skimmed (json_map/skim.h): a value is a span of unparsed
+ * JSON, quotes included, and only single records are parsed. Besides its datasets, a DCAT-US 3
+ * catalogue may list services, series and nested catalogues. A record may also embed another, such
+ * as the series that it belongs to. */
 #include "node/formats/convert/data_json.h"
 
 #include "node/formats/convert/data_json_dataset.h"
@@ -11,6 +18,7 @@
 
 /* -- recognising ------------------------------------------------------------------------------- */
 
+/* Whether a JSON value is a string with one of the URLs of DCAT-US 1.1. */
 static bool names_standard(struct fc_span value)
 {
     return fc_span_has_at(value, 0, "\"") &&
@@ -23,7 +31,8 @@ static bool has_member(struct fc_span object, const char *name)
     return fc_json_skim_member(object, name).len > 0;
 }
 
-/* A catalogue's lists, with the class of their records and the property that lists them. */
+/* The members of a catalogue that list records, with the class of those records and the DCAT
+ * property that links to them. A pointer to a row also stands for that kind of record. */
 static const struct list {
     const char *name, *type, *property;
 } lists[] = {{"dataset", "Dataset", FC_DCAT "dataset"},
@@ -32,7 +41,7 @@ static const struct list {
              {"catalog", "Catalog", FC_DCAT "catalog"},
              {"hasPart", "Catalog", FC_DCAT "catalog"}};
 
-/* Indexes into `lists`. Those before CATALOGUES hold plain records. */
+/* Indexes into `lists`. Those before CATALOGUES hold plain records, that is, not catalogues. */
 enum { DATASETS, SERVICES, SERIES, CATALOGUES, LIST_COUNT = sizeof lists / sizeof lists[0] };
 
 /* The list for an "@type", with or without its prefix; `otherwise` if it is none of them. */
@@ -84,6 +93,9 @@ static struct fc_span results_of(struct fc_span text)
                                                                           : fc_span(NULL, 0);
 }
 
+/* A file with a context is left to the JSON-LD parser, unless the context is that of DCAT-US 1.1.
+ * Without one, these are accepted: an array of records, a catalogue that lists some, a single
+ * record, a DKAN 2 search result, and a catalogue that claims to conform to the standard. */
 static bool detect(struct fc_span text)
 {
     struct fc_json_skim skim;
@@ -107,13 +119,15 @@ enum { CATALOGUE_DEPTH_MAX = 16 };
 
 struct conversion {
     struct fc_json_map map;
-    char url[2048];          /* of the file; "": unknown */
-    struct fc_span host;     /* within `url` */
-    fc_rdf_id catalogue;     /* the node of the catalogue that is being read */
-    size_t records;          /* read so far */
-    struct fc_buf described; /* a byte for each term: it is the key of an earlier record */
-    /* Records within others: each is the digit of its list, its JSON and a NUL. They are read last,
-     * since the catalogue's own lists may have them too, and in more detail. */
+    char url[2048];      /* of the file; "": unknown */
+    struct fc_span host; /* within `url` */
+    fc_rdf_id catalogue; /* the node of the catalogue that is being read */
+    size_t records;      /* read so far */
+    /* one byte per term id of the graph: 1 if the term is an earlier record's key */
+    struct fc_buf used_keys;
+    /* The queue of records found within others. Each is its index into `lists` as an ASCII digit,
+     * its JSON and a NUL. They are read last, since the catalogue's own lists may have them too,
+     * and in more detail. */
     struct fc_buf embedded;
     const uint8_t *malformed_at; /* where a list is malformed */
 };
@@ -148,14 +162,14 @@ static const char *key_of(struct conversion *conv, const char *id)
 /* Marks a key as used. Returns false if an earlier record has it. */
 static bool claim_key(struct conversion *conv, fc_rdf_id key)
 {
-    struct fc_buf *described = &conv->described;
-    while (conv->map.err == FC_OK && described->len <= key) {
-        fc_buf_append(described, "", 1);
-        conv->map.err = fc_buf_check(described);
+    struct fc_buf *used_keys = &conv->used_keys;
+    while (conv->map.err == FC_OK && used_keys->len <= key) {
+        fc_buf_append(used_keys, "", 1);
+        conv->map.err = fc_buf_check(used_keys);
     }
-    if (conv->map.err != FC_OK || described->data[key])
+    if (conv->map.err != FC_OK || used_keys->data[key])
         return false;
-    described->data[key] = 1;
+    used_keys->data[key] = 1;
     return true;
 }
 
@@ -173,8 +187,9 @@ static const char *id_of(struct conversion *conv, const struct fc_json_view *rec
     return id;
 }
 
-/* A dataset whose identifier is an object stays a blank node, and gets a generated key: released
- * versions gave it one. */
+/* Returns the node that a record's statements are about, normally `key`. A dataset whose identifier
+ * is an object gets a blank node instead, and later a generated key, because released versions
+ * keyed it so. The node's label comes from `key`, so all references reach the same node. */
 static fc_rdf_id node_of(struct conversion *conv, const struct fc_json_view *record,
                          const struct list *list, fc_rdf_id key)
 {
@@ -228,7 +243,8 @@ static void link_record(void *ctx, fc_rdf_id subject, const char *property,
     }
 }
 
-/* An invalid record stays listed, so that its entry is not deleted. */
+/* Keeps the existing entry of an unparsable record from being deleted, by listing its key in the
+ * catalogue. If its identifier cannot be read either, it is counted as unidentified. */
 static void keep_invalid_listed(struct conversion *conv, struct fc_span text)
 {
     char id[1024];
@@ -241,7 +257,8 @@ static void keep_invalid_listed(struct conversion *conv, struct fc_span text)
     }
 }
 
-/* Returns the record's node, or FC_RDF_NONE if it is skipped. */
+/* Converts a record, and returns its node, or FC_RDF_NONE if it is skipped. `from` gives its class
+ * unless it states one. `embedded` says that it was found within another record. */
 static fc_rdf_id add_record(struct conversion *conv, struct fc_span text, const struct list *from,
                             bool embedded)
 {
@@ -256,6 +273,7 @@ static fc_rdf_id add_record(struct conversion *conv, struct fc_span text, const 
 
     fc_data_json_clean(record);
     const struct list *list = list_for_type(fc_json_map_text(map, record, "@type"), from);
+    /* No identifier is made up for an item of the dataset list; it becomes a blank node. */
     const char *id = id_of(conv, record, embedded || from != &lists[DATASETS] ? list : NULL);
     const char *parent = fc_json_map_text(map, record, "isPartOf");
     if (id)
@@ -310,8 +328,8 @@ static const struct list *list_named(struct fc_span name)
 
 static void add_lists(struct conversion *conv, struct fc_span catalogue, unsigned depth);
 
-/* A nested catalogue with a title is an entry. It is described without its lists, which may be of
- * any length. */
+/* Adds a nested catalogue and its records. If it has a title, it is also an entry itself. Its lists
+ * may be too long to parse at once, so the entry is made from a copy of the object without them. */
 static void add_nested(struct conversion *conv, struct fc_span text, unsigned depth)
 {
     struct fc_json_skim skim;
@@ -323,6 +341,7 @@ static void add_nested(struct conversion *conv, struct fc_span text, unsigned de
         has_lists = has_lists || list_named(name);
         if (!list_named(name) && !fc_span_eq(name, fc_span_str("record"))) {
             fc_buf_text(&description, description.len > 0 ? ",\"" : "{\"");
+            /* Copy `name": value`; the name's span starts after its opening quote. */
             fc_buf_append(&description, name.data, (size_t)(value.data + value.len - name.data));
         }
     }
@@ -367,7 +386,7 @@ static void add_items(struct conversion *conv, struct fc_span items, const struc
 {
     struct fc_json_skim skim;
     struct fc_span item;
-    const uint8_t *resident = items.data;
+    const uint8_t *resident = items.data; /* the input before this point has been paged out */
     bool open = fc_json_skim_open(&skim, items);
     while (open && conv->map.err == FC_OK && fc_json_skim_next(&skim, NULL, &item)) {
         add_item(conv, item, list, depth);
@@ -406,7 +425,7 @@ static bool add_top_level(struct conversion *conv, struct fc_span text)
     if (!skim.is_object) {
         add_items(conv, text, &lists[DATASETS], 0);
     } else if (list ? holds_plain_records(list) : has_member(text, "accessLevel")) {
-        (void)add_record(conv, text, list ? list : &lists[DATASETS], false);
+        (void)add_record(conv, text, list ? list : &lists[DATASETS], false); /* a single record */
     } else if (!has_member(text, "dataset") && results_of(text).len > 0) {
         add_items(conv, results_of(text), &lists[DATASETS], 0);
         if (fc_json_skim_count(fc_json_skim_member(text, "total"), &total))
@@ -419,8 +438,10 @@ static bool add_top_level(struct conversion *conv, struct fc_span text)
     return true;
 }
 
-/* The file's "@id" is its address, unless it is missing or DKAN's default. */
-static void find_url(struct conversion *conv, const struct fc_catalogue_file *file)
+/* Sets `conv->url`, and `conv->host`, which goes into keys. The file's "@id" is its address, unless
+ * it is missing or DKAN's default; then the base URL is used. A URL that is invalid or has
+ * credentials counts as unknown. */
+static void set_url(struct conversion *conv, const struct fc_catalogue_file *file)
 {
     struct fc_catalogue *catalogue = conv->map.catalogue;
     copy_string(fc_json_skim_member(file->bytes, "@id"), conv->url, sizeof conv->url);
@@ -448,7 +469,8 @@ static void find_url(struct conversion *conv, const struct fc_catalogue_file *fi
     }
 }
 
-/* Someone who installed the standard's context has entries that were read as JSON-LD. */
+/* Whether the operator has installed the file's context. Such a file is read as JSON-LD, because
+ * its existing entries were made that way. */
 static bool has_installed_context(const struct fc_catalogue *catalogue, struct fc_span text)
 {
     char url[256];
@@ -469,11 +491,11 @@ static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_catal
                                 error);
     }
 
-    find_url(&conv, file);
+    set_url(&conv, file);
     conv.catalogue = fc_json_map_node(&conv.map, NULL);
     const bool found = add_top_level(&conv, file->bytes);
     add_embedded(&conv);
-    fc_buf_finish(&conv.described);
+    fc_buf_finish(&conv.used_keys);
     fc_buf_finish(&conv.embedded);
 
     enum fc_err err = fc_json_map_finish(&conv.map);

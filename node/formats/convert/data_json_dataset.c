@@ -30,6 +30,8 @@ void fc_data_json_clean(const struct fc_json_view *record)
     struct fc_json_view *writable = (struct fc_json_view *)(uintptr_t)record;
     const struct fc_json_view *data = fc_json_view_get(record, "data");
     if (data && record->count == 2 && fc_json_view_get(record, "identifier")) {
+        /* Replace the reference with its data, but keep its name and its place among its
+         * siblings. */
         const struct fc_json_view outer = *record;
         *writable = *data;
         writable->next = outer.next;
@@ -72,7 +74,8 @@ static void add_prose(struct fc_json_map *map, fc_rdf_id subject, const char *pr
                     without_html(map, text_of(map, value)));
 }
 
-/* ArcGIS Hub puts the terms of use here, as HTML. */
+/* Adds a URL or a short name as the licence. ArcGIS Hub puts whole terms of use here, as HTML. Such
+ * a long text becomes dct:rights, as does the standard's URL for an unknown licence. */
 static void add_license(struct fc_json_map *map, fc_rdf_id subject, const char *property,
                         const struct fc_json_view *value)
 {
@@ -159,7 +162,8 @@ static void add_identifier(struct fc_json_map *map, fc_rdf_id subject, const cha
                     fc_json_map_text(map, value, "@id|notation|"));
 }
 
-/* An object is written as GeoJSON, except for ArcGIS Hub's envelope of two corners. */
+/* Returns a "spatial" value as text. An object is serialised as GeoJSON, except for ArcGIS Hub's
+ * envelope, which gives only its two corners: "[[x,y],[x,y]]". */
 static const char *spatial_text(struct fc_json_map *map, const struct fc_json_view *value)
 {
     struct fc_buf json = {0};
@@ -184,6 +188,8 @@ FC_JSON_SHAPE(location, FC_DCT "Location", FC_JSON_RULE("prefLabel|altLabel", PR
               FC_JSON_RULE("bbox", FC_DCAT "bbox", GEOMETRY, ONE),
               FC_JSON_RULE("centroid", FC_DCAT "centroid", GEOMETRY, ONE));
 
+/* "spatial" may be a location object, a URL, bare coordinates, a geometry (GeoJSON, GML or WKT) or
+ * the name of a place. */
 static void add_spatial(struct fc_json_map *map, fc_rdf_id subject, const char *property,
                         const struct fc_json_view *value)
 {
