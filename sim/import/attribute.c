@@ -37,9 +37,11 @@ static double parse_speed_unit(const char *text)
     }
 
     struct fc_span rest = fc_span_str(text);
+    /* Only the case of the B tells bytes ("MB/s") from bits ("Mb/s"). */
     if (is_in_list(rest, "byte bytes byte/s bytes/s ") ||
         (*text == 'B' && is_in_list(rest, "b/s bps ")))
         return 8 * unit;
+    /* After a prefix, short forms mean bits per second too: "10G", "10Gb", "10GbE" and "10GE". */
     if (prefix && (!*text || is_in_list(rest, "b be e ")))
         return unit;
     return is_in_list(rest, "bit bits bit/s bits/s bitps bps b/s bitpersec ") ? unit : 0;
@@ -221,6 +223,7 @@ static const struct known_names {
 static void classify_by_words(struct fc_attribute *attribute, const char *words)
 {
     attribute->rank = has_word(words, "min max ") ? 6 : 4;
+    /* These words describe a measure without being it, as in "rtt_stddev" or "speed_unit". */
     if (has_word(words, "jitter std stddev mdev var variance unit units cost loss "))
         return;
     if (has_word(words, "latency delay ") || mentions_round_trip(words))
@@ -274,6 +277,7 @@ void fc_attribute_classify(struct fc_attribute *attribute,
         }
     }
 
+    /* Only the measures (latency, bandwidth and length) have units. */
     if (attribute->role <= FC_ROLE_LENGTH)
         fc_attribute_infer_unit(attribute, attribute->name);
 }

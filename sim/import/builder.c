@@ -229,6 +229,8 @@ static void set_coordinate(struct fc_raw_node *node, enum fc_role role, double d
         node->longitude = degrees;
 }
 
+/* Relies on the order of enum fc_role: first an edge's measures, then a node's texts, then its
+ * coordinates. */
 void fc_builder_set_text(struct fc_builder *builder, uint16_t attribute_id, uint32_t index,
                          struct fc_span text)
 {
@@ -325,6 +327,8 @@ void fc_builder_set_graph_text(struct fc_builder *builder, const char *name, con
     else if (strncmp(name, "note_", 5) == 0)
         restore_note(builder, name + 5, text);
 
+    /* The graph's attributes describe a latency model: by distance on the map if they give an
+     * inflation factor, and otherwise constant. */
     latency->kind = latency->inflation_permille > 0 ? FC_LATENCY_MAP : FC_LATENCY_CONSTANT;
     latency->max_us = latency->min_us;
 }

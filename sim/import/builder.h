@@ -132,7 +132,8 @@ static inline bool fc_builder_check_alloc(struct fc_builder *builder, bool alloc
     return allocated;
 }
 
-/* Adds a note, unless `count` is 0 or there is one of this kind. */
+/* Adds a note, which tells the user what the import assumed or changed. `count` is the number of
+ * items affected. Does nothing if it is 0, or if there is already a note of this kind. */
 void fc_builder_note(struct fc_builder *builder, const char *kind, uint64_t count,
                      const char *format, ...) __attribute__((format(printf, 4, 5)));
 

@@ -176,8 +176,12 @@ static bool is_plain_edge(const struct fc_delimited_reader *words, const char *s
     return true;
 }
 
-/* Whether the separator splits all rows but those with a single word, which declare a node. A rare
- * separator must be in every row, and no row may have blanks: "host:1 host:2" is an edge. */
+/* Guesses from a sample of rows whether the text uses this separator. It must split most rows, not
+ * counting those with a single word, which declare a node. It is rejected if all the rows that it
+ * splits also read as edges when split at blanks.
+ *
+ * A `rare` separator must split every row, and no row may contain blanks: "host:1 host:2" is an
+ * edge between two hosts, not three fields. */
 static bool is_separator_of(struct fc_span text, const char *separator, bool rare)
 {
     /* Read each row twice: split at blanks, and split at the separator. */

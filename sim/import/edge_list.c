@@ -54,6 +54,7 @@ static bool has_relationships(struct fc_span text, const char *separator)
         negative |= kind < 0;
     }
     fc_delimited_finish(&table);
+    /* The values 0, 1 and 2 could be weights, so require a -1 or CAIDA's separator as well. */
     return fits && rows > 0 && (negative || strcmp(separator, "|") == 0);
 }
 
@@ -185,6 +186,8 @@ static bool read_sizes(struct fc_builder *builder, const struct fc_delimited_rea
     while (fc_delimited_next_row(&next))
         rows++;
     fc_delimited_finish(&next);
+    /* An Inet file starts with the same two numbers, but then has a row per node before its
+     * edges. */
     if (rows == nodes + edges)
         fc_builder_fail(builder, FC_E_FORMAT,
                         "the Inet format is not supported; remove the first %g lines to get an "
@@ -207,6 +210,7 @@ static bool read_header(struct fc_builder *builder, const struct fc_delimited_re
         return true;
 
     read_comment_header(builder, first, columns);
+    /* A single name below a header in a comment declares a node. */
     if (columns->named && first->count == 1)
         return false;
     if (!find_endpoint_columns(first, columns)) {
@@ -217,6 +221,7 @@ static bool read_header(struct fc_builder *builder, const struct fc_delimited_re
                         "ends of the edges",
                         first->line);
     }
+    /* A header row replaces any names that came from the comment. */
     columns->count = 0;
     name_columns(builder, first, columns);
     return true;
@@ -236,6 +241,7 @@ static void add_unnamed_column(struct fc_builder *builder, struct columns *colum
     if (builder->err != FC_OK || column != 2)
         return;
 
+    /* By default, an unnamed third column is the latency. */
     struct fc_attribute *third = &builder->attributes[columns->attributes[column]];
     third->integers_are_us = true;
     /* SNAP's further columns are times, signs or ratings. */

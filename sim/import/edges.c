@@ -136,7 +136,8 @@ static void merge_all(struct fc_builder *builder)
     add_notes(builder, &counts);
 }
 
-/* The edges keep the order of the file, in which latencies are drawn from a range. */
+/* The edges keep the order of the file, which is also the order in which missing latencies are
+ * later drawn at random. */
 void fc_import_build_edges(struct fc_builder *builder)
 {
     struct fc_topology *out = builder->out;
