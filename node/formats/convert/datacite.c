@@ -157,7 +157,9 @@ static void add_polygon(struct fc_xml_map *map, struct fc_xml_subject *subject,
     fc_buf_finish(&ring);
 }
 
-/* Without files of its own, a record's formats are those behind its landing page. */
+/* Handles one <format> in a record's <formats>. If the record has a landing page and lists no
+ * files, each distinct format becomes a distribution at that page. Otherwise it is added to the
+ * record itself. */
 static void add_distribution(struct fc_xml_map *map, struct fc_xml_subject *subject,
                              const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
@@ -169,7 +171,7 @@ static void add_distribution(struct fc_xml_map *map, struct fc_xml_subject *subj
     while (earlier != node && strcmp(earlier->text, node->text) != 0)
         earlier = earlier->next;
     if (earlier != node || !node->text[0])
-        return; /* Dataverse lists the format of each file */
+        return; /* empty or repeated: Dataverse lists the format of each file */
     bool needs_distribution = page && !fc_xml_first(record, "file");
     if (needs_distribution)
         fc_xml_add_iri(map, &distribution, FC_DCAT "accessURL", page);

@@ -1,5 +1,12 @@
 /* The response is first normalised to JSON-LD with full IRIs. The put_* functions then rewrite each
- * dataset with its key and provider, and the resulting JSON-LD is added to the catalogue. */
+ * dataset with its key and provider, and the resulting JSON-LD is added to the catalogue.
+ *
+ * The rewrite is needed because a connector's ids may be any strings, such as "my-asset", while RDF
+ * needs IRIs. Such an id moves from "@id" to the property odrl:uid, and the dataset gets a key like
+ * https://provider.example/api/dsp#my-asset. Services that the catalogue describes once are copied
+ * into each dataset that refers to them.
+ *
+ * A put_* function writes to `json` under the member name `name`, which is NULL within an array. */
 #include "node/formats/convert/dsp_to_dcat.h"
 
 #include <string.h>
@@ -27,7 +34,7 @@ struct reader {
     struct fc_catalogue *catalogue;
     const struct scope *scope; /* current catalogue */
     struct fc_buf datasets;    /* comma-separated JSON */
-    bool saved;                /* read from a file, not harvested */
+    bool from_file;            /* read from a file, not harvested */
     const char *base;          /* of that file; may be NULL */
     enum fc_err err;
 };
@@ -56,7 +63,9 @@ const char *fc_dsp_to_dcat_endpoint(const struct fc_json_value *service)
 
 /* -- values ------------------------------------------------------------------------------------ */
 
-/* Offers and services store their ids as odrl:uid; other nodes keep their own. */
+/* What a value is, going by its property. An OFFER or SERVICE stores its id as odrl:uid, while an
+ * OTHER_NODE keeps an "@id" that is valid in RDF. A TERM is a word from a vocabulary, such as an
+ * action or a format. */
 enum role { OTHER_NODE, TERM, OFFER, SERVICE };
 
 static enum role role_of(const char *property)
@@ -73,16 +82,16 @@ static enum role role_of(const char *property)
     return OTHER_NODE;
 }
 
-static void put_value(struct reader *reader, struct fc_json *json, const char *key,
+static void put_value(struct reader *reader, struct fc_json *json, const char *name,
                       const struct fc_json_value *value, enum role role);
 
 /* Copies a literal unchanged. */
-static void put_literal(struct reader *reader, struct fc_json *json, const char *key,
+static void put_literal(struct reader *reader, struct fc_json *json, const char *name,
                         const struct fc_json_value *value)
 {
     struct fc_buf text = {0};
     keep_first_error(reader, fc_json_dump(value, &text));
-    fc_json_made(json, key, fc_buf_span(&text));
+    fc_json_made(json, name, fc_buf_span(&text)); /* inserts JSON that is already serialised */
     fc_buf_finish(&text);
 }
 
@@ -101,11 +110,11 @@ static void put_members(struct reader *reader, struct fc_json *json,
     const char *endpoint = fc_dsp_to_dcat_endpoint(node);
     const struct fc_json_value *value;
     void *cursor = NULL;
-    for (const char *key; (key = fc_json_next(node, &cursor, &value));)
-        if (strcmp(key, "@type") == 0)
-            put_literal(reader, json, key, value);
-        else if (key[0] != '@' && !is_legacy_endpoint(key))
-            put_value(reader, json, key, value, role_of(key));
+    for (const char *name; (name = fc_json_next(node, &cursor, &value));)
+        if (strcmp(name, "@type") == 0)
+            put_literal(reader, json, name, value);
+        else if (name[0] != '@' && !is_legacy_endpoint(name))
+            put_value(reader, json, name, value, role_of(name));
     if (endpoint && !fc_json_get(node, FC_DCAT "endpointURL"))
         fc_json_text(json, FC_DCAT "endpointURL", endpoint);
 }
@@ -117,7 +126,7 @@ static const char *stable_id(const char *id, enum role role)
 }
 
 /* Each node gets a separate writer, so that the depth is not limited. */
-static void put_node(struct reader *reader, struct fc_json *json, const char *key,
+static void put_node(struct reader *reader, struct fc_json *json, const char *name,
                      const struct fc_json_value *node, enum role role)
 {
     struct fc_json *writer = fc_json_create();
@@ -130,7 +139,7 @@ static void put_node(struct reader *reader, struct fc_json *json, const char *ke
     put_members(reader, writer, node);
     fc_json_end(writer);
     keep_first_error(reader, fc_json_write(writer, &text));
-    fc_json_made(json, key, fc_buf_span(&text));
+    fc_json_made(json, name, fc_buf_span(&text));
     fc_buf_finish(&text);
     fc_json_destroy(writer);
 }
@@ -150,18 +159,19 @@ static const struct fc_json_value *find_service(const struct reader *reader, con
     return NULL;
 }
 
-/* A term that has meaning only between two connectors becomes a string. */
-static void put_reference(struct reader *reader, struct fc_json *json, const char *key,
+/* Writes a value that is given only by its id. A known service is written in full. A term that is
+ * not an IRI has meaning only between two connectors, and becomes a string. */
+static void put_reference(struct reader *reader, struct fc_json *json, const char *name,
                           const char *id, enum role role)
 {
     const struct fc_json_value *service = role == SERVICE ? find_service(reader, id) : NULL;
     if (service) {
-        put_node(reader, json, key, service, role);
+        put_node(reader, json, name, service, role);
     } else if (role == TERM && !fc_iri_ok(id)) {
-        fc_json_text(json, key, id);
+        fc_json_text(json, name, id);
     } else {
         bool named = fc_iri_ok(id) || strncmp(id, "_:", 2) == 0;
-        fc_json_object(json, key);
+        fc_json_object(json, name);
         fc_json_text(json, named ? "@id" : uid, id);
         fc_json_end(json);
     }
@@ -171,35 +181,35 @@ static bool is_reference(const struct fc_json_value *node)
 {
     const struct fc_json_value *value;
     void *cursor = NULL;
-    const char *key = fc_json_next(node, &cursor, &value);
-    return key && strcmp(key, "@id") == 0 && !fc_json_next(node, &cursor, &value);
+    const char *name = fc_json_next(node, &cursor, &value);
+    return name && strcmp(name, "@id") == 0 && !fc_json_next(node, &cursor, &value);
 }
 
-static void put_value(struct reader *reader, struct fc_json *json, const char *key,
+static void put_value(struct reader *reader, struct fc_json *json, const char *name,
                       const struct fc_json_value *value, enum role role)
 {
     const struct fc_json_value *list = fc_json_get(value, "@list");
     const char *text = fc_json_as_text(value);
     const char *type = role == TERM ? fc_json_get_text(value, FC_ODRL "type") : NULL;
     if (fc_json_kind(value) == FC_JSON_ARRAY) {
-        fc_json_array(json, key);
+        fc_json_array(json, name);
         for (size_t i = 0; i < fc_json_count(value); i++)
             put_value(reader, json, NULL, fc_json_at(value, i), role);
         fc_json_end(json);
     } else if (list) {
-        fc_json_object(json, key);
+        fc_json_object(json, name);
         put_value(reader, json, "@list", list, OTHER_NODE);
         fc_json_end(json);
     } else if (type) { /* an action, in the form of old releases */
-        put_reference(reader, json, key, strcmp(type, "USE") == 0 ? FC_ODRL "use" : type, role);
+        put_reference(reader, json, name, strcmp(type, "USE") == 0 ? FC_ODRL "use" : type, role);
     } else if (text && role == SERVICE) { /* its id, in the newest form */
-        put_reference(reader, json, key, text, role);
+        put_reference(reader, json, name, text, role);
     } else if (fc_json_kind(value) != FC_JSON_OBJECT || fc_json_get(value, "@value")) {
-        put_literal(reader, json, key, value);
+        put_literal(reader, json, name, value);
     } else if (is_reference(value)) {
-        put_reference(reader, json, key, fc_json_get_text(value, "@id"), role);
+        put_reference(reader, json, name, fc_json_get_text(value, "@id"), role);
     } else {
-        put_node(reader, json, key, value, role);
+        put_node(reader, json, name, value, role);
     }
 }
 
@@ -219,6 +229,8 @@ static bool claim_key(struct reader *reader, struct fc_span key)
     return true;
 }
 
+/* Copies the catalogue's participant id to a dataset that has none. An IRI is also the default
+ * publisher. */
 static void put_participant(struct reader *reader, struct fc_json *json,
                             const struct fc_json_value *node)
 {
@@ -241,7 +253,8 @@ static struct fc_span connector_at(const struct fc_json_value *service)
     return fc_span(address, fc_dsp_to_dcat_connector_len(address));
 }
 
-/* Appends nothing if the id is no IRI and the connector is unknown. */
+/* Appends the id itself if it is globally unique, else CONNECTOR#ID. If the catalogue names no
+ * connector, that of the dataset's first distribution is used. Appends nothing if there is none. */
 static void make_key(const struct reader *reader, const struct fc_json_value *node, const char *id,
                      struct fc_buf *key)
 {
@@ -261,8 +274,12 @@ static void make_key(const struct reader *reader, const struct fc_json_value *no
     fc_dsp_upstream_part(id, key);
 }
 
-/* Sets the key, and returns whether it is new. A file's base resolves ids as in any import, so that
- * keys stay what they were, unless a nested catalogue repeats an id. */
+/* Chooses a dataset's key, and returns whether to add the dataset. One whose key is taken is
+ * skipped. One that gets no key is added only from a file.
+ *
+ * If a file has a base URL, a local id is resolved against it as in any import, so that keys stay
+ * what they were. If that key is taken and the dataset is in a nested catalogue, make_key is tried
+ * instead. */
 static bool assign_key(struct reader *reader, const struct fc_json_value *node, const char *id,
                        struct fc_buf *key)
 {
@@ -278,7 +295,7 @@ static bool assign_key(struct reader *reader, const struct fc_json_value *node, 
     if (key->failed)
         return false;
     if (key->len == 0)
-        return reader->saved;
+        return reader->from_file;
     return claim_key(reader, fc_buf_span(key));
 }
 
@@ -296,7 +313,7 @@ static void put_dataset(struct reader *reader, const struct fc_json_value *node)
             fc_json_span(json, "@id", fc_buf_span(&key));
         if (id && !fc_dsp_upstream_is_key(id))
             fc_json_text(json, uid, id);
-        if (reader->saved && !fc_json_get(node, "@type"))
+        if (reader->from_file && !fc_json_get(node, "@type"))
             fc_json_text(json, "@type", FC_DCAT "Dataset");
         put_members(reader, json, node);
         put_participant(reader, json, node);
@@ -363,6 +380,8 @@ static enum fc_err load_context(void *ctx, struct fc_span address, struct fc_buf
     return fc_contexts_find(&catalogue->contexts, address, text);
 }
 
+/* Copies a warning of the JSON-LD processor to the catalogue's diagnostics (`odds`). The codes from
+ * FC_LD_PREFIX on are not reported. */
 static enum fc_err report_diagnostic(void *ctx, const struct fc_ld_odd *odd)
 {
     struct fc_catalogue *catalogue = ctx;
@@ -375,7 +394,8 @@ static enum fc_err report_diagnostic(void *ctx, const struct fc_ld_odd *odd)
     return FC_OK;
 }
 
-/* Expands the response as JSON-LD. */
+/* Expands the response as JSON-LD, then compacts it with an empty context, so that all names are
+ * full IRIs. The caller frees `*value`. */
 static enum fc_err expand(struct fc_catalogue *catalogue, struct fc_span response,
                           struct fc_json_value **value, struct fc_error *error)
 {
@@ -418,7 +438,7 @@ static enum fc_err add_datasets(struct fc_catalogue *catalogue, const char *name
     return err;
 }
 
-/* `reader` has only its catalogue, `saved` and `base` set. */
+/* `reader` has only its catalogue, `from_file` and `base` set. */
 static enum fc_err read_response(struct reader reader, const char *name, struct fc_span connector,
                                  struct fc_span response, struct fc_error *error)
 {
@@ -483,7 +503,7 @@ bool fc_dsp_to_dcat_detect(struct fc_span text)
 enum fc_err fc_dsp_to_dcat_read_saved(struct fc_catalogue *catalogue,
                                       const struct fc_catalogue_file *file, struct fc_error *error)
 {
-    const struct reader reader = {.catalogue = catalogue, .saved = true, .base = file->base};
+    const struct reader reader = {.catalogue = catalogue, .from_file = true, .base = file->base};
     const enum fc_err err = read_response(reader, file->name, fc_span_str(""), file->bytes, error);
     if (err == FC_OK && catalogue->strict && fc_rdf_diagnostics_any(&catalogue->odds))
         return FC_E_FORMAT;

@@ -79,8 +79,9 @@ void fc_oai_key(struct fc_buf *key, const char *url, const char *id)
 
 /* -- the mapping ------------------------------------------------------------------------------- */
 
-/* Repositories list the dates of deposit, release and issue alike. The earliest is taken for the
- * date of issue, and the others stay plain dates. */
+/* Repositories list the dates of deposit, release and issue alike. A date with a qualifier gets
+ * that property. The earliest of the rest becomes the date of issue, unless the record states one;
+ * the others become dct:date, the rule's property. */
 static void add_dates(struct fc_xml_map *map, struct fc_xml_subject *subject,
                       const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
@@ -88,6 +89,7 @@ static void add_dates(struct fc_xml_map *map, struct fc_xml_subject *subject,
     for (const struct fc_xml_node *const *at = fc_xml_select(map, node, "**/date"); *at; at++) {
         const char *text = (*at)->text, *property = date_property(&text);
         if (!property && (!earliest[0] || strcmp(text, earliest) < 0)) {
+            /* The earliest so far is superseded. At first it is "", which adds nothing. */
             fc_xml_add_text(map, subject, rule->property, earliest, NULL);
             earliest = text;
         } else if (property || strcmp(text, earliest) != 0) {
@@ -143,7 +145,7 @@ static const char *landing_page_of(struct fc_xml_map *map, const struct fc_xml_n
     for (const struct fc_xml_node *const *at = fc_xml_select(map, record, "**/identifier"); *at;
          at++) {
         const char *url = url_of(map, (*at)->text);
-        const bool is_written_as_url = url == (*at)->text;
+        const bool is_written_as_url = url == (*at)->text; /* url_of returned its argument */
         if (is_written_as_url && (!fc_xml_file_format(url) || strstr(url, "doi.org/")))
             return url;
         if (!doi && !is_written_as_url)
@@ -195,6 +197,7 @@ static void add_coverage(struct fc_xml_map *map, struct fc_xml_subject *subject,
     const char *east = number_after(map, node->text, "east"),
                *north = number_after(map, node->text, "north");
     if (east[0] && north[0])
+        /* A point has only an east and a north value. */
         fc_xml_add_box(
             map, &place,
             (const char *[]){west[0] ? west : east, south[0] ? south : north, east, north});
@@ -204,7 +207,9 @@ static void add_coverage(struct fc_xml_map *map, struct fc_xml_subject *subject,
 
 #define CALL(path, property, function) FC_XML_RULE(path, property, FC_XML_CALL, .call = (function))
 
-/* Some servers wrap the elements in others, and many add terms of qualified Dublin Core. */
+/* xml_map/xml_map.h and xml_map/xml_tree.h explain the rules and their paths. Elements are matched
+ * at any depth, because some servers wrap them in others. Many add terms of qualified Dublin
+ * Core. */
 static const struct fc_xml_rule rules[] = {
     FC_XML_RULE(".", NULL, FC_XML_CALL, .call = fc_xml_map_titles, .type = "**/title"),
     FC_XML_RULE("**/alternative", FC_DCT "alternative", FC_XML_TEXT),
@@ -269,6 +274,9 @@ static bool is_container(const char *name)
     return strcmp(name, "dc") == 0 || strcmp(name, "qualifieddc") == 0;
 }
 
+/* Selects the elements for add_record. Besides the records, these are two parts of an OAI-PMH
+ * response: <request> has the repository's URL, and <resumptionToken> shows that more pages
+ * follow. */
 static bool is_record(void *ctx, const char *name, const char **attributes, unsigned depth)
 {
     (void)ctx, (void)attributes, (void)depth;

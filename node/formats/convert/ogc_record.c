@@ -100,7 +100,8 @@ static void add_time(struct fc_json_map *map, fc_rdf_id subject, const char *pro
 FC_JSON_SHAPE(linked_licenses, NULL,
               FC_JSON_RULE("links[rel=license].href", FC_DCT "license", LICENSE, 0));
 
-/* "other" and "various" refer to the record's licence links. */
+/* Adds the licence that the record names if it is a known one, else its licence links, else the
+ * name as written. The names "other" and "various" only refer to the links. */
 static void add_licenses(struct fc_json_map *map, fc_rdf_id subject,
                          const struct fc_json_view *record)
 {
@@ -214,6 +215,9 @@ static const char *class_of(const char *type)
     return type ? FC_DCAT "Resource" : FC_DCAT "Dataset";
 }
 
+/* Returns ITEMS/ID, where `items` is the URL of the collection's items, or is derived from the
+ * record's "self" link. Failing that, returns the id if it is an IRI, or else a URN made from
+ * it. */
 static const char *key_of(struct fc_json_map *map, struct fc_span items, const char *id,
                           const char *self)
 {
