@@ -1,6 +1,13 @@
-/* The conversion copies the graph's statements, noting the meaning of each schema.org property. It
- * then describes every dataset in DCAT, following the tables below, and finally removes the
- * original statements that were converted. */
+/* The conversion has four steps:
+ * 1. Copy the graph's statements, sorted by subject, and note the meaning of each schema.org
+ * property. A meaning (enum fc_property) groups synonyms, such as name and headline, and their rank
+ * says which is preferred.
+ * 2. Describe each dataset in DCAT, with its agents, places and distributions. Each kind of node
+ * has a shape: a table that maps meanings to DCAT properties.
+ * 3. Convert the lists of datasets.
+ * 4. Remove the original statements that were converted.
+ *
+ * No JSON is involved: the JSON mapper is used only to normalise values and add statements. */
 #include "node/formats/convert/schema_org.h"
 
 #include "node/formats/convert/json_map/coverage.h"
@@ -13,7 +20,7 @@
 #include "store/util/os/spill.h"
 #include "store/util/sorted.h"
 
-/* A term's marks. The lower bits record the shapes that it has been described with. */
+/* The flags in `conversion.marks`. The values 1 to 16 are the shapes' `bit`s. */
 enum {
     LISTED = 32,      /* the value of a listing property, such as schema:dataset */
     CITED = 64,       /* the value of any other property */
@@ -36,7 +43,7 @@ struct conversion {
     struct statement *originals;
     size_t count;
     size_t filtered;  /* how many statements is_kept has seen */
-    uint8_t *marks;   /* for each original term */
+    uint8_t *marks;   /* flags, indexed by the id of an original term */
     const char *page; /* the landing page of the current dataset; may be NULL */
 };
 
@@ -59,7 +66,7 @@ struct row {
 
 /* How one kind of node is converted. */
 struct shape {
-    uint8_t bit; /* distinct for each shape */
+    uint8_t bit; /* marks the nodes that have been described with this shape */
     const char *type;
     const struct row *rows; /* the first is for a value that is only text */
 };
@@ -287,6 +294,8 @@ static void add_node(struct conversion *conv, fc_rdf_id subject, const struct ro
     bool literal = fc_rdf_kind(conv->rdf, value) == FC_RDF_LITERAL;
     bool is_bare_url =
         run.at == run.end && fc_ascii_begins(fc_span_str(text), "http") && !strchr(text, ' ');
+    /* A bare URL normally identifies the agent or place. A distribution's is its access URL
+     * instead, so like a text it becomes the first property of a new node. */
     if (is_bare_url && first->form != FC_JSON_AS_IRI) {
         fc_json_map_add(map, subject, row->property, FC_JSON_AS_IRI, text);
     } else if (literal || is_bare_url) {
@@ -312,7 +321,8 @@ static bool add_value(struct conversion *conv, const struct row *row, struct sta
     if (row->shape) {
         add_node(conv, triple.s, row, triple.o);
     } else if (row->meaning == FC_PROP_GEOMETRY) {
-        return add_geometry(conv, triple.s, triple.o); /* the exact shape stays too */
+        /* not marked as converted: the exact geometry stays */
+        return add_geometry(conv, triple.s, triple.o);
     } else {
         const char *text = simple_text(conv, triple.o, row->form);
         converted = text && add_text(conv, triple.s, row, text);
@@ -321,7 +331,8 @@ static bool add_value(struct conversion *conv, const struct row *row, struct sta
     return converted;
 }
 
-/* DCAT-AP requires an access URL. */
+/* DCAT-AP requires an access URL. A distribution without one gets its download URL, or else the
+ * dataset's landing page. */
 static void add_access_url(struct conversion *conv, fc_rdf_id node, struct run run)
 {
     const struct statement *url = best_statement(run, FC_PROP_URL),
@@ -346,8 +357,9 @@ static fc_rdf_id next_value(struct run run, fc_rdf_id property, fc_rdf_id previo
     return next;
 }
 
-/* Keeps the order of the authors. Terms are numbered as they are read, so it is known unless the
- * file has mentioned one of them before the dataset. */
+/* Adds schema:creditText "A; B" for several authors, since RDF does not keep their order. Terms are
+ * numbered as they are read, so ascending ids give the order in the file. An id below the dataset's
+ * means that the author was mentioned earlier: the order is then unknown, and nothing is added. */
 static void add_credit(struct conversion *conv, fc_rdf_id node, struct run run)
 {
     const struct statement *first = best_statement(run, FC_PROP_CREATOR);
@@ -433,7 +445,9 @@ static void read_statements(struct conversion *conv)
     }
 }
 
-/* A dataset that is only mentioned, as in isBasedOn or a citation, is not an entry. */
+/* Whether to convert a schema.org dataset. One that has a DCAT class is left alone. One that is
+ * listed, or that nothing refers to, needs a title, description or distribution. One that is only
+ * cited, as in isBasedOn, needs an IRI and a description or distribution. */
 static bool is_entry(const struct conversion *conv, fc_rdf_id node, struct run run)
 {
     for (const struct statement *at = run.at; at < run.end; at++) {
@@ -467,7 +481,7 @@ static void convert_listing(struct conversion *conv, struct statement *statement
         }
         statement->converted = true;
     } else if (name && is_dataset_entry && blank) {
-        statement->converted = true;
+        statement->converted = true; /* removes it without a replacement */
     }
 }
 
@@ -486,6 +500,7 @@ static void convert_all(struct conversion *conv)
     read_statements(conv);
     for (size_t i = 0; i < conv->count && conv->map.err == FC_OK; i++) {
         fc_rdf_id node = conv->originals[i].triple.s;
+        /* Visit each dataset once, at its first statement. */
         if ((i > 0 && node == conv->originals[i - 1].triple.s) || !(conv->marks[node] & IS_DATASET))
             continue;
         const struct run run = statements_of(conv, node);
@@ -554,7 +569,7 @@ enum fc_err fc_schema_org_to_dcat(struct fc_catalogue *catalogue)
            terms = fc_rdf_term_count(conv.rdf);
     conv.originals = fc_spill_alloc(originals_bytes);
     conv.marks = fc_spill_alloc(terms);
-    catalogue->odds.file = NULL; /* the statements' files are no longer known */
+    catalogue->odds.file = NULL; /* for diagnostics: the statements' files are no longer known */
     if (conv.originals && conv.marks)
         convert_all(&conv);
     else

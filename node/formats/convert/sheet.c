@@ -23,6 +23,8 @@ static enum fc_err add_offer(void *ctx, const struct fc_sheet_offer *offer)
                        conversion->error);
 }
 
+/* Remembers a problem as the latest one. If it has a location and is more than a note, it also goes
+ * into the catalogue's diagnostics (`odds`). */
 static void add_problem(void *ctx, const struct fc_sheet_problem *problem)
 {
     struct conversion *conversion = ctx;

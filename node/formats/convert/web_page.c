@@ -129,6 +129,7 @@ static enum fc_err link_to_page(struct fc_catalogue *catalogue, size_t first, co
     size_t count, current_count;
     (void)fc_rdf_all(catalogue->rdf, &count);
     for (size_t i = first; i < count && url; i++) {
+        /* Fetch the array each time, since adding a statement may move it. */
         const struct fc_rdf_triple triple = fc_rdf_all(catalogue->rdf, &current_count)[i];
         if (fc_schema_org_is_dataset(catalogue->rdf, &triple)) {
             fc_json_map_add(&map, triple.s, FC_FOAF "isPrimaryTopicOf", FC_JSON_AS_IRI,

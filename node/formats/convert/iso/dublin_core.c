@@ -4,6 +4,8 @@
 
 #include "node/formats/convert/iso/internal.h"
 
+/* The first element that names a licence gives the record's licence, and the first that names an
+ * access level its access rights. All but the latter are also kept as statements of rights. */
 static void add_rights(struct fc_xml_map *map, struct fc_xml_subject *subject,
                        const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
@@ -34,8 +36,9 @@ static void add_link(struct fc_xml_map *map, struct fc_xml_subject *subject,
     fc_iso_add_link(map, subject, &link);
 }
 
-/* EPSG:4326 has the latitude first. GeoNetwork names that system but writes "east south" and
- * "west north", which shows in the order of the first numbers. */
+/* Adds a box from its two corners. They are "longitude latitude", except in EPSG:4326, which has
+ * the latitude first. GeoNetwork names that system but writes "east south" and "west north"; it is
+ * recognised by the lower corner's first number being the larger. */
 static void add_box(struct fc_xml_map *map, struct fc_xml_subject *subject,
                     const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {

@@ -15,7 +15,9 @@ void fc_iso_add_box(struct fc_xml_map *map, struct fc_xml_subject *subject,
     fc_xml_add_box(map, &place, numbers);
 }
 
-/* A polygon beside a bounding box adds little. One without gets the box around it. */
+/* Adds the box around a polygon; the rule below applies this only to an extent without a bounding
+ * box. The positions inherit their reference system and dimension from enclosing elements, so all
+ * three are put into one GML element for fc_bbox_parse. */
 static void add_polygon(struct fc_xml_map *map, struct fc_xml_subject *subject,
                         const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
@@ -69,14 +71,17 @@ static const struct fc_xml_rule period[] = {
                 .once = true),
     FC_XML_END};
 
-/* An extent type of "false" excludes the area. */
+/* The geographic elements that are part of the extent: an extent type of "false" excludes the area.
+ * xml_map/xml_tree.h explains the paths. */
 #define INCLUDED "geographicElement/*[!./extentTypeCode/*=false|0]"
 const struct fc_xml_rule fc_iso_extent_rules[] = {
     FC_ISO_CALL(INCLUDED "[./westBoundLongitude]", NULL, add_box),
+    /* Polygons, if the extent has no bounding box. */
     FC_ISO_CALL(".[!./geographicElement/*/westBoundLongitude]/" INCLUDED
                 "/polygon/**/posList|coordinates",
                 FC_DCT "spatial", add_polygon),
-    /* The description of an extent that is only temporal or vertical names no place. */
+    /* Place names: geographic identifiers, and the extent's description unless the extent is only
+     * temporal or vertical. */
     FC_ISO_CALL(INCLUDED
                 "/geographicIdentifier/*/code,.[./geographicElement/*]/description,"
                 ".[!./geographicElement/*][!./temporalElement/*][!./verticalElement/*]/description",

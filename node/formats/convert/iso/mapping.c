@@ -1,4 +1,5 @@
-/* The mapping table from ISO 19139 and ISO 19115-3 to GeoDCAT-AP. */
+/* The mapping from ISO 19139 and ISO 19115-3 to GeoDCAT-AP. It starts at fc_iso_rules, at the end.
+ * xml_map/xml_map.h and xml_map/xml_tree.h explain the rules and their paths. */
 #include "node/formats/convert/iso/internal.h"
 #include "store/util/ascii.h"
 
@@ -23,6 +24,8 @@ static void add_date(struct fc_xml_map *map, struct fc_xml_subject *subject,
     fc_xml_add_date(map, subject, rule->property, best_so_far);
 }
 
+/* Adds an identifier's code, or else its link. A code space that is a URL is put before the
+ * code. */
 static void add_identifier(struct fc_xml_map *map, struct fc_xml_subject *subject,
                            const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
@@ -43,6 +46,7 @@ static void add_frequency(struct fc_xml_map *map, struct fc_xml_subject *subject
         fc_xml_add_text(map, &other, FC_ISO_LABEL, fc_xml_text(node, "*,*/@codeListValue"), NULL);
 }
 
+/* Maps an ISO progress code to an EU dataset status. The rule's `type` is the start of its IRI. */
 static void add_status(struct fc_xml_map *map, struct fc_xml_subject *subject,
                        const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
@@ -100,7 +104,7 @@ static void add_scale(struct fc_xml_map *map, struct fc_xml_subject *subject,
 #define DATA_THEME "http://publications.europa.eu/resource/authority/data-theme/"
 #define DCAT_AP    "http://data.europa.eu/r5r/"
 
-/* The code of each INSPIRE theme, and its names between bars. */
+/* The code of each INSPIRE theme, and its names in the form "|name|name|". */
 static const char *const themes[][2] = {
 #include "inspire_themes.inc"
 };
@@ -156,6 +160,8 @@ static void add_keywords(struct fc_xml_map *map, struct fc_xml_subject *subject,
     bool inspire = strcasestr(fc_iso_value_at(node, "thesaurusName/*/title"), "INSPIRE");
     (void)rule;
     for (const struct fc_xml_node *const *at = fc_xml_select(map, node, "keyword"); *at; at++) {
+        /* The keyword's concept is its IRI in a thesaurus: its text if that is a URL, else its
+         * link. Only in the second case is the text a keyword too. */
         const char *concept =
             fc_xml_is_url(fc_iso_value(*at)) ? fc_iso_value(*at) : fc_iso_href(*at);
         if (concept != fc_iso_value(*at))
@@ -163,6 +169,8 @@ static void add_keywords(struct fc_xml_map *map, struct fc_xml_subject *subject,
         if (fc_xml_is_url(concept))
             fc_xml_add_iri(map, subject, property_of(concept), concept);
 
+        /* The GEMET thesaurus has its own IRIs for INSPIRE's themes, with the same two-letter
+         * codes. */
         const char *in_gemet = strstr(concept, "/inspire-theme/");
         if (in_gemet && strlen(in_gemet) == strlen("/inspire-theme/xx")) {
             fc_xml_add_iri(map, subject, FC_DCAT "theme",
@@ -243,7 +251,7 @@ static const struct fc_xml_rule identification[] = {
     FC_ISO_CALL("resourceFormat/*", FC_DCT "format", fc_iso_map_format),
     FC_XML_END};
 
-/* Further identification sections describe other forms of the resource. */
+/* Maps only the first identification section; further ones describe other forms of the resource. */
 static void add_identification(struct fc_xml_map *map, struct fc_xml_subject *subject,
                                const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
