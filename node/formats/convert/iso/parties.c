@@ -108,6 +108,7 @@ void fc_iso_map_parties(struct fc_xml_map *map, struct fc_xml_subject *subject,
     for (; *parties; parties++) {
         const struct role *role = role_of(*parties);
         const bool is_publisher = role == &roles[0];
+        /* The publisher is the first named party whose role comes earliest in `roles`. */
         if (name_of(*parties) && (!best_so_far || role < best_so_far)) {
             publisher = *parties;
             best_so_far = role;
@@ -117,7 +118,7 @@ void fc_iso_map_parties(struct fc_xml_map *map, struct fc_xml_subject *subject,
         if (role->property)
             add_agent(map, subject, role->property, *parties);
         else if (!is_publisher)
-            add_contact(map, subject, *parties);
+            add_contact(map, subject, *parties); /* a point of contact */
         if (!first_with_email && fc_xml_text(*parties, "**/electronicMailAddress/*")[0])
             first_with_email = *parties;
     }

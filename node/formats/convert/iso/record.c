@@ -38,7 +38,8 @@ static const char *class_of(const struct fc_iso_record *record, bool dublin_core
     return FC_DCAT "Dataset";
 }
 
-/* Links to the original record, or else says how to find it. */
+/* Links to the original record: its URL at the CSW (catalogue service), or the one that it states.
+ * Without either, a blank node gives its identifier and its file. */
 static void add_original(struct fc_xml_map *map, struct fc_xml_subject *subject, const char *id)
 {
     const struct fc_iso_record *record = map->ctx;
@@ -93,6 +94,7 @@ enum fc_err fc_iso_add(struct fc_catalogue *catalogue, const struct fc_xml_node 
     const char *id = fc_iso_identifier(record), *problem = NULL;
     const char *key = origin->key ? origin->key : fc_iso_key(&map, id);
 
+    /* Convert the record, unless it is unusable or its key was used before. */
     if (!dublin_core && !is_iso_record(record->name))
         problem = "skipped: it is neither an ISO 19115 record nor a Dublin Core record";
     else if (!dublin_core && !context.resource)
@@ -109,6 +111,7 @@ enum fc_err fc_iso_add(struct fc_catalogue *catalogue, const struct fc_xml_node 
                                      fc_span_str(id[0] ? id : record->name), fc_span_str(problem));
     }
 
+    /* Tell the inventory, so that the entry of a skipped record is not taken for deleted. */
     if (origin->service && id[0])
         fc_inventory_record(&catalogue->inventory, id, problem ? NULL : key);
     else if (problem && !origin->key)
@@ -122,6 +125,8 @@ struct reader {
     unsigned results_depth; /* of the records in a CSW response; 0: outside one */
 };
 
+/* Selects ISO and Dublin Core records anywhere. Every child of a CSW response's <SearchResults>
+ * counts too, so that one of an unknown kind is reported. */
 static bool is_record(void *ctx, const char *name, const char **attributes, unsigned depth)
 {
     struct reader *reader = ctx;

@@ -1,4 +1,7 @@
-/* Online resources of ISO records: distributions, web pages, service endpoints and formats. */
+/* Online resources of ISO records: distributions, web pages, service endpoints and formats.
+ *
+ * Records list all these alike, as links with an optional protocol and function. fc_iso_add_link
+ * guesses what a link is from those two, its URL and its name. */
 #include "node/formats/convert/iso/internal.h"
 #include "store/model/document/text.h"
 #include "store/util/url.h"
@@ -47,12 +50,13 @@ void fc_iso_map_format(struct fc_xml_map *map, struct fc_xml_subject *subject,
     add_format(map, subject, format_name(node));
 }
 
+/* Adds a service's endpoint. If the URL is that of an OGC request, its query is dropped. */
 static void add_endpoint(struct fc_xml_map *map, struct fc_xml_subject *subject, const char *url)
 {
     const char *request = fc_iso_parameter(map, url, "request");
     if (strcasecmp(request, "GetCapabilities") == 0)
         fc_xml_add_iri(map, subject, FC_DCAT "endpointDescription", url);
-    /* MapServer needs its parameter to find the service. */
+    /* MapServer needs its "map" parameter to find the service, so that query stays. */
     if (request[0] && !fc_iso_parameter(map, url, "map")[0])
         url = fc_xml_format(map, "%.*s", (int)strcspn(url, "?"), url);
     fc_xml_add_iri(map, subject, FC_DCAT "endpointURL", url);
@@ -67,6 +71,7 @@ void fc_iso_map_operation(struct fc_xml_map *map, struct fc_xml_subject *subject
         add_endpoint(map, subject, url);
 }
 
+/* The first link that is not a file becomes the landing page; the others are further pages. */
 static void add_page(struct fc_xml_map *map, struct fc_xml_subject *subject, const char *url,
                      bool is_file)
 {
@@ -102,7 +107,14 @@ static const char *file_format_of(struct fc_xml_map *map, const char *url, const
     return format;
 }
 
-/* Editors offer "link" as the default protocol, so many downloads are marked as nothing more. */
+/* Guesses whether a link leads to data. Editors offer "WWW:LINK" as the default protocol, so many
+ * downloads are marked as nothing more. The first rule that applies decides:
+ * 1. Yes, if the protocol or function says so.
+ * 2. No, for a preview image or metadata.
+ * 3. Yes, for a file in a data format, that is, one not in `documents`.
+ * 4. No, if the function is to inform, search or browse.
+ * 5. For any other file: yes, unless the protocol is "WWW:LINK".
+ * 6. Otherwise yes, if the URL or the name says "download" in some language. */
 static bool is_download(const struct fc_iso_link *link, const char *file_format, const char *name)
 {
     static const char documents[] = " PDF DOC DOCX ODT RTF PPT PPTX ODP EPUB TXT XML SCHEMA_XML "
@@ -167,17 +179,20 @@ void fc_iso_add_link(struct fc_xml_map *map, struct fc_xml_subject *subject,
     const char *file_format = file_format_of(map, url, name);
     const char *service = detect_service(map, link->protocol, url, file_format != NULL);
     const char *output = fc_iso_parameter(map, url, "outputFormat");
-    const struct fc_code *code = fc_code_find(FC_CODES_FORMAT, fc_span_str(output));
-    if (code && !record->is_service && strcasestr(url, "request=GetFeature")) {
-        file_format = code->code; /* a complete WFS query gives a file */
+    const struct fc_code *output_format = fc_code_find(FC_CODES_FORMAT, fc_span_str(output));
+    if (output_format && !record->is_service && strcasestr(url, "request=GetFeature")) {
+        file_format = output_format->code; /* a complete WFS query gives a file */
         service = NULL;
     }
 
+    /* A service's record gets endpoints and pages. In any other record, a link to a service or to
+     * data is a distribution, and the rest are pages. */
     if (record->is_service && service) {
         if (!fc_xml_has_property(subject, FC_DCAT "endpointURL"))
             add_endpoint(map, subject, url);
         add_format(map, subject, service);
-    } else if (record->is_service || !(service || code || is_download(link, file_format, name))) {
+    } else if (record->is_service ||
+               !(service || output_format || is_download(link, file_format, name))) {
         add_page(map, subject, url, file_format);
     } else {
         struct fc_xml_subject node =
@@ -200,6 +215,7 @@ void fc_iso_map_links(struct fc_xml_map *map, struct fc_xml_subject *subject,
         fc_xml_select(map, node, "distributionInfo/**/distributionFormat|distributorFormat/*");
     const struct fc_xml_node *const *links = fc_xml_select(
         map, node, "distributionInfo/**/onLine/*,identificationInfo/*/citation/*/onlineResource/*");
+    /* Formats are listed apart from the links, so only a single one can serve as their default. */
     const char *format = formats[0] && !formats[1] ? format_name(formats[0]) : "";
     (void)rule;
     for (const struct fc_xml_node *const *at = links; *at; at++) {

@@ -4,11 +4,13 @@
 #include "store/model/codes/license_mentions.h"
 
 #define ACCESS FC_DCT "accessRights"
+/* The path of the constraints that are written as text. */
 #define STATEMENTS                                                                                 \
     "resourceConstraints/*/otherConstraints|useLimitation,resourceConstraints/*/reference/*/title"
 
-/* The one licence that a distribution can have: a closed one if there is any, and no open one that
- * the text restricts. The others remain in the statements of rights. */
+/* Returns the IRI of the one licence that a distribution can have: the first closed one with an
+ * IRI, else the first open one. Returns NULL instead of an open one if the text also has a
+ * restriction or a closed licence. The others remain in the statements of rights. */
 
 static const char *strictest_license(const struct fc_license_mentions *found)
 {
@@ -58,6 +60,8 @@ static const char *find_other_license(struct fc_xml_map *map, const struct fc_xm
     return NULL;
 }
 
+/* Adds the licences that any constraint mentions, and sets `record->license`, which the
+ * distributions get. */
 static void add_licenses(struct fc_xml_map *map, struct fc_xml_subject *subject,
                          const struct fc_xml_node *resource)
 {
@@ -66,18 +70,22 @@ static void add_licenses(struct fc_xml_map *map, struct fc_xml_subject *subject,
     const struct fc_xml_node *const *at = fc_xml_select(map, resource, "resourceConstraints/**");
     for (; *at; at++) {
         fc_license_mentions_add(fc_span_str(fc_xml_text(*at, "@href")), &found);
+        /* Skip the text of code list elements, such as MD_RestrictionCode. */
         if (!fc_xml_first(*at, "@codeListValue") || !strstr((*at)->name, "Code"))
             fc_license_mentions_add(fc_span_str((*at)->text), &found);
     }
     const char *other = find_other_license(map, resource, found.count > 0);
     record->license = other ? other : strictest_license(&found);
     fc_xml_add_iri(map, subject, FC_DCT "license", other);
+    /* If no licence was chosen, leave out the open ones: something restricts them. */
     for (unsigned i = 0; i < found.count; i++)
         if (record->license || !found.codes[i]->open)
             fc_xml_add_iri(map, subject, FC_DCT "license", found.codes[i]->iri);
 }
 
-/* Returns the code of the access level, or "". The strictest statement wins. */
+/* Returns the code of the access level, or "". A secret classification decides, then the first
+ * statement that limits access, then the code "restricted". "PUBLIC" needs a statement that says
+ * so, and none of those. */
 static const char *find_access(struct fc_xml_map *map, const struct fc_xml_node *resource)
 {
     const char *access = "";
@@ -91,7 +99,7 @@ static const char *find_access(struct fc_xml_map *map, const struct fc_xml_node 
         const struct fc_code *code =
             fc_code_find(FC_CODES_ACCESS, fc_span_str(href[0] ? href : text));
         if (strstr(href, "INSPIRE_Directive_Article13"))
-            return "RESTRICTED";
+            return "RESTRICTED"; /* that article lists the grounds for limiting public access */
         if (code && strcmp(code->code, "PUBLIC") != 0)
             return code->code;
         access = code || strcasecmp(text, "no limitation") == 0 ? "PUBLIC" : access;

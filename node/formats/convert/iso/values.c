@@ -6,6 +6,8 @@
 
 const char *fc_iso_value(const struct fc_xml_node *property)
 {
+    /* In order: a child's code, a child's text, the element's own text, a translated text or
+     * URL. */
     return fc_xml_text(property, "*/@codeListValue,*,.,*/textGroup/*,*/URLGroup/*");
 }
 
@@ -26,7 +28,9 @@ const struct fc_code *fc_iso_language(const char *text)
     return code ? code : fc_code_find(FC_CODES_LANGUAGE, fc_span(text, strcspn(text, ";,-_ ")));
 }
 
-/* Records often refer to locales that they do not declare, such as "#DE" or "#locale-en". */
+/* Returns the language tag of a translation, or NULL. Its "locale" attribute should refer to a
+ * locale that the record declares. Often it does not, and the reference itself is read as a
+ * language: "#DE", "#locale-en". */
 static const char *language_of(const struct fc_xml_map *map, const struct fc_xml_node *translation)
 {
     enum { LOCALES_SEARCHED = 100 };
@@ -57,6 +61,7 @@ void fc_iso_add_texts(struct fc_xml_map *map, struct fc_xml_subject *subject, co
         translated = translated || (is_record_language && (*at)->text[0]);
         fc_xml_add_text(map, subject, property, (*at)->text, language);
     }
+    /* The main text is needed only if no translation is in the record's language. */
     if (!translated)
         fc_xml_add_text(map, subject, property, text, map->language);
 }

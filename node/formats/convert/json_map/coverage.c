@@ -37,6 +37,7 @@ void fc_coverage_add_period(struct fc_json_map *map, fc_rdf_id dataset, const ch
     fc_json_map_add(map, period, FC_RDF_TYPE, FC_JSON_AS_IRI, FC_DCT "PeriodOfTime");
     fc_json_map_add(map, period, FC_DCAT "startDate", FC_JSON_AS_DATE, has_start ? start : NULL);
     fc_json_map_add(map, period, FC_DCAT "endDate", FC_JSON_AS_DATE, has_end ? end : NULL);
+    /* Keep the whole text as a label if either end is neither a date nor open. */
     if ((!has_start && !is_open_end(start)) || (!has_end && !is_open_end(end))) {
         fc_json_map_add(map, period, "http://www.w3.org/2000/01/rdf-schema#label", FC_JSON_AS_PLAIN,
                         text);

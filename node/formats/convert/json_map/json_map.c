@@ -56,6 +56,8 @@ static bool passes_filter(const struct fc_json_view *value, struct fc_span filte
            fc_span_eq(value->text, fc_span(equals + 1, filter.len - len - 1));
 }
 
+/* Describes a value as a blank node. The node gets its class and the link from its parent last, and
+ * only if its rules added something, so that no empty nodes are left. */
 static void add_node(const struct walk *walk, const struct fc_json_view *value)
 {
     struct fc_json_map *map = walk->map;
@@ -163,7 +165,9 @@ static const struct fc_json_view *decode_embedded_json(struct fc_json_map *map,
     return err == FC_OK ? inner : value;
 }
 
-/* Follows the rest of one alternative from a value that must pass the filter. */
+/* Follows `path` from `value`, one step per call, up to its end or the next "|", and applies the
+ * rule to each value reached. `filter` is the previous step's "name=text" condition, which `value`,
+ * or each of its items, must pass. */
 static void follow_path(struct walk *walk, const struct fc_json_view *value, struct fc_span filter,
                         const char *path)
 {

@@ -2,7 +2,8 @@
  *
  * A path names members from the current object: "publisher.name". Arrays are flattened at every
  * step, "links[rel=license].href" keeps the items with that member, and "" is the current value.
- * "a|b" takes the first alternative that has a value. null and blank strings count as absent. */
+ * "a|b" takes the first alternative that has a value, so "name|" falls back on the current value.
+ * null and blank strings count as absent. */
 #ifndef FC_NODE_FORMATS_CONVERT_JSON_MAP_JSON_MAP_H
 #define FC_NODE_FORMATS_CONVERT_JSON_MAP_JSON_MAP_H
 
