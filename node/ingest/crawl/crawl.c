@@ -1,3 +1,10 @@
+/* A breadth-first crawl. `crawl->pages` is both the queue and the result: it starts with the
+ * source's URL, and each page appends the links that are not queued yet.
+ *
+ * Two lists from earlier runs save requests. The "previous" list (seen.ndjson) is that of the last
+ * finished harvest, and supplies the ETag and date for a conditional request. The "resumed" list
+ * (pages/got.ndjson) grows with every download, so that the run after an interruption can reuse
+ * those bodies without asking the server. */
 #include "node/ingest/crawl/crawl.h"
 
 #include <errno.h>
@@ -126,6 +133,8 @@ static enum fc_err download_page(struct crawler *crawler, struct fc_crawl_page *
     crawler->took_ms = download->took_ms;
     crawler->status = download->status;
     crawler->crawl->retry_ms = download->head.retry_ms;
+    /* This matters only if access was denied. Only a refusal of the first page, and not by a rate
+     * limiter or a bot check, says anything about the need for a credential. */
     crawler->crawl->refusal = download->status == 401 ? FC_REFUSAL_LOGIN : FC_REFUSAL_FORBIDDEN;
     if (download->head.throttled || download->bot_check ||
         strcmp(page->url, crawler->setup->url) != 0)
@@ -133,7 +142,7 @@ static enum fc_err download_page(struct crawler *crawler, struct fc_crawl_page *
 
     if (err == FC_OK && download->status == 200)
         err = accept_body(crawler, page, download);
-    else if (err == FC_OK && previous)
+    else if (err == FC_OK && previous) /* 304 Not Modified */
         err = reuse_previous(crawler, page, previous);
     free(download);
     return err;
@@ -151,12 +160,14 @@ static enum fc_err queue_page(struct crawler *crawler, const char *url)
     struct fc_crawl *crawl = crawler->crawl;
     const struct fc_hash digest = fc_hash("fedcat.seen.1", fc_span_str(url));
     bool listed = is_listed(crawler->setup->harvester, url);
+    /* Listed documents and ordinary pages count towards separate limits. */
     if ((listed ? crawler->documents : crawl->count - crawler->documents) >= FC_CRAWL_PAGES_MAX) {
         return fc_error_set(crawler->error, FC_E_BOUND, "it has more than %d %s",
                             FC_CRAWL_PAGES_MAX, listed ? "listed documents" : "pages");
     }
     if (listed)
         crawler->documents++;
+    /* A listed document's last copy stands in when it fails, so such a source keeps its bodies. */
     crawl->keeps_bodies = crawl->keeps_bodies || listed;
     enum fc_err err = fc_page_list_add(&crawl->pages, &crawl->count, &crawl->cap, url);
     if (err != FC_OK)
@@ -195,6 +206,7 @@ static enum fc_err queue_links(struct crawler *crawler, const struct fc_crawl_pa
 static enum fc_err crawl_page(struct crawler *crawler, size_t index, bool ignore_cache)
 {
     struct fc_crawl *crawl = crawler->crawl;
+    /* Work on a copy, because queueing the links may move the array. */
     struct fc_crawl_page page = crawl->pages[index];
     const struct fc_crawl_page *resumed = fc_page_list_find(&crawler->resumed, page.url);
     const struct fc_crawl_page *previous =
@@ -267,9 +279,14 @@ static enum fc_err handle_failed_document(struct crawler *crawler, size_t index)
     return queue_links(crawler, &page);
 }
 
-/* Takes the result `err` of fetching a page, and returns FC_OK if the crawl can continue. The
- * harvester says what the loss of each page means. A later page that is permanently gone is
- * skipped; the pages already read then form a partial catalogue. */
+/* Takes the result `err` of fetching a page, and returns FC_OK if the crawl can continue. What a
+ * failure means depends on the page's impact, which the harvester gives:
+ *
+ * - REQUIRED, such as the first page: the crawl fails.
+ * - PARTIAL: a permanent failure leaves a partial catalogue. A temporary one ends the crawl.
+ * - OPTIONAL, a guessed URL: a permanent failure only means that the guess was wrong.
+ * - DOCUMENT: the stored copy stands in, unless the document is gone or refused.
+ * - LISTED: the stored copy stands in, and the failure is reported. */
 static enum fc_err handle_page_result(struct crawler *crawler, size_t index, enum fc_err err)
 {
     struct fc_crawl *crawl = crawler->crawl;
@@ -280,19 +297,23 @@ static enum fc_err handle_page_result(struct crawler *crawler, size_t index, enu
     else if (harvester->missing_page_impact)
         impact = harvester->missing_page_impact(crawl->pages[index].url);
     const bool is_permanent = err == FC_E_MISSING || err == FC_E_DENIED || err == FC_E_FORMAT;
+
     if (index > 0 && harvester->pages_expire && err == FC_E_MISSING && crawler->status == 410)
         return handle_expired(crawler, index);
     /* A server that asks for a pause gets it: the harvest resumes later. */
+
     if (impact == FC_SOURCE_PAGE_LISTED &&
         (is_permanent || err == FC_E_ARG || (err == FC_E_AGAIN && crawl->retry_ms == 0)))
         return handle_failed_document(crawler, index);
     if (impact == FC_SOURCE_PAGE_DOCUMENT && (err == FC_E_AGAIN || err == FC_E_FORMAT))
         return fall_back_to_stored(crawler, &crawl->pages[index]);
     /* A guessed page that fails temporarily may exist, but does not hold up the rest. */
+
     if (impact == FC_SOURCE_PAGE_OPTIONAL && err == FC_E_AGAIN)
         impact = FC_SOURCE_PAGE_PARTIAL;
     else if (impact == FC_SOURCE_PAGE_REQUIRED || !is_permanent)
         return err;
+
     crawl->pages[index].lost = true;
     if (!crawl->missing[0] && impact == FC_SOURCE_PAGE_PARTIAL)
         snprintf(crawl->missing, sizeof crawl->missing, "%.160s: %.120s", crawl->pages[index].url,
@@ -300,7 +321,8 @@ static enum fc_err handle_page_result(struct crawler *crawler, size_t index, enu
     return FC_OK;
 }
 
-/* Whether another version of the document was fetched from the same URL. */
+/* Whether another version of the document was fetched from the same URL. The URLs of versions
+ * differ only in their fragment. */
 static bool is_superseded(const struct fc_crawl *crawl, const char *url)
 {
     size_t len = strcspn(url, "#");

@@ -14,9 +14,10 @@
 
 enum {
     FC_CRAWL_PAGES_MAX = 100000,
-    /* A chain of pages without new entries is cut, and the catalogue is then incomplete. */
+    /* A chain of this many pages without new entries is cut, and the catalogue is then
+     * incomplete. */
     FC_CRAWL_IDLE_PAGES_MAX = 20,
-    FC_CRAWL_EMPTY_PAGES_MAX = 1000, /* where pages without entries are usual */
+    FC_CRAWL_EMPTY_PAGES_MAX = 1000, /* the same limit, where empty pages are usual */
 };
 
 #define FC_CRAWL_PAGE_BYTES_MAX ((uint64_t)64 << 30) /* decompressed; stops endless responses */
@@ -24,7 +25,8 @@ enum {
 /* The Accept header for the supported catalogue formats. */
 extern const char fc_crawl_accept_header[];
 
-/* One page of a crawl. It owns its strings. */
+/* One URL of a crawl: a page of the catalogue, or a single document that a page lists. It owns its
+ * strings. */
 struct fc_crawl_page {
     char *url;                    /* as requested */
     char *redirected_url;         /* the URL after redirects, or NULL if there were none */
@@ -32,10 +34,11 @@ struct fc_crawl_page {
     char **links;                 /* to the following pages */
     size_t link_count;
     char *problem; /* why a listed document failed, or NULL */
-    /* `waste` limits chains of pages without new entries. The callback that examines a page sets
-     * it: to 0 if the page has new entries, to 1 for an empty page where those are usual, and
-     * otherwise higher. `chain_waste` is its sum over the pages that led here since the last new
-     * entry. Links are not followed once the sum reaches FC_CRAWL_EMPTY_PAGES_MAX. */
+    /* A score that ends chains of pages without new entries, as some portals name a next page for
+     * ever. The `examine_page` callback sets `waste` to 0 if the page has new entries, to 1 for an
+     * empty page where those are usual, and otherwise to FC_CRAWL_EMPTY_PAGES_MAX /
+     * FC_CRAWL_IDLE_PAGES_MAX. `chain_waste` is the sum over the pages that led here since the last
+     * new entry. Links are not followed once the sum reaches FC_CRAWL_EMPTY_PAGES_MAX. */
     unsigned waste;
     unsigned chain_waste;
     unsigned file; /* its body is pages/<file>; 0: unchanged or lost */

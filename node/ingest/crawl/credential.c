@@ -117,6 +117,8 @@ static enum fc_err get_header(struct fc_crawl_credential *credential, struct fc_
                          credential->service ? "service" : "command");
     }
     if (err == FC_OK) {
+        /* A bare token gets the scheme "Bearer". A value with a space already has a scheme, as in
+         * "Basic ...", and a JSON object is sent as it is. */
         if (credential->service || (!memchr(token.data, ' ', token.len) && token.data[0] != '{'))
             fc_buf_text(header, "Bearer ");
         fc_buf_put(header, fc_buf_span(&token));
@@ -124,6 +126,7 @@ static enum fc_err get_header(struct fc_crawl_credential *credential, struct fc_
         err = fc_buf_check(header);
     }
     fc_token_wipe_buffer(&token);
+    /* Other errors become FC_E_AGAIN, so that the crawler does not take them for a missing page. */
     return err == FC_OK || err == FC_E_IO || err == FC_E_NOMEM ? err : FC_E_AGAIN;
 }
 

@@ -60,6 +60,8 @@ enum fc_rdf_syntax fc_media_detect_syntax(const char *type, const char *url, str
     if (xml)
         return FC_RDF_XML;
     enum fc_rdf_syntax syntax = fc_media_type_syntax(type);
+    /* Trust the media type, unless it claims XML or JSON-LD and the content does not begin that
+     * way. */
     if (syntax && syntax != FC_RDF_XML && (syntax != FC_RDF_JSON_LD || json))
         return syntax;
     return json ? FC_RDF_JSON_LD : fc_rdf_guess(url, body);

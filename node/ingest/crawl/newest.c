@@ -2,7 +2,12 @@
 
 #include <stdio.h>
 
-/* Followed by a fixed-width number, because graphs are sorted as strings. */
+/* A version is stored as the triple
+ *
+ * <document's name> <urn:fedcat:came:0000000042> "document's bytes"
+ *
+ * The number is the graph's term count, which grows with every version. It has a fixed width
+ * because graphs are sorted as strings, so a subject's last triple is its newest version. */
 static const char arrival_prefix[] = "urn:fedcat:came:";
 
 enum fc_err fc_newest_put(struct fc_rdf *rdf, const char *name, struct fc_span bytes)

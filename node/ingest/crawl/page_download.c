@@ -117,6 +117,7 @@ static enum fc_err attempt_download(struct fc_page_download *download,
     struct fc_fetch_request request = *wanted;
     struct fc_file_draft draft;
     uint64_t disk_limit = fc_page_file_size_limit(folder);
+    /* Harvesters that send POST requests have the lower limit. */
     uint64_t size_limit =
         download->setup->harvester->build_post_body ? MESSAGE_BYTES_MAX : FC_CRAWL_PAGE_BYTES_MAX;
     enum fc_err err = fc_page_file_open(folder, download->file, &draft);
@@ -153,10 +154,11 @@ enum fc_err fc_page_download_run(struct fc_page_download *download, struct fc_er
                                              .known = &download->cached,
                                              .type = message.len > 0 ? "application/json" : NULL,
                                              .body = fc_buf_span(&message)};
-    bool is_optional =
+    /* A single document gets one attempt: if it fails, its stored copy stands in. */
+    bool is_single_document =
         setup->harvester->missing_page_impact &&
         setup->harvester->missing_page_impact(download->url) == FC_SOURCE_PAGE_DOCUMENT;
-    unsigned tries = is_optional ? 1 : TRIES;
+    unsigned tries = is_single_document ? 1 : TRIES;
 
     for (unsigned i = 0; i < tries && err != FC_E_NOMEM; i++) {
         uint64_t before_us = fc_clock_mono_us();

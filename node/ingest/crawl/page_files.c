@@ -40,6 +40,7 @@ uint64_t fc_page_file_size_limit(const char *folder)
     /* Some file systems report no size. */
     if (statvfs(folder, &disk) != 0 || disk.f_blocks == 0)
         return UINT64_MAX;
+    /* Half of the free space, plus 1 so that it is never 0. */
     return (uint64_t)disk.f_bavail * disk.f_frsize / 2 + 1;
 }
 

@@ -65,9 +65,9 @@ enum fc_err fc_page_set_redirect(struct fc_crawl_page *page, const char *url)
 
 enum fc_err fc_page_add_link(struct fc_crawl_page *page, const char *url)
 {
-    enum {
-        LINKS_COMPARED = 16
-    }; /* a page may list thousands, and the crawl drops repeats anyway */
+    /* Only the first links are compared: a page may list thousands, and the crawl drops repeats
+     * anyway. */
+    enum { LINKS_COMPARED = 16 };
     for (size_t i = 0; i < page->link_count && i < LINKS_COMPARED; i++)
         if (strcmp(page->links[i], url) == 0)
             return FC_OK;
@@ -150,6 +150,7 @@ enum fc_err fc_page_list_read(const char *folder, const char *file, struct fc_pa
         qsort(list->pages, list->count, sizeof *list->pages, by_url);
     fc_buf_finish(&text);
     free(path);
+    /* The list is only a cache, so an oversized one reads as empty, like a missing one. */
     return err == FC_E_MISSING || err == FC_E_BOUND ? FC_OK : err;
 }
 
