@@ -19,7 +19,7 @@ struct fc_token_service {
     struct fc_fetch *fetch;
     struct fc_fetch_head head;
     bool in_form;      /* the secret goes into the form, not into a Basic header */
-    bool method_known; /* the service is known to want it there */
+    bool method_known; /* `in_form` is settled, so the other method is not tried */
 };
 
 /* RFC 6749, section 5.2, and RFC 8707. */
@@ -52,7 +52,8 @@ enum fc_err fc_token_service_create(const struct fc_token_supply *supply, struct
     }
     created->supply = supply;
     created->secret = secret;
-    created->in_form = created->method_known = supply->bearer_access_scope[0] != 0; /* DCP */
+    /* Only DCP services have this scope, and they accept the secret only in the form. */
+    created->in_form = created->method_known = supply->bearer_access_scope[0] != 0;
     *service = created;
     return FC_OK;
 }
@@ -128,12 +129,14 @@ static enum fc_err post_token_request(struct fc_token_service *service, bool in_
 }
 
 /* Every OAuth server must accept a Basic header, but DCP services and clients registered for
- * client_secret_post accept only the form. */
+ * client_secret_post accept only the form. So until one method has worked, a refused header is
+ * followed by a second attempt with the form. */
 static enum fc_err request_token(struct fc_token_service *service, unsigned *status,
                                  struct fc_json_value **response, struct fc_error *error)
 {
     enum fc_err err = post_token_request(service, service->in_form, status, response, error);
     const char *code = fc_json_get_text(*response, "error");
+    /* A service that complains about the scope has accepted the secret. */
     bool authenticated = code && strcmp(code, "invalid_scope") == 0;
     if (err == FC_OK && !service->method_known && !authenticated &&
         (*status == 400 || *status == 401)) {

@@ -1,3 +1,14 @@
+/* Chooses between two kinds of harvest, and checks what arrived.
+ *
+ * A complete harvest reads the whole source. A harvest of changes asks only for the records
+ * modified since `state->since_ms`. It is allowed for a day after a complete harvest that left no
+ * doubt (`state->complete_ms`), and only while no entry is absent, that is, missing from the source
+ * but not yet deleted. If the changes do not show which records were withdrawn, a complete harvest
+ * follows at once.
+ *
+ * The check uses the inventory: the totals, record identifiers and deletions that the source
+ * reported. Any sign of skipped records is written to `coverage->doubt`, and the harvest then does
+ * not count as evidence that an entry is gone. */
 #include "node/ingest/harvest/coverage.h"
 
 #include <inttypes.h>
@@ -9,11 +20,15 @@
 #include "store/rdf/graph/names.h"
 #include "store/util/quick_hash.h"
 
-enum { REREADS = 3 }; /* after that, unchanged pages would only give the same result again */
+/* How often unchanged pages are read again to confirm an absence. More would only give the same
+ * result again. */
+enum { REREADS = 3 };
 
-/* Hydra does not say what its total counts. Most portals count datasets, some everything that the
- * catalogue lists, and fedcat its catalogue records. A dataset on two pages counts once. Returns
- * the total if one of these matches it, else the number of datasets. */
+/* Counts the delivered records where the harvester reports none, for comparison with the `total`
+ * that Hydra paging announces. Hydra does not say what its total counts. Most portals count
+ * datasets, some everything that the catalogue lists, and fedcat its catalogue records. A dataset
+ * on two pages counts once. Returns the total if one of these matches it, else the number of
+ * datasets. */
 static uint64_t count_in_graph(const struct fc_rdf *rdf, uint64_t total)
 {
     size_t count;
@@ -121,7 +136,9 @@ static bool prepare_changes_request(struct fc_coverage *coverage,
                                             coverage->changes_url);
 }
 
-/* Whether the changes account for every record that may have been withdrawn. */
+/* Whether the changes account for every record that may have been withdrawn. They do if the
+ * source's announced size equals the number of known records, or, where no size is announced, if
+ * the source reports all its deletions. */
 static bool do_changes_suffice(const struct fc_coverage *coverage,
                                const struct fc_harvest_state *state,
                                const struct fc_inventory *inventory)
@@ -162,6 +179,7 @@ static enum fc_err download_changes(struct fc_coverage *coverage, struct fc_harv
     return fc_harvest_state_write(download->folder, FC_HARVEST_STATE_FILE, state);
 }
 
+/* Whether unchanged pages should be read again, because an absence is not proven yet. */
 static bool awaits_confirmation(const struct fc_harvest_state *state)
 {
     for (size_t i = 0; i < state->absences.count; i++)
@@ -200,7 +218,9 @@ void fc_coverage_advance(const struct fc_coverage *coverage, struct fc_harvest_s
                          const struct fc_inventory *inventory, uint64_t started_ms)
 {
     if (!coverage->changes_only) {
+        /* A partial harvest may have missed the total, so it does not clear this flag. */
         state->had_total = coverage->has_total || (state->had_total && coverage->partial);
+        /* A time of 0 makes the next harvest a complete one too. */
         state->complete_ms = coverage->doubt[0] || inventory->complete_only ? 0 : started_ms;
         state->since_ms = 0;
         if (!coverage->partial)
@@ -208,6 +228,8 @@ void fc_coverage_advance(const struct fc_coverage *coverage, struct fc_harvest_s
         state->server_clock = inventory->time_ms > 0;
     }
 
+    /* The next harvest of changes starts from the latest time that the server reported, if it
+     * reports times, but no later than the start of this harvest. */
     uint64_t time_ms =
         state->server_clock && inventory->time_ms < started_ms ? inventory->time_ms : started_ms;
     if (!coverage->doubt[0] && time_ms > state->since_ms)

@@ -1,3 +1,12 @@
+/* Applies the rule in four steps:
+ *
+ * 1. Collect the suspects: keys that the source may no longer have.
+ * 2. Keep those that are still in the feed and were not delivered. These are the missing entries.
+ * 3. Update each one's absence, the evidence that is carried from harvest to harvest.
+ * 4. Delete the entries whose absence is proven, and store the other absences.
+ *
+ * In struct fc_harvest, `mine` and `now` are the source's keys before and after this harvest, and
+ * `absent` are those of its entries that the harvest did not deliver. */
 #include "node/ingest/harvest/deletion_rule.h"
 
 #include <stdio.h>
@@ -66,6 +75,9 @@ static enum fc_err add_suspects(struct pass *pass, const struct fc_harvest_keys 
     return err;
 }
 
+/* If all pages were read, every undelivered entry is a suspect. Otherwise that means nothing, and
+ * the suspects are the reported deletions, the earlier keys of changed records, and the earlier
+ * absences. */
 static enum fc_err find_suspects(struct pass *pass)
 {
     const struct fc_deletion_rule *rule = pass->rule;
@@ -99,6 +111,7 @@ static enum fc_err collect_missing(void *ctx, const struct fc_message_entry *mes
     struct fc_absences *absences = &pass->absences;
     const struct fc_span key = message->entry.key;
     const struct fc_hash hash = message->entry.key_hash;
+    /* The parts of a large dataset are deleted with it, and are not tracked separately. */
     if (fc_part_is(key) || !fc_harvest_keys_have(rule->harvest->mine, &hash))
         return FC_OK;
     pass->held++;
@@ -127,17 +140,19 @@ static enum fc_err scan_feed(struct pass *pass,
 
 /* -- evidence ---------------------------------------------------------------------------------- */
 
-/* A record that was skipped without an identifier may be any of the missing entries. So skipped
- * records protect all of them, unless they were skipped before the entries went missing and are too
- * few to account for them. */
+/* Sets `may_be_skipped`. A record that was skipped without an identifier may be any of the missing
+ * entries, so it normally protects all of them. But a permanently broken record must not prevent
+ * deletions for ever. So the state keeps a baseline: the number that were skipped while no entry
+ * was missing. There is no protection if the skipped records are within that baseline, and also
+ * fewer than the missing entries. */
 static void assess_skipped(struct pass *pass)
 {
     const struct fc_deletion_rule *rule = pass->rule;
     uint64_t skipped = rule->download->catalogue.inventory.unidentified;
-    uint64_t *known = &rule->state->unidentified;
-    pass->may_be_skipped = skipped > *known || skipped >= pass->absences.count;
-    if (is_complete(rule->coverage) && (pass->absences.count == 0 || skipped < *known))
-        *known = skipped;
+    uint64_t *baseline = &rule->state->unidentified;
+    pass->may_be_skipped = skipped > *baseline || skipped >= pass->absences.count;
+    if (is_complete(rule->coverage) && (pass->absences.count == 0 || skipped < *baseline))
+        *baseline = skipped;
 }
 
 /* Counts this harvest towards each absence, and marks those that are now proven. */
@@ -145,6 +160,8 @@ static void update_proofs(struct pass *pass)
 {
     const struct fc_deletion_rule *rule = pass->rule;
     struct fc_absences *absences = &pass->absences;
+    /* In a source with several pages, a new absence is a sign that the pages have shifted and
+     * hidden other records, so one more harvest is required. */
     bool may_have_shifted = false;
     for (size_t i = 0; i < absences->count && rule->download->crawl.count > 1; i++)
         if (absences->list[i].harvests == 0)
@@ -165,6 +182,8 @@ static void update_proofs(struct pass *pass)
     }
 }
 
+/* Visits an entry of the feed, and offers it as a control if the source still has it. A control is
+ * a live record whose address must answer for a 404 at a similar address to be believed. */
 static enum fc_err collect_control(void *ctx, const struct fc_message_entry *message)
 {
     struct pass *pass = ctx;
@@ -191,17 +210,20 @@ static void spare_live(struct pass *pass)
             continue;
         enum fc_liveness liveness = fc_probes_ask_live(pass->probes, pass->missing.list[i]);
         if (liveness == FC_LIVENESS_LIVE) {
+            /* The record exists, so its absence must be confirmed again. */
             *absence = (struct fc_absence){.key = absence->key, .harvests = 1, .probes = WAS_LIVE};
             pass->live++;
         } else if (liveness == FC_LIVENESS_UNANSWERED && absence->harvests < ABSENCES_UNANSWERED) {
             absence->proven = FC_PROOF_NONE;
         } else if (absence->probes == WAS_LIVE) {
+            /* It was served last time, so wait for a second response that does not serve it. */
             absence->proven = FC_PROOF_NONE;
             absence->probes = 0;
         }
     }
 }
 
+/* Requests the missing records at their own addresses, which can prove an absence or refute it. */
 static enum fc_err probe_missing(struct pass *pass)
 {
     if (pass->rule->download->credential) /* a private record would look gone */
@@ -248,6 +270,7 @@ static enum fc_err partition_missing(struct pass *pass, bool may_delete,
 
     if (absences->count > 1)
         qsort(absences->list, absences->count, sizeof *absences->list, fc_compare_hashes);
+    /* Swap the lists, so that the old one is freed with the pass. */
     const struct fc_absences earlier = pass->rule->state->absences;
     pass->rule->state->absences = *absences;
     *absences = earlier;
@@ -268,6 +291,7 @@ static enum fc_err delete_proven(struct pass *pass, bool may_delete,
     else if (err == FC_OK && gone.count > 0)
         err = fc_harvest_delete(harvest->publisher, &gone, &result->deleted);
 
+    /* Remove the deleted keys from the source's key list. */
     for (size_t i = 0; i < harvest->now->count; i++)
         if (!fc_harvest_keys_have(&gone_keys, &harvest->now->list[i]))
             harvest->now->list[count++] = harvest->now->list[i];
@@ -295,6 +319,7 @@ static bool is_within_limit(const struct pass *pass)
 {
     struct fc_harvest limit = *pass->rule->harvest;
     const struct fc_harvest_counts counts = {.held = pass->held, .gone = pass->missing.count};
+    /* The import ran with `keep` (delete nothing), which would skip the check of the limit. */
     limit.keep = false;
     return fc_harvest_may_delete(&limit, &counts);
 }

@@ -1,13 +1,15 @@
 /* The deletion rule for all kinds of sources. An entry that a harvest did not deliver may still
  * exist: a list that is paged by offset shifts when it is edited. So an entry is deleted only on
- * positive evidence:
+ * positive evidence, of one of three kinds:
  *
- *   - the source reports its deletion;
- *   - its own address answers 404 or 410 (node/ingest/harvest/probes.h);
- *   - it is absent from two complete harvests that match the announced total, if there is one
- *     (node/ingest/harvest/coverage.h). A withdrawal and an insertion during one harvest can
- *     hide a record without changing the total. The next harvest then lacks the withdrawn one, so
- *     if a paged source has just lost other entries, a third absence is required.
+ * - The source reports its deletion.
+ * - Its own address answers 404 or 410 (node/ingest/harvest/probes.h).
+ * - It is absent from two complete harvests (node/ingest/harvest/coverage.h).
+ *
+ * Those harvests must match the announced total, if there is one. Even that can mislead: if record
+ * A is withdrawn and another is added during a harvest, the pages shift and record B is skipped,
+ * while the total stays the same. The next harvest then lacks A. So if a paged source has just lost
+ * other entries, a third absence is required.
  *
  * Absence does not count while the record's own address serves it, or while it may be a record that
  * was skipped without an identifier.
@@ -22,7 +24,9 @@
 #include "node/state/sources/missing_entries.h"
 
 struct fc_deletion_rule {
-    const struct fc_harvest *harvest; /* already run; deleted keys are removed from its `now` */
+    /* The import that has just run. Deleted keys are removed from its `now`, the source's new key
+     * list. */
+    const struct fc_harvest *harvest;
     const struct fc_download *download;
     const struct fc_coverage *coverage;
     struct fc_harvest_state *state; /* is updated, but not written */

@@ -1,3 +1,15 @@
+/* Discovery requests one candidate URL after another, until a harvester recognises the response.
+ * The order is:
+ *
+ * 1. the given URL itself;
+ * 2. the catalogue that its web page links to;
+ * 3. the URLs that known portal software derives from such a page's address;
+ * 4. the harvesters' conventional paths, such as "data.json", below the URL;
+ * 5. if the URL is not a page, a dataspace connector's version document above it;
+ * 6. as a last resort, the data embedded in the web page.
+ *
+ * Each candidate is built in `discovery->found_url`, so that holds the result when a probe
+ * succeeds. */
 #include "node/ingest/harvest/discover.h"
 
 #include <stdbool.h>
@@ -47,19 +59,20 @@ static void store_if_first(void *ctx, const char *address)
         snprintf(first, FC_FETCH_URL_BYTES, "%s", address);
 }
 
-/* A client that can discover a catalogue may still be denied its contents, which is better reported
- * now than at the first harvest. Other errors are left to the harvest. */
+/* For harvesters that use POST: sends the first request for contents, and returns FC_E_DENIED if it
+ * is refused. A client that can discover a catalogue may still be denied its contents, which is
+ * better reported now than at the first harvest. Other errors are left to the harvest. */
 static enum fc_err check_access(struct search *search, const struct fc_source_page *page)
 {
     struct fc_discovery *discovery = search->discovery;
     char first[FC_FETCH_URL_BYTES] = "";
-    const struct fc_source_link_sink leads = {first, store_if_first};
+    const struct fc_source_link_sink link_sink = {first, store_if_first};
     struct fc_buf body = {0}, response = {0};
     struct fc_fetch_head *head = calloc(1, sizeof *head);
     unsigned status = 0;
     enum fc_err err = head ? FC_OK : FC_E_NOMEM;
     if (discovery->harvester->find_next_pages)
-        discovery->harvester->find_next_pages(NULL, page, &leads);
+        discovery->harvester->find_next_pages(NULL, page, &link_sink);
     if (err == FC_OK && first[0])
         err = discovery->harvester->build_post_body(first, &body);
 
@@ -109,6 +122,7 @@ static enum fc_err probe_url(struct search *search, const char *url)
 
     if (err == FC_E_AGAIN && status == 200 && fc_harvester_of(&page))
         err = FC_OK; /* it is slow, but its beginning shows what it is */
+    /* FC_E_BOUND means that the response was cut at BYTES_MAX, which is enough to recognise it. */
     if (err != FC_OK && err != FC_E_BOUND)
         return err == FC_E_IO ? FC_E_AGAIN : err;
     /* Invenio answers its base URL, which lacks a verb, with an OAI-PMH error and status 422. */
@@ -171,6 +185,7 @@ static bool probe_conventional_paths(struct search *search, const struct fc_fron
                 return true;
             continue;
         }
+        /* A path that leads out of the folder is allowed only if the user named the whole site. */
         bool in_scope = front->is_root || (path[0] != '/' && strncmp(path, "../", 3) != 0);
         for (size_t k = 0; k < front->count && may_continue(search); k++)
             if (fc_fetch_resolve(front->folders[k], path, found) && in_scope &&
@@ -200,6 +215,7 @@ static bool probe_above_endpoint(struct search *search)
         if (search->status == 200 &&
             fc_dataspace_lists_endpoint(search->head->url, fc_buf_span(&search->body), url))
             return err == FC_OK;
+        /* This is not the endpoint's document, so forget any refusal that the probe met. */
         search->denied = false;
         search->saw_login = saw_login;
     }
@@ -315,6 +331,8 @@ static enum fc_err run_search(struct search *search)
     if (err == FC_E_MISSING) /* a site that turns programs away may still let them use its API */
         err = probe_alternatives(search);
 
+    /* Report the most telling refusal: the catalogue's own, else a demand for a login at any probed
+     * URL, else that of the given URL. */
     if (search->denied || (err == FC_E_MISSING && search->saw_login)) {
         status = search->denied ? search->status : 401;
         refusal = fc_credential_explain_refusal(discovery->credential, status);

@@ -9,8 +9,9 @@
 
 /* -- kind_upgrade.c ---------------------------------------------------------------------------- */
 
-/* Changes `source->kind` if the server answers as CSW, and stores it unless `dry_run`. If the
- * server fails, nothing changes. The caller holds the source's lock. Returns file errors, or
+/* Upgrades a source that an earlier release stored as kind "dcat" although its URL is a CSW
+ * request. Changes `source->kind` if the server answers as CSW, and stores it unless `dry_run`. If
+ * the server fails, nothing changes. The caller holds the source's lock. Returns file errors, or
  * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_source_upgrade_kind(const struct fc_home *home, struct fc_source *source,
                                                struct fc_crawl_credential *credential,
@@ -18,6 +19,8 @@ FC_MUST_USE enum fc_err fc_source_upgrade_kind(const struct fc_home *home, struc
 
 /* -- provider_source.c ------------------------------------------------------------------------- */
 
+/* Limits for one harvest of a source that a provider added in the browser, rather than the
+ * operator. */
 enum {
     FC_PROVIDER_HARVEST_BYTES_MAX = 256 * 1024 * 1024,
     FC_PROVIDER_HARVEST_REQUESTS_MAX = 10000,
@@ -60,13 +63,15 @@ FC_MUST_USE enum fc_err fc_source_keys_save(const struct fc_home *home, const ch
 
 /* -- unowned.c --------------------------------------------------------------------------------- */
 
+/* A search for entries that a source seems to have published before its key list was lost. */
 struct fc_unowned {
-    const struct fc_publisher *publisher;       /* without a group */
-    const struct fc_source *source;             /* which has just been harvested */
-    const struct fc_harvest_keys *own, *others; /* sorted; public and restricted */
-    bool partial;                               /* some of its records could not be read */
-    bool first_harvest;                         /* the source had no keys before */
-    bool has_signed_documents;                  /* it brings signed documents, not DCAT */
+    const struct fc_publisher *publisher; /* its audience must be the public, not a group */
+    const struct fc_source *source;       /* which has just been harvested */
+    /* The sorted keys, public and restricted, of this source and of the feed's other sources. */
+    const struct fc_harvest_keys *own, *others;
+    bool partial;              /* some of its records could not be read */
+    bool first_harvest;        /* the source had no keys before */
+    bool has_signed_documents; /* it brings signed documents, not DCAT */
 };
 
 /* Lists the imported entries, public or in the source's group, that no source owns and that share a
