@@ -7,13 +7,17 @@
 #include "node/ingest/harvesters/harvesters.h"
 #include "node/ingest/harvesters/portal_addresses.h"
 
-/* The portal's own DCAT needs no conversion, and its native API has more than its exports for
- * other catalogues. "" stands for the harvesters that are not listed, and a path overrides the
- * rank of its harvester. */
+/* The order of preference; a path's rank is its index here. An item is either a harvester's name,
+ * which ranks all of its paths, or a single path ("data.json", FC_DKAN_PACKAGES), which overrides
+ * its harvester's rank. "" stands for all other harvesters.
+ *
+ * A portal's own DCAT comes first because it needs no conversion. Its native API is next, because
+ * that has more than its exports for other catalogues. */
 static const char *const preference[] = {"dcat", "ckan",    "csw",    "data.json", FC_DKAN_PACKAGES,
                                          "",     "oai-pmh", "events", "dataspace"};
 enum { RANKS = sizeof preference / sizeof preference[0] };
 
+/* Returns the index in `preference`, or RANKS if the name is not there. */
 static size_t position_of(const char *name)
 {
     size_t i = 0;
@@ -30,6 +34,8 @@ static size_t rank_of(const struct fc_harvester *harvester, const char *path)
     return rank < RANKS ? rank : position_of("");
 }
 
+/* Whether another harvester yields the same path first. `harvester` points into fc_harvesters,
+ * whose order breaks ties. */
 static bool is_listed_earlier(const struct fc_harvester *const *harvester, const char *path)
 {
     size_t rank = rank_of(*harvester, path);

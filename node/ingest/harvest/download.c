@@ -1,3 +1,7 @@
+/* A download has two phases. During the crawl, each page is stored on disk and parsed on its own,
+ * only to validate it and find its links (examine_page). Afterwards, unless nothing has changed,
+ * the stored pages are parsed into one catalogue (assemble_catalogue). Warnings go to the
+ * catalogue's diagnostics, `catalogue.odds`. */
 #include "node/ingest/harvest/download.h"
 
 #include <stdio.h>
@@ -18,13 +22,14 @@
 
 struct crawl_state {
     struct fc_download *download;
+    /* the entries of the pages so far, to detect pages that bring nothing new */
     struct fc_hash_map seen;
 };
 
 struct link_sink { /* collects the links to following pages */
     bool exact;    /* use the harvester's URLs unchanged */
     struct fc_crawl_page *page;
-    const char *from;
+    const char *from; /* the base URL for relative links */
     enum fc_err err;
 };
 
@@ -39,8 +44,9 @@ static void add_link(void *ctx, const char *address)
         link_sink->err = fc_links_add(link_sink->page, link_sink->from, address);
 }
 
-/* Extends a digest by a page, without its time stamp. The crawl may copy that into the fragments of
- * later URLs, so they are left out with it. */
+/* Extends a digest by a page. `stamp` is the text that precedes the response's timestamp, or NULL
+ * if there is none. The timestamp differs in every response, so it is left out. So are the URLs'
+ * fragments then, into which the harvester may have copied it. */
 static uint64_t digest_page(uint64_t digest, const char *stamp, const struct fc_source_page *page)
 {
     const struct fc_span body = page->body;
@@ -72,25 +78,29 @@ static enum fc_err examine_page(void *ctx, const struct fc_fetch_head *head, str
     struct fc_download *download = ((struct crawl_state *)ctx)->download;
     const bool first = !download->catalogue.rdf && strcmp(page->url, download->url) == 0;
     struct fc_catalogue scratch = {.contexts = download->catalogue.contexts};
+    /* Without `find_next_pages`, `read` only validates and reports links at this stage, so its
+     * result is never kept. */
     struct fc_catalogue *target =
         first && download->harvester->find_next_pages ? &download->catalogue : &scratch;
     struct link_sink link_sink = {download->harvester->build_post_body != NULL, page,
                                   fc_crawl_page_base(page), FC_OK};
-    const struct fc_source_link_sink leads = {&link_sink, add_link};
+    const struct fc_source_link_sink next_pages = {&link_sink, add_link};
     const struct fc_source_page response = {
-        page->url, fc_crawl_page_base(page), head->type, head->next, body,
-        &leads,    download->given_url};
+        page->url,   fc_crawl_page_base(page), head->type, head->next, body,
+        &next_pages, download->given_url};
 
+    /* If this page alone has the last harvest's digest, it is the whole catalogue, and need not be
+     * parsed for links. */
     if (first && download->known_digest && !head->next[0] &&
         digest_page(download->digest_seed, download->harvester->timestamp_prefix, &response) ==
             download->known_digest)
-        return FC_OK; /* it was the whole catalogue, so it has no next page */
+        return FC_OK;
 
     enum fc_err err = download->harvester->read(target, &response, error);
     if (err == FC_E_FORMAT && fc_cause_bot_check(body))
         fc_error_set(error, err, "%s", fc_cause_bot_check(body));
     if (err == FC_OK && download->harvester->find_next_pages)
-        download->harvester->find_next_pages(target, &response, &leads);
+        download->harvester->find_next_pages(target, &response, &next_pages);
     if (err == FC_OK)
         err = fc_novelty_assess_page(&((struct crawl_state *)ctx)->seen, download->harvester,
                                      target, body, page);
@@ -109,12 +119,12 @@ static void report_progress(void *ctx, uint64_t pages, uint64_t bytes)
 /* Reports an unavailable document, unless another form of it was fetched from the same URL. */
 static void report_lost(struct fc_download *download, const struct fc_crawl_page *lost)
 {
-    const struct fc_crawl *visit = &download->crawl;
+    const struct fc_crawl *crawl = &download->crawl;
     size_t len = strcspn(lost->url, "#");
     bool is_covered = !download->harvester->publishes_documents;
-    for (size_t i = 0; i < visit->count && !is_covered; i++)
-        is_covered = !visit->pages[i].lost && strcspn(visit->pages[i].url, "#") == len &&
-                     memcmp(visit->pages[i].url, lost->url, len) == 0;
+    for (size_t i = 0; i < crawl->count && !is_covered; i++)
+        is_covered = !crawl->pages[i].lost && strcspn(crawl->pages[i].url, "#") == len &&
+                     memcmp(crawl->pages[i].url, lost->url, len) == 0;
     if (!is_covered)
         (void)fc_rdf_diagnostics_add(
             &download->catalogue.odds, FC_RDF_DIAGNOSTIC_PLACE, fc_span(lost->url, len),
@@ -134,15 +144,15 @@ static void report_failed(struct fc_download *download, const struct fc_crawl_pa
 /* A Hydra page that describes itself as <> gets its URL after redirects, while the page before it
  * links to the URL that was requested, so it seems to be missing. This renames such pages to the
  * requested URL. `rdf` may be NULL. */
-static enum fc_err join_redirected_pages(const struct fc_crawl *visit, struct fc_rdf *rdf)
+static enum fc_err join_redirected_pages(const struct fc_crawl *crawl, struct fc_rdf *rdf)
 {
     fc_rdf_id *renames = NULL;
-    for (size_t i = 0; rdf && i < visit->count; i++) {
-        const struct fc_crawl_page *page = &visit->pages[i];
-        fc_rdf_id linked = page->redirected_url ? fc_rdf_find_iri(rdf, page->url) : FC_RDF_NONE;
-        fc_rdf_id own =
+    for (size_t i = 0; rdf && i < crawl->count; i++) {
+        const struct fc_crawl_page *page = &crawl->pages[i];
+        fc_rdf_id linked_id = page->redirected_url ? fc_rdf_find_iri(rdf, page->url) : FC_RDF_NONE;
+        fc_rdf_id self_id =
             page->redirected_url ? fc_rdf_find_iri(rdf, page->redirected_url) : FC_RDF_NONE;
-        if (linked == FC_RDF_NONE || own == FC_RDF_NONE)
+        if (linked_id == FC_RDF_NONE || self_id == FC_RDF_NONE)
             continue;
         if (!renames) {
             uint32_t terms = fc_rdf_term_count(rdf);
@@ -153,9 +163,9 @@ static enum fc_err join_redirected_pages(const struct fc_crawl *visit, struct fc
                 renames[id] = FC_RDF_NONE;
             fc_rdf_sort(rdf);
         }
-        if (fc_rdf_has_type(rdf, own, FC_HYDRA "PagedCollection") ||
-            fc_rdf_has_type(rdf, own, FC_HYDRA "PartialCollectionView"))
-            renames[own] = linked;
+        if (fc_rdf_has_type(rdf, self_id, FC_HYDRA "PagedCollection") ||
+            fc_rdf_has_type(rdf, self_id, FC_HYDRA "PartialCollectionView"))
+            renames[self_id] = linked_id;
     }
     if (renames)
         fc_rdf_rename(rdf, renames);
@@ -173,6 +183,7 @@ static enum fc_err assemble_catalogue(struct fc_download *download, struct fc_er
             report_failed(download, page);
         else if (page->lost)
             report_lost(download, page);
+        /* Skip pages without a body, and the first page if examine_page has already added it. */
         if (page->file == 0 ||
             (i == 0 && download->first_page_read && download->harvester->find_next_pages))
             continue;
@@ -205,13 +216,13 @@ static enum fc_err assemble_catalogue(struct fc_download *download, struct fc_er
  * has no digest. */
 static enum fc_err detect_repeat(struct fc_download *download)
 {
-    const struct fc_crawl *visit = &download->crawl;
-    uint64_t digest = visit->missing[0] ? 0 : download->digest_seed;
-    for (size_t i = 0; i < visit->count && digest; i++) {
-        const struct fc_crawl_page *page = &visit->pages[i];
+    const struct fc_crawl *crawl = &download->crawl;
+    uint64_t digest = crawl->missing[0] ? 0 : download->digest_seed;
+    for (size_t i = 0; i < crawl->count && digest; i++) {
+        const struct fc_crawl_page *page = &crawl->pages[i];
         struct fc_spill_text body = {0};
         const bool has_body =
-            !page->lost && !page->problem && fc_crawl_read_body(visit, page, &body) == FC_OK;
+            !page->lost && !page->problem && fc_crawl_read_body(crawl, page, &body) == FC_OK;
         const struct fc_source_page response = {page->url, fc_crawl_page_base(page), page->type, "",
                                                 fc_spill_text_span(&body)};
         digest =

@@ -20,9 +20,10 @@ struct fc_download {
     const struct fc_reporter *reporter;
     const char *context_folder; /* context folder (store/rdf/contexts/contexts.h), or NULL */
     bool reread;                /* read the catalogue even if no page has changed */
-    /* Conversion is skipped if the pages have the known digest of an earlier harvest, and the
-     * callback confirms it by leaving `*repeated` true. The seed is the digest's initial value.
-     * Either may be 0 for none. */
+    /* For servers that send the same pages again instead of "not modified". The pages are hashed,
+     * starting from `digest_seed`. If the result is `known_digest`, that of an earlier harvest, and
+     * `confirm_repeat` leaves `*repeated` true, they are not converted. A 0 in either member turns
+     * this off. */
     uint64_t digest_seed, known_digest;
     enum fc_err (*confirm_repeat)(void *ctx, bool *repeated);
     /* Gives records the keys that they already have in the feed; NULL: there is no feed. */

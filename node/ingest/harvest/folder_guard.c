@@ -7,7 +7,9 @@
 
 #include "node/ingest/harvest/download.h"
 
-/* Blocks the signals that end the parent, and drops its locks and connections. */
+/* Runs in the child: waits until the parent's end of the pipe closes, then removes the folder. It
+ * blocks all signals, to survive those that end the parent, and closes the inherited descriptors,
+ * so as not to hold the parent's locks and connections. */
 static _Noreturn void await_and_remove(int pipe, const char *folder)
 {
     sigset_t all;

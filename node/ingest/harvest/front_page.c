@@ -1,3 +1,7 @@
+/* Heuristics on URLs. Each URL is used in two forms. As a "folder", it has no query and ends in a
+ * slash. As a "site", it also lacks a trailing language or start page: the site of
+ * https://data.example/de/index.html is https://data.example/. A "collection" is a path segment
+ * such as /dataset/ or /organization/, below which a portal has one page for each item. */
 #include "node/ingest/harvest/front_page.h"
 
 #include <ctype.h>
@@ -128,12 +132,14 @@ void fc_front_page_read(const char *start_url, const char *final, bool exists,
 
     bool filtered = front_page_has_filter(start_url);
     front->count = 0;
-    /* A publisher's own domain may lead to its page in a larger portal. */
+    /* A publisher's own domain may redirect to its page in a larger portal, such as
+     * /organization/NAME/. That shows as a collection that is not the path's last segment. */
     char collection[FC_FETCH_URL_BYTES];
     bool hosted = find_collection(final_site, collection) &&
                   last_segment(final_site) != strstr(final_site, collection) + 1;
     front->is_root = !filtered && !hosted && !last_segment(given_site)[0];
     front->redirected_away = !strcasestr(fc_url_path(final_site), fc_url_path(given_site));
+    /* A catalogue at a conventional path would ignore the filter, so no folder is searched. */
     if (filtered)
         return;
 
@@ -159,12 +165,14 @@ static bool mentions(const char *link, const char *segment)
 enum fc_front_page_link fc_front_page_classify_link(const char *page, const char *link)
 {
     char folder[FC_FETCH_URL_BYTES], other[FC_FETCH_URL_BYTES];
+    /* The link of a filtered page is its own only if it repeats the page's query. */
     if (front_page_has_filter(page))
         return strstr(link, page + strcspn(page, "?") + 1) ? FC_FRONT_PAGE_LINK_OWN
                                                            : FC_FRONT_PAGE_LINK_WIDER;
 
     as_folder(page, folder);
     strip_start_page(folder);
+    /* For example, /dataset/trees links to /dataset/trees.ttl. */
     if (mentions(link, last_segment(folder)))
         return FC_FRONT_PAGE_LINK_OWN;
     if (find_collection(folder, other)) /* the link may have an id where the page has a name */

@@ -11,15 +11,15 @@ enum { FC_FRONT_PAGE_FOLDERS = 4 };
 struct fc_front_page {
     char folders[FC_FRONT_PAGE_FOLDERS][FC_FETCH_URL_BYTES]; /* to look in; each ends in a slash */
     size_t count;
-    bool is_root;         /* the address is the front page of its host */
-    bool redirected_away; /* it redirects to a page outside itself, as sites do with unknown
-                             addresses */
+    bool is_root; /* the address is the front page of its host */
+    /* The address redirects to a page outside itself, as sites do with unknown addresses. */
+    bool redirected_away;
 };
 
 enum fc_front_page_link {
     FC_FRONT_PAGE_LINK_OWN,     /* it describes this page's subject */
     FC_FRONT_PAGE_LINK_WIDER,   /* it covers more than this page does */
-    FC_FRONT_PAGE_LINK_UNKNOWN, /* its own, unless the host's front page has the same link */
+    FC_FRONT_PAGE_LINK_UNKNOWN, /* counts as OWN, unless the host's front page has the same link */
 };
 
 /* Works out which folders to search. `final` is the URL after redirects, and `exists` says whether

@@ -19,8 +19,9 @@ static bool asks_for_records(const char *url)
            strcasecmp(request, "GetRecords") == 0;
 }
 
-/* The cached first page has no links, so "not modified" would end the harvest there. The settings
- * are read again because they may have changed while the server was asked. */
+/* Saves the new kind, and clears the page cache: the cached first page has no links, so "not
+ * modified" would end the harvest there. The settings are read again because they may have changed
+ * while the server was asked. */
 static enum fc_err store_kind(const struct fc_home *home, const struct fc_source *source)
 {
     struct fc_source stored;

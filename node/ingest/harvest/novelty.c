@@ -1,3 +1,7 @@
+/* Scores a page by what it adds to the crawl. Each entry on the page is reduced to a hash and
+ * looked up among those of earlier pages. The page's `waste` is 0 if any is new, 1 if the page is
+ * empty but plausible, and IDLE_PAGE_WASTE if it only repeats. The crawler sums the scores along a
+ * chain of pages, and stops at FC_CRAWL_EMPTY_PAGES_MAX. */
 #include "node/ingest/harvest/novelty.h"
 
 #include "node/formats/dcat_ap/ldes_names.h"
@@ -17,7 +21,7 @@ enum seed { SEED_DESCRIBED = 1, SEED_LISTED, SEED_BODY };
 
 struct tally {
     struct fc_hash_map *seen; /* digests of the entries and pages so far */
-    size_t entries, fresh;
+    size_t entries, fresh;    /* the page's entries, and how many of them are new */
     enum fc_err err;
 };
 
@@ -92,8 +96,13 @@ enum fc_err fc_novelty_assess_page(struct fc_hash_map *seen, const struct fc_har
 
     if (catalogue->rdf)
         tally_graph_entries(&tally, catalogue->rdf);
+    /* A harvester without `find_next_pages` builds no graph during the crawl, but lists its records
+     * in the inventory. */
     for (size_t i = 0; !harvester->find_next_pages && i < catalogue->inventory.records.count; i++)
         tally_entry(&tally, fc_get_be64(catalogue->inventory.records.list[i].id.b));
+
+    /* Except in plain DCAT, a page without entries counts as new if its body has not been seen
+     * before. */
     if (tally.entries == 0 && harvester != &fc_dcat_kind_flags) {
         tally_entry(&tally, fc_quick_hash(SEED_BODY, body));
         /* Retention empties many pages of a stream, and a small page may list a few deletions. */

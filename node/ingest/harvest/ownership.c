@@ -1,3 +1,12 @@
+/* The decision compares the keys that the source lists with those in the feed. A listed key is
+ * simple if the feed lacks it (it is claimed), if this source already owns it, or if another source
+ * does (it is foreign). The rest are the candidates: entries in the feed that no source owns. Each
+ * gets a verdict from its stored document (decide_on_document), and is then adopted or becomes
+ * foreign.
+ *
+ * A new source recognises an earlier import of its catalogue by resemblance between a stored
+ * document and its record. An import signs many entries in one delta, so one match also vouches for
+ * all other imported candidates with the same feed version. */
 #include "node/ingest/harvest/ownership.h"
 
 #include <stdlib.h>
@@ -36,16 +45,17 @@ struct candidate {
 struct decision {
     const struct fc_ownership_request *request;
     struct fc_ownership *out;
-    /* The source's public keys; those plus its group's; and those plus the ones that it
-     * withholds. */
+    /* Three growing sets of the source's keys: `public_keys` go to everyone, `published` adds those
+     * for its group, and `listed` adds the private ones that it does not publish. */
     struct fc_harvest_keys public_keys, published, listed;
-    struct fc_harvest_keys present; /* those of `listed` in the feed */
-    struct fc_harvest_keys was_claimed, was_foreign;
+    struct fc_harvest_keys present;                  /* those of `listed` in the feed */
+    struct fc_harvest_keys was_claimed, was_foreign; /* as saved by the last harvest */
     struct candidate *candidates;
     size_t candidate_count;
-    uint16_t incarnation;        /* of the feed */
-    struct fc_hash_map versions; /* that have signed an entry of this catalogue */
-    struct fc_rdf *document;
+    uint16_t incarnation; /* of the feed */
+    /* the feed versions in which a candidate resembled its record */
+    struct fc_hash_map matched_versions;
+    struct fc_rdf *document; /* scratch graph for a stored document */
 };
 
 void fc_ownership_finish(struct fc_ownership *ownership)
@@ -207,6 +217,7 @@ static enum fc_err classify_entry(struct decision *decision, const struct fc_ent
         return err;
     if (!fc_harvest_keys_have(decision->request->other_sources, key_hash))
         return add_candidate(decision, entry, group);
+    /* Another source owns it. Leave it alone, but claim it in case that source is removed. */
     err = fc_harvest_keys_add(&decision->out->claimed, key_hash);
     if (err != FC_OK)
         return err;
@@ -237,7 +248,9 @@ static enum fc_err classify_restricted(void *ctx, const struct fc_own_offer *off
     return classify_entry(ctx, &offer->entry.entry, offer->group);
 }
 
-/* Without the reading key, no restricted offer is listed, and the node refuses every new key. */
+/* Classifies the feed's entries. FC_E_MISSING (an empty feed) and FC_E_DENIED (no reading key) are
+ * tolerated. Without that key no restricted offer is listed, but none can be overwritten either, as
+ * the node then refuses every new key. */
 static enum fc_err list_feed(struct decision *decision)
 {
     const struct fc_publisher *publisher = decision->request->publisher;
@@ -272,8 +285,9 @@ static const struct fc_rdf *records_of(const struct decision *decision,
     return NULL;
 }
 
-/* Whether the document and the source's record describe the same thing. One publisher has many
- * catalogues, so that is no evidence. */
+/* Whether the stored document and the source's record describe the same thing: they share a trait,
+ * the hash of an identifying property. The publisher does not count, because one publisher has many
+ * catalogues. */
 static enum fc_err resembles_record(struct decision *decision, const struct candidate *candidate,
                                     struct fc_span document, bool *resembles)
 {
@@ -298,6 +312,8 @@ static enum fc_err resembles_record(struct decision *decision, const struct cand
     return FC_OK;
 }
 
+/* Returns false if the record came through other federations that the stored document does not
+ * name. That document was then published independently, and must not be replaced. */
 static bool has_same_origins(const struct decision *decision, const struct candidate *candidate,
                              struct fc_span document)
 {
@@ -306,7 +322,9 @@ static bool has_same_origins(const struct decision *decision, const struct candi
            fc_dcat_origins_agree(records, fc_span_str(candidate->key), document);
 }
 
-/* Whether a harvest of this kind could have published it. A withheld document is empty. */
+/* Whether a harvest of this kind could have published the document. fc_dcat_is_split recognises the
+ * documents that the DCAT importer writes: a DCAT source publishes only those, and a source of
+ * signed documents never does. An unavailable document is empty, and passes. */
 static bool looks_harvested(const struct decision *decision, struct fc_span document)
 {
     return document.len == 0 || fc_dcat_is_split(document) != decision->request->has_documents;
@@ -317,14 +335,15 @@ static struct fc_span version_key(const struct candidate *candidate)
     return fc_span(&candidate->version, sizeof candidate->version);
 }
 
-static bool has_signed_own_entry(const struct decision *decision, const struct candidate *candidate)
+static bool is_in_matched_version(const struct decision *decision,
+                                  const struct candidate *candidate)
 {
-    return fc_hash_map_get(&decision->versions, version_key(candidate)) != NULL;
+    return fc_hash_map_get(&decision->matched_versions, version_key(candidate)) != NULL;
 }
 
 /* Before its first complete harvest, a source looks for the entries of its catalogue. */
-static enum fc_err decide_first(struct decision *decision, struct candidate *candidate,
-                                struct fc_span document)
+static enum fc_err decide_on_first_harvest(struct decision *decision, struct candidate *candidate,
+                                           struct fc_span document)
 {
     const struct fc_rdf *records = records_of(decision, candidate);
     /* An entry of an earlier incarnation is adopted: the previous machine's record of its owner is
@@ -337,11 +356,11 @@ static enum fc_err decide_first(struct decision *decision, struct candidate *can
         return FC_OK;
     }
 
-    adopts = adopts || has_signed_own_entry(decision, candidate);
+    adopts = adopts || is_in_matched_version(decision, candidate);
     if (!adopts && document.len > 0) {
         err = resembles_record(decision, candidate, document, &adopts);
         if (err == FC_OK && adopts)
-            err = fc_hash_map_add(&decision->versions, version_key(candidate), NULL, 0);
+            err = fc_hash_map_add(&decision->matched_versions, version_key(candidate), NULL, 0);
     }
     candidate->verdict = adopts ? ADOPTED : IMPORTED;
     return err;
@@ -354,6 +373,7 @@ static enum fc_err decide_other_audience(struct decision *decision, struct candi
 {
     const struct fc_source_restored *restored = &decision->request->source->restored;
     const bool goes_public = fc_harvest_keys_have(&decision->public_keys, &candidate->key_hash);
+    /* The offer had another group even at the time of the backup, so it was not this source's. */
     const bool was_foreign = candidate->version <= restored->version && !candidate->is_in_group;
     candidate->verdict = LEFT_SILENTLY;
     if (!restored->needs_check || was_foreign || !records_of(decision, candidate))
@@ -367,6 +387,9 @@ static enum fc_err decide_other_audience(struct decision *decision, struct candi
                                 fc_span_str(candidate->key));
 }
 
+/* Sets the candidate's verdict. It is adopted if the operator asked for a takeover, if the source
+ * claimed its key earlier and could have published it, or if a first harvest recognises it.
+ * Otherwise it counts as published by hand. */
 static enum fc_err decide_on_document(struct decision *decision, struct candidate *candidate,
                                       struct fc_span document)
 {
@@ -383,7 +406,7 @@ static enum fc_err decide_on_document(struct decision *decision, struct candidat
              (is_claimed && looks_harvested(decision, document)))
         candidate->verdict = ADOPTED;
     else if (request->is_first && looks_harvested(decision, document))
-        return decide_first(decision, candidate, document);
+        return decide_on_first_harvest(decision, candidate, document);
     return FC_OK;
 }
 
@@ -409,7 +432,7 @@ static enum fc_err apply_verdict(struct decision *decision, const struct candida
     struct fc_ownership *out = decision->out;
     const struct fc_hash *key_hash = &candidate->key_hash;
     if (candidate->verdict == ADOPTED ||
-        (candidate->verdict == IMPORTED && has_signed_own_entry(decision, candidate))) {
+        (candidate->verdict == IMPORTED && is_in_matched_version(decision, candidate))) {
         enum fc_err err = fc_harvest_keys_add(&out->claimed, key_hash);
         struct fc_harvest_keys *own =
             candidate->is_restricted ? request->own_restricted : request->own_public;
@@ -470,7 +493,7 @@ static void decision_finish(struct decision *decision)
     free(decision->present.list);
     free(decision->was_claimed.list);
     free(decision->was_foreign.list);
-    fc_hash_map_finish(&decision->versions);
+    fc_hash_map_finish(&decision->matched_versions);
     fc_rdf_destroy(decision->document);
 }
 

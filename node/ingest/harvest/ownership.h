@@ -21,25 +21,29 @@
 #include "store/rdf/graph/rdf.h"
 
 struct fc_ownership_request {             /* all borrowed; lists of keys are sorted */
-    const struct fc_publisher *publisher; /* without a group */
+    const struct fc_publisher *publisher; /* its audience must be the public, not a group */
     const struct fc_source *source;
-    const struct fc_rdf *public_records, *group_records; /* NULL: none will be published */
-    const struct fc_harvest_names *hidden; /* the keys that only its credential sees */
+    /* The source's records for everyone, and for its group; NULL if none will be published. */
+    const struct fc_rdf *public_records, *group_records;
+    const struct fc_harvest_names *hidden; /* the keys that only the source's credential sees */
     const struct fc_harvest_keys *other_sources;
     bool has_documents; /* the graphs hold signed documents, not DCAT */
     /* Whether the source has had no complete harvest yet, and whether the operator told it to take
      * over entries. */
     bool is_first, takes_over;
-    struct fc_harvest_keys *own_public, *own_restricted; /* get the entries that it adopts */
+    /* The source's key lists. The entries that it adopts are added to them. */
+    struct fc_harvest_keys *own_public, *own_restricted;
 };
 
 struct fc_ownership { /* all zero is empty; lists of keys are sorted */
     /* The keys that the source must leave alone, and those that it claims. */
     struct fc_harvest_keys foreign, claimed;
     struct fc_harvest_keys absent; /* it would publish them, and the feed lacks them */
-    /* The foreign entries that it could be told to take over, by who sees their records. */
+    /* The foreign entries that were published by hand, which the operator could tell the source to
+     * take over. They are divided by whether the source's record with that key is public. */
     struct fc_harvest_names by_hand_public, by_hand_private;
-    /* Of a restored source: its records that are restricted now, and would get another audience. */
+    /* For a source restored from a backup: the entries that are restricted now, and that it would
+     * make public or move to its own group. */
     struct fc_harvest_names disclosed, regrouped;
 };
 
