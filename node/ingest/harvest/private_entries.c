@@ -16,7 +16,9 @@
 #include "store/util/os/file.h"
 
 struct comparison {
-    struct fc_harvest_keys keys, versions; /* public entries: hashes of key, and key + content */
+    /* Hashes for each entry of the anonymous crawl: of its key, and of its key and content
+     * together. */
+    struct fc_harvest_keys keys, versions;
     struct fc_private_entries *out;
 };
 
@@ -148,6 +150,7 @@ enum fc_err fc_private_entries_check_cache(const char *folder, bool anonymous)
     char *marker = NULL;
     if (asprintf(&marker, "%s/anonymous", folder) < 0)
         return FC_E_NOMEM;
+    /* The marker file exists while the cached pages are from anonymous crawls. */
     bool changed = anonymous != (access(marker, F_OK) == 0);
     enum fc_err err = changed ? fc_crawl_forget(&cache) : FC_OK;
     if (err == FC_OK && changed && anonymous)

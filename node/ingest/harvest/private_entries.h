@@ -7,15 +7,17 @@
 #include "node/ingest/harvest/coverage.h"
 #include "node/ingest/import/key_list.h"
 
-struct fc_private_entries {          /* all zero is empty */
-    struct fc_harvest_names hidden;  /* keys that only the credential sees, parts included */
-    struct fc_harvest_names reduced; /* entries that differ without it */
-    uint64_t hidden_entries;         /* in `hidden`, without parts */
+struct fc_private_entries {         /* all zero is empty */
+    struct fc_harvest_names hidden; /* keys that only the credential sees, parts included */
+    /* public entries whose content differs without the credential */
+    struct fc_harvest_names reduced;
+    uint64_t hidden_entries; /* the number in `hidden`, without the parts of large datasets */
     uint64_t public_entries;
     struct fc_harvest_keys public_keys; /* sorted: the keys that the anonymous crawl got */
 };
 
-struct fc_private_crawl {        /* all zero is empty */
+/* The crawl with the credential. All zero is empty. */
+struct fc_private_crawl {
     struct fc_download download; /* its pages are no longer on disk */
     struct fc_coverage coverage;
     struct fc_harvest_state state; /* set by the caller */

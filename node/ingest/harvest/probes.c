@@ -37,8 +37,8 @@ struct fc_probes {
     size_t count, group_count;
     struct fc_fetch *fetch;
     uint64_t took_ms; /* duration of the last request */
-    bool busy;
-    bool live; /* the last answer held a live record */
+    bool busy;        /* the server failed or asked for a pause, so no more requests are sent */
+    bool live;        /* the last answer held a live record */
 };
 
 struct fc_probes *fc_probes_create(const struct fc_download *download)
@@ -79,7 +79,8 @@ static size_t stem_length(const char *address)
     return len;
 }
 
-/* The addresses that a harvester builds all have one form. */
+/* Returns the group of addresses with the same stem, or NULL. The addresses that a harvester builds
+ * with `record_url` all have one form, so they share one group. */
 static struct group *find_group(struct fc_probes *probes, const char *address)
 {
     size_t len = stem_length(address);

@@ -32,6 +32,8 @@ struct review {
     struct fc_buf file;
     struct item *items; /* within `file` */
     size_t count;
+    /* What the feed now has for an item. `withheld` means that the node refuses its content, and
+     * `blocked` that a block is in force for its key. */
     struct finding {
         struct fc_hash commitment;
         bool withheld, blocked;
@@ -92,8 +94,9 @@ static enum fc_err read_list(struct review *review)
     return fc_buf_check(file);
 }
 
-/* Unless the keys are `just_published`, one that is not listed was published by an earlier release,
- * and what has happened to its entry since then is unknown. */
+/* Adds an item for each key that has none. Unless the keys are `just_published`, such a key was
+ * published by an earlier release. What has happened to its entry since then is unknown, so it
+ * counts as removed. */
 static enum fc_err add_keys(struct review *review, const struct fc_harvest_keys *keys,
                             bool just_published)
 {
@@ -152,6 +155,7 @@ static enum fc_err compare_with_feed(struct review *review)
         const struct finding *finding = &review->findings[i];
         bool changed = !fc_hash_is_zero(&item->commitment) &&
                        !fc_hash_eq(&item->commitment, &finding->commitment);
+        /* Content that is withheld without a block was taken down. */
         if (finding->withheld && !finding->blocked)
             item->taken_down = 1;
         review->removed = review->removed || changed || finding->blocked || item->taken_down;
@@ -194,6 +198,8 @@ enum fc_err fc_removed_text_begin(const struct fc_publisher *publisher, const ch
 {
     struct review review = review_of(publisher, name);
     enum fc_err err = keeps_pages ? update_list(&review, keys, false) : FC_OK;
+    /* A leftover mark means that the last harvest was interrupted, so its entries were not
+     * tracked. */
     if (err == FC_OK && has_mark(&review, publishing_mark))
         err = set_mark(&review, removed_mark, true);
     if (err != FC_OK)

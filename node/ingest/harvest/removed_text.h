@@ -1,12 +1,14 @@
-/* Tracks whether a source's stored pages may hold text that the node has removed, so that erasure
- * leaves other sources incremental. Which page holds which entry is not known.
+/* Tracks whether a source's cached pages may still hold text that the node has removed from the
+ * feed, by an update, a deletion, a block or a takedown. Erasure must delete such pages, but should
+ * spare the caches of other sources, which would otherwise be downloaded in full again. Which page
+ * holds which entry is not known, so the answer is for the whole source.
  *
- *     sources/NAME/published          the feed, and the last seen commitment of each entry that the
- *                                     source ever published
- *     sources/NAME/pages/removed      one of them was removed while these pages were stored
- *     sources/NAME/pages/publishing   a harvest has published entries that are not listed yet
+ * Three files in sources/NAME record it. `published` names the feed, and has the last seen
+ * commitment (content hash) of each entry that the source ever published. The marker
+ * `pages/removed` says that one of them was removed while these pages were stored. The marker
+ * `pages/publishing` says that a harvest has published entries that are not listed yet.
  *
- * The caller holds the source's lock. Errors: those of files and of calls to the node. */
+ * The caller holds the source's lock. Errors are those of files and of calls to the node. */
 #ifndef FC_NODE_INGEST_HARVEST_REMOVED_TEXT_H
 #define FC_NODE_INGEST_HARVEST_REMOVED_TEXT_H
 

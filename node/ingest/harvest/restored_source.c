@@ -14,7 +14,8 @@ enum { HEADS_PER_CALL = 64 };
 #define UNCERTAIN                                                                                  \
     "deleted or restricted since the backup; without the reading key, this node cannot tell which"
 
-/* The operator may have changed or paused the source while it was downloaded. */
+/* Saves `source->restored`, and pauses or resumes the source accordingly. The other settings are
+ * read again, because the operator may have changed or paused the source during the download. */
 static enum fc_err store_restored(const struct fc_home *home, struct fc_source *source)
 {
     const struct fc_source_restored *restored = &source->restored;
@@ -52,9 +53,9 @@ enum fc_err fc_restored_source_pause_unconfirmed(const struct fc_home *home,
 
 struct comparison {
     const struct fc_source *source;
-    struct fc_harvest_keys backed_up;
-    uint64_t remaining;        /* of `backed_up`, those still in the feed */
-    uint64_t newly_restricted; /* offers of the feed, whoever published them */
+    struct fc_harvest_keys backed_up; /* the source's keys at the time of the backup */
+    uint64_t remaining;               /* of `backed_up`, those still in the feed */
+    uint64_t newly_restricted;        /* offers of the feed, whoever published them */
 };
 
 static enum fc_err count_remaining(void *ctx, const struct fc_message_entry *message)
@@ -66,7 +67,9 @@ static enum fc_err count_remaining(void *ctx, const struct fc_message_entry *mes
     return FC_OK;
 }
 
-/* A source that has a group restricts offers itself, but only to that group. */
+/* Counts an offer that was restricted after the backup and may be this source's: either the source
+ * had its key, or it publishes all that its credential sees. Offers in the source's own group do
+ * not count, as it restricts those itself. */
 static enum fc_err count_restricted(void *ctx, const struct fc_own_offer *offer)
 {
     struct comparison *comparison = ctx;
@@ -97,6 +100,7 @@ enum fc_err fc_restored_source_compare(const struct fc_home *home, struct fc_cli
         comparison.remaining < comparison.backed_up.count || comparison.newly_restricted > 0;
     free(comparison.backed_up.list);
 
+    /* FC_E_MISSING means an empty feed, and FC_E_DENIED that the node lacks the reading key. */
     if (err != FC_OK && err != FC_E_MISSING && err != FC_E_DENIED)
         return err;
     if (!has_changed)
@@ -147,6 +151,8 @@ static enum fc_err add_deleted_since(const struct fc_publisher *publisher, fc_ve
                                      struct fc_harvest_keys *keys)
 {
     enum fc_err err = FC_OK;
+    /* The history comes newest first, in pages that end in a "more" flag. `below` is the oldest
+     * version read so far, or 0 at the start. */
     fc_version below = 0;
     for (bool more = true; more && err == FC_OK;) {
         struct fc_unpack in;
@@ -180,6 +186,8 @@ static enum fc_err find_deleted(const struct fc_ownership_request *request,
         err = add_deleted_since(publisher, source->restored.version, &known);
     fc_harvest_keys_sort(&known);
 
+    /* A restricted offer is stored under an encrypted key. These correspond to `absent` by index;
+     * there are none if the participant has no groups. */
     const struct fc_hash *encrypted_keys = (const void *)encrypted.data;
     for (size_t i = 0; i < absent->count && err == FC_OK; i++) {
         const bool was_restricted = i < encrypted.len / sizeof *encrypted_keys &&
@@ -248,7 +256,7 @@ enum fc_err fc_restored_source_decide(const struct fc_home *home, struct fc_sour
     const unsigned named =
         fc_restore_risks_describe(risks, ownership, source->restored.accepted_risks, reason);
     set_pause_reason(source, named, reason);
-    /* Once the key is there, the next harvest gives the real reason. */
+    /* Once the node has the reading key, the next harvest gives the real reason. */
     source->restored.resumes_itself = named != 0 && !risks->is_certain;
     return store_restored(home, source);
 }

@@ -1,11 +1,14 @@
-/* A source that came from a backup has the settings of that day, and its operator may have changed
- * or removed it since. The feed is the only evidence of that, so they are compared twice:
+/* Safety checks for a source that was restored from a backup. It has the settings of that day, but
+ * its operator may have changed or removed it since. Harvesting with the old settings has three
+ * risks (enum fc_restore_risk): publishing what is now restricted, giving offers to a former group,
+ * and bringing back deleted entries.
  *
- *   - at the end of the restore, without a download. A source whose entries have changed is paused
- *     until its first harvest, because the portal may have withdrawn them itself;
- *   - by its harvests until one is complete, before anything is published.
+ * The current feed is the only evidence of such changes, so the source is compared with it twice.
+ * The first comparison ends the restore, and downloads nothing. If the source's entries have
+ * changed, it is paused, but only until its first harvest, because the portal may have withdrawn
+ * them itself. The second precedes publishing in each harvest, until one is complete.
  *
- * Errors: those of files and of calls to the node. */
+ * Errors are those of files and of calls to the node. */
 #ifndef FC_NODE_INGEST_HARVEST_RESTORED_SOURCE_H
 #define FC_NODE_INGEST_HARVEST_RESTORED_SOURCE_H
 
@@ -29,7 +32,9 @@ struct fc_restore_risks {            /* all zero: none */
 
 void fc_restore_risks_finish(struct fc_restore_risks *risks);
 
-/* The comparison in a harvest. `ownership` has the other two risks. Changes nothing on disk. */
+/* The comparison in a harvest: finds the deleted entries that the source would bring back. The
+ * other two risks are already in `ownership`, as `disclosed` and `regrouped`. Changes nothing on
+ * disk. */
 FC_MUST_USE enum fc_err fc_restore_risks_find(const struct fc_ownership_request *request,
                                               const struct fc_ownership *ownership,
                                               struct fc_restore_risks *risks);
@@ -47,7 +52,8 @@ FC_MUST_USE enum fc_err fc_restored_source_decide(const struct fc_home *home,
                                                   const struct fc_restore_risks *risks,
                                                   const struct fc_ownership *ownership);
 
-/* Call it after a complete harvest that was certain: the source is an ordinary one from now on. */
+/* Ends the checks: the source is an ordinary one from now on. Call it after a complete harvest
+ * whose risks had `is_certain` set. */
 FC_MUST_USE enum fc_err fc_restored_source_end(const struct fc_home *home,
                                                struct fc_source *source);
 

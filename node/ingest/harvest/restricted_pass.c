@@ -71,8 +71,12 @@ enum fc_err fc_restricted_pass_prepare(struct fc_restricted_pass *pass,
         pass->group_unusable = true;
         pass->crawled = false;
     }
+
+    /* Set the audience for the public pass. `is_public` lets it replace restricted offers, which it
+     * needs only if the source has some. */
     publisher->audience = (struct fc_audience){.is_public = pass->own_keys.count > 0,
                                                .otherwise = FC_AUDIENCE_PUBLIC_IF_NEW};
+    /* With a public audience, this lists all of the feed's restricted offers. */
     err = fc_held_for_others(publisher, collect_foreign, &selection);
     fc_harvest_keys_sort(others);
     return err;
@@ -98,6 +102,8 @@ static void report_details(const struct fc_restricted_pass *pass,
                        pass->deletion.kept.list[i]);
 }
 
+/* Keeps identifiers stable between harvests: a connector's offer ids, and the keys made for records
+ * without an IRI. */
 static enum fc_err prepare_catalogue(struct fc_restricted_pass *pass,
                                      const struct fc_harvest *harvest)
 {
@@ -121,6 +127,8 @@ static enum fc_err publish_to_group(struct fc_restricted_pass *pass, const struc
     struct fc_catalogue *catalogue = &crawl->download.catalogue;
     struct errors errors = {.reporter = &plan->publisher->reporter};
     struct fc_harvest_keys absent = {0};
+    /* Run the public pass's import again on the restricted keys: `mine` are those before it, and
+     * `now` receives those after it. `part` means that pages are missing. */
     struct fc_harvest harvest = *plan;
     harvest.mine = &pass->own_keys;
     harvest.now = new_keys;
@@ -159,7 +167,9 @@ static enum fc_err collect_selected(void *ctx, const struct fc_message_entry *en
     return FC_OK;
 }
 
-/* Deletes the entries with these keys that `list` still finds, because they did not move. */
+/* Deletes the entries with these keys that `list` still finds. `list` enumerates the audience that
+ * they had to leave (the public, or other groups), so these are the ones that were not republished
+ * for their new audience. */
 static enum fc_err delete_remaining(
     struct fc_restricted_pass *pass, const struct fc_harvest *plan,
     const struct fc_harvest_keys *keys,
@@ -204,7 +214,7 @@ enum fc_err fc_restricted_pass_run(struct fc_restricted_pass *pass, const struct
     free(pass->own_keys.list);
     pass->own_keys = new_keys;
 
-    /* After an error too: what the source has closed must not stay public. */
+    /* Delete the public entries that the source has made private, even after an error. */
     publisher->audience = (struct fc_audience){.group = NULL};
     fc_harvest_keys_sort(&pass->no_longer_public);
     const enum fc_err delete_err =
@@ -218,6 +228,7 @@ void fc_restricted_pass_conceal(const struct fc_restricted_pass *pass,
                                 const struct fc_reporter *reporter, enum fc_err err,
                                 struct fc_error *error)
 {
+    /* If no page was parsed, the message cannot quote a record. */
     if (!pass->crawl.download.first_page_read && err != FC_E_FORMAT)
         return;
     fc_report_note(reporter, "%s: %s", pass->source->name, error->text);

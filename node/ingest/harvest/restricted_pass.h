@@ -33,9 +33,9 @@ FC_MUST_USE enum fc_err fc_restricted_pass_init(struct fc_restricted_pass *pass,
                                                 const struct fc_source *source, const char *folder);
 void fc_restricted_pass_finish(struct fc_restricted_pass *pass);
 
-/* Call before anything is published. Checks the group, lets the public pass move this source's
- * records into the open, and adds the feed's other restricted offers to the sorted `others`.
- * Returns the errors of the node. */
+/* Call before anything is published. Checks that the group can be used, allows the public pass to
+ * replace this source's restricted offers with public entries, and adds the feed's other restricted
+ * offers to the sorted `others`. Returns the errors of the node. */
 FC_MUST_USE enum fc_err fc_restricted_pass_prepare(struct fc_restricted_pass *pass,
                                                    struct fc_publisher *publisher,
                                                    struct fc_harvest_keys *others);
