@@ -1,3 +1,12 @@
+/* A harvest has two passes. The public pass downloads the source (work_crawl.c), publishes its
+ * public records (work_publish.c), and saves the key list, the harvest state and the page cache.
+ * The restricted pass then publishes the other records to the source's group. work_report.c stores
+ * the outcome.
+ *
+ * There are two shortcuts. The source is "unchanged" if the server says so for every page, and
+ * "repeated" if it sends the pages again but they have the last harvest's digest.
+ *
+ * The node is connected only when needed; `work->report.publisher` is set once it is. */
 #include "node/ingest/harvest/run.h"
 
 #include <fcntl.h>
@@ -15,6 +24,7 @@
 #include "node/state/home/restored.h"
 #include "store/util/os/memory_budget.h"
 
+/* PASSES is the most harvests in a row that harvest_and_confirm runs. */
 enum { PASSES = 3, DAY_MS = 24 * 60 * 60 * 1000 };
 
 /* Leaves room below 200 MB for the pages that are touched between two checks. */
@@ -60,7 +70,9 @@ static enum fc_err publish_nothing(struct fc_harvest_work *work)
     return err;
 }
 
-/* A harvest may be skipped next time only if all of its entries were published. */
+/* Stores the digests by which the next harvest recognises a repeat. That is allowed only if the
+ * entries depend on the pages alone, with no downloaded context, and all were published: none
+ * failed, belongs to someone else (`elsewhere`) or came from this federation. */
 static void record_digests(struct fc_harvest_work *work)
 {
     const struct fc_download *download = &work->download;
@@ -74,18 +86,21 @@ static void record_digests(struct fc_harvest_work *work)
     work->state.warned = fc_rdf_diagnostics_any(&download->catalogue.odds);
 }
 
-/* What could not be published must be delivered again, so the next harvest does not skip it. */
+/* Saves the harvest state. A harvest of changes in which entries failed does not advance it, so
+ * that the next harvest asks for them again. */
 static enum fc_err write_state(struct fc_harvest_work *work)
 {
     struct fc_harvest_state *state = &work->state;
     const struct fc_harvest_counts *counts = &work->report.counts;
-    /* A resumed harvest has pages from earlier attempts. */
+    /* After a failure, this harvest may have reused pages from earlier attempts, so date it a day
+     * earlier. */
     uint64_t started_ms = work->source->started_ms - (work->source->failures > 0 ? DAY_MS : 0);
     if (work->download.repeated)
         state->complete_ms = started_ms;
     else if (!work->coverage.changes_only || counts->failed == 0)
         fc_coverage_advance(&work->coverage, state, &work->download.catalogue.inventory,
                             started_ms);
+    /* Make the next harvest a complete one if a quota was full, or unowned entries remain. */
     if (work->publisher.full[0] || work->unowned > 0)
         state->complete_ms = 0;
 
@@ -130,11 +145,13 @@ static enum fc_err harvest_public(struct fc_harvest_work *work)
         err = save_harvester_state(work, false);
     if (err == FC_OK)
         err = fc_work_publish(work);
+    /* The catalogue is unusable, or the checks after a restore have just paused the source. */
     if (err == FC_E_FORMAT || (err == FC_E_DENIED && work->source->restored.pause_reason[0]))
         return fc_download_reject(&work->download, err);
     if (work->options->dry_run)
         return err == FC_OK ? fc_crawl_discard(&work->download.crawl) : err;
 
+    /* Save the harvester's state as complete only if the feed now matches the whole source. */
     if (err == FC_OK && work->deletion.kept.count == 0 && !fc_work_is_partial(work) &&
         !work->coverage.changes_only)
         err = save_harvester_state(work, true);
@@ -164,6 +181,7 @@ static enum fc_err harvest_once(struct fc_harvest_work *work)
     enum fc_err err = harvest_public(work);
     if (err == FC_OK && work->report.publisher)
         err = fc_work_publish_restricted(work);
+    /* A complete harvest ends the checks of a source that was restored from a backup. */
     if (err == FC_OK && work->risks.is_certain && !work->options->dry_run &&
         !fc_work_is_incomplete(work))
         err = fc_restored_source_end(work->home, work->source);
@@ -197,8 +215,9 @@ static bool awaits_confirmation(const struct fc_deletion_result *deletion,
     return deletion->kept.count > 0 && !deletion->too_many && !coverage->partial;
 }
 
-/* An operator who sets a limit expects the deletions from this command, so the harvests that
- * confirm them follow at once, and are reported as one. */
+/* Harvests, and repeats that if missing entries need another harvest before they can be deleted.
+ * This is done only if the operator gave a deletion limit, and so expects the deletions from this
+ * command. The harvests are reported as one. */
 static enum fc_err harvest_and_confirm(struct fc_harvest_work *work)
 {
     const struct fc_harvest_work initial = *work;

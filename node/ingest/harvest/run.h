@@ -9,8 +9,10 @@
 struct fc_harvest_options {
     bool dry_run;      /* only report what would be done */
     bool ignore_cache; /* download everything, even if unchanged */
-    bool scheduled;    /* nobody waits for the warnings, so the last report may stand */
-    bool takes_over;   /* take over entries that were published by hand */
+    /* Started by the scheduler. Nobody waits for the warnings, so the last report may be kept if
+     * the pages are the same. */
+    bool scheduled;
+    bool takes_over; /* take over entries that were published by hand */
     /* Whether `deletes_max` was given, and whether it is a percentage. */
     bool limited, percent;
     uint64_t deletes_max;
@@ -25,7 +27,8 @@ struct fc_harvest_result { /* borrowed from the run */
     const char *problem;   /* why it failed, or what the operator may need to fix; "": nothing */
     bool unchanged;        /* the source has not changed, so there is no report */
     const struct fc_import_report *report;
-    /* Entries that are held back wholly or partly. Unlike the report, these keys are private. */
+    /* The entries that only the source's credential sees, and those of which it sees more than the
+     * public does. Unlike the report, these keys are private. */
     struct fc_harvest_names hidden, reduced;
     const struct fc_ownership *ownership;
     const struct fc_restore_risks *risks; /* of a restored source */

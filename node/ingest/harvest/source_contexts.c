@@ -90,6 +90,7 @@ static enum fc_err refresh_copy(struct fc_source_contexts *contexts, struct fc_s
     contexts->count++;
     download_context(contexts, contexts->tried[i].url, path, contexts->tried[i].problem,
                      sizeof contexts->tried[i].problem);
+    /* The old copy is used if the download failed, so there is nothing to report. */
     if (has_copy)
         contexts->tried[i].problem[0] = 0;
     return FC_OK;

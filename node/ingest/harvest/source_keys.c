@@ -36,6 +36,7 @@ enum fc_err fc_source_keys_load(const struct fc_home *home, const struct fc_sour
         err = fc_source_list(home, &list, &count);
     if (err != FC_OK)
         return err;
+    /* Sources that publish `as` the same participant share a feed. */
     for (size_t i = 0; i < count && err == FC_OK; i++)
         if (strcmp(list[i].name, source->name) != 0 && strcmp(list[i].as, source->as) == 0) {
             err = fc_source_keys_append(home, list[i].name, FC_SOURCE_KEYS, others);

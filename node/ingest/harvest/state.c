@@ -5,7 +5,8 @@
 #include "store/util/os/path.h"
 #include "store/util/sorted.h"
 
-/* The file has these numbers, big-endian, then the records, then the absences. */
+/* The file has these 64-bit numbers, big-endian, then the records, then the absences. Each new
+ * format appended fields; those that an older file lacks read as 0. */
 enum field {
     FORMAT,
     RECORDS,
@@ -18,11 +19,11 @@ enum field {
     HAD_TOTAL,
     FILTERED,
     UNIDENTIFIED,
-    MAPPING, /* format 1 ends before it */
-    PAGES,   /* and format 2 before this */
+    MAPPING, /* added in format 2 */
+    PAGES,   /* this and the next two were added in format 3 */
     FEED,
     WARNED,
-    OWNED, /* and format 3 before this */
+    OWNED, /* this and the rest were added in format 4 */
     REFUSED,
     PUBLISHED_ALL,
     FIELDS
@@ -36,6 +37,7 @@ static enum fc_err decode_state(struct fc_span file, struct fc_harvest_state *st
 {
     uint64_t fields[FIELDS] = {0};
     const uint64_t format = file.len >= FIELD_BYTES ? fc_get_be64(file.data) : 0;
+    /* A format's number of fields is the index of the first field that it lacks. */
     static const size_t field_counts[THIS_FORMAT + 1] = {0, MAPPING, PAGES, OWNED, FIELDS};
     const size_t header_bytes = format <= THIS_FORMAT ? FIELD_BYTES * field_counts[format] : 0;
     if (header_bytes == 0 || file.len < header_bytes)
@@ -166,7 +168,8 @@ void fc_harvest_state_prepare(struct fc_inventory *inventory)
     sort_records(&inventory->deleted);
 }
 
-/* The last item with this id, which has a key if any of them has; NULL if there is none. */
+/* Returns the last item with this id, or NULL. A zero key sorts first, so this item has a key if
+ * any with that id has one. */
 static const struct fc_inventory_record *find_record(const struct fc_inventory_records *records,
                                                      const struct fc_hash *id)
 {
@@ -219,6 +222,8 @@ enum fc_err fc_harvest_state_update(struct fc_harvest_state *state,
 {
     struct fc_inventory_records next = {0};
     enum fc_err err = FC_OK;
+    /* A known record is now deleted, delivered again (and added by the next loop), or carried
+     * over. */
     for (size_t i = 0; i < state->records.count && err == FC_OK; i++) {
         const struct fc_inventory_record *old = &state->records.list[i];
         const struct fc_inventory_record *listed = find_record(&inventory->records, &old->id);
@@ -233,6 +238,7 @@ enum fc_err fc_harvest_state_update(struct fc_harvest_state *state,
     for (size_t i = 0; i < inventory->records.count && err == FC_OK; i++)
         if (!find_record(&inventory->deleted, &inventory->records.list[i].id))
             err = add_live_record(&next, &inventory->records.list[i], keys);
+    /* A source may name a deletion by the entry's key instead of the record's identifier. */
     for (size_t i = 0; i < inventory->deleted.count && err == FC_OK; i++)
         err = fc_harvest_keys_add(&keys->deleted, &inventory->deleted.list[i].id);
 

@@ -25,22 +25,26 @@ struct fc_absences { /* sorted by key */
     size_t count, cap;
 };
 
-struct fc_harvest_state {                /* all zero is empty */
-    struct fc_inventory_records records; /* sorted */
+struct fc_harvest_state { /* all zero is empty */
+    /* sorted: each record's identifier, with the key of its entry */
+    struct fc_inventory_records records;
     struct fc_absences absences;
-    uint64_t complete_ms;  /* start of the complete harvest that changes can build on; 0: none */
-    uint64_t since_ms;     /* the changes up to this time are known */
-    uint64_t entries;      /* in the source */
-    uint64_t rereads;      /* of unchanged pages, since they last changed */
-    uint64_t unidentified; /* records without an identifier that account for no missing entry */
-    uint64_t mapping;      /* identifies the conversion that the last complete harvest used */
-    /* Digests of that harvest's pages and entries. If the latter is 0, the pages must be converted
-     * again. */
+    uint64_t complete_ms; /* start of the complete harvest that changes can build on; 0: none */
+    uint64_t since_ms;    /* the changes up to this time are known */
+    uint64_t entries;     /* the number of entries in the source */
+    uint64_t rereads;     /* how often the pages were read again since they last changed */
+    /* How many records were skipped for lack of an identifier while no entry was missing. Up to
+     * this many are known not to explain a missing entry. */
+    uint64_t unidentified;
+    uint64_t mapping; /* identifies the conversion that the last complete harvest used */
+    /* Digests of the last complete harvest's pages, and of the entries that it left in the feed.
+     * While both still match, the pages need not be converted again. A `feed_digest` of 0 never
+     * matches. */
     uint64_t pages_digest, feed_digest;
     uint64_t ownership_digest; /* fc_ownership_digest after the last harvest; 0: unknown */
     bool refused;              /* the last anonymous crawl was refused without a reason */
     bool published_all;        /* the last harvest published all that a credential sees */
-    bool warned;               /* converting those pages gave warnings */
+    bool warned;               /* converting the last complete harvest's pages gave warnings */
     bool server_clock;         /* `since_ms` is by the server's clock */
     bool had_total;            /* the last complete harvest announced a total */
     bool filtered;             /* the last harvest was that of an FC_SOURCE_FILTERED source */

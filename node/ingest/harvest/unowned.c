@@ -78,6 +78,8 @@ static enum fc_err collect_unowned(void *ctx, const struct fc_message_entry *ent
     err = fc_buf_check(&key);
     if (err == FC_OK)
         err = fc_held_content_anywhere(search->publisher, key_hash, &content);
+    /* Report it only if this kind of source could have published it. fc_dcat_is_split recognises
+     * the DCAT importer's documents, which a source of signed documents never publishes. */
     if (err == FC_OK && fc_dcat_is_split(fc_buf_span(&content)) != search->has_signed_documents) {
         fc_buf_put(&scan->lines, fc_buf_span(&key));
         fc_buf_text(&scan->lines, "\n");

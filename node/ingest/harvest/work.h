@@ -26,13 +26,13 @@ struct fc_harvest_work {
     struct fc_harvest_state state;
     struct fc_coverage coverage;
     struct fc_deletion_result deletion;
-    struct fc_private_entries held_back;
+    struct fc_private_entries held_back; /* what only the credential sees */
     struct fc_restricted_pass restricted;
     struct fc_ownership ownership;
     struct fc_restore_risks risks;
-    bool was_paused;   /* by this harvest, because of `risks` */
-    uint64_t retry_ms; /* the longest Retry-After of its crawls; 0: none */
-    bool had_no_keys;
+    bool was_paused;        /* by this harvest, because of `risks` */
+    uint64_t retry_ms;      /* the longest Retry-After of its crawls; 0: none */
+    bool had_no_keys;       /* the source owned no entries before this harvest */
     bool nothing_public;    /* only the credential sees entries */
     bool saw_all_public;    /* what the anonymous crawl lacks is certainly not public */
     size_t from_federation; /* entries that came from this federation */

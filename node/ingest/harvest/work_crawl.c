@@ -1,5 +1,8 @@
 /* The first step of a harvest: download the source, and find out which of its records are public.
- */
+ *
+ * Most sources are crawled once. An FC_SOURCE_FILTERED source is crawled anonymously, which gives
+ * its public records, and again with its credential, which shows the private ones. An
+ * FC_SOURCE_RESTRICTED source has only the second crawl. */
 #include "node/ingest/harvest/work.h"
 
 #include "node/ingest/harvest/internal.h"
@@ -50,6 +53,7 @@ static enum fc_err find_private_entries(struct fc_harvest_work *work, enum fc_er
     if (err != FC_OK)
         return err;
 
+    /* A refusal that may be temporary must not withdraw the source's public entries. */
     if (crawl_err == FC_E_DENIED && !is_closed && work->old_keys.count > 0)
         return explain_refusal(work);
     if (!refused && (crawl_err != FC_OK || download->crawl.unchanged))
@@ -68,6 +72,7 @@ static enum fc_err find_private_entries(struct fc_harvest_work *work, enum fc_er
         work->restricted.crawled = work->restricted.crawl.download.catalogue.rdf != NULL;
 
     if (err != FC_OK) {
+        /* If the anonymous crawl succeeded, the harvest goes on with the public records. */
         fc_private_entries_finish(&work->held_back);
         fc_error_set(refused ? &work->error : &work->private_crawl_error, err, "%s",
                      error.text[0] ? error.text : fc_err_text(err));
@@ -87,7 +92,8 @@ static enum fc_err find_private_entries(struct fc_harvest_work *work, enum fc_er
 enum fc_err fc_work_confirm_repeat(void *ctx, bool *repeated)
 {
     struct fc_harvest_work *work = ctx;
-    /* Warnings are not stored, except in the last report. */
+    /* Warnings are stored only in the last report. So pages that gave warnings are converted again,
+     * unless that report can be kept. */
     const bool keeps_report =
         work->options->scheduled && !work->download.ignore_cache && work->source->failures == 0;
     enum fc_err err = fc_work_open_publisher(work);
@@ -125,8 +131,8 @@ static uint64_t digest_seed_of(const struct fc_harvest_work *work)
     return fc_fnv(seed + source->publishes_marked_rows, fc_span_str(source->catalogue));
 }
 
-/* If the source's entries were changed in the feed, all its records are needed to repair them, also
- * where the server would answer that nothing is new. */
+/* Forces a full reading if someone has changed the source's entries in the feed. All its records
+ * are needed to repair them, even if the server would answer that nothing is new. */
 static enum fc_err check_entries(struct fc_harvest_work *work)
 {
     struct fc_publisher publisher;
@@ -176,6 +182,8 @@ enum fc_err fc_work_crawl(struct fc_harvest_work *work)
     work->download.credential = filtered ? NULL : work->credential;
     work->download.catalogue.audience_stated =
         source->publishes_marked_rows || source->access == FC_SOURCE_PUBLIC;
+    /* A harvest of changes needs earlier entries to build on, and cannot be compared with a second
+     * crawl. */
     err = fc_coverage_download(&work->coverage, &work->state, &work->download,
                                !filtered && work->old_keys.count > 0, &work->error);
     work->retry_ms = work->download.crawl.retry_ms;
