@@ -104,7 +104,8 @@ static void read_text(struct fc_builder *builder, struct fc_span text)
     bool xml = fc_ascii_begins(skip_comments(text), "<");
     enum fc_format format = builder->settings.format;
     if ((format == FC_FORMAT_AUTO || format == FC_FORMAT_EDGES) &&
-        /* our own; its names could mislead detection */
+        /* An edge list that this program wrote skips detection, which the names in it could
+         * mislead. */
         fc_ascii_begins(text, FC_EDGE_LIST_START)) {
         format = FC_FORMAT_EDGES;
         builder->settings.separator = " ";

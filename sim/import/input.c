@@ -61,7 +61,7 @@ static enum fc_err decompress(struct fc_buf *bytes)
 enum fc_err fc_input_read(const char *path, struct fc_buf *out, struct fc_topology_fault *fault)
 {
     enum fc_err err = fc_file_read(path, FC_TOPOLOGY_FILE_BYTES_MAX, out);
-    int error = errno;
+    int saved_errno = errno;
     if (err == FC_OK && is_compressed(fc_buf_span(out)))
         err = decompress(out);
     if (err == FC_E_BOUND)
@@ -72,7 +72,7 @@ enum fc_err fc_input_read(const char *path, struct fc_buf *out, struct fc_topolo
                                 path);
     if (err != FC_OK)
         return fc_topology_fail(fault, err, "%.200s: %s", path,
-                                err == FC_E_NOMEM ? fc_err_text(err) : strerror(error));
+                                err == FC_E_NOMEM ? fc_err_text(err) : strerror(saved_errno));
     return FC_OK;
 }
 
@@ -83,6 +83,7 @@ static void reject_archive(struct fc_builder *builder, struct fc_span bytes)
     if (fc_span_has_at(bytes, 0, "PK\3\4"))
         fc_builder_fail(builder, FC_E_FORMAT,
                         "this is a ZIP archive or a workbook; unzip it, or save it as CSV");
+    /* The NUL tells a tar header from a text that happens to have "ustar" at that offset. */
     else if (fc_span_has_at(bytes, 257, "ustar") && memchr(bytes.data, 0, 257))
         fc_builder_fail(builder, FC_E_FORMAT, "this is a tar archive; unpack it with 'tar xf'");
 }
@@ -137,6 +138,8 @@ struct fc_span fc_input_text(struct fc_builder *builder, struct fc_span bytes,
         return text;
     reject_binary(builder, text);
 
+    /* An XML declaration may name the encoding. If it names a legacy one, and the bytes show no
+     * sign of Unicode, the XML parser does the decoding. */
     const uint8_t *end = fc_ascii_begins(text, "<?xml") ? memchr(text.data, '>', text.len) : NULL;
     if (end) {
         struct fc_span declaration = fc_span(text.data, (size_t)(end + 1 - text.data));

@@ -109,6 +109,7 @@ static enum source estimate_edge(const struct fc_builder *builder, const struct 
         edge->latency_us = fc_topology_distance_us(latency, (uint32_t)length_m);
         return FROM_LENGTH;
     }
+    /* Positions spread along edges, so if one end has a position, the other has one too. */
     if (has_coordinates || layout->known[edge->a]) {
         uint32_t distance_m = fc_distance_m(&layout->places[edge->a], &layout->places[edge->b]);
         edge->latency_us = fc_topology_distance_us(latency, distance_m);

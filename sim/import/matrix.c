@@ -71,6 +71,8 @@ static struct shape find_shape(struct fc_span text, const char *separator)
         shape.header = true;
 
     if (shape.header) {
+        /* The rows have names too if the table is square, counting its header, or if they have one
+         * more field than the header. In the second case there is no corner cell. */
         if (square || widest == top_count + 1)
             shape.row_names = true;
         shape.corner = shape.row_names && widest <= top_count;
@@ -93,8 +95,9 @@ static bool has_field(const struct fc_delimited_reader *row, size_t from, struct
     return false;
 }
 
-/* Tells a matrix from an edge list. With names on both sides, at least half of them must match.
- * Otherwise it must be square, and too large to be so by chance. */
+/* Tells a matrix from an edge list. If both rows and columns have names, at least two names, and
+ * half of those on the shorter side, must appear on both sides. Otherwise the table must be square,
+ * and too large to be so by chance: 3 by 3 if its diagonal is zero, or else 5 by 5. */
 bool fc_import_is_matrix(struct fc_span text, const char *separator)
 {
     struct shape shape = find_shape(text, separator);
@@ -111,7 +114,10 @@ bool fc_import_is_matrix(struct fc_span text, const char *separator)
             matches++;
         for (size_t i = first_value_field(&shape); i < table.count; i++) {
             double value;
-            bool tolerated = has_names && i > 1; /* read_row reports a bad cell there */
+            /* Field 1 must be a number, since that is where an edge list has its second name. Where
+             * names identify the matrix, bad cells further right are left for read_row to
+             * report. */
+            bool tolerated = has_names && i > 1;
             if (!parse_cell(&table, i, &value) && !tolerated)
                 numeric = false;
             if (i - first_value_field(&shape) == rows && value != 0)

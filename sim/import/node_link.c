@@ -121,6 +121,8 @@ static void read_document(struct fc_builder *builder, json_t *root)
     }
 
     size_t listed = builder->node_count, repeated = json_array_size(nodes) - listed;
+    /* Edges may refer to nodes by position only if no identifier is an integer, and if no merged
+     * node has shifted the positions. */
     size_t positions = has_integer_ids || repeated > 0 ? 0 : listed;
     for (size_t i = 0; i < json_array_size(edges) && builder->err == FC_OK; i++)
         read_edge(builder, json_array_get(edges, i), positions);

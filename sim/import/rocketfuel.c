@@ -72,6 +72,7 @@ static void read_router(struct fc_builder *builder, const struct fc_delimited_re
                             node, fc_span_str(name));
         set_country(builder, node, location);
     }
+    /* The neighbours are written as <uid>, or as {-uid} if they are external. */
     for (size_t i = 2; i < row->count; i++) {
         struct fc_span field = row->fields[i];
         if (field.len > 2 && (field.data[0] == '<' || field.data[0] == '{'))
@@ -90,7 +91,7 @@ static uint16_t add_third_column(struct fc_builder *builder)
         return attribute_id;
     struct fc_attribute *attribute = &builder->attributes[attribute_id];
     if (strstr(name, "latenc")) {
-        attribute->unit = 1e3;
+        attribute->unit = 1e3; /* milliseconds */
     } else if (strstr(name, "weight")) {
         attribute->role = FC_ROLE_UNUSED;
         snprintf(attribute->name, sizeof attribute->name, "routing weight");
