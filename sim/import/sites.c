@@ -163,7 +163,7 @@ static void find_country(const char *text, char code[4])
 
 static void find_countries(struct fc_builder *builder)
 {
-    struct fc_hash_map codes = {0}; /* a cache, because a search by name is slow */
+    struct fc_hash_map cache = {0}; /* a cache, because a search by name is slow */
     uint64_t unknown = 0, absent = 0;
     const char *example = "";
     for (size_t i = 0; i < builder->node_count && builder->err == FC_OK; i++) {
@@ -173,18 +173,18 @@ static void find_countries(struct fc_builder *builder)
             absent++;
             continue;
         }
-        const char *cached = fc_hash_map_get(&codes, fc_span_str(text));
+        const char *cached = fc_hash_map_get(&cache, fc_span_str(text));
         if (cached) {
             memcpy(code, cached, 4);
         } else {
             find_country(text, code);
             fc_builder_check_alloc(builder,
-                                   fc_hash_map_add(&codes, fc_span_str(text), code, 4) == FC_OK);
+                                   fc_hash_map_add(&cache, fc_span_str(text), code, 4) == FC_OK);
         }
         if (!code[0] && unknown++ == 0)
             example = text;
     }
-    fc_hash_map_finish(&codes);
+    fc_hash_map_finish(&cache);
 
     fc_builder_note(builder, "unknown-countries", unknown,
                     "nodes whose country was not recognised and is dropped: %" PRIu64
@@ -205,6 +205,9 @@ static bool is_on_earth(const struct fc_raw_node *node)
 
 static void place_sites(struct fc_builder *builder)
 {
+    /* Count the nodes that have any coordinate (`given`), those of them whose coordinates are
+     * unusable (`invalid`), and those of these that have two numbers but are out of range
+     * (`outside`). */
     uint64_t given = 0, invalid = 0, outside = 0;
     const char *example = "";
     for (size_t i = 0; i < builder->node_count; i++) {

@@ -125,6 +125,8 @@ static double guess_unit(struct fc_builder *builder, const struct fc_attribute *
         return in_bps ? 1 : 1e6;
     }
 
+    /* Latencies are taken as milliseconds, unless the format writes whole microseconds, or the
+     * largest value would then exceed the limit. */
     bool in_us = (attribute->integers_are_us && !stats->fractional) ||
                  stats->max * 1e3 > FC_TOPOLOGY_LATENCY_MAX_US;
     fc_builder_note(

@@ -1,6 +1,14 @@
 /* The bandwidth model: the time a message spends on the sender's uplink, on the link and on the
  * receiver's downlink. Each of these three "lines" transmits one message at a time, and a rate of 0
- * means unlimited. network.h describes the model. */
+ * means unlimited. network.h describes the model.
+ *
+ * The state of a line is the time at which it is next free. The uplink's is in the node
+ * (`line_free_ns`). The link's is in `wires`, which is NULL if no link is limited. The downlink's
+ * is in the node's `receiver`, which exists only if the node has a limited downlink or takes time
+ * to verify messages.
+ *
+ * A struct fc_happening is an event in the network's queue; here it is a message in transit. A link
+ * has the ends 0 and 1. `end` is always the receiver's, and `1 - end` the sender's. */
 #include "sim/network/priv.h"
 
 #define NEVER_NS (UINT64_C(1) << 62) /* 146 years: a longer backlog must not wrap around */
@@ -65,6 +73,8 @@ void fc_network_free_receiver(struct fc_network_receiver *receiver)
 
 /* -- the sender's side ------------------------------------------------------------------------ */
 
+/* Queues a message on the sender's uplink and then on link `index`. Returns when its last bit
+ * leaves. */
 uint64_t fc_network_departure_us(struct fc_network *network, uint32_t index, int end,
                                  uint64_t bytes)
 {
@@ -78,6 +88,9 @@ uint64_t fc_network_departure_us(struct fc_network *network, uint32_t index, int
     return ceil_us(at_ns);
 }
 
+/* Returns when a message can be sent without waiting anywhere: the uplink is free, and the link
+ * will be free by the time the message has passed the uplink. Link 0 asks about the uplink
+ * alone. */
 uint64_t fc_network_ready_us(const struct fc_network *network, uint32_t from, uint32_t link,
                              uint32_t wire_bytes)
 {
@@ -106,6 +119,9 @@ static uint64_t duration_us(const struct fc_network *network, const struct fc_ha
     return transmission_ns(message->size, bps) / 1000;
 }
 
+/* Queues the event for a message's arrival, and returns when its last bit arrives. If the
+ * receiver's downlink is limited, the event is for the first bit instead, and
+ * fc_network_enter_downlink takes over from there. */
 uint64_t fc_network_schedule(struct fc_network *network, struct fc_happening *message,
                              uint64_t last_bit_us, uint64_t not_before_us)
 {
@@ -141,6 +157,8 @@ uint64_t fc_network_verify_us(const struct fc_network *network, uint32_t node)
     return receiver ? receiver->verify_us : 0;
 }
 
+/* Returns when to check again on the messages that wait for the node's downlink or verification.
+ * This is always in the future, or 0 if messages never wait at this node. */
 uint64_t fc_network_busy_until_us(const struct fc_network *network, uint32_t node)
 {
     const struct fc_network_receiver *receiver = fc_network_receiver_of(network, node);

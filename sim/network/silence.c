@@ -2,8 +2,10 @@
  * TCP, nothing tells the nodes. What is sent waits in the link's backlog until a retransmission
  * gets through, or the link times out.
  *
- * A struct fc_happening is an event in the network's queue. The flags `silent` and `cut` of a
- * link's first end apply to the whole link. */
+ * A struct fc_happening is an event in the network's queue. End 0 of a link dialled, and end 1 was
+ * dialled. An end is `listed` from the dial until it is closed or lost, and `open` once its node
+ * has been told of the link. The flags `silent` and `cut` (the link is lost, with all that is in
+ * transit) are kept in end 0, but apply to the whole link. */
 #include "sim/network/priv.h"
 
 #include "store/util/list.h"
@@ -15,6 +17,8 @@ static bool is_passable(const struct fc_network *network, uint32_t index)
            !network->nodes[end[0].node].frozen && !network->nodes[end[1].node].frozen;
 }
 
+/* Queues a timeout or a retransmission for link `index`. Timers are never cancelled; each carries
+ * the serial number of its silence, so that a stale one can be ignored. */
 static void set_timer(struct fc_network *network, enum fc_network_kind kind, uint32_t index,
                       int end, uint64_t after_us)
 {
@@ -69,6 +73,7 @@ static void schedule_resend(struct fc_network *network, uint32_t index)
     set_timer(network, FC_HAPPENS_RESEND, index, 0, wait_us);
 }
 
+/* Adds an event to its silent link's backlog. The first one starts the retransmission timer. */
 void fc_network_hold(struct fc_network *network, const struct fc_happening *event)
 {
     struct fc_network_backlog *backlog = &network->backlogs[event->link];
@@ -79,6 +84,8 @@ void fc_network_hold(struct fc_network *network, const struct fc_happening *even
         schedule_resend(network, event->link);
 }
 
+/* Handles a timer from set_timer. If that ends the silence, returns the backlog, which the caller
+ * then owns. Otherwise the result is empty. */
 struct fc_network_backlog fc_network_on_silence(struct fc_network *network,
                                                 const struct fc_happening *event)
 {
@@ -124,6 +131,7 @@ static void update_link_state(struct fc_network *network, uint32_t index, bool a
     }
 }
 
+/* Updates the state of each of the node's links. */
 void fc_network_review(struct fc_network *network, uint32_t node, bool at_once)
 {
     /* An end's id is twice its link's index, plus 0 or 1. */

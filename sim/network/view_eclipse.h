@@ -1,7 +1,10 @@
-/* The view of a node that colludes in an eclipse attack. Towards most peers it is the honest view
- * that it wraps. Its victims never reach that view: it accepts each of their requests to become
- * neighbours, asks for a place among theirs, and recommends only its accomplices to them. It never
- * activates their links at its own end, so nothing is broadcast to them. */
+/* The view (the module that chooses a node's neighbours) of a node that colludes in an eclipse
+ * attack. The attackers try to become a victim's only neighbours, and so cut it off.
+ *
+ * Towards most peers this view is the honest view that it wraps. It handles victims itself: it
+ * accepts each of their requests to become neighbours, makes such requests of its own, and
+ * recommends only its accomplices to them. It never activates their links at its own end, so
+ * nothing is broadcast to them. */
 #ifndef FC_SIM_VIEW_ECLIPSE_H
 #define FC_SIM_VIEW_ECLIPSE_H
 
