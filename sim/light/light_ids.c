@@ -23,6 +23,8 @@ uint32_t fc_light_node_of(const struct fc_light *light, const struct fc_key *key
     return node < light->config.nodes ? node : FC_LIGHT_NONE;
 }
 
+/* Finds the number of the delta that an item stands for: its id encodes the feed, and its version
+ * counts that feed's deltas from 1. Returns FC_LIGHT_NONE if there is no such delta. */
 uint32_t fc_light_delta_of(const struct fc_light *light, const struct fc_spread_item *item)
 {
     uint64_t feed = item->id * ID_INVERSE - 1;
@@ -32,6 +34,7 @@ uint32_t fc_light_delta_of(const struct fc_light *light, const struct fc_spread_
     return light->feeds[feed].deltas[item->version - 1];
 }
 
+/* Presents a delta to the broadcast modules as the arrival of a head, as on a full node. */
 struct fc_arrival fc_light_arrival(uint32_t delta, uint32_t feed, uint64_t version)
 {
     struct fc_arrival arrival = {

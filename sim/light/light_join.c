@@ -1,4 +1,7 @@
-/* The registry of light nodes, as each of them knows it. */
+/* The registry of light nodes, as each of them knows it. No node stores a copy. Depending on its
+ * knowledge bits, it sees either all registered nodes (those numbered below `registered`), or only
+ * the colluders, or nobody. `light->join` is NULL in a run without newcomers, where all nodes know
+ * the whole registry. */
 #include "sim/light/light_join.h"
 
 #include <stdlib.h>
@@ -27,6 +30,8 @@ void fc_light_bootstrap(struct fc_light *light, uint32_t node, const uint32_t *p
     light->join->members[node] = (struct fc_light_member){.peers = peers, .peer_count = count};
 }
 
+/* Returns the number of nodes to dial first. On entry, `*peers` points to the default contact, or
+ * to FC_LIGHT_NONE. For a newcomer, it is redirected to the bootstrap list. */
 uint32_t fc_light_contacts(const struct fc_light *light, uint32_t node, const uint32_t **peers)
 {
     if (!light->join || !light->join->members[node].peers)

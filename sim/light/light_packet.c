@@ -30,6 +30,8 @@ bool fc_light_send_packet(struct fc_light_node *node, uint32_t peer,
 
 void fc_light_receive_packet(struct fc_light_node *node, const struct fc_network_news *news)
 {
+    /* The first byte is the packet's kind. Parts of deltas count as payload, and control packets as
+     * overhead of the broadcast protocol. */
     if (news->bytes->data[0] == FC_LIGHT_SAYS_PART) {
         node->received++;
         node->received_bytes += news->size;

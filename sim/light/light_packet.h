@@ -1,5 +1,7 @@
-/* What protocol modules need of a light node beyond struct fc_spread_host: packets whose size on
- * the wire is independent of their bytes, the state of the uplink, and delivery from parts. */
+/* Packets that protocol modules send between light nodes. This adds three things to struct
+ * fc_spread_host: a packet can declare a size on the wire that differs from the data it really
+ * carries, a sender can ask when its uplink is free, and a delta can be sent in parts and
+ * reassembled. */
 #ifndef FC_SIM_LIGHT_PACKET_H
 #define FC_SIM_LIGHT_PACKET_H
 

@@ -1,7 +1,10 @@
-/* How light nodes tell newcomers what they know: see sim/light/light_join.h. */
+/* How light nodes tell newcomers what they know. Knowledge is a mask of FC_KNOWS_ bits, which stand
+ * for the registry and the heads that full nodes would exchange: see sim/light/light_join.h. */
 #include "sim/light/internal.h"
 
-/* Reading the peer's knowledge stands for the digests that full nodes exchange in their hellos. */
+/* Sends a peer the knowledge that it lacks and that this node is willing to reveal. Only newcomers,
+ * which are the nodes with a bootstrap list (`peers`), can lack any. The peer's state is read
+ * directly, in place of the digests that full nodes exchange in their hellos. */
 void fc_light_tell(struct fc_light_node *node, uint32_t peer)
 {
     const struct fc_light_join *join = node->light->join;

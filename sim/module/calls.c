@@ -1,5 +1,9 @@
 /* The calls that a module can make. Each validates its arguments with the require_ functions, which
- * end the run with an error and return false. */
+ * end the run with an error and return false.
+ *
+ * `node->light` is the light node that runs the module, or NULL on a full node.
+ * `node->light->light` is the state that all light nodes share. A module's "message" is a delta
+ * there, with the same number. */
 #include <stdarg.h>
 #include <stdio.h>
 
@@ -181,7 +185,9 @@ static uint32_t call_cancel(struct fedcat_node *public, uint32_t peer, uint32_t 
     return fc_send_queue_cancel(&node->queue, peer, message, part, false);
 }
 
-/* An assembled message is verified like one that arrived whole, one at a time. */
+/* Delivers a message that the module has assembled from parts. Like one that arrived whole, it must
+ * first be verified, and a node verifies one message at a time. A timer marks the end of that
+ * wait. */
 static void call_deliver(struct fedcat_node *public, uint32_t message, uint32_t from)
 {
     struct fc_module_node *node = node_of(public);

@@ -167,7 +167,8 @@ static void on_duplicate(struct fc_spread *spread, const struct fc_arrival *arri
              peer_number(node, from));
 }
 
-/* A control message of a built-in protocol. */
+/* Handles a control message from a peer that runs a built-in protocol, which a module cannot read.
+ * A full node penalises the peer, and a light node ignores the message. */
 static void on_foreign_message(struct fc_spread *spread, const struct fc_key *key,
                                struct fc_span bytes, uint64_t now_us)
 {
@@ -207,6 +208,7 @@ static uint64_t deadline_us(const struct fc_spread *spread)
     uint64_t at_us = fc_send_queue_deadline_us(&node->queue);
     if (node->host->failed)
         return UINT64_MAX;
+    /* Ask for a tick at once, so that on_start runs even if no other event comes. */
     if (!node->started && node->host->module.protocol->on_start)
         return 0;
     if (node->timer_count > 0 && node->timers[node->timer_count - 1].at_us < at_us)

@@ -85,6 +85,7 @@ void fc_send_queue_run(struct fc_send_queue *queue)
         if (at == queue->count)
             break;
         const struct fc_queued_packet packet = queue->items[at];
+        /* Close the gap by moving the packets that were overtaken up by one. */
         memmove(queue->items + queue->first + 1, queue->items + queue->first,
                 (at - queue->first) * sizeof packet);
         queue->first++;

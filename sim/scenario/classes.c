@@ -119,6 +119,8 @@ static bool check_distinct(const struct fc_scenario_item *item)
         if (strcmp(earlier->name, class->name) == 0)
             return fc_clash_in(item, "name", "is '%s', as in classes.%u; rename one", class->name,
                                i);
+        /* A class without a count, share or list takes the remaining nodes, and only one may do so.
+         * A class with `each` is exempt, because its size follows from the topology. */
         if (earlier->pick.kind == FC_PICK_ALL && class->pick.kind == FC_PICK_ALL &&
             earlier->place.each == 0 && class->place.each == 0)
             return fc_clash_in(item, "",
@@ -188,6 +190,8 @@ static bool check_reference(const struct fc_scenario_item *item, const char *nam
                             const uint32_t *sizes, uint32_t needed)
 {
     const struct fc_scenario *scenario = item->scenario;
+    /* An item of `classes` refers to another class in its `hubs` key; all other items use
+     * `class`. */
     bool is_hubs_key = strcmp(item->list, "classes") == 0;
     const char *key = is_hubs_key ? "hubs" : "class";
     uint32_t index = 0;
@@ -248,6 +252,7 @@ static bool check_references(struct fc_scenario_item item, const uint32_t *sizes
     item.list = "faults";
     for (item.index = 0; fits && item.index < scenario->fault_count; item.index++) {
         const struct fc_fault_spec *fault = &scenario->faults[item.index];
+        /* A join adds nodes to its class, which may therefore start empty. */
         if (fault->kind == FC_FAULT_JOIN)
             fits = check_reference(&item, fault->pick.class_name, sizes, 0);
         else
