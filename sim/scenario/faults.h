@@ -24,8 +24,9 @@ enum fc_fault_trait {
     FC_FAULT_NESTS = 1 << 15,       /* it sets a state of each node, which its end resets */
 };
 
-/* X(with, id, name, word, traits, description): `with` is passed through. fc_fault_NAME, in one of
- * sim/run/fault*.c, implements it. */
+/* Each row is X(with, id, name, word, traits, description). `with` is an argument of the caller's,
+ * passed on to X. `id` gives the enumerator FC_FAULT_id, `name` the function fc_fault_name in one
+ * of sim/run/fault*.c, and `word` is how a scenario spells the fault. */
 #define FC_FAULT_TABLE(X, with)                                                                    \
     X(with, CRASH, crash, "crash", FC_WITH_FOR | FC_WITH_PICK,                                     \
       "The nodes stop and lose unsynced data. They restart after `for`")                           \

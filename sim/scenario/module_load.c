@@ -38,6 +38,7 @@ const char *fc_scenario_module_name(const struct fc_scenario *scenario, uint32_t
     index -= modules->count;
     for (uint32_t i = 0; spread_at(scenario, i); i++) {
         const char *name = spread_at(scenario, i);
+        /* fc_module_spread finds the built-in protocols, which are not modules. */
         bool is_unlisted_module =
             name[0] && !fc_module_spread(name) && !fc_module_spec_find(modules, name);
         if (!is_unlisted_module || first_use(scenario, name) != i)
@@ -143,6 +144,7 @@ static struct fc_field field_of(const struct fedcat_param *param)
         [FEDCAT_SIZE] = FC_QUANTITY_SIZE,          [FEDCAT_SHARE] = FC_QUANTITY_SHARE,
         [FEDCAT_DECIMAL] = FC_QUANTITY_RATIO,      [FEDCAT_FLAG] = FC_QUANTITY_COUNT,
         [FEDCAT_BANDWIDTH] = FC_QUANTITY_BANDWIDTH};
+    /* The limit for a parameter that declares none. Shares are in parts per million. */
     uint64_t max = param->unit == FEDCAT_SHARE ? 1000000 : UINT64_C(1000000000000000);
     return (struct fc_field){.name = param->name,
                              .kind = param->unit == FEDCAT_FLAG ? FC_FIELD_FLAG : FC_FIELD_QUANTITY,

@@ -62,7 +62,7 @@ static bool draft_certificate(const struct fc_world *world, uint32_t owner, uint
                               &world->nodes[owner]->participant, &known) != FC_OK)
         return false;
     *out = known.certificate->certificate;
-    out->r = 0;
+    out->r = 0; /* `r` counts the owner's recoveries; it is 0 when governors sign */
     out->feed_key = imposed_key(world);
     return true;
 }
@@ -101,6 +101,8 @@ void fc_world_impose_key(struct fc_world *world, uint32_t owner, uint32_t via)
     if (!draft_certificate(world, owner, via, &certificate))
         return;
 
+    /* Supersede the owner's certificate: take the governors' next sequence number (`g`) and the
+     * feed's next incarnation. `floor` is the sequence number that the feed has reached. */
     certificate.charter = world->charter_hash;
     certificate.g = node->g = fc_ledger_last_g(ledger, &node->participant) + 1;
     certificate.incarnation =
@@ -131,6 +133,7 @@ void fc_world_late_rival(struct fc_world *world, uint32_t via)
         if (fc_world_can_govern(world, i) &&
             fc_world_local(world, i, pin_charter, &retired->successor) != FC_OK)
             abort();
+    /* Record the pinned charter as the one that operators choose over its rival. */
     if (!fc_list_room_of(world->chosen, world->chosen_count))
         abort();
     world->chosen[world->chosen_count++] = retired->successor;

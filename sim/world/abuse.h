@@ -6,16 +6,18 @@
 
 #include "sim/world/world.h"
 
-/* A stranger submits an unsigned carry list for the next charter. */
+/* A stranger submits an unsigned carry list for the next charter. (A carry list names the records
+ * that stay valid under a new charter.) */
 void fc_world_stray_list(struct fc_world *world, uint32_t via);
 
-/* The governors that the last undisputed rotation retired sign a certificate for `owner`, with the
- * highest governors' sequence number (`g`) and incarnation. Does nothing before the first
- * rotation. */
+/* Tries to leave no higher numbers for `owner`'s future certificates. The governors who were
+ * replaced in the last undisputed rotation of the charter sign a certificate with the highest
+ * possible sequence number (`g`) and incarnation. Does nothing before the first rotation. */
 void fc_world_exhaust_numbers(struct fc_world *world, uint32_t owner, uint32_t via);
 
-/* Every running node that has the charter of that rotation pins it. The retired governors then sign
- * a rival of it, and a few successors. Nothing happens before the first rotation. */
+/* Tries to undo the last undisputed rotation. Every running node that has the new charter first
+ * pins it. The retired governors then sign a rival (another charter with the same predecessor), and
+ * a few successors of the rival. Does nothing before the first rotation. */
 void fc_world_late_rival(struct fc_world *world, uint32_t via);
 
 /* Governors certify a feed key of their own for `owner`. */

@@ -15,6 +15,8 @@ void fc_world_batch_add(struct fc_world_batch *batch, const struct fc_event *eve
         abort();
 }
 
+/* Steps the core as a daemon does in one transaction: first the queued messages, then `last`, the
+ * event that ended the batch, and finally one tick. All of them happen at the time of `last`. */
 enum fc_err fc_world_batch_step(const struct fc_world_batch *batch, struct fc_core *core,
                                 const struct fc_event *last, struct fc_effects *effects)
 {

@@ -12,6 +12,7 @@ void fc_world_entry_key(uint32_t feed, uint32_t serial, char key[FC_WORLD_KEY_SI
     snprintf(key, FC_WORLD_KEY_SIZE, "urn:example:%u:%u", feed, serial);
 }
 
+/* With `out` NULL, only advances the generator as if the bytes had been written. */
 void fc_world_random_content(struct fc_rng *rng, uint8_t *out, size_t len)
 {
     for (size_t i = 0; i < len; i += sizeof(uint64_t)) {
@@ -48,7 +49,7 @@ enum fc_err fc_world_add_entries(struct fc_world *world, struct fc_replica *repl
             fc_world_random_content(&rng, content, entry_bytes);
             ops[count] = (struct fc_world_op){keys[count], (const char *)content, entry_bytes};
         }
-        world->nodes[owner]->counter++;
+        world->nodes[owner]->counter++; /* the version to sign */
         err = fc_world_author(world, owner, replica, ops, count, FC_WORLD_EPOCH_MS);
     }
 
