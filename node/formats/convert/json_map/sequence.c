@@ -74,6 +74,7 @@ enum fc_err fc_json_sequence_convert(
         } else if (is_json_lines &&
                    at + rest.len < input.len) { /* a cut-off file has no final line end */
             len = rest.len;
+            /* The line is malformed, so loading it only reports it as an invalid record. */
             (void)fc_json_sequence_load(&sequence, &map, rest);
         } else {
             fc_json_view_place(input, rest.data, &error->line, &error->column);

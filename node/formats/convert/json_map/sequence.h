@@ -8,8 +8,8 @@
 
 struct fc_json_sequence {
     uint64_t records; /* how many have been loaded */
-    const uint8_t
-        *malformed_at; /* set by `add`: where a list is malformed, so that its rest is lost */
+    /* Set by `add` to where a list is malformed, so that the rest of it is lost; else NULL. */
+    const uint8_t *malformed_at;
 };
 
 /* Passes each array or object of the file to `add`. In a file with one value on each line, a broken

@@ -12,6 +12,8 @@ static uint8_t peek(struct fc_json_skim *skim)
     return skim->at < skim->end ? *skim->at : 0;
 }
 
+/* Skips a name or value, and returns its text. It is broken if it is empty or reaches the end of
+ * the text, since the enclosing array or object has yet to close. */
 static struct fc_span skip_value(struct fc_json_skim *skim)
 {
     const uint8_t *start = skim->at, *at = start;

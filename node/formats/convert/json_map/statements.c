@@ -89,6 +89,7 @@ fc_rdf_id fc_json_map_node(struct fc_json_map *map, const char *iri)
     const struct fc_span text = fc_span_str(iri ? iri : "");
     bool named =
         text.len < FC_RDF_TERM_BYTES_MAX && fc_iri_is_absolute(text) && fc_rdf_iri_ok(text);
+    /* The term count grows with each new term, so it makes the label unique. */
     (void)snprintf(label, sizeof label, "json/%u", fc_rdf_term_count(rdf));
     const struct fc_rdf_term term = named ? fc_rdf_iri(iri) : fc_rdf_blank(label);
     map->err = fc_rdf_intern(rdf, &term, &node);

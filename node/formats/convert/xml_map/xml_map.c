@@ -119,6 +119,8 @@ static bool intern(struct fc_xml_map *map, const struct fc_rdf_term *term, fc_rd
 static void add_statement(struct fc_xml_map *map, struct fc_xml_subject *subject,
                           const char *property, fc_rdf_id object);
 
+/* Adds a subject to the graph just before its first statement, with its class and the link from its
+ * parent. That link adds the parent in turn. */
 static bool add_subject(struct fc_xml_map *map, struct fc_xml_subject *subject)
 {
     char label[24];
@@ -270,6 +272,8 @@ void fc_xml_map_titles(struct fc_xml_map *map, struct fc_xml_subject *subject,
     size_t count = 0;
     for (const struct fc_xml_node *const *at = fc_xml_select(map, node, rule->type); *at; at++) {
         const char *language = fc_xml_text(*at, "@lang");
+        /* A later title is a translation only if both it and the first state a language, and no
+         * earlier title has that language. */
         bool is_main =
             count == 0 || (language[0] && seen[0][0] && count < sizeof seen / sizeof *seen);
         for (size_t i = 0; i < count && is_main; i++)

@@ -46,9 +46,9 @@ static const char *match_name(const char *name, const char *names)
 static bool walk_step(const struct fc_xml_node *node, const char *path,
                       const struct visitor *visitor);
 
-/* A visitor that stops at a node whose text is one of the values "v|w" in `ctx`, or at any node if
- * there are no values. */
-static bool has_other_value(void *ctx, const struct fc_xml_node *node)
+/* A visitor that returns false, to stop, at a node whose text is one of the values "v|w" in `ctx`,
+ * or at any node if there are no values. */
+static bool stop_at_value(void *ctx, const struct fc_xml_node *node)
 {
     struct fc_span values = *(const struct fc_span *)ctx;
     bool same = values.len == 0;
@@ -57,7 +57,8 @@ static bool has_other_value(void *ctx, const struct fc_xml_node *node)
     return !same;
 }
 
-/* Evaluates the condition after a "[". */
+/* Evaluates the condition after a "[": an optional "!", an attribute's name or a path, and
+ * optionally "=" with values. */
 static bool condition_holds(const struct fc_xml_node *node, const char *condition)
 {
     const bool negated = *condition == '!';
@@ -67,9 +68,9 @@ static bool condition_holds(const struct fc_xml_node *node, const char *conditio
     const struct fc_span operand = fc_span_take(&values, '=');
     /* For a path, a walk that was stopped has found a match. */
     bool found = memchr(operand.data, '/', operand.len) &&
-                 !walk_step(node, condition, &(struct visitor){has_other_value, &values});
+                 !walk_step(node, condition, &(struct visitor){stop_at_value, &values});
     for (const struct fc_xml_node *at = node->attributes; at && !found; at = at->next)
-        found = match_name(at->name, condition) && !has_other_value(&values, at);
+        found = match_name(at->name, condition) && !stop_at_value(&values, at);
     return found != negated;
 }
 
@@ -79,7 +80,7 @@ static bool continue_path(const struct fc_xml_node *node, const char *rest,
 {
     for (; *rest == '['; rest = strchr(rest, ']') + 1)
         if (!condition_holds(node, rest + 1))
-            return true;
+            return true; /* no match here, but the query goes on */
     if (*rest == '/')
         return walk_step(node, rest + 1, visitor);
     return visitor->visit(visitor->ctx, node);

@@ -123,6 +123,7 @@ static enum fc_err on_end(void *ctx, const char *name, struct fc_span tag)
         return FC_OK;
     }
     reader->depth--;
+    /* Pop the element's own text off the buffer, so that its parent's text continues there. */
     if (!reader->too_large && reader->text.len > reader->open[reader->depth].text_at) {
         size_t at = reader->open[reader->depth].text_at;
         const char *text =
