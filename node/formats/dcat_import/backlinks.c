@@ -12,13 +12,14 @@ enum {
     SEARCHED_STATEMENTS_MAX = 1000,
 };
 
+/* The bits of `fc_dcat_backlinks.flags`. */
 enum {
     MEMBER = 1,   /* an entry or a distribution */
     REFERRED = 2, /* the object of a statement */
     SHARED = 4,   /* the object of several statements, or of a shared node's statement */
 };
 
-static void mark_members(const struct fc_rdf *rdf, const uint8_t *kinds, uint8_t *flags)
+static void flag_terms(const struct fc_rdf *rdf, const uint8_t *kinds, uint8_t *flags)
 {
     size_t count;
     const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);
@@ -28,9 +29,12 @@ static void mark_members(const struct fc_rdf *rdf, const uint8_t *kinds, uint8_t
             flags[triples[i].s] |= MEMBER;
         if (triples[i].p == distribution)
             flags[triples[i].o] |= MEMBER;
+        /* The first reference to a term makes it REFERRED, the second SHARED. */
         flags[triples[i].o] |= flags[triples[i].o] & REFERRED ? SHARED : REFERRED;
     }
-    for (size_t i = 0; i < count; i++) /* what a shared node refers to is shared too */
+    /* What a shared node refers to is shared too, unless that node is an entry or a
+     * distribution. */
+    for (size_t i = 0; i < count; i++)
         if ((flags[triples[i].s] & (SHARED | MEMBER)) == SHARED)
             flags[triples[i].o] |= SHARED;
 }
@@ -79,13 +83,15 @@ enum fc_err fc_dcat_backlinks_find(const struct fc_rdf *rdf, const uint8_t *kind
     *links = (struct fc_dcat_backlinks){.flags = calloc((size_t)fc_rdf_term_count(rdf) + 1, 1)};
     if (!links->flags)
         return FC_E_NOMEM;
-    mark_members(rdf, kinds, links->flags);
+    flag_terms(rdf, kinds, links->flags);
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < count && err == FC_OK; i += run) {
         run = 1;
         while (i + run < count && triples[i + run].s == triples[i].s &&
                triples[i + run].p == triples[i].p)
             run++;
+        /* Only shared nodes have back links, and not entries, distributions, catalogues or
+         * records. */
         if ((links->flags[triples[i].s] & (SHARED | MEMBER)) == SHARED &&
             !(kinds[triples[i].s] & (FC_DCAT_IS_CATALOGUE | FC_DCAT_IS_RECORD)))
             err = find_in_list(links, rdf, &triples[i], run);
@@ -123,6 +129,7 @@ const struct fc_rdf_triple *fc_dcat_backlink_to(const struct fc_dcat_backlinks *
 {
     if (!(links->flags[node] & MEMBER))
         return NULL;
+    /* Binary search: a run's objects are sorted as terms, not by id. */
     const struct fc_rdf_term sought = fc_rdf_term(rdf, node);
     for (size_t low = 0, high = run.count; low < high;) {
         size_t middle = low + (high - low) / 2;

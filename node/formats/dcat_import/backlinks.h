@@ -18,9 +18,10 @@ struct fc_dcat_backlinks { /* all zero is empty; valid until the graph changes *
     uint8_t *flags; /* per term */
 };
 
-/* Finds the back links in a sorted graph. In a short list, these are the statements whose objects
- * refer to the node; a long list counts as a whole. `kinds` comes from fc_dcat_kinds. May return
- * FC_E_NOMEM. */
+/* Finds the back links in a sorted graph. A list is all values of one property of a shared node. In
+ * a short list, each entry or distribution that refers back to the node is a run of one. A long
+ * list that has any entry or distribution is a single run, without that check. `kinds` comes from
+ * fc_dcat_kinds. May return FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_dcat_backlinks_find(const struct fc_rdf *rdf, const uint8_t *kinds,
                                                struct fc_dcat_backlinks *links);
 void fc_dcat_backlinks_finish(struct fc_dcat_backlinks *links);

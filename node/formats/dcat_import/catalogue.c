@@ -54,6 +54,7 @@ enum fc_err fc_catalogue_close(struct fc_catalogue *catalogue)
 
 bool fc_catalogue_lacks_context(const struct fc_catalogue *catalogue)
 {
+    /* The diagnostics keep a few examples of each kind; test whether there is a first one. */
     return catalogue->odds.kept[FC_RDF_DIAGNOSTIC_CONTEXT][0].count > 0;
 }
 

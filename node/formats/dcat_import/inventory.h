@@ -1,6 +1,10 @@
-/* Inventory: what a source says about its records, apart from their content. A harvester fills it
- * in while it reads pages or settles, and the deletion rule (node/ingest/harvest/deletion_rule.h)
- * uses it as evidence. Every call is optional and may be repeated. An import ignores it. */
+/* Inventory: what a source says about its records, apart from their content. An entry that is
+ * missing from a harvest may have been deleted at the source, or merely missed. The deletion rule
+ * (node/ingest/harvest/deletion_rule.h) uses the inventory to tell which.
+ *
+ * A harvester fills it in during or after reading the pages. A complete harvest lists all records,
+ * and a harvest of changes only those changed since the last. Every call is optional and may be
+ * repeated. An import ignores the inventory. */
 #ifndef FC_NODE_FORMATS_DCAT_IMPORT_INVENTORY_H
 #define FC_NODE_FORMATS_DCAT_IMPORT_INVENTORY_H
 
@@ -44,7 +48,7 @@ void fc_inventory_report_size(struct fc_inventory *inventory, uint64_t size);
 void fc_inventory_record(struct fc_inventory *inventory, const char *id, const char *key);
 
 /* An explicit deletion, by the record's identifier or the entry's key. It counts towards the total.
- * An entry that is in the catalogue nevertheless stays. */
+ * If the harvested catalogue also contains the entry, the entry stays. */
 void fc_inventory_report_deletion(struct fc_inventory *inventory, const char *id);
 
 /* A time by the server's clock: that of a response, or of a record's last change. The next harvest

@@ -37,8 +37,10 @@ static const char *text_of(const struct fc_rdf *rdf, fc_rdf_id id)
     return (const char *)fc_rdf_term(rdf, id).text.data;
 }
 
-/* A page is present if the graph describes it. Some portals write its URL as a literal. The
- * collection, which appears on every page, may have the same URL as the first page. */
+/* Whether the graph contains a linked page, that is, has statements about it. Some portals write
+ * its URL as a literal. The collection is described on every page and may have the first page's
+ * URL, so where Hydra's views are used, the node must be a view. That does not apply to a `tree`
+ * link. */
 static bool is_page_present(const struct page_scan *scan, fc_rdf_id page, bool tree)
 {
     size_t count;
@@ -65,6 +67,7 @@ static uint64_t page_number(const char *address)
     return 0;
 }
 
+/* Records a statement whose property is `links[link]`. Its subject is a page that we have. */
 static void record_link(struct page_scan *scan, const struct fc_rdf_triple *triple, size_t link,
                         struct fc_dcat_pages *pages)
 {
@@ -142,10 +145,13 @@ void fc_dcat_pages_read(const struct fc_rdf *rdf, struct fc_dcat_pages *pages)
     scan.has_views = fc_rdf_find_iri(rdf, FC_HYDRA "PartialCollectionView") != FC_RDF_NONE;
     for (size_t i = 0; i < count; i++)
         scan_triple(&scan, &triples[i], pages, &per_page);
+    /* Go backwards, so that the most reliable link to a missing page wins. */
     for (size_t i = LINK_COUNT; i-- > 0;)
         if (scan.missing[i] != FC_RDF_NONE)
             pages->next = text_of(rdf, scan.missing[i]);
 
+    /* With links, the file is partial if one leads to a missing page, unless there is only one page
+     * or the announced total is reached. Without links, only the total tells. */
     bool is_only_page = !scan.has_neighbours && scan.last_url && scan.first_url &&
                         strcmp(scan.last_url, scan.first_url) == 0;
     bool linked = scan.has_neighbours || scan.last_url || scan.first_url;
@@ -155,6 +161,7 @@ void fc_dcat_pages_read(const struct fc_rdf *rdf, struct fc_dcat_pages *pages)
     else
         pages->part = pages->total > pages->entries;
 
+    /* Work out "page N of M". N stays unknown for several pages, or if it exceeds M. */
     pages->pages = scan.last_url ? page_number(scan.last_url) : 0;
     if (pages->pages == 0 && per_page > 0)
         pages->pages = (pages->total + per_page - 1) / per_page;

@@ -1,5 +1,5 @@
-/* Word lists for the parts of a dataset. They are added to the dataset's entry so that searches
- * find it by the text of its parts. */
+/* Word lists for the parts into which a large dataset is split (parts.h). They are added to the
+ * dataset's entry so that searches find it by the text of its parts. */
 #ifndef FC_NODE_FORMATS_DCAT_IMPORT_PART_WORDS_H
 #define FC_NODE_FORMATS_DCAT_IMPORT_PART_WORDS_H
 
