@@ -1,6 +1,10 @@
 /* Terms used here: an item is a statement of the entry that may move into a part, with the nodes
  * that it reaches. The main document is the one that keeps the entry's key. `cut` is the subgraph
- * extractor (subgraph.h) that copies statements into a document. */
+ * extractor (subgraph.h): fc_dcat_cut_statement copies an item into the graph `cut->to`, and
+ * fc_dcat_cut_next ends that document. The fc_dcat_say_* functions add one statement to a graph.
+ *
+ * emit_all sorts the items by hash, puts the first ones into the main document, divides the rest
+ * among parts, and emits the main document last. Throughout, FC_E_BOUND means "too large". */
 #include "node/formats/dcat_import/parts.h"
 
 #include <stdlib.h>
@@ -112,7 +116,7 @@ static enum fc_err add_items(struct partitioner *state, const struct fc_rdf_trip
     for (size_t i = 0; i < run && err == FC_OK; i++) {
         if (!fc_list_room_of(state->items, state->count))
             return FC_E_NOMEM;
-        cut->to = NULL;
+        cut->to = NULL; /* only measure the item */
         err = fc_dcat_cut_statement(cut, &triples[i]);
         if (err == FC_E_BOUND) { /* reported when it is written */
             cut->bytes = FC_CONTENT_BYTES_MAX;
@@ -224,6 +228,7 @@ static enum fc_err begin_main(struct partitioner *state, const struct item *item
         err = FC_E_BOUND;
     if (err != FC_OK)
         return err;
+    /* Mark the main document's words as known, so that the parts' word lists omit them. */
     return fc_part_words_collect(&state->words, state->main_graph, NULL, NULL);
 }
 
@@ -258,7 +263,7 @@ static enum fc_err emit_main(struct partitioner *state)
 
 /* -- parts ------------------------------------------------------------------------------------- */
 
-/* Adds the description shown by nodes that do not support parts. */
+/* Gives a part a class and a title, for fedcat versions that show it as an ordinary entry. */
 static enum fc_err describe_part(struct partitioner *state, struct fc_rdf *part, const char *key)
 {
     char title[256];
@@ -271,7 +276,8 @@ static enum fc_err describe_part(struct partitioner *state, struct fc_rdf *part,
     return fc_dcat_say_text(part, key, FC_DCT "title", fc_span_str(title), NULL, "en");
 }
 
-/* The entry must not appear openly licensed if a file in one of its parts is not. */
+/* The entry must not appear openly licensed if a file in one of its parts is not. So the part's
+ * first closed or unknown licence is also stated in the main document. */
 static enum fc_err add_closed_license(struct partitioner *state, const struct fc_rdf *part,
                                       const char *key)
 {
@@ -350,6 +356,8 @@ static enum fc_err emit_range(struct partitioner *state, size_t from, size_t to,
     if (from == to)
         return FC_OK;
 
+    /* A part's key needs at least one bit. The size is only an estimate, so a part that turns out
+     * too large is divided as well. */
     if (depth > 0 && (bytes <= scaled(state->split, PART_BYTES) || indivisible)) {
         char *key = fc_part_key(state->iri, state->items[from].sort_hash, depth);
         enum fc_err err = key ? write_part(state, &state->items[from], to - from, key) : FC_E_NOMEM;
@@ -362,6 +370,7 @@ static enum fc_err emit_range(struct partitioner *state, size_t from, size_t to,
             return err;
     }
 
+    /* Find the first item whose next bit is 1. */
     while (middle < to && !(state->items[middle].sort_hash >> (63 - depth) & 1))
         middle++;
     enum fc_err err = emit_range(state, from, middle, depth + 1);
@@ -390,10 +399,12 @@ static size_t count_main_items(const struct partitioner *state)
     if (count <= MAIN_ITEMS_MAX && bytes <= bytes_max)
         return count;
 
+    /* The loop ended on the first item that does not fit, and `sort_hash` is that item's. */
     while (count > 0 &&
            leading_zeros(state->items[count - 1].sort_hash) <= leading_zeros(sort_hash))
         count--;
-    /* Connectors see only the entry, and leave out a dataset that has no file. */
+    /* Keep at least one item: dataspace connectors see only the main document, and leave out a
+     * dataset that has no file. */
     if (count == 0 && state->items[0].bytes <= bytes_max)
         return 1;
     return count;
@@ -411,6 +422,7 @@ static enum fc_err emit_all(struct partitioner *state)
     size_t main_count = count_main_items(state);
     if (err == FC_OK)
         err = begin_main(state, state->items, main_count);
+    /* If it is too large, try again with every item in a part. */
     if (err == FC_E_BOUND && main_count > 0) {
         fc_rdf_destroy(state->main_graph);
         state->main_graph = NULL;

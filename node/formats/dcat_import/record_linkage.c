@@ -1,3 +1,7 @@
+/* Each entry is reduced to a hash per trait, such as its title or its files. A rule names a set of
+ * traits, and pairs an old and a new entry that agree in all of them. The rules run from the most
+ * to the least convincing, and a pair is never undone. For example, a dataset whose description was
+ * edited no longer matches by content, but still does by title and files. */
 #include "node/formats/dcat_import/record_linkage.h"
 
 #include <stdlib.h>
@@ -67,8 +71,8 @@ struct fc_dcat_traits fc_dcat_traits_of(const struct fc_rdf *rdf, fc_rdf_id entr
 
 #define HAS(trait) (1u << FC_TRAIT_##trait)
 
-/* How much it means that two entries agree in a rule's traits, and so what else a pair must
- * satisfy. */
+/* How convincing it is that two entries agree in a rule's traits, and so what else a pair must
+ * satisfy. Later values are weaker: `>= FAIR` means fair or worse. */
 enum evidence {
     IDENTICAL, /* any two will do */
     STRONG,    /* no other unpaired entry may have these traits */
@@ -128,7 +132,8 @@ static int by_signature(const void *a, const void *b)
     return (x->index > y->index) - (x->index < y->index);
 }
 
-/* Lists the entries that have all of the rule's traits. */
+/* Lists the entries that have all of the rule's traits, sorted by signature. From FAIR on, paired
+ * entries are listed too, so that they count against uniqueness. */
 static void list_candidates(struct side *side, const struct rule *rule)
 {
     side->count = 0;

@@ -13,8 +13,10 @@ enum fc_dcat_trait {
     FC_TRAIT_DESCRIPTION,
     FC_TRAIT_PUBLISHER,
     FC_TRAIT_PAGE,
-    FC_TRAIT_FILES,      /* all download, access and endpoint URLs, */
-    FC_TRAIT_FIRST_FILE, /* and two of them, one of which likely survives a change to the list */
+    FC_TRAIT_FILES, /* all download, access and endpoint URLs */
+    /* The URLs with the lowest and the highest hash. One of them likely survives a change to the
+     * list. */
+    FC_TRAIT_FIRST_FILE,
     FC_TRAIT_LAST_FILE,
     FC_TRAITS,
 };

@@ -57,7 +57,8 @@ static struct statement_counts count_statements(const struct fc_rdf *rdf)
     return counts;
 }
 
-/* Splitting only selects statements. It repeats a blank node that several parts share. */
+/* Whether no statement was lost. Splitting invents none, so comparing counts is enough. The total
+ * may grow, because a blank node that several parts share is repeated in each. */
 static bool keeps_statements(const struct fc_rdf *original, const struct fc_rdf *result)
 {
     const struct statement_counts before = count_statements(original);

@@ -46,7 +46,8 @@ static bool links_back(const struct subcatalogue_search *search, const struct fc
     return false;
 }
 
-/* Whether this is a sub-catalogue with more statements than its list of resources. */
+/* Whether the statement's object is a sub-catalogue: a catalogue with an IRI and a title, which
+ * another catalogue lists without being listed by it. */
 static bool lists_subcatalogue(const struct subcatalogue_search *search,
                                const struct fc_rdf_triple *triple)
 {
@@ -72,7 +73,9 @@ static bool is_kept(void *ctx, const struct fc_rdf_triple *triple)
     return !record && !is_moved(search, triple);
 }
 
-/* Replaces the lists with dcat:inCatalog statements. */
+/* Adds dcat:inCatalog from each moved resource to its sub-catalogue, and from each sub-catalogue to
+ * its parent unless it has one. The statements are fetched anew each time, as adding may move
+ * them. */
 static enum fc_err add_in_catalog(struct subcatalogue_search *search)
 {
     size_t count, current_count;

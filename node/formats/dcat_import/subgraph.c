@@ -42,8 +42,8 @@ void fc_dcat_cut_finish(struct fc_dcat_cut *cut)
     free(cut->held);
 }
 
-/* Nodes at which extraction stops: an entry with an IRI gets its own document, and a catalogue that
- * lists entries is not part of any of them. */
+/* Whether extraction stops at this node. It does at an entry, catalogue or record with an IRI. It
+ * stops at a blank node only if that is a frame, that is, a catalogue that lists something. */
 static bool is_border(const struct fc_dcat_cut *cut, fc_rdf_id id)
 {
     enum { NAMED = FC_DCAT_IS_ENTRY | FC_DCAT_IS_CATALOGUE | FC_DCAT_IS_RECORD };
@@ -70,6 +70,8 @@ static enum fc_err enqueue(struct fc_dcat_cut *cut, fc_rdf_id node, unsigned ste
     return FC_OK;
 }
 
+/* Queues a statement's object to be described too, unless it is a class or a border. `steps` counts
+ * the nodes with an IRI on the way here; blank nodes are free. */
 static enum fc_err enqueue_object(struct fc_dcat_cut *cut, const struct fc_rdf_triple *triple,
                                   unsigned steps, bool stop_at_iris)
 {
@@ -90,6 +92,8 @@ static bool is_record_link(const struct fc_dcat_cut *cut, const struct fc_rdf_tr
            fc_rdf_object(cut->from, triple->o, FC_FOAF "primaryTopic") == triple->s;
 }
 
+/* Copies a statement and queues its object. Links to the entry's catalogue record, to a blank
+ * catalogue and to the parts of an earlier split (parts.h) are dropped. */
 static enum fc_err copy_statement(struct fc_dcat_cut *cut, const struct fc_rdf_triple *triple,
                                   unsigned steps, bool stop_at_iris)
 {
@@ -168,6 +172,7 @@ enum fc_err fc_dcat_cut_statement(struct fc_dcat_cut *cut, const struct fc_rdf_t
 
 void fc_dcat_cut_next(struct fc_dcat_cut *cut)
 {
+    /* Whole bytes can be cleared, since every set bit belongs to a queued node. */
     for (size_t i = 0; i < cut->count; i++)
         cut->seen[cut->queue[i].node / 8] = 0;
     cut->count = cut->done = 0;

@@ -1,6 +1,7 @@
-/* Subgraph extraction: builds one document from a catalogue's graph. It contains the given
- * statements plus the descriptions of the blank nodes they reach and of nodes with an IRI within
- * two steps, except other entries, catalogues and catalogue records, and the back links to other
+/* Subgraph extraction: builds one document from a catalogue's graph. Starting from the given
+ * statements, it copies the descriptions of the nodes that they reach. Blank nodes are followed to
+ * any depth, and nodes with an IRI for two steps, such as dataset -> distribution -> licence. Other
+ * entries, catalogues and catalogue records are left out, as are back links (backlinks.h) to other
  * entries. */
 #ifndef FC_NODE_FORMATS_DCAT_IMPORT_SUBGRAPH_H
 #define FC_NODE_FORMATS_DCAT_IMPORT_SUBGRAPH_H

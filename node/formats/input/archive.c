@@ -93,7 +93,7 @@ static enum fc_err report_archive_error(struct unpacker *unpacker, struct archiv
     const char *reason = archive_error_string(archive);
     if (!reason)
         reason = "no data";
-    /* The second call crashes if no format was recognised. */
+    /* archive_read_has_encrypted_entries crashes if no format was recognised. */
     if (archive_format(archive) != 0 && archive_read_has_encrypted_entries(archive) > 0)
         fc_rdf_say(unpacker->error, 0, 0,
                    "the archive is encrypted: unpack it with its password and import the result");
