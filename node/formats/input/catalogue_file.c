@@ -66,6 +66,8 @@ static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_conve
     return err;
 }
 
+/* Reads a file that no converter claims; `text` is its decoded content. The fc_cause_* functions
+ * (diagnostics.h) recognise what else it may be, and put that into `error`. */
 static enum fc_err read_rdf(struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
                             struct fc_span text, const struct fc_file_format *format,
                             struct fc_error *error)
@@ -80,6 +82,7 @@ static enum fc_err read_rdf(struct fc_catalogue *catalogue, const struct fc_cata
     }
     enum fc_err err =
         fc_catalogue_add(catalogue, file->name, syntax, file->bytes, file->base, error);
+    /* If the syntax is unknown (FC_E_ARG) or fails on the first line, it may not be RDF at all. */
     bool at_start = err == FC_E_ARG || (err == FC_E_FORMAT && error->line <= 1);
     if (at_start && fc_cause_unparsed(text, error))
         return FC_E_FORMAT;
@@ -129,6 +132,7 @@ static void report_unread(struct archive_import *import, const char *name,
         fc_rdf_format(line, sizeof line, "line %u: ", error->line);
     fc_rdf_format(reason, sizeof reason, "%s%s", line,
                   error->text[0] ? error->text : "unknown format");
+    /* Remember one problem in case no member is readable: the first error, else the first skip. */
     if (!import->first_problem.text[0] || (is_error && !import->first_is_error)) {
         fc_error_set(&import->first_problem, FC_E_FORMAT,
                      "none of its files is a readable catalogue. %.40s: %s", member, reason);
@@ -153,8 +157,10 @@ static bool member_is_hidden(const char *name)
     return (slash && slash[1] == '.') || strstr(name, "/__MACOSX/");
 }
 
-/* Whether a decoded file that no converter recognises is meant to be RDF, or is what is left of a
- * record. A README, a picture or a data file is neither. */
+/* Whether a decoded file that no converter recognises was meant to be a catalogue, so that failing
+ * to read it is an error. A README, a picture or a data file was not. Without a suffix, it must
+ * look like DCAT. XML and JSON count if they may be RDF, or are the error page of a failed
+ * download. Any other suffix must be that of an RDF syntax. */
 static bool member_is_catalogue(const char *name, struct fc_span text)
 {
     struct fc_error unused;

@@ -1,3 +1,5 @@
+/* The checks are heuristics on the raw text. They write their explanation with fc_rdf_say, which
+ * keeps the first message that an error is given; its two zeros mean no line and column. */
 #include "node/formats/input/diagnostics.h"
 
 #include <stdlib.h>
@@ -119,6 +121,7 @@ static bool is_xml_error(struct fc_span head)
            (fc_ascii_eq(root, "OAI-PMH") && fc_span_contains(head, "<error "));
 }
 
+/* Whether it is a short JSON object with a member typical of errors, and no "description". */
 static bool is_json_error(struct fc_span text)
 {
     static const char *const keys[] = {"\"error", "\"message\"", "\"detail\""};
@@ -162,6 +165,7 @@ static bool explain_other_xml(struct fc_span head, struct fc_error *error)
         return true;
     }
 
+    /* Turtle has angle brackets too, but ends its statements with "> .". */
     bool xml = fc_ascii_begins(head, "<?xml") ||
                (fc_span_contains(head, "</") && !fc_span_contains(head, "> ."));
     bool rdf = fc_span_contains(head, "rdf-syntax-ns") || fc_span_contains(head, "rdf:") ||
@@ -190,6 +194,7 @@ static bool explain_other_json(struct fc_span text, struct fc_error *error)
     struct fc_span first = fc_ascii_begins(text, "[") ? skip_space(fc_span_from(text, 1)) : text;
     if (!fc_ascii_begins(first, "{") || !fc_ascii_begins(skip_space(fc_span_from(first, 1)), "\""))
         return false;
+    /* A keyword starts with "@", which may be written as an escape. */
     if (fc_span_contains(text, "\"@") || fc_span_contains(text, "\\u0040") ||
         fc_span_contains(text, "ns/dcat#"))
         return false;

@@ -77,7 +77,8 @@ static bool has_rdf_extension(const char *path)
     return fc_rdf_guess(path, fc_span("", 0)) || (dot && strcasecmp(dot, ".owl") == 0);
 }
 
-/* A file that cannot be read, or is too large, is no candidate. */
+/* Reads a candidate: a file that is loaded only if it turns out to provide an import. One that
+ * cannot be read, or is too large, is ignored. */
 static enum fc_err add_candidate(struct fc_shape_paths *out, const char *path, size_t *bytes_left)
 {
     struct stat status;

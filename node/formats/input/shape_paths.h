@@ -27,8 +27,8 @@ struct fc_shape_paths {          /* all zero is empty */
     struct fc_arena memory;
 };
 
-/* Always finish `out`. After an error, `loaded.failed` names the file, and `loaded.fault` says why
- * unless it is one of fc_file_read's errors. Returns FC_E_ARG if a mapping has no "=". */
+/* Always finish `out`. After an error, `loaded.failed_file` names the file, and `loaded.error` says
+ * why unless it is one of fc_file_read's errors. Returns FC_E_ARG if a mapping has no "=". */
 FC_MUST_USE enum fc_err fc_shape_paths_load(const struct fc_shape_request *request,
                                             struct fc_shape_paths *out);
 void fc_shape_paths_finish(struct fc_shape_paths *paths);

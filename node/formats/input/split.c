@@ -58,6 +58,7 @@ static struct fc_span unquoted(struct fc_span document)
     return fc_jwt_split(inside, &jwt) ? inside : document;
 }
 
+/* Passes a document on, with the position of `begins`, or with line 0 if it is the whole text. */
 static enum fc_err emit_document(struct splitter *splitter, const uint8_t *begins,
                                  struct fc_span document)
 {
@@ -187,6 +188,8 @@ static enum fc_err join_nodes(struct graph *graph, struct fc_buf *out)
     return fc_buf_check(out);
 }
 
+/* Emits the subject and all nodes that it reaches as one document. `found` is also the queue of
+ * this breadth-first search. */
 static enum fc_err emit_subject(struct graph *graph, struct node *subject, struct fc_span array,
                                 struct splitter *splitter)
 {

@@ -1,7 +1,11 @@
-/* After the common fields (plaintext.h), a group's plaintext has two: the group's keys, and the
+/* A group is the set of members who may read some of a provider's restricted offers. Its entry is a
+ * JWE with one recipient per reader. A `place` is the feed and key under which an entry is
+ * published.
+ *
+ * After the common fields (plaintext.h), a group's plaintext has two: the group's keys, and the
  * provider's part. That part holds the name, the naming secret and the members, and is encrypted
- * again under a key that only the provider can derive. Everything is padded to a number of slots,
- * which hides the exact number of members and keys. */
+ * again under a key that only the provider can derive. The lists of keys, members and recipients
+ * are padded to a rounded length, their number of slots, which hides their exact lengths. */
 #include "node/formats/restricted/group.h"
 
 #include <stdlib.h>
@@ -43,8 +47,9 @@ static struct fc_span keys_of(const struct fc_restricted_group *group)
     return fc_span(group->keys, group->key_count * KEY_BYTES);
 }
 
-/* The provider's part is: salt, tag, ciphertext. Its key is used once, so the IV is zero. It covers
- * the place and the group's keys, so nobody else can combine the part with keys of their own. */
+/* Derives the key of the provider's part, which is stored as salt, tag, ciphertext. The salt makes
+ * each key single-use, so the IV is zero. The place and the group's keys go into the derivation, so
+ * nobody else can combine the part with keys of their own. */
 static void derive_part_key(const struct fc_box_key *provider, const uint8_t salt[SALT_BYTES],
                             const struct fc_restricted_place *place, struct fc_span keys,
                             struct fc_jwa_key *key)
@@ -141,6 +146,7 @@ static enum fc_err read_provider_part(struct fc_span part, const struct fc_restr
         err = read_provider_fields(fc_buf_span(&plain), group);
     fc_wipe(&key, sizeof key);
     fc_jwe_plain_finish(&plain);
+    /* A wrong tag is what any reader but the provider gets. */
     return err == FC_E_SIGNATURE ? FC_E_DENIED : err;
 }
 
@@ -182,7 +188,8 @@ static enum fc_err read_plaintext(struct fc_span plain, const struct fc_restrict
     return FC_OK;
 }
 
-/* Whether this member needs no recipient besides the one that the provider always has. */
+/* Whether this member is the provider, who always has a recipient. It is recognised by its reading
+ * key, or by its participant id if it is listed without a key. */
 static bool is_provider(const struct sealing *sealing, const struct fc_restricted_member *member)
 {
     return fc_key_is_zero(&member->reading_key)
@@ -286,6 +293,7 @@ static enum fc_err open_group(struct fc_span document, const struct fc_restricte
     struct fc_span part = {0};
     *group = (struct fc_restricted_group){0};
     enum fc_err err = fc_plaintext_parse_jwe(document, place, FC_RESTRICTED_GROUP, &jwe);
+    /* Agree on the key-encryption key (`kek`) with the sender's ephemeral public key (`epk`). */
     if (err == FC_OK && fc_jwe_agree(reader, &jwe.epk, &kek) != FC_OK)
         err = FC_E_FORMAT;
     if (err == FC_OK)
