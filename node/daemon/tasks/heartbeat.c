@@ -16,6 +16,8 @@ void fc_heartbeats_finish(struct fc_heartbeats *heartbeats)
     fc_feed_owners_finish(&heartbeats->owners);
 }
 
+/* A write without operations is a heartbeat. `err` is the store's result, and `code` the request's.
+ * FC_E_COUNTER means that the key's record of what it has signed disagrees with the feed. */
 static enum fc_err sign_heartbeat(const struct fc_heartbeats *heartbeats,
                                   const struct fc_hash *participant, const char *name,
                                   uint64_t now_ms)
@@ -29,9 +31,10 @@ static enum fc_err sign_heartbeat(const struct fc_heartbeats *heartbeats,
     return err;
 }
 
-/* Whether peers may lack part of the feed until it has a new head. They lack all of it if nothing
- * was signed in the certificate's incarnation yet. They may lack the last head if that names a
- * renewal that a rotation did not carry over, which nodes of the first release reject. */
+/* Whether peers may lack part of the feed until it has a new head. There are two cases. If nothing
+ * has been signed since the feed key was replaced, they lack all of it. Or the last head names a
+ * renewed certificate that stopped counting when the charter changed, while `certificate` still
+ * counts: nodes of the first release reject such a head. */
 static bool is_outdated(const struct fc_ledger *ledger, const struct fc_held *certificate,
                         const struct fc_feed *feed)
 {
@@ -50,7 +53,7 @@ static bool is_due(struct fc_replica *replica, const struct fc_participant *owne
         return false;
     enum fc_err err = fc_replica_feed_kept(replica, &owner->id, &feed);
     if (err != FC_OK)
-        return err == FC_E_MISSING;
+        return err == FC_E_MISSING; /* a feed without any head gets its first */
     return is_outdated(fc_replica_ledger(replica), owner->certificate, &feed) ||
            now_ms >= feed.time_ms + heartbeat_ms;
 }
@@ -64,6 +67,7 @@ static enum fc_err check_key(struct fc_heartbeats *heartbeats, const char *name,
     struct fc_keyfile key;
     if (fc_home_key_read(heartbeats->service->home, "feed", name, &key) != FC_OK || key.sealed)
         return FC_OK;
+    /* `skip` steps through the key's owners, and FC_E_MISSING follows the last. */
     for (size_t skip = 0;; skip++) {
         enum fc_err err = fc_feed_owners_find(&heartbeats->owners, fc_replica_ledger(replica),
                                               &key.public_key, skip, &owner);

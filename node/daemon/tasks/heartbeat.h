@@ -1,5 +1,7 @@
-/* Heartbeats for the feeds whose keys are in this node's home without a passphrase. A node may host
- * thousands, so each run checks a few keys and the next run continues from there. */
+/* A heartbeat is a delta without changes, which shows that a silent feed is still alive. This
+ * module signs them for the feeds whose keys are in this node's home without a passphrase. A node
+ * may host thousands, so each run checks a few keys and the next run continues from there. A round
+ * is one pass over all keys. */
 #ifndef FC_NODE_DAEMON_TASKS_HEARTBEAT_H
 #define FC_NODE_DAEMON_TASKS_HEARTBEAT_H
 

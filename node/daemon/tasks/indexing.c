@@ -7,18 +7,19 @@
 #include "store/search/read/joint_search.h"
 
 enum {
-    PAUSE_US = 2 * 1000,
-    QUIET_US = 300 * 1000, /* without arrivals */
-    SORT_POLL_US = 1000,
+    PAUSE_US = 2 * 1000,   /* between two batches */
+    QUIET_US = 300 * 1000, /* the node is quiet after this long without a new record */
+    SORT_POLL_US = 1000,   /* between checks whether the rebuild's background thread is done */
     LOG_INTERVAL_US = 10 * 1000 * 1000,
-    WAIT_US = 500 * 1000,
+    WAIT_US = 500 * 1000, /* between checks whether a long reader is done */
 };
 
-/* The work before a batch's commit; publishers wait for both. Longer batches save commits, so they
- * are used while searches wait for the index, and while nobody writes. */
-static uint64_t batch_us(bool searches_wait, bool quiet)
+/* Returns how long a batch may work before it commits. Longer batches need fewer commits and finish
+ * the rebuild sooner, but publishers have to wait for each batch and its commit. So batches are
+ * longer when the rebuild is urgent (offline), and when nobody is writing (quiet). */
+static uint64_t batch_budget_us(bool is_offline, bool quiet)
 {
-    if (searches_wait)
+    if (is_offline)
         return quiet ? 150 * 1000 : 30 * 1000;
     return quiet ? 24 * 1000 : 12 * 1000;
 }
@@ -28,7 +29,9 @@ static bool is_searchable(const struct fc_indexing *indexing)
     return fc_replica_index_state(indexing->replica) == FC_INDEX_READY;
 }
 
-static bool is_building(const struct fc_indexing *indexing)
+/* Whether a rebuild of either kind has yet to complete its index. This is false in the last phase
+ * of an online rebuild, which only deletes the old index. */
+static bool is_filling_index(const struct fc_indexing *indexing)
 {
     return !is_searchable(indexing) ||
            fc_replica_index_renewal(indexing->replica) == FC_RENEWAL_FILLING;
@@ -36,6 +39,7 @@ static bool is_building(const struct fc_indexing *indexing)
 
 uint64_t fc_indexing_due_us(const struct fc_indexing *indexing)
 {
+    /* There is nothing to do if the index is usable and no online rebuild is under way. */
     return is_searchable(indexing) && fc_replica_index_renewal(indexing->replica) == FC_RENEWAL_NONE
                ? UINT64_MAX
                : indexing->next_us;
@@ -51,16 +55,17 @@ static void log_progress(struct fc_indexing *indexing, uint64_t now_us, const ch
     }
 }
 
-/* Logs once per rebuild, and again if searches start to wait for it. */
+/* Logs the start of a rebuild once, and again if an online rebuild becomes an offline one. */
 static void log_start(struct fc_indexing *indexing, uint64_t now_us)
 {
-    if (!is_building(indexing))
+    if (!is_filling_index(indexing))
         return;
     const bool searches_wait = !is_searchable(indexing);
     if (indexing->logged_us > 0 && indexing->searches_wait == searches_wait)
         return;
     indexing->searches_wait = searches_wait;
 
+    /* FC_INDEX_STALE means that the offline rebuild has not begun. Otherwise it was interrupted. */
     const char *prefix;
     if (!searches_wait)
         prefix = "building a new search index while the old one serves searches; ";
@@ -73,7 +78,7 @@ static void log_start(struct fc_indexing *indexing, uint64_t now_us)
 
 static void log_after_batch(struct fc_indexing *indexing, uint64_t now_us)
 {
-    if (indexing->logged_us > 0 && !is_building(indexing)) {
+    if (indexing->logged_us > 0 && !is_filling_index(indexing)) {
         log_progress(indexing, now_us,
                      indexing->searches_wait ? "searches are available again; "
                                              : "switched to the new index; ");
@@ -89,6 +94,7 @@ static bool has_time(void *ctx)
     return fc_clock_mono_us() < *until_us;
 }
 
+/* Records whether anything has arrived, and returns true if nothing has for QUIET_US. */
 static bool is_quiet(struct fc_indexing *indexing, uint64_t now_us)
 {
     uint64_t arrivals = fc_replica_arrival_mark(indexing->replica).index;
@@ -101,28 +107,39 @@ static bool is_quiet(struct fc_indexing *indexing, uint64_t now_us)
 
 enum fc_err fc_indexing_run(struct fc_indexing *indexing, uint64_t now_us, bool long_reader)
 {
-    /* Every change takes a document number, and searches fail once they have run out. */
+    /* If no rebuild is under way, check whether to start one. The index gives each new version of
+     * an entry the next document number, and searches fail when the numbers reach
+     * FC_PART_PUBLIC_DOCS. A rebuild numbers from 0 again, so start an online one in good time,
+     * when half of the numbers are used up. Later calls run its batches. */
     if (fc_indexing_due_us(indexing) == UINT64_MAX &&
         fc_replica_index_has_numbered(indexing->replica, FC_PART_PUBLIC_DOCS / 2))
         return fc_replica_index_renew(indexing->replica);
+
+    /* Run no batch if there is no rebuild, or the pause after the last batch is not over. */
     if (now_us < fc_indexing_due_us(indexing))
         return FC_OK;
     if (long_reader) {
         indexing->next_us = now_us + WAIT_US;
         return FC_OK;
     }
+
+    /* Work that cannot be divided into batches, such as a sort, runs on a background thread. The
+     * rebuild cannot continue until that is done. */
     if (fc_replica_index_build_waits(indexing->replica)) {
         indexing->next_us = now_us + SORT_POLL_US;
         return FC_OK;
     }
 
     log_start(indexing, now_us);
-    uint64_t until_us = now_us + batch_us(!is_searchable(indexing), is_quiet(indexing, now_us));
+    uint64_t until_us =
+        now_us + batch_budget_us(!is_searchable(indexing), is_quiet(indexing, now_us));
     enum fc_err err = fc_replica_index_build_while(indexing->replica, has_time, &until_us);
     uint64_t end_us = fc_clock_mono_us();
     if (err != FC_OK)
         return err;
-    /* Pause, because a command sends several requests in a row. */
+    /* Leave a gap, so that a command that sends several requests in a row does not have to wait for
+     * a batch before each of them. */
+
     indexing->next_us = end_us + PAUSE_US;
     log_after_batch(indexing, end_us);
     return FC_OK;

@@ -1,5 +1,7 @@
-/* Publishes a status list that revokes something and that no feed carries any more, so that its
- * carrier cannot hide a revocation from nodes that join later. */
+/* A status list is an issuer's signed list of the labels that it has revoked. It spreads as an
+ * entry in some member's feed, which is said to "carry" it. That member could hide a revocation
+ * from nodes that join later by deleting the entry. So if a list revokes something and no feed
+ * carries it any more, this node publishes its own copy, after waiting its turn (republish.h). */
 #ifndef FC_NODE_DAEMON_TASKS_LIST_REPUBLISH_H
 #define FC_NODE_DAEMON_TASKS_LIST_REPUBLISH_H
 

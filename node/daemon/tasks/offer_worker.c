@@ -13,10 +13,12 @@ enum {
     QUIET_PAUSE_US = 200 * 1000, /* the same while the changes concern no link or evidence */
     HEAD_START_US = 5 * 1000,    /* for a new change to reach peers, before a batch takes a core */
     WRITING_US = 1000 * 1000,    /* how long after an arrival more are expected */
-    RECHECK_US = 10 * 1000 * 1000, /* some changes, such as a pinned charter, leave no mark */
-    START_US = 500 * 1000,         /* for a node that has just started to catch up first */
+    /* between batches while `mark` stays the same: it misses some changes, such as pinning a
+     * charter */
+    RECHECK_US = 10 * 1000 * 1000,
+    START_US = 500 * 1000, /* for a node that has just started to catch up first */
     RETRY_US = 1000 * 1000,
-    SETTLE_US = 60 * 1000 * 1000,
+    SETTLE_US = 60 * 1000 * 1000, /* the longest that fc_offer_worker_settle waits for the thread */
 };
 
 struct fc_offer_worker {
@@ -24,7 +26,9 @@ struct fc_offer_worker {
     const struct fc_log *log;
     struct fc_batch_thread thread;
     struct fc_offer_batch batch; /* the thread's while it is busy */
-    struct fc_offer_mark mark;   /* the store's state when the last batch began */
+    struct fc_offer_mark mark;   /* the store's change counters when the last batch began */
+    /* Whether the search index is ready, which batches need, and whether there may be work to
+     * do. */
     bool has_index, has_changes;
     uint64_t next_us;              /* earliest time of the next batch */
     uint64_t recheck_us;           /* when to run one even without changes */
@@ -101,16 +105,19 @@ static void handle_failure(struct fc_offer_worker *worker, enum fc_err err, uint
                      fc_err_text(err));
 }
 
-/* Most offers have a link that leads nowhere. After a batch that found only such links, the worker
- * yields to writers, unless a command is waiting for it. */
+/* Returns how long to wait before the next batch. */
 static uint64_t pause_after_batch(const struct fc_offer_worker *worker, uint64_t now_us)
 {
     const struct fc_offer_batch *batch = &worker->batch;
+    /* Most offers have a link that leads nowhere, which makes work but changes nothing. After a
+     * batch of only such work, yield to active writers, unless fc_offer_worker_settle is
+     * waiting. */
     if (batch->changed_nothing && now_us < worker->arrival_us + WRITING_US &&
         worker->settled >= worker->awaited_batch)
         return QUIET_PAUSE_US;
-    if (!batch->settled)
+    if (!batch->settled) /* work is left over */
         return 0;
+    /* All is done. New changes are urgent only if the catalogue has any links or evidence. */
     return batch->has_dependencies ? PAUSE_US : QUIET_PAUSE_US;
 }
 
@@ -167,6 +174,7 @@ enum fc_err fc_offer_worker_settle(void *worker, uint64_t request)
 {
     struct fc_offer_worker *self = worker;
     const uint64_t now_us = fc_clock_mono_us();
+    /* For a new request, only a batch that begins from now on counts. Make one due at once. */
     if (request != self->request) {
         self->request = request;
         self->awaited_batch = self->batches_begun + 1;
@@ -176,8 +184,8 @@ enum fc_err fc_offer_worker_settle(void *worker, uint64_t request)
     if (self->settle_deadline_us == 0)
         self->settle_deadline_us = now_us + SETTLE_US;
 
-    const bool is_done = self->settled >= self->awaited_batch || !self->has_index;
-    if (!is_done && now_us < self->settle_deadline_us && self->failure == FC_OK)
+    const bool nothing_to_await = self->settled >= self->awaited_batch || !self->has_index;
+    if (!nothing_to_await && now_us < self->settle_deadline_us && self->failure == FC_OK)
         return FC_E_AGAIN;
     self->settle_deadline_us = 0;
     if (self->settled >= self->awaited_batch)

@@ -1,5 +1,6 @@
-/* Assembles and attests offers in the background (store/derived/offers): a thread computes one
- * batch at a time, and the event loop stores it. */
+/* Keeps what is derived for each offer up to date (store/derived/offers): the text that it takes
+ * from the entries that it links to, and its attestations, which rest on "evidence" such as labels
+ * and status lists. A thread computes one batch at a time, and the event loop stores it. */
 #ifndef FC_NODE_DAEMON_TASKS_OFFER_WORKER_H
 #define FC_NODE_DAEMON_TASKS_OFFER_WORKER_H
 
@@ -24,9 +25,11 @@ uint64_t fc_offer_worker_due_us(const struct fc_offer_worker *worker);
 /* Stores a finished batch and starts the next if one is due. A failure is logged and retried. */
 void fc_offer_worker_run(struct fc_offer_worker *worker, uint64_t now_us);
 
-/* FC_OK once all the work is done that was due when `request` was first passed; until then
- * FC_E_AGAIN. If others' changes keep it busy for a minute, the rest is done in this call, so that
- * nobody can put an erasure off. Store errors. `worker` is a struct fc_offer_worker. */
+/* Lets an erasure wait until offers hold no more copies of removed text (`drop_copies` in
+ * scrubbing.h). Poll it with the same `request` number. It returns FC_E_AGAIN until all the work is
+ * done that was due at the first such call, and then FC_OK. If others' changes keep the worker busy
+ * for a minute, the rest is done in this call, so that nobody can put an erasure off. It may also
+ * return a store error. `worker` is a struct fc_offer_worker. */
 FC_MUST_USE enum fc_err fc_offer_worker_settle(void *worker, uint64_t request);
 
 /* Returns a status list that no feed carries any more, or an empty span. It is valid until the next

@@ -14,13 +14,15 @@ static bool has_feeds(const struct fc_service *service)
     return fc_replica_digest(service->replica, &digest) == FC_OK && digest.feeds > 0;
 }
 
-/* A store that an earlier release has run with has feeds and this node's descriptor. */
-static bool is_new_store(const struct fc_service *service, bool has_run)
+/* Whether the store has never been in service, and so may lack the privacy rule. `has_state_file`
+ * says whether privacy.json exists. Earlier releases did not write that file, so without it, a
+ * store counts as established if it has feeds and this node's descriptor. */
+static bool is_new_store(const struct fc_service *service, bool has_state_file)
 {
     struct fc_node self;
     if (!has_feeds(service))
         return true;
-    if (has_run)
+    if (has_state_file)
         return false;
     return fc_ledger_node(fc_replica_ledger(service->replica), &service->node_key, &self) !=
                FC_OK ||
@@ -34,10 +36,13 @@ void fc_privacy_watch_init(struct fc_privacy_watch *watch, const struct fc_servi
     const uint64_t epoch = fc_replica_arrival_mark(service->replica).epoch;
     *watch = (struct fc_privacy_watch){.service = service, .log = log};
     watch->shared.node_key = service->node_key;
-    const bool has_run = fc_privacy_state_load(service->home, state);
-    if (!has_run || state->epoch != epoch) {
+    const bool has_state_file = fc_privacy_state_load(service->home, state);
+    /* The saved state names its store by the epoch of the arrival log. With another epoch, the
+     * store may have been replaced. A new or restored store is treated as private until it has
+     * synced. */
+    if (!has_state_file || state->epoch != epoch) {
         state->awaiting_sync = state->awaiting_sync || fc_restored_pending(service->home) ||
-                               is_new_store(service, has_run);
+                               is_new_store(service, has_state_file);
         state->epoch = epoch;
         watch->unsaved = true;
     }
@@ -82,7 +87,7 @@ static void log_change(struct fc_privacy_watch *watch)
 {
     const struct fc_privacy_state *state = &watch->state;
     const char *text = fc_privacy_state_text(state);
-    if (text != watch->logged)
+    if (text != watch->logged) /* the texts are static, so their addresses identify them */
         fc_log_say(watch->log,
                    text && state->setting == FC_PRIVACY_NEVER ? FC_LOG_WARNING : FC_LOG_INFO,
                    "privacy: %s", text ? text : "anyone can read");

@@ -25,6 +25,7 @@ void fc_restore_watch_init(struct fc_restore_watch *watch, const struct fc_servi
         .service = service, .log = log, .pending = fc_restored_pending(service->home)};
     if (!watch->pending)
         return;
+    /* The backup may hold entries that have since been erased, so do not hand them to peers. */
     fc_core_withhold(service->core, fc_restored_time_ms(service->home));
     fc_log_say(log, FC_LOG_WARNING, "this node was " FC_RESTORED_TEXT ": " FC_RESTORED_REMEDY);
 }
@@ -38,6 +39,9 @@ static void check_sync(struct fc_restore_watch *watch, uint64_t now_us)
     struct fc_survey_node nodes[FC_SURVEY_NODES_MAX];
     struct fc_core_status status;
     fc_core_get_status(service->core, &status);
+    /* The survey asks other nodes whether this one has all that they have; one that confirms it is
+     * "current". `false` continues the running survey. The timeout runs only while at least one
+     * node is current and no feed is being fetched or waiting for disk space. */
     enum fc_survey_result result =
         fc_survey_result(nodes, fc_core_survey(service->core, false, nodes));
     if (result == FC_SURVEY_NOTHING || status.loading > 0 || status.feeds_waiting > 0)
@@ -50,7 +54,7 @@ static void check_sync(struct fc_restore_watch *watch, uint64_t now_us)
     if (!is_current && fc_restored_pending(service->home))
         return; /* the operator has not accepted it either */
     watch->pending = false;
-    fc_core_withhold(service->core, 0);
+    fc_core_withhold(service->core, 0); /* 0: withhold nothing */
     fc_log_say(watch->log, FC_LOG_INFO, "%s: serving entries again",
                fc_restored_accepted(service->home) ? "the operator accepted the restore"
                                                    : "caught up after the restore");

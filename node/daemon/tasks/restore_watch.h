@@ -14,8 +14,8 @@ struct fc_restore_watch {
     uint64_t next_us;
     uint64_t serve_at_us; /* when to serve even if most nodes stay silent */
     uint64_t keys_next_us;
-    uint64_t incarnations; /* the sum over all participants when the keys were last checked */
-    struct fc_ledger_id seen;
+    uint64_t incarnations;    /* fc_restore_watch_recoveries when the keys were last checked */
+    struct fc_ledger_id seen; /* the ledger's state at that check */
 };
 
 /* Call it before the core's first step. */
@@ -23,7 +23,7 @@ void fc_restore_watch_init(struct fc_restore_watch *watch, const struct fc_servi
                            const struct fc_log *log);
 void fc_restore_watch_run(struct fc_restore_watch *watch, uint64_t now_us);
 
-/* How often participants have replaced a feed key. */
+/* Returns the total number of recoveries (replacements of a feed key) in the federation. */
 uint64_t fc_restore_watch_recoveries(const struct fc_ledger *ledger);
 
 #endif

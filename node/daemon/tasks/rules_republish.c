@@ -52,6 +52,8 @@ static enum fc_err check_piece(const struct run *run, const struct fc_hash *hash
     if (!is_stored && is_carried) {
         err = store_piece(run, fc_buf_span(&carried));
     } else if (is_stored && !is_carried && run->may_publish) {
+        /* Wait for this node's turn (republish.h). There is one run a second, so `waited` counts
+         * seconds. */
         if (!carrier->carrying && carrier->waited < fc_republish_delay_seconds(run->service))
             err = FC_E_AGAIN;
         if (!carrier->carrying)
@@ -73,6 +75,7 @@ enum fc_err fc_rules_carrier_run(struct fc_rules_carrier *carrier, struct fc_ser
     struct run run = {carrier, service, log, may_publish, now_ms};
     struct fc_buf hashes = {0};
     struct fc_hash hash;
+    /* Start no round if the last one found nothing to do and nothing has changed since. */
     if (carrier->next == 0) {
         carrier->round_mark = changes;
         if (carrier->round_mark == carrier->idle_mark)
@@ -86,6 +89,7 @@ enum fc_err fc_rules_carrier_run(struct fc_rules_carrier *carrier, struct fc_ser
         if (err == FC_OK)
             carrier->next++;
     }
+    /* At the end of a round, reset the state. An `idle_mark` of 0 makes another round follow. */
     if (err == FC_OK && carrier->next >= count)
         *carrier = (struct fc_rules_carrier){
             .idle_mark = carrier->unsettled ? 0 : carrier->round_mark, .warned = carrier->warned};

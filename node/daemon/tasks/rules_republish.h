@@ -1,5 +1,9 @@
-/* Keeps the sections of the rules available: copies their pieces from the feeds, and publishes
- * those that no feed carries any more in the operator's feed. Each run checks a few pieces. */
+/* Keeps the federation's rules available. The governors sign only hashes; the rules' data travels
+ * in "pieces", which are entries of any member's feed (store/core/rules/pieces.h). That feed
+ * "carries" the piece, and its owner could delete it. So each node stores its own copy of every
+ * piece, and publishes the copy in its operator's feed if no feed carries it any more.
+ *
+ * A round checks every piece in force, a few in each run. */
 #ifndef FC_NODE_DAEMON_TASKS_RULES_REPUBLISH_H
 #define FC_NODE_DAEMON_TASKS_RULES_REPUBLISH_H
 

@@ -10,7 +10,7 @@ enum {
     CHECK_RESERVE_BYTES = 512 * 1024 * 1024, /* the map cannot grow during the check */
 };
 
-/* The library trusts the pages it reads, so damage must be found before the pass meets it. */
+/* LMDB trusts the pages that it reads, so damage must be found before the pass meets it. */
 static void check_pages(void *arg)
 {
     struct fc_scrubbing *scrubbing = arg;
@@ -49,6 +49,7 @@ static void end_pass(struct fc_scrubbing *scrubbing, enum fc_err err)
         scrubbing->succeeded = scrubbing->finished;
         return;
     }
+    /* FC_E_AGAIN would tell the holder of a ticket to keep waiting. */
     scrubbing->failure = err == FC_E_AGAIN ? FC_E_IO : err;
     fc_log_say(scrubbing->log, FC_LOG_ERROR, "cannot erase removed content from %s: %s",
                name_of(scrubbing), fc_scrub_error_text(err));
@@ -91,7 +92,7 @@ static enum fc_err step_pass(struct fc_scrubbing *scrubbing, bool long_reader, u
 
 uint64_t fc_scrubbing_request(struct fc_scrubbing *scrubbing)
 {
-    /* A running pass may be past what was removed last. */
+    /* Always wait for a new pass: a running one may already have copied what was just removed. */
     scrubbing->wanted = scrubbing->started + 1;
     scrubbing->requests++;
     return scrubbing->wanted;
@@ -136,7 +137,7 @@ void fc_scrubbing_run(struct fc_scrubbing *scrubbing, uint64_t now_us, bool long
     } else if (scrubbing->pass) {
         err = step_pass(scrubbing, long_reader, &pause_us);
     } else if (!fc_scrub_needed(scrubbing->replica)) {
-        scrubbing->started++;
+        scrubbing->started++; /* nothing was removed, so the pass succeeds without any work */
         end_pass(scrubbing, FC_OK);
     } else if (long_reader) { /* it pins every page that the purge would change */
         pause_us = WAIT_US;

@@ -1,5 +1,7 @@
-/* Background scrubbing of the store (store/maintenance/scrub.h): a check of its pages on another
- * thread, then one short step of the pass per event loop iteration. */
+/* Scrubbing erases the remains of deleted content from the store's files, by copying the live rows
+ * into a new file (store/maintenance/scrub.h). This module runs such a pass on request without
+ * blocking the node: it checks the store's pages on another thread, and then does one short step
+ * per turn of the event loop. The requester polls for the result with a ticket. */
 #ifndef FC_NODE_DAEMON_TASKS_SCRUBBING_H
 #define FC_NODE_DAEMON_TASKS_SCRUBBING_H
 

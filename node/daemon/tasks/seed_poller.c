@@ -13,6 +13,8 @@ enum {
 
 static const uint64_t second_us = 1000000;
 
+/* Returns the time between lookups. While the seed fails or the node has no peers, that is 1, 2, 4
+ * and up to 64 seconds. Otherwise it is the answer's TTL, within limits. */
 static uint64_t interval_seconds(const struct fc_seed_poller *seed, bool isolated)
 {
     if (isolated || seed->state != FC_SEED_RESOLVED)
@@ -52,6 +54,7 @@ bool fc_seed_poller_run(struct fc_seed_poller *seed, const struct fc_hash *feder
         const struct fc_dns_answer *answer = fc_dns_poll(seed->lookup);
         if (!answer && elapsed_us < FC_SEED_TIMEOUT_MS * 1000ull)
             return false;
+        /* A lookup that has timed out is reported as failed, but stays open for a late answer. */
         bool replaced = record_outcome(seed, answer, federation, log);
         if (answer || elapsed_us >= ABANDON_SECONDS * second_us) {
             fc_dns_release(seed->lookup);
