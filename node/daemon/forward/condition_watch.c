@@ -29,6 +29,10 @@ struct fc_condition_watch {
     struct fc_reader *reader;
     char *webhook; /* or NULL */
     uint64_t started_ms, started_us, next_us;
+    /* For each condition, the history has `due_count`, the number of cases to announce (0 until the
+     * condition has lasted long enough), and `sent_count`, the number that the webhook last
+     * received. So a condition with a `sent_count` but no `due_count` is to be announced as
+     * resolved. `saved` is the copy on disk. */
     struct fc_condition_history history, saved;
     bool is_logged[FC_CONDITION_COUNT];
     struct fc_hash federation;
@@ -68,6 +72,7 @@ void fc_condition_watch_destroy(struct fc_condition_watch *watch)
     free(watch);
 }
 
+/* Returns FC_E_AGAIN if there is no recent status snapshot. The check is then skipped. */
 static enum fc_err collect_conditions(struct fc_condition_watch *watch,
                                       struct fc_conditions *conditions)
 {
@@ -226,7 +231,9 @@ static void run_check(void *ctx)
         fc_conditions_add(&conditions, FC_CONDITION_STORE_FAILING, "cannot read it: %s",
                           fc_err_text(err));
     if (err != FC_E_AGAIN) {
-        /* Conditions from before this time stay, because this check may have missed them. */
+        /* A condition that began before `kept_before_ms` stays active even if this check did not
+         * find it. After a failed check that applies to all. Just after a start it applies to those
+         * of the previous run, which the node may not have detected again yet. */
         uint64_t kept_before_ms = 0;
         if (err != FC_OK)
             kept_before_ms = UINT64_MAX;

@@ -24,17 +24,23 @@ static enum fc_delivery_result classify_response(struct fc_delivery *delivery,
 {
     const char *code = fc_json_get_text(answer, "code");
     const char *detail = fc_json_get_text(answer, "detail");
+    /* STALE means that the node has something newer, so a finished record need not be sent
+     * again. */
     bool stale = code && strcmp(code, fc_err_name(FC_E_STALE)) == 0;
     /* A proxy's login page also has status 200. */
     bool confirmed = fc_json_get(answer, request->finished ? "record" : "application") != NULL;
     if ((status / 100 == 2 && confirmed) || (request->finished && stale))
         return FC_DELIVERY_ACCEPTED;
+    /* Every error of a fedcat node has a code and a detail. Only 413 (too large) is taken as a
+     * refusal of this record without them. */
     if ((!code || !detail) && status != 413) {
         snprintf(delivery->failure, sizeof delivery->failure,
                  "HTTP %u, and not from a fedcat node: check the URL and its proxy", status);
         return FC_DELIVERY_UNSENT;
     }
 
+    /* These codes mean that our share of the node's queue, or the whole queue, is full. The node
+     * itself works, so only this item is refused. */
     bool queue_limit = code && (strcmp(code, "SHARE") == 0 || strcmp(code, "APPLICATIONS") == 0);
     if ((status >= 500 || status == 429) && !queue_limit) {
         snprintf(delivery->failure, sizeof delivery->failure, "HTTP %u: %s", status, detail);

@@ -114,7 +114,8 @@ static enum fc_err set_targets(struct fc_forward_round *round, const struct fc_c
     return err;
 }
 
-/* Changes when a queue or the configuration does, so that an idle node starts no threads. */
+/* Hashes the change times of the queues, and the targets' URLs. While the hash stays the same, an
+ * idle node need not start a thread for a round. */
 static struct fc_hash fingerprint(const struct fc_forward_round *round)
 {
     const char *const names[] = {fc_folder_applications.path, fc_folder_drafts.path,
@@ -180,6 +181,8 @@ void fc_forwarder_run(struct fc_forwarder *forwarder, const struct fc_config *co
     bool has_updates = forwarder->round.waiting && arrivals != forwarder->arrivals;
     has_updates |= fc_feed_owners_ledger_changed(
         fc_replica_ledger(forwarder->setup.service->replica), &forwarder->members);
+    /* Start a round if the last one left something to do, the ledger has changed or a new record
+     * may conclude waiting work, IDLE_US have passed, or the queues or targets have changed. */
     if (forwarder->round.busy || has_updates || now_us >= forwarder->idle_until_us ||
         !fc_hash_eq(&inputs, &forwarder->inputs)) {
         forwarder->inputs = inputs;

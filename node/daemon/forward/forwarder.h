@@ -1,5 +1,7 @@
-/* Forwarder: the event loop's side of forwarding pending work (governing.md). It schedules
- * rounds on a background thread, and submits the records that they find complete. */
+/* Forwarder: passes pending work, such as applications and records that governors must sign, on to
+ * the governors' nodes (governing.md). This is the event loop's side. It starts rounds (round.h) on
+ * a background thread, and submits to the replica the records that a round has found to have enough
+ * signatures. */
 #ifndef FC_NODE_DAEMON_FORWARD_FORWARDER_H
 #define FC_NODE_DAEMON_FORWARD_FORWARDER_H
 

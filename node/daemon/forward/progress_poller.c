@@ -29,6 +29,8 @@ struct fc_progress_poller {
     struct fc_ledger *ledger;
     char *urls[FC_FORWARD_TO_MAX];
     uint32_t url_count;
+    /* Whether the node offers the review page, and whether the last round had anything to ask
+     * about. A "subject" is the hash that identifies a pending decision. */
     bool reviewing, has_subjects;
     enum fc_err err;
 };
@@ -167,6 +169,8 @@ void fc_progress_poller_run(struct fc_progress_poller *poller, const struct fc_c
 {
     if (!fc_call_is_done(&poller->call))
         return;
+    /* A round has just ended. The longer nothing has changed, the longer the pause before the
+     * next. */
     if (poller->ledger) {
         end_round(poller);
         uint64_t pause_us = (now_us - poller->changed_us) / PAUSE_SHARE + PAUSE_MIN_US;

@@ -12,8 +12,9 @@
 
 enum { QUERY_BYTES = 400 };
 
-/* Appends the operator's signature of the receipt, which exempts the application from the
- * receiver's limit per address. A sealed or absent feed key leaves the query unsigned. */
+/* An application's receipt says when a node first received it. This appends the operator's
+ * signature of the receipt, which exempts the application from the receiver's limit per address. If
+ * the feed key is absent or needs a passphrase, the query stays unsigned. */
 static void sign_receipt(const struct fc_forward_source *source, const struct fc_work_item *item,
                          char query[QUERY_BYTES])
 {
@@ -57,7 +58,7 @@ static enum fc_err build_record(const struct fc_forward_source *source, const ch
     fc_buf_put(&request->body, fc_buf_span(&item->bytes));
 
     struct fc_contact contact;
-    fc_intake_lock(); /* its contact may be being stored */
+    fc_intake_lock(); /* another thread may be storing the applicant's contact details */
     bool has_contact = !request->finished && fc_contact_read(source->home, &item->record, &contact);
     fc_intake_unlock();
     enum fc_err err = FC_OK;

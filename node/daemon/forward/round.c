@@ -97,7 +97,9 @@ static enum fc_err sync_destinations(struct fc_forward_round *round)
     return remove_unused_state(round);
 }
 
-/* A charter stays until its carry list, which has the same time, has been delivered too. */
+/* Whether every destination has the finished record at `index`, and those that follow it with the
+ * same time. Thus a charter stays in the outbox until its carry list (the earlier decisions that it
+ * keeps in force) has been delivered too. */
 static bool is_delivered(const struct fc_forward_round *round, const struct fc_work *work,
                          size_t index)
 {
@@ -163,8 +165,8 @@ static void count_decision(struct fc_pending_summary *summary, uint64_t since_ms
     summary->decisions++;
 }
 
-/* Counts the renewals that are not work already. They are not forwarded, because every governor's
- * node finds them by itself. */
+/* Counts the members whose certificates are due for renewal, unless a new certificate is already in
+ * `work`. Renewals are not forwarded, because every governor's node finds them by itself. */
 static void count_renewals(const struct fc_forward_round *round, const struct fc_work *work,
                            uint64_t now_ms, struct fc_pending_summary *summary)
 {
@@ -198,6 +200,7 @@ static enum fc_err update_summary(struct fc_forward_round *round, const struct f
         struct fc_pending_destination *destination = &next.destinations[next.destination_count];
         fc_destination_summarise(round->destinations[i], work, destination);
         round->busy = round->busy || destination->undelivered > 0;
+        /* The sponsor is listed only while something waits for it. */
         if (round->destinations[i]->role != FC_DESTINATION_SPONSOR || destination->undelivered > 0)
             next.destination_count++;
         else

@@ -1,6 +1,10 @@
 /* One round of forwarding, run on a background thread: collects the pending work, starts the
  * deliveries that are due, and updates the summary. Only one round runs at a time, and the event
- * loop touches its state only between rounds. */
+ * loop touches its state only between rounds.
+ *
+ * A target is a URL to send to: a governor's node, the webhook, or the sponsor (the member through
+ * which this node joined). Its destination (destination.h) remembers what it has received. Finished
+ * records wait in the outbox until every destination that needs them has them. */
 #ifndef FC_NODE_DAEMON_FORWARD_ROUND_H
 #define FC_NODE_DAEMON_FORWARD_ROUND_H
 
