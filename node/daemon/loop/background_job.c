@@ -122,11 +122,12 @@ static enum fc_err answer_request(struct slot *slot)
 
 /* -- job slots --------------------------------------------------------------------------------- */
 
-/* The map can grow only while it has no readers, and waiting for a long read would stall the node.
- * So reserve space beforehand for what may be written meanwhile: pages in use by a reader are not
- * recycled, so the file grows. The target is a quarter of the free disk space (the store maps twice
- * what is reserved), since filling the disk would harm more than this node. This costs address
- * space, not memory; if address space is limited, less is reserved. */
+/* LMDB's memory map can grow only while it has no readers, and waiting for a long read would stall
+ * the node. So reserve space beforehand for what may be written meanwhile: pages in use by a reader
+ * are not recycled, so the file grows. The store maps twice what is reserved, so reserving an
+ * eighth of the free disk space maps a quarter. It is no more because filling the disk would harm
+ * more than this node. This costs address space, not memory; if address space is limited, less is
+ * reserved. */
 static enum fc_err reserve_map_space(const struct fc_background_job *jobs)
 {
     struct fc_kv *kv = fc_replica_kv(jobs->service.replica);
@@ -179,6 +180,7 @@ static bool parse_job_request(struct fc_span request, enum fc_verb *verb, uint32
         return false;
     fc_unpack_init(&in, arguments);
     *argument_count = fc_unpack_array(&in, 0, 1);
+    /* The one argument of a verification is 1 to repair, and otherwise 0. */
     return *verb == FC_VERB_COPY || *verb == FC_VERB_BACKUP ||
            (*verb == FC_VERB_VERIFY && fc_unpack_uint(&in, 1) == 0 && fc_unpack_end(&in) == FC_OK);
 }
@@ -223,8 +225,10 @@ bool fc_background_job_take(struct fc_background_job *jobs, struct fc_span reque
     if (!free_slot)
         return false;
 
-    /* A failed flush matters only to the copy request of releases up to 0.3, which has no arguments
-     * and takes only the store's pages. */
+    /* Flush the store, and reserve map space unless another job is reading, which keeps the map
+     * from growing. A failed flush is ignored, except for the copy request of releases up to 0.3
+     * (the one without arguments), which takes only the store's pages and would miss the unflushed
+     * writes. */
     enum fc_err err = fc_kv_lmdb_flush(fc_replica_kv(jobs->service.replica));
     if (err == FC_OK && !fc_background_job_busy(jobs))
         err = reserve_map_space(jobs);
@@ -271,7 +275,7 @@ void fc_background_job_destroy(struct fc_background_job *jobs)
         if (slot->client >= 0) {
             shutdown(slot->client, SHUT_RDWR);
             if (slot->reader)
-                fc_reader_cut(slot->reader);
+                fc_reader_cut(slot->reader); /* makes its reads fail, so that the job ends */
             reap_job(slot);
         }
     }

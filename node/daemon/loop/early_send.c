@@ -1,13 +1,14 @@
 /* Early send: broadcasts a locally signed delta before the store has committed it.
  *
- * A signed delta is made durable in the key's counter before it leaves the signer
+ * A signed delta is made durable in the key's counter file before it leaves the signer
  * (node/state/home/counter.h), so it reaches the store whatever happens, and peers may receive it
  * while the store is still writing. Nothing else is sent before its commit: not data from peers,
  * deltas signed elsewhere or large deltas.
  *
- * A push carries this node's arrival number. If the commit fails or the node crashes first, the
- * next arrival would reuse that number and peers would mistake it for one they have. So the node
- * then renumbers all arrivals in a new epoch.
+ * There is one risk. The node numbers the records that it stores ("arrivals"), and sends the number
+ * with the delta. If the commit fails or the node crashes first, the next arrival would reuse that
+ * number and peers would mistake it for one they have. So the node then starts a new epoch, which
+ * is a new numbering of all arrivals.
  *
  * Two flags of the daemon track this. `led` is set while peers know of an arrival that is not
  * committed. `lost` is set when the core must be told that a transaction was lost. */
@@ -25,7 +26,9 @@ enum { REQUEST_BYTES_MAX = 64 * 1024 };
 
 bool fc_early_send_is_for(const struct fc_daemon *d, enum fc_verb verb, struct fc_span request)
 {
-    /* Events still pending for the core must go first. */
+    /* Events still pending for the core must go first: a lost transaction, an earlier local change,
+     * unsent messages and failed dials. Nor is anything sent early while the store refuses
+     * writes. */
     bool nothing_pending = !d->lost && !d->led && !d->backoff_ms && !d->service.changed &&
                            d->returned_count == 0 && d->failed_count == 0;
     return nothing_pending && verb == FC_VERB_AUTHOR && request.len <= REQUEST_BYTES_MAX;
@@ -39,7 +42,7 @@ static enum fc_err send_before_commit(struct fc_daemon *d)
     enum fc_err err = fc_daemon_step_kind(d, FC_EVENT_LOCAL);
     if (err == FC_OK && fc_replica_arrival_mark(d->replica).index == arrivals) {
         d->led = true;
-        fc_daemon_carry_out(d);
+        fc_daemon_carry_out(d); /* executes the core's effects, which sends the delta */
     }
     return err;
 }
@@ -95,7 +98,8 @@ enum fc_err fc_early_send_settle(struct fc_daemon *d)
     return err;
 }
 
-/* At startup, detects a crash between an early send and its commit. */
+/* At startup, detects a crash between an early send and its commit: a key here has then signed
+ * something that the replica lacks. */
 void fc_early_send_look_back(struct fc_daemon *d)
 {
     d->led = fc_author_is_ahead(&d->cli->home, d->replica);

@@ -137,6 +137,7 @@ enum fc_err fc_daemon_reopen_front(struct fc_daemon *d, struct fc_error *error)
     const enum fc_err err = fc_front_open(d, d->config, d->front.http, &next, error);
     if (err != FC_OK)
         return err;
+    /* `front.config` owns the configuration, which stays in use. Move it to the new front end. */
     next.config = d->front.config;
     d->front.config = NULL;
     replace_front(d, &next);
@@ -181,7 +182,7 @@ static enum fc_err open_next_front(struct fc_daemon *d, const struct fc_config *
 
 static enum fc_err begin_reload(struct fc_daemon *d, struct fc_error *error)
 {
-    d->reread = false;
+    d->reread = false; /* the request for a reload is being handled */
     fc_notify("RELOADING=1\nMONOTONIC_USEC=%" PRIu64, fc_clock_mono_us());
     enum fc_err err = fc_config_load(&d->cli->home, &d->next_config, error);
     if (err == FC_OK)

@@ -82,10 +82,12 @@ void fc_daemon_answer(void *ctx, struct fc_span request, struct fc_buf *response
     bool is_repair = parsed && verb == FC_VERB_VERIFY;
     if (is_repair)
         extend_systemd_timeouts(d, true);
+    /* A malformed request is treated as a read, and the service answers it with an error. */
     enum fc_err err = run_request(d, parsed ? verb : FC_VERB_STATUS, request, response);
     if (is_repair)
         extend_systemd_timeouts(d, false);
 
+    /* FC_E_FORMAT and FC_E_VERSION are the request's fault. Any other error is the store's. */
     if (err != FC_OK && err != FC_E_FORMAT && err != FC_E_VERSION) {
         fc_daemon_note_failure(d, err);
         d->lost = true; /* the replica changed without the core's knowledge */

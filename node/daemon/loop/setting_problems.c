@@ -24,6 +24,7 @@ static void check_operator(const struct fc_home *home, const struct fc_config *c
     const char *name = config->operator_name;
     char **names = NULL;
     size_t count = 0;
+    /* "operator" is the default name */
     if (strcmp(name, "operator") == 0 || fc_home_keys(home, "feed", &names, &count) != FC_OK)
         return;
     bool is_found = false;

@@ -1,4 +1,12 @@
-/* The daemon's periodic tasks. The table at the end lists them in the order in which they run. */
+/* The daemon's periodic tasks. The table at the end lists them in the order in which they run. Most
+ * are thin adapters for the modules in node/daemon/tasks.
+ *
+ * An "arrival" is a record that the replica has stored, whether local or from a peer. Arrivals are
+ * numbered, so a new fc_replica_arrival_mark means that something has changed.
+ *
+ * In struct fc_daemon, `aside` is the running backups and verifications, `troubles` the alerts,
+ * `judging` the validation against the rules, `telling` the changelog writer, and `front` the HTTP
+ * server. */
 #include "node/control/render/show.h"
 #include "node/daemon/loop/inside.h"
 #include "node/os/clock.h"
@@ -40,6 +48,7 @@ static enum fc_changelog_load current_load(const struct fc_daemon *d, uint64_t n
 {
     if (fc_background_job_busy(d->aside))
         return FC_CHANGELOG_LOAD_LONG_READ;
+    /* a recent turn of the loop took long, and more such work is expected */
     if (now_us < d->bulk_us)
         return FC_CHANGELOG_LOAD_BULK;
     return now_us < d->news_us + ARRIVAL_BURST_MS * 1000ull ? FC_CHANGELOG_LOAD_WRITES
@@ -179,6 +188,7 @@ static uint64_t purge_due_us(const struct fc_daemon *d)
     return d->untidy ? d->tidy_us : UINT64_MAX;
 }
 
+/* While no peer sends anything, merges the index's pending rows and deletes obsolete ones. */
 static enum fc_err purge(struct fc_daemon *d, uint64_t now_us)
 {
     schedule_purge(d);
@@ -249,6 +259,7 @@ static uint64_t offers_due_us(const struct fc_daemon *d)
 static enum fc_err update_offers(struct fc_daemon *d, uint64_t now_us)
 {
     fc_offer_worker_run(d->offers, now_us);
+    /* Republishing signs a delta, so it waits until signing is allowed. */
     if (!d->settled || d->service.clock.view == FC_CLOCK_AHEAD)
         return FC_OK;
     return fc_list_republisher_run(&d->lists, &d->service, &d->log,
@@ -322,7 +333,7 @@ static enum fc_err watch_tls_files(struct fc_daemon *d, uint64_t now_us)
 static enum fc_err watch_conditions(struct fc_daemon *d, uint64_t now_us)
 {
     if (fc_condition_watch_is_due(d->conditions, now_us)) {
-        fc_snapshots_leave(d->snapshots, &d->service, now_us);
+        fc_snapshots_leave(d->snapshots, &d->service, now_us); /* publishes a fresh snapshot */
         fc_condition_watch_start(d->conditions, d->config);
     }
     return FC_OK;
@@ -380,6 +391,7 @@ void fc_daemon_tasks_run(struct fc_daemon *d, bool may_write)
             d->lost = true; /* the core must be told that a transaction was lost */
             continue;
         }
+        /* `*resume_us` is 0 unless the task's previous run failed, so only a change is reported. */
         if (err != FC_OK && *resume_us == 0)
             fc_log_condition(&d->log, FC_LOG_ERROR, FC_CONDITION_TASK_FAILING, tasks[i].failure,
                              "%s: %s; the node keeps running and will retry", tasks[i].failure,
