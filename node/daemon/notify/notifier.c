@@ -47,8 +47,9 @@ struct session {
     struct fc_pub_listener listener;
     struct fc_reader *reader;
     struct fc_change_stream *stream;
-    uint64_t resume_us;                 /* no changes are sent before this time */
-    uint64_t heartbeat_us, greeting_us; /* the next heartbeat; the earliest extra one */
+    uint64_t resume_us; /* no changes are sent before this time */
+    /* When the next heartbeat is due, and how far a new subscriber may bring it forward. */
+    uint64_t heartbeat_us, greeting_us;
     bool read_failed, subscription_failed;
 };
 
@@ -107,7 +108,9 @@ static bool step_session(struct session *session)
     const uint64_t now_us = fc_clock_mono_us();
     bool more = false;
     const enum fc_err err = read_batch(session, &more);
-    if (err == FC_E_STALE || !is_current(session)) /* checked after the read: see notifier.h */
+    /* FC_E_STALE means that the log was reset. The settings are checked after the read, so that
+     * nothing is sent that was logged after the node became private (see fc_notifier_run). */
+    if (err == FC_E_STALE || !is_current(session))
         return false;
     if (err != FC_OK && !session->read_failed)
         fc_log_say(session->notifier->log, FC_LOG_ERROR,
@@ -226,6 +229,7 @@ void fc_notifier_run(struct fc_notifier *notifier, const struct fc_config_notify
         next.heartbeat_seconds != current->heartbeat_seconds)
         publish_settings(notifier, &next, false);
 
+    /* the texts are static, so their addresses identify them */
     if (refusal && refusal != notifier->refusal)
         fc_log_say(notifier->log, FC_LOG_WARNING,
                    "notify: paused: %s; to send anyway, set notify.allow_private: true", refusal);

@@ -39,6 +39,7 @@ static void report_unreadable(struct fc_pub_listener *listener,
     for (size_t i = 0; i < count; i++)
         if (list[i].err != FC_OK)
             unreadable++;
+    /* Warn only when the number has grown, not at every scan. */
     for (size_t i = 0; i < count && unreadable > listener->unreadable_count; i++)
         if (list[i].err != FC_OK)
             fc_log_say(listener->log, FC_LOG_WARNING,

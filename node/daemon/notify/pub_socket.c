@@ -145,6 +145,7 @@ static enum fc_err bind_endpoint(struct fc_pub_socket *pub, const char *endpoint
 {
     if (strncmp(endpoint, "ipc://", 6) == 0)
         return bind_path(pub, endpoint + 6);
+    /* Enable IPv6 for an address in brackets, and for the wildcard. */
     zsock_set_ipv6(pub->socket, strpbrk(endpoint, "[*") != NULL);
     if (zsock_bind(pub->socket, "%s", endpoint) >= 0)
         return FC_OK;

@@ -86,6 +86,8 @@ enum fc_err fc_change_stream_subscribe(struct fc_change_stream *stream, const ch
                                        bool active)
 {
     struct fc_hash id;
+    /* Only prefixes that match one participant's heartbeats matter: a whole id, followed by any
+     * beginning of "/heartbeat", as in "ID", "ID/" or "ID/heartbeat". */
     if (!fc_span_unhex(fc_span_head(fc_span_str(prefix), ID_CHARS), id.b, sizeof id.b))
         return FC_OK;
     const size_t suffix_len = strlen(prefix + ID_CHARS);
@@ -95,6 +97,7 @@ enum fc_err fc_change_stream_subscribe(struct fc_change_stream *stream, const ch
     if (!counter)
         return FC_E_NOMEM;
 
+    /* Take the counter out of `watched`, update its bit, and count it again if any bit is left. */
     if (counter->prefixes != 0)
         stream->watched--;
     const bool refused = active && stream->watched >= FC_STREAM_WATCHED_MAX;
@@ -129,7 +132,7 @@ static enum fc_err add_change(void *ctx, const struct fc_activity *activity)
 {
     struct fc_change_stream *stream = ctx;
     if (stream->batch_count == BATCH)
-        return FC_E_AGAIN;
+        return FC_E_AGAIN; /* stops the listing; the next batch continues here */
     struct change *change = &stream->batch[stream->batch_count++];
     *change = (struct change){*activity, stream->keys.len, activity->key.len, NULL};
     change->activity.key = (struct fc_span){0};
@@ -171,6 +174,8 @@ enum fc_err fc_change_stream_read(struct fc_change_stream *stream, struct fc_rep
         stream->batch_count = 0;
         return err;
     }
+    /* The cursor advances only if this batch completes the changes up to that arrival. While
+     * `scanning`, the changelog's writer has not logged them all yet. */
     if (!*more && !end.scanning)
         stream->next_index = end.arrival.index;
     for (size_t i = 0; i < stream->batch_count; i++)
@@ -244,6 +249,7 @@ void fc_change_stream_send(struct fc_change_stream *stream, struct fc_change_sin
         counter->sequence++;
         stream->sequence++;
         stream->sent_us = change->activity.time_us;
+        /* Only the batch's last message may carry the new cursor. */
         if (i + 1 == stream->batch_count)
             stream->cursor.index = stream->next_index;
         send_change(stream, change, counter, sink);

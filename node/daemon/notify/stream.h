@@ -1,5 +1,10 @@
-/* The stream of notifications (docs/use/api.md): reads the changelog in batches, and makes
- * numbered messages and heartbeats. It holds one batch and a counter per participant. */
+/* The stream of notifications (docs/use/api.md): reads the changelog in batches, and makes a
+ * message of each change ("activity").
+ *
+ * A message's topic is PARTICIPANT/EVENT, with the participant's id in hex, and subscribers choose
+ * topics by prefix. ZeroMQ may drop messages, so they are numbered, both overall and per
+ * participant, and heartbeats repeat the latest numbers. A subscriber that sees a gap catches up
+ * over HTTP, from the `cursor` of the last message before it. */
 #ifndef FC_NODE_DAEMON_NOTIFY_STREAM_H
 #define FC_NODE_DAEMON_NOTIFY_STREAM_H
 

@@ -107,6 +107,7 @@ static enum fc_err explain_status(struct fc_sparql_endpoint *endpoint, unsigned 
         reason = "check the credentials under sparql in fedcat.yaml, and their right to write";
     else if (status / 100 == 3 || status == 404 || status == 405 || status == 415)
         reason = "check the URLs under sparql in fedcat.yaml";
+    /* The data may have caused these statuses, so the caller can go on with other graphs. */
     bool refused = status == 400 || status == 413 || status == 422 || status == 500;
     return fc_error_set(&endpoint->error, refused ? FC_E_FORMAT : FC_E_IO,
                         "the store answered with status %u%s%s", status, reason[0] ? ": " : "",
@@ -154,15 +155,17 @@ static const char *graph_url(struct fc_sparql_endpoint *endpoint, const char *na
     return (const char *)endpoint->url.data;
 }
 
-/* SPARQL may expand code point escapes before it parses (SPARQL 1.1 Query, 19.2), and would then
- * find one where a literal has a backslash and a "u". Escaping that "u" is right either way. */
+/* Appends N-Triples to an update. SPARQL may expand code point escapes before it parses (SPARQL 1.1
+ * Query, 19.2). If a literal has an escaped backslash followed by "u" or "U", the store would
+ * mistake the second backslash and that letter for such an escape. So the letter is itself written
+ * as a code point escape, which is right whenever the store expands it. */
 static void append_escaped_triples(struct fc_buf *out, struct fc_span triples)
 {
     size_t from = 0;
     for (size_t i = 0; i + 2 < triples.len; i++) {
         if (triples.data[i] != '\\')
             continue;
-        i++;
+        i++; /* now at the escaped character */
         uint8_t next = triples.data[i + 1];
         if (triples.data[i] == '\\' && (next == 'u' || next == 'U')) {
             fc_buf_append(out, triples.data + from, i + 1 - from);

@@ -59,7 +59,9 @@ static struct fc_span takedowns_of(struct fc_span takedowns, const struct fc_spa
                        : fc_span_str("");
 }
 
-/* The stamp covers withheld parts, and the release: another one may map the entry differently. */
+/* Makes an entry's item. The stamp is a hash of all that determines the graph: the entry's content
+ * and version, its participant's `name`, its withheld parts, and the fedcat release, since another
+ * one may map the entry differently. */
 static struct fc_sparql_item item_of(struct fc_span takedowns, const struct fc_hash *participant,
                                      struct fc_span name, const struct fc_entry *entry)
 {

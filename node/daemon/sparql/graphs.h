@@ -1,5 +1,8 @@
-/* The graphs that a triple store should have: which entries get one, and its triples. Entries are
- * divided into shards by the first byte of H(key). */
+/* The graphs that a triple store should have: one named graph for each public entry. Entries are
+ * divided into 256 shards by the first byte of their key's hash.
+ *
+ * A large dataset is stored as a main entry and further entries, its "parts", which all go into one
+ * graph. A takedown of a part therefore changes the main entry's graph. */
 #ifndef FC_NODE_DAEMON_SPARQL_GRAPHS_H
 #define FC_NODE_DAEMON_SPARQL_GRAPHS_H
 
@@ -14,8 +17,9 @@ struct fc_sparql_item {
     uint8_t stamp[8]; /* changes with the graph's content; all zero: the content is unknown */
 };
 
-/* Appends a sorted item for each takedown that withholds something. It names the main entry, and
- * its stamp identifies the entry or part. May fail with a store error or FC_E_NOMEM. */
+/* Appends an item for each entry or part that a takedown withholds, and sorts them. In these items,
+ * `key_hash` is that of the main entry, and `stamp` is the beginning of the withheld entry's or
+ * part's own key hash. May fail with a store error or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_sparql_takedowns(struct fc_replica *replica, struct fc_buf *items);
 
 /* Appends the sorted items of a shard's public entries. `takedowns` comes from fc_sparql_takedowns,

@@ -51,7 +51,8 @@ struct fc_sparql_shard_job {
     struct fc_sparql_endpoint *endpoint;
     const char *prefix;
     unsigned shard;
-    struct fc_span wanted; /* from fc_sparql_list */
+    /* the sorted struct fc_sparql_item that the shard should have (fc_sparql_list) */
+    struct fc_span wanted;
     void *ctx;
     /* As fc_sparql_render. */
     enum fc_err (*render)(void *ctx, const struct fc_sparql_item *item,
