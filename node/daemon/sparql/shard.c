@@ -1,8 +1,10 @@
 /* Reconciles one shard of the triple store with the replica.
  *
- * The store has a manifest for each shard: a graph that lists the shard's graphs with their stamps.
- * A graph is listed without a stamp before it is touched, and gets its stamp afterwards. So the
- * manifest stays true wherever either side stops, and whichever backup of either is restored. */
+ * The store has a manifest for each shard: a graph that lists the shard's graphs with their stamps
+ * (hashes of their content; see graphs.h). Comparing it with the wanted list shows which graphs to
+ * replace or drop. Three steps follow: write the manifest with those graphs' stamps set to zero,
+ * change the graphs, and write the manifest with the new stamps. So the manifest stays true
+ * wherever either side stops, and whichever backup of either is restored. */
 #include "node/daemon/sparql/internal.h"
 
 #include <stdlib.h>
@@ -39,7 +41,8 @@ static void manifest_name(const struct fc_sparql_shard_job *job, char name[FC_SP
     snprintf(name, FC_SPARQL_NAME_BYTES, "%ssync:%02x", job->prefix, job->shard);
 }
 
-/* Items are a marker and hexadecimal digits, which look the same in every result format. */
+/* Appends the manifest's items, sorted. Each is stored as "entry=" and the item's bytes in hex.
+ * That looks the same in every result format, so the response is searched rather than parsed. */
 static enum fc_err read_manifest(const struct fc_sparql_shard_job *job, struct fc_buf *items)
 {
     char name[FC_SPARQL_NAME_BYTES], digits[ITEM_DIGITS + 1] = "";
@@ -74,7 +77,7 @@ static enum fc_err write_manifest(const struct fc_sparql_shard_job *job, const s
     manifest_name(job, name);
     for (size_t i = 0; i < count; i++) {
         struct fc_sparql_item item = rows[i].item;
-        if (rows[i].current && !rows[i].wanted)
+        if (rows[i].current && !rows[i].wanted) /* it has been dropped */
             continue;
         if (!rows[i].current)
             memset(item.stamp, 0, sizeof item.stamp);
@@ -132,7 +135,8 @@ static void mark_written(struct fc_sparql_shard_job *job, struct batch *batch, s
     job->written++;
 }
 
-/* A refused entry's older version must not stay. If even that fails, the store is at fault. */
+/* Sends one graph. If the store refuses it (FC_E_FORMAT), drops the graph, because its older
+ * version must not stay. If even that fails, the store is at fault. */
 static enum fc_err send_one_graph(struct fc_sparql_shard_job *job, struct batch *batch, size_t i)
 {
     const struct fc_sparql_graph drop = {.name = batch->names[i]};

@@ -1,9 +1,13 @@
-/* The thread that keeps a triple store in step with the replica. It works in short slices of time.
+/* The thread that keeps a triple store ("the store" in this file) in step with the replica. It
+ * works in short slices of time, on one shard of the entries after another (graphs.h). To check a
+ * shard, it lists the graphs that the shard should have, and contacts the store only if the list's
+ * digest has changed.
  *
- * It finds changed shards in two ways: hints from the arrival log make that fast, and periodic
- * scans of all shards make it complete. It notices that the store was emptied or restored by
- * reading back a marker, the position, that it writes after its changes. It retries after errors,
- * and saves its progress for `fedcat status`. */
+ * It chooses shards in two ways. Hints are fast: the replica's log of newly arrived records shows
+ * which shards were touched. Scans are complete: they queue all shards from time to time.
+ *
+ * It notices that the store was emptied or restored by reading back a marker, the position, that it
+ * writes after its changes. It retries after errors, and saves its progress for `fedcat status`. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <unistd.h>
@@ -27,7 +31,7 @@ enum {
 struct shard {
     struct fc_hash digest; /* of the items that the store has; zero if unknown */
     uint64_t graphs, refused;
-    uint64_t takedowns; /* the sum of their stamps */
+    uint64_t takedowns; /* a checksum of the shard's takedowns, to notice changes */
     bool unfinished;    /* some graphs were refused or provisional */
     /* `hinted`: it has probably changed. `queued`: a scan has yet to check it. */
     bool hinted, queued;
@@ -86,8 +90,9 @@ static void forget_store(struct worker *worker)
     queue_all(worker);
 }
 
-/* Local takedowns have no arrival, and a part is not in its main entry's shard. So the shards whose
- * takedowns have changed are hinted here. */
+/* Rereads the takedowns, and hints the shards in which they have changed. The arrival log cannot
+ * show that: local takedowns are not in it, and a large dataset's part need not be in the shard of
+ * the graph that contains it. */
 static enum fc_err read_takedowns(struct worker *worker, struct fc_replica *replica)
 {
     const uint64_t commit = fc_replica_commit_number(replica);
@@ -135,7 +140,7 @@ static enum fc_err begin_read(struct worker *worker, struct fc_replica **replica
 
     const char *refusal =
         fc_privacy_state_push_refusal(&state, worker->setup->config.allow_private);
-    if (refusal != worker->refusal) {
+    if (refusal != worker->refusal) { /* the texts are static, so their addresses identify them */
         fc_log_say(worker->setup->log, refusal ? FC_LOG_WARNING : FC_LOG_INFO, "sparql: %s%s",
                    refusal ? "withholding all entries without sparql.allow_private: "
                            : "sending entries",
@@ -181,8 +186,9 @@ static enum fc_err hint_arrival(void *ctx, const struct fc_arrival *arrival)
 {
     struct hinting *hinting = ctx;
     if (arrival->type == FC_RECORD_HEAD) {
-        /* The log lists only a feed's latest head, so any of the arrivals since the last search may
-         * have been one of its heads. */
+        /* The log lists only a feed's latest head, and not how many it has replaced. At worst,
+         * every arrival since the last search was a head of this feed, so go back that many
+         * deltas. */
         hinting->heads = arrival->index - hinting->index;
         enum fc_err err =
             fc_replica_history(hinting->replica, &arrival->subject, 0, hint_ops, hinting);
@@ -201,6 +207,7 @@ static enum fc_err find_changes(struct worker *worker)
         return err;
     const struct fc_arrival_mark mark = fc_replica_arrival_mark(hinting.replica);
     const uint64_t commit = fc_replica_commit_number(hinting.replica);
+    /* If the log was renumbered or has grown too much, scan at once instead of collecting hints. */
     if (mark.epoch != worker->arrivals.epoch ||
         mark.index - worker->arrivals.index > HINT_ARRIVALS_MAX)
         worker->next_scan_ms = 0;
@@ -365,7 +372,8 @@ static enum fc_err sync_shard(struct worker *worker, struct fc_span wanted)
     if (err == FC_OK && worker->used_shards[worker->current] != '1') {
         if (wanted.len == 0 && shard->graphs == 0 && !shard->unfinished)
             return FC_OK;
-        err = check_position(worker); /* or writing it could hide a restore */
+        /* Check again first: overwriting the position unread could hide a restore of the store. */
+        err = check_position(worker);
         worker->used_shards[worker->current] = '1';
         if (err == FC_OK)
             err = write_position(worker);
@@ -385,6 +393,7 @@ static enum fc_err check_shard(struct worker *worker)
     enum fc_err err = begin_read(worker, &replica);
     if (err != FC_OK)
         return err;
+    /* While entries are withheld, the list stays empty, so the shard's graphs are dropped. */
     if (!worker->refusal)
         err = fc_sparql_list(replica, fc_buf_span(&worker->takedowns), worker->current, &wanted);
     fc_reader_end(worker->reader);

@@ -90,6 +90,8 @@ static void check_own_feeds(struct fc_alerts *alerts, uint64_t now_us)
 static bool is_revoked_hub(const struct fc_service *service, size_t index, struct fc_named_hub *hub)
 {
     fc_core_hub_at(service->core, index, hub);
+    /* The states after FC_NAMED_HUB_SELF are those in which the configured name leads to no usable
+     * node. */
     return hub->state > FC_NAMED_HUB_SELF &&
            fc_revocation_matches_hub(fc_replica_ledger(service->replica), hub->name);
 }
@@ -205,7 +207,8 @@ static void check_nodes_of(struct fc_alerts *alerts, const struct fc_hash *parti
     }
 }
 
-/* Until this node is a member itself, it is only learning who else is. */
+/* Reports nodes that have joined since the last check. Until this node is a member itself, it is
+ * only learning who else is, and reports none. */
 static void check_new_nodes(struct fc_alerts *alerts)
 {
     const struct fc_ledger *ledger = fc_replica_ledger(alerts->service->replica);
@@ -215,7 +218,8 @@ static void check_new_nodes(struct fc_alerts *alerts)
     const bool is_listed = fc_ledger_updates_since(ledger, &alerts->seen, &updates);
     for (size_t i = 0; i < updates.count; i++)
         check_nodes_of(alerts, &updates.list[i].participant, should_report, &feed_keys);
-    /* The counts differ if a node has left. */
+    /* Check all nodes if the ledger cannot list what has changed, or if the counts differ, which
+     * means that a node has left. */
     if (!is_listed || alerts->nodes.len != fc_ledger_node_count(ledger) * sizeof(struct fc_key))
         check_all_nodes(alerts, should_report, &feed_keys);
     free(feed_keys.list);

@@ -64,6 +64,7 @@ static const struct problem *diagnose(const struct fc_bootstrapper *boot, uint64
         return &operator_left;
     if (fc_revocation_of_node(fc_replica_ledger(boot->service->replica), &boot->service->node_key))
         return &operator_revoked;
+    /* `open` counts the connected peers. */
     if (status.open > 0 || boot->isolated_us == 0)
         return NULL;
     if (fc_bootstrapper_is_empty(boot))
