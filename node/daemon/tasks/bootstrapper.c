@@ -62,13 +62,15 @@ static void free_seeds(struct fc_bootstrapper *boot)
 /* A seed that stays keeps its peers until it answers again. */
 static enum fc_err update_seeds(struct fc_bootstrapper *boot)
 {
-    uint32_t own = boot->configured.seed_count, total = own + boot->file.seed_count, count = 0;
+    uint32_t configured_count = boot->configured.seed_count,
+             total = configured_count + boot->file.seed_count, count = 0;
     struct fc_seed_poller *seeds = calloc((size_t)total + 1, sizeof *seeds);
     if (!seeds)
         return FC_E_NOMEM;
     for (uint32_t i = 0; i < total; i++) {
-        const struct fc_seed_address *address =
-            i < own ? &boot->configured.seeds[i] : &boot->file.seeds[i - own];
+        const struct fc_seed_address *address = i < configured_count
+                                                    ? &boot->configured.seeds[i]
+                                                    : &boot->file.seeds[i - configured_count];
         if (find_seed(seeds, count, address))
             continue;
         struct fc_seed_poller *old = find_seed(boot->seeds, boot->seed_count, address);
@@ -196,6 +198,7 @@ bool fc_bootstrapper_expects_peers(const struct fc_bootstrapper *boot)
         if (node.descriptor && !fc_key_eq(&node.key, self))
             return true;
     }
+    /* A seed that has not listed any peers yet may still do so. */
     for (uint32_t i = 0; i < boot->seed_count; i++)
         if (boot->seeds[i].peers.node_count == 0)
             return true;

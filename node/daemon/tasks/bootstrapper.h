@@ -43,7 +43,8 @@ bool fc_bootstrapper_is_empty(const struct fc_bootstrapper *boot);
  * do not count: a founder must stay ready for its first member to join through it. */
 bool fc_bootstrapper_expects_peers(const struct fc_bootstrapper *boot);
 
-/* The sources of peers and their names, in the order of the list; NULL after the last. */
+/* Returns source number `index` and sets its name, or returns NULL after the last. The order is
+ * fedcat.yaml, each DNS seed, and bootstrap.json. */
 const struct fc_bootfile *fc_bootstrapper_source(const struct fc_bootstrapper *boot, uint32_t index,
                                                  const char **name);
 void fc_bootstrapper_finish(struct fc_bootstrapper *boot);

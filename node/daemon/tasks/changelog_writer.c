@@ -1,17 +1,22 @@
+/* Batches run on the event loop, so every other writer waits for them. Their size therefore adapts
+ * to a target duration, and while there is a backlog, each is followed by a pause nine times as
+ * long. The node's load sets the target: BATCH_US normally, and SHORT_BATCH_US between single
+ * writes, unless the backlog has become old. During bulk writes there is only one batch every
+ * BULK_US, and during a long read there is none. */
 #include "node/daemon/tasks/changelog_writer.h"
 
 #include "node/control/rpc/service.h"
 #include "node/os/clock.h"
 
 enum {
-    BATCH_US = 10 * 1000,         /* target time per batch, excluding its commit */
-    SHORT_BATCH_US = 3000,        /* including the commit, when a writer may be waiting */
-    BEHIND_US = 60 * 1000 * 1000, /* a backlog this old ends the use of short batches */
-    BULK_US = 10 * 1000 * 1000,   /* pause between batches during bulk writes */
-    PAUSE_FACTOR = 9,             /* pause, in batch times: uses at most 10% of a core */
-    COALESCE_US = 1000 * 1000,    /* between checks, to batch single changes */
-    RECHECK_US = 10 * 1000 * 1000,
-    WAIT_US = 500 * 1000,
+    BATCH_US = 10 * 1000,          /* target time per batch, excluding its commit */
+    SHORT_BATCH_US = 3000,         /* including the commit, when a writer may be waiting */
+    BEHIND_US = 60 * 1000 * 1000,  /* a backlog this old ends the use of short batches */
+    BULK_US = 10 * 1000 * 1000,    /* pause between batches during bulk writes */
+    PAUSE_FACTOR = 9,              /* pause, in batch times: uses at most 10% of a core */
+    COALESCE_US = 1000 * 1000,     /* between checks, to batch single changes */
+    RECHECK_US = 10 * 1000 * 1000, /* between batches if nothing arrives */
+    WAIT_US = 500 * 1000,          /* before asking again whether the load allows a batch */
     RESERVE_BYTES = 16 * 1024 * 1024,
     ENTRIES_MIN = 16,
     ENTRIES_FIRST = 64,
@@ -73,6 +78,7 @@ enum fc_err fc_changelog_writer_run(struct fc_changelog_writer *writer, uint64_t
     *entries = *entries ? *entries : ENTRIES_FIRST;
 
     uint64_t took_us = 0;
+    /* Tell the HTTP side that a batch is running (UINT64_MAX), and afterwards when it ended. */
     if (writer->interop)
         fc_interop_set_log_busy_until(writer->interop, UINT64_MAX);
     enum fc_err err = write_batch(writer, *entries, &took_us);

@@ -94,6 +94,8 @@ enum fc_err fc_timekeeping_check_signing(const struct fc_service *service, uint6
     char own[FC_DATE_TEXT_BYTES], others[FC_DATE_TEXT_BYTES], wait[64] = "";
     if (clock->view != FC_CLOCK_AHEAD)
         return FC_OK;
+    /* `until_us` is when the doubt expires by itself. It is 0 if peers have since signed earlier
+     * times, which confirms that this clock is ahead. */
     uint64_t left_us = clock->until_us > now_us ? clock->until_us - now_us : 0;
     if (left_us > 0)
         snprintf(wait, sizeof wait, ", or if it is correct, wait up to %" PRIu64 " min",
@@ -108,6 +110,7 @@ enum fc_err fc_timekeeping_check_signing(const struct fc_service *service, uint6
 bool fc_timekeeping_may_witness(const struct fc_service *service, uint64_t now_us)
 {
     const struct fc_core_clock *clock = &service->clock;
+    /* A clock that is only suspected of being ahead (`until_us` is set) may sign after a delay. */
     return clock->view != FC_CLOCK_AHEAD ||
            (clock->until_us != 0 && now_us - clock->since_us >= CHECKPOINT_DELAY_US);
 }

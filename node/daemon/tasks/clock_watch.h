@@ -1,5 +1,7 @@
-/* Clock monitoring: suspends signing while this node's clock is in doubt (net/core/clock_skew.h),
- * and logs that and any feeds that other nodes hold back. */
+/* Watches this node's clock. Other nodes hold back a head that is dated in the future, and the rest
+ * of its feed, until that time comes. So signing is suspended while the clock seems to be ahead of
+ * the times that peers have signed (net/core/clock_skew.h). This module logs that, and any feeds
+ * that are already being held back. */
 #ifndef FC_NODE_DAEMON_TASKS_CLOCK_WATCH_H
 #define FC_NODE_DAEMON_TASKS_CLOCK_WATCH_H
 
@@ -28,8 +30,9 @@ FC_MUST_USE enum fc_err fc_timekeeping_check_signing(const struct fc_service *se
                                                      uint64_t now_us,
                                                      char text[FC_TIMEKEEPING_TEXT_BYTES]);
 
-/* Whether a checkpoint may be signed. Checkpoints resolve the doubt after a whole federation was
- * idle, so they are allowed sooner than heads. */
+/* Whether a checkpoint may be signed. After a whole federation was idle, every node sees only old
+ * signatures and doubts its clock. New checkpoints resolve that, so they are allowed sooner than
+ * heads. */
 bool fc_timekeeping_may_witness(const struct fc_service *service, uint64_t now_us);
 
 #endif

@@ -67,7 +67,8 @@ static bool is_due(const struct fc_erasure_schedule *schedule, uint64_t within_m
     uint64_t now_ms = fc_clock_wall_ms();
     if (erasure.since_ms > 0)
         return fc_erasure_is_due(&erasure, within_ms, now_ms);
-    /* If the schedule cannot be saved, restarts could put the pass off for ever. */
+    /* There is no schedule yet, so start one now. If it cannot be saved, erase at once: otherwise
+     * restarts could put the pass off for ever. */
     erasure.since_ms = now_ms;
     return fc_erasure_write(schedule->home, &erasure) != FC_OK;
 }

@@ -27,7 +27,9 @@ static void defer_index(struct fc_first_sync *sync, uint64_t now_us, uint64_t en
                entries);
 }
 
-/* A node is established once it has been in sync, or holds entries from before this sync. */
+/* Defers the index once peers announce a large catalogue to a new node. It decides against that if
+ * the node is established: it has been in sync, or holds entries from before this sync. Otherwise
+ * the question stays open. */
 static void decide_whether_to_defer(struct fc_first_sync *sync, uint64_t now_us)
 {
     struct fc_core_status status;
@@ -36,6 +38,9 @@ static void decide_whether_to_defer(struct fc_first_sync *sync, uint64_t now_us)
         return;
     fc_core_get_status(sync->core, &status);
     uint64_t announced = fc_core_entries_announced(sync->core);
+    /* `announced` counts the entries of the feeds that are still to be fetched. A few stored
+     * entries do not make the node established if they come from the sync that began when it was
+     * empty. */
     bool arriving = sync->begun && announced > 0 && stored.entries < FC_FIRST_SYNC_LARGE;
     if (status.synced_ms != 0 || (stored.entries > 0 && !arriving))
         sync->decided = true;
@@ -44,6 +49,7 @@ static void decide_whether_to_defer(struct fc_first_sync *sync, uint64_t now_us)
     sync->begun = announced > 0;
 }
 
+/* Lets indexing start once nothing is left to fetch, or a period has brought too little data. */
 static void renew_wait(struct fc_first_sync *sync, uint64_t now_us)
 {
     if (fc_core_entries_announced(sync->core) == 0) {

@@ -46,8 +46,9 @@ static enum fc_err settle_charters(const struct fc_governance_watch *watch, uint
     return err;
 }
 
-/* Marks an imposed feed key as adopted if this home has it. After conflicting recoveries the owner
- * applies with a new key, whose heads must not count as foreign here. */
+/* Marks a newly imposed feed key (`since_ms` is 0) as adopted if this home has it. After
+ * conflicting recoveries the owner itself applies with a new key. The governors' certificate then
+ * looks like an imposition, but that key's heads must not be treated as someone else's here. */
 static enum fc_err adopt_own_key(void *ctx, const struct fc_imposition *mark)
 {
     const struct fc_home *home = ctx;
@@ -75,6 +76,7 @@ static enum fc_err remember_impositions(struct fc_governance_watch *watch, uint6
     return fc_service_end(replica, fc_impositions_remember(replica, now_ms));
 }
 
+/* Saves who runs this node, unless several participants claim it. */
 static void remember_operator(const struct fc_governance_watch *watch)
 {
     const struct fc_service *service = watch->service;

@@ -1,5 +1,8 @@
-/* While the records are in sync, pins undisputed charters and remembers imposed keys and this
- * node's operator. Logs each finding (node/control/oversight/findings.h) when it appears. */
+/* Records what this node has seen of the governance, so that later records cannot undo it. While
+ * the node is in sync, it pins charters that nobody has disputed, and remembers who its operator is
+ * and which keys were "imposed": chosen for a participant by the governors rather than by itself.
+ * It also logs each finding, a sign of trouble in the governance
+ * (node/control/oversight/findings.h), when it appears. */
 #ifndef FC_NODE_DAEMON_TASKS_GOVERNANCE_WATCH_H
 #define FC_NODE_DAEMON_TASKS_GOVERNANCE_WATCH_H
 

@@ -10,7 +10,8 @@
 #include "node/state/access/grant.h"
 
 enum {
-    RECHECK_MS = 5 * 1000, /* certificates expire, and documents come, without an arrival */
+    /* certificates expire and documents arrive without any change to `changes` */
+    RECHECK_MS = 5 * 1000,
     RETRY_MS = 60 * 1000,
     DELTAS_PER_RUN = 16,
 };
@@ -57,6 +58,7 @@ static enum fc_err refresh_provider(struct fc_group_keeper *keeper, struct fc_gr
 {
     static const struct fc_audience refresh = {.action = FC_GROUP_REFRESH};
     struct fc_replica *replica = keeper->service->replica;
+    /* A refusal is remembered for this roster whatever the feed's version, hence the 0. */
     const struct fc_group_check attempt = {check->participant, check->roster, 0};
     check->version = version_of(replica, &check->participant);
     if (fc_group_checks_has(&keeper->checks, check) ||
@@ -101,8 +103,8 @@ static bool needs_reading_key(const struct fc_service *service, const struct fc_
         return false;
     }
 
-    bool had_one =
-        local_keys.count + local_keys.unusable > 0; /* and withdrew it, as `leave` does */
+    /* A key that is here but not published was withdrawn, as `leave` does, and is not replaced. */
+    bool had_one = local_keys.count + local_keys.unusable > 0;
     fc_reading_keys_finish(&local_keys);
     if (had_one ||
         fc_author_key_find(service->home, service->key_places,
@@ -137,7 +139,7 @@ static enum fc_err make_reading_key(const struct fc_group_keeper *keeper,
     return err;
 }
 
-/* Also true when the clock was set back. */
+/* Also true when the clock was set back, because the subtraction then wraps around. */
 static bool has_passed(uint64_t since_ms, uint64_t wait_ms, uint64_t now_ms)
 {
     return now_ms - since_ms >= wait_ms;
@@ -204,6 +206,7 @@ enum fc_err fc_group_keeper_run(struct fc_group_keeper *keeper, uint64_t changes
         keeper->cleared_ms = now_ms;
     }
 
+    /* The providers are the feeds that have a group index, an entry with a fixed key. */
     const struct fc_restricted_id index = fc_group_index_id();
     const struct fc_hash index_hash = fc_key_hash(fc_span_str(index.text));
     unsigned deltas = 0;

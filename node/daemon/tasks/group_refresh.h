@@ -1,6 +1,10 @@
 /* Keeps the groups of the providers that this node signs for up to date, without waiting for their
- * next publish. Once any feed has groups, it also makes reading keys for the participants whose
- * users were granted the right to read here. */
+ * next publish. A provider is a participant with restricted offers. Who can be in its groups
+ * depends on the "roster": the members that are eligible to read, with their reading keys. When the
+ * roster changes, a refresh signs a delta that adjusts the groups.
+ *
+ * Once any feed has groups, this module also makes reading keys for the participants whose users
+ * were granted the right to read here. */
 #ifndef FC_NODE_DAEMON_TASKS_GROUP_REFRESH_H
 #define FC_NODE_DAEMON_TASKS_GROUP_REFRESH_H
 
@@ -13,7 +17,8 @@
 struct fc_group_keeper {
     struct fc_service *service;
     const struct fc_log *log;
-    struct fc_group_checks checks;   /* the service's */
+    /* the feeds known to be up to date, by roster and version; filled by the service */
+    struct fc_group_checks checks;
     struct fc_group_checks refused;  /* attempts that failed; cleared now and then */
     struct fc_holder_list providers; /* the feeds that have groups */
     /* The caller's change count at the last check, and when the groups were last checked, `refused`

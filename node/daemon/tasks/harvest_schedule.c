@@ -329,6 +329,8 @@ bool fc_harvest_may_start(const struct fc_harvest_turn *running, size_t count, u
     }
     if (count >= FC_HARVESTS_MAX || quick >= FC_HARVESTS_QUICK_MAX)
         return false;
-    /* The host itself may be what is slow, so each further harvest waits four times as long. */
+    /* A second harvest of a host may start when the first has run for 20 s. The host itself may be
+     * what is slow, so each further one waits four times as long after the last: 80 s, 320 s and so
+     * on. */
     return same_host == 0 || youngest_ms >= (uint64_t)FC_HARVEST_SLOW_MS << (2 * (same_host - 1));
 }

@@ -20,8 +20,8 @@ FC_MUST_USE enum fc_err fc_harvests_create(const struct fc_home *home, const str
 void fc_harvests_destroy(struct fc_harvests *harvests);
 
 enum {
-    FC_HARVESTS_QUICK_MAX = 3,
-    FC_HARVESTS_MAX = 10, /* with the slow ones */
+    FC_HARVESTS_QUICK_MAX = 3, /* running harvests that are younger than FC_HARVEST_SLOW_MS */
+    FC_HARVESTS_MAX = 10,      /* with the slow ones */
     FC_HARVEST_SLOW_MS = 20 * 1000,
 };
 
