@@ -31,7 +31,8 @@ void fc_space_watch_init(struct fc_space_watch *watch, const struct fc_service *
     for (size_t i = 0; i < saved.count && err == FC_OK; i++)
         err = fc_space_restore(service->core, &saved.list[i]);
     free(saved.list);
-    /* A damaged file is replaced; the peers' heads make the list again. */
+    /* If the file is damaged, UINT64_MAX makes the next save replace it. The core rebuilds the list
+     * from the peers' heads. */
     watch->saved_changes = err == FC_OK ? fc_space_state(service->core)->changes : UINT64_MAX;
 }
 
@@ -70,8 +71,9 @@ static uint64_t pending_index_bytes(struct fc_replica *replica)
     return (stored.entries - progress.done) * INDEX_BYTES_PER_ENTRY;
 }
 
-/* The store's free pages count as space, but a quarter of the reserve must be free on the disk
- * itself, for the files beside the store. */
+/* Returns the space that other members' feeds may take, or UINT64_MAX if it is unknown. The store's
+ * free pages count as space, but a quarter of the reserve must be free on the disk itself, for the
+ * files beside the store. */
 static uint64_t usable_bytes(const struct fc_service *service)
 {
     uint64_t free_bytes = 0, total_bytes = 0;

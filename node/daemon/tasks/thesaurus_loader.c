@@ -39,6 +39,7 @@ bool fc_thesaurus_loader_busy(const struct fc_thesaurus_loader *loader)
     return !fc_call_is_done(&loader->loading);
 }
 
+/* Exchanges the thesaurus in use with the one in `next`. A second call undoes that. */
 static void swap(struct fc_thesaurus_loader *loader)
 {
     loader->next.thesaurus = fc_thesaurus_slot_swap(loader->slot, loader->next.thesaurus);

@@ -7,9 +7,11 @@
 #include "store/derived/rules/batch.h"
 
 enum {
-    BATCH_US = 250 * 1000,         /* of validation, between two commits */
-    PAUSE_US = 100 * 1000,         /* when all is done, so that single changes share a commit */
-    RECHECK_US = 10 * 1000 * 1000, /* some changes, such as a pinned charter, leave no mark */
+    BATCH_US = 250 * 1000, /* of validation, between two commits */
+    PAUSE_US = 100 * 1000, /* when all is done, so that single changes share a commit */
+    /* between batches while the change counters stay the same: they miss some changes, such as
+     * pinning a charter */
+    RECHECK_US = 10 * 1000 * 1000,
     RETRY_US = 1000 * 1000,
     RETRY_FAILED_US = 30 * 1000 * 1000,
 };
@@ -130,6 +132,8 @@ static void store_batch(struct fc_judging *validator, enum fc_err err, uint64_t 
     validator->has_changes = batch->more;
     validator->next_us = batch->more ? now_us : now_us + PAUSE_US;
     validator->recheck_us = now_us + RECHECK_US;
+    /* `outdated` means that the rules have changed, so that all entries are being validated
+     * again. */
     validator->summary_due = validator->summary_due || batch->outdated;
     if (validator->summary_due && !batch->more)
         log_summary(validator);
@@ -143,6 +147,7 @@ void fc_judging_run(struct fc_judging *validator, uint64_t now_us)
         store_batch(validator, err, now_us);
     if (validator->thread.busy)
         return;
+    /* The mark is a set of counters that change when there may be something new to validate. */
     validator->has_rules = fc_verdict_mark(validator->replica, &mark);
     if (!validator->has_rules) {
         stop_thread(validator);

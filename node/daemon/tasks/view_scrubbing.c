@@ -65,7 +65,7 @@ static enum fc_err begin_view(struct fc_view_scrubbing *scrubbing, uint64_t now_
         return FC_OK;
 
     struct fc_private_view *view = views->list[at];
-    if (now_us < view->retry_us)
+    if (now_us < view->retry_us) /* the view's last update failed, and so does this pass */
         return view->failure;
     if (view->gone || view->damaged || !view->ready || view->followed_round < scrubbing->round) {
         scrubbing->next_us = now_us + WAIT_US;
@@ -130,5 +130,6 @@ void fc_view_scrubbing_run(struct fc_view_scrubbing *scrubbing, uint64_t now_us)
     if (err == FC_OK)
         scrubbing->succeeded = scrubbing->finished;
     else
+        /* FC_E_MISSING would tell the requester that its ticket is unknown. */
         scrubbing->failure = err == FC_E_MISSING ? FC_E_IO : err;
 }

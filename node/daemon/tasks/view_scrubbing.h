@@ -1,5 +1,9 @@
-/* Extends each scrubbing pass of the store (scrubbing.h) to the private views, one after another.
- */
+/* Extends each scrubbing pass of the store (scrubbing.h) to the private views. A private view is a
+ * separate store with the decrypted restricted offers that one reading key opens, so it too holds
+ * remains of deleted content.
+ *
+ * Once the main store's pass has succeeded, the views are visited in the order of their names. Each
+ * must first catch up with the deletions, and then gets a scrubbing pass of its own. */
 #ifndef FC_NODE_DAEMON_TASKS_VIEW_SCRUBBING_H
 #define FC_NODE_DAEMON_TASKS_VIEW_SCRUBBING_H
 
@@ -13,8 +17,8 @@ struct fc_view_scrubbing { /* set the first two members, and zero the others */
      * successful. */
     uint64_t wanted, started, finished, succeeded;
     enum fc_err failure; /* of the last pass that failed */
-    /* `round` is the round of the feed watch that each view must have followed before it is
-     * scrubbed. */
+    /* The feed watch numbers the states of the main store in rounds. `round` is the one in which
+     * this pass began, which each view must have reached before it is scrubbed. */
     uint64_t round, next_us;
     char last[FC_READING_KEY_NAME_BYTES]; /* the view that was done last */
     struct fc_private_view *view;         /* that is being scrubbed, or NULL */

@@ -83,6 +83,9 @@ void fc_caller_set_text(char field[FC_CALLER_TEXT_BYTES], struct fc_span text)
 void fc_caller_of_token(const struct fc_token *token, struct fc_caller *caller)
 {
     bool publisher = token->role == FC_TOKEN_PUBLISHER;
+    /* A token names at most one participant, so each of the two counts is 0 or 1. `any` marks a
+     * publisher for every participant here, and `reads` a token that sees its participant's
+     * restricted offers. */
     *caller = (struct fc_caller){
         .method = FC_CALLER_TOKEN,
         .id = fc_hash("fedcat.holder.1", fc_span(token->hash.b, sizeof token->hash.b)),

@@ -17,6 +17,7 @@ enum fc_err fc_colleague_create_token(const struct fc_home *home, const char *pr
     enum fc_err err = fc_entropy_fill(random, sizeof random);
     if (err != FC_OK)
         return err;
+    /* this role confers no rights beyond applying */
     *token = (struct fc_token){.role = FC_TOKEN_APPLICANT, .created_ms = now_ms};
     fc_hex(random, sizeof random, digits);
     (void)snprintf(token->name, sizeof token->name, "%s-%s", prefix, digits);
@@ -39,6 +40,7 @@ static enum fc_err describe_token_holder(const struct fc_home *home,
 
     enum fc_err err = fc_grant_list_for_user(home, &holder.id, &grants, &count);
     bool granted_elsewhere = false;
+    /* A publisher's or reader's token (`may_apply` is false) can be granted only the admin role. */
     for (size_t i = 0; i < count; i++) {
         if (!fc_hash_eq(&grants[i].participant, participant))
             granted_elsewhere = true;
