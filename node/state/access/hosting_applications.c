@@ -123,7 +123,8 @@ struct update_context {
     struct fc_pending_records records;
 };
 
-/* The holder of a token made for applying has no name of her own, unless she gave one. */
+/* A token that was made for applying has a generated name. Unless the user gave her own, the grants
+ * show her organisation's name instead. */
 static enum fc_err grant_all_roles(const struct update_context *update, struct fc_hosting *hosting)
 {
     enum fc_err err = FC_OK;
@@ -353,6 +354,8 @@ enum fc_err fc_hosting_apply(const struct fc_home *home, const struct fc_ledger 
     pthread_mutex_lock(&lock);
     enum fc_err err = update_all(&update, &waiting);
     if (err == FC_OK && load_application(home, &hosting->user.id, &previous)) {
+        /* A user who applies again still holds the token that was made for her failed
+         * application. */
         hosting->owns_token = previous.owns_token && previous.state != FC_HOSTING_ADMITTED;
         err = previous.state == FC_HOSTING_WAITING ? FC_E_KNOWN : FC_OK;
     }

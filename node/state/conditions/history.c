@@ -16,6 +16,7 @@ static void update_record(struct fc_condition_record *record, uint64_t count, ui
     if (record->since_ms == 0 || record->since_ms > now_ms)
         record->since_ms = now_ms;
     const bool has_lasted = record->due_count > 0 || now_ms - record->since_ms >= delay_ms;
+    /* `due_count` never falls while the condition lasts. */
     if (has_lasted && count > record->due_count)
         record->due_count = count;
 }
