@@ -87,10 +87,12 @@ static bool names_own_client(const struct fc_config_oidc *config, const struct f
            text_is(claims, "cid", config->client_id);
 }
 
-/* Keycloak and Cognito state the token's type. Otherwise, hashes of other tokens (c_hash, at_hash)
- * mark an ID token, and so does a nonce without a scope. Dex's access tokens also have an at_hash
- * and may have a nonce, so a token with an at_hash counts as an access token if another client
- * obtained it for a separate audience. */
+/* There is no standard way to tell, so the first of these rules that applies decides:
+ * 1. A stated type is believed. Keycloak, Cognito and RFC 9068 tokens have one.
+ * 2. A c_hash, the hash of an authorization code, marks an ID token.
+ * 3. So does an at_hash, the hash of an access token. But Dex's access tokens have one too, so the
+ * token counts as an access token if another client obtained it for a separate audience.
+ * 4. A nonce without a scope marks an ID token. */
 bool fc_claims_are_id_token(const struct fc_config_oidc *config, const struct fc_json_view *header,
                             const struct fc_json_view *claims)
 {

@@ -59,7 +59,8 @@ static enum fc_err decode_parts(struct fc_span text, struct fc_jws *jws)
     struct fc_jwt jwt;
     if (text.len > FC_JWS_BYTES_MAX || !fc_jwt_split(text, &jwt))
         return FC_E_FORMAT;
-    /* Unlike a credential, a token is signed, and has no white space around it or disclosures. */
+    /* fc_jwt_split is made for credentials, and also accepts unsigned ones, surrounding white space
+     * and SD-JWT disclosures. A token must be exactly "header.payload.signature". */
     jws->signed_bytes = fc_span(text.data, jwt.header.len + 1 + jwt.payload.len);
     if (jwt.signature.len == 0 || jws->signed_bytes.len + 1 + jwt.signature.len != text.len)
         return FC_E_FORMAT;

@@ -189,6 +189,8 @@ static bool serve_one(struct fc_http_queue *queue, void *ctx,
     void *requester = NULL;
     pthread_mutex_lock(&queue->mutex);
     queue->current = NULL;
+    /* If the request was abandoned meanwhile, `on_done` has been called already, and the response
+     * is discarded. */
     if (item->stage == PROCESSING) {
         item->response = response;
         response = (struct fc_buf){0};

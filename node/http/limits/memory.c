@@ -62,6 +62,8 @@ static bool has_responses(const struct fc_memory_usage *usage)
     return usage->total > usage->requests;
 }
 
+/* Checks `bytes` against each limit that applies. The first response of a caller, or of all
+ * anonymous callers, is exempt from that share: see fc_memory_reserve. */
 static enum fc_err check_limits(const struct fc_memory *memory, const struct fc_memory_claim *claim,
                                 bool is_request, size_t bytes, struct fc_memory_limit *limit)
 {

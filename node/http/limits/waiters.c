@@ -101,6 +101,7 @@ static bool evict_for(struct fc_http_waiters *waiters, const struct fc_http_wait
 {
     const bool claims_reserved =
         !newcomer->anonymous && waiters->anonymous > FC_HTTP_WAITERS_MAX - FC_HTTP_WAITERS_RESERVED;
+    /* A victim's caller must hold more places than this. */
     unsigned most_places = claims_reserved ? 0 : count_places(waiters, newcomer->caller) + 1;
     struct fc_http_waiter *victim = NULL;
 
@@ -119,6 +120,8 @@ static bool evict_for(struct fc_http_waiters *waiters, const struct fc_http_wait
     return victim != NULL;
 }
 
+/* Whether the waiter must be woken now. A different epoch means that the arrival log was restarted,
+ * by a restore or repair, so the indexes cannot be compared. */
 static bool is_due(const struct fc_http_waiters *waiters, const struct fc_http_waiter *waiter,
                    uint64_t now_us)
 {

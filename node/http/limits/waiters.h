@@ -1,6 +1,9 @@
-/* Wait list for requests that wait for updates or a timeout, and the thread that wakes them. Short
- * waits are unlimited. A long wait takes one of a fixed number of places, which are shared fairly
- * among the callers. */
+/* Wait list for requests that wait for updates or a timeout, and the thread that wakes them.
+ * Updates are noticed through the replica's arrival log, which numbers records as they arrive. A
+ * "mark" is a position in that log.
+ *
+ * Any number of short waits is allowed. A long wait takes one of a fixed number of places, which
+ * are shared fairly among the callers. */
 #ifndef FC_NODE_HTTP_LIMITS_WAITERS_H
 #define FC_NODE_HTTP_LIMITS_WAITERS_H
 
