@@ -329,6 +329,8 @@ enum fc_err fc_oidc_check_bearer(struct fc_oidc *oidc, struct fc_span jwt, struc
         *reason = "it is an ID token; send the access token instead (with Dex, one for a separate "
                   "audience)";
 
+    /* From here on, a non-NULL `*reason` means that the token is invalid, while `err` alone means
+     * that it could not be checked. */
     if (!*reason)
         err = fc_oidc_needs_refresh(oidc) ? FC_E_AGAIN : verify_signature(oidc, &jws);
     if (err == FC_E_SIGNATURE)

@@ -1,4 +1,14 @@
-/* Authorisation: the one check of a route's declared access against the caller's roles. */
+/* Authorisation: checks a route's declared access against the caller's roles.
+ *
+ * fc_http_check_access runs when the headers have arrived. fc_http_enter runs after the body,
+ * checks again that the caller may read, and starts the handler. A check refuses by answering the
+ * call, so `call->outcome == FC_HTTP_NOTHING` means that nothing has refused it so far. The
+ * caller's identity is cached in `call->identity`; zeroing that makes the next check read the
+ * credentials again.
+ *
+ * A bearer JWT may need the identity provider's keys, and fetching them blocks. The check then sets
+ * `call->awaits_keys` instead of deciding. fc_http_enter fetches the keys on a job thread, and
+ * repeats all checks. The flag stays set, so a call waits for keys only once. */
 #include "node/http/server/access.h"
 
 #include "node/http/auth/provider.h"
@@ -220,14 +230,19 @@ static enum fc_http_access access_of(const struct fc_http_call *call)
     return (enum fc_http_access)(call->route->flags & FC_HTTP_ACCESS_MASK);
 }
 
-/* Publishers' routes show entries and rules too, so a former member's publisher is refused. */
+/* Whether the route reveals the catalogue's content. Publishers' routes show entries and rules too,
+ * so a private node refuses a former member's publisher there. */
 static bool shows_catalogue(const struct fc_http_call *call)
 {
     return access_of(call) == FC_HTTP_READER || access_of(call) == FC_HTTP_PUBLISHER;
 }
 
-/* On a private node, refuses a caller who may not read the catalogue. An FC_HTTP_JOINING route is
- * never refused here: its handler decides what to show. */
+/* On a private node, refuses a caller who may not read the catalogue. With `may_await_keys`, the
+ * decision is postponed if the identity provider's keys are needed.
+ *
+ * An FC_HTTP_JOINING route, which serves nodes that want to join, is never refused here: its
+ * handler decides what to show. Monitoring routes stay open while a new node does not know yet
+ * whether it is private. */
 static void check_reader(struct fc_http_call *call, bool may_await_keys)
 {
     if (!shows_catalogue(call) && access_of(call) != FC_HTTP_JOINING)
@@ -284,8 +299,10 @@ void fc_http_check_access(struct fc_http_call *call)
     }
 }
 
-/* On a route that may show restricted offers, credentials that are not valid count as none, because
- * connectors send their own. Those that cannot be checked now must not give the public answer. */
+/* Identifies the caller on a route that may show restricted offers (FC_HTTP_VIEWS). Invalid
+ * credentials count as none, because dataspace connectors send tokens that are not meant for this
+ * node. Credentials that cannot be checked now cause an error, so that a reader never silently gets
+ * only the public offers. */
 static void identify_for_views(struct fc_http_call *call)
 {
     if (!(call->route->flags & FC_HTTP_VIEWS) || call->outcome != FC_HTTP_NOTHING)

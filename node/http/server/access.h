@@ -36,9 +36,9 @@ FC_MUST_USE enum fc_err fc_http_access_start(struct fc_http *http, struct fc_err
 /* Checks the request's credentials. The result is cached in the call. */
 const struct fc_identity *fc_http_identify(struct fc_http_call *call);
 
-/* Makes the holder of a token the call's caller, and returns the token's hash in `basis`. */
+/* Makes the holder of a token the call's caller, and returns the token's hash in `token_hash`. */
 const struct fc_identity *fc_http_identify_token(struct fc_http_call *call, struct fc_span text,
-                                                 struct fc_hash *basis);
+                                                 struct fc_hash *token_hash);
 
 /* Starts a session, sets its cookie, and makes its user the call's caller. */
 FC_MUST_USE enum fc_err fc_http_start_session(struct fc_http_call *call,

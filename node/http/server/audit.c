@@ -1,4 +1,9 @@
-/* Records every change over HTTP in the audit log, and in the node's log. */
+/* Records every change over HTTP in the audit log, and in the node's log. A handler notes what it
+ * changes in `call->audit`, and fc_http_audit_finish writes the event.
+ *
+ * The logs must contain no text of an entry, and nothing that identifies a restricted offer. Even
+ * the hash of such an offer's key is left out, because anyone who guessed the key could confirm it.
+ * So paths are logged as the route's pattern, with only the harmless parameters filled in. */
 #include <stdio.h>
 
 #include "node/http/server/access.h"
@@ -15,6 +20,8 @@ static bool read_hash(struct fc_span text, struct fc_hash *out)
     return true;
 }
 
+/* Notes what the request changes. `key` is an entry's key, a hash in hexadecimal, or empty.
+ * `participant` may be NULL. */
 void fc_http_audit(struct fc_http_call *call, const struct fc_hash *participant, struct fc_span key)
 {
     if (participant)
@@ -43,8 +50,9 @@ static bool is_failed_publisher_request(const struct fc_http_call *call)
            (call->status == 0 || call->status >= 400);
 }
 
-/* The hash of a restricted offer's real key would confirm a guess. So the hash of a key is logged
- * only if the handler has named it for the log. */
+/* Whether the hash in the path parameter `name` may be logged. A participant's id always may. No
+ * other hash is logged after a publisher's failed request, and a "key" only if the handler has
+ * noted that same hash for the log. */
 static bool may_log_hash(const struct fc_http_call *call, struct fc_span name,
                          const struct fc_hash *hash)
 {

@@ -70,6 +70,8 @@ static const struct fc_identity *complete_identity(struct fc_http_call *call,
                                                    enum fc_identity_state state)
 {
     struct fc_identity *identity = &call->identity;
+    /* `may_apply` marks the callers who can receive grants: all but publishers' and readers'
+     * tokens. */
     if (state == FC_IDENTITY_VALID && identity->caller.may_apply) {
         enum fc_err err = fc_grant_apply(call->server->setup.home, &identity->caller);
         if (err != FC_OK)
@@ -82,7 +84,7 @@ static const struct fc_identity *complete_identity(struct fc_http_call *call,
 }
 
 static enum fc_identity_state read_token(struct fc_http_call *call, struct fc_span text,
-                                         struct fc_hash *basis)
+                                         struct fc_hash *token_hash)
 {
     const struct fc_http_setup *setup = &call->server->setup;
     struct fc_token token;
@@ -97,11 +99,12 @@ static enum fc_identity_state read_token(struct fc_http_call *call, struct fc_sp
     if (err != FC_OK)
         return set_failure(&call->identity, err, "the tokens cannot be read");
 
-    /* Publishers' tokens have always worked over plain HTTP; the node warns of it at start. */
+    /* Only a publisher's token that cannot read restricted offers is accepted over plain HTTP. The
+     * node warns of that when it starts. */
     if ((token.role != FC_TOKEN_PUBLISHER || token.reads) && !fc_http_is_secure(call))
         return FC_IDENTITY_INSECURE;
     fc_caller_of_token(&token, &call->identity.caller);
-    *basis = token.hash;
+    *token_hash = token.hash;
     return FC_IDENTITY_VALID;
 }
 
@@ -178,22 +181,22 @@ static enum fc_identity_state read_session(struct fc_http_call *call)
 
 const struct fc_identity *fc_http_identify(struct fc_http_call *call)
 {
-    struct fc_hash basis;
+    struct fc_hash token_hash;
     if (call->identity.state != FC_IDENTITY_UNREAD)
         return &call->identity;
     struct fc_span bearer = fc_bearer(fc_http_header(call, "Authorization"));
     if (bearer.len == 0)
         return complete_identity(call, read_session(call));
     bool is_jwt = call->server->oidc && memchr(bearer.data, '.', bearer.len);
-    return complete_identity(call,
-                             is_jwt ? read_jwt(call, bearer) : read_token(call, bearer, &basis));
+    return complete_identity(call, is_jwt ? read_jwt(call, bearer)
+                                          : read_token(call, bearer, &token_hash));
 }
 
 const struct fc_identity *fc_http_identify_token(struct fc_http_call *call, struct fc_span text,
-                                                 struct fc_hash *basis)
+                                                 struct fc_hash *token_hash)
 {
     call->identity = (struct fc_identity){0};
-    return complete_identity(call, read_token(call, text, basis));
+    return complete_identity(call, read_token(call, text, token_hash));
 }
 
 struct fc_http_sign_in_state fc_http_sign_in_state(const struct fc_http_call *call)
