@@ -84,6 +84,8 @@ void fc_http_pause(struct fc_http_call *call, fc_http_handler *then)
     fc_http_wait(call, fc_replica_arrival_mark(call->replica), 1, then);
 }
 
+/* Runs `work` on a job thread, with the state that fc_http_keep attached, and then continues with
+ * the handler `then`. */
 void fc_http_work(struct fc_http_call *call, void (*work)(void *kept), fc_http_handler *then)
 {
     /* Without a kind, the server picks the queue by whether the caller is signed in. */
@@ -92,6 +94,8 @@ void fc_http_work(struct fc_http_call *call, void (*work)(void *kept), fc_http_h
     call->outcome = FC_HTTP_WORKING;
 }
 
+/* Like fc_http_work, but on separate threads, so that a slow identity provider delays no other
+ * job. */
 void fc_http_call_provider(struct fc_http_call *call, void (*work)(void *arg), void *arg,
                            fc_http_handler *then)
 {

@@ -31,6 +31,8 @@ static bool make_cookie_name(const struct fc_http_call *call, enum fc_cookie coo
 {
     char base[FC_HTTP_BASE_BYTES], tag[13];
     bool is_https = strncmp(fc_http_base(call, base), "https:", 6) == 0;
+    /* Browsers accept the stricter "__Host-" prefix only for the path "/", so a server that is
+     * published below a path must use "__Secure-". */
     const char *prefix = fc_http_root(call)[0] ? "__Secure-" : "__Host-";
     fc_hex(fc_hash("fedcat.cookie.1", fc_span_str(base)).b, 6, tag);
     (void)snprintf(name, NAME_BYTES, "%sfedcat-%s-%s", is_https ? prefix : "",
@@ -99,6 +101,9 @@ bool fc_http_is_confidential(const struct fc_http_call *call)
     bool is_local = fc_http_connection_address(call->link, &address) && address.loopback;
     bool public_https = strncmp(fc_http_base(call, base), "https:", 6) == 0;
 
+    /* Did the client use HTTPS? If a trusted proxy names the scheme, that decides. Otherwise it did
+     * if this server speaks TLS itself, or if the public URL is https and the request came through
+     * the proxy, as one from this machine is assumed to. */
     if (has_forwarded_scheme) {
         if (fc_span_eq(scheme, fc_span_str("https")))
             return true;
@@ -106,7 +111,8 @@ bool fc_http_is_confidential(const struct fc_http_call *call)
         return true;
     }
 
-    /* Plain HTTP is confidential only if the client is on this machine. */
+    /* Plain HTTP is confidential only if the client is on this machine. A trusted proxy can say so.
+     * Otherwise the connection and the URL must be local, and no header may point to a proxy. */
     if (is_proxied)
         return fc_http_address_forwarded(client, &address) && address.loopback;
     return is_local && !has_forwarded_scheme && fc_url_is_secure(base) &&

@@ -11,7 +11,8 @@ uint32_t fc_http_count_members(struct fc_http_call *call, const struct fc_hash *
                                struct fc_span group, enum fc_reader_state state);
 
 /* Returns the number of members without a reading key. Adds warnings to the Fedcat-Note header
- * about them, and about those in the states FC_READER_UNCONFIRMED and FC_READER_BEHIND. */
+ * about them, about members whose keys the governors set and the provider has not confirmed, and
+ * about those whose latest key this node may lack. */
 uint32_t fc_http_warn_of_keyless(struct fc_http_call *call, const struct fc_hash *provider,
                                  const char *group);
 

@@ -2,7 +2,12 @@
  * inside.h, http.h and server.h.
  *
  * There are three rate limits: `rate` for all requests, `relayed` for those that make this node ask
- * others, and `share` for those that store something here, such as an application. */
+ * others, and `share` for those that store something here, such as an application.
+ *
+ * Harvesters rarely retry. So when one of their requests is refused for a few seconds, the server
+ * may delay it instead: it discards the refusal, waits, and runs the request again. Each delayed
+ * call occupies a slot in the server's `delayed` array, which holds a hash of the client's
+ * address. */
 #include <stdlib.h>
 
 #include "node/http/server/inside.h"
@@ -32,6 +37,7 @@ enum fc_err fc_http_limits_start(struct fc_http *http)
                                          .burst = FC_HTTP_RELAYED_BURST_MAX};
 
     enum fc_err err = fc_entropy_fill(&rate.seed, sizeof rate.seed);
+    /* Clients on this machine are limited only if the operator has set a rate. */
     http->rate_loopback = config->rate_per_second > 0;
     share.seed = relayed.seed = rate.seed;
     if (err == FC_OK)
@@ -120,6 +126,8 @@ static struct fc_hash hash_client_address(const struct fc_http_call *call)
     return fc_hash("fedcat.by-ip", fc_http_address_network(&address, RATE_IPV6_PREFIX_BYTES));
 }
 
+/* Decides whose share of the memory budget the call uses: that of the authenticated caller, or else
+ * that of the IP address. This cannot change while the call has a reservation. */
 void fc_http_identify_client(struct fc_http_call *call)
 {
     if (call->claim.account)
@@ -140,7 +148,8 @@ void fc_http_drop_response(struct fc_http_call *call)
 }
 
 /* Reserves memory for a response, or for `bytes` more of the request's body. A body is reserved in
- * full as soon as it outgrows SMALL_BYTES_MAX. */
+ * full as soon as it outgrows SMALL_BYTES_MAX. Returns false if it has answered the call with
+ * 503. */
 bool fc_http_hold(struct fc_http_call *call, enum fc_memory_use use, size_t bytes)
 {
     struct fc_memory_limit limit;
@@ -176,6 +185,7 @@ void fc_http_free_body(struct fc_http_call *call)
     fc_buf_finish(&call->body);
 }
 
+/* Frees the request's body, and gives back the call's memory reservation and delay slot. */
 void fc_http_release(struct fc_http_call *call)
 {
     fc_http_free_body(call);
@@ -212,6 +222,8 @@ static bool take_delay_slot(struct fc_http_call *call)
     return call->delay_slot != NULL;
 }
 
+/* Replaces a refusal with a wait for its Retry-After time, after which `retry` runs. The refusal
+ * stands if the total delay would be too long, or if no slot is free. */
 void fc_http_delay(struct fc_http_call *call, fc_http_handler *retry)
 {
     uint64_t wait_s = 1;
@@ -227,7 +239,7 @@ void fc_http_delay(struct fc_http_call *call, fc_http_handler *retry)
     never.index = UINT64_MAX; /* a commit must not end the delay */
     call->delayed_s += wait_s;
     fc_http_drop_response(call);
-    fc_http_keep(call, NULL, NULL);
+    fc_http_keep(call, NULL, NULL); /* discards the handler's state */
     fc_http_wait(call, never, wait_s * 1000, retry);
 }
 

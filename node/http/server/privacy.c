@@ -15,7 +15,11 @@ enum fc_http_privacy fc_http_privacy(struct fc_http_call *call)
     if (setup->config->privacy != FC_PRIVACY_BY_RULE)
         return setup->config->privacy == FC_PRIVACY_ALWAYS ? FC_HTTP_PRIVATE : FC_HTTP_PUBLIC;
 
-    /* Read these atomics in this order: the daemon sets `on_by_memory` before it clears
+    /* The governors' rule decides. `waiting` means that the store is new and may still lack that
+     * rule. `on_by_memory` means that the node has obeyed a rule that makes it private, which the
+     * store has since lost.
+     *
+     * Read these atomics in this order: the daemon sets `on_by_memory` before it clears
      * `waiting`. */
     const bool awaits_rules = setup->privacy && setup->privacy->waiting;
     const bool remembers_private = setup->privacy && setup->privacy->on_by_memory;

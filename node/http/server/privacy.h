@@ -13,8 +13,8 @@ enum fc_http_privacy {
     FC_HTTP_UNREADABLE, /* the store cannot be read at the moment */
 };
 
-/* Returns what the node remembers about privacy besides its ledger. Only `public_version` is
- * set. */
+/* Returns what the node remembers about privacy besides its ledger. Only `public_version` is set:
+ * the charter version at which the node was last in sync and public. */
 struct fc_privacy_memory fc_http_privacy_memory(const struct fc_http_call *call);
 
 /* Returns the node's privacy as of the call's snapshot of the replica, which it opens if

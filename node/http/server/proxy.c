@@ -50,6 +50,8 @@ static bool is_valid_host(struct fc_span host)
     return host.len > 0 && host.len < 256;
 }
 
+/* Writes the URL with which absolute links begin, without a final slash: http.public_url, or else
+ * the URL by which the client reached this server. */
 char *fc_http_base(const struct fc_http_call *call, char out[FC_HTTP_BASE_BYTES])
 {
     const char *listen_url = call->server->url, *host_header = fc_http_header(call, "Host");
@@ -90,6 +92,8 @@ static bool is_valid_prefix(struct fc_span prefix)
     return prefix.len > 1 && prefix.len < FC_HTTP_ROOT_BYTES && prefix.data[0] == '/';
 }
 
+/* Sets `call->root`, the path below which clients see this server, such as "/catalogue". It is
+ * empty if there is none. */
 void fc_http_find_root(struct fc_http_call *call)
 {
     const char *url = call->server->setup.config->public_url;

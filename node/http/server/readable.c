@@ -5,8 +5,8 @@
 #include "node/control/rpc/precedence.h"
 #include "node/state/restricted/links.h"
 
-/* A view lags behind the replica, so the encrypted ("outer") entry decides whether the decrypted
- * ("inner") offer still exists. */
+/* A view lags behind the public replica, so its copy of an offer counts only if
+ * fc_opened_find_outer finds the encrypted entry there, unchanged and not hidden. */
 enum fc_err fc_readable_entry(const struct fc_readable *readable, const struct fc_hash *participant,
                               const struct fc_hash *key_hash, struct fc_buf *entry_buf,
                               struct fc_entry *entry, struct fc_replica **from)
@@ -38,6 +38,7 @@ enum fc_err fc_readable_holders(const struct fc_readable *readable, const struct
         const struct fc_hash *participant = &holders.list[i].participant;
         struct fc_replica *from;
         struct fc_entry entry;
+        /* A participant that was found in several replicas is visited once. */
         if (i > 0 && fc_hash_eq(participant, &holders.list[i - 1].participant))
             continue;
         fc_buf_clear(&entry_buf);
@@ -99,6 +100,7 @@ bool fc_readable_decrypted(const struct fc_readable *readable, const struct fc_h
     for (size_t i = 0; i < readable->view_count; i++) {
         struct fc_replica *view = readable->views[i];
         struct fc_hash outer_hash;
+        /* Map the key and then map it back, to check that the view's copy is current. */
         if (fc_opened_find_inner(view, participant, encrypted_hash, key_hash) == FC_OK &&
             fc_opened_find_outer(view, readable->replica, participant, key_hash, &outer_hash) ==
                 FC_OK &&

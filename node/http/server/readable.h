@@ -1,5 +1,9 @@
-/* What one caller may read: the public replica and, for a signed-in reader, private views with the
- * decrypted restricted offers. Handlers get it from fc_http_readable (views.h). */
+/* What one caller may read: the public replica and, for a signed-in reader, private views. Handlers
+ * get it from fc_http_readable (views.h).
+ *
+ * The public replica holds a restricted offer only as an encrypted ("outer") entry, under a key
+ * that hides the real one. A view is a separate replica that holds the decrypted ("inner") offers
+ * under their real keys. */
 #ifndef FC_NODE_HTTP_SERVER_READABLE_H
 #define FC_NODE_HTTP_SERVER_READABLE_H
 

@@ -36,6 +36,7 @@ bool fc_http_query_at(const struct fc_http_call *call, const char *name, size_t 
         if (!fc_span_eq(call->fields[i].name, fc_span_str(name)))
             continue;
         if (index == 0) {
+            /* On routes that write, the response lists the parameters that were never read. */
             if (call->is_read)
                 call->is_read[i] = true;
             *value = call->fields[i].value;
@@ -149,6 +150,8 @@ bool fc_http_param_hash(struct fc_http_call *call, const char *name, struct fc_h
 
 /* -- node state -------------------------------------------------------------------------------- */
 
+/* Opens the call's snapshot of the replica, unless it is open. `tools` is a store reader and a
+ * compressor, borrowed from the server's pool. */
 enum fc_err fc_http_begin_reading(struct fc_http_call *call)
 {
     enum fc_err err = FC_OK;

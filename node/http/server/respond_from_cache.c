@@ -39,6 +39,9 @@ static bool is_personal(const struct fc_http_call *call)
     return call->identity.caller.method != FC_CALLER_ANONYMOUS;
 }
 
+/* Fills `body` from the cache, and sets the call's content coding. A gzip or zstd response is
+ * stored as it was sent. One without a coding was compressed only for the cache, and is unpacked
+ * here. Returns false on a miss. */
 static bool load_cached(struct fc_http_call *call, struct fc_buf *body)
 {
     struct fc_buf cached = {0};
