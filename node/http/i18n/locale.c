@@ -135,6 +135,7 @@ void fc_locale_append_date(const struct fc_words *words, const char *languages, 
         pattern += literal_len;
         if (*pattern == '\0')
             break;
+        /* A placeholder is recognised by its first letter. */
         snprintf(number, sizeof number, "%u", pattern[1] == 'd' ? date.day : date.year);
         const char *text = pattern[1] == 'm' && month_name ? month_name : number;
         fc_buf_append(out, text, strlen(text));
@@ -152,11 +153,13 @@ static void format_amount(double amount, char out[48])
     int decimals = amount < 1 ? 8 : 4;
     int len = snprintf(out, 48, "%.*f", is_integer ? 0 : decimals, amount);
     const char *point = strchr(out, '.');
+    /* Drop trailing zeros, but keep two decimals. */
     while (point && out + len - point > 3 && out[len - 1] == '0')
         out[--len] = '\0';
 }
 
-/* Appends a number such as "12345.6" with the locale's group and decimal separators. */
+/* Appends a number such as "12345.6" with the locale's group and decimal separators. The locale's
+ * "from" is the number of digits at which grouping starts. */
 static void put_localised_number(const struct fc_json_value *money, const char *text,
                                  struct fc_buf *out)
 {

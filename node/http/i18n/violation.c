@@ -37,11 +37,15 @@ static const char *get_nonempty_text(const struct fc_json_value *violation, cons
     return text && text[0] ? text : NULL;
 }
 
+/* Chooses the messages for a violation. `parameter` is the text from put_parameter. The fix "see"
+ * is the fallback, which refers the reader to the requirement's English text. */
 static struct remedy remedy_of(const struct fc_json_value *violation, const char *parameter)
 {
     const char *code = get_nonempty_text(violation, "code");
     if (code && strcmp(code, "min_count") == 0 && strcmp(parameter, "1") == 0)
         return (struct remedy){.problem = "missing", .fix = "add"};
+    /* For sh:nodeKind, the parameter names the allowed kinds. Suggest a link if it allows IRIs but
+     * no literals, and text in the opposite case. */
     if (code && strcmp(code, "node_kind") == 0 && !strcasestr(parameter, "literal"))
         return (struct remedy){.fix = strstr(parameter, "IRI") ? "link" : "see"};
     if (code && strcmp(code, "node_kind") == 0 && !strstr(parameter, "IRI"))

@@ -71,6 +71,8 @@ unsigned fc_http_subrequest_run(struct fc_http_call *call, struct fc_http_subreq
                                .identity = call->identity};
     memcpy(sub.root, call->root, sizeof sub.root);
     sub.route = find_route(&sub);
+    /* The subrequest gets no access check of its own, so its route must need nothing that the outer
+     * route lacks. */
     assert(sub.route && (sub.route->flags & ~call->route->flags) == 0 &&
            (call->route->flags & FC_HTTP_ACCESS_MASK) == FC_HTTP_READER);
 

@@ -52,6 +52,7 @@ bool fc_http_readable_for(struct fc_http_call *call, const struct fc_hash *parti
     struct fc_buf entry_buf = {0};
     struct fc_entry entry;
     *readable = (struct fc_readable){.replica = fc_http_replica(call)};
+    /* fc_http_replica has answered the call if it returned NULL. */
     if (!readable->replica || !fc_http_is_reader(call))
         return readable->replica != NULL;
 

@@ -1,3 +1,11 @@
+/* The audience is checked in two steps. fc_http_check_write_query runs before the handler: it reads
+ * "for" and "public", and refuses look-alikes such as "group=partners". "public=false" without a
+ * group is a mistake only if the write would publish something to everyone, so it is checked later,
+ * in fc_http_write.
+ *
+ * If the request names no audience, the handler's `audience.otherwise` applies: a new document
+ * becomes public (FC_AUDIENCE_PUBLIC_IF_NEW), or an edited entry keeps the audience that it has
+ * (FC_AUDIENCE_UNCHANGED). */
 #include "node/http/server/write.h"
 
 #include <stdio.h>
@@ -12,9 +20,9 @@ static bool is_write_with_access(const struct fc_http_call *call, enum fc_http_a
     return call->method != FC_HTTP_GET && (call->route->flags & FC_HTTP_ACCESS_MASK) == access;
 }
 
-/* Whether a parameter's name looks like a mistake for "for". Its value is then meant as a group,
- * even if it is "public". Only letters count, so that "for[]" and an "&amp;for" from HTML are
- * recognised too. */
+/* Whether a parameter's name looks like a mistake for "for": one of the words below, or at most one
+ * typing error away. Its value is then meant as a group, even if it is "public". Only letters
+ * count, in lower case, so that "for[]" and an "&amp;for" from HTML are recognised too. */
 static bool resembles_for(struct fc_span name)
 {
     static const char *const words[] = {"group",  "groups", "forgroup", "groupname",
@@ -66,6 +74,7 @@ static const char *read_group(struct fc_http_call *call, struct fc_api_audience 
         return "\"for\" cannot restrict what is already signed; nothing was changed.";
     const bool is_name =
         group.len > 0 && group.len < sizeof out->group && !memchr(group.data, 0, group.len);
+    /* If the path names the group, even the first "for" is one too many. */
     const bool has_second = fc_http_query_at(call, "for", in_path ? 0 : 1, &other);
     if (!is_name || has_second)
         return in_path ? "The path must name one group, without \"for\"."
@@ -111,8 +120,8 @@ void fc_http_check_write_query(struct fc_http_call *call)
         !fc_http_query_bool(call, "public", &audience->is_public))
         return;
 
-    /* From here on, record which parameters the handler reads: "for" has an effect only if it
-     * does. */
+    /* From here on, record which parameters the handler reads. The response names the others as
+     * ignored, including a "for" that had no effect. */
     call->is_read = call->field_marks;
 }
 
@@ -148,8 +157,9 @@ static enum fc_err find_public_entry(struct fc_http_call *call, const struct fc_
     return err;
 }
 
-/* Tells the audit log what the write changes. Only public entries are named, because the hash of a
- * restricted offer's real key would confirm a guess. */
+/* Tells the audit log what the write changes. The entry is named only if the write has at most one
+ * document, and the entry is public or is about to be. The hash of a restricted offer's key would
+ * let a reader of the log confirm a guess at that key. */
 static void set_audit_subject(struct fc_http_call *call, const struct fc_write *write)
 {
     fc_http_audit(call, &write->participant, fc_span(NULL, 0));
@@ -162,6 +172,7 @@ static void set_audit_subject(struct fc_http_call *call, const struct fc_write *
         fc_http_audit_hash(call, &write->participant, &key_hash);
 }
 
+/* An edit refers to an existing entry, so one that the public replica lacks must be restricted. */
 static bool edits_restricted_offer(struct fc_http_call *call, const struct fc_write *write)
 {
     return write->audience.otherwise == FC_AUDIENCE_UNCHANGED &&
@@ -172,12 +183,16 @@ void fc_http_write(struct fc_http_call *call, struct fc_write write, fc_http_the
 {
     const struct fc_caller *caller = fc_http_caller(call);
     struct fc_buf arguments = {0};
+
+    /* `asker` tells the daemon the caller's rights: a stranger may change nothing, and only an
+     * owner may edit, move or delete restricted offers. */
     if (!fc_caller_publishes(caller, &write.participant))
         write.asker = FC_ASKER_STRANGER;
     else if (fc_caller_reads(caller, &write.participant))
         write.asker = FC_ASKER_OWNER;
     else
         write.asker = FC_ASKER_PUBLISHER;
+
     write.audience = (struct fc_audience){.otherwise = write.audience.otherwise};
     if (write.content_count > 0) {
         const struct fc_api_audience *requested = fc_http_audience(call);
