@@ -28,8 +28,9 @@ static enum fc_err delete_gone(struct fc_harvest_work *work, const struct fc_har
     enum fc_err err = fc_deletion_rule_apply(&rule, &work->deletion);
     counts->deleted = work->deletion.deleted;
     counts->gone = counts->deleted + work->deletion.kept.count;
+    /* A harvest of changes does not deliver the unchanged entries, so derive their number. */
     uint64_t affected = counts->changed + counts->gone + counts->elsewhere + counts->failed;
-    if (work->coverage.changes_only && work->state.entries > affected) /* most were not delivered */
+    if (work->coverage.changes_only && work->state.entries > affected)
         counts->unchanged = work->state.entries - affected;
     return err;
 }
@@ -41,6 +42,8 @@ static enum fc_err publish_records(struct fc_harvest_work *work)
                                         struct fc_harvest_counts *) =
         harvester->publishes_documents ? fc_signed_run : fc_harvest_run;
     const struct fc_harvest_options *options = work->options;
+    /* The import may write the source's keys (`mine`) and new ones, but not `others`. It puts the
+     * source's new key list in `now`. `part` says that undelivered entries may still exist. */
     struct fc_harvest harvest = {
         .publisher = &work->publisher,
         .mine = &work->old_keys,
@@ -68,7 +71,8 @@ static enum fc_err publish_records(struct fc_harvest_work *work)
     return err;
 }
 
-/* Call it once the source's last pass has published. */
+/* Lists the entries that seem to be this source's but that no source owns (unowned.c). Call it once
+ * the source's last pass has published. */
 static enum fc_err list_unowned(struct fc_harvest_work *work)
 {
     if (work->options->dry_run || work->coverage.changes_only || work->download.repeated)
@@ -119,7 +123,9 @@ static enum fc_err drop_own_origins(struct fc_harvest_work *work)
 static enum fc_err withdraw_private(struct fc_harvest_work *work)
 {
     const struct fc_harvest_names *hidden = &work->held_back.hidden;
-    /* A shifted list can hide a public entry from the anonymous crawl, but hardly twice. */
+    /* If the anonymous crawl may have skipped records, an entry may only seem private. It is then
+     * withdrawn only if an earlier harvest missed it too, or if the source has only just become
+     * filtered. */
     bool certain = !work->coverage.doubt[0] || !work->state.filtered;
     struct fc_harvest_names names = {0};
     struct fc_harvest_keys keys = {0};
@@ -136,7 +142,7 @@ static enum fc_err withdraw_private(struct fc_harvest_work *work)
         }
     }
 
-    if (fc_source_group(work->source)) { /* they move there */
+    if (fc_source_group(work->source)) { /* the restricted pass moves them to the group */
         if (err == FC_OK)
             err = fc_harvest_keys_merge(&work->restricted.no_longer_public, &keys);
     } else if (work->options->dry_run) {
@@ -198,6 +204,7 @@ static enum fc_err decide_ownership(struct fc_harvest_work *work)
         .hidden = &work->held_back.hidden,
         .other_sources = &work->other_sources,
         .has_documents = work->download.harvester->publishes_documents,
+        /* `mapping` stays 0 until a harvest has read all pages. */
         .is_first = work->state.mapping == 0 && pass->crawl.state.mapping == 0,
         .takes_over = work->options->takes_over,
         .own_public = &work->old_keys,
@@ -233,6 +240,7 @@ static enum fc_err prepare_passes(struct fc_harvest_work *work)
 
 enum fc_err fc_work_publish(struct fc_harvest_work *work)
 {
+    /* An empty catalogue is an error, unless the source had entries before. */
     if (!work->nothing_public && !work->download.harvester->publishes_documents &&
         work->old_keys.count == 0 && fc_dcat_count(work->download.catalogue.rdf) == 0) {
         fc_cause_no_entries(&work->download.catalogue, work->error.text, sizeof work->error.text);

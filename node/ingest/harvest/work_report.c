@@ -30,8 +30,9 @@ static void set_counts(struct fc_harvest_work *work)
         .reduced = work->held_back.reduced.count};
 }
 
-/* An unchanged source keeps its last counts. If its result stays "partly", the counts are the only
- * way to show that nothing changed, so they are adjusted. */
+/* An unchanged source keeps its last counts. Its outcome normally says "unchanged", but
+ * FC_SOURCE_PARTLY (some problem remains) is kept instead. The counts must then show that nothing
+ * changed, so they are adjusted. */
 static void reuse_counts(struct fc_source *source, struct fc_source_counts counts)
 {
     if (source->outcome == FC_SOURCE_PARTLY) {
@@ -41,7 +42,8 @@ static void reuse_counts(struct fc_source *source, struct fc_source_counts count
     source->counts = counts;
 }
 
-/* A report counts what its harvest delivered; the source also holds the entries that were kept. */
+/* Raises the source's entry count to the number that it has in the feed. The report counts only
+ * what this harvest delivered, without the missing entries that were kept. */
 static void count_held(struct fc_harvest_work *work, enum fc_err err)
 {
     size_t held =
@@ -149,7 +151,8 @@ static void set_result(struct fc_harvest_work *work, enum fc_err err)
     source->next_ms = fc_source_next_ms(source, source->ended_ms, work->retry_ms);
 }
 
-/* The report is public, and the query of a redirect's target may be a signature. */
+/* Writes the catalogue's URL and where it redirects. The target's query is left out, because it may
+ * be a signature and the report is public. */
 static void put_addresses(struct fc_json *json, const struct fc_harvest_work *work)
 {
     char url[FC_SOURCE_URL_BYTES_MAX + 1];

@@ -14,7 +14,8 @@
 #include "store/util/date.h"
 #include "store/util/url.h"
 
-/* Our clauses follow the operator's own in the filter query, in this order. */
+/* The clauses that are appended to the operator's Solr filter query ("fq"), in this order. A URL
+ * with DATASETS and ORDER is recognised as one of ours. */
 #define DATASETS "-dataset_type:harvest -dataset_type:showcase"
 #define SINCE    " +metadata_modified:["
 #define AFTER    " +id:{\""
@@ -23,6 +24,7 @@
 
 enum { ID_BYTES = 256 };
 
+/* The state that a request's URL encodes. */
 struct request {
     enum {
         START, /* the source's own URL, which only leads to the list */
@@ -30,6 +32,7 @@ struct request {
         SIZE, /* the number of packages, after a list of changes */
     } role;
     char filter[FC_FETCH_URL_BYTES]; /* the operator's */
+    /* Only packages modified since this time, and only those after this id; "" for no limit. */
     char since[FC_DATE_TEXT_BYTES], after_id[ID_BYTES];
     bool by_offset;
     uint64_t offset;
@@ -159,7 +162,7 @@ static enum fc_err add_packages(struct fc_catalogue *catalogue, const struct fc_
     struct fc_json_sequence sequence = {catalogue->inventory.records.count};
     struct fc_json_skim skim;
     struct fc_span text;
-    catalogue->odds.file = "package"; /* a page's URL would not help to find it */
+    catalogue->odds.file = "package"; /* the name in diagnostics; a page's URL would not help */
     (void)fc_json_skim_open(&skim, packages);
     while (map.err == FC_OK && fc_json_skim_next(&skim, NULL, &text)) {
         const struct fc_json_view *package = fc_json_sequence_load(&sequence, &map, text);
@@ -172,6 +175,8 @@ static enum fc_err add_packages(struct fc_catalogue *catalogue, const struct fc_
                              "datasets: specify its front page if you want all of them",
                              request->filter);
         } else if (package && page->link_sink) {
+            /* The crawl only needs the ids, to tell whether the page is new; conversion comes
+             * later. */
             const char *id = fc_json_map_text(&map, package, "id|name");
             if (id)
                 fc_inventory_record(&catalogue->inventory, id, NULL);
@@ -198,6 +203,8 @@ static bool advance(struct request *request, const struct listing *listing)
         return was_changes;
     }
 
+    /* Continue after the last id if the server keeps the order. Otherwise page by offset, from the
+     * start if this request had an id filter. */
     if (!request->by_offset && listing->ascending &&
         strcmp(listing->last_id, request->after_id) != 0) {
         memcpy(request->after_id, listing->last_id, ID_BYTES);

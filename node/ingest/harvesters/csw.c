@@ -1,4 +1,8 @@
-/* Harvester for OGC Catalogue Services for the Web (CSW) 2.0.2, such as GeoNetwork and pycsw. */
+/* Harvester for OGC Catalogue Services for the Web (CSW) 2.0.2, such as GeoNetwork and pycsw.
+ * csw_paging.c decides the sequence of requests, whose state travels in the URL's fragment.
+ *
+ * Each page is read twice: during the crawl, with `page->link_sink` set, to find the next request,
+ * and afterwards to convert its records. */
 #include "node/ingest/harvesters/harvesters.h"
 
 #include "node/formats/convert/iso/record.h"
@@ -14,14 +18,18 @@ static const char *const conventional_paths[] = {
     "csw" CAPABILITIES, /* pycsw; GeoNetwork's search page */
     "srv/eng/csw" CAPABILITIES, "geonetwork/srv/eng/csw" CAPABILITIES, CAPABILITIES, NULL};
 
-/* Other OGC services send the same exception reports, and a saved response is only a file. */
+/* Decides by the URL as well as the body. Other OGC services send the same exception reports, and a
+ * list of records at a URL that is not a GetRecords request is a saved file, which cannot be
+ * paged. */
 static bool recognises(const struct fc_source_page *page)
 {
     char request[32];
     bool has_request = fc_csw_parameter(page->url, "request", request, sizeof request);
     bool is_get_records = strcasecmp(request, "GetRecords") == 0;
     enum fc_csw_response_kind kind = fc_csw_response_kind(page->body);
-    if (kind == FC_CSW_IS_RECORDS_BY_ID) /* as a source, it stands for that record alone */
+    /* Only our own requests for one record carry the mark. Such a URL from an operator means that
+     * record alone, not the whole service. */
+    if (kind == FC_CSW_IS_RECORDS_BY_ID)
         return strstr(page->url, FC_CSW_RECORD_MARK) != NULL;
     if (kind == FC_CSW_IS_EXCEPTION)
         return is_get_records || (!has_request && strcasestr(page->url, "csw"));
@@ -66,7 +74,8 @@ static enum fc_err add_record(void *ctx, const struct fc_xml_node *record)
     return err;
 }
 
-/* Its first records show the crawl whether a page repeats another; the rest are only counted. */
+/* During the crawl, lists a page's first few records, which is enough to show whether it repeats
+ * another page. The callback then removes itself, so the rest are only counted. */
 static enum fc_err list_record(void *ctx, const struct fc_xml_node *record)
 {
     enum { LISTED = 4 };
@@ -89,13 +98,15 @@ static enum fc_err read_records(struct fc_catalogue *catalogue, const struct fc_
                             {.service = service, .schema = fc_csw_schema_iri(schema)},
                             request.step == FC_CSW_FALLBACK,
                             response};
-    bool listed = request.step >= FC_CSW_PAGE;
+    /* earlier steps ask only for counts or capabilities */
+    bool has_records = request.step >= FC_CSW_PAGE;
     fc_rdf_format(service, sizeof service, "%.*s", (int)strcspn(page->url, "?#"), page->url);
-    if (listed && schema != FC_CSW_DCAT)
+    if (has_records && schema != FC_CSW_DCAT)
         response->record = page->link_sink ? list_record : add_record;
     response->ctx = &reader;
     catalogue->odds.file = "GetRecords"; /* the URLs are long, and diagnostics name the record */
-    enum fc_err err = fc_csw_response_read(page->body, response, listed ? &catalogue->odds : NULL);
+    enum fc_err err =
+        fc_csw_response_read(page->body, response, has_records ? &catalogue->odds : NULL);
     response->ctx = NULL;
     return err;
 }
@@ -160,8 +171,8 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
     return FC_OK;
 }
 
-/* A request has only one constraint, and the operator's is not rewritten. The day before is
- * included because records are stamped in unknown time zones. */
+/* A request can have only one constraint, so changes cannot be requested if the operator's URL has
+ * one. The day before is included because records are stamped in unknown time zones. */
 static bool changes_url(const char *url, uint64_t since_ms, char out[FC_FETCH_URL_BYTES])
 {
     char text[100];
@@ -171,15 +182,17 @@ static bool changes_url(const char *url, uint64_t since_ms, char out[FC_FETCH_UR
     (void)fc_csw_parameter(url, "outputSchema", text, sizeof text);
     struct fc_csw_request request = {
         .step = FC_CSW_SIZE, .schema = fc_csw_schema_of(text), .since_day = day - 1};
-    if (request.schema == FC_CSW_SCHEMAS) {
+    if (request.schema == FC_CSW_SCHEMAS) { /* the URL names no schema, so ask which are offered */
         request.step = FC_CSW_CAPABILITIES;
         request.schema = 0;
     }
     return fc_csw_request_url(url, &request, out);
 }
 
-/* Reverses the key of node/formats/convert/iso/record.h. A UUID may be listed with or without
- * "urn:uuid:", so both are requested. Keys in a server's own DCAT need not be identifiers. */
+/* Builds a GetRecordById URL from an entry's key, which is either SERVICE#IDENTIFIER or the
+ * identifier as an IRI (node/formats/convert/iso/record.h). A UUID may be listed with or without
+ * "urn:uuid:", so both are requested. There is no URL for a server's own DCAT, whose keys need not
+ * be identifiers, or for a key with a comma, which separates identifiers. */
 static bool record_url(const char *url, const char *key, char out[FC_FETCH_URL_BYTES])
 {
     static const char uuid[] = "urn:uuid:";

@@ -1,3 +1,13 @@
+/* The next request starts as a copy of the last one, which each after_* function modifies.
+ *
+ * A harvest first negotiates. The capabilities give the best schema, and a trial request, which
+ * only counts, shows whether the server accepts that schema, the sort order and the filter. The
+ * trial is repeated with fewer demands until it succeeds.
+ *
+ * Then the pages follow. A server may fail on a record that it cannot express in ISO, or silently
+ * leave it out. A failed page is halved until the record is alone. That record, or a page that came
+ * short, is requested again in Dublin Core: the fallback. A record that fails even then is
+ * skipped. */
 #include "node/ingest/harvesters/csw_paging.h"
 
 #include "node/ingest/harvesters/csw_request.h"
@@ -29,7 +39,8 @@ static void after_source(const char *url, struct fc_csw_request *next)
     next->schema = schema < FC_CSW_SCHEMAS ? schema : 0;
 }
 
-/* Gives up the order first, then the filter for changes, then the schema. */
+/* Starts paging if the trial succeeded. Otherwise tries the next sort order, then no filter for
+ * changes, then Dublin Core. */
 static void after_trial(const struct fc_csw_response *response,
                         struct fc_csw_transition *transition)
 {
@@ -51,7 +62,8 @@ static void after_trial(const struct fc_csw_response *response,
     }
 }
 
-/* The server's own DCAT has other keys than its Dublin Core. */
+/* Only a page in one of the ISO schemas can fall back. The server's own DCAT has other keys than
+ * its Dublin Core. */
 static bool can_fall_back(const struct fc_csw_request *request)
 {
     return request->step == FC_CSW_PAGE && request->schema < FC_CSW_DCAT;
@@ -73,7 +85,7 @@ static void advance(struct fc_csw_transition *transition, unsigned records)
 static void after_failure(struct fc_csw_transition *transition)
 {
     struct fc_csw_request *next = &transition->next;
-    if (next->received > 0) {
+    if (next->received > 0) { /* a fallback failed: go on with the records that did arrive */
         advance(transition, next->received);
     } else if (next->size > 1) {
         next->step = FC_CSW_PAGE;
@@ -103,6 +115,7 @@ static void after_page(const struct fc_csw_response *response, struct fc_csw_tra
 
     unsigned end = next->start + count;
     bool more = response->has_total ? end <= next->total : response->next > next->start;
+    /* A short page whose nextRecord agrees with it was only capped by the server. */
     bool left_out = more && (count == 0 || (count < next->size && response->next != end));
     if (!more) {
         transition->outcome = FC_CSW_DONE;

@@ -28,6 +28,7 @@ unsigned fc_csw_schema_of(const char *iri)
     return schema;
 }
 
+/* The fragment is "#csw" followed by these members as decimal numbers, each after a comma. */
 struct fc_csw_request fc_csw_request_of(const char *url)
 {
     struct fc_csw_request request = {0};
@@ -86,6 +87,8 @@ static bool is_replaced(struct fc_span name, bool constraint_too)
            (constraint_too && fc_ascii_begins(name, "constraint"));
 }
 
+/* Writes `url` without the parameters that a harvest sets, and then the operation. `unconstrained`
+ * drops its constraint too. */
 static void begin_url(struct fc_buf *out, const char *url, const char *operation,
                       bool unconstrained)
 {
@@ -129,6 +132,7 @@ static void add_filter(struct fc_buf *url, const struct fc_csw_request *request)
 
 static void add_query(struct fc_buf *out, const char *url, const struct fc_csw_request *request)
 {
+    /* Servers differ in their name for the identifier. ":A" means ascending. */
     static const char *const sorts[FC_CSW_UNSORTED] = {"dc:identifier:A", "Identifier:A"};
     char text[100];
     unsigned schema = request->step == FC_CSW_FALLBACK ? FC_CSW_DUBLIN_CORE : request->schema;
@@ -158,6 +162,7 @@ bool fc_csw_request_url(const char *url, const struct fc_csw_request *request,
 {
     struct fc_buf text = {0};
     bool capabilities = request->step == FC_CSW_CAPABILITIES;
+    /* If the last request asked for changes, its constraint is ours and must not be copied. */
     const struct fc_csw_request before = fc_csw_request_of(url);
     begin_url(&text, url, capabilities ? "GetCapabilities" : "GetRecords", before.since_day > 0);
     if (capabilities)
