@@ -1,8 +1,14 @@
-/* Catch-up of full nodes: which deltas a node is missing when it starts, and how long it takes to
- * fetch them.
+/* Measures the catch-up of full nodes: which deltas a node is missing when it starts, and how long
+ * it takes to fetch them. Each catch-up is a row in `catch_ups`. A node's `catch_up` is the index
+ * of its current row plus 1, or 0 if it is not catching up.
  *
  * A delta is "open" while some node still waits for it. Its `flight` then has two bitmaps over the
- * nodes: those that should get it (`wanted`) and those that `have` it. */
+ * nodes: those that should get it (`wanted`) and those that `have` it. Closing the delta frees
+ * them. Open deltas are listed in `results->open`, and also in a doubly linked list per feed, whose
+ * newest element is `feed_open[feed]`.
+ *
+ * The nodes numbered below `config.seeded` start with the `preloaded` deltas, which stand for what
+ * the feeds held before the run. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -40,7 +46,9 @@ static void add_backlog(struct fc_results *results, uint32_t node)
     for (uint32_t i = 0; i < results->delta_count; i++) {
         struct fc_result_delta *delta = &results->deltas[i];
         uint32_t *newest = &results->feed_open[delta->feed];
-        if (delta->older == FC_RESULTS_NONE) /* each feed's list of open deltas is rebuilt */
+        /* Each feed's list of open deltas is rebuilt, to keep it in order. Empty it at the feed's
+         * first delta. */
+        if (delta->older == FC_RESULTS_NONE)
             *newest = FC_RESULTS_NONE;
         const bool has_it = delta->preloaded && node < results->config.seeded;
         const bool is_waived =
@@ -51,6 +59,7 @@ static void add_backlog(struct fc_results *results, uint32_t node)
         if (is_closed && !reopen(results, i))
             continue;
 
+        /* Append the delta to its feed's list. */
         delta->open_older = *newest;
         delta->open_newer = FC_RESULTS_NONE;
         if (*newest != FC_RESULTS_NONE)
@@ -65,6 +74,8 @@ static void add_backlog(struct fc_results *results, uint32_t node)
     }
 }
 
+/* Call when a node has started; `first` is set for its first start. Adds a row if it lacks any
+ * delta. */
 void fc_catch_up_begin(struct fc_results *results, uint64_t at_us, uint32_t node, bool first)
 {
     struct fc_result_node *state = &results->nodes[node];
@@ -99,6 +110,8 @@ void fc_catch_up_begin(struct fc_results *results, uint64_t at_us, uint32_t node
     state->catch_up = results->catch_up_count;
 }
 
+/* Call when a node no longer waits for a delta. Only deltas published before its start are part of
+ * its catch-up, which ends with the last of them. */
 void fc_catch_up_advance(struct fc_results *results, uint64_t at_us, uint32_t node, uint32_t delta)
 {
     struct fc_result_catch_up *row = fc_catch_up_of(results, node);
@@ -111,6 +124,7 @@ void fc_catch_up_advance(struct fc_results *results, uint64_t at_us, uint32_t no
     results->nodes[node].catch_up = 0;
 }
 
+/* Removes an open delta from the catch-up of every node that still waits for it. */
 void fc_catch_up_waive(struct fc_results *results, uint64_t at_us, uint32_t delta)
 {
     const struct fc_result_flight *flight = &results->deltas[delta].flight;

@@ -44,6 +44,8 @@ void fc_results_member(struct fc_results *results, uint32_t node,
     state->verify_us = member->verify_us;
 }
 
+/* Counts a delivery to a node. Its latency counts only if it is `timed`, which means that the node
+ * was up ever since the publication. */
 void fc_results_class_arrival(struct fc_results *results, uint32_t node, bool timed,
                               uint64_t after_us)
 {
@@ -55,6 +57,8 @@ void fc_results_class_arrival(struct fc_results *results, uint32_t node, bool ti
         fc_histogram_add(&class->latency, after_us);
 }
 
+/* At the end of the run, counts the running, honest nodes that should have got this delta but did
+ * not. The three bitmaps have a bit per node. */
 void fc_results_class_missing(struct fc_results *results, const struct fc_result_delta *delta)
 {
     const struct fc_result_flight *flight = &delta->flight;
@@ -102,6 +106,7 @@ static void finish_class(struct fc_result_class *class)
     value[FC_CLASS_MEASURE_DELIVERY] =
         ratio((double)class->reached, (double)(class->reached + class->missing));
     value[FC_CLASS_MEASURE_LATENCY_MEAN_US] = ratio((double)latency->sum, (double)latency->count);
+    /* The measures for the three quantiles are consecutive. */
     for (int i = 0; i < 3; i++)
         value[FC_CLASS_MEASURE_LATENCY_P50_US + i] =
             latency->count > 0 ? (double)fc_histogram_quantile(latency, quantiles[i]) : NAN;
@@ -115,6 +120,7 @@ static void finish_class(struct fc_result_class *class)
 
 void fc_results_finish_classes(struct fc_results *results, struct fc_summary *summary)
 {
+    /* `here` is false for numbers that no node ever had. */
     for (uint32_t i = 0; i < results->config.nodes; i++)
         if (results->nodes[i].here && results->nodes[i].class)
             add_node_to_class(&results->nodes[i]);

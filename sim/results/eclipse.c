@@ -6,6 +6,8 @@
 void fc_results_eclipse(struct fc_results *results, const struct fc_eclipse_row *rows,
                         uint32_t count, struct fc_summary *summary)
 {
+    /* `judged` counts the newcomers with a verdict, and `with_honest` those that were eclipsed
+     * although their list had an honest peer. */
     uint32_t judged = 0, eclipsed = 0, with_honest = 0;
     uint64_t wait_us = 0;
     results->eclipse_rows = rows;

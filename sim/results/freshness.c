@@ -1,3 +1,6 @@
+/* A sample does not visit every copy. It gets their total by multiplying the numbers of feeds and
+ * nodes in each class and country. It then finds the stale ones from the "open" deltas, which some
+ * node still waits for: such a node is in the delta's bitmap `wanted`, but not in `have`. */
 #include "sim/results/freshness.h"
 
 #include <math.h>
@@ -17,7 +20,7 @@ struct census {
     uint16_t country_number[LETTERS * LETTERS]; /* by code; 0: not seen yet */
     uint16_t *country_of;                       /* by node */
     uint32_t *feeds, *receivers;                /* by class, then country */
-    uint64_t *seen; /* a bitmap of the nodes already counted as stale for one feed */
+    uint64_t *counted; /* a bitmap of the nodes already counted as stale for one feed */
     struct fc_freshness_row *cells; /* by origin, then receiver */
 };
 
@@ -60,9 +63,9 @@ static bool census_init(struct census *census, const struct fc_results *results)
         census->country_of[i] = number_country(census, results->nodes[i].country);
     census->feeds = calloc(classes * census->countries, sizeof *census->feeds);
     census->receivers = calloc(classes * census->countries, sizeof *census->receivers);
-    census->seen = calloc(results->words, sizeof *census->seen);
+    census->counted = calloc(results->words, sizeof *census->counted);
     census->cells = calloc(classes * classes, sizeof *census->cells);
-    return census->country_of && census->feeds && census->receivers && census->seen &&
+    return census->country_of && census->feeds && census->receivers && census->counted &&
            census->cells;
 }
 
@@ -71,7 +74,7 @@ static void census_finish(struct census *census)
     free(census->country_of);
     free(census->feeds);
     free(census->receivers);
-    free(census->seen);
+    free(census->counted);
     free(census->cells);
 }
 
@@ -160,8 +163,8 @@ static void count_stale(const struct census *census, const struct fc_results *re
     const uint16_t country = census->country_of[delta->node];
     for (uint32_t word = 0; word < results->words; word++) {
         uint64_t missing = delta->flight.wanted[word] & ~delta->flight.have[word] &
-                           results->up_honest[word] & ~census->seen[word];
-        census->seen[word] |= missing;
+                           results->up_honest[word] & ~census->counted[word];
+        census->counted[word] |= missing;
         for (; missing != 0; missing &= missing - 1) {
             const uint32_t node = (64 * word) + (uint32_t)__builtin_ctzll(missing);
             struct fc_freshness_row *cell = cell_of(census, origin, class_of(results, node));
@@ -178,9 +181,10 @@ static void count_stale_feeds(const struct census *census, const struct fc_resul
 {
     for (uint32_t i = 0; i < results->open_count; i++) {
         const struct fc_result_delta *oldest = &results->deltas[results->open[i]];
+        /* Start only at a delta that is the oldest open one of its feed. */
         if (oldest->open_older != FC_RESULTS_NONE || !is_origin(results, oldest->node))
             continue;
-        memset(census->seen, 0, results->words * sizeof *census->seen);
+        memset(census->counted, 0, results->words * sizeof *census->counted);
         for (uint32_t at = results->open[i]; at != FC_RESULTS_NONE;
              at = results->deltas[at].open_newer)
             count_stale(census, results, &results->deltas[at], at_us);

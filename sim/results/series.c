@@ -26,6 +26,7 @@ bool fc_results_room(struct fc_results *results, void *array, uint32_t *cap, uin
     return true;
 }
 
+/* Counts the running, honest nodes that still wait for a delta. A closed delta has no bitmaps. */
 uint32_t fc_results_missing(const struct fc_results *results, const struct fc_result_delta *delta)
 {
     uint32_t count = 0;
@@ -87,8 +88,8 @@ static void sample_interval(struct fc_results *results, uint64_t at_us)
     }
 }
 
-/* A fault is `active` from its end until all deltas published before then are on all running
- * nodes. */
+/* Marks the faults from which the nodes have recovered. Here `active` means that the fault has
+ * ended, but some running node still lacks a delta that was published before that end. */
 static void mark_healed_faults(struct fc_results *results)
 {
     for (uint32_t f = 0; f < results->fault_count && results->fault_active > 0; f++) {
@@ -106,6 +107,7 @@ static void mark_healed_faults(struct fc_results *results)
     }
 }
 
+/* Advances the clock, and samples each interval that has ended by then. */
 void fc_results_clock(struct fc_results *results, uint64_t at_us)
 {
     uint64_t interval = at_us / results->config.interval_us;
@@ -123,6 +125,7 @@ void fc_results_clock(struct fc_results *results, uint64_t at_us)
     }
 }
 
+/* Advances the clock to the end of the run, and samples the last, partial interval too. */
 void fc_results_clock_end(struct fc_results *results, uint64_t at_us)
 {
     fc_results_clock(results, at_us);

@@ -102,7 +102,8 @@ static void add_pair(struct fc_buf *list, const char *name, double value)
     fc_buf_format(list, "%s%s=%.15g", list->len > 0 ? ";" : "", name, value);
 }
 
-/* Writes the columns `warnings` and `more`, each as "name=value;name=value". */
+/* Writes the columns `warnings` and `more`, each as "name=value;name=value". `more` lists the extra
+ * measures, which are those of modules and classes. */
 static void put_warnings_and_more(const struct fc_summary *summary, struct fc_buf *out)
 {
     struct fc_buf warnings = {0}, more = {0};

@@ -9,6 +9,8 @@ bool fc_world_is_contact(const struct fc_world *world, uint32_t node, uint32_t p
     return false;
 }
 
+/* Submits the certificate of node `index`, as node `at` has it, to each of the node's bootstrap
+ * peers (its `contacts`). Does nothing if `at` has no such certificate. */
 void fc_world_introduce(struct fc_world *world, uint32_t index, uint32_t at)
 {
     const struct fc_world_node *node = world->nodes[index];
@@ -21,7 +23,8 @@ void fc_world_introduce(struct fc_world *world, uint32_t index, uint32_t at)
                   participant.certificate->record.bytes.len);
     for (uint32_t i = 0; i < node->contact_count && !record.failed; i++) {
         enum fc_err err = fc_world_hand_in(world, node->contacts[i], fc_buf_span(&record));
-        if (err != FC_OK && err != FC_E_KNOWN) /* it will arrive by broadcast */
+        /* A refusal is only logged, because the certificate will also arrive by broadcast. */
+        if (err != FC_OK && err != FC_E_KNOWN)
             fc_world_say(world, "%s cannot store the certificate of %s yet: %s",
                          world->nodes[node->contacts[i]]->name, node->name, fc_err_text(err));
     }

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+/* Derives a seed from the world's seed, a label that names its purpose, and two numbers. */
 void fc_world_derive(const struct fc_world *world, const char *label, uint64_t a, uint64_t b,
                      uint8_t seed[32])
 {
@@ -76,9 +77,10 @@ uint64_t fc_world_now_us(const struct fc_world *world)
     return fc_network_now_us(world->network);
 }
 
+/* The node's wall clock, which runs `pace` times as fast as simulated time, and is off by the
+ * node's skew. */
 uint64_t fc_world_wall_ms(const struct fc_world *world, const struct fc_world_node *node)
 {
-    /* how much faster wall clocks run */
     uint64_t pace = world->config.pace ? world->config.pace : 1;
     return (uint64_t)((int64_t)(FC_WORLD_EPOCH_MS + fc_world_now_us(world) / 1000 * pace) +
                       node->skew_ms);

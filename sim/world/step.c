@@ -1,4 +1,9 @@
-/* Runs one step of a node and carries out its effects after the commit. */
+/* Runs one step of a full node. An event is passed to the node's protocol core inside a
+ * transaction. The core returns effects (send, dial, close, log), which are carried out only after
+ * the commit. If the step fails, its effects are discarded and the core is reset.
+ *
+ * With `batch_us` set, incoming messages are queued, and handled together in one transaction when
+ * that time has passed or another event comes. */
 #include <assert.h>
 #include <stdlib.h>
 
@@ -90,6 +95,8 @@ void fc_world_step(struct fc_world *world, uint32_t index, struct fc_event event
         schedule_tick(world, node);
 }
 
+/* Makes a local change at node `at`, as its user would: runs `work` in a transaction, and then
+ * notifies the core. */
 enum fc_err fc_world_local(struct fc_world *world, uint32_t at,
                            enum fc_err (*work)(void *ctx, struct fc_replica *replica), void *ctx)
 {
@@ -113,7 +120,9 @@ enum fc_err fc_world_local(struct fc_world *world, uint32_t at,
 
 /* -- effects ---------------------------------------------------------------------------------- */
 
-/* An unknown key or endpoint gets no response. */
+/* Makes a dial to an unknown key or endpoint fail after a timeout. The alarm's tag holds the index
+ * in `lost_dials`. `life` counts the node's starts, which identifies a dial from before a
+ * restart. */
 static void schedule_dial_timeout(struct fc_world *world, const struct fc_world_node *node,
                                   const struct fc_key *key)
 {
