@@ -136,8 +136,9 @@ static int compare_wrapped(const void *a, const void *b)
     return memcmp(a, b, sizeof(struct fc_jwa_wrapped));
 }
 
-/* Wrapped keys look random, so sorting them is a shuffle. Equal ones would show that two readers
- * share a key: one is enough, and the others become fillers. */
+/* Pads the recipients to `slots` with dummies, and hides their order: wrapped keys look random, so
+ * sorting them is a shuffle. Duplicates are dropped, since they would show that two readers share a
+ * key. A dummy is made in two halves, as it is longer than one hash. */
 static void hide_readers(const struct fc_hash *filler, struct fc_jwa_wrapped *recipients,
                          size_t count, size_t slots)
 {

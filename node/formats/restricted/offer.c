@@ -7,7 +7,8 @@
 enum {
     FIELDS = 4,
     SMALLEST_BYTES = 1024,
-    /* The last size also holds the other fields, so a document at the limit does not stand out. */
+    /* Space for all but the document. The largest padded size includes it, so that a document at
+     * the limit does not stand out. */
     FIELD_BYTES = 2048,
     LARGEST_BYTES = FC_RESTRICTED_DOCUMENT_BYTES_MAX + FIELD_BYTES,
 };
@@ -16,6 +17,8 @@ _Static_assert(FC_KEY_BYTES_MAX + FC_MEDIA_TYPE_BYTES_MAX + 128 <= FIELD_BYTES, 
 _Static_assert(LARGEST_BYTES / 3 * 4 + 1024 <= FC_CONTENT_BYTES_MAX, "an offer fits an entry");
 _Static_assert(sizeof(struct fc_sip128) == FC_JWE_KID_BYTES, "a kid is a SipHash");
 
+/* Hides a plaintext's length by rounding it up to a power of two, or at the top to
+ * LARGEST_BYTES. */
 static size_t padded_size(size_t len)
 {
     size_t size = SMALLEST_BYTES;
@@ -24,8 +27,9 @@ static size_t padded_size(size_t len)
     return size < FC_RESTRICTED_DOCUMENT_BYTES_MAX ? size : LARGEST_BYTES;
 }
 
-/* The JWE's key id. It differs for every version of every offer, so nothing links the offers of a
- * group. */
+/* Computes the JWE's key id: a hash of the content key's hash, keyed with the group key's `hint`. A
+ * reader can cheaply test which of its keys fits. The id differs for every version of every offer,
+ * so nobody else can link the offers of a group. */
 static struct fc_sip128 kid_of(const struct fc_group_key *key,
                                const struct fc_hash *content_key_hash)
 {
@@ -152,7 +156,7 @@ enum fc_err fc_restricted_offer_open(struct fc_span document,
         parse_and_find_key(document, place, keys, key_count, &jwe, &opened->key_index);
     if (err == FC_OK) {
         err = fc_jwe_decrypt(&jwe, keys[opened->key_index].wrap, &opened->plain);
-        if (err == FC_E_DENIED) /* its `kid` names this key */
+        if (err == FC_E_DENIED) /* the `kid` matched our key, so the entry is damaged */
             err = FC_E_SIGNATURE;
     }
     if (err == FC_OK)

@@ -2,12 +2,12 @@
  *
  * All functions of this folder are pure and thread-safe. Those that encrypt take a seed of fresh,
  * secret random bytes, and append to `out` only on success. Those that open an entry return:
+ * - FC_E_DENIED if it is not encrypted to the given keys (the normal case for a non-reader);
+ * - FC_E_FORMAT if it is malformed;
+ * - FC_E_SIGNATURE if it is damaged, or was copied from another participant or entry;
+ * - FC_E_NOMEM, the only error that may not recur for the same input.
  *
- *   FC_E_DENIED     it is not encrypted to the given keys (the normal case for a non-reader)
- *   FC_E_FORMAT     it is malformed
- *   FC_E_SIGNATURE  it is damaged, or was copied from another participant or entry
- *   FC_E_NOMEM      the only error that may not recur for the same input
- * Error texts contain nothing that was decrypted, and `fault` may be NULL everywhere. */
+ * Error texts contain nothing that was decrypted, and `error` may be NULL everywhere. */
 #ifndef FC_NODE_FORMATS_RESTRICTED_RESTRICTED_H
 #define FC_NODE_FORMATS_RESTRICTED_RESTRICTED_H
 
@@ -31,8 +31,8 @@ struct fc_naming_secret { /* a provider's secret from which its entry keys are d
 };
 
 struct fc_group_key {
-    uint8_t wrap[32]; /* for A256KW */
-    uint8_t hint[16]; /* for `kid` */
+    uint8_t wrap[32]; /* wraps each offer's content key (A256KW) */
+    uint8_t hint[16]; /* keys the hash that gives each offer's key id (`kid`) */
 };
 
 /* Where an encrypted entry is stored. A copy of it in any other place cannot be opened. */

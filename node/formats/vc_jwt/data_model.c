@@ -1,3 +1,17 @@
+/* The visit_* functions, at the end, search a document for credentials and presentations. They look
+ * at the top level, in arrays, and in the members that visit_members lists, but nowhere else. On
+ * the way they decode JWTs, whether these are plain strings or in an envelope:
+ * {"type": "EnvelopedVerifiableCredential", "id": "data:application/vc+jwt,eyJ..."}
+ *
+ * check_statement decides whether an object that was found is meant as a credential or
+ * presentation; either is called a statement here. If so, the check_* functions test:
+ * - in both: the contexts, id, type, and typed members such as credentialStatus and proof;
+ * - in a credential: the issuer, subjects, validity period, and in 2.0 its name and description;
+ * - in a presentation: the holder, and in 2.0 that its credentials are objects.
+ * What a credential claims about its subject is not examined.
+ *
+ * Most members may be one value or an array; fc_json_view_first and fc_json_view_after iterate over
+ * either. */
 #include "node/formats/vc_jwt/data_model.h"
 
 #include <stdio.h>
@@ -14,24 +28,27 @@
 
 typedef const struct fc_json_view *json;
 
-static const char bare_jwt[] = "must be an object: put a JWT into an EnvelopedVerifiableCredential";
+/* The message of the only problem that is reported as `tolerated` (data_model.h). */
+static const char tolerated_jwt_message[] =
+    "must be an object: put a JWT into an EnvelopedVerifiableCredential";
 
 struct checker {
     fc_data_model_report *report;
     void *ctx;
     struct fc_span text; /* of the outermost document */
-    json root;           /* of that text */
-    json token;          /* the string in it that holds the current JWT; NULL: none */
+    json root;           /* the parsed `text`; NULL if that is a JWT */
+    /* Inside a JWT, the string or envelope in `text` that holds it, for line numbers; else NULL. */
+    json jwt_source;
     unsigned depth;
-    char pointer[256]; /* to the current value */
-    enum fc_err err;
+    char pointer[256]; /* JSON Pointer to the current value */
+    enum fc_err err;   /* a failure of the check itself, not a problem of the document */
 };
 
 /* One credential or presentation. */
 struct statement {
     json object;
     json claims, header; /* of its JWT; NULL: it is plain JSON */
-    bool v2;
+    bool v2;             /* the rules of version 2.0 apply; set by check_statement */
 };
 
 /* Extends the JSON Pointer. Returns its previous length, for pop_pointer. */
@@ -55,29 +72,34 @@ static void pop_pointer(struct checker *checker, size_t len)
     checker->pointer[len] = '\0';
 }
 
+/* Returns the line of a value in the outermost document. A value inside a JWT gets the JWT's
+ * line. */
 static unsigned line_of(const struct checker *checker, json value)
 {
     unsigned line = 1, column = 0;
     if (!checker->root)
         return line;
-    /* The view points into a copy of the text that starts at the root's first byte. */
+    /* The tree points into a copy of the text, so find the root in the original, and add the
+     * value's offset from the root. */
     const uint8_t *start = fc_json_view_source(checker->root, checker->text, checker->root).data;
     if (start)
-        fc_json_view_place(checker->text,
-                           start +
-                               ((checker->token ? checker->token : value)->at - checker->root->at),
-                           &line, &column);
+        fc_json_view_place(
+            checker->text,
+            start + ((checker->jwt_source ? checker->jwt_source : value)->at - checker->root->at),
+            &line, &column);
     return line;
 }
 
-/* Reports a member of the current value, or with `name` NULL that value itself. */
+/* Reports a problem with the member `name` of the current value, or with that value itself if
+ * `name` is NULL. `where` gives the line. */
 static void report_problem(struct checker *checker, json where, const char *name,
                            const char *message)
 {
     size_t len = name ? push_pointer(checker, name) : strlen(checker->pointer);
-    checker->report(checker->ctx,
-                    &(struct fc_data_model_problem){checker->pointer, message,
-                                                    line_of(checker, where), message == bare_jwt});
+    /* The last field is `tolerated`. That one problem is recognised by its message's address. */
+    checker->report(checker->ctx, &(struct fc_data_model_problem){
+                                      checker->pointer, message, line_of(checker, where),
+                                      message == tolerated_jwt_message});
     pop_pointer(checker, len);
 }
 
@@ -136,6 +158,8 @@ static void check_contexts(struct checker *checker, json object)
             return;
         }
 
+    /* Check the contexts that are written inline. FC_E_GAP means that they are valid, but leave one
+     * of the object's types without a URL. */
     enum fc_err err = fc_data_model_check_terms(list, get_either(object, "type", "@type"));
     if (err == FC_E_FORMAT)
         report_problem(checker, list, "@context",
@@ -159,7 +183,7 @@ static bool is_language_value(json value)
     return fc_json_view_text(fc_json_view_get(value, "@value")) && value->count == known;
 }
 
-static void check_names(struct checker *checker, json object)
+static void check_name_and_description(struct checker *checker, json object)
 {
     static const char *const names[] = {"name", "description"};
     for (size_t i = 0; i < COUNT(names); i++) {
@@ -181,7 +205,7 @@ static void check_party(struct checker *checker, const struct statement *stateme
         size_t len = push_pointer(checker, name);
         check_id(checker, party, true);
         if (statement->v2)
-            check_names(checker, party);
+            check_name_and_description(checker, party);
         pop_pointer(checker, len);
     } else if (party && !is_url(party)) {
         report_problem(checker, party, name, "must be a URL, or an object whose id is a URL");
@@ -199,6 +223,7 @@ static void check_subjects(struct checker *checker, const struct statement *stat
                        "is missing: a credential must have a subject");
     for (json item = fc_json_view_first(list); item; item = fc_json_view_after(list, item)) {
         size_t len = push_item_pointer(checker, name, list, index++);
+        /* An empty object will do if the JWT's "sub" claim gives its id. So will a bare URL. */
         if (fc_json_view_is_object(item) && (item->count > 0 || has_sub_claim))
             check_id(checker, item, false);
         else if (!is_url(item))
@@ -207,7 +232,8 @@ static void check_subjects(struct checker *checker, const struct statement *stat
     }
 }
 
-/* Java writes a full minute without its seconds: "2026-03-01T12:00Z". */
+/* Java omits seconds that are zero, "2026-03-01T12:00Z", so a second attempt inserts ":00" between
+ * the minutes and the zone, which has up to six characters. */
 bool fc_data_model_time(const char *text, uint64_t *ms)
 {
     enum { MINUTE_END = 16 };
@@ -231,6 +257,7 @@ static uint64_t check_time(struct checker *checker, json object, const char *nam
     uint64_t ms = 0;
     if (!member || fc_data_model_time(text, &ms))
         return ms;
+    /* A valid date that has no Unix time, such as one before 1970, is not a problem. */
     if (!text || !fc_date_parse(fc_span_str(text), FC_DATE_XSD, &date))
         report_problem(checker, member, name,
                        "must be a date and time, such as 2026-03-01T12:00:00Z");
@@ -248,8 +275,9 @@ static void check_period(struct checker *checker, const struct statement *statem
                        "must not be before the start of validity");
 }
 
-/* The members whose values are typed objects. Gaia-X notaries write "gx:evidenceOf" and no type. */
-static void check_extensions(struct checker *checker, json object)
+/* Checks the optional members whose values must be objects with a type. An object with "evidenceOf"
+ * needs none, because Gaia-X notaries write "gx:evidenceOf" and no type. */
+static void check_typed_members(struct checker *checker, json object)
 {
     static const struct {
         const char *name;
@@ -283,16 +311,16 @@ static void check_credential(struct checker *checker, const struct statement *st
     check_subjects(checker, statement);
     check_period(checker, statement);
     if (statement->v2)
-        check_names(checker, statement->object);
+        check_name_and_description(checker, statement->object);
 }
 
-static bool has_jwt_envelope(json object)
+static bool has_jwt_as_id(json object)
 {
     const char *id = fc_member_id(object);
     return id && fc_jwt_in_data_url(id).len > 0;
 }
 
-static bool is_envelope(json object)
+static bool has_envelope_type(json object)
 {
     return fc_member_has_type(object, "EnvelopedVerifiableCredential") ||
            fc_member_has_type(object, "EnvelopedVerifiablePresentation");
@@ -304,12 +332,13 @@ static void check_presentation(struct checker *checker, const struct statement *
     json list = fc_json_view_get(statement->object, name);
     size_t index = 0;
     check_party(checker, statement, "holder");
+    /* Only 2.0 requires objects here. The credentials themselves are reached by visit_members. */
     for (json item = fc_json_view_first(list); item && statement->v2;
          item = fc_json_view_after(list, item)) {
         size_t len = push_item_pointer(checker, name, list, index++);
         if (!fc_json_view_is_object(item))
             report_problem(checker, item, NULL,
-                           fc_json_view_text(item) ? bare_jwt : "must be an object");
+                           fc_json_view_text(item) ? tolerated_jwt_message : "must be an object");
         pop_pointer(checker, len);
     }
 }
@@ -323,9 +352,8 @@ static bool has_context(json object, const char *url)
     return false;
 }
 
-/* Other documents use the base context for its proof terms. One that has no members of its own is
- * not such a document, but a credential or presentation that lacks its type. */
-static bool has_own_members(json object)
+/* Whether the object has any member beyond the JSON-LD basics, a proof and the usual JWT claims. */
+static bool has_specific_members(json object)
 {
     static const char *const common[] = {"@context", "id",  "@id", "type", "@type", "proof", "iss",
                                          "iat",      "nbf", "exp", "jti",  "aud",   "nonce"};
@@ -336,6 +364,14 @@ static bool has_own_members(json object)
     return object->count > found;
 }
 
+/* Checks an object if it is meant as a credential or presentation, even one that lacks the proper
+ * type. It counts as:
+ * - a credential if it has that type or a credentialSubject;
+ * - else a presentation if it has that type;
+ * - else a presentation if it has a base context, and either has a presentation's members or has no
+ *   specific members at all.
+ * Anything else is skipped. A base context alone is not enough, because other kinds of document
+ * include it for its proof terms. */
 static void check_statement(struct checker *checker, struct statement *statement)
 {
     json object = statement->object;
@@ -346,9 +382,9 @@ static void check_statement(struct checker *checker, struct statement *statement
         has_presentation_type || get_either(object, "verifiableCredential", "holder");
     bool v1 = has_context(object, CONTEXT_V1);
     statement->v2 = !v1 && has_context(object, CONTEXT_V2);
-    /* Skip an object that is not meant to be a credential or a presentation. */
-    bool is_untyped = (v1 || statement->v2) && (seems_presentation || !has_own_members(object));
-    if (!seems_credential && !has_presentation_type && !is_untyped)
+    bool implied_by_context =
+        (v1 || statement->v2) && (seems_presentation || !has_specific_members(object));
+    if (!seems_credential && !has_presentation_type && !implied_by_context)
         return;
 
     check_contexts(checker, object);
@@ -362,7 +398,7 @@ static void check_statement(struct checker *checker, struct statement *statement
         check_credential(checker, statement);
     else
         check_presentation(checker, statement);
-    check_extensions(checker, object);
+    check_typed_members(checker, object);
 }
 
 static void visit_value(struct checker *checker, json value);
@@ -388,35 +424,41 @@ static void visit_members(struct checker *checker, json object)
     }
 }
 
-static void visit_token(struct checker *checker, json holder, struct fc_span text)
+/* Decodes a JWT and checks its payload, which may be an envelope in turn. `source` is the JSON
+ * value that holds the JWT, or NULL if it is the whole document. A JWT that cannot be decoded is
+ * skipped. */
+static void visit_token(struct checker *checker, json source, struct fc_span text)
 {
-    struct fc_vc_token token;
-    json outer = checker->token;
-    enum fc_err err = fc_token_open(text, &token);
-    checker->token = outer ? outer : holder;
-    if (err == FC_OK && (has_jwt_envelope(token.statement) || is_envelope(token.statement))) {
-        visit_value(checker, token.statement);
+    struct fc_vc_token jwt_source;
+    json outer = checker->jwt_source;
+    enum fc_err err = fc_token_open(text, &jwt_source);
+    checker->jwt_source = outer ? outer : source;
+    if (err == FC_OK &&
+        (has_jwt_as_id(jwt_source.statement) || has_envelope_type(jwt_source.statement))) {
+        visit_value(checker, jwt_source.statement);
     } else if (err == FC_OK) {
-        check_statement(checker,
-                        &(struct statement){token.statement, token.payload, token.header, 0});
-        visit_members(checker, token.statement);
+        check_statement(checker, &(struct statement){jwt_source.statement, jwt_source.payload,
+                                                     jwt_source.header, 0});
+        visit_members(checker, jwt_source.statement);
     } else if (err == FC_E_NOMEM) {
         checker->err = err;
     }
-    checker->token = outer;
-    fc_token_close(&token);
+    checker->jwt_source = outer;
+    fc_token_close(&jwt_source);
 }
 
+/* An envelope needs both an envelope's type and a data: URL as its id. Its content is checked only
+ * if that is a JWT. Any other object may be a statement, and may contain some. */
 static void visit_object(struct checker *checker, json object)
 {
     const char *id = fc_member_id(object);
-    if (has_jwt_envelope(object)) {
-        if (!is_envelope(object))
+    if (has_jwt_as_id(object)) {
+        if (!has_envelope_type(object))
             report_problem(
                 checker, object, "type",
                 "must be EnvelopedVerifiableCredential or EnvelopedVerifiablePresentation");
         visit_token(checker, object, fc_jwt_in_data_url(id));
-    } else if (is_envelope(object)) {
+    } else if (has_envelope_type(object)) {
         if (!id || strncasecmp(id, "data:", strlen("data:")) != 0)
             report_problem(checker, object, "id",
                            "must be a data: URL that holds the secured document");

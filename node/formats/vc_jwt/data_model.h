@@ -1,8 +1,11 @@
-/* Checks credentials and presentations against the W3C Verifiable Credentials Data Model, version
- * 2.0 or 1.1 according to their first context. The result depends only on the bytes.
+/* Checks the structure of credentials and presentations against the W3C Verifiable Credentials Data
+ * Model. Signatures are not verified, and the result depends only on the bytes.
  *
- * These departures from the text are accepted, because widely used issuers make them: keywords for
- * their aliases ("@id", "@type"), a single context without its list, a time without seconds or
+ * The first item of "@context" must be the base context of version 1.1 or 2.0. The rules of 2.0
+ * apply if its context is anywhere in the list and that of 1.1 is not; otherwise those of 1.1 do.
+ *
+ * These departures from the standard are accepted, because widely used issuers make them: keywords
+ * for their aliases ("@id", "@type"), a single context without its list, a time without seconds or
  * zone, JWT claims in place of members, the untyped evidence of Gaia-X notaries, and types that no
  * context defines, which the 2.0 context allowed until 2024. */
 #ifndef FC_NODE_FORMATS_VC_JWT_DATA_MODEL_H
@@ -16,7 +19,9 @@ struct fc_data_model_problem { /* valid during the callback */
     const char *pointer;
     const char *message; /* what is wrong and what is allowed; has no text of the document */
     unsigned line;       /* of the member, the object that lacks it, or the JWT that holds it */
-    bool tolerated;      /* common among wallets, so signature checks let it pass */
+    /* The problem is common among wallets, so signature checks let it pass. The only such problem
+     * is a string, normally a JWT, in place of a credential object in a 2.0 presentation. */
+    bool tolerated;
 };
 
 typedef void fc_data_model_report(void *ctx, const struct fc_data_model_problem *problem);
