@@ -243,6 +243,7 @@ struct fc_measure_label fc_label_of_key(const char *key, const struct fc_class_n
     char named[FC_LABEL_SIZE], class[FC_SUMMARY_CLASS_NAME_SIZE], field[64] = "settings";
     fc_label_name_class(key, names, named);
     bool of_class = sscanf(named, "classes.%31[^.].%63s", class, field) >= 1;
+    /* A module names its own parameters, so a pattern such as "*.view" must not apply to them. */
     const char *text = fnmatch("modules.*", key, 0) == 0 ? NULL : look_up(keys, key);
     if (fnmatch("@(federation|links|modules).*", key, FNM_EXTMATCH) == 0)
         key = strchr(key, '.') + 1;

@@ -114,6 +114,7 @@ void fc_bootstrap_life(struct fc_run *run, uint32_t node, bool up)
     if (!up && index != FC_NUMBERS_NONE && state->newcomers[index].down_us == FC_ECLIPSE_NEVER)
         state->newcomers[index].down_us = fc_run_now_us(run);
 
+    /* Only initial nodes that accept connections can be on a list. */
     if (node >= run->fleet.nodes || fc_fleet_dials_only(&run->fleet, node))
         return;
     struct fc_peer_pool *pool = &state->pools[run->honest[node] ? HONEST : DISHONEST];
@@ -166,6 +167,7 @@ static bool draw_list(struct fc_run *run, uint32_t count, struct fc_eclipse_row 
     const struct fc_peer_pool *pools = run->bootstrap->pools;
     /* UINT32_MAX means that the scenario leaves the number to chance. */
     uint32_t dishonest = spec->honest != UINT32_MAX ? count - spec->honest : spec->dishonest;
+    /* Without bootstrap lists in the scenario, a newcomer gets one honest peer. */
     if (spec->peers == 0)
         dishonest = 0;
     if (dishonest == UINT32_MAX) {
@@ -182,6 +184,8 @@ void fc_bootstrap_assign(struct fc_run *run, uint32_t node)
 {
     struct fc_bootstrap_run *state = run->bootstrap;
     uint32_t peers = run->scenario->bootstrap.peers, count = peers ? peers : 1;
+    /* The newcomers are the nodes that are added during the run, and, if the initial nodes join one
+     * by one with bootstrap lists, all of those but the founder (node 0). */
     bool joins = node >= run->fleet.nodes ||
                  (node != 0 && peers != 0 && run->scenario->federation.start == FC_START_JOIN);
     if (!state || !joins || !run->honest[node] || state->newcomer_of[node] != FC_NUMBERS_NONE)

@@ -1,5 +1,10 @@
 /* Newcomers with bootstrap lists: how the lists are drawn (bootstrap.c), how colluders attack the
- * newcomers (collude.c), and whether they are eclipsed (eclipse.c). */
+ * newcomers (collude.c), and whether they are eclipsed (eclipse.c).
+ *
+ * A newcomer joins knowing only the peers on its list. Colluders are dishonest nodes that try to
+ * hide the honest ones from it. It is "eclipsed" if it gets no current head of an honest feed
+ * within the scenario's time limit, and "cut off" for as long as they keep it from the honest
+ * nodes. */
 #ifndef FC_SIM_RUN_BOOTSTRAP_H
 #define FC_SIM_RUN_BOOTSTRAP_H
 
@@ -35,11 +40,13 @@ struct fc_bootstrap_run {
 
     uint32_t *colluders; /* ascending */
     uint32_t colluder_count, next_recommended;
-    uint32_t links; /* how many a newcomer keeps */
+    uint32_t links; /* how many neighbours a newcomer keeps */
     /* The node that published the first honest head. FC_NUMBERS_NONE if none has yet, or all nodes
      * start with heads. */
     uint32_t first_publisher;
-    uint64_t first_heads_us[2]; /* when it published, and when another honest node first did */
+    /* When `first_publisher` first published, and when any other honest node first did. The second
+     * time applies to `first_publisher` itself, whose own head does not count for it. */
+    uint64_t first_heads_us[2];
 };
 
 /* -- bootstrap.c ------------------------------------------------------------------------------ */

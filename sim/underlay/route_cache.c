@@ -1,4 +1,10 @@
-/* Route cache: one entry per pair of sites, with the traffic not yet added to its edges. */
+/* Route cache, and the accounting of traffic on routes. To avoid a walk along the route for each
+ * message, traffic is first added to a "pending" counter of its two sites. A "flush" later adds
+ * those counters to the edges and borders along the routes.
+ *
+ * The counter is normally in the pair's cache entry, which is found through a hash map. For
+ * adjacent sites there is a shortcut: the array `direct` parallels the topology's adjacency lists,
+ * in which a site's neighbours are at `first[site]` up to `first[site + 1]`. */
 #include <assert.h>
 #include <stdlib.h>
 

@@ -15,6 +15,7 @@ uint32_t fc_underlay_site_latency_us(const struct fc_topology *topology)
         return GRAPH_SITE_LATENCY_US;
     if (topology->latency.kind != FC_LATENCY_MAP)
         return topology->latency.min_us;
+    /* Latencies follow the map, so at distance 0 only the fixed delay per hop remains. */
     return topology->latency.hop_us > 0 ? topology->latency.hop_us : 1;
 }
 
