@@ -63,6 +63,7 @@ static bool is_record(void *ctx, const char *name, const char **attributes, unsi
         (void)fc_time_read(fc_xml_attribute_of(attributes, "timestamp", ""), &response->time_ms);
     }
 
+    /* Records are children of the root for GetRecordById, and otherwise of SearchResults. */
     bool record = by_id ? depth == 1 : depth == 2 && reader->in_results;
     if (record)
         response->count++;

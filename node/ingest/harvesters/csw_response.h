@@ -20,9 +20,10 @@ struct fc_csw_response { /* initially zero, except for the callback */
     char problem[200]; /* the exception's text, or why the response is not valid; "": none */
     unsigned offered;  /* capabilities: a bit for each fc_csw_schema of GetRecords */
     bool has_results, has_total;
-    unsigned total, returned, next; /* as announced */
-    unsigned count;                 /* records that are really there */
-    uint64_t time_ms;               /* 0: unknown */
+    /* As announced in numberOfRecordsMatched, numberOfRecordsReturned and nextRecord. */
+    unsigned total, returned, next;
+    unsigned count;   /* records that are really there */
+    uint64_t time_ms; /* 0: unknown */
     /* Receives each record; if NULL, they are only counted. */
     enum fc_err (*record)(void *ctx, const struct fc_xml_node *record);
     void *ctx;

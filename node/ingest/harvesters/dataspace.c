@@ -33,7 +33,7 @@ static const char well_known[] = "/.well-known/dspace-version";
 
 /* Supported versions, newest first. */
 static const struct version {
-    const char *name, *context, *prefix; /* prefix: of its terms */
+    const char *name, *context, *prefix; /* `prefix` precedes the protocol's terms */
 } versions[] = {
     {"2025-1", "[\"https://w3id.org/dspace/2025/1/context.jsonld\"]", ""},
     {"2024-1", "\"https://w3id.org/dspace/2024/1/context.json\"", "dspace:"},
@@ -48,7 +48,7 @@ enum { VERSIONS = sizeof versions / sizeof versions[0] };
 struct position {
     const struct version *version; /* NULL: the page is a version document */
     uint64_t offset;
-    char last_hash[HASH_DIGITS + 1]; /* hash of the last preceding dataset */
+    char last_hash[HASH_DIGITS + 1]; /* of the previous page's last dataset, to detect a repeat */
     unsigned depth;
     size_t url_len; /* without the fragment */
 };
@@ -70,7 +70,7 @@ static struct position position_of(const char *url)
     return position;
 }
 
-static void add_link(const struct fc_source_link_sink *leads, const char *address, size_t len,
+static void add_link(const struct fc_source_link_sink *link_sink, const char *address, size_t len,
                      const struct position *position)
 {
     char url[FC_FETCH_URL_BYTES];
@@ -78,7 +78,7 @@ static void add_link(const struct fc_source_link_sink *leads, const char *addres
         snprintf(url, sizeof url, "%.*s#%s,%u,%" PRIu64 ",%s", (int)len, address,
                  position->version->name, position->depth, position->offset, position->last_hash);
     if (size > 0 && (size_t)size < sizeof url)
-        leads->add(leads->ctx, url);
+        link_sink->add(link_sink->ctx, url);
 }
 
 static enum fc_err request_body(const char *url, struct fc_buf *body)
@@ -100,6 +100,8 @@ static enum fc_err request_body(const char *url, struct fc_buf *body)
     return fc_buf_check(body);
 }
 
+/* A request by offset is only a guess. The top catalogue's first request is required; it has no
+ * query, unlike the pages from a Link header. */
 static enum fc_source_page_impact impact_of_loss(const char *url)
 {
     struct position position = position_of(url);
@@ -148,8 +150,10 @@ static bool is_version(const char *name, const char *known)
     return strcmp(name, known) == 0;
 }
 
-/* The base URL for a version's requests. A path is relative to the version document's location
- * (EDC), unless it starts with that location's path and so is relative to the host's root. */
+/* Resolves a version's `path` against the version document's URL `from`, giving the base URL for
+ * requests. A path is relative to the document's location (EDC), unless it starts with that
+ * location's path. So for https://h/dsp/.well-known/dspace-version, both "/2025-1" and
+ * "/dsp/2025-1" give https://h/dsp/2025-1. An absolute URL is used as it is. */
 static bool base_of(const char *from, const char *path, char base[FC_FETCH_URL_BYTES])
 {
     const char *document = strstr(from, well_known);
@@ -257,6 +261,7 @@ static void choose_endpoint(const struct fc_source_page *page, const struct fc_j
             continue;
         const bool is_exact =
             is_given && fc_span_eq(path_of(listed.base), path_of(page->discovery_url));
+        /* Both point into `versions`, so the lower address is the newer version. */
         if (!best->version || listed.version < best->version ||
             (listed.version == best->version && is_exact))
             *best = listed;
@@ -265,14 +270,14 @@ static void choose_endpoint(const struct fc_source_page *page, const struct fc_j
 
 static void link_first_request(const struct fc_source_page *page,
                                const struct fc_json_value *response,
-                               const struct fc_source_link_sink *leads)
+                               const struct fc_source_link_sink *link_sink)
 {
     char address[FC_FETCH_URL_BYTES + 20];
     struct endpoint chosen;
     choose_endpoint(page, versions_in(response), &chosen);
     if (chosen.version) {
         int len = snprintf(address, sizeof address, "%s/catalog/request", chosen.base);
-        add_link(leads, address, (size_t)len, &(struct position){.version = chosen.version});
+        add_link(link_sink, address, (size_t)len, &(struct position){.version = chosen.version});
     }
 }
 
@@ -325,7 +330,7 @@ static void hash_dataset_id(const struct fc_json_value *dataset, char out[HASH_D
 
 /* Connectors behind a proxy link to their internal host, so only the query is used. */
 static void link_from_header(const struct fc_source_page *page, const struct position *position,
-                             const struct fc_source_link_sink *leads)
+                             const struct fc_source_link_sink *link_sink)
 {
     char address[2 * FC_FETCH_URL_BYTES];
     size_t own_len = strcspn(page->url, "?#");
@@ -340,12 +345,13 @@ static void link_from_header(const struct fc_source_page *page, const struct pos
         size = snprintf(address, sizeof address, "%.*s%s", (int)own_len, page->url, query);
     else
         size = snprintf(address, sizeof address, "%s", page->next_link);
-    add_link(leads, address, (size_t)size, &next_position);
+    add_link(link_sink, address, (size_t)size, &next_position);
 }
 
 /* Requests the next page if this one looks full and does not repeat the previous one. */
 static void link_by_offset(const struct fc_source_page *page, const struct fc_json_value *response,
-                           const struct position *position, const struct fc_source_link_sink *leads)
+                           const struct position *position,
+                           const struct fc_source_link_sink *link_sink)
 {
     const struct fc_json_value *datasets = fc_dsp_member(response, "dataset");
     size_t count = fc_dsp_item_count(datasets);
@@ -356,7 +362,7 @@ static void link_by_offset(const struct fc_source_page *page, const struct fc_js
     hash_dataset_id(fc_dsp_item(datasets, count - 1), next_position.last_hash);
     next_position.offset += items;
     if (strcmp(next_position.last_hash, position->last_hash) != 0)
-        add_link(leads, page->url, position->url_len, &next_position);
+        add_link(link_sink, page->url, position->url_len, &next_position);
 }
 
 /* The endpoint of a nested catalogue that has no content of its own. */
@@ -372,12 +378,12 @@ static const char *remote_endpoint(const struct fc_json_value *catalogue)
     return endpoint ? endpoint : fc_dsp_to_dcat_endpoint(service);
 }
 
-/* Adds links to the sub-catalogues at other connectors, unless `leads` is NULL. Returns how many of
- * them are beyond the limits. */
+/* Adds links to the sub-catalogues at other connectors, unless `link_sink` is NULL. Returns how
+ * many of them are beyond the limits. */
 static size_t link_sub_catalogues(const struct fc_source_page *page,
                                   const struct fc_json_value *response,
                                   const struct position *position,
-                                  const struct fc_source_link_sink *leads)
+                                  const struct fc_source_link_sink *link_sink)
 {
     const struct fc_json_value *list = fc_dsp_member(response, "catalog");
     const struct position next_position = {.version = position->version,
@@ -396,8 +402,8 @@ static size_t link_sub_catalogues(const struct fc_source_page *page,
         if (len == 0 || is_this_page || (size_t)size >= sizeof address)
             continue;
         found++;
-        if (found <= limit && leads)
-            add_link(leads, address, (size_t)size, &next_position);
+        if (found <= limit && link_sink)
+            add_link(link_sink, address, (size_t)size, &next_position);
     }
     return found > limit ? found - limit : 0;
 }
@@ -421,7 +427,7 @@ static void report_unfollowed(struct fc_catalogue *catalogue, const struct fc_so
 }
 
 static void next_pages(const struct fc_catalogue *catalogue, const struct fc_source_page *page,
-                       const struct fc_source_link_sink *leads)
+                       const struct fc_source_link_sink *link_sink)
 {
     const struct position position = position_of(page->url);
     struct fc_json_value *response = NULL;
@@ -429,13 +435,13 @@ static void next_pages(const struct fc_catalogue *catalogue, const struct fc_sou
     if (fc_json_parse(page->body, &response, NULL) != FC_OK)
         return;
     if (!position.version) {
-        link_first_request(page, response, leads);
+        link_first_request(page, response, link_sink);
     } else {
         if (page->next_link[0])
-            link_from_header(page, &position, leads);
+            link_from_header(page, &position, link_sink);
         else
-            link_by_offset(page, response, &position, leads);
-        link_sub_catalogues(page, response, &position, leads);
+            link_by_offset(page, response, &position, link_sink);
+        link_sub_catalogues(page, response, &position, link_sink);
     }
     fc_json_free(response);
 }

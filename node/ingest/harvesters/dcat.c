@@ -84,7 +84,7 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
 
 /* Passes links on, and notes whether there were any. */
 struct paging {
-    const struct fc_source_link_sink *leads;
+    const struct fc_source_link_sink *link_sink;
     bool paged;
 };
 
@@ -92,19 +92,19 @@ static void add_page(void *ctx, const char *address)
 {
     struct paging *paging = ctx;
     paging->paged = true;
-    paging->leads->add(paging->leads->ctx, address);
+    paging->link_sink->add(paging->link_sink->ctx, address);
 }
 
 static void next_pages(const struct fc_catalogue *catalogue, const struct fc_source_page *page,
-                       const struct fc_source_link_sink *leads)
+                       const struct fc_source_link_sink *link_sink)
 {
-    struct paging paging = {leads, false};
+    struct paging paging = {link_sink, false};
     if (!fc_listing_is_document(page->url))
         fc_dcat_paging_next(catalogue->rdf, page, &(struct fc_source_link_sink){&paging, add_page});
     bool paged = paging.paged ||
                  fc_rdf_find_iri(catalogue->rdf, FC_HYDRA "PagedCollection") != FC_RDF_NONE ||
                  fc_rdf_find_iri(catalogue->rdf, FC_HYDRA "PartialCollectionView") != FC_RDF_NONE;
-    fc_listing_report_documents(catalogue->rdf, page, paged, leads);
+    fc_listing_report_documents(catalogue->rdf, page, paged, link_sink);
 }
 
 static enum fc_source_page_impact impact_of_loss(const char *url)

@@ -15,7 +15,7 @@ enum { PIVEAU_PAGE = 100 }; /* its default limit */
 
 struct page_links {
     const struct fc_source_page *page;
-    const struct fc_source_link_sink *leads;
+    const struct fc_source_link_sink *link_sink;
     bool linked;
 };
 
@@ -26,7 +26,7 @@ static void link_with_parameter(const struct page_links *paging, const char *nam
     char url[FC_FETCH_URL_BYTES];
     fc_url_query_without(paging->page->final_url, (const char *const[]){name, NULL}, url);
     if (fc_url_query_add(url, name, value))
-        paging->leads->add(paging->leads->ctx, url);
+        paging->link_sink->add(paging->link_sink->ctx, url);
 }
 
 static struct fc_span file_name(const char *url)
@@ -55,7 +55,7 @@ static void follow_link(void *ctx, const char *link)
     if (is_ckan_link(paging->page->final_url, link) && fc_url_query_get(link, "page", number))
         link_with_parameter(paging, "page", number);
     else
-        paging->leads->add(paging->leads->ctx, link);
+        paging->link_sink->add(paging->link_sink->ctx, link);
 }
 
 static uint64_t query_number(const char *url, const char *name, uint64_t fallback)
@@ -75,12 +75,12 @@ static bool is_piveau_page(const struct fc_rdf *rdf, const char *url)
 }
 
 void fc_dcat_paging_next(const struct fc_rdf *rdf, const struct fc_source_page *page,
-                         const struct fc_source_link_sink *leads)
+                         const struct fc_source_link_sink *link_sink)
 {
-    struct page_links paging = {page, leads, page->next_link[0] != 0};
+    struct page_links paging = {page, link_sink, page->next_link[0] != 0};
     fc_dcat_pages_each_next(rdf, &paging, follow_link);
     if (page->next_link[0])
-        leads->add(leads->ctx, page->next_link);
+        link_sink->add(link_sink->ctx, page->next_link);
     if (!paging.linked && is_piveau_page(rdf, page->final_url)) {
         char offset[24];
         (void)snprintf(offset, sizeof offset, "%" PRIu64,

@@ -8,6 +8,6 @@
 
 /* Reports the pages that follow `page`. `rdf` has only this page's statements. */
 void fc_dcat_paging_next(const struct fc_rdf *rdf, const struct fc_source_page *page,
-                         const struct fc_source_link_sink *leads);
+                         const struct fc_source_link_sink *link_sink);
 
 #endif

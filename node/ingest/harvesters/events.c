@@ -67,33 +67,33 @@ static bool recognises(const struct fc_source_page *page)
 }
 
 static void link_next_page(const char *url, const char *last,
-                           const struct fc_source_link_sink *leads)
+                           const struct fc_source_link_sink *link_sink)
 {
     struct fc_buf next_url = {0};
     fc_event_list_url(url, PAGE_EVENTS, NULL, last, &next_url);
     if (!next_url.failed && next_url.len <= FC_FETCH_URL_BYTES &&
         strcmp((char *)next_url.data, url) != 0)
-        leads->add(leads->ctx, (const char *)next_url.data);
+        link_sink->add(link_sink->ctx, (const char *)next_url.data);
     fc_buf_finish(&next_url);
 }
 
 static enum fc_err link_credential(void *ctx, const char *id, const struct fc_ces_pointer *pointer)
 {
-    const struct fc_source_link_sink *leads = ctx;
+    const struct fc_source_link_sink *link_sink = ctx;
     char url[FC_FETCH_URL_BYTES], digits[DIGITS + 1];
     (void)id;
     fc_hex(pointer->sha256.b, DIGITS / 2, digits);
     int len = snprintf(url, sizeof url, "%s%s%s", pointer->iri, hash_prefixes[pointer->canonical],
                        digits);
     if (len > 0 && (size_t)len < sizeof url)
-        leads->add(leads->ctx, url);
+        link_sink->add(link_sink->ctx, url);
     return FC_OK;
 }
 
 static void next_pages(const struct fc_catalogue *catalogue, const struct fc_source_page *page,
-                       const struct fc_source_link_sink *leads)
+                       const struct fc_source_link_sink *link_sink)
 {
-    struct fc_source_link_sink target = *leads;
+    struct fc_source_link_sink target = *link_sink;
     const struct fc_event_visitor visitor = {.ctx = &target, .pointer = link_credential};
     struct fc_event_list list;
     (void)catalogue;
@@ -101,7 +101,7 @@ static void next_pages(const struct fc_catalogue *catalogue, const struct fc_sou
         return;
     if (fc_event_list_parse(page->body, &list, NULL) == FC_OK &&
         fc_event_list_walk(&list, &visitor) == FC_OK && list.last)
-        link_next_page(page->url, list.last, leads);
+        link_next_page(page->url, list.last, link_sink);
     fc_json_free(list.events);
 }
 

@@ -42,6 +42,8 @@ enum fc_err fc_follow_create(const struct fc_follow_setup *setup, struct fc_foll
     if (!created)
         return FC_E_NOMEM;
 
+    /* The saved position notes which options were missing for skipped events, and rewinds if they
+     * are given now. --any-address matters only together with --pointers. */
     unsigned options = FC_FOLLOW_POINTERS | (setup->any_address ? FC_FOLLOW_ANY_ADDRESS : 0);
     created->setup = *setup;
     created->position = (struct fc_follow_position){
