@@ -5,7 +5,8 @@
 #include "store/util/append.h"
 #include "store/util/json/view_load.h"
 
-/* What the 2.0 context gave undefined terms until 2024. */
+/* The default vocabulary that the 2.0 context had until 2024. It is applied first, so that a type
+ * which no context defines still expands to a URL. */
 static const char former_vocabulary[] =
     "{\"@vocab\":\"https://www.w3.org/ns/credentials/issuer-dependent#\"}";
 
@@ -72,5 +73,7 @@ enum fc_err fc_data_model_check_terms(const struct fc_json_view *contexts,
         err = FC_E_GAP;
     fc_ld_destroy(ld);
     fc_buf_finish(&outline);
+    /* If a context is not built in (FC_E_UNKNOWN) or a limit is reached, we cannot tell: it
+     * passes. */
     return err == FC_E_UNKNOWN || err == FC_E_BOUND ? FC_OK : err;
 }

@@ -9,7 +9,8 @@
 
 enum { HTTPS_PORT = 443, HOST_BYTES_MAX = 253 };
 
-/* The location of a DID document, normalised for comparison. */
+/* The location of a DID document, normalised for comparison. For example, did:web:example.org:a and
+ * https://example.org/a both give example.org, 443 and "/a/did.json". */
 struct location {
     char host[HOST_BYTES_MAX + 1];
     uint32_t port;
@@ -35,6 +36,8 @@ static bool read_host(struct fc_span text, struct location *out)
         out->host[i] = (char)(fc_ascii_letter(c) ? c | 0x20 : c); /* lower case */
     }
     out->host[text.len] = '\0';
+    /* An empty last label is a trailing dot; one that starts with a digit is taken for an IP
+     * address. */
     return label_start < text.len && !fc_ascii_digit(text.data[label_start]);
 }
 
@@ -51,7 +54,7 @@ static bool read_port(struct fc_span text, struct location *out)
     return out->port <= UINT16_MAX;
 }
 
-/* `colon` is the spelling of the port separator. */
+/* Reads a host with an optional port. `colon` separates them: ":" in a URL, "%3a" in a DID. */
 static bool read_authority(struct fc_span text, const char *colon, struct location *out)
 {
     size_t len = strlen(colon);

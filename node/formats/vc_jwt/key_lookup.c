@@ -2,7 +2,10 @@
 
 #include "node/formats/vc_jwt/verdict.h"
 
-/* Turns an error of did.h into the credential's verdict. */
+/* Turns an error of fc_did_document_key or its siblings into the credential's verdict. FC_E_DENIED
+ * means that the DID document forbids this use of the key. FC_E_ARG is the milder case: the key is
+ * listed for another purpose, but the document has no assertionMethod at all. FC_E_REVOKED means
+ * that the private key was published. */
 static void set_key_verdict(struct fc_credential *credential, enum fc_err err,
                             const struct fc_signer *signer)
 {
@@ -59,6 +62,9 @@ enum fc_err fc_signer_key(const struct fc_credential_resolver *resolver,
     bool found = false;
     enum fc_err err;
     *key = (struct fc_did_key){0};
+    /* The key is one that the caller pinned, one encoded in the DID itself (did:key, did:jwk), or
+     * one from the DID document. `vouched` says that it is known to belong to the DID, and `listed`
+     * that the governors list it for a trusted issuer. */
     if (resolver && resolver->pinned_key) {
         err = fc_did_jwk_key(resolver->pinned_key, key);
         credential->source = (struct fc_credential_source){.vouched = true, .listed = true};

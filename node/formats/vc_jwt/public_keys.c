@@ -240,7 +240,7 @@ static enum fc_err read_methods(const struct fc_public_keys *keys, const struct 
             return refuse_key(keys, FC_E_REVOKED);
         enum fc_err err = fc_did_document_key(document->bytes, document->did, fc_member_id(method),
                                               FC_DID_ASSERTION, &key);
-        if (err == FC_E_DENIED || err == FC_E_ARG)
+        if (err == FC_E_DENIED || err == FC_E_ARG) /* the key is not for assertions */
             continue;
         err = emit_did_key(keys, err, &key);
         if (err != FC_OK)
@@ -277,6 +277,7 @@ enum fc_err fc_public_keys_of_file(const struct fc_public_keys *keys, struct fc_
     const enum fc_err err = fc_json_view_load(keys->arena, file, true, &root, &syntax);
     if (err == FC_E_NOMEM)
         return err;
+    /* Broken JSON that merely quotes PEM is reported as a syntax error. */
     if (err != FC_OK && contains(file, "-----BEGIN ") && file.data[0] != '{')
         return read_pem(keys, file);
     if (err != FC_OK)

@@ -36,6 +36,7 @@ enum fc_err fc_token_open(struct fc_span text, struct fc_vc_token *token)
     if (err != FC_OK)
         return err;
 
+    /* VC 1.1 wraps the statement in a "vc" or "vp" claim; in 2.0 it is the payload itself. */
     const struct fc_json_view *vc = fc_json_view_get(token->payload, "vc");
     const struct fc_json_view *vp = fc_json_view_get(token->payload, "vp");
     if (fc_json_view_is_object(vc))
@@ -206,6 +207,7 @@ static enum fc_err verify_signature(const struct fc_vc_token *token,
 {
     struct fc_signer signer = {token->did, token->key_id,
                                token->presentation ? FC_DID_PRESENTATION : FC_DID_ASSERTION};
+    /* The signed bytes are "header.payload", as they stand in the token. */
     struct fc_span input =
         fc_span(token->jwt.header.data, token->jwt.header.len + 1 + token->jwt.payload.len);
     struct fc_buf signature = {0};
@@ -213,7 +215,7 @@ static enum fc_err verify_signature(const struct fc_vc_token *token,
     struct fc_did_key key = {0};
 
     enum fc_err err = fc_base64url_decode(token->jwt.signature, &signature);
-    if (err == FC_E_FORMAT) { /* malformed signature */
+    if (err == FC_E_FORMAT) { /* go on with an empty signature, which fails to verify */
         fc_buf_clear(&signature);
         err = FC_OK;
     }
@@ -223,7 +225,8 @@ static enum fc_err verify_signature(const struct fc_vc_token *token,
         verify_certificates(resolver, &certificates, &key, credential);
     if (err == FC_OK && key.key)
         err = fc_signer_check(&key, alg, input, fc_buf_span(&signature), credential);
-    if (err == FC_OK && resolver && token->jwt.binding.len == 0) /* else checked in the binding */
+    /* If an SD-JWT has a key binding JWT, the domain and challenge are checked there instead. */
+    if (err == FC_OK && resolver && token->jwt.binding.len == 0)
         fc_token_asked(token->payload, &resolver->asked, credential);
 
     fc_certificates_finish(&certificates);
