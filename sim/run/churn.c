@@ -54,6 +54,7 @@ static void churn_at_rate(struct fc_run *run, struct fc_active_fault *fault, enu
         return;
     if (phase == FC_PHASE_NEXT) {
         uint32_t node = fault->nodes[fc_rng_below(&run->rng, fault->count)];
+        /* Skip a node that is down already. `faulty` counts the faults that keep it down. */
         if (run->faulty[node] == 0 && fc_fleet_is_up(&run->fleet, node)) {
             fc_run_take_down(run, node);
             fc_run_alarm(run, now_us + downtime_us(run, spec), FC_ACTION_RETURN, node);

@@ -32,6 +32,8 @@ static void warn_about_classes(struct fc_run *run)
     for (uint32_t i = 0; i < run->classes.count; i++) {
         const struct fc_class *class = &run->classes.list[i];
         if (class->size == 0) {
+            /* Warn only if the class asked for a share or for the remaining nodes. An empty class
+             * is left out of the comparisons below, unless nodes join it later. */
             if (class->spec.pick.kind == FC_PICK_ALL || class->spec.pick.share_ppm != 0)
                 fc_warn(&run->warnings, "empty-class", 1,
                         "class %s gets none of the %u nodes; raise its share or federation.nodes, "

@@ -58,6 +58,7 @@ static void assign_below(struct fc_classes *classes, uint32_t *vacancies, uint32
     for (uint32_t node = 0; node < end && places > 0; node++) {
         if (classes->class_of[node] != FC_CLASS_NONE)
             continue;
+        /* Draw one of the vacant places, and find the class that it belongs to. */
         uint64_t place = draw(classes, DRAW_ORDER, node, 0, --places);
         for (uint32_t i = 0; classes->class_of[node] == FC_CLASS_NONE; i++) {
             if (only_publishers && !classes->list[i].spec.publishes)

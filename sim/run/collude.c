@@ -35,7 +35,10 @@ static bool is_victim(void *ctx, uint32_t colluder, const struct fc_key *key)
     return fc_collude_is_victim(run, colluder, node);
 }
 
-/* The colluders take turns, so that each newcomer is dialled by as many as it has links. */
+/* Gets a colluder's victim number `turn`. Each newcomer is dialled by as many colluders as it has
+ * links, and these dials are dealt to the colluders in rotation. With 5 colluders and 3 links,
+ * newcomer 0 gets colluders 0, 1 and 2, newcomer 1 gets 3, 4 and 0, and so on. Returns false if
+ * that victim has not joined yet. */
 static bool get_target(void *ctx, uint32_t colluder, uint64_t turn, struct fc_key *key,
                        uint64_t *until_us)
 {
@@ -123,8 +126,10 @@ static void censor_page(const struct fc_run *run, uint32_t victim, struct fc_wir
     *rows = (struct fc_wire_list){count, fc_buf_span(kept)};
 }
 
-/* A sketch would reveal that records are missing. A page is a valid response to a comparison too,
- * so the colluder's core is asked for one instead. */
+/* Rewrites a victim's COMPARE request as a SYNC. The colluder's core is honest, and could answer a
+ * COMPARE with a sketch (a compact summary of all its records), which would show the victim that
+ * some are missing. A SYNC is answered with a page (a plain list of records), which can be
+ * censored, and which is a valid response to a COMPARE too. */
 static void avoid_comparison(const struct fc_run *run, uint32_t colluder, struct fc_wire *message)
 {
     const struct fc_replica *replica = fc_world_replica(run->fleet.world, colluder);

@@ -9,7 +9,8 @@
 #include "sim/run/priv.h"
 #include "sim/scenario/text.h"
 
-/* One end reports each link. Colluders do not list their victims as neighbours. */
+/* Whether `node` is the end that records its link to `peer`. Normally that is the end with the
+ * lower number. A victim always does, because colluders do not list their victims as neighbours. */
 static bool reports_link(const struct fc_run *run, uint32_t node, uint32_t peer)
 {
     return node < peer || fc_collude_is_victim(run, peer, node);
@@ -89,6 +90,7 @@ static void describe_overlay(struct fc_run *run, struct fc_summary *summary)
     fc_topology_finish(&graph);
 }
 
+/* Returns the mean number of database rows in the running full nodes. */
 double fc_run_rows(const struct fc_run *run)
 {
     uint64_t rows = 0, replicas = 0;
@@ -166,7 +168,8 @@ static void waive_fault_expectations(struct fc_run *run, struct fc_summary *summ
     static const char *const about_faults[] = {"converge", "heal_bytes", "eclipsed", NULL};
     const struct fc_scenario *scenario = run->scenario;
     const bool joins = scenario->federation.start == FC_START_JOIN;
-    bool affected = scenario->bootstrap.peers != 0 && !joins;
+    /* Bootstrap lists are worth the warning too, if no node ever joins with one. */
+    bool should_warn = scenario->bootstrap.peers != 0 && !joins;
     if (scenario->fault_count > 0)
         return;
     for (uint32_t i = 0; i < summary->expect_count; i++) {
@@ -176,9 +179,9 @@ static void waive_fault_expectations(struct fc_run *run, struct fc_summary *summ
         if (joins && strcmp(expectation->name, "eclipsed") == 0)
             continue; /* the initial nodes are newcomers */
         expectation->met = true;
-        affected = true;
+        should_warn = true;
     }
-    fc_warn(&run->warnings, "no-faults", affected,
+    fc_warn(&run->warnings, "no-faults", should_warn,
             "the run has no faults, so the measures of convergence, recovery and newcomers are "
             "empty, and expectations about them are not checked");
 }

@@ -45,12 +45,15 @@ static struct fc_place_spec place_of(const struct fc_scenario *scenario, uint32_
     return place;
 }
 
+/* Whether the placement is by country and not confined to a selection. With `outside`, the
+ * selection only names the places to avoid. */
 static bool covers_all_countries(const struct fc_place_spec *place)
 {
     return place->rule == FC_PLACE_COUNTRY && (place->where.kind == FC_PICK_ALL || place->outside);
 }
 
-/* Returns a bit mask over fc_europe_countries. */
+/* Returns the countries that need a site, as a bit mask over fc_europe_countries: those that a
+ * placement lists, and, if one covers all countries, those that the topology names. */
 uint64_t fc_countries_required(const struct fc_scenario *scenario)
 {
     uint64_t required = 0;

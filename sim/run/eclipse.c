@@ -1,5 +1,14 @@
-/* Whether newcomers are eclipsed. An honest head is a head of another, honest node's feed that is
- * at least as new as that feed was when the newcomer joined: stale heads do not count. */
+/* Decides whether newcomers are eclipsed. A newcomer is eclipsed if it gets no honest head within
+ * `bootstrap.eclipsed_after`. An honest head is a head of another, honest node's feed that is at
+ * least as new as that feed was when the newcomer joined: stale heads do not count.
+ *
+ * Apart from that verdict, a newcomer may be "cut off", which exempts it from the run's invariants.
+ * That is so if it was `exposed` (a peer on its list was dishonest or cut off) and is not yet
+ * `informed` of the honest nodes, or if it was `captured` (at the end, no path of honest links led
+ * to it).
+ *
+ * `run->fleet.world` is set in a run of full nodes, and `run->fleet.light` in one of light
+ * nodes. */
 #include <stdlib.h>
 
 #include "sim/light/light_join.h"
@@ -124,6 +133,7 @@ void fc_eclipse_got_head(void *ctx, uint32_t node)
         run->bootstrap->rows[index].first_head_us = fc_run_now_us(run);
 }
 
+/* Records the first publication of each of the first two honest publishers, for set_verdict. */
 static void record_publication(struct fc_bootstrap_run *state, uint32_t node, uint64_t now_us)
 {
     if (state->first_heads_us[0] == FC_ECLIPSE_NEVER) {

@@ -7,7 +7,7 @@ void fc_fault_partition(struct fc_run *run, struct fc_active_fault *fault, enum 
     uint32_t parts = fault->spec.parts;
     fc_fault_warn_of_transit(run, fault);
     if (phase == FC_PHASE_END) {
-        fc_network_heal(network, false);
+        fc_network_heal(network, false); /* isolated nodes stay isolated */
         return;
     }
     if (parts > 1)
@@ -21,7 +21,7 @@ void fc_fault_partition(struct fc_run *run, struct fc_active_fault *fault, enum 
 void fc_fault_heal(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {
     (void)fault, (void)phase;
-    fc_network_heal(fc_fleet_network(&run->fleet), true);
+    fc_network_heal(fc_fleet_network(&run->fleet), true); /* ends isolation too */
     fc_fault_end_outages(run);
 }
 

@@ -1,6 +1,10 @@
 /* Faults that change the membership, by acts of governors and operators. sim/scenario/faults.h
  * describes each of them. Throughout, `owner` is the participant that an act concerns, and `via` is
- * the node through which its records are submitted. */
+ * the node through which its records are submitted. `run->left` marks the participants that have
+ * been revoked or removed.
+ *
+ * A fault's function is called with FC_PHASE_BEGIN, with FC_PHASE_NEXT at any time that it has
+ * asked for through fc_fault_go_on, and with FC_PHASE_END when its duration is over. */
 #include <stdio.h>
 
 #include "sim/run/bootstrap.h"
@@ -77,6 +81,7 @@ void fc_fault_join(struct fc_run *run, struct fc_active_fault *fault, enum fc_ph
             join_full(run, fault);
 }
 
+/* Returns how many nodes may join during the run, counting each repetition of a fault. */
 uint32_t fc_run_newcomers(const struct fc_scenario *scenario)
 {
     uint32_t count = 0;
@@ -124,6 +129,7 @@ static void mark_as_left(struct fc_run *run, uint32_t owner)
     fc_results_leave(run->results, fc_run_now_us(run), owner);
 }
 
+/* Freezes the owner's feed at the version that `via` has. */
 static void revoke(struct fc_run *run, uint32_t owner, uint32_t via)
 {
     struct fc_hash id = fc_world_participant(run->fleet.world, owner);
@@ -157,6 +163,7 @@ void fc_fault_leave(struct fc_run *run, struct fc_active_fault *fault, enum fc_p
 {
     struct fc_world *world = run->fleet.world;
     uint32_t removed = 0;
+    /* Joiners are numbered after the initial nodes and feeds. */
     uint32_t first = run->fleet.feeds > run->fleet.nodes ? run->fleet.feeds : run->fleet.nodes;
     (void)phase;
     for (uint32_t i = first; i < fc_world_count(world) && removed < fault->spec.pick.count; i++) {
@@ -174,8 +181,9 @@ static void admit(struct fc_run *run, uint32_t owner, uint32_t via)
     fc_world_admit(run->fleet.world, owner, via);
 }
 
-/* The owners open their new incarnations at their own nodes as soon as they learn of them. Until
- * all have, fc_fault_go_on schedules another FC_PHASE_NEXT. */
+/* A readmission or recovery gives a feed a new incarnation, which its owner must open by signing a
+ * first head. Each does so at its own node, once the certificate has arrived there. This polls
+ * until all have. */
 static void open_incarnations(struct fc_run *run, const struct fc_active_fault *fault,
                               enum fc_phase phase)
 {
@@ -226,7 +234,7 @@ void fc_fault_rivals(struct fc_run *run, struct fc_active_fault *fault, enum fc_
 {
     (void)fault;
     if (phase == FC_PHASE_END) {
-        run->settled = true;
+        run->settled = true; /* operators now know which rival to pin */
         fc_world_pin_all(run->fleet.world);
         return;
     }
