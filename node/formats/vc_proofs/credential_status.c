@@ -39,7 +39,7 @@ enum { CACHED_MAX = 2 * FC_STATUS_ENTRIES_MAX };
 
 struct cached_list {
     char *list, *issuer;
-    uint64_t document; /* the last document charged for it */
+    uint64_t document; /* number of the last document whose limit it counted towards */
     struct fc_status_list found;
 };
 
@@ -153,13 +153,13 @@ static struct fc_standing look_up_status(const struct fc_status_list *list,
     struct fc_standing standing = {.state = FC_STANDING_UNKNOWN};
     bool set = false;
     if (!list)
-        standing.gap = FC_STANDING_MANY;
+        standing.gap = FC_STANDING_MANY; /* the document refers to too many or too large lists */
     else if (list->gap)
         standing.gap = list->gap;
     else if (!is_authoritative(list, entry, credential))
         standing.gap = FC_STANDING_UNVOUCHED;
     else if (!fc_status_list_bit(list, entry->suspension, entry->index, &set))
-        standing.gap = FC_STANDING_PLACE;
+        standing.gap = FC_STANDING_PLACE; /* the list has no bit for this index and purpose */
     else if (!set)
         standing.state = FC_STANDING_CLEAR;
     else
@@ -178,6 +178,8 @@ enum fc_err fc_standing_judge(struct fc_standing_lists *lists, const struct fc_d
         struct status_entry entry = {.list = ""};
         if (facts[i].field != FC_FIELD_STATUS)
             continue;
+        /* FC_STATUS_INCOMPLETE stands for status entries that were not extracted, and has no
+         * list. */
         if (strcmp(facts[i].text, FC_STATUS_INCOMPLETE) != 0) {
             if (!parse_status_entry(facts[i].text, &entry))
                 continue;
@@ -186,6 +188,8 @@ enum fc_err fc_standing_judge(struct fc_standing_lists *lists, const struct fc_d
                 return err;
         }
         struct fc_standing standing = look_up_status(list, &entry, out);
+        /* Higher states are worse. Among unknown ones, a limit that was reached is the reason to
+         * give. */
         if (standing.state > worst.state ||
             (standing.state == worst.state && standing.gap == FC_STANDING_MANY))
             worst = standing;

@@ -20,10 +20,10 @@ struct fc_standing_lists;
 struct fc_standing_lists *fc_standing_create(const struct fc_standing_source *source);
 void fc_standing_destroy(struct fc_standing_lists *lists); /* NULL is fine */
 
-/* Sets `out->standing` from the facts that fc_document_show found. The rest of `out` is the result
- * of fc_credential_check, or all zero if that is unknown: if no certificate vouches for the issuer,
- * a list counts only when the same key signed it and the credential. May return FC_E_NOMEM or the
- * source's errors. */
+/* Sets `out->standing` from the facts, or extracted values, that fc_document_show found in the
+ * document. On entry, `out` holds the result of fc_credential_check, or is all zero if that is
+ * unknown. It is needed when no certificate vouches for the issuer: a list then counts only if the
+ * same key signed it and the credential. May return FC_E_NOMEM or the source's errors. */
 FC_MUST_USE enum fc_err fc_standing_judge(struct fc_standing_lists *lists,
                                           const struct fc_document_fact *facts, uint32_t count,
                                           struct fc_credential *out);

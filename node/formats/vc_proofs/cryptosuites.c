@@ -176,7 +176,9 @@ static enum fc_err read_options(struct fc_proofs *verifier, const struct fc_suit
     return fc_arena_error(&verifier->arena);
 }
 
-/* Canonicalising a large document is slow, so it is done once for all of its proofs. */
+/* Canonicalising a large document as RDF is slow, so its hash is cached for all of its proofs. That
+ * does not apply where the input depends on the proof: through its previous proofs, or in a JSON
+ * suite through its context. */
 static enum fc_err append_document_hash(struct fc_proofs *verifier, const struct fc_suite *suite,
                                         const struct fc_json_view *proof,
                                         const struct fc_json_view *document, bool sha384,

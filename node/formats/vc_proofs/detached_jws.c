@@ -96,6 +96,8 @@ static enum fc_err try_subject(const struct fc_proofs *verifier, const struct de
     return err;
 }
 
+/* Tries the payloads listed at the top: the subject's "hash", then both hashes, then the document's
+ * hash in hexadecimal. */
 static enum fc_err try_payloads(struct fc_proofs *verifier, const struct fc_suite *suite,
                                 const struct fc_json_view *proof, const struct detached *jws,
                                 const struct fc_did_key *key, struct fc_credential *verdict)
@@ -116,6 +118,7 @@ static enum fc_err try_payloads(struct fc_proofs *verifier, const struct fc_suit
     } else if (err == FC_OK) {
         err = try_payload(jws, key, fc_buf_span(&hashes), verdict);
     }
+    /* If that could not be tried or did not match, try the document's hash, which ends `hashes`. */
     if (err == FC_OK && (document_only || verdict->code == FC_CREDENTIAL_BYTES_DIFFER)) {
         fc_hex(hashes.data + hashes.len - HASH_BYTES, HASH_BYTES, digits);
         err = try_payload(jws, key, fc_span_str(digits), verdict);

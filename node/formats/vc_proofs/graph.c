@@ -6,7 +6,7 @@
 struct reader {
     struct fc_rdf *rdf;
     struct fc_buf *gap, *approximation;
-    bool whole, built_in_contexts;
+    bool reject_undefined, built_in_contexts;
 };
 
 /* Records the context or part that caused an error, and returns the error. */
@@ -35,7 +35,8 @@ static enum fc_err load_context(void *ctx, struct fc_span address, struct fc_buf
     return err;
 }
 
-/* Turns anything that the JSON-LD processor reports ("odd") into an error. */
+/* Turns any warning ("odd") of the JSON-LD processor into an error. It is FC_E_GAP for an undefined
+ * key, a value that belongs to no node, or a prefix that is not declared as one. */
 static enum fc_err refuse_diagnostic(void *ctx, const struct fc_ld_odd *odd)
 {
     bool is_undefined_part =
@@ -60,7 +61,8 @@ static enum fc_err add_statement(void *ctx, const struct fc_ld_statement *statem
     fc_rdf_id ids[FC_LD_TERMS] = {FC_RDF_NONE, FC_RDF_NONE, FC_RDF_NONE, FC_RDF_NONE};
     enum fc_err err = FC_OK;
     if (!fc_ld_well_formed(statement, false))
-        return reader->whole ? fail_with_name(reader, invalid_term(statement), FC_E_GAP) : FC_OK;
+        return reader->reject_undefined ? fail_with_name(reader, invalid_term(statement), FC_E_GAP)
+                                        : FC_OK;
     for (size_t i = 0; i < FC_LD_TERMS && err == FC_OK; i++)
         if (i != FC_LD_GRAPH || statement->parts[i]->term.text.len > 0)
             err = fc_rdf_intern(reader->rdf, &statement->parts[i]->term, &ids[i]);
@@ -73,8 +75,10 @@ static enum fc_err add_statement(void *ctx, const struct fc_ld_statement *statem
 static enum fc_err read_statements(struct reader *reader, struct fc_span text,
                                    struct fc_error *limit)
 {
-    const struct fc_ld_options options = {
-        .ctx = reader, .load = load_context, .odd = reader->whole ? refuse_diagnostic : NULL};
+    const struct fc_ld_options options = {.ctx = reader,
+                                          .load = load_context,
+                                          .odd =
+                                              reader->reject_undefined ? refuse_diagnostic : NULL};
     struct fc_ld *ld = NULL;
     bool more = true;
     enum fc_err err = fc_ld_create(&options, &ld);
@@ -94,7 +98,7 @@ enum fc_err fc_graph_canonical(const struct fc_json_view *document,
 {
     struct reader reader = {.gap = gap,
                             .approximation = options->approximation,
-                            .whole = options->reject_undefined,
+                            .reject_undefined = options->reject_undefined,
                             .built_in_contexts = options->built_in_contexts};
     struct fc_buf text = {0};
     struct fc_error unused = {0}, *limit = options->limit ? options->limit : &unused;

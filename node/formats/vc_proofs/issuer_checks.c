@@ -5,6 +5,8 @@
 #include "node/formats/vc_proofs/proofs.h"
 #include "store/util/url.h"
 
+/* Succeeds, with the validity period, if the issuer signed the credential with one of its listed
+ * keys. The document must be a single signed object (`tokens`), with no others nested in it. */
 static enum fc_err verify_with_listed_keys(struct fc_span credential,
                                            const struct fc_issuer *issuer, uint64_t *from_ms,
                                            uint64_t *until_ms)
@@ -26,7 +28,8 @@ static enum fc_err verify_with_listed_keys(struct fc_span credential,
     return FC_E_SIGNATURE;
 }
 
-/* An issuer may also be a web address, which a certified address of a whole site covers. */
+/* Whether a participant whose certificate names the DID or URL `certified` controls the issuer
+ * `id`. Besides a DID, that may be a URL below the certified one. */
 static bool speaks_for(struct fc_span certified, const char *id)
 {
     const struct fc_span wanted = fc_span_str(id);

@@ -62,6 +62,7 @@ static bool read_timestamp(const char *text, bool is_legacy, uint64_t *ms)
     size_t len = text ? strlen(text) : 0;
     if (is_legacy)
         return text && fc_time_read(text, ms);
+    /* The text must end in "Z" or an offset such as "+01:00". */
     return len >= SHORTEST &&
            (text[len - 1] == 'Z' || text[len - OFFSET] == '+' || text[len - OFFSET] == '-') &&
            fc_time_read(text, ms);
@@ -155,7 +156,8 @@ static enum fc_err check_signature(struct fc_proofs *verifier, const struct fc_j
     return err;
 }
 
-/* Sets the verdict when the signed bytes cannot be computed. */
+/* Turns an error of fc_suite_signed_bytes into a verdict. `verifier->gap` names the context or
+ * undefined term that caused it. Other errors are returned. */
 static enum fc_err error_to_verdict(struct fc_proofs *verifier, enum fc_err err,
                                     struct fc_credential *verdict)
 {
@@ -180,9 +182,10 @@ static enum fc_err error_to_verdict(struct fc_proofs *verifier, enum fc_err err,
     return FC_OK;
 }
 
-/* With an approximated context the node may compute other statements than the signer did, so a
- * mismatch, an undefined term or invalid JSON-LD says nothing about the document. A match is
- * conclusive: the statements that the node reads are the signed ones. */
+/* For some contexts the node has only an approximation, not the exact text. It may then compute
+ * other statements than the signer did, so a mismatch, an undefined term or invalid JSON-LD says
+ * nothing about the document. A match is conclusive: the statements that the node reads are the
+ * signed ones. */
 static void allow_for_approximation(struct fc_proofs *verifier, struct fc_credential *verdict)
 {
     const struct fc_json_view url = {.kind = FC_JSON_TEXT,
@@ -269,8 +272,8 @@ static void require_issuer_proof(const struct fc_proofs *verifier, const char *i
         fc_verdict(out, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_ISSUER_MISSING, NULL, NULL);
 }
 
-/* The worst verdict wins, and among equals the issuer's first. The earliest expiry of any proof
- * applies. */
+/* Verifies all proofs. The worst verdict, which has the highest state, wins; among equals, that of
+ * the issuer's first proof. The earliest expiry of any proof applies. */
 static enum fc_err verify_all(struct fc_proofs *verifier, struct fc_credential *out)
 {
     const char *issuer = party_id(verifier, verifier->presentation ? "holder" : "issuer");
@@ -352,6 +355,7 @@ enum fc_err fc_proofs_check(struct fc_span document, const struct fc_credential_
     fc_buf_finish(&verifier.hashes[1]);
 
     if (err == FC_E_BOUND) {
+        /* This sets the message only if no other limit has set one. */
         fc_rdf_say(&verifier.limit, 0, 0, "checking its proofs needs more than the limit of %d MiB",
                    MEMORY_MAX >> 20);
         fc_verdict(out, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_VALUES_MANY, NULL, NULL);

@@ -103,7 +103,9 @@ static enum fc_err read_bits(const char *text, struct fc_status_list *list)
 struct search {
     const struct fc_standing_source *source;
     const char *issuer;
-    struct fc_status_list *best; /* its gap is that of the closest candidate */
+    /* The best list so far. Until a valid one is found, its `gap` says why the candidate that came
+     * closest was refused; higher values are closer. */
+    struct fc_status_list *best;
 };
 
 /* A verdict has only the start of a long DID, such as a did:jwk with an RSA key. Such a DID
@@ -125,7 +127,8 @@ static enum fc_err check_issuer(const struct fc_credential *verdict, const char 
     return err == FC_E_NOMEM ? err : FC_OK;
 }
 
-/* Checks that the issuer signed it and that it is currently valid. */
+/* Checks that the issuer signed the list, that it is the only signed object (`tokens`) in its
+ * document, and that it is currently valid. If not, sets `list->gap`. */
 static enum fc_err verify_list(const struct search *search, struct fc_span document,
                                struct fc_status_list *list)
 {

@@ -10,7 +10,7 @@ struct fc_status_list {
     enum fc_standing_gap gap; /* why no valid list was found; 0: one was */
     struct fc_buf bits;
     bool revocation, suspension; /* its purposes */
-    bool vouched;                /* as in fc_credential_source */
+    bool vouched;                /* the signing key is known to belong to the issuer */
     struct fc_hash key;          /* the signing key */
     uint64_t since_ms;           /* the start of its validity */
 };
