@@ -91,8 +91,10 @@ static uint64_t last_start_us(const struct fc_fault_spec *spec, uint64_t run_us)
     return spec->at_us + (run_us - 1 - spec->at_us) / spec->every_us * spec->every_us;
 }
 
-/* A future-dated head waits until its time: this is when the last head signed by a fast clock
- * becomes valid. */
+/* Returns the time by which all heads signed under clock skew are valid everywhere, or 0 if there
+ * is nothing to wait for. A fast clock dates its heads in the future, and a node holds such a head
+ * back until its own clock gets there. So if a clock is 30 s ahead until t = 100 s, its last head
+ * is due at t = 130 s. */
 uint64_t fc_fault_due_us(const struct fc_run *run)
 {
     const struct fc_scenario *scenario = run->scenario;
@@ -188,6 +190,7 @@ static void end_trace(struct fc_run *run, struct fc_active_fault *fault)
             fc_run_bring_back(run, node);
 }
 
+/* Applies the rows that are due, and asks to be called again at the time of the next one. */
 void fc_fault_trace(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {
     uint64_t start_us = fault->spec.at_us;

@@ -23,6 +23,8 @@ static enum fc_err choose_at_random(struct fc_run *run, const struct fc_pick *pi
     return FC_OK;
 }
 
+/* Flags the sites of a selection: drawn at random, named directly or by country, or else the sites
+ * of the selected nodes. */
 static enum fc_err choose_sites(struct fc_run *run, const struct fc_pick *pick, bool *sites,
                                 struct fc_topology_fault *why)
 {
@@ -188,7 +190,8 @@ static bool are_all_connected(const struct fc_run *run)
     return true;
 }
 
-/* When the run is over, a permanent outage stays in force unless it keeps nodes from converging. */
+/* FC_PHASE_END comes when the fault's time is up (`ended`), or else because the run is over. In the
+ * second case, the outage is lifted only if it disconnects nodes, which could then not converge. */
 static void apply_outage(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {
     if (phase == FC_PHASE_BEGIN)
@@ -246,12 +249,15 @@ static void flag_separated(struct fc_run *run, const struct fc_active_fault *fau
             sites[run->site_of[i]] = false;
 }
 
+/* A partition or isolation separates nodes, but their sites still carry the traffic of others.
+ * Warns once if a route in use does pass through such a site. */
 void fc_fault_warn_of_transit(struct fc_run *run, const struct fc_active_fault *fault)
 {
     static const char code[] = "transit";
     const struct fc_site *sites = run->topology.sites;
     struct fc_transit transit;
-    /* Repetitions and random faults are not checked: it takes a walk along every route. */
+    /* A complete graph (`whole`) has no transit. Repetitions and random faults, which are numbered
+     * after the scenario's own, are not checked, because a check walks every route. */
     if (run->topology.whole || fault->index >= run->scenario->fault_count ||
         fault->spec.parts > 1 || fc_warnings_find(&run->warnings, code))
         return;

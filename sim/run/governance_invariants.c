@@ -14,8 +14,9 @@ static const char *check_certificate(const struct fc_world *world, const struct 
         fc_ledger_last_g(ledger, &held->certificate.participant) == FC_NUMBER_MAX)
         return "lets a retired key use up the numbers";
 
-    /* A governors' certificate (r = 0, so no recovery) that is in force must be marked as imposed
-     * exactly if they imposed its key. */
+    /* A key is "imposed" if governors chose it instead of the owner. The ledger must detect this
+     * exactly for the keys that the simulation did impose. That concerns only certificates that are
+     * in force and signed by governors; `r` > 0 marks an owner's recovery. */
     if (!fc_ledger_in_force(ledger, &held->record.hash) || held->certificate.r > 0)
         return NULL;
     const bool is_marked = fc_ledger_imposes_now(ledger, held) == FC_IMPOSED_FEED_KEY;

@@ -77,6 +77,7 @@ void fc_run_warn_if_idle(struct fc_run *run, const struct fc_summary *summary)
               "are up";
     else if (summary->value[FC_MEASURE_DELTAS] == 0)
         why = "no honest node published a delta from measure.from on";
+    /* A delivery ratio of 1 without any delivery means that none was expected. */
     else if (summary->value[FC_MEASURE_DELIVERIES] == 0 && summary->value[FC_MEASURE_DELIVERY] == 1)
         why = "no other node was there to receive the deltas";
     if (why)

@@ -53,6 +53,8 @@ static bool replace_names(const struct fc_run *run, const char *text, struct fc_
     return mentions;
 }
 
+/* Prints a line of the trace, unless the trace is limited to a node that the line does not
+ * mention. */
 void fc_names_print(const struct fc_run *run, const char *line)
 {
     struct fc_buf text = {0};
@@ -70,6 +72,7 @@ void fc_names_copy(const struct fc_run *run, const char *message, char *out, siz
     fc_buf_finish(&text);
 }
 
+/* Renames the generated sites n1, n2, ... to n0, n1, ..., to match the numbering of nodes. */
 void fc_names_number_sites(struct fc_topology *topology)
 {
     for (uint32_t i = 0; i < topology->node_count; i++) {

@@ -8,8 +8,9 @@
 #include "sim/run/priv.h"
 #include "sim/underlay/sites.h"
 
-/* Placement has random numbers of its own, so that it does not change the run's other choices.
- * The first number drawn depends only on the first 16 bytes of the seed, so the group is there. */
+/* Returns a random generator for one group, so that placement does not change the run's other
+ * choices. The group goes into the first 16 bytes of the seed, because the first number drawn
+ * depends on those alone. */
 static struct fc_rng group_rng(const struct fc_run *run, uint32_t group)
 {
     uint8_t seed[32] = {'s', 'i', 't', 'e'};
@@ -117,6 +118,8 @@ static enum fc_err count_classes(struct fc_run *run, uint32_t *sum)
             enum fc_err err = count_group(run, i, class->place.each, &class->pick.count);
             if (err != FC_OK)
                 return err;
+            /* Make the rule explicit, so that the class stays a group of its own once `each` is
+             * cleared. */
             if (class->place.rule == FC_PLACE_INHERITED)
                 class->place.rule = run->own.placement.place.rule;
             class->pick.kind = FC_PICK_COUNT;
@@ -271,9 +274,12 @@ static uint32_t nth_member(const struct fc_run *run, uint32_t group, uint32_t ra
     }
 }
 
+/* Puts a joining node at the site of a random initial node of its group, or of any group if its own
+ * has none. */
 void fc_run_place_newcomer(struct fc_run *run, uint32_t node)
 {
     uint32_t group = group_of(run, node), nodes = run->scenario->federation.nodes, group_size = 0;
+    /* Each newcomer has a random stream of its own, numbered above those of the groups. */
     struct fc_rng rng = group_rng(run, FC_CLASS_NONE + 1 + node);
     for (uint32_t i = 0; i < nodes; i++)
         if (group_of(run, i) == group)
@@ -288,8 +294,8 @@ void fc_run_place_newcomer(struct fc_run *run, uint32_t node)
     warn_about_site_latency(run, 1);
 }
 
-/* Node numbers are unique, so a numbered name can clash only with the name of a site. Further '#'
- * are inserted until it does not. */
+/* Names a node after its site: "Paris" for the first one there, and otherwise with its number, as
+ * "Paris#17". If a site has that very name, further '#' are inserted. */
 void fc_run_name_node(struct fc_run *run, uint32_t node, char name[FC_RUN_NAME_SIZE])
 {
     const char *site = run->topology.sites[run->site_of[node]].name;

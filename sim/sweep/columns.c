@@ -32,6 +32,7 @@ static bool may_have_other_class(const struct fc_scenario *scenario)
     bool depends_on_topology = scenario->federation.nodes == 0;
     for (uint32_t i = 0; i < scenario->class_count; i++) {
         const struct fc_class_spec *class = &scenario->classes[i];
+        /* Such a class takes all remaining nodes. */
         if (class->pick.kind == FC_PICK_ALL && class->place.each == 0)
             return false;
         depends_on_topology = depends_on_topology || class->place.each != 0;
@@ -59,6 +60,8 @@ bool fc_sweep_columns(const struct fc_sweep *sweep, struct fc_summary_columns *c
     bool ok = names || fc_fail_memory();
     for (uint32_t i = 0; i < sweep->key_count; i++)
         fc_summary_columns_add_key(columns, fc_span_str(sweep->keys[i].name));
+    /* Runs that differ only in their seed have the same columns, so look at the first of each
+     * setting. */
     for (uint32_t number = 1; names && ok && number <= sweep->runs; number += sweep->seed_count) {
         struct fc_sweep_run run;
         struct fc_scenario scenario;
