@@ -13,7 +13,7 @@
 enum { STATE_BYTES_MAX = 8192 };
 
 /* Sets `position->path`, named after a hash of what is followed, and creates its folder. */
-static enum fc_err find_path(struct fc_follow_position *position, const struct fc_home *home)
+static enum fc_err prepare_path(struct fc_follow_position *position, const struct fc_home *home)
 {
     struct fc_hasher hasher;
     char digits[33];
@@ -58,7 +58,8 @@ static enum fc_err read_fields(struct fc_follow_position *position,
     if (!get_id(value, "leftOutAfter", position->skipped_after_id) ||
         fc_json_get_uint(value, "lacking", &missing_options) != FC_OK)
         return FC_OK;
-    /* Rewind. Reading on from there records again any option that is still missing. */
+    /* If an option that was missing is given now, rewind to the events that were skipped. Reading
+     * on from there records again any option that is still missing. */
     if (missing_options & options) {
         memcpy(position->last_id, position->skipped_after_id, sizeof position->last_id);
         position->waiting_since_ms = 0;
@@ -73,7 +74,7 @@ enum fc_err fc_follow_position_load(struct fc_follow_position *position, const s
 {
     struct fc_buf text = {0};
     struct fc_json_value *value = NULL;
-    enum fc_err err = find_path(position, home);
+    enum fc_err err = prepare_path(position, home);
     if (err != FC_OK)
         return err;
     err = fc_file_read(position->path, STATE_BYTES_MAX, &text);

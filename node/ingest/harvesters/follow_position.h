@@ -15,8 +15,8 @@ struct fc_follow_position {
 
     char *path;
     char last_id[FC_FOLLOW_ID_BYTES_MAX + 1]; /* the last event that was read; "": none */
-    uint64_t
-        waiting_since_ms; /* since when the next page has waited for a document; 0: it has not */
+    /* Since when the next page has been waiting for an unavailable document; 0 if it is not. */
+    uint64_t waiting_since_ms;
     /* If events were skipped because an option was not given: those options, and the last event
      * before the first skipped one. */
     unsigned missing_options;

@@ -48,22 +48,22 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
 
 /* Follows links down the tree, or from the stream's description to the tree's root. */
 static void next_pages(const struct fc_catalogue *catalogue, const struct fc_source_page *page,
-                       const struct fc_source_link_sink *leads)
+                       const struct fc_source_link_sink *link_sink)
 {
     size_t count;
     const struct fc_rdf_triple *triples = fc_rdf_all(catalogue->rdf, &count);
     fc_rdf_id view = fc_rdf_find_iri(catalogue->rdf, FC_TREE "view");
     bool is_tree_node = fc_rdf_find_iri(catalogue->rdf, FC_TREE "relation") != FC_RDF_NONE ||
                         fc_rdf_find_iri(catalogue->rdf, FC_TREE "member") != FC_RDF_NONE;
-    fc_dcat_pages_each_next(catalogue->rdf, leads->ctx, leads->add);
+    fc_dcat_pages_each_next(catalogue->rdf, link_sink->ctx, link_sink->add);
     for (size_t i = 0; i < count && !is_tree_node && view != FC_RDF_NONE; i++) {
         struct fc_rdf_term target = fc_rdf_term(catalogue->rdf, triples[i].o);
         if (triples[i].p == view && target.kind == FC_RDF_IRI &&
             !fc_span_eq(target.text, fc_span_str(page->final_url)))
-            leads->add(leads->ctx, (const char *)target.text.data);
+            link_sink->add(link_sink->ctx, (const char *)target.text.data);
     }
     if (page->next_link[0])
-        leads->add(leads->ctx, page->next_link);
+        link_sink->add(link_sink->ctx, page->next_link);
 }
 
 static enum fc_err reduce_to_state(struct fc_catalogue *catalogue)

@@ -1,3 +1,12 @@
+/* A stream lists its members with tree:member, and declares which property gives a member's time
+ * (ldes:timestampPath) and which its resource (ldes:versionOfPath). A member has one of two forms:
+ *
+ * - An activity, as in DCAT-AP Feeds. The resource is described in a graph named after the member.
+ * - A version, such as <trees/v2> of <trees>. Its own statements describe the resource.
+ *
+ * The first pass finds each resource's newest member. The second copies that member's graph, or its
+ * statements under the resource's IRI, and leaves out older members and the stream's own metadata.
+ * The builder's arrays are indexed by term id. */
 #include "node/ingest/harvesters/ldes_state.h"
 
 #include <stdlib.h>
@@ -164,7 +173,8 @@ static bool is_in_namespace(const struct builder *builder, fc_rdf_id id, const c
     return term.kind == FC_RDF_IRI && fc_span_begins(term.text, fc_span_str(ns));
 }
 
-/* Whether a statement is metadata of the stream or of its members. */
+/* Whether a statement of the default graph is left out: it is about an outdated member, a deletion
+ * or an activity, links a version to its resource, or uses the TREE or LDES vocabulary. */
 static bool is_stream_metadata(const struct builder *builder, const struct fc_rdf_triple *triple)
 {
     uint8_t status = builder->statuses[triple->s];
@@ -177,7 +187,8 @@ static bool is_stream_metadata(const struct builder *builder, const struct fc_rd
     return is_in_namespace(builder, term, FC_TREE) || is_in_namespace(builder, term, FC_LDES);
 }
 
-/* Only a resource's own member may state its origins. */
+/* An origin names a federation that an entry has passed through. Only a resource's own member may
+ * state its origins, so this detects one about any other subject. */
 static bool is_foreign_origin(const struct builder *builder, const struct fc_rdf_quad *quad)
 {
     return builder->statuses[quad->graph] == NEWEST &&
@@ -249,8 +260,8 @@ enum fc_err fc_ldes_state_build(struct fc_rdf *stream, struct fc_rdf **state,
                      builder.names_graph && builder.new_ids;
     enum fc_err err = allocated ? fc_rdf_create(&builder.state) : FC_E_NOMEM;
     if (err == FC_OK) {
-        memset(builder.newest_member, 0xff,
-               terms * sizeof *builder.newest_member); /* FC_RDF_NONE */
+        /* Fill both with FC_RDF_NONE. */
+        memset(builder.newest_member, 0xff, terms * sizeof *builder.newest_member);
         memset(builder.new_ids, 0xff, terms * sizeof *builder.new_ids);
         fc_rdf_sort(stream);
         const struct fc_rdf_quad *named = fc_rdf_named(stream, &count);

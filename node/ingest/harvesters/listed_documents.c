@@ -1,3 +1,13 @@
+/* For example, a catalogue says only <catalogue> dcat:dataset <https://x/trees.ttl>. Three steps
+ * follow.
+ *
+ * First, fc_listing_report_documents queues "https://x/trees.ttl#" for the crawl. The "#", which is
+ * not sent, marks it as a document. Second, that document may turn out to describe
+ * <https://x/id/trees>, so fc_listing_record_document adds the temporary statement
+ * <https://x/trees.ttl#> DESCRIBES <https://x/id/trees>. Third, after all pages, fc_listing_resolve
+ * makes the catalogue list <https://x/id/trees> instead, and removes the temporary statements.
+ *
+ * FAIR Data Points list their members through Linked Data Platform (LDP) containers. */
 #include "node/ingest/harvesters/listed_documents.h"
 
 #include "node/formats/convert/schema_org.h"
@@ -7,7 +17,7 @@
 #include "store/util/url.h"
 
 #define LDP       "http://www.w3.org/ns/ldp#"
-#define DESCRIBES "urn:fedcat:describes" /* from a document to its dataset, until it is settled */
+#define DESCRIBES "urn:fedcat:describes" /* links a document to its dataset */
 
 /* What is known about each term:
  * - DESCRIBED: it has a property other than a type.
@@ -32,6 +42,7 @@ enum {
 
 struct listing {
     const struct fc_rdf *rdf;
+    /* The vocabulary's ids in this graph. */
     fc_rdf_id listings[LISTINGS], nestings[NESTINGS], type, contains, membership, describes,
         resource;
     uint8_t *marks;      /* for each term */
@@ -128,7 +139,7 @@ static bool url_of(const struct fc_rdf *rdf, fc_rdf_id id, bool document,
 /* A page that describes datasets itself may refer to those of its other pages or of other portals,
  * so only links within its own host are followed, and only if it is not paged. */
 void fc_listing_report_documents(const struct fc_rdf *rdf, const struct fc_source_page *page,
-                                 bool paged, const struct fc_source_link_sink *leads)
+                                 bool paged, const struct fc_source_link_sink *link_sink)
 {
     struct listing listing;
     char url[FC_FETCH_URL_BYTES + 1];
@@ -138,6 +149,8 @@ void fc_listing_report_documents(const struct fc_rdf *rdf, const struct fc_sourc
         const struct fc_rdf_triple triple = triple_at(rdf, i);
         if (listing.marks[triple.o] & (DESCRIBED | REPORTED))
             continue;
+        /* An undescribed object is followed if it is a nested catalogue, a member of an LDP
+         * container, or a listed dataset. From a document, only members are followed. */
         bool nested = catalogue && !listing.has_datasets && listing.marks[triple.o] & NESTED;
         bool member = triple.p == listing.contains && listing.marks[triple.s] & CONTAINER;
         bool listed = catalogue && is_one_of(listing.listings, LISTINGS, triple.p) &&
@@ -146,7 +159,7 @@ void fc_listing_report_documents(const struct fc_rdf *rdf, const struct fc_sourc
             continue;
         listing.marks[triple.o] |= REPORTED;
         if (!listing.has_datasets || member || fc_fetch_is_same_server(page->final_url, url))
-            leads->add(leads->ctx, url);
+            link_sink->add(link_sink->ctx, url);
     }
     fc_spill_free(listing.marks, listing.terms);
 }
@@ -181,7 +194,7 @@ enum fc_err fc_listing_record_document(struct fc_rdf *rdf, struct fc_listing_siz
             best_weight = weight;
             link.o = triple.s;
         } else if (weight == best_weight && triple.s != link.o) {
-            link.o = FC_RDF_NONE; /* it has several */
+            link.o = FC_RDF_NONE; /* a tie, so the document's dataset is unknown */
         }
     }
 
@@ -247,6 +260,7 @@ static enum fc_err relist(struct fc_rdf *rdf, const struct listing *listing, fc_
     }
 
     for (size_t id = 0; id < listing->terms; id++)
+        /* Clear what find_datasets stored, so that only the renames of blank nodes remain. */
         names[id] = listing->marks[id] & REPLACED ? FC_RDF_NONE : names[id];
     return err;
 }
@@ -257,7 +271,8 @@ enum fc_err fc_listing_resolve(struct fc_catalogue *catalogue)
     struct listing listing = {0};
     if (!rdf || fc_rdf_find_iri(rdf, DESCRIBES) == FC_RDF_NONE)
         return FC_OK;
-    const size_t capacity = 2 * ((size_t)fc_rdf_term_count(rdf) + 1); /* a term may get an IRI */
+    /* `names` is indexed by term id. Relisting may add a new IRI for each term. */
+    const size_t capacity = 2 * ((size_t)fc_rdf_term_count(rdf) + 1);
     fc_rdf_id *names = fc_spill_alloc(capacity * sizeof *names);
     enum fc_err err = names ? fc_rdf_join_graphs(rdf) : FC_E_NOMEM;
     if (err == FC_OK) {

@@ -12,7 +12,7 @@ bool fc_listing_is_document(const char *url);
 /* Reports the documents and nested catalogues that a page lists without describing them. `rdf` has
  * only that page, and `paged` says whether the catalogue has others. */
 void fc_listing_report_documents(const struct fc_rdf *rdf, const struct fc_source_page *page,
-                                 bool paged, const struct fc_source_link_sink *leads);
+                                 bool paged, const struct fc_source_link_sink *link_sink);
 
 /* The number of statements in all graphs of a catalogue. */
 struct fc_listing_size {

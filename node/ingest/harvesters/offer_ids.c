@@ -70,9 +70,9 @@ static enum fc_err read_ids(const char *folder, const char *name, struct fc_buf 
     return err == FC_E_MISSING || err == FC_E_BOUND ? FC_OK : err;
 }
 
-/* Sets `*name` to the stored id of the same offer, if there is one. */
+/* Sets `*replacement` to the stored id of the same offer, if there is one. */
 static enum fc_err find_replacement(struct fc_rdf *rdf, const struct ids *ids, fc_rdf_id id,
-                                    fc_rdf_id *name)
+                                    fc_rdf_id *replacement)
 {
     struct fc_span text = fc_rdf_term(rdf, id).text;
     size_t stable_len = fc_offer_id_stable_length(text);
@@ -81,7 +81,7 @@ static enum fc_err find_replacement(struct fc_rdf *rdf, const struct ids *ids, f
     const struct fc_rdf_term term = {.kind = FC_RDF_LITERAL, .text = stored ? *stored : text};
     if (!stored)
         return FC_OK;
-    return fc_rdf_intern(rdf, &term, name);
+    return fc_rdf_intern(rdf, &term, replacement);
 }
 
 enum fc_err fc_offer_ids_restore(struct fc_rdf *rdf, const char *folder)
@@ -92,21 +92,23 @@ enum fc_err fc_offer_ids_restore(struct fc_rdf *rdf, const char *folder)
     enum fc_err err = read_ids(folder, "offers", &text, &ids);
     size_t count;
     fc_rdf_all(rdf, &count);
-    /* New terms are appended after the existing ones, and are not renamed. */
-    fc_rdf_id *names = calloc((size_t)terms + count + 1, sizeof *names);
-    if (err == FC_OK && !names)
+    /* The replacement for each term id, for fc_rdf_rename. It also covers the terms that are added
+     * below, at most one per statement. */
+    fc_rdf_id *replacements = calloc((size_t)terms + count + 1, sizeof *replacements);
+    if (err == FC_OK && !replacements)
         err = FC_E_NOMEM;
-    if (names)
-        memset(names, 0xff, ((size_t)terms + count + 1) * sizeof *names); /* FC_RDF_NONE */
+    if (replacements)
+        memset(replacements, 0xff,
+               ((size_t)terms + count + 1) * sizeof *replacements); /* FC_RDF_NONE */
 
     for (size_t i = 0; i < count && err == FC_OK && ids.count > 0; i++) {
         const struct fc_rdf_triple triple = fc_rdf_all(rdf, &count)[i];
         if (triple.p == uid)
-            err = find_replacement(rdf, &ids, triple.o, &names[triple.o]);
+            err = find_replacement(rdf, &ids, triple.o, &replacements[triple.o]);
     }
     if (err == FC_OK)
-        fc_rdf_rename(rdf, names);
-    free(names);
+        fc_rdf_rename(rdf, replacements);
+    free(replacements);
     free(ids.list);
     fc_buf_finish(&text);
     return err;
@@ -166,7 +168,7 @@ enum fc_err fc_offer_ids_save(const struct fc_rdf *rdf, const char *folder, bool
 /* Like find_replacement, for the hashed file, and appends the id to `lines`. A line is the hash of
  * the stable prefix in hexadecimal, and the rest of the id. */
 static enum fc_err keep_hashed(struct fc_rdf *rdf, const struct ids *before, fc_rdf_id id,
-                               fc_rdf_id *name, struct fc_buf *lines)
+                               fc_rdf_id *replacement, struct fc_buf *lines)
 {
     const struct fc_span text = fc_rdf_term(rdf, id).text;
     const size_t stable_len = fc_offer_id_stable_length(text);
@@ -190,7 +192,7 @@ static enum fc_err keep_hashed(struct fc_rdf *rdf, const struct ids *before, fc_
     const struct fc_rdf_term term = {.kind = FC_RDF_LITERAL, .text = fc_buf_span(&kept)};
     enum fc_err err = fc_buf_check(&kept);
     if (err == FC_OK && stored)
-        err = fc_rdf_intern(rdf, &term, name);
+        err = fc_rdf_intern(rdf, &term, replacement);
     fc_buf_finish(&kept);
     return err;
 }
@@ -204,19 +206,19 @@ enum fc_err fc_offer_ids_keep_hashed(struct fc_rdf *rdf, const char *folder, boo
     size_t count;
     fc_rdf_all(rdf, &count);
     const size_t bytes = ((size_t)fc_rdf_term_count(rdf) + count + 1) * sizeof(fc_rdf_id);
-    fc_rdf_id *names = malloc(bytes);
+    fc_rdf_id *replacements = malloc(bytes);
     char *path = fc_path_join(folder, file);
-    enum fc_err err = names && path ? read_ids(folder, file, &text, &before) : FC_E_NOMEM;
-    if (names)
-        memset(names, 0xff, bytes); /* FC_RDF_NONE */
+    enum fc_err err = replacements && path ? read_ids(folder, file, &text, &before) : FC_E_NOMEM;
+    if (replacements)
+        memset(replacements, 0xff, bytes); /* FC_RDF_NONE */
 
     for (size_t i = 0; i < count && err == FC_OK; i++) {
         const struct fc_rdf_triple triple = fc_rdf_all(rdf, &count)[i];
         if (triple.p == uid)
-            err = keep_hashed(rdf, &before, triple.o, &names[triple.o], &lines);
+            err = keep_hashed(rdf, &before, triple.o, &replacements[triple.o], &lines);
     }
     if (err == FC_OK) {
-        fc_rdf_rename(rdf, names);
+        fc_rdf_rename(rdf, replacements);
         fc_rdf_sort(rdf);
         err = fc_buf_check(&lines);
     }
@@ -224,7 +226,7 @@ enum fc_err fc_offer_ids_keep_hashed(struct fc_rdf *rdf, const char *folder, boo
         err = fc_file_write(path, fc_buf_span(&lines), 0600, false);
 
     free(path);
-    free(names);
+    free(replacements);
     free(before.list);
     fc_buf_finish(&lines);
     fc_buf_finish(&text);

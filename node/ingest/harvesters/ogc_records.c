@@ -1,8 +1,11 @@
 /* Harvester for OGC API - Records. A landing page or a list of collections leads to the collections
  * of records, a collection to its items, and a page of items to the next.
  *
- * Filters are optional in the standard, so a complete harvest ends with a probe: changes are
- * requested later only if a filter on "updated" that should match every record did so. */
+ * Each list ends with a "counting" request for one record, of which only the total is used. After a
+ * list of changes, it is unfiltered and gives the size of the whole collection, which reveals
+ * withdrawals. After a complete list, it is a probe, because filters are optional in the standard:
+ * it has a filter on "updated" that should match every record. Later harvests request only the
+ * changes if it did. */
 #include <stdio.h>
 
 #include "node/formats/convert/json_map/sequence.h"
@@ -87,6 +90,8 @@ static bool is_counting(const char *url)
     return mark && !mark[strlen(COUNTING)];
 }
 
+/* Whether the URL has our filter on "updated", as a list of changes and the probe do. `filter`
+ * receives the URL's filter in any case. */
 static bool asks_for_changes(const char *url, char filter[FC_FETCH_URL_BYTES])
 {
     return fc_url_query_get(url, "filter", filter) &&
@@ -129,7 +134,7 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
         return fc_error_set(error, FC_E_FORMAT,
                             "it is not a complete response of OGC API - Records");
     }
-    catalogue->odds.file = "record"; /* a page's URL would not help to find it */
+    catalogue->odds.file = "record"; /* the name in diagnostics; a page's URL would not help */
     if (items)
         read_totals(&catalogue->inventory, page);
     while (!is_counting(page->url) && map.err == FC_OK && fc_json_skim_next(&skim, NULL, &text)) {
@@ -140,9 +145,10 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
     return fc_json_map_finish(&map);
 }
 
-/* Follows a link towards the items, and passes a filter for changes on. */
+/* Follows a link towards the items, and passes a filter for changes on. `items` says that it leads
+ * to the items themselves. */
 static void descend(const struct fc_source_page *page, const char *link, bool items,
-                    const struct fc_source_link_sink *leads)
+                    const struct fc_source_link_sink *link_sink)
 {
     static const char *const replaced[] = {"f", "limit", NULL};
     char url[FC_FETCH_URL_BYTES], filter[FC_FETCH_URL_BYTES];
@@ -152,31 +158,31 @@ static void descend(const struct fc_source_page *page, const char *link, bool it
     if (items && !fc_url_query_add(url, "limit", LIMIT))
         return;
     if (fc_url_query_add(url, "f", "json"))
-        leads->add(leads->ctx, url);
+        link_sink->add(link_sink->ctx, url);
 }
 
 static void descend_to_items(const struct fc_source_page *page,
-                             const struct fc_source_link_sink *leads)
+                             const struct fc_source_link_sink *link_sink)
 {
     char link[FC_FETCH_URL_BYTES];
     struct fc_json_skim skim;
     struct fc_span collection;
     if (holds_records(page->body) && find_link(page->body, "items", link)) {
-        descend(page, link, true, leads);
+        descend(page, link, true, link_sink);
     } else if (fc_json_skim_open(&skim, fc_json_skim_member(page->body, "collections"))) {
         while (fc_json_skim_next(&skim, NULL, &collection))
             if (holds_records(collection) && find_link(collection, "items", link))
-                descend(page, link, true, leads);
+                descend(page, link, true, link_sink);
         if (find_link(page->body, "next", link))
-            descend(page, link, false, leads);
+            descend(page, link, false, link_sink);
     } else if (find_link(page->body, CATALOGUE, link)) {
-        descend(page, link, false, leads);
+        descend(page, link, false, link_sink);
     }
 }
 
 /* After the last page of changes, requests the size of the collection. After that of a complete
  * list, requests the probe, unless the operator's URL has its own filter. */
-static void request_count(const char *last_url, const struct fc_source_link_sink *leads)
+static void request_count(const char *last_url, const struct fc_source_link_sink *link_sink)
 {
     static const char *const replaced[] = {"f", "limit", "offset", "startindex", "filter", NULL};
     char url[FC_FETCH_URL_BYTES], filter[FC_FETCH_URL_BYTES];
@@ -186,12 +192,12 @@ static void request_count(const char *last_url, const struct fc_source_link_sink
         return;
     if (fc_url_query_add(url, "limit", "1") && fc_url_query_add(url, "offset", "0") &&
         fc_url_query_add(url, "f", "json")) {
-        leads->add(leads->ctx, url);
+        link_sink->add(link_sink->ctx, url);
     }
 }
 
 static void next_pages(const struct fc_catalogue *catalogue, const struct fc_source_page *page,
-                       const struct fc_source_link_sink *leads)
+                       const struct fc_source_link_sink *link_sink)
 {
     char link[FC_FETCH_URL_BYTES], format[FC_FETCH_URL_BYTES];
     struct fc_json_skim skim;
@@ -200,20 +206,22 @@ static void next_pages(const struct fc_catalogue *catalogue, const struct fc_sou
     if (is_counting(page->url))
         return;
     if (!fc_json_skim_open(&skim, fc_json_skim_member(page->body, "features"))) {
-        descend_to_items(page, leads);
+        descend_to_items(page, link_sink);
     } else if (fc_json_skim_next(&skim, NULL, &first) && find_link(page->body, "next", link)) {
         /* Without "f", servers choose by the Accept header, which prefers JSON-LD. */
         if (!fc_url_query_get(page->url, "f", format) || fc_url_query_get(link, "f", format) ||
             fc_url_query_add(link, "f", "json")) {
-            leads->add(leads->ctx, link);
+            link_sink->add(link_sink->ctx, link);
         }
     } else if (page->next_link[0]) {
-        leads->add(leads->ctx, page->next_link);
+        link_sink->add(link_sink->ctx, page->next_link);
     } else if (fc_json_skim_member(page->body, "numberMatched").len > 0) {
-        request_count(page->url, leads);
+        request_count(page->url, link_sink);
     }
 }
 
+/* A server without filters may refuse the probe. As a DOCUMENT, it can fail without making the
+ * harvest partial. */
 static enum fc_source_page_impact impact_of_loss(const char *url)
 {
     char filter[FC_FETCH_URL_BYTES];
