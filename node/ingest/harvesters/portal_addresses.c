@@ -9,8 +9,9 @@
 #define UDATA  "api/1/site/catalog.ttl"
 #define PIVEAU "datasets?valueType=metadata"
 
-/* `page` is the end of a path, in which "*" is any one segment and "#" a UUID. In `catalogue`, "*"
- * is that segment; it replaces the end of the path, or all of it if it starts with a slash. */
+/* `page` is the end of a path, in which "*" is any one segment and "#" a UUID. `catalogue` replaces
+ * that end, or the whole path if it starts with a slash, and its "*" stands for the matched
+ * segment. For example, /organizations/insee becomes /api/1/organizations/insee/catalog.ttl. */
 static const struct rule {
     const char *page, *catalogue;
     bool may_fail; /* the address is that of an API, which need not answer with 200 */
@@ -120,8 +121,9 @@ bool fc_portal_address_next(const char *page, bool exists, size_t *cursor,
                                           "offset", "sort", "f",    NULL};
     char url[FC_FETCH_URL_BYTES];
     fc_url_query_without(page, neutral, url);
-    /* Any other parameter may select a part of the page's datasets. Each rule is first tried
-     * without the page's language, which would otherwise become part of every key. */
+    /* Any other parameter may select a part of the page's datasets, so no rule applies then. The
+     * cursor takes two steps per rule: the first is without the page's language, which would
+     * otherwise become part of every key. */
     while (!strchr(url, '?') && *cursor < 2 * (size_t)RULES) {
         const struct rule *rule = &rules[*cursor / 2];
         bool without_language = *cursor % 2 == 0;

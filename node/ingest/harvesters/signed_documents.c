@@ -20,6 +20,8 @@ enum fc_err fc_signed_add(struct fc_catalogue *catalogue, const char *place, str
         err = fc_document_identify(content, &document, &error);
     if (err == FC_OK)
         err = fc_newest_put(catalogue->rdf, document.key, content);
+    /* An invalid document is only reported. FC_E_BOUND is the document's fault if it comes with a
+     * message. */
     if (err == FC_E_JSON || err == FC_E_SUBJECT || err == FC_E_FORMAT ||
         (err == FC_E_BOUND && error.text[0])) {
         const char *why = error.text[0] ? error.text : fc_err_text(err);
@@ -34,6 +36,8 @@ enum fc_err fc_signed_add(struct fc_catalogue *catalogue, const char *place, str
 
 /* -- publishing -------------------------------------------------------------------------------- */
 
+/* In `harvest`, `mine` and `now` are the source's keys before and after this run, and `others` are
+ * the keys that it must leave alone. */
 struct publish_run {
     const struct fc_harvest *harvest;
     struct fc_harvest_counts *counts;
@@ -64,7 +68,8 @@ static enum fc_err check_feed_entry(void *ctx, const struct fc_message_entry *en
     return fc_harvest_keys_add(run->harvest->absent, key_hash);
 }
 
-/* The document was counted when it entered the batch, but was not published. */
+/* Called for a document that the batch could not publish. It was already counted as new or changed,
+ * so that is undone. */
 static void on_rejected(void *ctx, const char *key, const char *text)
 {
     struct publish_run *run = ctx;

@@ -1,3 +1,6 @@
+/* Each page is read twice. During the crawl, with `page->link_sink` set, paging.c decides the next
+ * request. Afterwards, the page's records are added to the history (history.c), which converts the
+ * newest version of each. */
 #include "node/ingest/harvesters/oai/harvester.h"
 
 #include <string.h>
@@ -47,6 +50,8 @@ static enum fc_err report_next(const struct fc_source_page *page, struct fc_erro
     return err;
 }
 
+/* Only the pages of a repository that reports deletions, whose URLs have "#history", can be reused
+ * without asking again. */
 static bool is_final(const struct fc_source_page *page)
 {
     struct fc_oai_step step;
@@ -81,7 +86,9 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
     fc_oai_request_read(page->url, &step.request);
     const bool continued = fc_oai_parameter(page->url, "resumptionToken").len > 0;
 
-    /* The crawl has validated the page, so one that only continues the list is parsed once. */
+    /* Plan the step again to learn whether the page's records count. That extra parse is skipped
+     * for the common page that just continues a list in a settled format, whose records always
+     * count. */
     if (err == FC_OK &&
         (!continued || step.request.is_source_url || step.request.fallback_formats[0] ||
          !fc_oai_request_is(&step.request, "ListRecords")))
@@ -99,8 +106,8 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
         return FC_OK;
 
     err = fc_oai_response_read(page->body, &response, &catalogue->odds, &parse_error);
-    /* Only the complete list has the total. A request refused as badArgument was repeated in
-     * another form. */
+    /* Take the total only from the complete list, not from a list of changes (`from`). Ignore
+     * badArgument too, as that request was repeated in another form. */
     if (step.request.from[0] || strcmp(response.error, "badArgument") == 0)
         return err;
     catalogue->inventory.interrupted |= response.error[0] && continued;
@@ -109,20 +116,20 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
     return err;
 }
 
-/* The GetRecord URL for an entry's key; false if the key does not show the record's identifier. */
+/* Writes the GetRecord URL for an entry's key. Returns false unless the key shows the record's
+ * identifier, as "oai:..." or as BASE_URL#IDENTIFIER. */
 static bool record_url(const char *url, const char *key, char out[FC_FETCH_URL_BYTES])
 {
     size_t base = strcspn(url, "?#");
     struct fc_buf id = {0};
     if (strncmp(key, "oai:", 4) == 0)
         return fc_oai_record_url(url, "oai_dc", key, out);
-    bool parse_error = strncmp(key, url, base) == 0 && key[base] == '#' &&
-                       fc_percent_decode(fc_span_str(key + base + 1), false, &id) == FC_OK;
+    bool has_url = strncmp(key, url, base) == 0 && key[base] == '#' &&
+                   fc_percent_decode(fc_span_str(key + base + 1), false, &id) == FC_OK;
     fc_buf_append(&id, "", 1);
-    parse_error =
-        parse_error && !id.failed && fc_oai_record_url(url, "oai_dc", (const char *)id.data, out);
+    has_url = has_url && !id.failed && fc_oai_record_url(url, "oai_dc", (const char *)id.data, out);
     fc_buf_finish(&id);
-    return parse_error;
+    return has_url;
 }
 
 static enum fc_err get_deleted_flag(void *ctx, const struct fc_oai_record *record)

@@ -79,6 +79,8 @@ enum fc_err fc_oai_history_add(struct fc_catalogue *catalogue, const struct fc_o
     enum fc_err err = fc_buf_check(&key);
     if (err == FC_OK)
         err = put_version(catalogue->rdf, request, (const char *)key.data, record);
+    /* FC_E_FORMAT means that the graph refused the content or the key. Try again without the
+     * content; if that fails too, it was the key. */
     if (err == FC_E_FORMAT) {
         const struct fc_oai_record unusable = {.problem = "it is not text"};
         err = put_version(catalogue->rdf, request, (const char *)key.data, &unusable);
@@ -119,6 +121,7 @@ static enum fc_err add_newest(void *ctx, const char *key, struct fc_span version
     char url[FC_FETCH_URL_BYTES];
     const char *text = (const char *)version.data;
     size_t len = strcspn(text, "\n");
+    /* The URL lies between the two letters and the newline. */
     fc_rdf_format(url, sizeof url, "%.*s", (int)len - 2, text + 2);
 
     if (text[0] == LIVE) {
@@ -136,14 +139,18 @@ static enum fc_err add_newest(void *ctx, const char *key, struct fc_span version
     return FC_OK;
 }
 
-/* The announced total is that of the complete list, so records that came later are added to it. A
- * list that repeats records and falls short of its total has shifted while it was read: no list of
- * changes will bring the records that it skipped. */
+/* Adjusts the announced total, and sets `complete_only` if the history has gaps and must be
+ * downloaded again.
+ *
+ * The total is that of the complete list, so records that came later are added to it. A list that
+ * repeats records and falls short of its total has shifted while it was read: no list of changes
+ * will bring the records that it skipped. */
 static void check_total(struct fc_inventory *inventory, const struct fc_rdf *history)
 {
     size_t count;
     uint64_t listed = 0, later = 0, repeated = 0;
     const struct fc_rdf_triple *triples = fc_rdf_all(history, &count);
+    /* Each triple is a version; a record's versions are adjacent, oldest first. */
     for (size_t i = 0; i < count; i++) {
         bool first = i == 0 || triples[i].s != triples[i - 1].s;
         bool complete = fc_rdf_term(history, triples[i].o).text.data[1] == COMPLETE_LIST;

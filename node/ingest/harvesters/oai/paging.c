@@ -1,3 +1,13 @@
+/* Decides the next request from one response and the state in its URL (request.h).
+ *
+ * Formats are tried best first. While `fallback_formats` is not empty, the current format is on
+ * trial: the page's records are converted as a sample, and if they give no dataset, the list
+ * restarts in the next format.
+ *
+ * A history is a chain of lists. If the complete list begins on 10 May, `next_from` becomes 9 May,
+ * and its last page leads to the list of changes from 9 May. While that list is read on 10 May, it
+ * leads only to itself, so every harvest requests it again. Read on 12 May, it leads on to the
+ * changes from 11 May. Its pages are then final: they are kept, and never requested again. */
 #include "node/ingest/harvesters/oai/paging.h"
 
 #include <string.h>
@@ -91,12 +101,14 @@ static enum fc_err add_to_sample(void *ctx, const struct fc_oai_record *record)
     return fc_oai_record_add(&planner->sample, "urn:fedcat:sample", "", record->metadata);
 }
 
-/* Sets `*useless` if the next format should be tried. RDF names its own datasets, so changing from
- * it changes the keys. It is therefore not given up after an error, which may be temporary, but
- * only if its records have no dataset, as in EPrints. */
+/* Sets `*useless` if the next format should be tried, and ends the trial if this one gives
+ * datasets. A format is useless if its records have no dataset, as with EPrints' RDF, or if the
+ * server refuses its first page. RDF formats are exempt from the second rule: they name their own
+ * datasets, so a temporary error would change all keys. */
 static enum fc_err assess_format(struct planner *planner, bool *useless)
 {
     const struct fc_oai_step *step = planner->step;
+    /* The RDF formats come first in enum fc_oai_format. */
     bool rdf = fc_oai_format_of(step->request.format, "") <= FC_OAI_RDF;
     if (planner->live_records == 0) {
         *useless =
@@ -127,6 +139,8 @@ static void verify_set(struct planner *planner)
         (void)fc_oai_request_url(&request, "ListSets", "", step->sets_url);
 }
 
+/* Reads on through ListSets until the selected set appears. If it never does, that is an error if
+ * the set had no records, and otherwise a warning. */
 static enum fc_err follow_sets(struct planner *planner)
 {
     struct fc_oai_step *step = planner->step;
@@ -176,19 +190,23 @@ static void day_before(const char *date, char out[FC_OAI_DAY_BYTES])
         fc_rdf_format(out, FC_OAI_DAY_BYTES, "%.10s", fc_date_text(ms - DAY_MS, text));
 }
 
-/* A page is final once the start day of the next list is over. */
-static bool is_past(const struct fc_oai_request *request)
+/* Whether this list leads to one with a later start day. That one will bring all further changes,
+ * so this list's pages are final. */
+static bool has_later_list(const struct fc_oai_request *request)
 {
     return request->history && request->next_from[0] &&
            strcmp(request->next_from, request->from) != 0;
 }
 
-/* Asks for the next page of the list, and at its end for the changes since it began. */
+/* Asks for the next page of the list, and at its end for the changes since it began. `continued`
+ * says that this page was requested with a resumption token. */
 static enum fc_err follow_list(struct planner *planner, bool continued)
 {
     struct fc_oai_step *step = planner->step;
     const struct fc_oai_response *response = &step->response;
-    /* Some servers end a list with CSW's nextRecord="0". */
+    /* Some servers end a list with the token "0", like CSW's nextRecord. It could also be a real
+     * token, so it ends the list only for a server that needs its arguments repeated, or if this
+     * page has all the records. */
     bool zero_means_end = planner->next.repeats_arguments ||
                           (response->total > 0 && response->records >= response->total);
     bool ended = !response->token[0] || (zero_means_end && strcmp(response->token, "0") == 0);
@@ -196,7 +214,7 @@ static enum fc_err follow_list(struct planner *planner, bool continued)
     if (!planner->next.next_from[0])
         day_before(response->date, planner->next.next_from);
     step->use_records = true;
-    step->final = is_past(&planner->next) && (continued || response->records > 0);
+    step->final = has_later_list(&planner->next) && (continued || response->records > 0);
     if (!ended) {
         enum fc_err err = request_next(planner, "ListRecords", response->token);
         if (err == FC_OK && strcmp(step->next_url, step->request.url) == 0)
@@ -205,6 +223,7 @@ static enum fc_err follow_list(struct planner *planner, bool continued)
         return err;
     }
 
+    /* The chain ends without a history, or with an empty list. */
     if (!planner->next.history || !planner->next.next_from[0] ||
         (!continued && response->records == 0))
         return FC_OK;
@@ -227,7 +246,7 @@ static enum fc_err follow_records(struct planner *planner)
     }
 
     if (has_error(step, "badArgument")) {
-        step->final = token.len > 0 && is_past(&step->request);
+        step->final = token.len > 0 && has_later_list(&step->request);
         return rephrase(planner, token);
     }
     if (step->response.error[0] && !has_error(step, "noRecordsMatch"))

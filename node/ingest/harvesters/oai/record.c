@@ -111,7 +111,8 @@ enum fc_err fc_oai_record_add(struct fc_catalogue *catalogue, const char *key, c
         err = fc_rdf_intern_iri(catalogue->rdf, key, &id);
     if (err != FC_OK)
         return err;
-    key = (const char *)fc_rdf_term(catalogue->rdf, id).text.data; /* outlives diagnostics */
+    /* Diagnostics borrow the name, so use the graph's copy of the key. */
+    key = (const char *)fc_rdf_term(catalogue->rdf, id).text.data;
     catalogue->odds.file = key;
     err = convert(catalogue, key, url, metadata, &error);
     if (err == FC_E_FORMAT)

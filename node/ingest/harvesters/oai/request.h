@@ -18,13 +18,15 @@ struct fc_oai_request {
     bool is_source_url; /* it is the operator's URL, which has no state */
     bool history;       /* the repository keeps deletions, so only changes are requested */
     char format[FC_OAI_TEXT_BYTES];
-    /* The start days of the next list and of this one: 2026-12-24; "": from the beginning. */
+    /* `from` is the day from which this list has changes, such as 2026-12-24, or "" for the
+     * complete list. `next_from` is that day for the list that will follow, or "" until the first
+     * page has arrived. */
     char next_from[FC_OAI_DAY_BYTES], from[FC_OAI_DAY_BYTES];
     char selection[FC_OAI_SELECTION_BYTES]; /* the operator's "&set=...&from=...&until=..." */
     bool repeats_arguments;                 /* the server wants all arguments beside a token */
     bool needs_time;                        /* the server refuses a day without a time */
-    char
-        fallback_formats[FC_OAI_FALLBACK_FORMATS_BYTES]; /* formats to try next, separated by ";" */
+    /* The formats to try if `format` proves useless, separated by ";". */
+    char fallback_formats[FC_OAI_FALLBACK_FORMATS_BYTES];
 };
 
 void fc_oai_request_read(const char *url, struct fc_oai_request *request);
