@@ -38,7 +38,7 @@ struct checker {
     struct fc_span text; /* of the outermost document */
     json root;           /* the parsed `text`; NULL if that is a JWT */
     /* Inside a JWT, the string or envelope in `text` that holds it, for line numbers; else NULL. */
-    json jwt_source;
+    json token;
     unsigned depth;
     char pointer[256]; /* JSON Pointer to the current value */
     enum fc_err err;   /* a failure of the check itself, not a problem of the document */
@@ -83,10 +83,10 @@ static unsigned line_of(const struct checker *checker, json value)
      * value's offset from the root. */
     const uint8_t *start = fc_json_view_source(checker->root, checker->text, checker->root).data;
     if (start)
-        fc_json_view_place(
-            checker->text,
-            start + ((checker->jwt_source ? checker->jwt_source : value)->at - checker->root->at),
-            &line, &column);
+        fc_json_view_place(checker->text,
+                           start +
+                               ((checker->token ? checker->token : value)->at - checker->root->at),
+                           &line, &column);
     return line;
 }
 
@@ -429,22 +429,21 @@ static void visit_members(struct checker *checker, json object)
  * skipped. */
 static void visit_token(struct checker *checker, json source, struct fc_span text)
 {
-    struct fc_vc_token jwt_source;
-    json outer = checker->jwt_source;
-    enum fc_err err = fc_token_open(text, &jwt_source);
-    checker->jwt_source = outer ? outer : source;
-    if (err == FC_OK &&
-        (has_jwt_as_id(jwt_source.statement) || has_envelope_type(jwt_source.statement))) {
-        visit_value(checker, jwt_source.statement);
+    struct fc_vc_token token;
+    json outer = checker->token;
+    enum fc_err err = fc_token_open(text, &token);
+    checker->token = outer ? outer : source;
+    if (err == FC_OK && (has_jwt_as_id(token.statement) || has_envelope_type(token.statement))) {
+        visit_value(checker, token.statement);
     } else if (err == FC_OK) {
-        check_statement(checker, &(struct statement){jwt_source.statement, jwt_source.payload,
-                                                     jwt_source.header, 0});
-        visit_members(checker, jwt_source.statement);
+        check_statement(checker,
+                        &(struct statement){token.statement, token.payload, token.header, 0});
+        visit_members(checker, token.statement);
     } else if (err == FC_E_NOMEM) {
         checker->err = err;
     }
-    checker->jwt_source = outer;
-    fc_token_close(&jwt_source);
+    checker->token = outer;
+    fc_token_close(&token);
 }
 
 /* An envelope needs both an envelope's type and a data: URL as its id. Its content is checked only
