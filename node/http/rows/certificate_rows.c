@@ -1,5 +1,14 @@
-/* Fact rows for certificates: those that an issuer attests, those that the provider only claims,
- * and those that have ended. */
+/* Fact rows for certifications, such as ISO 27001.
+ *
+ * A claim is a certificate that the offer's own document lists. An attestation is a trusted
+ * issuer's statement, in a signed label or a row of a register, about the offer or about its
+ * provider. The "scheme" is the standard that is certified, and an item's "standing" says how far
+ * it can be relied on.
+ *
+ * There are three rows: the offer's attestations, followed by the claims that none of them
+ * confirms; the provider's attestations; and the invalid attestations. A few items also go on the
+ * card, the entry's summary in search results. A row's `basis` is a sentence that says what its
+ * items rest on. */
 #include <string.h>
 
 #include "node/control/render/dataset_files.h"
@@ -71,6 +80,8 @@ static const char *attestation_warning(struct fc_row_builder *builder,
                           fc_attestation_problem_name(attestation->problem));
 }
 
+/* Returns the details shown below an attestation: its issuer, its end, the date of the revocation
+ * list that was consulted, and its scope. */
 static const char *attestation_note(struct fc_row_builder *builder,
                                     const struct fc_attestation *attestation)
 {
@@ -194,8 +205,8 @@ static void add_attestations(struct fc_row_builder *builder, enum fc_row_standin
 
 /* -- claims ------------------------------------------------------------------------------------ */
 
-/* Returns the document's own name for the certificate, or the scheme's if that name is only a level
- * or an IRI. */
+/* Returns the document's own name for the certificate. The scheme's name is used instead if that is
+ * an IRI, or is so short that it can only be a level, such as "L1". */
 static const char *certificate_name(const struct fc_row_builder *builder,
                                     const struct fc_desc_certificate *certificate)
 {
@@ -277,6 +288,7 @@ static bool add_claims(struct fc_row_builder *builder)
         const struct fc_row_item item = claim_item(builder, certificate);
         fc_row_add(builder, item);
         has_claims = true;
+        /* The card names only the claims that are valid now, and whose name is not just a URL. */
         if (item.warning || fc_files_is_link(item.text))
             continue;
         current_count++;

@@ -36,6 +36,9 @@ static const char *price_per_unit(struct fc_row_builder *builder, const char *pr
     return fc_row_join(builder, fc_row_join(builder, price, " (", unit), "", ")");
 }
 
+/* Returns one component of a price, such as "€2 per GB per month". `unit` is what is counted, and
+ * the amount is for `periods` times `period`. A price for several periods has no translation, so
+ * its unit is shown as written. */
 static const char *charge_text(struct fc_row_builder *builder, const struct fc_desc_charge *charge)
 {
     if (!charge->amount)
@@ -80,6 +83,7 @@ static const char *plan_text(struct fc_row_builder *builder, const struct fc_des
     return fc_row_take_buf(builder, &out);
 }
 
+/* Adds one item for each price plan. Plans are alternatives, and each is a sum of charges. */
 void fc_row_price(struct fc_row_builder *builder)
 {
     const struct fc_description *description = builder->description;
@@ -94,6 +98,8 @@ void fc_row_price(struct fc_row_builder *builder)
         fc_row_add(builder,
                    (struct fc_row_item){.text = fc_row_join(builder, conjunction, " ", text),
                                         .note = description->plans.count > 1 ? name : NULL});
+        /* The card shows the plan with the offer's main charge, or else the first, and the number
+         * of other plans. */
         if (fc_desc_plan_has(plan, description->main_charge) ||
             (i == 0 && !description->main_charge))
             fc_row_add_card(builder, text, description->plans.count - 1);
@@ -113,6 +119,8 @@ void fc_row_price(struct fc_row_builder *builder)
 
 /* -- hosting and jurisdictions ----------------------------------------------------------------- */
 
+/* Adds where the service is hosted. `site_codes` names the sites whose place is not stated, such as
+ * "fsn1". */
 void fc_row_hosting(struct fc_row_builder *builder)
 {
     const struct fc_description *description = builder->description;
@@ -136,6 +144,9 @@ void fc_row_hosting(struct fc_row_builder *builder)
         fc_row_add_card(builder, warning, 0);
 }
 
+/* A role is the way in which a country's law reaches the offer, for example as the provider's seat
+ * or as the contract's governing law. The masks `none` and `unstated` have a bit for each role that
+ * the document denies, or does not mention. */
 static const char *role_label(const struct fc_row_builder *builder, unsigned role)
 {
     return fc_row_message(builder, "jurisdiction",
@@ -178,6 +189,7 @@ static void add_countries_to_card(struct fc_row_builder *builder)
     const struct fc_desc_jurisdictions *jurisdictions = &builder->description->jurisdictions;
     const char *countries[ON_CARD];
     uint32_t count = 0, omitted = 0;
+    /* an unresolved link may name a governing law */
     bool has_unknown = builder->description->law_unresolved;
     for (uint32_t i = 0; i < jurisdictions->count; i++) {
         const char *country = jurisdictions->items[i].country;
@@ -232,6 +244,8 @@ void fc_row_jurisdictions(struct fc_row_builder *builder)
 
 /* -- exit terms and categories ----------------------------------------------------------------- */
 
+/* Adds the terms for leaving the service, such as its notice period. Each URL becomes a link, and a
+ * term's other values share one line. */
 void fc_row_exit_terms(struct fc_row_builder *builder)
 {
     for (unsigned term = 0; term < FC_EXIT_TERMS; term++) {

@@ -114,6 +114,7 @@ static void print_row(const struct fc_row *row, FILE *out)
     const char *label = row->command_label;
     for (uint32_t i = 0; i < row->count; i++) {
         const struct fc_row_item *item = &row->items[i];
+        /* If the text is itself the URL, both members point to the same string. Print it once. */
         const char *href = item->href != item->text ? item->href : NULL;
         const char *const texts[] = {item->standing_text, item->text, item->warning,
                                      item->note,          href,       item->evidence.key};

@@ -92,6 +92,8 @@ static void put_constraint(struct fc_row_builder *builder,
 static const char *rule_text(struct fc_row_builder *builder, const struct fc_desc_rule *rule)
 {
     const bool is_permission = strcmp(rule->kind, "permission") == 0;
+    /* Common actions have their own message, such as "rule.prohibition.sell". Others are inserted
+     * into a generic one, such as "rule.prohibition_other". */
     const char *kind = fc_row_join(builder, "rule", ".", rule->kind);
     const char *action = fc_row_message(builder, kind, rule->action);
     if (!action && !(is_permission && strcasecmp(rule->action, "use") == 0))

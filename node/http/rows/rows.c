@@ -126,6 +126,7 @@ static void fill_modified(struct fc_row_builder *builder)
     fc_row_add_text(builder, fc_row_format_date(builder, builder->description->modified));
 }
 
+/* The date of issue is labelled "published" for a dataset, and "issued" for anything else. */
 static void fill_published(struct fc_row_builder *builder)
 {
     fc_row_add_text(builder, fc_row_format_date(builder, is_dataset(builder->description)
@@ -140,6 +141,7 @@ static void fill_issued(struct fc_row_builder *builder)
                                                              : builder->description->issued));
 }
 
+/* A start date that has passed is shown only if there is no date of issue. */
 static void fill_valid_from(struct fc_row_builder *builder)
 {
     const char *date = builder->description->valid_from;
@@ -234,6 +236,8 @@ static void fill_publishers(struct fc_row_builder *builder)
     const struct fc_description *description = builder->description;
     const char *publisher = best_text(builder, description->publisher.names);
     const char *provider = best_text(builder, description->provider.names);
+    /* A document that names no provider gets its list of creators as `providers`. Those have their
+     * own row. */
     if (description->several_providers &&
         description->providers.items != description->creators.items)
         for (uint32_t i = 0; i < description->providers.count; i++)
@@ -516,6 +520,7 @@ static enum fc_err build_rows(const struct fc_description *description, const st
         const bool is_key_fact = fc_span_is_one_of(fc_span_str(definition->name), keys);
         if (is_key_fact || (for_card && !definition->on_card))
             continue;
+        /* FC_ROW_KEY is 0, so in the table it means that no section was set. */
         const enum fc_row_section section =
             definition->section == FC_ROW_KEY ? FC_ROW_DETAILS : definition->section;
         add_row(&builder, definition, section, list, &out->count);

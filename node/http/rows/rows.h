@@ -56,6 +56,7 @@ enum fc_row_section {
     FC_ROW_ACCESS, /* how to get it, or to reach its provider */
 };
 
+/* How a row's items are laid out: one per line, separated by commas, as tags, or as code. */
 enum fc_row_layout { FC_ROW_LINES, FC_ROW_LIST, FC_ROW_TAGS, FC_ROW_CODES };
 
 struct fc_row {
