@@ -92,7 +92,9 @@ static enum fc_err apply_change(struct job *job)
     if (err != FC_OK)
         return err;
 
-    /* Removing an administrator must not leave a role that nobody can grant any more. */
+    /* The caller must have each of the colleague's roles to add or replace them. The same goes for
+     * removing an administrator, which could otherwise leave a role that nobody can grant any
+     * more. */
     const bool needs_roles = job->adds || job->removed.roles[FC_GRANT_ADMIN];
     for (enum fc_grant_role role = 0; needs_roles && role < FC_GRANT_ROLES; role++)
         if (job->added.roles[role] && !may_grant(job, role))

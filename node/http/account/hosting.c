@@ -1,4 +1,9 @@
-/* Routes for applying to be hosted by this node, and for following an application. */
+/* Routes for applying to be hosted by this node, and for following an application. A hosted
+ * participant runs no node: this one keeps its keys. The governors admit it by signing, and
+ * `charter->admit` is the number of signatures needed.
+ *
+ * An applicant is either signed in, or applies anonymously and receives a token. Both ways are
+ * subject to fc_http_share, the rate limit on requests that store something on the node. */
 #include <string.h>
 
 #include "node/http/interop/interop.h"

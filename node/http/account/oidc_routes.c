@@ -17,7 +17,7 @@ struct attempt {
     struct fc_span code;
     struct fc_web_session session;
     enum fc_err err;
-    char fault[FC_OIDC_ERROR_BYTES];
+    char error_text[FC_OIDC_ERROR_BYTES];
 };
 
 static void redirect(struct fc_http_call *call, const char *location)
@@ -93,7 +93,7 @@ static void redeem_code(void *arg)
 {
     struct attempt *attempt = arg;
     attempt->err = fc_oidc_redeem_code(attempt->oidc, &attempt->login, attempt->code,
-                                       &attempt->session.caller, attempt->fault);
+                                       &attempt->session.caller, attempt->error_text);
 }
 
 static void fail_sign_in(struct fc_http_call *call, const char *error, const char *location)
@@ -112,18 +112,18 @@ static void finish_sign_in(struct fc_http_call *call)
     if (err == FC_OK)
         redirect(call, "/account");
     else
-        fail_sign_in(call, attempt->err == FC_OK ? fc_err_text(err) : attempt->fault,
+        fail_sign_in(call, attempt->err == FC_OK ? fc_err_text(err) : attempt->error_text,
                      "/account?error=PROVIDER");
 }
 
 static void report_provider_error(struct fc_http_call *call)
 {
-    char error[FC_CALLER_TEXT_BYTES], fault[FC_OIDC_ERROR_BYTES];
+    char error[FC_CALLER_TEXT_BYTES], message[FC_OIDC_ERROR_BYTES];
     struct fc_span text = fc_span_str("no code");
     (void)fc_http_query(call, "error", &text);
     fc_caller_set_text(error, text);
-    (void)snprintf(fault, sizeof fault, "the identity provider answered \"%s\"", error);
-    fail_sign_in(call, fault,
+    (void)snprintf(message, sizeof message, "the identity provider answered \"%s\"", error);
+    fail_sign_in(call, message,
                  strcmp(error, "access_denied") == 0 ? "/account?error=REFUSED"
                                                      : "/account?error=PROVIDER");
 }

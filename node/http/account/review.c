@@ -1,5 +1,12 @@
-/* Routes of the review page. Each runs fedcat's commands as child processes: the page gets every
- * check of the command, and an unlocked governor key never enters the daemon's memory. */
+/* Routes of the review page, where governors sign or decline pending records, and propose new
+ * decisions. Each route runs fedcat's commands as child processes, on a job thread: the page gets
+ * every check of the command, and an unlocked governor key never enters the daemon's memory. The
+ * key must be "sealed", that is, protected by a passphrase, which the child reads from its standard
+ * input.
+ *
+ * A pending record takes one command, `fedcat review`. A new decision takes two: `revoke` or
+ * `takedown` writes a signed draft, and `review` then submits it, or queues it in to-sign.fcr for
+ * the other governors. */
 #include <inttypes.h>
 #include <pthread.h>
 #include <stdarg.h>

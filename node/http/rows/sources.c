@@ -31,6 +31,8 @@ static bool has_card_rows(const struct fc_query_hit *hit)
 enum fc_err fc_hit_rows_read(const struct fc_readable *readable, const struct fc_query_hit *hit,
                              const struct fc_row_reader *reader, struct fc_hit_rows *out)
 {
+    /* `view` is 0 for a public hit. For a restricted offer, it is the number of its private view,
+     * counted from 1. */
     struct fc_replica *replica = hit->view > 0 ? readable->views[hit->view - 1] : readable->replica;
     *out = (struct fc_hit_rows){0};
     if (!has_card_rows(hit))

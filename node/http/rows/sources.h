@@ -25,6 +25,7 @@ struct fc_hit_rows {
     struct fc_fact_rows rows;
     struct fc_document document;
     struct fc_buf content;
+    /* What other entries add to the document: linked statements and attestations. */
     struct fc_offer_extras extras;
 };
 
@@ -36,6 +37,7 @@ FC_MUST_USE enum fc_err fc_hit_rows_read(const struct fc_readable *readable,
                                          struct fc_hit_rows *out);
 void fc_hit_rows_finish(struct fc_hit_rows *rows);
 
+/* The rows of a participant as the holder of certificates, and the data that they borrow from. */
 struct fc_holder_rows {
     struct fc_fact_rows rows;
     struct fc_attestations attestations;

@@ -1,3 +1,7 @@
+/* A value has up to three parts: its entry in a code list, its IRI, and the document's labels.
+ * fc_desc_value_name picks a default from those, called `name` below, which may be a bare IRI. This
+ * file replaces it with a translation where there is one, and with an empty string where it would
+ * mean nothing to a reader. */
 #include "node/http/rows/value_names.h"
 
 #include <ctype.h>
@@ -60,8 +64,9 @@ struct fc_span fc_value_place_name(const struct fc_words *words, struct fc_span 
     return looks_like_code(name) ? fc_span_str("") : name;
 }
 
-/* Prefers a label that is a country code. Failing a label, registers of places often end an IRI
- * with the name: ".../Provincia/Alicante". */
+/* Names a place. If its first label is a two-letter country code, that is translated. If `name` is
+ * a URL, its last segment is used unless that starts in lower case, because registers of places
+ * often end an IRI with the name: ".../Provincia/Alicante". */
 static struct fc_span place_name(const struct fc_words *words, const struct fc_desc_value *place,
                                  const char *name)
 {
@@ -74,14 +79,16 @@ static struct fc_span place_name(const struct fc_words *words, const struct fc_d
     return fc_value_place_name(words, fc_span_str(name));
 }
 
+/* Names a theme. An EU data theme, such as "ENVI", is always translated. Any other theme gets its
+ * translation if there is one, and otherwise its label, but never its IRI. */
 static const char *theme_name(const struct fc_words *words, const struct fc_desc_value *theme,
                               const char *name)
 {
     char key[16];
     const char *message = translate_code(words, "theme", theme, name),
                *code = fc_desc_data_theme(theme);
-    /* Two-letter codes are translated as INSPIRE themes, but only there does "ad" mean
-     * addresses. */
+    /* The messages with two-letter codes are for INSPIRE's themes, such as "ad" for addresses. The
+     * same code means something else in another vocabulary. */
     bool is_other_vocabulary =
         theme->iri && strlen(last_segment(theme->iri)) == 2 && !strstr(theme->iri, "inspire");
     if (!code && message && !is_other_vocabulary)
@@ -103,8 +110,10 @@ struct fc_span fc_value_name(const struct fc_row_reader *reader, const char *lan
     if (!name)
         return fc_span_str("");
     const char *message = prefix ? translate_code(words, prefix, value, name) : NULL;
+
     if (form == FC_VALUE_PLACE)
         return place_name(words, value, name);
+    /* A link's text is translated only if the value is in a code list. */
     if (form == FC_VALUE_LINK)
         return fc_span_str(message && value->code ? message : name);
     if (form == FC_VALUE_LANGUAGE && value->code) {
@@ -113,10 +122,12 @@ struct fc_span fc_value_name(const struct fc_row_reader *reader, const char *lan
         if (language_name.len > 3) /* not just the code again */
             return language_name;
     }
+
     if (form == FC_VALUE_THEME)
         message = theme_name(words, value, name);
     if (message)
         return fc_span_str(message);
+    /* A URL is not a name, except that a format's last segment, such as "CSV", will do. */
     if (form != FC_VALUE_FORMAT && fc_files_is_link(name))
         return fc_span_str("");
     return fc_span_str(last_segment(name));
