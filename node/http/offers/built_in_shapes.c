@@ -20,6 +20,7 @@ static const char prefixes[] = "@prefix sh: <http://www.w3.org/ns/shacl#> .\n"
                                "@prefix odrl: <" FC_SERVICE_ODRL "> .\n"
                                "@prefix own: <" FC_SERVICE_OWN "> .\n";
 
+/* Constraints in Turtle. TEXT allows one text per language, and WORDS any number. */
 #define REQUIRED    "sh:minCount 1; "
 #define ONE         "sh:maxCount 1; "
 #define TEXT        "sh:datatype rdf:langString; sh:uniqueLang true; "

@@ -65,7 +65,7 @@ static const char *document_json(struct job *job)
     const bool has_outline = fc_outline_write(content, &contexts, &outline) == FC_OK;
     if (has_outline) {
         fc_json_span(job->json, "text", content);
-        fc_json_made(job->json, "outline", fc_buf_span(&outline));
+        fc_json_made(job->json, "outline", fc_buf_span(&outline)); /* inserted as ready-made JSON */
         fc_json_bool(job->json, "has_parts", fc_part_has(job->entry.key, content));
     }
     fc_buf_finish(&outline);
@@ -78,6 +78,7 @@ static void describe_entry(void *arg)
     struct job *job = arg;
     struct fc_feed_sources sources;
     char tag[FC_API_TAG_BYTES], version[FC_VERSION_TEXT_BYTES];
+    /* With their keys, so that the source that harvested this entry can be found. */
     job->err = fc_feed_sources_read(job->home, &job->feed_key, true, &sources);
     if (job->err != FC_OK)
         return;
@@ -159,6 +160,7 @@ void fc_offers_get_entry(struct fc_http_call *call)
     if (!read_entry(call, &certificate->participant, job) || !fc_http_ruleset(call, &job->rules))
         return;
 
+    /* Tell the editor which certification labels would stop counting if the entry were deleted. */
     const struct fc_planned_change change = {.kind = FC_OP_DELETE, .key_hash = job->entry.key_hash};
     fc_json_object(job->json, NULL);
     fc_api_label_losses_json(call, &certificate->participant, change, job->json,

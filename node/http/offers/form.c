@@ -1,5 +1,13 @@
-/* Form descriptions, as JSON, from the rules' shapes and the built-in ones. Where both describe a
- * property, the rules win and the built-in shapes fill in what they leave open. */
+/* Describes the offer editor's forms, as JSON. A form belongs to a class, and has a field for each
+ * of its properties. Fields come from three sets of SHACL shapes:
+ * - `built_in`: fedcat's own shapes for the class;
+ * - `of_class`: the shapes in the federation's rules that target the class;
+ * - `of_shape`: for a nested form, the shape that the parent field names with sh:node.
+ *
+ * If several describe a property, `of_shape` wins over `of_class`, and the built-in shapes only
+ * fill in what the rules leave open. In a field, `node` is its sh:node, `node_kinds` is a mask of
+ * the allowed kinds of value (IRI, blank node or literal), and a `max_count` of 0 forbids the
+ * property. */
 #include <stdlib.h>
 
 #include "node/http/offers/internal.h"
@@ -83,8 +91,9 @@ static struct fc_shacl_field merge_fields(struct fc_shacl_field field,
     return field;
 }
 
-/* A typed reference is validated as an instance of its class, so it needs the label that the rules
- * require of that class, such as a concept's skos:prefLabel. */
+/* Writes "label_property": the first literal property that the rules require of the class, such as
+ * a concept's skos:prefLabel. A chosen value is validated as an instance of that class, so the
+ * editor must give it this property. */
 static void label_property_json(struct fc_json *json, const struct fc_form_source *source,
                                 const char *class_iri)
 {
@@ -100,7 +109,13 @@ static void label_property_json(struct fc_json *json, const struct fc_form_sourc
     free(fields.items);
 }
 
-/* Writes "input", the kind of control that the field gets, and that control's settings. */
+/* Writes "input", the kind of control that the field gets, and that control's settings. The first
+ * that fits is used:
+ * - "choice" if there are values to choose from;
+ * - "literal" for any datatype but rdf:langString;
+ * - "node", a nested form, if the value has fields of its own;
+ * - "text" for other literals, with "tagged" set if they take a language tag;
+ * - "iri" otherwise. */
 static void input_json(struct fc_json *json, const struct fc_form_source *source,
                        const struct fc_shacl_field *field)
 {
@@ -134,9 +149,11 @@ static const char *requirement_level(const struct fc_shacl_field *field)
     return field->recommended ? "recommended" : "optional";
 }
 
-/* `owner` is the form's class if only the built-in shapes have the field, and otherwise NULL. */
+/* Writes one field, unless it is forbidden. `built_in_class` is the form's class if only the
+ * built-in shapes have the field, which may then get one of the service form's special controls.
+ * Otherwise it is NULL. */
 static void field_json(struct fc_json *json, const struct fc_form_source *source,
-                       const struct fc_shacl_field *field, const char *owner)
+                       const struct fc_shacl_field *field, const char *built_in_class)
 {
     if (field->max_count == 0)
         return;
@@ -149,7 +166,7 @@ static void field_json(struct fc_json *json, const struct fc_form_source *source
         fc_json_uint(json, "max", field->max_count);
     if (field->class_iri)
         fc_json_text(json, "class", field->class_iri);
-    if (!owner || !fc_service_input_json(json, owner, field->predicate))
+    if (!built_in_class || !fc_service_input_json(json, built_in_class, field->predicate))
         input_json(json, source, field);
     fc_json_end(json);
 }
@@ -194,6 +211,7 @@ enum fc_err fc_form_json(struct fc_json *json, const struct fc_form_source *sour
         err = class_fields(source->rules.shapes, class_iri, &of_class);
     if (err == FC_OK && shape)
         err = fc_shacl_shape_fields(source->rules.shapes, shape, &of_shape.items, &of_shape.count);
+    /* For some classes, any field in the rules replaces the whole built-in form. */
     if (err == FC_OK && built_in.count > 0 && of_class.count + of_shape.count > 0 &&
         fc_built_in_is_replaceable(class_iri))
         built_in.count = 0;
@@ -242,7 +260,8 @@ static void class_json(struct fc_json *json, const char *class_iri, const char *
     fc_json_end(json);
 }
 
-/* Whether a class of the rules has a built-in form, which they complete. */
+/* Whether a class that the rules describe keeps its built-in form. For services, that is only
+ * schema:Service: the form of fc_built_in_class("service") is one that rules replace. */
 static bool has_built_in_form(const char *class_iri, const char *kind)
 {
     const char *built_in_class =
@@ -261,6 +280,7 @@ enum fc_err fc_form_classes_json(struct fc_json *json, const struct fc_form_sour
         enum fc_err err = check_kind(classes[i], kind, &matches);
         if (err != FC_OK)
             return err;
+        /* The editor offers no form for a whole catalogue. */
         if (matches && strcmp(classes[i], "http://www.w3.org/ns/dcat#Catalog") != 0) {
             class_json(json, classes[i], kind, has_built_in_form(classes[i], kind));
             found++;

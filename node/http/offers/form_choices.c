@@ -1,4 +1,6 @@
-/* The values that a form offers for a field. */
+/* The values that a form offers for a field. They are written as "choices". "closed" says whether
+ * the user must pick one of them, and "list" names the built-in code list that they come from, if
+ * any. */
 #include "node/http/offers/internal.h"
 
 #include <ctype.h>

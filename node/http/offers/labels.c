@@ -19,6 +19,7 @@ void fc_offers_get_labels(struct fc_http_call *call)
 
     struct fc_attested_scan scan = {.participants = &certificate->participant, .count = 1};
     enum fc_err err = FC_OK;
+    /* Each call scans a part of the feed. `scan.count` is the number of participants left. */
     while (err == FC_OK && scan.count > 0)
         err = fc_label_alerts_collect(alerts, &scan, replica, fc_http_now_ms(call));
 

@@ -97,6 +97,8 @@ static enum fc_err write_items(struct outline *outline, const struct fc_ld_items
     return err;
 }
 
+/* Writes all nodes nested in `node`, and then the node itself, which can thus refer to its children
+ * by index. */
 static enum fc_err write_node(struct outline *outline, const struct fc_ld_item *node)
 {
     struct indexes children = {NULL, 0, 0};
@@ -135,6 +137,7 @@ static enum fc_err ignore_unknown(void *ctx, struct fc_span url)
 enum fc_err fc_outline_write(struct fc_span document, const struct fc_contexts *contexts,
                              struct fc_buf *out)
 {
+    /* Only the expanded nodes are needed, so reports about the document's contexts are ignored. */
     const struct fc_ld_lossless mode = {.context = ignore_context, .unknown = ignore_unknown};
     struct fc_arena arena = {0};
     const struct fc_json_view *root = NULL;
