@@ -72,6 +72,8 @@ static void categories_json(struct fc_json *json)
     }
 }
 
+/* Lists the usage rules, such as a prohibition to sell. Each choice has its own "path": the
+ * properties that lead from the ODRL policy to the action. */
 static void rules_json(struct fc_json *json)
 {
     char text[FC_RDF_NAME_BYTES];
@@ -142,6 +144,7 @@ static void input_json(struct fc_json *json, const struct input *input)
         fc_json_text(json, NULL, input->inner);
         fc_json_end(json);
     }
+    /* This price is a one-off charge, so its nested node always gets that unit. */
     if (strcmp(input->predicate, SCHEMA "priceSpecification") == 0) {
         fc_json_object(json, "fixed");
         fc_json_text(json, SCHEMA "unitText", FC_SERVICE_ONCE);

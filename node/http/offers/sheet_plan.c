@@ -45,6 +45,7 @@ static enum fc_err get_current_document(void *ctx, const char *key, struct fc_bu
     struct fc_sheet_plan *plan = ctx;
     const struct fc_plan_entry *entry = find_entry(plan, key);
     if (entry) {
+        /* FC_E_WITHHELD tells the reader that a block removed the document. */
         if (entry->document.len == 0)
             return entry->ruling ? FC_E_WITHHELD : FC_E_MISSING;
         if (!document)
@@ -60,6 +61,8 @@ static enum fc_err get_current_document(void *ctx, const char *key, struct fc_bu
     return FC_E_MISSING;
 }
 
+/* The sheet reader's callback: whether publishing under this key would make a restricted offer
+ * public. */
 static bool would_expose(void *ctx, const char *key)
 {
     const struct fc_sheet_plan *plan = ctx;
@@ -67,6 +70,8 @@ static bool would_expose(void *ctx, const char *key)
     return entry && entry->restricted && !plan->audience.group[0];
 }
 
+/* The sheet reader's callback for the published entries with a key prefix. The list is empty until
+ * the caller has filled it for a later round. Returns FC_E_BOUND if some entries did not fit. */
 static enum fc_err each_listed(void *ctx, const char *prefix,
                                enum fc_err (*each)(void *arg, const char *key,
                                                    struct fc_span document),
@@ -100,6 +105,8 @@ static enum fc_sheet_change permitted_change(struct fc_sheet_plan *plan,
 {
     const bool publishes = offer->change == FC_SHEET_ADDED || offer->change == FC_SHEET_CHANGED;
     const struct fc_plan_entry *existing = publishes ? find_entry(plan, offer->key) : NULL;
+    /* Nothing can stand in the way of a row that publishes nothing, or of a new offer whose key has
+     * no block or takedown. */
     if (!existing ||
         !(offer->change == FC_SHEET_CHANGED || existing->ruling || existing->taken_down))
         return offer->change;
@@ -181,7 +188,8 @@ static enum fc_err plan_offer(struct fc_sheet_plan *plan, const struct fc_sheet_
     return FC_OK;
 }
 
-/* Refuses the whole sheet if it has a restricted offer but no audience: the user may have forgotten
+/* The sheet reader's callback for each offer. Refuses the whole sheet if it has a restricted offer
+ * that the caller may not read, or if it has one and names no audience: the user may have forgotten
  * the group, and the sheet's new offers must not become public either. */
 static enum fc_err add_offer(void *ctx, const struct fc_sheet_offer *offer)
 {
@@ -191,6 +199,7 @@ static enum fc_err add_offer(void *ctx, const struct fc_sheet_offer *offer)
     struct fc_sheet_offer moved = *offer;
     if (existing && existing->restricted && (existing->unreadable || !has_audience))
         return FC_E_DENIED;
+    /* An unchanged offer must still be published again if its audience changes. */
     if (existing && existing->moves && offer->change == FC_SHEET_UNCHANGED) {
         moved.change = FC_SHEET_CHANGED;
         moved.document = existing->document;
@@ -236,6 +245,9 @@ enum fc_err fc_sheet_plan_read(struct fc_sheet_plan *plan)
         fc_hasher_add(&plan->hasher, fc_span(&plan->audience, sizeof plan->audience));
     enum fc_err err = fc_sheet_read(plan->bytes, &plan->options, &sink);
     plan->hash = fc_hasher_end(&plan->hasher);
+
+    /* If the reader rejected the file before its first offer, the preview shows why, so that is not
+     * an error. An FC_E_BOUND that came from each_listed is one. */
     plan->refused = (err == FC_E_FORMAT || err == FC_E_BOUND) && plan->offer_count == 0 &&
                     !plan->list_arena.over_limit;
     drop_repeated_keys(plan);
@@ -252,6 +264,7 @@ static enum fc_err read_document(const struct fc_sheet_plan *plan, const struct 
     struct fc_withheld withheld = {0};
     enum fc_err err = fc_replica_entry(feed->replica, &feed->participant, &entry->key_hash,
                                        &entry_buf, &offer.entry.entry);
+    /* A key that the public replica lacks may be that of a restricted offer. */
     const bool restricted = err == FC_E_MISSING;
     if (restricted)
         err = fc_own_feed_offer(feed, &entry->key_hash, &entry_buf, &offer);
@@ -285,6 +298,7 @@ enum fc_err fc_sheet_plan_fetch(struct fc_sheet_plan *plan, const struct fc_own_
     struct fc_buf content = {0};
     entry->ruling = fc_api_block_of(feed->replica, &feed->participant, &entry->key_hash);
     enum fc_err err = read_document(plan, feed, entry, &content);
+    /* The last round assumed that there was nothing under this key. */
     if (err == FC_OK || entry->ruling || entry->taken_down)
         plan->stale = true;
     if (err == FC_OK) {
@@ -316,6 +330,7 @@ enum fc_err fc_sheet_plan_list(struct fc_sheet_plan *plan, const struct fc_own_f
     if (err == FC_OK)
         plan->listed[plan->listed_count++] = listed;
     fc_buf_finish(&content);
+    /* Entries without a document are left out. A full list is reported later, by each_listed. */
     if (err == FC_E_MISSING || err == FC_E_WITHHELD || plan->list_arena.over_limit)
         return FC_OK;
     return err;
@@ -402,7 +417,7 @@ enum fc_err fc_sheet_plan_json(struct fc_json *json, struct fc_sheet_plan *plan,
         for (size_t i = 0; i < FC_SHEET_CHANGES; i++)
             fc_json_uint(json, change_names[i], plan->counts[i]);
         fc_json_uint(json, "problem_count", plan->problem_count);
-        fc_json_made(json, "problems", fc_buf_span(&problems));
+        fc_json_made(json, "problems", fc_buf_span(&problems)); /* inserted as ready-made JSON */
         fc_sheet_columns_json(json, &plan->options.locale);
         err = offers_json(json, plan, rules);
         fc_json_end(json);

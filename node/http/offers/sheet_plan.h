@@ -1,8 +1,14 @@
 /* The plan of what an uploaded spreadsheet would change in a feed.
  *
- * The sheet is parsed on a job thread, which cannot read the replica, so planning takes rounds.
- * fc_sheet_plan_read records the keys that it needs. The caller loads them on a handler thread with
- * fc_sheet_plan_fetch, and reads the sheet again if that made the plan `stale`. */
+ * Rows are compared with the published entries. But the sheet is parsed on a job thread, which
+ * cannot read the replica, so planning takes rounds:
+ * 1. fc_sheet_plan_read parses the sheet. It records each key that it needs and does not have, and
+ * treats that entry as missing for now.
+ * 2. On a handler thread, the caller loads those keys with fc_sheet_plan_fetch. If `wants_list` is
+ * set, it also passes every entry of the feed to fc_sheet_plan_list, once.
+ * 3. If that found anything, the plan is `stale`, and the caller goes back to step 1.
+ *
+ * An offer's "audience" is who may read it: everyone, or one group. */
 #ifndef FC_NODE_HTTP_OFFERS_SHEET_PLAN_H
 #define FC_NODE_HTTP_OFFERS_SHEET_PLAN_H
 
@@ -31,14 +37,19 @@ struct fc_planned_offer {
 /* What the feed currently has under a key that the sheet uses. */
 struct fc_plan_entry {
     struct fc_hash key_hash;
-    struct fc_span document;  /* empty: the feed has none */
-    enum fc_rule_kind ruling; /* see fc_api_block_of; this node's takedown counts as a block */
-    bool taken_down;
+    struct fc_span document; /* empty: the feed has none */
+    /* FC_RULE_BLOCK if the governors have blocked the key, or this node's operator has taken the
+     * entry down. FC_RULE_LIFT if a block was lifted, and the entry has had no document since.
+     * Otherwise 0. */
+    enum fc_rule_kind ruling;
+    bool taken_down; /* its current version is withheld */
     bool restricted;
     bool moves;      /* publishing would move it to another audience */
     bool unreadable; /* it is restricted, and the caller may not read it */
 };
 
+/* A published entry that a row may match by content. This lets an offer keep its key when its ID
+ * was reformatted, or when it has none and its title was edited. */
 struct fc_plan_listed {
     const char *key;
     struct fc_span document;

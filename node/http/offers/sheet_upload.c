@@ -228,6 +228,8 @@ static enum fc_err list_restricted(void *ctx, const struct fc_own_offer *offer)
 {
     const struct time_slice *slice = ctx;
     enum fc_err err = list_entry(ctx, &offer->entry.entry);
+    /* Restricted offers are listed in the order of their encrypted entries, so that hash is the
+     * cursor. */
     slice->upload->last_listed = offer->encrypted_key_hash;
     return err;
 }
@@ -270,6 +272,8 @@ static enum fc_err fetch_slice(struct upload *upload, const struct fc_own_feed *
     return err;
 }
 
+/* Loads entries for one time slice, and chooses the next step: another slice, another round of
+ * planning, or the result. */
 static void fetch_entries(struct fc_http_call *call)
 {
     struct upload *upload = fc_http_kept(call);
@@ -294,7 +298,8 @@ static void fetch_entries(struct fc_http_call *call)
 }
 
 /* Reads a query parameter that has one of two values. Sets `*out` to 1 or 2 for the first or
- * second, and to 0 if it is absent. Returns false if it has answered the call with 400. */
+ * second, and to 0 if it is absent, as enum fc_sheet_dates and enum fc_sheet_decimal number them.
+ * Returns false if it has answered the call with 400. */
 static bool query_either(struct fc_http_call *call, const char *name, const char *first,
                          const char *second, int *out)
 {
