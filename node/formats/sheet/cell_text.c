@@ -63,6 +63,8 @@ const char *fc_sheet_render_value(struct fc_sheet_model *model, enum fc_sheet_fi
     if (value->node)
         text = value->node->iri ? value->node->iri : "";
     const char *name = listed_name(field, text);
+    /* Agents, places, themes and codes (the types from FC_VALUE_AGENT on) are shown by name: the
+     * one in their code list, or else the node's label. */
     const bool is_named_node = value->node && field->type >= FC_VALUE_AGENT;
     const struct fc_sheet_statement *label =
         !name && is_named_node ? fc_sheet_label(value->node) : NULL;
@@ -186,6 +188,8 @@ const char *fc_sheet_next_item(struct fc_sheet_model *model, struct fc_sheet_ite
 void fc_sheet_append_item(struct fc_sheet_model *model, enum fc_sheet_field_id field,
                           const char *item, struct fc_buf *text)
 {
+    /* Parse the item as if it were a whole cell. It needs quotation marks if it does not come back
+     * intact. */
     struct fc_sheet_items alone = fc_sheet_items(field, item);
     const char *first = fc_sheet_next_item(model, &alone);
     bool quoted = !first || strcmp(first, item) != 0 || (alone.separators && item[0] == '"');
@@ -248,6 +252,9 @@ static void add_cell(struct renderer *renderer, enum fc_sheet_field_id field, co
         renderer->filled++;
 }
 
+/* Adds the cells for one field of `node`. A field with a `via` is read from the first node behind
+ * that link, such as the contact point. The price's fields, which share one `via`, are read from
+ * the main plan. */
 static void render_field(struct renderer *renderer, const struct fc_sheet_node *node,
                          enum fc_sheet_field_id id)
 {
@@ -294,6 +301,7 @@ const struct fc_sheet_text *fc_sheet_render_entry(struct fc_sheet_model *model)
         if (kind == FC_SHEET_SERVICE || !fc_sheet_is_service_field(field))
             render_field(&renderer, model->subject, field);
     }
+    /* An API or a service without files has the format on the offer itself. */
     if (kind != FC_SHEET_DATASET && !file)
         render_field(&renderer, model->subject, FC_COL_FORMAT);
 

@@ -39,7 +39,8 @@ struct fc_sheet_text {
     size_t row;                  /* from 0 */
 };
 
-/* Returns a list of all the entry's cells except the ID and the token, ordered by row. */
+/* Returns a list of all the entry's cells except the ID and the export token (row_token.c), ordered
+ * by row. */
 const struct fc_sheet_text *fc_sheet_render_entry(struct fc_sheet_model *model);
 
 /* Iterates over the items of a list in a cell. They are separated by semicolons, bars or line
@@ -49,7 +50,9 @@ struct fc_sheet_items {
     const char *separators; /* NULL if the field is not a list */
     bool urls;              /* the items may be URLs */
     enum fc_sheet_value_type type;
-    /* the items before this point have been recognised as values of `type` */
+    /* For fc_sheet_item_length, which splits "DE, FR and IT" only if every item is a known value.
+     * The text before this point has passed that check, so it need not be repeated for each
+     * item. */
     const char *known_end;
 };
 

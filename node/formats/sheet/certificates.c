@@ -82,6 +82,8 @@ static bool read_period(struct fc_sheet_model *model, const char *text,
     return false;
 }
 
+/* Classifies one detail as a period, a keyword with its value, or a URL. Anything else is recorded
+ * as unclear. */
 static void read_detail(struct fc_sheet_model *model, const char *text,
                         struct certificate *certificate)
 {
@@ -90,6 +92,8 @@ static void read_detail(struct fc_sheet_model *model, const char *text,
     if (detail != AUDITOR && value && !strpbrk(value, "0123456789"))
         value = NULL; /* not a date, as in "to be confirmed" */
     const char *url = strchr(text, ' ') ? NULL : fc_sheet_parse_url(model, text);
+    /* `detail` is still FROM if there was no keyword, so this accepts both "from A to B" and "A to
+     * B". */
     if (detail == FROM && read_period(model, value ? value : text, certificate))
         return;
     if (value) {
@@ -160,6 +164,8 @@ static bool add_dates(const struct fc_sheet_item *item, const struct certificate
                                fc_sheet_literal(dates[i], fc_local_date_type(dates[i]), ""));
     }
 
+    /* ISO dates sort as text. Compare only as far as the end is given, so that "from 2026-05-01,
+     * until 2026" is in order. */
     if (!dates[FROM] || !dates[UNTIL] ||
         strncmp(dates[FROM], dates[UNTIL], strlen(dates[UNTIL])) <= 0)
         return true;

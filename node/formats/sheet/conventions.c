@@ -59,7 +59,8 @@ const char *fc_sheet_normalise_item(enum fc_sheet_field_id field,
     return out;
 }
 
-/* A date cell that has lost its format shows a number of five digits. */
+/* A date cell that has lost its format shows its serial number, a count of days. Converts such a
+ * number to a date if it is plausible: the range covers about 1927 to 2119. */
 static bool read_serial(const struct fc_sheet_reading *reading, const struct fc_sheet_cell *cell,
                         char out[FC_LOCAL_BYTES])
 {
@@ -69,7 +70,8 @@ static bool read_serial(const struct fc_sheet_reading *reading, const struct fc_
 }
 
 /* Returns the convention that a date or number in the cell must follow, or 0 if either will do.
- * Numeric cells always have a decimal point. */
+ * Usually that is the column's. A date within other text, such as a certificate, follows only the
+ * user's option. Numeric cells always have a decimal point. */
 static unsigned required_convention(const struct fc_sheet_reading *reading,
                                     const struct fc_sheet_cell *cell, bool is_date)
 {
@@ -86,6 +88,9 @@ const char *fc_sheet_read_part(struct fc_sheet_reading *reading, const struct fc
     const bool is_date = fc_sheet_fields[field].type == FC_VALUE_DATE;
     char values[2][FC_LOCAL_BYTES], unpadded[32];
     const struct fc_sheet_column *column = cell->column;
+
+    /* A numeric cell is parsed without the zeros that its format adds. A unit of size in that
+     * format overrides the one in the heading's brackets (`note`). */
     (void)snprintf(unpadded, sizeof unpadded, "%.15g", strtod(cell->text, NULL));
     struct fc_heading heading = column->meaning;
     heading.field = field;

@@ -18,6 +18,7 @@ enum fc_err fc_sheet_differences_json(struct fc_json *json, const char *key,
     }
 
     fc_json_array(json, "differences");
+    /* Visit each column that either version has. `seen` serves only as a set of column numbers. */
     for (size_t i = 0; i < 2; i++) {
         for (const struct fc_sheet_text *cell = texts[i]; cell; cell = cell->next) {
             const uint16_t column = fc_sheet_column_number(cell->field, cell->language);

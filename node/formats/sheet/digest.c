@@ -1,3 +1,6 @@
+/* Hashes are combined by addition, which is why the order of items and rows does not matter. A
+ * digest is computed either from an entry's rendered cells or from a sheet's rows, and the two
+ * agree as long as nobody has edited the export. row_token.c compares them. */
 #include "node/formats/sheet/digest.h"
 
 #include <inttypes.h>
@@ -85,7 +88,8 @@ void fc_sheet_digest_entry(struct fc_sheet_model *model, const struct fc_sheet_t
         if (cell->next && cell->next->row == cell->row)
             continue;
 
-        /* The row ends here. If the entry has several, hash this file as a whole. */
+        /* The row ends here. If the entry has several, hash this file's sum once more: a plain sum
+         * over all files would stay the same if two of them exchanged values. */
         char text[16];
         (void)snprintf(text, sizeof text, "%" PRIx32, file_hash);
         if (cell->row > 0 || cell->next)
@@ -95,6 +99,9 @@ void fc_sheet_digest_entry(struct fc_sheet_model *model, const struct fc_sheet_t
     }
 }
 
+/* Hashes the offer's cells in one slot (a field in one language). The files' fields and the licence
+ * count once for each row. All others come from `merged`, in which cells that are repeated in
+ * several rows occur once. */
 static uint32_t hash_slot(struct fc_sheet_reading *reading, size_t slot, bool translate)
 {
     const enum fc_sheet_field_id field = reading->slots[slot].field;
@@ -116,11 +123,15 @@ void fc_sheet_digest_rows(struct fc_sheet_reading *reading, const struct fc_shee
         const uint16_t column = fc_sheet_column_number(slot->field, slot->language);
         if (!reading->merged.present[i] || slot->field == FC_COL_ID || slot->field == FC_COL_TOKEN)
             continue;
+        /* The export may have been in another language. If translating the cells back gives the
+         * exported hash, they have not been edited. */
         const uint32_t as_written = hash_slot(reading, i, false);
         const uint32_t translated = hash_slot(reading, i, true);
         fc_sheet_digest_add(digest, column,
                             translated == hash_of(exported, column) ? translated : as_written);
     }
+
+    /* A column that was deleted from the sheet counts as unedited. */
     for (size_t i = 0; i < exported->count; i++)
         if (fc_sheet_digest_find(digest, exported->columns[i].column) == digest->count)
             fc_sheet_digest_add(digest, exported->columns[i].column, exported->columns[i].hash);

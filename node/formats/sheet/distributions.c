@@ -1,5 +1,13 @@
 /* Matches an offer's rows to its files (distributions) and applies them, with the licence, which
- * may belong to a file or to the whole offer. */
+ * may belong to a file or to the whole offer.
+ *
+ * A row does not say which file it stands for, yet an edited file must keep the properties that no
+ * column shows. So rows and existing files are paired by fingerprints of their cells. If equally
+ * many are left on both sides, they are paired in order. After that, a file without a row is
+ * removed, and a row without a file creates one.
+ *
+ * A slot is a field in one language. `present[slot]` says whether the sheet has a column for it,
+ * and `reading->merged` combines all rows of the offer. */
 #include "node/formats/sheet/reading.h"
 #include "store/util/quick_hash.h"
 
@@ -42,7 +50,9 @@ static const char *shown_licence(struct fc_sheet_model *model, const struct fc_s
     return fc_sheet_render_cell(model, node, FC_COL_LICENCE, "");
 }
 
-/* Returns false if the sheet's columns show nothing of the file. */
+/* Computes the fingerprints of a row from its cells, or those of an existing file from the cells
+ * that an export would give it. Only the sheet's own columns count. Returns false if they show
+ * nothing of the file. */
 static bool compute_fingerprints(struct fc_sheet_reading *reading, struct file *file)
 {
     struct fc_sheet_model *model = &reading->model;
@@ -202,23 +212,28 @@ static void patch_licences(struct fc_sheet_reading *reading, const struct files 
 {
     struct fc_sheet_model *model = &reading->model;
     struct fc_sheet_cell *licence_cells = reading->merged.cells[slot];
-    struct fc_sheet_cell first = licence_cells ? *licence_cells : (struct fc_sheet_cell){0};
-    first.next = NULL;
+    struct fc_sheet_cell default_cell = licence_cells ? *licence_cells : (struct fc_sheet_cell){0};
+    default_cell.next = NULL;
+    /* If no row describes a file, the licence is the offer's. But an empty cell does not remove it
+     * when the files have just been removed. */
     if (files->row_count == 0) {
         if (files->old_count == 0 || licence_cells)
             fc_sheet_patch(reading, model->subject, &reading->slots[slot], licence_cells);
         return;
     }
 
-    bool shared = patch_shared_licence(reading, files, slot);
+    bool applied_to_offer = patch_shared_licence(reading, files, slot);
     const char *inherited = shown_licence(model, model->subject);
     for (const struct file *file = files->rows; file < files->rows + files->row_count; file++) {
         const struct fc_sheet_cell *cell = file->row->cells[slot];
         bool has_own = has_licence(model, file->node);
         const bool takes_default = file->is_new || (has_own && model->origin == FC_ORIGIN_SHEET);
         if (!cell && licence_cells && takes_default)
-            cell = &first;
-        const bool overrides_offer = !shared && cell && strcmp(cell->text, inherited) != 0;
+            cell = &default_cell;
+        /* A file that inherits the offer's licence gets its own only if its row differs, and that
+         * difference was not applied to the offer above. */
+        const bool overrides_offer =
+            !applied_to_offer && cell && strcmp(cell->text, inherited) != 0;
         if (has_own || file->is_new || overrides_offer)
             fc_sheet_patch(reading, file->node, &reading->slots[slot], cell);
     }
@@ -255,11 +270,13 @@ static void patch_listed_files(struct fc_sheet_reading *reading, struct files fi
         patch_licences(reading, &files, licence);
 }
 
-/* A sheet never has all files of a dataset with parts, so it may not change any. Exports of earlier
- * releases list some of them, and are accepted while those rows are unchanged. */
+/* A very large dataset keeps its files in further entries, called parts. A sheet never has all of
+ * those files, so it may not change any. Exports of earlier releases list some of them, and are
+ * accepted while those rows are unchanged. */
 static void patch_dataset_with_parts(struct fc_sheet_reading *reading, struct files files)
 {
     const size_t changes = reading->change_count;
+    /* Here, having no rows for files does not mean that the files are to be removed. */
     if (files.row_count == 0)
         files.old_count = 0;
     patch_listed_files(reading, files);

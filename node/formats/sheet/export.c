@@ -1,6 +1,9 @@
 /* Exports entries as rows. An entry's first row has the offer and its first file, and each further
- * file has a row with the same ID and token. Cells are buffered until the end, because the columns
- * depend on all entries. The template is an empty export. */
+ * file has a row with the same ID and token. The token lets an import detect that the entry has
+ * changed in the meantime (row_token.c).
+ *
+ * Cells are buffered until the end, because the columns depend on all entries. They are filed by
+ * slot: a field in one language, which may become a column. The template is an empty export. */
 #include <stdlib.h>
 #include <strings.h>
 
@@ -135,6 +138,7 @@ enum fc_err fc_sheet_export_add(struct fc_sheet_export *export, const struct fc_
     return export->token.failed || export->cells.failed ? FC_E_NOMEM : model->err;
 }
 
+/* Orders two offsets from `entries` by their keys, which follow the first cell's slot number. */
 static int compare_keys(const void *a, const void *b, void *cells)
 {
     const char *keys = (const char *)cells + sizeof(uint16_t);
@@ -156,7 +160,8 @@ static size_t choose_columns(struct fc_sheet_export *export, uint16_t order[FC_S
 {
     bool tagged[FC_COLS] = {0};
     size_t count = 0;
-    /* Go backwards, so that the slots with a language come first. */
+    /* Go backwards, so that the slots with a language (those from FC_COLS on) have set `tagged`
+     * before their field's untagged slot is reached. */
     for (size_t i = export->slot_count; i-- > 0;) {
         if (i >= FC_COLS)
             tagged[export->slots[i].field] = true;
@@ -204,6 +209,7 @@ static enum fc_err write_entry(struct fc_sheet_export *export, const uint8_t *at
         const char *text = (const char *)at + sizeof slot;
         at += sizeof slot + strlen(text) + 1;
 
+        /* Complete the token, now that the export's version is known. */
         if (slot == FC_COL_TOKEN) {
             fc_buf_clear(&export->token);
             fc_buf_text(&export->token, text);
@@ -271,11 +277,14 @@ void fc_sheet_columns_json(struct fc_json *json, const struct fc_sheet_locale *l
     fc_json_array(json, "columns");
     for (enum fc_sheet_field_id id = 0; id < FC_COL_TOKEN; id++) {
         const struct fc_sheet_field *field = &fc_sheet_fields[id];
+        /* `via` is the link from the offer to the node that the column describes. It is not given
+         * for the buyers' fields: a column such as "Headquarters" or "Price unit" cannot supply a
+         * missing publisher or price. */
         const struct fc_sheet_property *via = fc_sheet_is_file_field(id) || id == FC_COL_LICENCE
                                                   ? &fc_sheet_distribution
                                                   : field->via;
         if (fc_sheet_is_buyers_field(id))
-            via = NULL; /* they cannot supply a missing publisher or price */
+            via = NULL;
         fc_json_object(json, NULL);
         fc_json_text(json, "heading", fc_heading_write(id, language, "", heading));
         fc_json_text(json, "property", field->property.iri);
