@@ -20,7 +20,9 @@ static const struct fc_sheet_property provider = {
 static const struct fc_sheet_property portability = {GX "dataPortability", " dataPortability ",
                                                      GX "DataPortability"};
 
-/* Values get the classes that the shapes of DCAT-AP 3 ask for. */
+/* Each row starts with {property IRI, aliases, class of new values} and the value type. Where they
+ * are given, `true` or `false` says whether a cell holds a list, and a code list and examples for
+ * messages follow. Values get the classes that the shapes of DCAT-AP 3 ask for. */
 const struct fc_sheet_field fc_sheet_fields[FC_COLS] = {
     [FC_COL_ID] = {{FC_DCT "identifier"}, FC_VALUE_PLAIN},
     [FC_COL_TYPE] = {{FC_RDF_TYPE}, FC_VALUE_PLAIN},

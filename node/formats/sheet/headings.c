@@ -157,6 +157,9 @@ static bool read_suffix(char mark, struct fc_span suffix, struct fc_heading *hea
     bool bracket = mark == '(' || mark == '[';
     (void)snprintf(text, sizeof text, "%.*s", (int)suffix.len, suffix.data);
     const struct fc_code *language = fc_code_find(FC_CODES_LANGUAGE, suffix);
+    /* The suffix is, in this order: a language tag, a language's name, any other note in brackets,
+     * or a number. Only text has a language, and only a list may be spread over numbered
+     * columns. */
     if (field->type == FC_VALUE_TEXT &&
         (is_plain_tag(text) || (mark == '@' && fc_rdf_language_ok(suffix)))) {
         for (size_t i = 0; text[i] && text[i] != '-'; i++)
@@ -188,7 +191,9 @@ static bool find_with_suffix(const char *text, bool (*find)(struct fc_span, stru
     return false;
 }
 
-/* "Price (unit)" is a price with a note, although it has the letters of "Price unit". */
+/* Resolves a clash that comes from ignoring punctuation: "Price (unit)" folds to the same letters
+ * as the heading "Price unit", but means the price, with a note. So if text with brackets matches
+ * one of the buyers' fields as a whole, this tries to read it as a name and a suffix first. */
 static bool find_with_note(const char *text, struct fc_heading *heading)
 {
     struct fc_heading full_match;

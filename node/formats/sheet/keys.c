@@ -1,9 +1,14 @@
-/* Groups rows into offers, and gives each offer the key of its entry:
+/* Groups rows into offers, and gives each offer the key of its entry. A group is the rows of one
+ * offer, and the base is the prefix of all keys that are generated for the participant.
  * - An ID that is an IRI or an existing key is the key. Any other ID is appended to the base.
  * - Spreadsheet programs reformat IDs, such as 001 to 1. So a numeric ID that no entry has stands
- *   for an entry with an equivalent ID, if the title or the download URL agrees.
+ * for an entry with an equivalent ID, if the title or the download URL agrees.
  * - An offer without an ID keeps the key of the existing entry with its title, or else with its
- *   download or endpoint URL. A new one gets a hash of its title. */
+ * download or endpoint URL. A new one gets a hash of its title.
+ *
+ * There are four passes: find_originals resolves reformatted IDs, add_row builds the groups,
+ * assign_missing_keys handles those without an ID, and check_new_offer warns of likely duplicates.
+ * A key that is passed as a uint32_t is an offset in `reading->keys`, and 0 means none. */
 #include <math.h>
 #include <stdlib.h>
 #include <strings.h>
@@ -24,7 +29,9 @@ enum { DIGEST_BYTES = 16 };
 
 /* An existing entry whose ID is in no row, and which a row may therefore mean under another ID. The
  * entry has one candidate for each pair of its titles and download URLs, where either may also be
- * "" as a wildcard. */
+ * "" as a wildcard. With one title T and one URL U, these are (T, U), (T, ""), ("", U) and ("",
+ * ""). Candidates are sorted by hash and then by number, so that one binary search finds those with
+ * a given title or URL and an ID in a given range. */
 struct candidate {
     uint64_t hash; /* of the title and the URL */
     double number; /* the entry's ID, or -1 if that is not a number */
@@ -70,6 +77,7 @@ static uint32_t *map_get(const struct grouping *grouping, const char *kind, cons
     return fc_hash_map_get(&grouping->map, fc_span(digest.b, DIGEST_BYTES));
 }
 
+/* Maps a text to `value`, or to AMBIGUOUS if it is already mapped to another value. */
 static void map_put(struct grouping *grouping, const char *kind, const char *text, uint32_t value)
 {
     struct fc_hash digest = fc_hash2("fedcat.sheet", fc_span_str(kind), fc_span_str(text));
@@ -129,6 +137,8 @@ static const char *compose_key(struct grouping *grouping, const char *part, cons
     return grouping->key.failed ? "" : (const char *)grouping->key.data;
 }
 
+/* Whether an entry is published under the key. It also exists if a block has deleted its document
+ * (FC_E_WITHHELD). */
 static bool entry_exists(struct grouping *grouping, const char *key)
 {
     const struct fc_sheet_sink *sink = grouping->reading->sink;
@@ -235,6 +245,8 @@ static void collect_candidates(struct grouping *grouping)
             map_put(grouping, "named", key_of_id(grouping, id), 0);
     }
 
+    /* FC_E_BOUND means that there were too many entries to list them all. Those that were listed
+     * are still used. */
     enum fc_err err = sink->entries(sink->ctx, grouping->base, add_entry_candidates, grouping);
     if (grouping->err == FC_OK && err != FC_E_BOUND)
         grouping->err = err;
@@ -265,7 +277,9 @@ static uint32_t find_candidate(struct grouping *grouping, const char *title, con
     return key;
 }
 
-/* Returns the key of the entry whose ID a spreadsheet program has reformatted as `id`, or 0. */
+/* Returns the key of the entry whose ID a spreadsheet program has reformatted as `id`, or 0. That
+ * ID must lie in the range of numbers that could have been rounded to `id`, and exactly one entry
+ * must match. */
 static uint32_t find_original(struct grouping *grouping, size_t row, const char *id)
 {
     const char *title = text_of(grouping->reading, row, FC_COL_TITLE);
@@ -404,20 +418,23 @@ static uint32_t add_row(struct grouping *grouping, size_t row, enum row_type typ
     else if (id)
         key = key_of_id(grouping, id);
 
-    const uint32_t *known = NULL;
+    /* A row with an ID joins the group with that key. One without continues the group above if it
+     * is only a further file or repeats the title. Otherwise it joins an earlier group that has its
+     * title and no ID. */
+    const uint32_t *existing_group = NULL;
     if (key)
-        known = map_get(grouping, "key", key);
+        existing_group = map_get(grouping, "key", key);
     else if (type == ROW_FILE || (title && title_above && strcmp(title, title_above) == 0))
-        known = previous;
+        existing_group = previous;
     else if (title)
-        known = map_get(grouping, "title", title);
+        existing_group = map_get(grouping, "title", title);
 
-    if (known) {
-        struct fc_sheet_group *group = &reading->groups[*known];
+    if (existing_group) {
+        struct fc_sheet_group *group = &reading->groups[*existing_group];
         reading->next_rows[group->last] = (uint32_t)row;
         group->last = (uint32_t)row;
         group->count++;
-        return *known;
+        return *existing_group;
     }
 
     if (!fc_spill_room(reading->groups, reading->group_count, reading->group_cap)) {
@@ -447,6 +464,7 @@ static void index_old_values(struct grouping *grouping, const struct fc_sheet_no
                 fc_sheet_render_value(&grouping->reading->model, field, each), key);
 }
 
+/* Adds an existing entry without an ID to the tables "old key", "old title" and "old url". */
 static enum fc_err index_old_entry(void *arg, const char *key, struct fc_span document)
 {
     struct grouping *grouping = arg;
@@ -463,8 +481,8 @@ static enum fc_err index_old_entry(void *arg, const char *key, struct fc_span do
     return model->err == FC_OK ? grouping->err : model->err;
 }
 
-/* Gives each group without a key that of the one existing entry with the same value in `field`,
- * unless another group has taken it. */
+/* For each group without a key, looks for the one existing entry with the same value in `field`.
+ * The group takes over that entry's key, unless another group already has it. */
 static void adopt_keys(struct grouping *grouping, enum fc_sheet_field_id field)
 {
     struct fc_sheet_reading *reading = grouping->reading;

@@ -1,4 +1,12 @@
-/* Finds the headings of each worksheet, and how its columns write dates and numbers. */
+/* Finds the headings of each worksheet, and how its columns write dates and numbers.
+ *
+ * The heading row is the one near the top that names the most fields. Each known column is then
+ * assigned to a slot, which is a field in one language. Finally the cells decide each column's
+ * convention: day or month first, and decimal point or comma. For example, one 31/01/2026 shows
+ * that 01/02/2026 in the same column is in February.
+ *
+ * The "buyers' fields" are those that buyers of services filter by, such as "Headquarters". Other
+ * sheets may use these headings for other things, so they count for less here. */
 #include <stdlib.h>
 #include <strings.h>
 
@@ -116,6 +124,8 @@ static enum fc_err read_headings(struct fc_sheet_reading *reading, struct fc_she
         const struct fc_sheet_cell place = {.column = column, .row = layout->heading_row};
         column->heading = fc_workbook_text(book, book->cells[i].text);
         column->used = fc_heading_find(column->heading, &column->meaning);
+        /* Note a heading that is about who may see the offer, so that offer_cells.c can refuse rows
+         * that are marked as restricted. */
         if (!column->used || fc_sheet_is_buyers_field(column->meaning.field))
             column->label = fc_audience_label_of(fc_span_str(column->heading));
         if (!column->used) {
@@ -160,6 +170,10 @@ static enum fc_err check_rows_above(struct fc_sheet_reading *reading,
             has_headings = true;
     }
 
+    /* Refuse the file if an earlier row is mostly headings and has rows below it. Also refuse it if
+     * the chosen row is doubtful (it has only one known heading, or some unknown ones) and
+     * TABLE_ROWS wide rows precede it. One wide row is enough if just one of several cells is a
+     * known heading. */
     const bool doubtful = fields == 1 || fields < cells;
     const size_t table_rows_min = fields == 1 && cells > 1 ? 1 : TABLE_ROWS;
     const bool refused = has_headings || (doubtful && wide_rows >= table_rows_min);
@@ -225,6 +239,7 @@ static void choose_conventions(struct fc_sheet_reading *reading, struct fc_sheet
         struct fc_sheet_column *column = &layout->columns[i];
         unsigned option = is_date(column) ? (unsigned)reading->options->dates
                                           : (unsigned)reading->options->decimal;
+        /* A column outside the buyers' fields uses their evidence only as a last resort. */
         unsigned found = column->evidence;
         if (!found && !fc_sheet_is_buyers_field(column->meaning.field))
             found = general[is_date(column)];
@@ -288,6 +303,8 @@ enum fc_err fc_sheet_find_layouts(struct fc_sheet_reading *reading)
         return FC_E_FORMAT;
     }
 
+    /* Import the worksheets with the most known headings, and any other that names several
+     * fields. */
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < book->worksheet_count && err == FC_OK; i++) {
         const struct fc_worksheet *sheet = &book->worksheets[i];
