@@ -97,6 +97,8 @@ static bool read_word(const char **at, const char *language, struct date_parts *
         return len > 0 && strstr(fillers, word);
     if (parts->month)
         return false;
+    /* A name that is in both tables, such as "listopad" (October in Croatian, November in Polish
+     * and Czech), is accepted only if the sheet is in one of these languages. */
     if (croatian && (!month || strcmp(language, "hr") == 0))
         parts->month = croatian;
     else if (!croatian || strcmp(language, "pl") == 0 || strcmp(language, "cs") == 0)
@@ -155,10 +157,13 @@ static unsigned arrange(const struct date_parts *parts, bool month_first, unsign
     if (parts->count == 0 || count < 2 || count > 3)
         return 0;
 
+    /* The year is first if that number has four digits, and otherwise last. A two-digit year is
+     * accepted only in a full date, and not in one like 24-02-01, where it could be at either
+     * end. */
     const bool year_first = parts->digits[0] == 4;
     const unsigned year_index = year_first ? 0 : parts->count - 1;
     const unsigned year_digits = parts->digits[year_index];
-    const bool may_start_with_year = !parts->month && parts->separator == '-'; /* 24-02-01 */
+    const bool may_start_with_year = !parts->month && parts->separator == '-';
     date[YEAR] = parts->numbers[year_index];
     if (year_digits == 2 && count == 3 && !may_start_with_year)
         date[YEAR] += date[YEAR] < 69 ? 2000 : 1900; /* as POSIX does */
@@ -190,6 +195,8 @@ static bool normalise_iso(const char *text, char out[FC_LOCAL_BYTES])
         snprintf(out, FC_LOCAL_BYTES, "%04u-%02u-%02uT%02u:%02u:%02u%.*s", date.year, date.month,
                  date.day, date.hour, date.minute, date.second, (int)date.fraction.len,
                  date.fraction.len ? (const char *)date.fraction.data : "");
+    /* The precision is 0 for a year, 1 for a month and 2 for a day, and each step adds "-NN" to the
+     * year's four digits. */
     if (date.precision != FC_DATE_TIME)
         out[4 + 3 * date.precision] = '\0'; /* cut after the year, month or day */
     else if (date.zone == 'Z')

@@ -60,7 +60,9 @@ struct number {
     struct fc_span unit;         /* the part of `folded` before or after the digits */
 };
 
-/* Copies digits that are either not grouped, or grouped in threes. Returns what follows. */
+/* Copies the integer part to `out` without its grouping marks, and returns the text after it. In a
+ * grouped number such as 1.234.567, the first group has up to three digits and no leading zero, and
+ * the others have exactly three. All marks are the same, and differ from `decimal`. */
 static const char *read_integer(const char *at, char decimal, char *out)
 {
     size_t len = strspn(at, "0123456789");
@@ -86,6 +88,7 @@ static bool read_scientific(const char *text, struct number *number)
     if (!mark || !fc_local_parse_number(text, &value, NULL) || value >= 1e18 ||
         (value > 0 && value < 1e-18))
         return false;
+    /* Write it out in full, with as many decimals as give FC_LOCAL_PRECISION significant digits. */
     const int decimals = value > 0 ? FC_LOCAL_PRECISION - 1 - (int)floor(log10(value)) : 0;
     (void)snprintf(number->digits, FC_LOCAL_BYTES, "%.*f", value == floor(value) ? 0 : decimals,
                    value);
@@ -157,6 +160,7 @@ bool fc_local_parse_size(const char *text, bool decimal_comma, const char *unit,
     struct number number;
     if (!read_number(text, decimal_comma, &number))
         return false;
+    /* Without a unit in the text, use `unit`, or bytes if that is not a unit of size. */
     double factor = number.unit.len > 0 ? bytes_per_unit(number.unit)
                                         : fmax(bytes_per_unit(fc_span_str(unit)), 1);
     const char *point = strchr(number.digits, '.');

@@ -41,8 +41,10 @@ bool fc_local_parse_number(const char *text, double *value, double range[2])
     if (*end || !isfinite(*value))
         return false;
 
-    /* Spreadsheet programs round numbers of more than 15 digits. Their scientific notation has a
-     * signed exponent, and is off by up to half of its last digit. */
+    /* Work out how far the original may be from this text. Spreadsheet programs round numbers of
+     * more than 15 digits. Their scientific notation has a signed exponent, and is off by up to
+     * half of its last digit: 1.23E+15 stands for anything from 1.225E+15 to 1.235E+15. Text with
+     * more than 15 significant digits cannot have come from such a program. */
     double tolerance = *value < 1e15 ? 0 : *value * 1e-14;
     if (*exponent && !fc_ascii_digit((uint8_t)exponent[1]))
         tolerance =
@@ -65,7 +67,8 @@ const char *fc_local_canonical(const char *text, char out[FC_LOCAL_BYTES])
         return out;
     }
 
-    /* A German locale reads the version 1.2.3 as a date, and writes 01.02.03 or 2003-02-01. */
+    /* A German locale reads the version 1.2.3 as a date, and writes 01.02.03 or 2003-02-01. Reduce
+     * all three to "1.2.3". `parts` is day, month and year, so an ISO date fills it backwards. */
     const bool iso = strspn(text, digits) == 4;
     const char separator = iso ? '-' : '.';
     const char *at = text;
@@ -89,17 +92,21 @@ bool fc_local_is_reformatted(const char *original, const char *text)
     char plain[2][FC_LOCAL_BYTES];
     double value, range[2];
     const size_t len = strlen(text), integer_len = strspn(original, digits);
+    /* Text that is not a number may be a date that was made from a version such as 1.2.3. Programs
+     * pad dates, so shorter text does not count. */
     if (!fc_local_parse_number(text, &value, range))
         return len >= strlen("01.02.03") && strcmp(fc_local_canonical(original, plain[0]),
                                                    fc_local_canonical(text, plain[1])) == 0;
 
-    /* A spreadsheet program would have dropped these zeros. */
+    /* A spreadsheet program would have dropped leading and trailing zeros, so text that has them is
+     * a deliberate edit. */
     const bool has_leading_zero = text[0] == '0' && fc_ascii_digit((uint8_t)text[1]);
     const bool has_trailing_zero =
         strpbrk(text, ".,") && !strpbrk(text, "eE") && text[len - 1] == '0';
     if (has_leading_zero || has_trailing_zero || !fc_local_parse_number(original, &value, NULL))
         return false;
-    /* Another locale takes the point of 1.125 for a thousands separator. */
+    /* Another locale takes the point of 1.125 for a thousands separator, and writes 1125: the same
+     * digits without the separator. */
     const bool regrouped = len == integer_len + 3 && strncmp(original, text, integer_len) == 0 &&
                            original[integer_len] &&
                            strcmp(original + integer_len + 1, text + integer_len) == 0;

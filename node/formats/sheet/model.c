@@ -114,6 +114,8 @@ const char *fc_sheet_predicate(const struct fc_sheet_node *node,
         return property->iri;
     for (const struct fc_sheet_statement *each = node->first; each; each = each->next) {
         const char *local = fc_iri_local(each->predicate);
+        /* The aliases stand between spaces, so check that the match is a whole word. A local name
+         * that is empty or starts with a space cannot be one. */
         const char *found = local[0] > ' ' ? strstr(property->aliases, local) : NULL;
         if (found && found[-1] == ' ' && found[strlen(local)] == ' ')
             return each->predicate;
@@ -224,6 +226,8 @@ static void read_statements(struct fc_sheet_model *model, const char *key, struc
         model->origin = FC_ORIGIN_OTHER;
 
     model->err = reset_graph(&model->loaded);
+    /* An imported document has a fixed layout, which a fast reader handles. If that leaves
+     * `is_read` false, the general JSON-LD parser is tried. */
     if (model->err == FC_OK && model->origin == FC_ORIGIN_IMPORT)
         model->err = fc_dcat_written_read(model->loaded, fc_span_str(key), document, &is_read);
     if (model->err != FC_OK || is_read || read_losslessly(model, key, document))
@@ -281,6 +285,8 @@ static void build_nodes(struct fc_sheet_model *model, const char *key)
                                string_of(fc_rdf_term(model->loaded, triple->p).text), value);
     }
 
+    /* Nodes that are unreachable from the start must survive, unlike those that an edit cuts
+     * off. */
     mark_reached(model);
     for (struct fc_sheet_node *node = model->nodes; node; node = node->next)
         node->detached = !node->reached;
@@ -369,8 +375,9 @@ enum fc_err fc_sheet_model_write(struct fc_sheet_model *model, struct fc_buf *ou
         if (node->reached)
             err = add_node(model->written, node);
 
-    /* The JSON begins with CONTEXT_START. Leave a gap before it, so that `start` can overwrite
-     * both. */
+    /* Insert the origin's marker without moving the JSON, which begins with CONTEXT_START. `start`
+     * is CONTEXT_START plus the marker, so leave a gap of the marker's length in front, and
+     * afterwards write `start` over the gap and the JSON's own CONTEXT_START. */
     size_t len = strlen(start);
     fc_buf_clear(out);
     fc_buf_extend(out, len - strlen(CONTEXT_START));

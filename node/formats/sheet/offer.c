@@ -139,6 +139,8 @@ static enum fc_err apply_rows(struct fc_sheet_reading *reading, const struct fc_
     if (!fc_sheet_collect_cells(reading, group) || reading->failed)
         return FC_OK; /* the caller checks the model's error */
 
+    /* The token of an exported row shows whether the entry has changed since the export. If it has,
+     * the check applies the rows on trial, to see whether they would undo that change. */
     const bool tried = fc_sheet_check_token(reading, try_rows);
     if (reading->failed || reading->skipped)
         return FC_OK;

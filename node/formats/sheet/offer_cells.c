@@ -14,14 +14,17 @@ static void append_cell(struct fc_sheet_model *model, struct fc_sheet_cell **lis
         **list = cell;
 }
 
-/* Fails an offer whose author seems to believe that this cell restricts it. Under "Public", a dash
- * may mean "no". */
+/* Fails an offer whose author seems to believe that this cell restricts who can see it, as with
+ * "no" under the heading "Public". No column does that, so the offer would be published to
+ * everyone. */
 static void check_audience(struct fc_sheet_reading *reading, const struct fc_sheet_cell *cell)
 {
     const enum fc_audience_label label = cell->column->label;
     if (reading->options->audience_stated || reading->failed ||
         !fc_audience_asks_secrecy(label, fc_span_str(cell->text)))
         return;
+    /* A placeholder such as "-" or "n/a" asks for nothing, with two exceptions: under "Public" it
+     * may mean "no", and "?" is refused under any of these headings. */
     if (label != FC_LABEL_IS_PUBLIC && fc_local_is_nothing(cell->text) && cell->text[0] != '?')
         return;
     fc_sheet_report(reading, cell, "audience", false,
@@ -31,6 +34,8 @@ static void check_audience(struct fc_sheet_reading *reading, const struct fc_she
                     cell->text);
 }
 
+/* Files a row's cells by slot. Those that are not about a file are also added to `merged`, which
+ * combines all rows of the offer. */
 static void collect_row(struct fc_sheet_reading *reading, struct fc_sheet_row *row)
 {
     const struct fc_workbook *book = &reading->book;

@@ -1,5 +1,5 @@
-/* Collects the cells of the offer being read by slot, and supplies defaults for empty ones. The
- * model owns all cells. */
+/* Collects the cells of the offer being read by slot (a field in one language), and supplies
+ * defaults for empty ones. The model owns all cells. */
 #ifndef FC_NODE_FORMATS_SHEET_OFFER_CELLS_H
 #define FC_NODE_FORMATS_SHEET_OFFER_CELLS_H
 
