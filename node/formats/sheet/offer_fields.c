@@ -1,3 +1,15 @@
+/* The offer's kind is applied first, since it decides which columns count. Its own properties
+ * follow, and then each nested node.
+ *
+ * The fields of one nested node share the same `via`, the property that links the offer to that
+ * node. The code therefore names a node by the `via` of one of its fields, and compares these
+ * pointers: FC_COL_CONTACT_NAME stands for the contact point, FC_COL_START for the period,
+ * FC_COL_PRICE for the price plan, FC_COL_SEAT (the registered office) for the provider, and
+ * FC_COL_EXIT_MEANS for the terms of data portability.
+ *
+ * `reading->merged` has the cells of all the offer's rows by slot (a field in one language), and
+ * `present[slot]` says whether the sheet has such a column. An empty cell removes a value, but a
+ * missing column leaves it alone. */
 #include "node/formats/sheet/offer_fields.h"
 
 #include "node/formats/sheet/offer_cells.h"
@@ -120,7 +132,9 @@ static void patch_fileless(struct fc_sheet_reading *reading)
         fc_sheet_supply_cells(reading, subject, target, urls);
 }
 
-/* An export of release 0.4 or earlier shows the first price plan, even if that has a name. */
+/* Whether the sheet is an export of release 0.4 or earlier: it has an export token, but none of the
+ * buyers' columns. Such an export shows the first price plan under "Price", even if that has a
+ * name. */
 static bool is_earlier_export(const struct fc_sheet_reading *reading)
 {
     for (size_t i = 0; i < reading->slot_count; i++)
@@ -129,8 +143,10 @@ static bool is_earlier_export(const struct fc_sheet_reading *reading)
     return fc_sheet_cells_of(reading, &reading->merged, FC_COL_TOKEN) != NULL;
 }
 
-/* Returns the link to the contact point, period, price plan or other node behind `via` that the
- * cells resemble most, or NULL. Each equal cell scores 2, and the main plan wins a tie. */
+/* An offer may have several contact points, periods or price plans behind `via`, but the columns
+ * show only one. Returns the link to the one that the cells resemble most, or NULL. Each equal cell
+ * scores 2. The main plan, which an export shows under "Price", starts one point ahead, so that it
+ * wins a tie. Plans that are listed under "Other plans" are not considered. */
 static struct fc_sheet_statement *find_closest_link(struct fc_sheet_reading *reading,
                                                     const struct fc_sheet_property *via)
 {
@@ -211,7 +227,8 @@ static void patch_nested(struct fc_sheet_reading *reading, const struct fc_sheet
     }
 }
 
-/* For a dataset or an API, "Service category" is a wordy way to write "Category". */
+/* Adds the cells to the offer's themes. For a dataset or an API, the heading "Service category" is
+ * taken as a wordy form of "Category", which means the theme. */
 static void use_as_themes(struct fc_sheet_reading *reading, struct fc_sheet_cell *cells)
 {
     struct fc_sheet_cell *last = fc_sheet_cells_of(reading, &reading->merged, FC_COL_THEME);

@@ -10,6 +10,7 @@ static const char *read_format(const struct fc_sheet_reading *reading,
                                char currency[4])
 {
     char amount[FC_LOCAL_BYTES], digits[FC_LOCAL_BYTES];
+    /* Put a dummy amount in front, so that the format's text can be parsed as a price. */
     (void)snprintf(text, FC_LOCAL_BYTES, "1 %s", fc_sheet_unit_of(reading, cell));
     const char *unit = fc_sheet_split_price(text, amount);
     if (!fc_local_parse_price(amount, false, digits, currency))
@@ -43,14 +44,18 @@ static void supply_currency(struct fc_sheet_reading *reading, struct fc_sheet_no
         return;
 
     (void)fc_sheet_split_price(price->text, text);
+    /* The text counts only if it differs from the published price. It may have a decimal point or a
+     * decimal comma. */
     const bool is_edited =
         strcmp(price->text, fc_sheet_render_cell(&reading->model, node, field, "")) != 0;
     const bool is_parsed = is_edited && (fc_local_parse_price(text, false, amount, currency) ||
                                          fc_local_parse_price(text, true, amount, currency));
     if (!is_parsed)
         currency[0] = '\0';
+
     if (!currency_cell && !currency[0])
         (void)read_format(reading, price, text, currency);
+    /* `note` is the text in the heading's brackets. */
     struct fc_span note = fc_span_str(price->column->meaning.note);
     if (reading->is_new) /* "EUR/month" counts only for new offers; see supply_unit */
         note = fc_span_take(&note, '/');

@@ -46,8 +46,8 @@ static struct fc_sheet_node *read_named_node(struct fc_sheet_reading *reading,
                         "value such as %s, or a URL",
                         item, field->examples);
 
-    /* DCAT-AP's shapes require agents and concepts to have a name, so one without a name gets no
-     * class. Nor does a link to the offer itself. */
+    /* DCAT-AP's shapes require agents and concepts (skos:Concept, such as themes) to have a name,
+     * so one that is only an IRI gets no class. Nor does a link to the offer itself. */
     bool is_agent = field->type == FC_VALUE_AGENT;
     bool is_concept =
         field->property.range && strcmp(fc_iri_local(field->property.range), "Concept") == 0;
@@ -55,6 +55,8 @@ static struct fc_sheet_node *read_named_node(struct fc_sheet_reading *reading,
                         (is_identified && !name && (is_agent || is_concept));
     struct fc_sheet_node *node =
         fc_sheet_node(model, iri, is_bare_link ? NULL : field->property.range);
+    /* If the item gave the IRI, only a concept needs a label too. Any other item becomes the
+     * label. */
     if (is_bare_link || (is_identified && !is_concept))
         return node;
 
@@ -82,6 +84,8 @@ bool fc_sheet_parse(struct fc_sheet_reading *reading, enum fc_sheet_field_id id,
     }
     if (field->type == FC_VALUE_URL || field->type == FC_VALUE_EMAIL) {
         text = read_address(reading, cell, item, field->type == FC_VALUE_EMAIL);
+        /* A URL that is the offer's own IRI gets no class, which would become a class of the
+         * offer. */
         bool typed = text && strcmp(text, model->subject->iri) != 0;
         *value = fc_sheet_link(fc_sheet_node(model, text, typed ? field->property.range : NULL));
         return text != NULL;

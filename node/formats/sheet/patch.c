@@ -1,6 +1,10 @@
 /* Applies the cells of one column to one property, changing as few statements as possible. Each
  * item in the cells either marks an old value as kept, or is parsed and added. Old values that no
- * item has marked are then removed. */
+ * item has marked are then removed.
+ *
+ * Values are compared by the text that a cell would show for them. So if "Health; Energy" is edited
+ * to "Health; Transport", the statement for Health is untouched, with all the details that no cell
+ * shows. A value that cannot be shown at all is left alone. A slot is a field in one language. */
 #include <strings.h>
 
 #include "node/formats/sheet/service.h"
@@ -165,6 +169,8 @@ static struct value *read_item(struct patch *patch, const struct fc_sheet_cell *
     if (value)
         return value;
 
+    /* The item may be another spelling of a value that is already listed. Parse it, and compare
+     * again: by IRI, by its rendered text, and as a reformatted number or date. */
     struct fc_sheet_statement *parsed = fc_sheet_alloc(model, sizeof *parsed);
     if (!parsed || !parse_item(patch, cell, item, parsed))
         return NULL;
@@ -287,6 +293,8 @@ static bool rename_agent(const struct patch *patch)
     return true;
 }
 
+/* Lets a new certificate, company or plan inherit the hidden statements of the old value that it is
+ * an edit of. */
 static void keep_details(const struct patch *patch, const struct value *added)
 {
     for (const struct value *old = patch->values; old && !old->is_new; old = old->next)

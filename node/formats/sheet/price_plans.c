@@ -1,5 +1,8 @@
 /* Parses set-up fees, and price plans such as "Pro: 500 EUR/month + 100 EUR once". A plan is a
- * schema:Offer with a price, and its fee is a price specification of that offer. */
+ * schema:Offer with a price, and its fee is a price specification of that offer.
+ *
+ * One plan, the main plan, has its own columns ("Price", "Currency" and so on), which show no name.
+ * All others are listed by name in the column "Other plans". */
 #include "node/formats/sheet/service.h"
 #include "store/rdf/graph/names.h"
 #include "store/util/ascii.h"
@@ -13,6 +16,8 @@ static bool has_plan_name(const char *item, struct fc_span name)
            item[name.len + strspn(item + name.len, " ")] == ':';
 }
 
+/* A plan without a name may always be the main plan. A named one may only if all plans have names,
+ * and "Other plans" does not account for it. */
 bool fc_sheet_may_be_main_plan(struct fc_sheet_model *model, const struct fc_sheet_cell *others,
                                const struct fc_sheet_node *plan)
 {
@@ -66,6 +71,8 @@ static bool read_charge(const struct fc_sheet_item *item, const char *text, stru
     if (fc_sheet_is_on_request(text))
         return true;
     out->unit = fc_sheet_split_price(text, amount);
+    /* These calls only extract the currency, with either decimal separator. The amount is parsed
+     * below, under the column's convention. */
     if (!fc_local_parse_price(amount, false, digits, out->currency))
         (void)fc_local_parse_price(amount, true, digits, out->currency);
     out->amount.datatype = FC_XSD "decimal";
@@ -140,6 +147,7 @@ static bool read_charges(const struct fc_sheet_item *item, const char *text,
         charges[0] = charges[1];
         charges[1] = fee;
     }
+    /* The second charge must be due once, or be "on request", which has no datatype. */
     if (fc_sheet_is_once(charges[1].unit) || !charges[1].amount.datatype[0])
         return true;
     fc_sheet_report(item->reading, item->cell, "unclear_value", false,

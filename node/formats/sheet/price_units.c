@@ -1,4 +1,9 @@
-/* The units of prices as people write them: "pro Monat", "€/GB/mois", "per user per year". */
+/* The units of prices as people write them: "pro Monat", "€/GB/mois", "per user per year". Their
+ * standard form is a period, a quantity, or both: "month", "GB-month", "user-year".
+ *
+ * Words are looked up in the code list price_terms.txt. A term's `family` is the kind of unit, such
+ * as "period". A term without a family, such as "on request", is not a unit. The code "item" covers
+ * things that are bought singly, such as "server" or "device". */
 #include <stdio.h>
 
 #include "node/formats/sheet/service.h"
@@ -51,8 +56,9 @@ static struct fc_span take_word(struct fc_span *text)
     return word;
 }
 
-/* Whether a word in a unit can be ignored, like "per", "and" or a currency. The code list skips
- * prepositions, so a word is one if "WORD month" is still found as a period. */
+/* Whether a word in a unit can be ignored, like "per", "and", the "im" of the German "im Monat", or
+ * a currency. There is no list of prepositions to ask, but fc_code_find skips them. So a word is a
+ * preposition if "WORD month" is still found as a period. */
 static bool is_filler(struct fc_span word)
 {
     char phrase[FC_LOCAL_BYTES], currency[4];

@@ -110,7 +110,7 @@ enum fc_err fc_sheet_read(struct fc_span bytes, const struct fc_sheet_options *o
     if (err == FC_OK)
         err = fc_sheet_group_rows(reading);
     for (size_t i = 0; i < reading->group_count && err == FC_OK; i++) {
-        fc_resident_step();
+        fc_resident_step(); /* keeps the process within its memory budget */
         err = fc_sheet_read_offer(reading, &reading->groups[i]);
     }
 
