@@ -87,6 +87,7 @@ static void deliver(struct fc_sheet_reading *reading, const struct report *repor
         const enum fc_sheet_field_id field =
             cell->column ? cell->column->meaning.field : cell->field;
         problem.row = row->number;
+        /* FC_COL_ID is 0, so it is also the field of a place that names none. */
         problem.property = field == FC_COL_ID ? NULL : fc_sheet_fields[field].property.iri;
         excerpt(fc_workbook_text(book, book->worksheets[row->worksheet].name), worksheet);
     }
@@ -107,6 +108,8 @@ static bool defer_warning(struct fc_sheet_reading *reading, const struct report 
     struct report *deferred = (struct report *)(void *)reading->warnings.data;
     size_t count = reading->warnings.len / sizeof *deferred, other_messages = 0,
            row = report->cell.row;
+    /* Among the warnings of this kind and column, merge into the one with the same message. After
+     * VALUES_NAMED different messages, the next stored warning takes all the rest. */
     for (size_t i = 0; i < count; i++) {
         if (deferred[i].format != report->format ||
             deferred[i].cell.column != report->cell.column ||

@@ -104,13 +104,15 @@ static enum token_status find_token(struct fc_sheet_reading *reading,
         *exported = (struct fc_sheet_digest){0};
         write_prefix(participant, reading->model.subject->iri, prefix);
         const bool intact = parse_token(cell->text, exported, &version);
-        const bool is_own = strncmp(cell->text, prefix, OWNER_CHARS) == 0;
+        const bool is_same_participant = strncmp(cell->text, prefix, OWNER_CHARS) == 0;
         const bool is_truncated = strncmp(cell->text, "fc1-", 4) == 0 &&
                                   strlen(cell->text) >= PREFIX_CHARS && !strchr(cell->text, 'z');
+        /* A readable prefix that is not the expected one means that the row was copied from another
+         * offer, or from another participant's export. */
         enum token_status status = intact ? TOKEN_VALID : TOKEN_DAMAGED;
         if ((intact || is_truncated) && strncmp(cell->text, prefix, PREFIX_CHARS) != 0)
-            status = is_own ? TOKEN_OF_ANOTHER_KEY : TOKEN_NONE;
-        if (intact && is_own)
+            status = is_same_participant ? TOKEN_OF_ANOTHER_KEY : TOKEN_NONE;
+        if (intact && is_same_participant)
             reading->exported = version;
         if (status > best)
             best = status;
@@ -118,6 +120,9 @@ static enum token_status find_token(struct fc_sheet_reading *reading,
     return best;
 }
 
+/* The four digests of a three-way comparison. Suppose that the title was A when it was exported,
+ * and has since been changed to B. A row that still says A would undo that change, and one that
+ * says C would overwrite it. A row that says B is harmless. */
 struct comparison {
     struct fc_sheet_digest exported; /* the entry when it was exported */
     struct fc_sheet_digest current;  /* the entry as it is published now */
@@ -253,6 +258,12 @@ static bool check_conflicts(struct fc_sheet_reading *reading, struct comparison 
     comparison->result_texts = fc_sheet_render_entry(model);
     fc_sheet_digest_entry(model, comparison->result_texts, &comparison->result);
 
+    /* The outcomes are:
+     * - The rows are valid and overwrite nothing: they are imported.
+     * - They are edited and invalid: they fail with their own errors.
+     * - They are edited and overwrite a change: count_overwritten reports each conflict.
+     * - They are edited, but the offer was removed: that is a conflict too.
+     * - Otherwise they are unedited and merely outdated, and are skipped. */
     const bool edited = is_edited(comparison, valid && !removal);
     if (!removal && valid && count_overwritten(reading, comparison, edited) == 0)
         return true;
@@ -283,6 +294,8 @@ bool fc_sheet_check_token(struct fc_sheet_reading *reading, fc_sheet_trial *try_
         fc_sheet_place_of_field(reading, reading->merged.index, FC_COL_TOKEN);
     if (status == TOKEN_NONE || reading->options->force)
         return false;
+    /* If a block has deleted the document (`withheld`), there is nothing to compare with, and the
+     * rows count as a new offer. */
     if (status == TOKEN_VALID)
         return !reading->withheld && check_conflicts(reading, &comparison, try_rows);
     if (status == TOKEN_OF_ANOTHER_KEY) { /* a copy of a row, which is another offer */

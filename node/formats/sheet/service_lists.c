@@ -1,7 +1,8 @@
 /* Splits the lists in a service's cells. Strong separators (semicolons, bars and line breaks)
  * always end an item. Weak ones (commas, slashes, "&", "+" and "and") do so only between known
- * items, because "ISO 27001, in progress" must not become a claim, nor "Acme, Inc." two
- * companies. */
+ * items: listed certification schemes, countries, or companies with a country. So "DE, FR and IT"
+ * is three items. But "ISO 27001, in progress" must not become a claim to that certificate, nor
+ * "Acme, Inc." two companies. */
 #include <stdio.h>
 
 #include "node/formats/sheet/service.h"
@@ -148,6 +149,8 @@ static size_t known_length(enum fc_sheet_value_type type, struct fc_span text, s
         const bool is_done = type == FC_VALUE_COUNTRY ? at > COUNTRY_BYTES : found > 0;
         if (is_done)
             break;
+        /* Try the text before each weak separator, except within the separator that was found
+         * last. */
         const size_t len = weak_separator_length(fc_span_from(text, at));
         if (len == 0 || at < found + *separator || !is_known(type, fc_span(text.data, at)))
             continue;
@@ -188,6 +191,8 @@ size_t fc_sheet_item_length(struct fc_sheet_items *items, size_t *separator)
     const bool is_company = items->type == FC_VALUE_COMPANY;
     size_t weak_len = 0;
     *separator = 1;
+    /* Text that is known as a whole is one item. That test does not work for companies, because "A
+     * (US), B (DE)" also looks like one name with a country. */
     if (text.len > WEAK_LIST_BYTES || (!is_company && is_known(items->type, text)))
         return text.len;
     const size_t first_len = known_length(items->type, text, &weak_len);
@@ -195,7 +200,8 @@ size_t fc_sheet_item_length(struct fc_sheet_items *items, size_t *separator)
         return text.len;
 
     /* A company ends with its country in brackets, whatever follows. Any other item ends here only
-     * if the rest of the list is known too, which is checked once. */
+     * if the rest of the list is known too. `known_end` remembers that result for the following
+     * items. */
     const bool ends_with_country = is_company && memchr(text.data, ')', first_len);
     if (!ends_with_country && items->at >= items->known_end) {
         if (!are_all_known(items->type, text))

@@ -18,6 +18,8 @@ bool fc_sheet_is_none(enum fc_sheet_field_id field, const char *text)
 bool fc_sheet_service_value_is_empty(enum fc_sheet_field_id field, const char *item)
 {
     const enum fc_sheet_value_type type = fc_sheet_fields[field].type;
+    /* "None" is a real answer where the field takes it (no subcontractors) and in a note (no exit
+     * charges). Elsewhere it is the same as an empty cell, except in a column of countries. */
     if (means_none(item) && (fc_sheet_takes_none(field) || type == FC_VALUE_NOTE))
         return false;
     if (means_none(item) && type != FC_VALUE_COUNTRY)
@@ -66,6 +68,7 @@ const char *fc_sheet_service_value_to_local(struct fc_sheet_model *model,
     const char *meaning = meaning_of(field, item);
     if (meaning)
         return fc_sheet_copy(model, fc_service_word(locale->language, meaning));
+    /* An item of two letters is a country code. Anything else was kept as it was typed. */
     if (fc_sheet_fields[field].type == FC_VALUE_COUNTRY && strlen(item) == 2)
         return locale->name(locale->language, "countries", item);
     return NULL;

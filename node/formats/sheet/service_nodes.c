@@ -6,6 +6,8 @@ bool fc_sheet_has_predicate(const struct fc_sheet_statement *statement, const ch
 {
     const char *local = fc_iri_local(statement->predicate);
     const size_t len = strlen(local);
+    /* `names` starts and ends with a space, so the bytes around a match can be read unless the
+     * local name is empty or starts with one. */
     if (local[0] <= ' ')
         return false;
     for (const char *at = strstr(names, local); at; at = strstr(at + len, local))

@@ -169,6 +169,7 @@ const char *fc_sheet_render_service_value(struct fc_sheet_model *model,
         return node ? render_plan(model, node) : "";
     if (!node)
         return value->text;
+    /* rdf:nil is the empty list, with which a document says that there are none. */
     if (node->iri && strcmp(node->iri, FC_RDF_NS "nil") == 0)
         return FC_SERVICE_NONE;
     if (type == FC_VALUE_CERTIFICATE)
