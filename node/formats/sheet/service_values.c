@@ -120,9 +120,11 @@ void fc_sheet_keep_details(struct fc_sheet_model *model, enum fc_sheet_field_id 
     if (field != FC_COL_SETUP_FEE && !(before && after && strcmp(before->text, after->text) == 0))
         return;
 
+    /* Take over the old node's IRI, unless other statements still refer to that node. */
     if (old->references <= 1)
         added->iri = old->iri;
     for (const struct fc_sheet_statement *each = old->first; each; each = each->next) {
+        /* A plan's cell shows its set-up fee, but none of its other price specifications. */
         const bool is_fee = field == FC_COL_PLANS && fc_sheet_render_fee(each->node)[0];
         if (!is_fee && !fc_sheet_has_predicate(each, shown[field]))
             fc_sheet_add_statement(model, added, each->predicate, *each);

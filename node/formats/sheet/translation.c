@@ -1,8 +1,13 @@
-/* Finds listed values by their names in any language, and translates cells for exports and back. */
+/* Finds listed values by their names in any language, and translates cells for exports and back.
+ *
+ * Cells are first rendered in English, with countries as two-letter codes and with decimal points.
+ * "Local" is the form in the export's language, such as "Deutschland" for "DE" or 12,5 for 12.5. A
+ * cell is translated only if every item translates back to the original, so that importing an
+ * unedited export changes nothing. */
 
-#include "node/formats/sheet/values.h"
 #include "node/formats/sheet/service.h"
 #include "node/formats/sheet/urls.h"
+#include "node/formats/sheet/values.h"
 #include "store/model/document/country.h"
 #include "store/model/document/text.h"
 #include "store/util/ascii.h"
@@ -18,6 +23,8 @@ static const struct {
 
 enum { CODE_NAMES = sizeof code_names / sizeof code_names[0] };
 
+/* Finds a code by the names in its list, or else by a translation in `code_names`. Licences and
+ * formats are not translated. */
 static const struct fc_code *find_code(enum fc_code_list list, const char *item)
 {
     const struct fc_code *code = fc_code_find(list, fc_span_str(item));
@@ -46,6 +53,7 @@ const char *fc_sheet_listed_iri(struct fc_sheet_model *model, const struct fc_sh
         *name = code ? fc_theme_english(fc_span_str(code)) : NULL;
         if (!code)
             return NULL;
+        /* A theme's IRI ends with its code in upper case. */
         char upper[8] = "";
         for (size_t i = 0; code[i] && i < sizeof upper - 1; i++)
             upper[i] = (char)(code[i] & ~0x20);
@@ -85,6 +93,7 @@ const char *fc_sheet_from_local(struct fc_sheet_model *model, enum fc_sheet_fiel
         return fc_sheet_service_value_from_local(model, field, item);
     const char *name = NULL,
                *iri = fc_sheet_listed_iri(model, &fc_sheet_fields[field], item, &name);
+    /* Only a country has an IRI but no name. English exports show its two-letter code. */
     if (iri && !name)
         name = fc_country_find(fc_span_str(iri));
     return name ? name : item;
@@ -102,6 +111,7 @@ static const char *translate_item(struct fc_sheet_model *model,
         return with_decimal_mark(model, item, ',');
     if (fc_sheet_is_service_value(id))
         return fc_sheet_service_value_to_local(model, locale, id, item);
+    /* "API" stays the same in every language. */
     if (id == FC_COL_TYPE && strcmp(item, "API") != 0)
         return locale->name(language, "kind", fc_kind_named(fc_span_str(item)));
     if (iri && id == FC_COL_THEME)
@@ -124,6 +134,8 @@ static const char *translate_item(struct fc_sheet_model *model,
 const char *fc_sheet_to_local(struct fc_sheet_model *model, const struct fc_sheet_locale *locale,
                               enum fc_sheet_field_id field, const char *text)
 {
+    /* English needs no translation. Very long text is left alone too: a translation may be longer,
+     * and must still fit the cell. */
     if (!locale->language || strcmp(locale->language, "en") == 0 ||
         strlen(text) > FC_SHEET_SHOWN_BYTES / 2)
         return text;

@@ -200,10 +200,11 @@ void fc_table_builder_add_cell(struct fc_workbook_builder *builder, uint32_t row
                                      .first = (uint32_t)book->cell_count,
                                      .worksheet = (uint16_t)(book->worksheet_count - 1)};
         worksheet->count++;
-        fc_resident_step();
+        fc_resident_step(); /* keeps the process within its memory budget */
     }
 
-    /* The apostrophe of '=1+1 stays in the cell when a CSV file is saved as a workbook. */
+    /* CSV exports put an apostrophe before text like =1+1, and it stays in the cell even if the
+     * file is then saved as a workbook. Skip it by advancing the text's offset. */
     const char *text = fc_workbook_text(book, cell.text);
     if (text[0] == '\'' && fc_cell_is_formula(text))
         cell.text++;
@@ -233,8 +234,8 @@ static size_t find_row(const struct fc_workbook *book, uint32_t number)
            fc_lower_bound(i, book->row_count - first, book->rows[first + i].number < number);
 }
 
-/* Inserts a cell into a row. Only the row at the end of the cell array can grow, so any other is
- * copied there first. */
+/* Inserts a cell into a row, in the order of columns. Only the row at the end of the cell array can
+ * grow, so any other is copied there first, and its old place stays unused. */
 static void insert_cell(struct fc_workbook_builder *builder, size_t row_index, struct fc_cell cell)
 {
     struct fc_workbook *book = builder->book;

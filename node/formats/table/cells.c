@@ -26,6 +26,7 @@ char *fc_table_column_name(size_t column, char out[FC_COLUMN_NAME_BYTES])
 {
     char reversed[FC_COLUMN_NAME_BYTES];
     size_t len = 0;
+    /* Column names are numbers in base 26 without a zero (A is 1, Z is 26), hence each `- 1`. */
     for (size_t left = column + 1; left > 0 && len < sizeof reversed - 1; left = (left - 1) / 26)
         reversed[len++] = (char)('A' + (left - 1) % 26);
     for (size_t i = 0; i < len; i++)
