@@ -65,6 +65,8 @@ static void read_cell(struct csv_reader *reader)
             reader->at++;
         if (reader->builder->err != FC_OK || ends_cell(reader, reader->at))
             return;
+        /* Text follows the quotation. If that spanned lines, its supposed end is more likely the
+         * opening mark of a later cell. */
         if (memchr(text + start, '\n', end - start))
             fc_table_builder_fail(reader->builder, "unreadable", reader->row,
                                   "a quotation mark is not closed: add the missing one");
@@ -225,6 +227,7 @@ static enum fc_encoding detect_encoding(struct fc_span bytes, size_t *bom_len)
             zeros[i % 2]++;
     if (encoding != FC_ENCODING_UTF8 || *bom_len > 0 || bytes.len % 2)
         return encoding;
+    /* Other characters can have a zero byte on the other side, so a clear majority is enough. */
     if (zeros[1] > 4 * zeros[0] + 1)
         return FC_ENCODING_UTF16_LE;
     if (zeros[0] > 4 * zeros[1] + 1)
@@ -304,6 +307,7 @@ void fc_table_read_csv(struct fc_workbook_builder *builder, struct fc_span bytes
         reader.text = fc_spill_text_span(&converted);
     }
 
+    /* Ignore trailing NULs and DOS end-of-file marks. */
     while (reader.text.len > 0 && (reader.text.data[reader.text.len - 1] == 0 ||
                                    reader.text.data[reader.text.len - 1] == FC_CTRL_Z))
         reader.text.len--;

@@ -1,3 +1,11 @@
+/* An XLSX format code is a pattern such as #,##0.00 "€" or dd.mm.yyyy. These parts of its syntax
+ * matter here:
+ * - 0 is a digit that is always shown, and # is an optional one.
+ * - Text in quotation marks, and a character after a backslash, are shown as they are.
+ * - _x leaves a space as wide as x, and *x fills the cell with x.
+ * - [$€-407] is a currency symbol with a locale. Other brackets hold a colour, a condition or
+ * elapsed time.
+ * - A semicolon ends the pattern for positive numbers. */
 #include "node/formats/table/number_format.h"
 
 #include <stdio.h>
@@ -57,6 +65,8 @@ static uint8_t decimals_of(const char *code)
 struct fc_number_format fc_number_format_parse(const char *code)
 {
     struct fc_number_format format = {.kind = kind_of(code), .decimals = decimals_of(code)};
+    /* Leading zeros count as padding only if the code is nothing but a number, such as "000" or
+     * "00.00". */
     const size_t zeros = strspn(code, "0");
     if (zeros < PADDING_DIGITS && (!code[zeros] || format.decimals > 0))
         format.digits = (uint8_t)zeros;
@@ -69,6 +79,7 @@ struct fc_number_format fc_number_format_built_in(unsigned id)
         return (struct fc_number_format){.kind = FC_NUMBER_DATE};
     if ((id >= 18 && id <= 21) || id == 45 || id == 46)
         return (struct fc_number_format){.kind = FC_NUMBER_TIME};
+    /* Format 2 is "0.00", and format 4 is "#,##0.00". */
     return (struct fc_number_format){.decimals = id == 2 || id == 4 ? 2 : 0};
 }
 
@@ -145,6 +156,7 @@ static struct fc_span literal_of(struct fc_span item)
         return currency_of(fc_span(item.data + 2, item.len - 3));
     if (first == '\\')
         return fc_span_from(item, 1);
+    /* Of the unquoted characters, only "$", spaces and non-ASCII ones such as "€" count as text. */
     return fc_span_head(item, first == '$' || first == ' ' || first >= 0x80 ? item.len : 0);
 }
 
@@ -168,6 +180,7 @@ void fc_number_format_displayed_unit(struct fc_span displayed, const char *curre
     append_words(&unit, fc_span_head(displayed, start));
     append_words(&unit, fc_span_from(displayed, end));
     write_unit(&unit, out);
+    /* The symbol is taken to be the unit's first word: "$/month" becomes "CAD/month". */
     if (currency[0]) {
         unit.len = 0;
         append_words(&unit, fc_span_str(currency));

@@ -1,4 +1,7 @@
-/* ODS reader (OpenDocument 1.3, part 3, section 9). */
+/* ODS reader (OpenDocument 1.3, part 3, section 9). It streams content.xml, where tables contain
+ * rows, rows contain cells, and cells contain paragraphs. A cell has a typed value in its
+ * attributes, which is preferred, and its displayed text in the paragraphs. Runs of equal cells or
+ * rows are stored once, with a repeat count. */
 #include <stdlib.h>
 
 #include "node/formats/table/builder.h"
@@ -9,7 +12,7 @@
 struct ods_reader {
     struct fc_workbook_builder *builder;
     struct fc_hash style;        /* the hashed name of the style being defined */
-    struct fc_buf hidden_styles; /* those of the styles that hide a table */
+    struct fc_buf hidden_styles; /* the hashed names of the styles that hide a table */
     uint32_t row, column, rows_repeated, columns_repeated;
     unsigned paragraphs;      /* how many the current cell has had */
     unsigned paragraph_depth; /* open elements within a paragraph, including itself */
@@ -159,6 +162,7 @@ static void start_in_paragraph(struct ods_reader *reader, const char *name, cons
                                 fc_span_str(equals(name, "tab") ? "\t" : "\n"));
 
     if (equals(name, "s")) { /* a run of `c` spaces */
+        /* The modulo limits how much text one element can expand to. */
         const uint32_t spaces = count_attribute(attributes, "c") % 256;
         for (uint32_t i = 0; i < spaces; i++)
             fc_table_builder_append(reader->builder, &reader->text, fc_span_str(" "));
@@ -212,7 +216,8 @@ static void start_element(void *ctx, const char *name, const char **attributes)
     }
 }
 
-/* A number that is shown as "007" or "1,10" keeps those zeros. */
+/* A number that is shown as "007" or "1,10" keeps those zeros: the displayed text replaces the
+ * typed value if it is a plain number and equal to it. */
 static void keep_zeros(struct ods_reader *reader)
 {
     char shown[40] = "";

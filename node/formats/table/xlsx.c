@@ -32,11 +32,13 @@ struct xlsx_reader {
     struct {
         uint32_t name, path;
         bool hidden;
-    } sheets[FC_WORKSHEETS_MAX + 1];
+    } sheets[FC_WORKSHEETS_MAX + 1]; /* one extra, so that the builder reports the excess */
     size_t sheet_count;
     uint32_t table_paths[TABLES_MAX]; /* of the current worksheet */
     size_t table_count;
-    bool uncalculated;                /* the writer stored 0 for the results of formulas */
+    /* The workbook asks to be recalculated on loading, so a formula's result of 0 is only a
+     * placeholder. */
+    bool uncalculated;
     struct style formats[STYLES_MAX]; /* by number format id */
     struct style styles[STYLES_MAX];  /* by a cell's `s` attribute */
     size_t style_count;
@@ -75,6 +77,8 @@ static uint32_t target_of(const struct xlsx_reader *reader, const char *id)
     return target ? *target : 0;
 }
 
+/* Handles an element of a relationship file. Parts that are found by their type are noted directly.
+ * All others, such as worksheets and hyperlinks, are referred to by id and go into `targets`. */
 static void start_relationship(void *ctx, const char *name, const char **attributes)
 {
     struct xlsx_reader *reader = ctx;
@@ -157,6 +161,9 @@ static struct style style_of(struct xlsx_reader *reader, const char *code)
     return (struct style){format, fc_table_builder_add_unit(reader->builder, unit)};
 }
 
+/* Handles an element of the styles. <numFmt> defines a number format, and each <xf> in <cellXfs> is
+ * a cell style that refers to one. A <numFmt> after the cell styles belongs to conditional
+ * formatting, and is ignored. */
 static void start_style(void *ctx, const char *name, const char **attributes)
 {
     struct xlsx_reader *reader = ctx;
@@ -251,6 +258,8 @@ static void start_table(void *ctx, const char *name, const char **attributes)
     }
 }
 
+/* Handles <hyperlink>. Its URL is the target of a relationship, but any fragment is in the
+ * attribute "location". */
 static void add_link(struct xlsx_reader *reader, const char **attributes)
 {
     uint32_t link = target_of(reader, fc_package_attribute(attributes, "id"));
@@ -327,6 +336,7 @@ static void end_cell(struct xlsx_reader *reader)
                                                  fc_buf_span(&reader->formula));
     bool placeholder =
         reader->uncalculated && fc_span_eq(fc_buf_span(&reader->value), fc_span_str("0"));
+    /* An empty <v> is a real result only in a formula that returns a string (type "str"). */
     bool no_result = reader->value.len == 0 && !(reader->has_value && equals(reader->type, "str"));
     struct fc_cell cell;
     if (reader->has_formula && (placeholder || no_result))
