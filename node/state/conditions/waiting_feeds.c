@@ -33,6 +33,7 @@ enum fc_err fc_waiting_feeds_read(const struct fc_home *home, struct fc_waiting_
     for (size_t i = 0; i < count && err == FC_OK; i++)
         err = read_feed(fc_json_at(file, i), &out->list[i]);
     if (err == FC_OK)
+        /* Each item begins with its participant's id, which is what fc_compare_hashes compares. */
         out->count = fc_sort_unique(out->list, count, sizeof *out->list, fc_compare_hashes);
     fc_json_free(file);
     return err;

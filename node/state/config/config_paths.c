@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <sys/stat.h>
 
+/* Appends a NUL-terminated warning. `problem` is a phrase that the file's absolute path
+ * completes. */
 static void add_warning(struct fc_config *config, const char *setting, const char *path,
                         const char *problem)
 {

@@ -33,7 +33,7 @@ enum {
 /* A WORD is one of a fixed set of words, stored as its index. SIGN_IN has a parser of its own. */
 enum kind { SECTION, TEXT, WORD, COUNT, SECONDS, LIST, SIGN_IN };
 
-/* When a change takes effect in a running node. A row that does not say is logged as RESTART. */
+/* When a change takes effect in a running node. RESTART is the default. */
 enum effect { RESTART, RELOAD };
 
 struct field {
@@ -321,6 +321,8 @@ static bool parse_number(const char *text, bool allow_duration, uint64_t *out)
         return is_hex || len == 1 || digits[0] != '0';
     }
 
+    /* FC_QUANTITY_OFFSET reads a duration in milliseconds. Refuse signs and fractions of a
+     * second. */
     if (!allow_duration || strpbrk(text, "+-.") ||
         fc_quantity_read(FC_QUANTITY_OFFSET, FC_QUANTITY_SPACED, text, INT64_MAX, out) != FC_OK ||
         *out % 1000 != 0) {
@@ -381,7 +383,7 @@ static enum fc_err read_text(struct reader *reader, const struct fc_yaml_node *n
 static enum fc_err read_list(struct reader *reader, const struct fc_yaml_node *node,
                              const struct field *field, char ***list, uint32_t *count)
 {
-    const char *items[HTTP_CORS_MAX];
+    const char *items[HTTP_CORS_MAX]; /* no list is longer: see the assertions after `fields` */
     if (node->kind != FC_YAML_LIST) {
         /* "%.0s" skips an argument, so that both formats take the same ones. */
         return fail(reader, node->line,
@@ -561,6 +563,8 @@ static enum fc_err check_notify(struct reader *reader)
 static enum fc_err check_sparql(struct reader *reader)
 {
     const char *problem = fc_config_sparql_problem(&reader->config->sparql);
+    /* Report the problem at the line of one of the section's keys. If none is set, the mirror is
+     * off and there is no problem. */
     for (size_t i = 0; problem && i < FIELD_COUNT; i++)
         if (reader->lines[i] && name_in_section(&fields[i], "sparql"))
             return fail(reader, reader->lines[i], "%s", problem);
@@ -622,6 +626,7 @@ enum fc_err fc_config_load(const struct fc_home *home, struct fc_config **config
 static bool is_field_equal(const struct field *field, const uint8_t *a, const uint8_t *b)
 {
     const void *a_member = a + field->offset, *b_member = b + field->offset;
+    /* Numbers and words have 32 bits. A SECTION has no value of its own. */
     if (field->kind != TEXT && field->kind != LIST)
         return field->kind == SECTION || memcmp(a_member, b_member, sizeof(uint32_t)) == 0;
 

@@ -29,6 +29,7 @@ const char *fc_config_sparql_problem(const struct fc_config_sparql *sparql)
 bool fc_config_sparql_normalise_prefix(const char *text, char out[FC_CONFIG_GRAPH_PREFIX_BYTES + 1])
 {
     struct fc_buf iri_buf = {0};
+    /* After "https://host:", a graph's name would be read as a port, so add a slash. */
     const bool ends_in_host =
         fc_url_split(fc_span_str(text)).authority.len > 0 && !*fc_url_path(text);
     const int len = snprintf(out, FC_CONFIG_GRAPH_PREFIX_BYTES + 1, "%s%s",
