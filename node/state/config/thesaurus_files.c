@@ -138,6 +138,8 @@ static void record_first_warning(struct fc_thesaurus_files *files, const char *p
                                  const struct fc_rdf_diagnostics *diagnostics)
 {
     uint64_t values = fc_rdf_diagnostics_count_lossy(diagnostics);
+    /* Take the first example of the first kind of problem that occurred. `instead` is its
+     * repair. */
     for (int kind = 0; kind < FC_RDF_DIAGNOSTIC_KINDS && values > 0 && !files->warning[0]; kind++) {
         const struct fc_rdf_diagnostic *first = &diagnostics->kept[kind][0];
         char problem[512], place[32] = "";
@@ -178,6 +180,7 @@ static enum fc_err parse_rdf(struct fc_thesaurus_files *files, const char *path,
     char place[32] = "";
     if (error.line)
         fc_rdf_format(place, sizeof place, "line %u: ", error.line);
+    /* The parser's messages have the form "problem" or "problem: remedy". */
     bool has_remedy = strstr(error.text, ": ") != NULL;
     return fail(files, err, path, "%s%s%s", place, error.text[0] ? error.text : fc_err_text(err),
                 has_remedy ? "" : ": correct the file or download it again");

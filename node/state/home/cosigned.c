@@ -37,9 +37,12 @@ bool fc_cosigned_is_settled(const struct fc_ledger *ledger, const struct fc_reco
     union fc_record_any *body = calloc(1, sizeof *body);
     struct fc_participant member;
     enum fc_decision_effect effect = fc_ledger_effect(ledger, record);
-    /* A certificate is superseded by one with the same or a higher generation, `g`. */
+    /* REPEATS means that a record in force does the same, and SETTLED that the governors have since
+     * decided otherwise. */
     bool settled = fc_ledger_find(ledger, &record->hash) || effect == FC_DECISION_REPEATS ||
                    effect == FC_DECISION_SETTLED;
+    /* A certificate is superseded by one with the same or a higher generation, `g`, which rises
+     * with each certificate that the governors issue to the participant. */
     if (!settled && record->type == FC_RECORD_CERTIFICATE && body &&
         fc_record_read_body(record, body) == FC_OK &&
         fc_ledger_participant(ledger, &body->certificate.participant, &member) == FC_OK)
@@ -113,6 +116,7 @@ static enum fc_err merge_with_pending(const struct fc_home *home, struct fc_span
         err = fc_record_parse(fc_buf_span(&pending_bytes), &pending);
     if (err == FC_OK)
         err = fc_cosigned_merge(&pending, &record, out);
+    /* Merging only adds signatures, so the same length means that none was new. */
     if (err == FC_OK && out->len == pending.bytes.len)
         err = FC_E_KNOWN;
     fc_buf_finish(&pending_bytes);

@@ -54,6 +54,7 @@ static enum fc_err update_index(struct fc_feed_owners *owners, const struct fc_l
 {
     struct fc_ledger_updates updates;
     enum fc_err err = FC_OK;
+    /* Start afresh if the ledger cannot list the participants that have changed. */
     if (!fc_ledger_updates_since(ledger, &owners->seen, &updates))
         return rebuild_index(owners, ledger);
 

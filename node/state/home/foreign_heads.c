@@ -14,6 +14,7 @@ bool fc_foreign_heads_block(const struct fc_home *home, struct fc_replica *repli
         fc_replica_feed_kept(replica, participant, &feed) != FC_OK)
         return false;
 
+    /* `feed.certificate` is the hash of the certificate under which the last head was signed. */
     const struct fc_held *signer = fc_ledger_find(ledger, &feed.certificate);
     if (!signer || signer->record.type != FC_RECORD_CERTIFICATE)
         return false;

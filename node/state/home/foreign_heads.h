@@ -1,6 +1,8 @@
-/* Foreign heads: those signed with a key that the governors imposed on a participant. A head that
- * the owner signed on top of them would vouch for their entries, a stranger's reading key among
- * them. So the owner's node signs nothing until its operator has run `recover --stolen`. */
+/* Governors can "impose" a feed key on a participant: certify one that the participant did not
+ * choose. Heads signed with such a key are foreign heads. A head that the owner later signed on top
+ * of them would vouch for their entries, perhaps a stranger's reading key among them. So the
+ * owner's node signs nothing until its operator has "adopted" those heads by running `recover
+ * --stolen`. */
 #ifndef FC_NODE_STATE_HOME_FOREIGN_HEADS_H
 #define FC_NODE_STATE_HOME_FOREIGN_HEADS_H
 
