@@ -88,7 +88,10 @@ static void find_owners(const struct fc_ledger *ledger, struct local_key *keys, 
     }
 }
 
-/* Mirrors the checks that fc_author_sign makes before it signs. */
+/* Compares the key's counter, a file that records the last head that it signed, with the feed in
+ * the store. COUNTER_BEHIND means that the feed has a head that was not signed here, and
+ * FEED_BEHIND that the store lacks heads that were. These are the checks that fc_author_sign makes
+ * before it signs. */
 static enum fc_key_reason compare_with_feed(struct fc_replica *replica,
                                             const struct fc_participant *owner,
                                             const struct fc_counter_state *counter)
@@ -99,7 +102,8 @@ static enum fc_key_reason compare_with_feed(struct fc_replica *replica,
     if (fc_replica_highest_head(replica, &owner->id, &stored, &hash) != FC_OK)
         stored = 0;
 
-    /* If the counter shows no signature in this incarnation, the feed must have no head in it. */
+    /* If the key has signed nothing at all (`serial` is 0), or nothing in this incarnation, the
+     * feed must have no head in this incarnation. */
     if (counter->serial == 0 || fc_version_incarnation(counter->version) < incarnation) {
         bool unused = fc_version_incarnation(stored) != incarnation;
         return unused ? FC_KEY_REASON_NONE : FC_KEY_REASON_COUNTER_BEHIND;
@@ -107,7 +111,8 @@ static enum fc_key_reason compare_with_feed(struct fc_replica *replica,
     if (stored > counter->version ||
         (stored == counter->version && !fc_hash_eq(&hash, &counter->head_hash)))
         return FC_KEY_REASON_COUNTER_BEHIND;
-    /* The counter has a copy of the last version, so one missing version does no harm. */
+    /* The counter has a copy of the last delta, so one missing version does no harm. If that delta
+     * is the feed's first, no other can be missing. */
     bool behind = stored + 1 < counter->version && fc_version_seq(counter->version) > 1;
     return behind ? FC_KEY_REASON_FEED_BEHIND : FC_KEY_REASON_NONE;
 }

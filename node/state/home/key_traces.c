@@ -64,7 +64,8 @@ static enum fc_err read_file(const struct fc_home *home, struct traces *traces)
     return err;
 }
 
-/* False if the counter is unreadable, or its key has never signed. */
+/* Reads a trace from a counter file, keys/feed-NAME.key.count0. Returns false if the counter is
+ * unreadable, or its key has never signed (`serial` is 0). */
 static bool read_counter(const struct fc_directory_entry *file, struct fc_key_trace *trace)
 {
     const size_t name_len = strlen(file->name) - strlen(KEY_PREFIX ".key" COUNTER_SUFFIX);

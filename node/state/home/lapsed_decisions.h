@@ -1,6 +1,6 @@
-/* The lapsed decisions that await this node's governors: those of the ledger
- * (store/core/ledger/lapse.h) that were not dismissed here. HOME/dismissed holds the hashes of
- * dismissed ones, one a line. */
+/* A decision of the governors lapses when a new charter does not carry it over
+ * (store/core/ledger/lapse.h). Governors then either sign it again or dismiss it. HOME/dismissed
+ * holds the hashes of those that were dismissed on this node, one a line. */
 #ifndef FC_NODE_STATE_HOME_LAPSED_DECISIONS_H
 #define FC_NODE_STATE_HOME_LAPSED_DECISIONS_H
 

@@ -38,7 +38,8 @@ static const char *protected_by_content(const char *path)
     return NULL;
 }
 
-/* Whether a directory above the file is a home's store, or one that was set aside. */
+/* Whether the file is below DIR/store, or a set-aside DIR/store.SUFFIX, where DIR has a fedcat.yaml
+ * and so is a node's home. */
 static bool is_in_store(const char *path)
 {
     bool inside = false;

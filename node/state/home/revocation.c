@@ -42,9 +42,11 @@ bool fc_revocation_operator_has_left(const struct fc_ledger *ledger, const struc
 {
     const struct fc_descriptor *retired_descriptor = NULL;
     struct fc_node node;
+    /* The ledger lists only nodes that are still active. */
     if (fc_ledger_node(ledger, key, &node) == FC_OK)
         return false;
 
+    /* Find the descriptor that retired this node. */
     for (size_t i = 0; i < fc_ledger_record_count(ledger) && !retired_descriptor; i++) {
         const struct fc_held *held = fc_ledger_record_at(ledger, i);
         if (held->record.type == FC_RECORD_DESCRIPTOR && held->descriptor.retired &&
@@ -52,6 +54,7 @@ bool fc_revocation_operator_has_left(const struct fc_ledger *ledger, const struc
             retired_descriptor = &held->descriptor;
     }
 
+    /* Its operator has not left if it has announced any node that is not retired. */
     for (size_t i = 0; i < fc_ledger_record_count(ledger) && retired_descriptor; i++) {
         const struct fc_held *held = fc_ledger_record_at(ledger, i);
         if (held->record.type == FC_RECORD_DESCRIPTOR && !held->descriptor.retired &&
@@ -71,6 +74,7 @@ static bool has_hex_prefix(const uint8_t id[32], const char *prefix)
 bool fc_revocation_matches_hub(const struct fc_ledger *ledger, const char *name)
 {
     bool revoked = false;
+    /* First try `name` as a participant. A match that is not revoked takes precedence. */
     for (size_t i = 0; i < fc_ledger_participant_count(ledger); i++) {
         struct fc_participant member;
         fc_ledger_participant_at(ledger, i, &member);
@@ -82,6 +86,7 @@ bool fc_revocation_matches_hub(const struct fc_ledger *ledger, const char *name)
         revoked = true;
     }
 
+    /* Then try it as a node key. */
     for (size_t i = 0; i < fc_ledger_record_count(ledger) && !revoked; i++) {
         struct fc_participant owner;
         const struct fc_key *key = revoked_key(ledger, i, &owner);

@@ -27,6 +27,9 @@ bool fc_drafts_is_open(const struct fc_ledger *ledger, const struct fc_record *r
            !fc_ledger_find(ledger, &record->hash);
 }
 
+/* A carry list names the earlier decisions that stay in force under a new charter, which contains
+ * the list's Merkle root as `carried`. Checks that the file has exactly that list, or none if the
+ * charter carries nothing over. */
 static bool has_its_carry_list(const struct draft *draft)
 {
     struct fc_carry carry;
