@@ -114,7 +114,9 @@ bool fc_contact_read(const struct fc_home *home, const struct fc_record *record,
     return found;
 }
 
-/* to-sign.fcr keeps a certificate that was completed elsewhere until `review` next writes it. */
+/* Whether a record with this subject (see fc_decline_subject) still waits. Its being listed is not
+ * enough: to-sign.fcr keeps a certificate that was completed elsewhere until `review` next writes
+ * the file. */
 static bool is_pending(const struct fc_home *home, const struct fc_ledger *ledger,
                        const struct fc_pending_records *records, const struct fc_hash *subject)
 {

@@ -46,6 +46,8 @@ static enum fc_err list_folder(const struct fc_home *home, const struct fc_hash_
         if (fc_hash_folder_read(home, folder, &entry.file.name, &file.bytes) == FC_OK &&
             fc_record_file_split(&file) == FC_OK) {
             entry.stable_id = fc_work_stable_id(&file.records[file.count - 1]);
+            /* A draft's file is named after the hash of its bytes, and any other after its
+             * record's. */
             if (folder == &fc_folder_drafts)
                 entry.id = file.records[file.count - 1].hash;
         }
@@ -95,8 +97,8 @@ static enum fc_err drop_record(const struct fc_home *home, const struct entries 
     return err;
 }
 
-/* Removes the dropped records from to-sign.fcr, and deletes their contacts. A carry list is kept or
- * removed with the record that follows it. */
+/* Removes the dropped records from to-sign.fcr, where `review` keeps partly signed records, and
+ * deletes their contacts. A carry list is kept or removed with the charter that follows it. */
 static enum fc_err prune_dropped(const struct fc_home *home, const struct entries *entries)
 {
     const struct fc_record_file *file = &entries->to_sign;

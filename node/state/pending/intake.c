@@ -32,8 +32,9 @@ bool fc_intake_is_vouched(const struct fc_ledger *ledger, const struct fc_pendin
 }
 
 /* Returns the sender's receipt if a member has signed it and it is plausible, and otherwise a new
- * one. A certificate's start decides precedence among publishers, so strangers may not backdate
- * it. */
+ * one. Plausible means neither from the future nor expired, and at most one generation ahead of our
+ * ledger. The receipt's time becomes the certificate's start, which decides precedence among
+ * publishers, so strangers may not backdate it. */
 static struct fc_receipt choose_receipt(const struct fc_ledger *ledger,
                                         const struct fc_pending_intake *intake,
                                         const struct fc_record *application)
@@ -63,13 +64,15 @@ enum fc_err fc_intake_check(const struct fc_home *home, const struct fc_ledger *
         return err;
 
     uint64_t generation = fc_receipt_generation(ledger, application);
+    /* Ignore a forwarded copy of an application that has been answered, or was dropped here. */
     if (intake->forwarded && (intake->receipt.generation < generation ||
                               fc_hash_folder_has(home, &fc_folder_dropped, &hash)))
         return FC_E_KNOWN;
     if (err == FC_OK)
-        return err;
+        return err; /* it is new */
 
-    /* The application is already stored. */
+    /* The application is already stored. If it has no receipt, as from an older release, a member's
+     * counts as a request for renewal, and a newcomer's as a duplicate. */
     if (!fc_receipt_read(home, &hash, &stored))
         return generation > 0 ? FC_OK : FC_E_KNOWN;
     if (stored.generation < generation) /* the same application again asks for a renewal */

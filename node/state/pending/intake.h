@@ -1,4 +1,11 @@
-/* Intake of applications and partly signed records that arrive over HTTP, directly or forwarded. */
+/* Intake of applications and partly signed records that arrive over HTTP, directly or forwarded by
+ * another node.
+ *
+ * Each application is stored with a receipt (receipt.h): when it first arrived, and the applicant's
+ * generation then. The generation is 0 for a newcomer and rises with each of the governors'
+ * decisions on the applicant. So an application whose receipt has a lower generation than the
+ * ledger has been answered. A member asks for a renewal by sending the very same application
+ * again. */
 #ifndef FC_NODE_STATE_PENDING_INTAKE_H
 #define FC_NODE_STATE_PENDING_INTAKE_H
 

@@ -66,7 +66,8 @@ bool fc_work_is_complete(const struct fc_ledger *ledger, const struct fc_work_it
     if (item->kind != FC_WORK_PARTLY_SIGNED || !held ||
         item->record.signature_count < held->charter.admit)
         return false;
-    /* Signatures on a readmission may date from before the revocation: a governor must look. */
+    /* A record with an unusual effect is left for a governor to check. For example, the signatures
+     * on a readmission may date from before the revocation. */
     if (fc_ledger_effect(ledger, &item->record) != FC_DECISION_NORMAL)
         return false;
     for (uint32_t i = 0; i < held->charter.governor_count; i++)
@@ -107,6 +108,8 @@ static struct fc_work_item *add_item(struct scan *scan, enum fc_work_kind kind,
         return NULL;
     }
 
+    /* A record's hash omits its signatures. Hash all bytes, so that a new signature is
+     * forwarded. */
     item.version = kind == FC_WORK_FINISHED ? record->hash : fc_sha256(record->bytes);
     work->items[work->count] = item;
     return &work->items[work->count++];

@@ -1,5 +1,11 @@
-/* Pending governance work of a node, collected from applications/, to-sign.fcr, the charter drafts
- * and the outbox. */
+/* Pending governance work of a node: what governors have yet to sign, and what other nodes have yet
+ * to receive. It is collected from four places. applications/ has the applications and partly
+ * signed records that arrived over HTTP, and to-sign.fcr those that `review` has saved. The others
+ * are the charter drafts and the outbox of finished records.
+ *
+ * A "governed" record is one that needs the signatures of a number of governors (the charter's
+ * `admit`), such as a certificate, revocation or takedown. A charter's "carry list" is a separate
+ * record that names the earlier ones that stay in force. */
 #ifndef FC_NODE_STATE_PENDING_WORK_H
 #define FC_NODE_STATE_PENDING_WORK_H
 
