@@ -111,6 +111,7 @@ static enum fc_err item_load(struct fc_opener *opener, struct item *item)
     return err;
 }
 
+/* Whether the link was made for the entry's present content. The commitment is a hash of that. */
 static bool has_same_content(const struct item *item)
 {
     return item->exists && item->old_link.state != FC_OPENED_NONE &&
@@ -131,7 +132,7 @@ static enum fc_err read_document(struct fc_opener *opener, struct item *item)
     return FC_E_MISSING;
 }
 
-/* Turns the result of opening into the link's state. */
+/* Turns the result of decrypting into the link's state. FC_E_DENIED means that no key fits. */
 static enum fc_err set_link_state(struct fc_opener *opener, struct item *item, enum fc_err result,
                                   const struct fc_error *error)
 {
@@ -298,6 +299,7 @@ static enum fc_err load_offer_from_view(struct fc_opener *opener, struct item *i
     struct fc_hash real_key_hash;
     struct fc_entry entry;
     enum fc_err err =
+        /* fc_opened_find_inner finds the real key only if this entry is the one shown under it. */
         fc_opened_find_inner(opener->view, participant, &item->key_hash, &real_key_hash);
     if (err == FC_OK)
         err = fc_derived_source_entry(opener->view, participant, &real_key_hash, buf, &entry);
@@ -332,7 +334,7 @@ static enum fc_err store_offer(struct fc_opener *opener, const struct item *item
     struct fc_note_key key = fc_opened_claim_key(participant, &item->old_link, &item->key_hash);
     struct fc_hash real_key_hash;
 
-    /* Withdraw the old claim. */
+    /* Withdraw the old claim. fc_opened_find_inner succeeds only if it was the one shown. */
     enum fc_err err =
         fc_opened_find_inner(opener->view, participant, &item->key_hash, &real_key_hash);
     *vacated_key = err == FC_OK ? real_key_hash : (struct fc_hash){{0}};
@@ -396,12 +398,16 @@ static enum fc_err update_offer(struct fc_opener *opener, struct item *item, boo
     const bool is_current = is_link_current(item);
     const bool was_read = is_current && item->old_link.state == FC_OPENED_READ;
     const bool should_retry = retry && item->old_link.state == FC_OPENED_LOCKED;
+    /* If the content is the same, a damaged offer stays so, and so does a locked one unless there
+     * are new keys to try. A decrypted one is checked again, because its version or a block on its
+     * real key may have changed. */
     if (is_current && !was_read && !should_retry)
         return FC_OK;
 
     struct fc_restricted_opened opened = {0};
     struct fc_buf buf = {0};
     struct fc_hash vacated_key = {{0}};
+    /* Reuse the view's plain text if it has one, and otherwise decrypt. */
     enum fc_err err = FC_E_MISSING;
     if (was_read)
         err = load_offer_from_view(opener, item, &opened, &buf);

@@ -1,5 +1,9 @@
 /* Decrypts ("opens") the restricted entries of the public replica into a private view, within one
- * write transaction of the view. links.h explains the bookkeeping and its terms. */
+ * write transaction of the view.
+ *
+ * There are two kinds of encrypted entry. A group holds group keys, which its members open with
+ * their reading keys. An offer is encrypted with one of its provider's group keys, and is "locked"
+ * if the view has none that fits. links.h explains the bookkeeping and its terms. */
 #ifndef FC_NODE_STATE_RESTRICTED_DECRYPT_H
 #define FC_NODE_STATE_RESTRICTED_DECRYPT_H
 

@@ -82,6 +82,8 @@ static bool may_resume(const struct progress *progress, const struct fc_feed_sta
 {
     if (fc_feed_stamp_eq(&progress->stamp, current))
         return true;
+    /* The source lists deletions only from `deletes_from` on, so it may have forgotten some that
+     * this pass has yet to read. */
     bool deletes_lost = progress->phase == PHASE_DELETED && current->deletes_from > progress->since;
     return !deletes_lost && fc_feed_stamp_continues(&progress->stamp, current) &&
            fc_hash_eq(&progress->stamp.takedowns, &current->takedowns);
@@ -90,6 +92,7 @@ static bool may_resume(const struct progress *progress, const struct fc_feed_sta
 static void begin_pass(struct progress *progress, const struct fc_feed_stamp *current)
 {
     const struct fc_feed_stamp *before = &progress->stamp;
+    /* After an abandoned pass, the view matches no stamp, so everything is read again. */
     bool continues = progress->phase == PHASE_IDLE && fc_feed_stamp_continues(before, current);
     *progress = (struct progress){.stamp = *current,
                                   .phase = PHASE_DELETED,
@@ -138,7 +141,7 @@ static enum fc_err next_entry(struct fc_view_slice *slice, struct progress *prog
     switch (progress->phase) {
     case PHASE_DELETED:
         if (progress->since == 0)
-            return FC_E_MISSING;
+            return FC_E_MISSING; /* in a full pass, `recheck` finds what was deleted */
         return next_change(slice, progress, NULL);
     case PHASE_WAITING:
         return next_note(slice, progress, FC_OPENED_WAITING);
@@ -200,6 +203,8 @@ enum fc_err fc_feed_pass_run(struct fc_view_slice *slice, const struct fc_hash *
     if (err != FC_OK || has_reached(&progress, current))
         return err;
 
+    /* A change of visibility must be committed even if no entry changes. `changed` asks for
+     * that. */
     if (progress.stamp.contested != current->contested ||
         progress.stamp.visible_to != current->visible_to)
         opener->changed = true;
@@ -224,6 +229,6 @@ enum fc_err fc_feed_pass_run(struct fc_view_slice *slice, const struct fc_hash *
         err = save_progress(opener->view, &key, &progress);
     if (err != FC_OK || has_reached(&progress, current))
         return err;
-    opener->changed = true;
+    opener->changed = true; /* so that the progress is committed */
     return FC_E_AGAIN;
 }

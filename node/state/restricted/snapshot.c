@@ -75,6 +75,7 @@ static enum fc_err begin_reading(struct fc_private_snapshot *snapshot, size_t in
     if (err != FC_OK)
         return err;
 
+    /* A view has no ledger or thesaurus of its own, and borrows those of the public replica. */
     fc_derived_attach(snapshot->views[index], source);
     return fc_replica_index_state(snapshot->views[index]) == FC_INDEX_READY ? FC_OK : FC_E_AGAIN;
 }

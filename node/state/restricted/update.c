@@ -1,7 +1,12 @@
-/* A view catches up in cycles. A cycle visits, in order of id, the feeds that the watch has seen
- * change since the view's last complete cycle, and runs a pass (feed_pass.h) on each. A cycle may
- * take several time slices, each of which is one transaction. After each slice come the search
- * index and the data derived from the offers. */
+/* A private view follows its source, the public replica. The watch (watch.h) numbers the changes to
+ * feeds with encrypted entries as "rounds", and the view's `followed_round` is the last one that it
+ * has caught up with, or 0 before it first has.
+ *
+ * A view catches up in cycles. A cycle visits, in order of id, the feeds that have changed since
+ * `followed_round`, and runs a pass (feed_pass.h) on each. If all passes finish, `followed_round`
+ * advances to the round at which the cycle began. A cycle may take several time slices, each of
+ * which is one transaction. After each slice come the search index and the data derived from the
+ * offers. */
 #include "node/state/restricted/update.h"
 
 #include "node/formats/vc_proofs/issuer_checks.h"
@@ -36,6 +41,8 @@ static bool is_behind(const struct fc_private_views *views, const struct fc_priv
     return view->followed_round < views->watch.round;
 }
 
+/* Whether the offers' linked text and attestations may need an update. They also depend on public
+ * entries. */
 static bool may_have_offer_jobs(const struct fc_private_views *views,
                                 const struct fc_private_view *view)
 {
@@ -126,6 +133,8 @@ static enum fc_err continue_cycle(struct fc_private_views *views, struct fc_priv
     if (opener->changed)
         view->needs_purge = true;
     const bool is_cycle_complete = *next == views->watch.count && !view->cycle_incomplete;
+    /* Once the view has caught up, purge obsolete rows. `needs_purge` stays set while some are
+     * left. */
     if (err == FC_OK && view->needs_purge && is_cycle_complete) {
         opener->changed = true;
         err = fc_replica_tidy(view->replica, PURGE_ROWS_PER_SLICE, &view->needs_purge);
@@ -155,6 +164,7 @@ static enum fc_err run_follow_transaction(struct fc_private_views *views,
     fc_replica_abort(view->replica); /* does nothing after a commit */
     fc_opener_finish(&slice.opener);
 
+    /* If feeds are left, the next slice continues the cycle. Otherwise the cycle ends here. */
     if (err == FC_OK && next < views->watch.count) {
         view->cycle_next = views->watch.feeds[next].participant;
         return FC_OK;
@@ -168,7 +178,9 @@ static enum fc_err run_follow_transaction(struct fc_private_views *views,
 /* Does one step of building or rebuilding the view's search index. */
 static enum fc_err build_index(struct fc_private_view *view)
 {
-    /* Every change takes a document number, and searches fail once they have run out. */
+    /* The index gives each new version of an entry the next document number, and searches fail when
+     * the numbers reach FC_PART_VIEW_DOCS. So when half are used up, start a "renewal": a rebuild
+     * that numbers from 0 again, while the old index serves searches. */
     if (!view->index_incomplete &&
         fc_replica_index_has_numbered(view->replica, FC_PART_VIEW_DOCS / 2))
         view->needs_reindex = true;
@@ -208,10 +220,13 @@ static enum fc_err update_offers(struct fc_private_views *views, struct fc_priva
 static enum fc_err update_view(struct fc_private_views *views, struct fc_private_view *view,
                                uint64_t deadline_us)
 {
+    /* Only a view that has not caught up yet may be created. If another is missing, it is
+     * damaged. */
     enum fc_err err = fc_view_pool_acquire(views, view, view->followed_round == 0);
     if (err != FC_OK)
         return err;
 
+    /* lends the view the source's ledger and thesaurus */
     fc_derived_attach(view->replica, views->watch.source);
     if (is_behind(views, view) || view->needs_purge)
         err = run_follow_transaction(views, view, deadline_us);
