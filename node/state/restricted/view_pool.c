@@ -216,6 +216,7 @@ size_t fc_view_pool_find(const struct fc_private_views *views, const char *name)
 size_t fc_view_pool_range(const struct fc_private_views *views, const struct fc_hash *participant,
                           size_t *count)
 {
+    /* A view's name begins with its participant's id, so a participant's views are adjacent. */
     const char *id = fc_hex_of(participant);
     size_t first = fc_view_pool_find(views, id), end = first;
     while (end < views->count && fc_hash_eq(&views->list[end]->key.participant, participant))

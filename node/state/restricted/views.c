@@ -1,4 +1,7 @@
-/* Scheduling the work on all private views. */
+/* Schedules the work on all private views. A running node does it in short time slices on the event
+ * loop. Each slice first updates the watch (watch.h), which finds the feeds that have changed, and
+ * then updates views in turn (update.h) until its time is up. Commands that need current views do
+ * the same work without pauses. */
 #include "node/state/restricted/views.h"
 
 #include "node/os/clock.h"
@@ -18,7 +21,9 @@ void fc_private_views_log_to(struct fc_private_views *views, const struct fc_log
     views->log = log;
 }
 
-/* The keys are read once more after each change, because the stamp may miss a second one. */
+/* Adds and removes views as key files come and go. The stamp is the folder's modification time,
+ * which may miss a second change within one clock tick, so the keys are read once more after each
+ * change. */
 static void poll_keys(struct fc_private_views *views)
 {
     uint64_t stamp = fc_reading_keys_stamp(views->home);
@@ -66,7 +71,8 @@ uint64_t fc_private_views_due_us(struct fc_private_views *views)
                                                                   : views->next_poll_us;
 }
 
-/* Until the watch has searched every feed once, a view cannot know that it is complete. */
+/* Returns FC_E_AGAIN until the watch has searched every feed once. Before that, a view cannot know
+ * that it is complete. */
 static enum fc_err update_watch(struct fc_private_views *views, uint64_t deadline_us)
 {
     enum fc_err err = fc_feed_watch_update(&views->watch, deadline_us);
@@ -95,12 +101,13 @@ static void run_slice(struct fc_private_views *views, uint64_t now_us)
             break;
         /* A view keeps its turn if another has jumped the queue. */
         views->turn = view == views->list[index] ? index + 1 : index;
-        view->reader_waiting =
-            false; /* so that the others get turns between its readers' attempts */
+        /* Clear the flag, so that other views get turns between its readers' attempts. */
+        view->reader_waiting = false;
         err = fc_view_update(views, view, deadline_us);
         if (fc_clock_mono_us() >= deadline_us)
             err = FC_E_AGAIN;
     }
+    /* FC_OK means that all work is done, so new work may start at once. Otherwise pause first. */
     views->next_slice_us = err == FC_OK ? 0 : fc_clock_mono_us() + PAUSE_US;
 }
 

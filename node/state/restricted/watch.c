@@ -59,6 +59,8 @@ static enum fc_err refresh_stamp(struct fc_feed_watch *watch, struct fc_watched_
     if (err != FC_OK || fc_feed_stamp_eq(&feed->stamp, &current))
         return err;
 
+    /* If the new stamp continues the old one, only the changes in between need a search, and one
+     * that is under way can go on. Otherwise all entries are searched (`since` is 0). */
     bool continues = fc_feed_stamp_continues(&feed->stamp, &current);
     if (feed->changed_round) {
         feed->changed_round = ++watch->round;
@@ -143,6 +145,7 @@ static enum fc_err search_feed(struct fc_feed_watch *watch, struct fc_watched_fe
     const struct fc_change_scan scan = {feed->participant, feed->since, is_encrypted};
     uint64_t rows = 0;
     enum fc_err err = fc_change_scan_next(watch->source, &scan, &feed->cursor, &rows);
+    /* FC_OK means that one was found, FC_E_AGAIN none so far, and FC_E_MISSING none at all. */
     if (err == FC_OK)
         return mark_encrypted(watch, feed);
     if (err != FC_E_MISSING)

@@ -1,5 +1,7 @@
-/* Follows the arrival log once for all private views, and tracks which feeds with encrypted entries
- * have changed. Changes to other feeds therefore cost the views nothing.
+/* Tracks, once for all private views, which feeds with encrypted entries have changed. Changes to
+ * other feeds therefore cost the views nothing. It follows the public replica's log of newly
+ * arrived records, and keeps a stamp for each feed: a summary of its state that differs after any
+ * change (store/derived/views/feed_stamp.h).
  *
  * A feed's changes are searched until its first encrypted entry is found. From then on, each change
  * of its stamp starts a new "round", whose number is recorded with the feed. A view compares that
