@@ -1,4 +1,9 @@
-/* Entry page: title, description, files and facts. */
+/* Entry page: title, description, files and facts.
+ *
+ * A restricted offer has two URLs. That of its encrypted entry shows only a generic title, or
+ * redirects a caller who may read the offer. That of its real key is served from the caller's
+ * private view. An entry that is `hidden`, because the governors froze its feed, is shown without
+ * its document. */
 #include <string.h>
 
 #include "node/control/render/citation.h"
@@ -21,7 +26,7 @@
 
 struct entry_page {
     struct fc_html_page page;
-    struct fc_offer_extras extras;
+    struct fc_offer_extras extras; /* linked statements and attestations from other entries */
     struct fc_readable readable;
     struct fc_replica *entry_replica; /* the replica or view in `readable` that has the entry */
     struct fc_hash participant, key_hash;
@@ -265,6 +270,7 @@ static void put_entry(struct entry_page *self, bool hidden)
               FC_SPAN_ARGS(page->title), page->root, participant_hex, FC_SPAN_ARGS(self->member),
               FC_SPAN_ARGS(fc_locale_country_name(page->words, self->country)));
     put_warnings(self, hidden);
+    /* An entry that is not from the public replica is a decrypted restricted offer. */
     if (self->entry_replica == self->readable.replica)
         fc_page_entry_verdict(page, self->entry_replica, &self->participant, &self->key_hash);
     else
@@ -274,6 +280,7 @@ static void put_entry(struct entry_page *self, bool hidden)
     if (abstract.text)
         fc_buf_append(&page->summary, abstract.text, strlen(abstract.text));
 
+    /* There is no kind if the document was not loaded. */
     if (description->kind) {
         snprintf(address, sizeof address, "%s%s", page->catalogue, path);
         const struct fc_schema_org schema = {

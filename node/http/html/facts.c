@@ -194,6 +194,7 @@ static void put_provider_rows(struct definition_list *list,
     if (!id && original_name)
         id = original_name->text;
     const char *country = description->country ? description->country : provider->country;
+    /* The link uses the name in the document's own language, and the text that in the reader's. */
     if (original_name)
         name = fc_title_provider(
             fc_span_str(

@@ -16,8 +16,9 @@ struct fc_html_page {
     char base[FC_HTTP_BASE_BYTES];          /* storage for `catalogue` */
     struct fc_buf title, summary;           /* plain text; the second is a sentence or two */
     struct fc_buf path;                     /* canonical, with the query: "/search?q=a" */
-    struct fc_buf feed_query;               /* the search query ("q=a"), if `has_feed` */
-    struct fc_buf head, main;               /* markup */
+    /* the search ("q=a") for the links to Atom and JSON feeds, if `has_feed` */
+    struct fc_buf feed_query;
+    struct fc_buf head, main; /* markup */
     bool has_feed;
     bool has_results;   /* an element with the id "results", for the skip link */
     bool noindex;       /* search engines skip it but follow its links */

@@ -96,6 +96,7 @@ static void write_source(const struct job *job, const char *key, const struct fc
 {
     struct fc_source redacted = *source;
     if (is_secret(job, source))
+        /* `catalogue` is the URL that was discovered from `url`, and `text` is the last error. */
         redacted.url[0] = redacted.catalogue[0] = redacted.text[0] = '\0';
     fc_source_json_own(job->json, key, &redacted);
 }
@@ -190,7 +191,9 @@ static void add_source(struct job *job)
     source->every_ms = HARVEST_INTERVAL_MS;
     source->access = source->group[0] ? FC_SOURCE_RESTRICTED : FC_SOURCE_ANONYMOUS;
     memcpy(source->catalogue, source->url, sizeof source->catalogue);
+    /* the feed key that it publishes with */
     memcpy(source->as, job->sources.key_name, sizeof source->as);
+    /* A source is named after its URL, unless it is restricted: the name is not hidden. */
     job->err = fc_source_choose_name(job->home, source->group[0] ? FC_SOURCE_UNNAMED : source->url,
                                      source->name);
     if (job->err == FC_OK)
@@ -198,6 +201,7 @@ static void add_source(struct job *job)
     write_source(job, "source", source);
 }
 
+/* Makes the source's next harvest due at once. */
 static void schedule_harvest(struct job *job)
 {
     struct fc_source *source = find_source(job);
@@ -253,6 +257,7 @@ static void reply_with_result(struct fc_http_call *call)
     } else if (job->err != FC_OK) {
         fc_http_fail_err(call, job->err, "sources");
     } else {
+        /* Note a new source in the audit log, by the hash of its URL, unless it is restricted. */
         if (job->added.name[0] && !job->added.group[0])
             fc_http_audit(call, NULL, fc_span_str(job->added.url));
         (void)fc_http_warn_of_keyless(call, &job->participant, job->added.group);
@@ -332,6 +337,7 @@ static bool read_group(struct fc_http_call *call, const struct fc_hash *particip
     if (!fc_own_feed_open(call, participant, &feed))
         return false;
 
+    /* A malformed body is reported later, when the URL is read. */
     job->err = fc_json_parse(job->body, &body, NULL) == FC_E_NOMEM ? FC_E_NOMEM : FC_OK;
     const struct fc_json_value *for_member = fc_json_get(body, "for");
     if (!for_member && !audience->group[0] && refuse_mistaken_restriction(call, body)) {
@@ -354,6 +360,9 @@ static bool read_group(struct fc_http_call *call, const struct fc_hash *particip
     return true;
 }
 
+/* Runs `action` on a job thread, and then replies. `has_name` says that the path names a source.
+ * Two actions have a step that needs the replica, which a job cannot read: add_source has its group
+ * checked beforehand, and require_source is followed by the report of violations. */
 static void start_job(struct fc_http_call *call, void (*action)(struct job *job), bool has_name)
 {
     const struct fc_certificate *certificate = fc_offers_certificate(call);
