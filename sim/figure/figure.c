@@ -1,3 +1,11 @@
+/* A figure has one panel for each unit among its measures. Each panel reads the runs as "samples",
+ * which are groups of runs that differ only in their seeds. One varied key becomes the x axis. Each
+ * sample then gives a point (struct entry) for each measure, and points that agree in their measure
+ * and in all other keys form a line. For example, a sweep over loss and protocol has loss on the x
+ * axis, and a line per protocol.
+ *
+ * Despite its name, a struct fc_figure is not a drawing. It holds the statistics of one point: the
+ * count, mean, minimum and maximum, and `half` the width of the confidence interval. */
 #include "sim/figure/figure.h"
 
 #include <math.h>
@@ -130,6 +138,8 @@ static bool check_varied(const struct panel *panel, const char *option, const ch
                    list[0] ? list : "none");
 }
 
+/* Makes `key` the x axis, replacing any earlier choice. Values that are not numbers become
+ * categories at the positions 0, 1, 2 and so on. */
 static bool use_as_x(struct panel *panel, const char *key)
 {
     fc_strings_finish(&panel->x_texts);
@@ -173,7 +183,8 @@ static bool choose_x(struct panel *panel)
     return use_as_x(panel, best);
 }
 
-/* Runs with different settings are never averaged: each varied key needs a role. */
+/* Runs with different settings are never averaged. So if --series is given, each varied key must be
+ * either the x axis or one of the series. */
 static bool check_roles(const struct panel *panel)
 {
     const struct fc_figure_spec *spec = &panel->spec;
@@ -360,8 +371,9 @@ static bool collect_points(struct panel *panel)
     return true;
 }
 
-/* Replaces the names of the lines by those of --line-label, which follow the order of the legend
- * (`all`), or else that of each panel. */
+/* Replaces the names of the lines by those of --line-label. The user gives either one label for
+ * each line of the whole figure (`all`), or one for each line of a panel, which then apply to every
+ * panel. */
 static bool label_lines(struct panel *panel, const struct fc_strings *all)
 {
     const struct fc_figure_spec *spec = &panel->spec;
@@ -413,7 +425,9 @@ static bool choose_scales(const struct panel *panel, struct fc_plot *plot)
     double mean = 0;
     for (uint32_t i = 0; i < count; i++)
         mean += panel->x_values[i] / count;
-    /* 10, 20, ..., 200 suits a linear axis; 1, 2, 3, 200 does not. */
+    /* Evenly spread values suit a linear axis, however wide their range: 10, 20, ..., 200, but not
+     * 1, 2, 3, 200. They count as even if their mean is near the middle, within 5 % of the
+     * range. */
     bool even = count > 2 && fabs(mean - (x_min + x_max) / 2) <= (x_max - x_min) / 20;
     bool wide = x_min > 0 && x_max >= LOG_X_RATIO * x_min && !even;
     plot->x_scale = wide ? FC_PLOT_LOG : FC_PLOT_FIT;
@@ -559,6 +573,7 @@ static struct fc_figure_spec panel_spec(const struct fc_figure_spec *spec, uint3
 {
     struct fc_figure_spec panel = *spec;
     panel.measure_count = 0;
+    /* only the first panel prints the runs' warnings */
     panel.after_sweep = spec->after_sweep || first > 0;
     for (uint32_t i = 0; i < spec->measure_count; i++) {
         if (!same_unit(spec, first, i))
@@ -577,6 +592,8 @@ static bool write_panels(const struct fc_figure_spec *spec, struct panel *panels
     struct fc_plot_sheet sheet = {0};
     struct fc_buf csv = {0};
     bool ok = true;
+    /* `lines` collects the lines' original names, and `legend` those after --line-label is
+     * applied. */
     for (uint32_t i = 0; ok && i < count; i++)
         ok = add_lines(&panels[i], &lines);
     for (uint32_t i = 0; ok && i < count; i++) {

@@ -1,3 +1,7 @@
+/* A sweep writes a summary line ("row") for each run, and optionally a block of lines in the
+ * per-node table and a folder of results. An interruption can leave a run with only some of these.
+ * Recovery reads the rows, finds each run's per-node block by its number and by the checksum in its
+ * row, and looks for its folder. It then rewrites both files with only the complete runs. */
 #include "sim/sweep/resume.h"
 
 #include <errno.h>

@@ -69,7 +69,8 @@ static bool read_file(const char *path, bool skip_torn,
     ssize_t len;
     bool ok = true;
     while (ok && (len = getline(&line, &capacity, file)) > 0) {
-        /* Only the start of a row counts as torn: anything else is some other file. */
+        /* A "torn" row is one that an interruption cut short. It must start like a row, or with a
+         * NUL; other text means that this is some other file, which is reported. */
         bool torn = skip_torn && line[len - 1] != '\n' && (line[0] == '{' || line[0] == 0);
         row.line++;
         row.text = fc_span(line, (size_t)len);

@@ -97,6 +97,7 @@ bool fc_sweep_plan(struct fc_sweep *sweep)
 
     struct fc_buf identity = {0};
     bool ok = true;
+    /* Check the first run of each setting, and collect the checksums of its input files. */
     for (uint32_t number = 1; ok && number <= sweep->runs; number += sweep->seed_count) {
         struct fc_sweep_run run;
         struct fc_scenario scenario;

@@ -1,5 +1,7 @@
-/* A sweep's definition: a base scenario, the values of the keys that it varies, and seeds. Runs are
- * numbered from 1; the seed changes fastest, then the last key.
+/* A sweep's definition: a base scenario, the values of the keys that it varies, and seeds. A
+ * "setting" is one combination of values, and is run once with each seed. Runs are numbered from 1;
+ * the seed changes fastest, then the last key. With a=1,2 and three seeds, runs 1 to 3 have a=1,
+ * and runs 4 to 6 have a=2. A "shard" is the part of the runs that one invocation does.
  *
  * Functions that can fail print an error and return false. */
 #ifndef FC_SIM_STUDY_SWEEP_H
