@@ -62,6 +62,7 @@ bool fc_source_is_listed(const struct fc_source *source)
 
 void fc_source_pause(struct fc_source *source)
 {
+    /* The operator's pause replaces one by a restore that would have ended by itself. */
     if (source->restored.resumes_itself)
         source->restored.pause_reason[0] = '\0';
     source->restored.resumes_itself = false;
@@ -428,6 +429,7 @@ enum fc_err fc_source_find(const struct fc_home *home, const char *text, struct 
     return err;
 }
 
+/* Deletes a folder's files. Subfolders, for which unlink gives EISDIR or EPERM, are skipped. */
 static enum fc_err empty_folder(const char *path)
 {
     struct fc_directory files;
@@ -497,6 +499,8 @@ enum fc_err fc_source_choose_name(const struct fc_home *home, const char *url,
 uint64_t fc_source_next_ms(const struct fc_source *source, uint64_t now_ms, uint64_t retry_ms)
 {
     uint64_t wait_ms = source->every_ms;
+    /* The first retry comes after RETRY_MS, or the usual interval if that is shorter. Later ones
+     * double from RETRY_MS, up to a day or the usual interval, whichever is longer. */
     if (source->failures > 0) {
         uint64_t doublings = source->failures - 1;
         if (doublings > BACKOFF_DOUBLINGS)

@@ -83,7 +83,9 @@ enum fc_restore_risk {
     FC_RISKS_ALL = 7,
 };
 
-/* All zero if the settings are not from a backup, or have been checked. */
+/* A restored source has the settings of the backup, which its operator may have changed since. So
+ * it is checked for the risks above, and may be paused. All zero if the settings are not from a
+ * backup, or have been checked. */
 struct fc_source_restored {
     bool needs_check;
     bool resumes_itself;     /* it is paused only until a harvest has found no risk */

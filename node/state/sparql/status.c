@@ -124,7 +124,7 @@ void fc_sparql_status_json(struct fc_json *json, const struct fc_home *home)
     struct fc_json_value *value = load_status(home);
     struct fc_buf bytes = {0};
     if (value && fc_json_dump(value, &bytes) == FC_OK)
-        fc_json_made(json, "sparql", fc_buf_span(&bytes));
+        fc_json_made(json, "sparql", fc_buf_span(&bytes)); /* inserts serialised JSON */
     fc_buf_finish(&bytes);
     fc_json_free(value);
 }
