@@ -121,6 +121,7 @@ static void put_attestations(struct fc_html_page *page, struct fc_replica *repli
     struct fc_holder_rows holder;
     if (fc_holder_rows_read(replica, participant, &reader, &holder) != FC_OK)
         page->main.failed = true;
+    /* The participant's one row is in the section of the key facts. */
     fc_page_key_facts(page, &holder.rows);
     fc_holder_rows_finish(&holder);
 }

@@ -48,6 +48,8 @@ static void get_account(struct fc_http_call *call)
     fc_page_reply(&page, 200);
 }
 
+/* The columns are method, path, handler, largest body and flags. Without FC_HTTP_OPEN, a route is
+ * for whoever may read the catalogue. FC_HTTP_VIEWS lets it show restricted offers. */
 static const struct fc_http_route routes[] = {
     {FC_HTTP_GET, "/", fc_page_search, 0, FC_HTTP_VIEWS},
     {FC_HTTP_GET, "/search", fc_page_search, 0, FC_HTTP_VIEWS},

@@ -217,7 +217,8 @@ static void put_distributions(struct fc_json *json, const struct fc_description 
     }
 }
 
-/* A file's licence is the dataset's only if every file has it. */
+/* A file's licence is the dataset's only if every file has it. `licenses` includes those of all
+ * files, and `own_licenses` does not. */
 static struct fc_desc_values dataset_licenses(const struct fc_description *description)
 {
     bool shared = description->licenses.count == 1;

@@ -1,4 +1,9 @@
-/* Search page and front page: a search field, and the hits as links. */
+/* Search page and front page: a search field, and the hits as links. A provider's page is a search
+ * too.
+ *
+ * The page's `feed_query` receives the search's text and filters as a normalised query string, from
+ * which all links to this search are built. It is empty on the front page. A search fails with
+ * FC_E_MISSING while there is no index. */
 #include <ctype.h>
 #include <stdio.h>
 #include <string.h>
@@ -117,8 +122,8 @@ static void search_and_render(struct fc_html_page *page, const struct fc_readabl
     struct fc_span sort;
     bool is_first_page = !fc_http_query(page->call, "cursor", &query->cursor);
     set_query_languages(query, page);
-    query->together = true;
-    query->hide_supporting = true;
+    query->together = true;        /* merge copies of a dataset into one hit */
+    query->hide_supporting = true; /* leave out addresses, prices, labels and the like */
     query->facets = FC_FORM_FACETS;
     if (page->feed_query.len == 0) { /* the front page: no text and no filters */
         query->sort = FC_QUERY_NEWEST;
@@ -134,6 +139,8 @@ static void search_and_render(struct fc_html_page *page, const struct fc_readabl
     }
 
     end_form(page, result);
+    /* Facets are returned in the order of their enum, where the theme precedes those of the
+     * form. */
     if (err == FC_OK && page->feed_query.len == 0)
         put_themes(page, &result->facets[0]);
     if (err == FC_OK) {

@@ -226,7 +226,8 @@ static void put_json(const struct feed *feed, struct fc_buf *out)
 
 /* -- responding -------------------------------------------------------------------------------- */
 
-/* When the page's newest entry arrived at this node. */
+/* When the page's newest entry arrived at this node. If the arrival of an entry's version is no
+ * longer logged, that of its feed's head is used. */
 static uint64_t last_arrival_ms(const struct feed *feed)
 {
     uint64_t last_ms = 0;
@@ -248,7 +249,8 @@ static uint64_t last_arrival_ms(const struct feed *feed)
 static void set_validators(const struct feed *feed, struct fc_span body)
 {
     struct fc_http_call *call = feed->call;
-    /* Verdicts change without any arrival. */
+    /* A search that filters by verdict gets no date, because verdicts change without any
+     * arrival. */
     uint64_t modified_ms = feed->result->by_verdict ? 0 : last_arrival_ms(feed), since_ms;
     char etag[33], date[FC_DATE_TEXT_BYTES];
     const char *since = fc_http_header(call, "If-Modified-Since");
@@ -296,6 +298,8 @@ static bool run_query(struct feed *feed)
         fc_http_fail_err(call, err, "the search failed");
     }
 
+    /* The feed ends before the first hit that matches only some of the words, or that is an
+     * encrypted entry. */
     while (err == FC_OK && feed->count < feed->result->hit_count &&
            !feed->result->hits[feed->count].partial &&
            !fc_restricted_is(feed->result->hits[feed->count].key)) {

@@ -32,6 +32,7 @@ static struct fc_span label_of(const struct fc_html_page *page, enum fc_facet fa
         bool yes = fc_span_eq(value->value, fc_span_str("yes"));
         return fc_span_str(fc_word(page->words, yes ? "access.RESTRICTED" : "access.PUBLIC"));
     }
+    /* The values of a set facet, such as "hosting-only", are countries. */
     if (facet == FC_FACET_PLACE || fc_facets[facet].form == FC_FACET_AS_SET)
         return fc_value_place_name(page->words, value->name);
 
@@ -41,6 +42,7 @@ static struct fc_span label_of(const struct fc_html_page *page, enum fc_facet fa
     else if (facet == FC_FACET_LIFECYCLE)
         prefix = "state";
     (void)snprintf(key, sizeof key, "%s.%.*s", prefix, FC_SPAN_ARGS(value->value));
+    /* Only a facet whose definition lists `values` has messages for them. */
     const char *message = fc_facets[facet].values ? fc_word(page->words, key) : NULL;
     if (facet == FC_FACET_LICENSE && fc_span_eq(value->name, fc_span_str("Public domain")))
         message = fc_word(page->words, "license.public-domain");
@@ -100,6 +102,8 @@ static void put_checkboxes(struct fc_html_page *page, const struct fc_query_face
     fc_markup(&page->main, NULL, "</ul>");
 }
 
+/* Appends a facet's checkboxes. A facet without values is left out, except for the place, which
+ * also has a text field. */
 static void put_facet(struct fc_html_page *page, const struct fc_query_result *result,
                       enum fc_facet facet)
 {
