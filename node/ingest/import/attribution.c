@@ -1,3 +1,10 @@
+/* Entries are grouped by each of four traits: feed version, host, folder and publisher. Each group
+ * counts its "present" entries, which the catalogue lists, and its "missing" ones, which only the
+ * feed has. A missing entry is then judged by the counts of its groups.
+ *
+ * For example, the catalogue lists 90 entries in a.example/dataset, and the feed has 3 more there
+ * and 50 in b.example/data. The 3 are attributed to the catalogue. The 50 are not, unless they were
+ * signed together with its entries. */
 #include "node/ingest/import/attribution.h"
 
 #include <stdlib.h>
@@ -23,21 +30,21 @@ struct group {                 /* the entries with one value of a trait */
 };
 
 /* An entry that the catalogue no longer lists. */
-struct member {
-    uint32_t groups[TRAITS];    /* 0: it lacks the trait */
+struct missing_entry {
+    uint32_t groups[TRAITS];    /* its group number for each trait; 0: it lacks the trait */
     bool harvested, attributed; /* a source owns it; it is this catalogue's */
 };
 
 struct attribution {
     const struct fc_rdf *catalogue;
     const struct fc_harvest_names *gone;
-    struct fc_harvest_keys hashes; /* in the order of `gone`, which is that of the feed */
-    struct member *members;        /* in the same order */
-    size_t next_gone;
+    struct fc_harvest_keys hashes;         /* in the order of `gone`, which is that of the feed */
+    struct missing_entry *missing_entries; /* in the same order */
+    size_t next_gone; /* the index in `gone` that the scan of the feed will meet next */
     struct fc_hash_map group_numbers; /* of the groups, by a digest of their values */
     struct fc_buf groups;             /* an array of struct group; number 0 stands for none */
-    uint64_t entries, publishers;     /* of the catalogue */
-    struct fc_rdf *document;
+    uint64_t entries, publishers;     /* how many of each the catalogue has */
+    struct fc_rdf *document;          /* scratch graph for a stored document */
     enum fc_err err;
 };
 
@@ -46,8 +53,10 @@ static struct group *group_at(const struct attribution *attribution, uint32_t nu
     return (struct group *)(void *)attribution->groups.data + number;
 }
 
-/* Returns 0 for an empty value, and after an error. */
-static uint32_t find_group(struct attribution *attribution, uint8_t trait, struct fc_span value)
+/* Returns the number of the group with this value. Returns 0 for an empty value, and after an
+ * error. */
+static uint32_t find_or_add_group(struct attribution *attribution, uint8_t trait,
+                                  struct fc_span value)
 {
     if (value.len == 0 || attribution->err != FC_OK)
         return 0;
@@ -65,7 +74,7 @@ static uint32_t find_group(struct attribution *attribution, uint8_t trait, struc
 }
 
 /* Whether an IRI says nothing about who assigned it. */
-static bool is_anonymous(const char *iri)
+static bool is_generic_iri(const char *iri)
 {
     static const char *const hosts[] = {
         "doi.org",  "dx.doi.org", "hdl.handle.net", "n2t.net",        "urn:doi",        "urn:nbn",
@@ -90,11 +99,11 @@ static void find_entry_groups(struct attribution *attribution, const struct fc_r
                               fc_rdf_id entry, uint32_t groups[TRAITS])
 {
     const char *address = (const char *)fc_rdf_term(rdf, entry).text.data;
-    groups[PUBLISHER] =
-        find_group(attribution, PUBLISHER, fc_span_str(value_of(rdf, entry, FC_DCT "publisher")));
-    if (is_anonymous(address))
+    groups[PUBLISHER] = find_or_add_group(attribution, PUBLISHER,
+                                          fc_span_str(value_of(rdf, entry, FC_DCT "publisher")));
+    if (is_generic_iri(address))
         address = value_of(rdf, entry, FC_DCAT "landingPage");
-    if (is_anonymous(address))
+    if (is_generic_iri(address))
         return;
 
     const struct fc_span host = fc_harvest_host_of(address);
@@ -110,8 +119,8 @@ static void find_entry_groups(struct attribution *attribution, const struct fc_r
     if (fragment) /* the document in which it is defined */
         folder.len = (size_t)(fragment - (const char *)host.data);
 
-    groups[HOST] = find_group(attribution, HOST, host);
-    groups[FOLDER] = find_group(attribution, FOLDER, folder);
+    groups[HOST] = find_or_add_group(attribution, HOST, host);
+    groups[FOLDER] = find_or_add_group(attribution, FOLDER, folder);
 }
 
 static void count_present(struct attribution *attribution, fc_rdf_id entry)
@@ -124,23 +133,27 @@ static void count_present(struct attribution *attribution, fc_rdf_id entry)
             group_at(attribution, groups[trait])->present++;
 
     struct group *host = group_at(attribution, groups[HOST]);
+    /* The folder has just grown by one, so the maximum grows by at most one. */
     if (group_at(attribution, groups[FOLDER])->present > host->largest_folder)
         host->largest_folder++;
+    /* the first entry of this publisher */
     if (group_at(attribution, groups[PUBLISHER])->present == 1)
         attribution->publishers++;
 }
 
+/* Visits an entry of the feed. A missing one gets its version group, and a present one is counted
+ * in its own. */
 static enum fc_err count_version(void *ctx, const struct fc_message_entry *message)
 {
     struct attribution *attribution = ctx;
     const struct fc_entry *entry = &message->entry;
     char key[FC_KEY_BYTES_MAX + 1];
     uint32_t group =
-        find_group(attribution, VERSION, fc_span(&entry->version, sizeof entry->version));
+        find_or_add_group(attribution, VERSION, fc_span(&entry->version, sizeof entry->version));
     (void)snprintf(key, sizeof key, "%.*s", (int)entry->key.len, (const char *)entry->key.data);
     if (attribution->next_gone < attribution->gone->count &&
         strcmp(key, attribution->gone->list[attribution->next_gone]) == 0)
-        attribution->members[attribution->next_gone++].groups[VERSION] = group;
+        attribution->missing_entries[attribution->next_gone++].groups[VERSION] = group;
     else if (group && fc_dcat_has(attribution->catalogue, key))
         group_at(attribution, group)->present++;
     return attribution->err;
@@ -149,17 +162,17 @@ static enum fc_err count_version(void *ctx, const struct fc_message_entry *messa
 static enum fc_err count_missing(void *ctx, size_t index, enum fc_err code, struct fc_span content)
 {
     struct attribution *attribution = ctx;
-    struct member *member = &attribution->members[index];
+    struct missing_entry *missing_entry = &attribution->missing_entries[index];
     fc_rdf_id entry;
-    if (member->harvested)
+    if (missing_entry->harvested)
         return FC_OK;
     enum fc_err err = fc_imported_read(attribution->document, attribution->gone->list[index], code,
                                        content, &entry);
     if (err != FC_OK)
         return err;
-    find_entry_groups(attribution, attribution->document, entry, member->groups);
+    find_entry_groups(attribution, attribution->document, entry, missing_entry->groups);
     for (int trait = 0; trait < TRAITS; trait++)
-        group_at(attribution, member->groups[trait])->missing++;
+        group_at(attribution, missing_entry->groups[trait])->missing++;
     return attribution->err;
 }
 
@@ -177,7 +190,7 @@ static enum fc_err count_all(struct attribution *attribution, const struct fc_pu
     enum fc_err err = fc_feed_sources_read(publisher->home, &publisher->feed_key, true, &sources);
     for (size_t i = 0; i < attribution->gone->count && err == FC_OK; i++) {
         const struct fc_hash hash = fc_key_hash(fc_span_str(attribution->gone->list[i]));
-        attribution->members[i].harvested = fc_feed_sources_owner(&sources, &hash) != NULL;
+        attribution->missing_entries[i].harvested = fc_feed_sources_owner(&sources, &hash) != NULL;
         err = fc_harvest_keys_add(&attribution->hashes, &hash);
     }
     fc_feed_sources_finish(&sources);
@@ -191,52 +204,67 @@ static enum fc_err count_all(struct attribution *attribution, const struct fc_pu
     return fc_held_contents(publisher, &wanted);
 }
 
-/* Whether the entries that the catalogue lists in the member's group are at least half of that
- * group, or of the catalogue. */
-static bool overlaps_catalogue(const struct attribution *attribution, const struct member *member,
-                               enum trait trait)
+/* Whether the present entries in the missing entry's group are at least half of that group, or of
+ * the catalogue. */
+static bool overlaps_catalogue(const struct attribution *attribution,
+                               const struct missing_entry *missing_entry, enum trait trait)
 {
-    const struct group *group = group_at(attribution, member->groups[trait]);
+    const struct group *group = group_at(attribution, missing_entry->groups[trait]);
     return group->present > 0 &&
            (group->present >= group->missing || 2 * group->present >= attribution->entries);
 }
 
-/* Whether the member is in the same place as the catalogue's entries (see attribution.h). */
-static bool is_in_place(const struct attribution *attribution, const struct member *member)
+/* Whether the missing entry is in the same place as the catalogue's entries (see attribution.h). */
+static bool shares_place(const struct attribution *attribution,
+                         const struct missing_entry *missing_entry)
 {
-    const struct group *host = group_at(attribution, member->groups[HOST]);
-    const uint32_t publisher = member->groups[PUBLISHER];
-    /* One publisher often has several catalogues, so many such entries at once are another one. */
-    const uint64_t missing_in_version = group_at(attribution, member->groups[VERSION])->missing;
-    if (!member->groups[HOST])
-        return overlaps_catalogue(attribution, member, PUBLISHER) &&
+    const struct group *host = group_at(attribution, missing_entry->groups[HOST]);
+    const uint32_t publisher = missing_entry->groups[PUBLISHER];
+    /* Without a host, only the publisher is left as evidence, and one publisher often has several
+     * catalogues. So the entry must also be the only one missing from its version, or those must
+     * number at most a quarter of the catalogue. */
+    const uint64_t missing_in_version =
+        group_at(attribution, missing_entry->groups[VERSION])->missing;
+    if (!missing_entry->groups[HOST])
+        return overlaps_catalogue(attribution, missing_entry, PUBLISHER) &&
                (missing_in_version == 1 || 4 * missing_in_version <= attribution->entries);
+
+    /* The catalogue has a single publisher, and this entry names another. */
     if (attribution->publishers == 1 && publisher && group_at(attribution, publisher)->present == 0)
         return false;
-    if (overlaps_catalogue(attribution, member, FOLDER))
+    if (overlaps_catalogue(attribution, missing_entry, FOLDER))
         return true;
+
+    /* The host is enough only if no folder there has more than half of the present entries. */
     const bool is_spread_over_folders = 2 * host->largest_folder <= host->present;
-    return is_spread_over_folders && overlaps_catalogue(attribution, member, HOST);
+    return is_spread_over_folders && overlaps_catalogue(attribution, missing_entry, HOST);
 }
 
-/* A spreadsheet can edit entries of several catalogues in one version. So a version is no evidence
- * on a host where the catalogue has nothing and another one has something. An entry without a host
- * belongs with those that came with it. */
-static void attribute_members(struct attribution *attribution)
+/* Decides in two passes, because a shared version can mislead: a spreadsheet can edit entries of
+ * several catalogues at once.
+ *
+ * The first pass judges each entry on its own. An unattributed entry on a host where the catalogue
+ * has nothing marks that host, and its own version, as another catalogue's. The second pass
+ * withdraws the attribution of all entries on such a host, and of entries without a host in such a
+ * version. */
+static void attribute_missing_entries(struct attribution *attribution)
 {
-    struct member *end = attribution->members + attribution->gone->count;
-    for (struct member *member = attribution->members; member < end; member++) {
-        struct group *host = group_at(attribution, member->groups[HOST]);
-        member->attributed =
-            !member->harvested &&
-            (overlaps_catalogue(attribution, member, VERSION) || is_in_place(attribution, member));
-        if (!member->attributed && member->groups[HOST] && host->present == 0)
-            host->foreign = group_at(attribution, member->groups[VERSION])->foreign = true;
+    struct missing_entry *end = attribution->missing_entries + attribution->gone->count;
+    for (struct missing_entry *missing_entry = attribution->missing_entries; missing_entry < end;
+         missing_entry++) {
+        struct group *host = group_at(attribution, missing_entry->groups[HOST]);
+        missing_entry->attributed =
+            !missing_entry->harvested && (overlaps_catalogue(attribution, missing_entry, VERSION) ||
+                                          shares_place(attribution, missing_entry));
+        if (!missing_entry->attributed && missing_entry->groups[HOST] && host->present == 0)
+            host->foreign = group_at(attribution, missing_entry->groups[VERSION])->foreign = true;
     }
 
-    for (struct member *member = attribution->members; member < end; member++) {
-        const uint32_t place = member->groups[member->groups[HOST] ? HOST : VERSION];
-        member->attributed = member->attributed && !group_at(attribution, place)->foreign;
+    for (struct missing_entry *missing_entry = attribution->missing_entries; missing_entry < end;
+         missing_entry++) {
+        const uint32_t place = missing_entry->groups[missing_entry->groups[HOST] ? HOST : VERSION];
+        missing_entry->attributed =
+            missing_entry->attributed && !group_at(attribution, place)->foreign;
     }
 }
 
@@ -246,18 +274,18 @@ enum fc_err fc_attribution_divide(const struct fc_publisher *publisher,
 {
     struct attribution attribution = {.catalogue = catalogue, .gone = gone};
     struct fc_harvest_names own = {0};
-    attribution.members = calloc(gone->count, sizeof *attribution.members);
+    attribution.missing_entries = calloc(gone->count, sizeof *attribution.missing_entries);
     fc_buf_append(&attribution.groups, &(struct group){0}, sizeof(struct group)); /* number 0 */
     enum fc_err err = FC_E_NOMEM;
-    if (attribution.members && !attribution.groups.failed)
+    if (attribution.missing_entries && !attribution.groups.failed)
         err = fc_rdf_create(&attribution.document);
     if (err == FC_OK)
         err = count_all(&attribution, publisher);
     if (err == FC_OK)
-        attribute_members(&attribution);
+        attribute_missing_entries(&attribution);
 
     for (size_t i = 0; i < gone->count && err == FC_OK; i++)
-        err = fc_harvest_names_add(attribution.members[i].attributed ? &own : kept,
+        err = fc_harvest_names_add(attribution.missing_entries[i].attributed ? &own : kept,
                                    fc_span_str(gone->list[i]));
     fc_harvest_names_finish(gone);
     *gone = own;
@@ -265,6 +293,6 @@ enum fc_err fc_attribution_divide(const struct fc_publisher *publisher,
     fc_hash_map_finish(&attribution.group_numbers);
     fc_buf_finish(&attribution.groups);
     free(attribution.hashes.list);
-    free(attribution.members);
+    free(attribution.missing_entries);
     return err;
 }

@@ -1,15 +1,16 @@
-/* Attribution of a feed's entries to a catalogue that no longer lists them. Nothing records which
- * file an entry came from, so this compares it with the entries that the catalogue has now. It is
- * the catalogue's if no source owns it, and it either
+/* Decides which of a feed's entries came from the catalogue that is being imported, so that the
+ * import deletes only those. A feed may hold several catalogues, and nothing records which file an
+ * entry came from. So an entry that the catalogue lacks is compared with those that it has now. It
+ * is attributed to the catalogue if no source owns it, and it shares a version or a place with
+ * them.
  *
- *   - was signed in the same version as they were, and therefore by the same import; or
- *   - is in the same place: the folder of its key, or its host if the catalogue has no main folder
- *     there. A key that anyone may have, such as a DOI or UUID, is replaced by the landing page,
- *     else by the publisher. If the catalogue has only one publisher, the entry must not name
- *     another.
+ * The same feed version means that the same import signed them. The place is the folder of the key,
+ * such as data.example/dataset, or its host if the catalogue has no main folder there. For a key
+ * that anyone may have, such as a DOI or UUID, the landing page is used, or else the publisher. If
+ * the catalogue has only one publisher, the entry must not name another.
  *
- * Catalogues can overlap, so a version or place counts only if the entries that it shares with the
- * catalogue are at least half of either. */
+ * Catalogues can overlap. So a version or place counts only if the catalogue lists at least half of
+ * the entries there, or has at least half of its own entries there. */
 #ifndef FC_NODE_INGEST_IMPORT_ATTRIBUTION_H
 #define FC_NODE_INGEST_IMPORT_ATTRIBUTION_H
 

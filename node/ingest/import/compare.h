@@ -18,11 +18,12 @@ struct fc_compare_plan {
     struct fc_publisher *publisher;
     const struct fc_harvest_keys *feed_keys; /* all keys in the feed, sorted; NULL: unknown */
     void *ctx;
-    /* Must leave the connection to the node idle. May be NULL. */
+    /* Called before each query to the node, to wait until nothing else uses the connection. May be
+     * NULL. */
     enum fc_err (*before_lookup)(void *ctx);
     enum fc_err (*each)(void *ctx, const struct fc_compared *compared);
-    void (*free_attachment)(
-        void *attachment); /* frees the attachments of dropped items; may be NULL */
+    /* Frees the attachments of dropped items. May be NULL. */
+    void (*free_attachment)(void *attachment);
 };
 
 struct fc_feed_comparison;

@@ -8,11 +8,12 @@
 bool fc_harvest_may_delete(const struct fc_harvest *harvest, const struct fc_harvest_counts *counts)
 {
     uint64_t gone = counts->gone, held = counts->held;
-    if (harvest->keep || gone == 0)
+    if (harvest->keep || gone == 0) /* nothing will be deleted */
         return true;
     if (harvest->limited)
         return harvest->percent ? gone * 100 <= held * harvest->deletes_max
                                 : gone <= harvest->deletes_max;
+    /* By default, a few entries or a small share may be deleted, but never all of them. */
     return gone < held &&
            (gone <= FC_HARVEST_DELETES_FREE || gone * 100 <= held * FC_HARVEST_DELETES_PERCENT);
 }
@@ -46,6 +47,7 @@ enum fc_err fc_harvest_delete(struct fc_publisher *publisher, const struct fc_ha
     while (err == FC_OK && at < keys->count) {
         uint32_t count = 0;
         size_t bytes = 0;
+        /* Fill one delta, up to half of the size limit for its operations. */
         while (count < publisher->ops_max && at < keys->count && bytes < FC_OPS_BYTES_MAX / 2) {
             struct fc_span key = fc_span_str(keys->list[at++]);
             ops[count++] =

@@ -1,3 +1,7 @@
+/* Each record's key begins with `catalogue->dkan_prefix`, which names its portal. Its legacy key
+ * has FC_DKAN_DEFAULT_PREFIX instead. The record is renamed to that if the feed has an entry there
+ * that came from this portal. The evidence is, in order: the sources' key lists, the entry's link
+ * to its data.json, and shared traits (hashes of properties such as the landing page). */
 #include "node/ingest/import/dkan_keys.h"
 
 #include <stdio.h>

@@ -1,3 +1,10 @@
+/* A row says: "the entry with this key, signed in this feed version, was built from statements with
+ * this hash". Any change to the entry gives it a new version, which invalidates the row.
+ *
+ * An import first scans the feed into `in_feed`, and adopts the stored rows whose version still
+ * matches. While it publishes, the hashes of new documents go to `put`, and the sending thread adds
+ * their versions to `versions`. Saving joins those two lists, and merges the result with
+ * `in_feed`. */
 #include "node/ingest/import/import_cache.h"
 
 #include <errno.h>
@@ -18,7 +25,7 @@ struct row {
     struct short_hash key;
     fc_version version;           /* of the entry with this document; 0: none */
     struct short_hash statements; /* zero: unknown */
-    uint64_t work;                /* as in struct fc_dcat_source */
+    uint64_t work;                /* the cost of building the document */
 };
 
 _Static_assert(sizeof(struct row) == 48, "a row has no padding");
@@ -100,6 +107,7 @@ enum fc_err fc_harvest_memory_open(const struct fc_home *home, const struct fc_h
         return err;
     }
 
+    /* Ignore a file that is not this header followed by whole rows. */
     if (err != FC_OK || cache->stored.len % sizeof(struct row) != sizeof cache->header ||
         memcmp(cache->stored.bytes, &cache->header, sizeof cache->header) != 0)
         fc_spill_text_finish(&cache->stored);
@@ -144,6 +152,7 @@ static bool write_rows(const struct fc_harvest_memory *cache, FILE *out)
         else
             order = by_key(&in_feed->list[i], &put->list[j]);
 
+        /* A new row without a version was never signed, so it does not replace the old one. */
         bool stays = order < 0 || (order == 0 && put->list[j].version == 0);
         const struct row *row = stays ? &in_feed->list[i] : &put->list[j];
         ok = !is_known(row) || fwrite(row, sizeof *row, 1, out) == 1;

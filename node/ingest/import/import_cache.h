@@ -24,8 +24,8 @@ void fc_harvest_memory_close(struct fc_harvest_memory *cache); /* NULL is fine *
 FC_MUST_USE enum fc_err fc_harvest_memory_see(void *cache, const struct fc_message_entry *entry);
 void fc_harvest_memory_seen(struct fc_harvest_memory *cache);
 
-/* Whether the feed has exactly the document that these statements produce. If so, sets
- * `source->work` to its cached value. Thread-safe. */
+/* Whether the feed has exactly the document that the statements of `source` produce. If so, sets
+ * `source->work`, the cost of building that document, from the cache. Thread-safe. */
 bool fc_harvest_memory_is_current(const struct fc_harvest_memory *cache,
                                   const struct fc_hash *key_hash, struct fc_dcat_source *source);
 

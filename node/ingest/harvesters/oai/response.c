@@ -1,3 +1,9 @@
+/* A streaming parser. A record's metadata is not interpreted here: its bytes are cut out as a
+ * standalone "document", whose root element gets the namespace declarations that it inherited from
+ * the envelope.
+ *
+ * If the response is not well-formed, a repaired copy (salvage.h) is parsed from the start. The
+ * records that the first attempt has already passed on are then skipped. */
 #include "node/ingest/harvesters/oai/response.h"
 
 #include <stdio.h>
@@ -32,7 +38,7 @@ struct parser {
     /* The current record. */
     char malformed[FC_OAI_TEXT_BYTES];
     /* Whether its header or its metadata element is open, and whether it is deleted. */
-    bool header, metadata, deleted;
+    bool in_header, metadata, deleted;
     bool in_fallback_id; /* in the element that stands in for a missing identifier */
     char id[FC_OAI_TOKEN_BYTES];
     struct fc_buf document;
@@ -92,6 +98,7 @@ static bool is_shadowed(const struct parser *parser, size_t index, const char **
 static enum fc_err begin_document(struct parser *parser, const char **attributes,
                                   struct fc_span tag)
 {
+    /* The declarations go before the tag's closing ">" or "/>". */
     size_t end = tag.len > 0 ? tag.len - 1 : 0;
     if (end > 0 && tag.data[end - 1] == '/')
         end--;
@@ -125,7 +132,7 @@ static enum fc_err on_start(void *ctx, const char *name, const char **attributes
     struct parser *parser = ctx;
     const char *local_name = fc_xml_local_name(name);
     parser->depth++;
-    /* pycsw leaves the headers of ISO records empty. */
+    /* pycsw leaves the headers of ISO records empty, so the document's fileIdentifier stands in. */
     if (parser->document_depth > 0 && parser->depth == parser->document_depth + 1 &&
         !parser->id[0]) {
         parser->in_fallback_id = strcmp(local_name, "fileIdentifier") == 0;
@@ -141,16 +148,18 @@ static enum fc_err on_start(void *ctx, const char *name, const char **attributes
         parser->id[0] = 0;
         parser->deleted = false;
         parser->roots = 0;
+        /* This attribute is ours: fc_oai_salvage sets it on a record that it could not repair. */
         const char *malformed = fc_xml_attribute_of(attributes, "malformed", "");
         copy_trimmed(parser->malformed, sizeof parser->malformed, fc_span_str(malformed));
         fc_buf_clear(&parser->document);
     } else if (parser->depth == 4 && strcmp(local_name, "header") == 0) {
-        parser->header = true;
+        parser->in_header = true;
         parser->deleted = strcmp(fc_xml_attribute_of(attributes, "status", ""), "deleted") == 0;
     } else if (strcmp(local_name, "resumptionToken") == 0) {
         const char *total = fc_xml_attribute_of(attributes, "completeListSize", "");
         parser->response->total = total[0] != '-' ? strtoull(total, NULL, 10) : 0;
     } else if (parser->depth == 2 && local_name[0] >= 'A' && local_name[0] <= 'Z') {
+        /* Of the root's children, only the verb's element begins with a capital letter. */
         copy_trimmed(parser->response->verb, sizeof parser->response->verb,
                      fc_span_str(local_name));
     } else if (parser->depth == 2 && strcmp(local_name, "error") == 0) {
@@ -197,7 +206,7 @@ static void store_text(struct parser *parser, const char *local_name)
         {"setSpec", 0, parser->spec, sizeof parser->spec},
         {"setName", 4, parser->name, sizeof parser->name}};
 
-    if (parser->header && strcmp(local_name, "identifier") == 0)
+    if (parser->in_header && strcmp(local_name, "identifier") == 0)
         copy_trimmed(parser->id, sizeof parser->id, fc_buf_span(&parser->text));
     for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++)
         if ((texts[i].depth == 0 || texts[i].depth == parser->depth) &&
@@ -253,6 +262,8 @@ static enum fc_err end_item(struct parser *parser, const char *local_name)
         err = response->set(response->ctx, parser->spec, parser->name);
     } else if (strcmp(local_name, "metadataFormat") == 0) {
         enum fc_oai_format format = fc_oai_format_of(parser->prefix, parser->namespace_iri);
+        /* The prefix is copied into URLs and their fragments, so it must not contain their
+         * separators. */
         if (format < FC_OAI_FORMATS && !response->formats[format][0] &&
             !strpbrk(parser->prefix, " ,;&#"))
             memcpy(response->formats[format], parser->prefix, sizeof parser->prefix);
@@ -279,7 +290,7 @@ static enum fc_err on_end(void *ctx, const char *name, struct fc_span tag)
     } else {
         store_text(parser, local_name);
         pop_namespaces(parser);
-        parser->header = parser->header && strcmp(local_name, "header") != 0;
+        parser->in_header = parser->in_header && strcmp(local_name, "header") != 0;
         parser->metadata = parser->metadata && strcmp(local_name, "metadata") != 0;
         err = parser->depth == 3 ? end_item(parser, local_name) : FC_OK;
         parser->text.len = 0;

@@ -32,10 +32,11 @@ struct fc_oai_response {          /* absent values are empty strings */
     char verb[FC_OAI_TEXT_BYTES]; /* the element that holds the result */
     char date[FC_OAI_TEXT_BYTES];
     char error[FC_OAI_TEXT_BYTES], reason[FC_OAI_TEXT_BYTES]; /* error code and message */
-    char deletion_support[FC_OAI_TEXT_BYTES];        /* deletion support: "persistent"... */
+    char deletion_support[FC_OAI_TEXT_BYTES]; /* Identify's deletedRecord, such as "persistent" */
     char formats[FC_OAI_FORMATS][FC_OAI_TEXT_BYTES]; /* the first prefix of each kind */
     char token[FC_OAI_TOKEN_BYTES];                  /* resumption token */
-    uint64_t records, total;                         /* total: completeListSize; 0: unknown */
+    /* The records in this response, and completeListSize (0 if it is unknown). */
+    uint64_t records, total;
     bool has_set; /* a header or the list of sets names `wanted_set` or a set below it */
     /* Optional input. */
     const char *wanted_set;

@@ -83,6 +83,7 @@ static void put_without_declarations(struct fc_buf *out, const uint8_t *at, cons
     fc_buf_put(out, between(at, end));
 }
 
+/* Appends a record. If it is not well-formed, appends only its header and the reason instead. */
 static void put_record(struct fc_buf *out, const uint8_t *at, const uint8_t *end)
 {
     struct fc_error error = {0};
@@ -116,6 +117,7 @@ enum fc_err fc_oai_salvage(struct fc_span bytes, struct fc_buf *out)
     const uint8_t *record = find_record(at, end);
     fc_buf_put(out, between(at, record));
     at = record;
+    /* Each record runs from `at` to the start of the next one, or to the last end tag. */
     while (record < end) {
         record = find_record(at + 1, end);
         const uint8_t *stop = record < end ? record : after_last(at, end, "/record");
