@@ -93,6 +93,8 @@ static void choose_axes(struct canvas *canvas)
     double x_min = INFINITY, x_max = -INFINITY, y_min = INFINITY, y_max = -INFINITY;
     for (uint32_t i = 0; i < plot->point_count; i++) {
         const struct fc_plot_point *point = &plot->points[i];
+        /* A log axis cannot show an interval that reaches 0, so it then extends to half the
+         * value. */
         bool has_low = plot->y_scale != FC_PLOT_LOG || point->low > 0;
         x_min = fmin(x_min, point->x);
         x_max = fmax(x_max, point->x);
@@ -266,7 +268,7 @@ static void draw_line(const struct canvas *canvas, const struct fc_plot_point *p
                       uint32_t count)
 {
     const struct fc_plot *plot = canvas->plot;
-    uint32_t line = plot->styles[points[0].line];
+    uint32_t style = plot->styles[points[0].line];
     double shift = 0;
     if (plot->categories) {
         /* spread over 60 % of a category's width */
@@ -276,7 +278,7 @@ static void draw_line(const struct canvas *canvas, const struct fc_plot_point *p
         for (uint32_t i = 0; i < count; i++)
             fc_buf_format(canvas->out, "%c%.1f %.1f", i > 0 ? 'L' : 'M', x_of(canvas, points[i].x),
                           y_of(canvas, points[i].y));
-        end_line(canvas->out, line);
+        end_line(canvas->out, style);
     }
 
     for (uint32_t i = 0; i < count; i++) {
@@ -287,9 +289,9 @@ static void draw_line(const struct canvas *canvas, const struct fc_plot_point *p
                 canvas->out,
                 "<path class=\"ci95\" d=\"M%.1f %.1fh7m-3.5 0V%.1fm-3.5 0h7\" fill=\"none\" "
                 "stroke=\"%s\"/>\n",
-                x - 3.5, high, low, STYLE(colours, line));
+                x - 3.5, high, low, STYLE(colours, style));
         }
-        put_marker(canvas->out, line, x, y_of(canvas, points[i].y));
+        put_marker(canvas->out, style, x, y_of(canvas, points[i].y));
     }
 }
 

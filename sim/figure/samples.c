@@ -71,6 +71,7 @@ static struct fc_sample *find_or_add_sample(struct reader *reader, const struct 
     uint32_t at = UINT32_MAX;
     if (ok && !text.failed)
         at = fc_strings_add(&reader->settings, (char *)text.data);
+    /* A new setting gets the next index, and needs a new sample. */
     if (at == samples->count && fc_list_room_of(samples->list, samples->count)) {
         struct fc_sample *added = &samples->list[samples->count++];
         *added = (struct fc_sample){.scenario = strdup(name ? name : ""), .order = UINT64_MAX};

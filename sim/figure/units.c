@@ -87,6 +87,7 @@ static bool read_plain(const char *const *texts, uint32_t count, double *out)
 static bool read_kind(size_t at, const char *const *texts, uint32_t count, double *out,
                       struct fc_axis_unit *unit)
 {
+    /* Sizes are shown in KiB or MiB if all are multiples of 1024. */
     bool binary = kinds[at].kind == FC_QUANTITY_SIZE;
     for (uint32_t i = 0; i < count; i++) {
         uint64_t value;

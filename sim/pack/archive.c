@@ -197,6 +197,7 @@ static bool unpack_entry(struct unpacker *unpacker, struct archive_entry *entry)
     if (type == AE_IFDIR)
         return archive_entry_size(entry) == 0 || fail_tar(unpacker->tar, unpacker->path);
 
+    /* Strip the archive's top folder from the name. */
     const char *inside = strchr(name, '/');
     if (!inside)
         return fc_fail("%s: not an archive of `fedcat-sim pack`: '%s' is not in a folder",

@@ -1,3 +1,8 @@
+/* Packing first reads all run summaries ("rows"). A sweep stores its base scenario in only one of
+ * them; each row's member `sweep` has the values that were varied (`vary`) and the files that the
+ * run read (`inputs`). From these, the scenario of each setting (a combination of varied values) is
+ * rebuilt. Its input files are copied into the archive, and it is written there with paths that
+ * point to the copies. The manifest names the scenario file of each row. */
 #include "sim/pack/pack.h"
 
 #include <limits.h>
@@ -164,7 +169,8 @@ static bool apply_sweep(const struct fc_run_row *row, struct fc_scenario *scenar
     const struct fc_json_value *vary = fc_json_get(row->sweep, "vary");
     const struct fc_json_value *inputs = fc_json_get(row->sweep, "inputs");
     struct fc_error error;
-    /* As in the sweep, a number of nodes from the command line outlasts a varied topology.file. */
+    /* Setting topology.file resets the number of nodes, unless `nodes_set` says that the command
+     * line gave one. Restore that flag as it was in the sweep. */
     scenario->federation.nodes_set = scenario->federation.nodes != 0 &&
                                      fc_json_get(fc_json_get(row->json, "set"), "federation.nodes");
     for (size_t i = 0; i < fc_json_count(vary); i++) {
@@ -178,7 +184,8 @@ static bool apply_sweep(const struct fc_run_row *row, struct fc_scenario *scenar
         if (module && path && !fc_inputs_set_module(scenario, module, path))
             return false;
     }
-    /* The overrides in `small` are applied already, and may name files by their old paths. */
+    /* Drop `small`, the scenario's overrides for a quick run. If they were wanted, they are applied
+     * already, and they may name files by their old paths. */
     return fc_scenario_set(scenario, "small=[]", &error) == FC_OK || fc_fail("%s", error.text);
 }
 
