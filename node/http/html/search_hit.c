@@ -38,7 +38,8 @@ static struct fc_span field_label(const struct fc_html_page *page,
     return label ? fc_span_str(label) : reason->field;
 }
 
-/* Returns the entry's word that matched, or the display name of a filter's value. */
+/* Returns the entry's word that matched. If the query's word named a filter's value instead
+ * (FC_VIA_PROPERTY), as "France" does, returns that value's display name. */
 static struct fc_span matched_word(const struct fc_html_page *page,
                                    const struct fc_query_reason *reason)
 {
@@ -61,6 +62,7 @@ static void put_reason(struct fc_html_page *page, const struct fc_query_reason *
     struct fc_span label = field_label(page, reason);
     struct fc_span found = matched_word(page, reason);
     fc_markup(&page->main, NULL, "%.*s: ", FC_SPAN_ARGS(label));
+    /* The typed word is shown too, unless it matched directly. */
     if (reason->via != FC_VIA_WORD) {
         const char *arrow = reason->via == FC_VIA_RELATED ? " ≈ " : " → ";
         fc_markup(&page->main, NULL, "<bdi>%.*s</bdi>%s", FC_SPAN_ARGS(reason->typed),
@@ -100,8 +102,9 @@ static void put_other_publishers(struct fc_html_page *page, const struct fc_quer
     fc_markup(&page->main, NULL, "</p>");
 }
 
-/* Lists up to `shown_max` values of a card's field, and "…" if there are more. Skips URLs, which
- * tell the reader nothing. */
+/* Lists up to `shown_max` values of a field, and "…" if there are more. `card` is the index's
+ * packed summary of the entry's dates, licences and formats. Skips URLs, which tell the reader
+ * nothing. */
 static void put_names(struct fc_html_page *page, struct fc_span card, enum fc_card_field field,
                       unsigned shown_max)
 {
@@ -163,6 +166,7 @@ void fc_page_search_hit(struct fc_html_page *page, const struct fc_readable *rea
     }
     put_card_facts(page, readable, hit);
     fc_page_warnings(page, warnings, NULL);
+    /* A hit from a private view is a decrypted restricted offer. */
     if (hit->view != 0) {
         fc_markup(&page->main, page->words,
                   "<p><span class=\"badge restricted\">{state.restricted}</span></p>");
@@ -170,7 +174,8 @@ void fc_page_search_hit(struct fc_html_page *page, const struct fc_readable *rea
     }
     fc_page_verdict_badge(page, hit->verdict);
 
-    /* The publishing participant's country says nothing about another provider. */
+    /* FC_SAID_MEMBER means that the country is that of the publishing participant, which says
+     * nothing about another provider. */
     bool is_members_country =
         hit->country_from == FC_SAID_MEMBER && !fc_span_eq(provider, hit->member);
     struct fc_span country = is_members_country ? fc_span_str("") : hit->country;

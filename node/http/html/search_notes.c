@@ -58,6 +58,8 @@ void fc_page_search_notes(struct fc_html_page *page, const struct fc_readable *r
     const char *placeholder = text ? strstr(text, "{count}") : NULL;
     if (result->hit_count == 0)
         put_blocking_filters(page, readable, query);
+    /* Loose matches were left out: they have only synonyms of the typed words, and only outside
+     * their title and keywords. */
     if (result->loose > 0) {
         char count[24];
         (void)snprintf(count, sizeof count, "%" PRIu64, result->loose);
@@ -65,6 +67,7 @@ void fc_page_search_notes(struct fc_html_page *page, const struct fc_readable *r
                   "<p class=\"small muted\">{search.loose} (%s): <code>match:all</code></p>\n",
                   count);
     }
+    /* Truncated entries have more words than the index holds. */
     if (result->truncated > 0 && placeholder) {
         char count[24];
         (void)snprintf(count, sizeof count, "%" PRIu64, (uint64_t)result->truncated);

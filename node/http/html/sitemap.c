@@ -1,5 +1,8 @@
-/* Sitemaps (sitemaps.org): an index, and lists of each participant's page and entries. A feed is
- * partitioned by key hash, so that each list can be read without reading the earlier ones. */
+/* Sitemaps (sitemaps.org): an index, and lists of each participant's page and entries.
+ *
+ * A feed is partitioned by the first bits of its key hashes, so that each list can be read without
+ * reading the earlier ones. For example, "<participant>-2-3.xml" has the entries whose first two
+ * bits are 11. The callbacks return FC_E_BOUND to end a list, which is not an error. */
 #include <string.h>
 
 #include "node/http/html/entry_times.h"

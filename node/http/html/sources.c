@@ -81,6 +81,8 @@ static void put_facts(struct fc_html_page *page, const struct fc_source *source)
     put_count(page, "source.new", counts->fresh);
     put_count(page, "source.changed", counts->changed);
     put_count(page, "source.deleted", counts->deleted);
+    /* Both count entries that left the source but were not deleted: `missing` for any reason, and
+     * `kept` because they were suspiciously many. */
     put_count(page, "source.kept", counts->missing > 0 ? counts->missing : counts->kept);
     fc_markup(&page->main, NULL, "</dl>\n");
 }
@@ -134,6 +136,8 @@ static void put_report(struct fc_html_page *page, const struct fc_source *source
         put_problems(page, "source.left_out", failed, "entry");
         put_problems(page, "source.values", values, "file");
         put_missing(page, last);
+        /* Say that all is well only if the source has no error (`text`) and the report is
+         * complete. */
         if (fc_json_count(failed) + fc_json_count(values) == 0 && !source->text[0] &&
             !fc_json_get(last, "details_erased"))
             fc_markup(&page->main, page->words, "<p>{source.well}</p>\n");

@@ -12,6 +12,7 @@ struct fc_span fc_title_provider(struct fc_span provider, struct fc_span member)
              provider.len ? (const char *)provider.data : "");
     const char *dot = strrchr(text, '.');
     bool has_only_host_chars = text[strspn(text, "abcdefghijklmnopqrstuvwxyz0123456789.-")] == '\0';
+    /* A host name ends with a dot and at least two characters. */
     bool is_host = dot && strlen(dot) > 2 && has_only_host_chars;
     bool is_iri = text[0] >= 'a' && text[0] <= 'z' && strchr(text, ':') && !strchr(text, ' ');
     return provider.len == 0 || is_host || is_iri ? member : provider;

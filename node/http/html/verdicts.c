@@ -204,6 +204,7 @@ void fc_page_source_violations(struct fc_html_page *page, struct fc_replica *rep
 {
     struct fc_ruleset_ruling ruling;
     struct fc_buf text = {0};
+    /* Skip the work if no rule set is in force. */
     if (!fc_ruleset_ruling(fc_replica_ledger(replica), &ruling))
         return;
     const enum fc_err err = fc_source_violations(replica, fc_http_home(page->call), source,
