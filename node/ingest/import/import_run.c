@@ -1,3 +1,14 @@
+/* The pipeline of an import. fc_dcat_split turns the graph into one document per entry, and divides
+ * a large dataset into a main entry and parts. Each document then passes these stages:
+ *
+ * 1. is_cached: if the import cache (`run->memory`) knows its statements, it is not even built.
+ * 2. read_ahead: a worker thread parses it if its key is not in the feed (`run->there`).
+ * 3. on_prepared_document: in order again, it is queued for comparison with the feed.
+ * 4. on_compared: if it is new or changed, it joins the batch.
+ * 5. send_delta: the batch's own thread publishes it.
+ *
+ * In `run->harvest`, `now` collects this catalogue's keys, `others` are keys to leave alone, and
+ * `part` says that the graph is only a part of the catalogue. */
 #include "node/ingest/import/import_run.h"
 
 #include <stdlib.h>
@@ -37,8 +48,8 @@ static void report_in_order(void *ctx, const char *name, const char *text)
         report_failure(run, name, text);
 }
 
-/* The document was counted when it entered the batch, but was not published. Parts are not counted.
- */
+/* Called for a document that the batch could not publish. Unless it is a part, it was already
+ * counted as new or changed, so that is undone. */
 static void on_rejected(void *ctx, const char *iri, const char *text)
 {
     struct fc_harvesting *run = ctx;
@@ -77,7 +88,8 @@ static void free_prepared(void *attachment)
 /* Of a larger catalogue, only a sample is parsed for the sake of warnings. */
 enum { CHECKED_ENTRIES = 10000, SAMPLE_ONE_IN = 32 };
 
-/* Skips parsing if the key is already known (`plain`) and no warnings are wanted. */
+/* Finds the document's key, media type and warnings. If `source.plain` is set, the key is certain
+ * to be `iri`, so parsing would only add warnings, and is skipped outside the sample. */
 static void read_document(const struct fc_harvesting *run, struct prepared *prepared,
                           const char *iri, struct fc_span document)
 {
@@ -205,7 +217,8 @@ static enum fc_err send_delta(void *ctx, const struct fc_op *ops, uint32_t op_co
     return err;
 }
 
-/* Whether this catalogue may publish the document. */
+/* Whether this catalogue may publish the document. If not, counts or reports it. A part goes with
+ * its dataset, whose key is `main_key`; that is empty for other entries. */
 static bool is_ours(struct fc_harvesting *run, const char *iri)
 {
     struct fc_span key = fc_span_str(iri), main_key = fc_part_whole(key);

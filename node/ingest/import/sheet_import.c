@@ -1,3 +1,10 @@
+/* The sheet reader turns rows into offers, and calls back to ask what the feed has. An offer's
+ * "audience" is either the public or one group. The import has one audience, and moves the files'
+ * offers there from any other.
+ *
+ * The files may be read twice: first silently, to find reasons to refuse the import before anything
+ * is signed (check_files), and then to publish (import_files). In `plan`, `limited` says that a
+ * deletion limit was given, without which nothing is deleted, and `keep` forbids deletions. */
 #include "node/ingest/import/sheet_import.h"
 
 #include <stdio.h>
@@ -23,7 +30,8 @@ struct run { /* one pass over the files */
     /* The keys that the feed has for this audience, and those that the files have. */
     struct fc_harvest_keys in_audience, in_files;
     struct fc_harvest_keys other_audience; /* entries that have another audience now */
-    fc_version exported;                   /* of the oldest export in the files; 0: there is none */
+    /* The feed version at which the oldest of the files was exported; 0 if none is an export. */
+    fc_version exported;
 };
 
 static enum fc_err collect_in_audience(void *ctx, const struct fc_message_entry *entry)
@@ -64,6 +72,7 @@ static bool exists(const struct run *run, const struct fc_hash *key_hash)
            fc_harvest_keys_have(&run->other_audience, key_hash);
 }
 
+/* Appends the entry's document. If `document` is NULL, only checks that the entry exists. */
 static enum fc_err get_current(void *ctx, const char *key, struct fc_buf *document)
 {
     const struct run *run = ctx;
@@ -76,6 +85,7 @@ static enum fc_err get_current(void *ctx, const char *key, struct fc_buf *docume
     return err == FC_E_WITHHELD ? FC_E_MISSING : err;
 }
 
+/* Whether importing this key would make a restricted offer public. */
 static bool would_expose(void *ctx, const char *key)
 {
     const struct run *run = ctx;
@@ -151,6 +161,8 @@ static void report_newer(struct run *run, const char *key)
         fc_report_warning(&run->publisher->reporter, "%s: %s", run->path, message);
 }
 
+/* Visits an entry of the feed, and records it as gone if a sheet created it and these files lack
+ * it. */
 static enum fc_err collect_gone(void *ctx, const struct fc_message_entry *entry)
 {
     struct run *run = ctx;
@@ -173,7 +185,8 @@ static enum fc_err collect_gone(void *ctx, const struct fc_message_entry *entry)
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
-/* The offer was counted when it entered the batch, but was not published. */
+/* Called for an offer that the batch could not publish. It was already counted as new or changed,
+ * so that is undone. */
 static void on_refused(void *ctx, const char *key, const char *text)
 {
     struct run *run = ctx;
@@ -228,6 +241,7 @@ static enum fc_err on_offer(void *ctx, const struct fc_sheet_offer *offer)
     const struct fc_hash key_hash = fc_key_hash(fc_span_str(offer->key));
     if (!fc_harvest_keys_have(&run->other_audience, &key_hash))
         return put_offer(run, offer);
+    /* A restricted offer becomes public only if the user has asked for that. */
     if (!audience->group && !audience->is_public) {
         (void)snprintf(run->result->restricted, sizeof run->result->restricted, "%s", offer->key);
         return FC_E_DENIED;
@@ -305,6 +319,7 @@ static void finish_run(struct run *run)
     free(run->in_files.list);
 }
 
+/* Ends a listing with an error, which shows that it is not empty. */
 static enum fc_err stop_at_first(void *ctx, const struct fc_message_entry *entry)
 {
     (void)ctx, (void)entry;

@@ -1,3 +1,8 @@
+/* An entry without an IRI gets one that is generated from its identifier, landing page or content,
+ * so an edit can change it. That would look like a deletion and a new entry. So if a generated key
+ * of the feed was not generated again, the feed's entries (`before`) are paired with the
+ * catalogue's (`now`) by their traits: hashes of properties such as the title. Each paired entry is
+ * renamed to its partner's key. */
 #include "node/ingest/import/unnamed_keys.h"
 
 #include <stdlib.h>
@@ -123,7 +128,8 @@ static enum fc_err read_traits(struct matcher *matcher)
     return fc_held_contents(publisher, &wanted);
 }
 
-/* A new entry whose generated IRI is now another entry's key needs an unused one. */
+/* A new entry whose generated IRI is now another entry's key needs an unused one. This hashes the
+ * IRI repeatedly until it finds one. */
 static enum fc_err find_unused(struct matcher *matcher, fc_rdf_id id, fc_rdf_id *name)
 {
     struct key key;

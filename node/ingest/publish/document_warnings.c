@@ -43,6 +43,7 @@ static void count_warning(struct fc_document_warnings *warnings, uint64_t docume
     copy_as_one_line(text, warning);
     while (kind < warnings->kind_count && !same_kind(warnings->kinds[kind].text, text))
         kind++;
+    /* When the table is full, only the two deferred kinds still get an item. */
     if (kind == warnings->kind_count && kind >= FC_WARNING_KINDS &&
         !fc_desc_warning_is_void_if_linked(warning)) {
         warnings->others++;

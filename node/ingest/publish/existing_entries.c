@@ -48,6 +48,7 @@ enum fc_err fc_held_for_others(const struct fc_publisher *publisher,
         .group = publisher->audience.group, .outside = true, .each = each, .ctx = ctx};
     enum fc_err err =
         fc_client_own_offers(publisher->client, &publisher->participant, list_offer, &listing);
+    /* The node lacks the reading key, or the feed is empty. Both count as an empty list. */
     return !listing.answered && (err == FC_E_DENIED || err == FC_E_MISSING) ? FC_OK : err;
 }
 

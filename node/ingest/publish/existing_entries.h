@@ -1,6 +1,7 @@
-/* The entries that a publisher already holds for its audience, by their real keys: those of its
- * group if it has one, otherwise the public ones. Imports compare and delete only within these.
- * Errors are those of the fc_client functions with the same names. */
+/* Access to the entries that a publisher already has for its audience: those of its group if it has
+ * one, and otherwise the public ones. Imports compare and delete only within these. A restricted
+ * offer is stored under an encrypted key, but appears here decrypted, under its real key. Errors
+ * are those of fc_client_entries, fc_client_content and their equivalents for restricted offers. */
 #ifndef FC_NODE_INGEST_PUBLISH_EXISTING_ENTRIES_H
 #define FC_NODE_INGEST_PUBLISH_EXISTING_ENTRIES_H
 
