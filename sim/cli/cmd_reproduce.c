@@ -103,6 +103,8 @@ static bool has_checksum(struct fc_span rows, const char *archived)
     return matches;
 }
 
+/* The archive has only a checksum of the run's rows in the sweep's per-node table. Rebuilds those
+ * rows from the rerun, and compares their checksum. */
 static bool compare_per_node(const struct fc_json_value *sweep, uint64_t seed,
                              const struct fc_job *job, struct fc_buf *out)
 {
@@ -139,6 +141,7 @@ static bool rerun_and_compare(const struct fc_unpacked_results *unpacked,
     struct fc_run_config config = {.scenario = scenario};
     struct fc_json_value *summary = NULL;
     struct fc_job job;
+    /* Result files are needed to compare a per-node table, or the CSV files of a single run. */
     bool ok = fc_job_run(config, per_node || !sweep, &job);
     if (ok && fc_json_parse(fc_buf_span(&job.summary), &summary, NULL) != FC_OK)
         ok = fc_fail_memory();
@@ -271,7 +274,8 @@ static int reproduce(struct input *input, bool temporary)
                                       .terminal = isatty(STDERR_FILENO),
                                       .total = batch.count};
     uint32_t ran;
-    /* The manifest is the author's claim, so the loader enforces the choice too. */
+    /* The manifest could conceal a module, so the loader enforces --run-modules too; "" allows
+     * none. */
     fc_module_confine(input->run_modules ? unpacked->real_folder : "");
     enum fc_err err = fc_batch_run(&batch, &ran);
     fc_module_confine(NULL);

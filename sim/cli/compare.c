@@ -91,6 +91,8 @@ static void compare_values(const char *path, /* NOLINT(*recursion) */
 void fc_compare_summaries(const struct fc_json_value *archived, const struct fc_json_value *rerun,
                           struct fc_buf *out)
 {
+    /* Members that only the rerun has are ignored below, but a missing trace hash is a
+     * difference. */
     if (!fc_json_get(archived, "trace"))
         compare_as_text("trace", NULL, fc_json_get(rerun, "trace"), out);
     compare_values("", archived, rerun, out);

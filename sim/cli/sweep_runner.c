@@ -1,3 +1,7 @@
+/* Each run is done in a worker process, which sends back its summary as one line of JSON (a "row"),
+ * followed by its part of the per-node table. The parent receives these in the order of the runs,
+ * and appends them to the output files. The first JSON row also gets the base scenario. With
+ * --resume, the runs that are complete in those files are counted, and not done again. */
 #include "sim/cli/sweep_runner.h"
 
 #include <stdlib.h>
