@@ -1,3 +1,7 @@
+/* A label attests the exact text of an offer, so editing or deleting the offer ends it. Before each
+ * delta, the node is asked for a "forecast" of the labels that the delta would end. The forecast is
+ * added to the losses only if the delta succeeds, or at once in a dry run. All losses are reported
+ * at the end. */
 #include "node/ingest/publish/label_warnings.h"
 
 #include <stdlib.h>
@@ -38,6 +42,7 @@ static void request_forecast(struct fc_publisher *publisher)
         fc_buf_append(&warnings->forecast, in.data, in.len);
 }
 
+/* Adds the pending forecast to the losses. Its format is [feed has attested offers, losses]. */
 static void apply_forecast(struct fc_label_warnings *warnings)
 {
     struct fc_unpack in;

@@ -7,7 +7,8 @@
 #include <stdint.h>
 
 enum {
-    /* Much smaller deltas take the node just as long: each rewrites the common words' postings. */
+    /* Much smaller deltas take the node just as long, as each rewrites the search index's lists for
+     * common words. */
     FC_PACE_DELTA_BYTES = 640 * 1024,
     FC_PACE_ENTRY_BYTES = 512,          /* an entry costs as much as so many bytes of content */
     FC_PACE_QUIET_US = 2 * 1000 * 1000, /* without other writers, before deltas are full again */

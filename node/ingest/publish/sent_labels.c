@@ -117,7 +117,8 @@ static void report_revealed(struct fc_sent_labels *sent, struct fc_publisher *pu
     struct revealed revealed = {.reporter = &publisher->reporter, .ids = sent->public_ids.data};
     revealed.id_count =
         fc_sort_unique(sent->public_ids.data, sent->public_ids.len / size, size, fc_compare_hashes);
-    if (revealed.id_count > 0) /* without the reading key, there is nothing to compare with */
+    /* Errors are ignored: without the reading key, there is nothing to compare with. */
+    if (revealed.id_count > 0)
         (void)!fc_client_own_offers(publisher->client, &publisher->participant, warn_if_revealed,
                                     &revealed);
     if (revealed.count > NAMED_MAX)
@@ -129,7 +130,8 @@ static void report_revealed(struct fc_sent_labels *sent, struct fc_publisher *pu
 
 /* -- whether they count ------------------------------------------------------------------------ */
 
-/* Returns how many attestations the carrier gives the offer. */
+/* Warns of each attestation that the carrier gives the offer but that does not count. Returns how
+ * many it gives in all. */
 static uint32_t report_offer(struct fc_sent_labels *sent, struct fc_publisher *publisher,
                              const struct listed_offer *listed)
 {

@@ -58,7 +58,7 @@ void fc_spool_destroy(struct fc_spool *spool)
 
 /* Finds a block with `len` free bytes; NULL: out of memory. A document may exceed the usual block
  * size. */
-static struct block *find_block(struct fc_spool *spool, size_t len)
+static struct block *find_or_add_block(struct fc_spool *spool, size_t len)
 {
     while (spool->filling < spool->block_count &&
            spool->blocks[spool->filling].cap - spool->blocks[spool->filling].len < len) {
@@ -114,7 +114,7 @@ enum fc_err fc_spool_add(struct fc_spool *spool, const struct fc_spooled *docume
         len += lens[i];
     }
 
-    struct block *block = find_block(spool, len);
+    struct block *block = find_or_add_block(spool, len);
     if (!block || !fc_spill_room(spool->rows, spool->count, spool->cap))
         return FC_E_NOMEM;
     spool->rows[spool->count++] =

@@ -1,7 +1,10 @@
 /* Spool: buffers a window of documents for publication and returns them in the store's key order,
- * so that the store writes each page once instead of once per delta. Datasets with parts come last,
- * each directly after its parts: the node moves any part that has not reached its dataset's
- * audience by then, and a part is a stray entry until its dataset arrives. */
+ * so that the store writes each page once instead of once per delta.
+ *
+ * A large dataset is published as a main entry and several parts. Such datasets come last, each
+ * directly after its parts. The parts go first because, when a main entry changes its audience, the
+ * node itself moves any part that is not there yet. The main entry follows at once because a part
+ * is a stray entry until then. */
 #ifndef FC_NODE_INGEST_PUBLISH_SPOOL_H
 #define FC_NODE_INGEST_PUBLISH_SPOOL_H
 

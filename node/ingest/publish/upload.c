@@ -1,3 +1,6 @@
+/* Documents are grouped at three levels. take_items takes as many from the spool as fit into one
+ * delta. send_items sends them at once, or in smaller deltas while other writers are waiting
+ * (pace.h). send_range halves a rejected delta until the invalid documents are alone. */
 #include "node/ingest/publish/upload.h"
 
 #include <stdlib.h>
@@ -133,8 +136,8 @@ static const void *copy_bytes(struct fc_shipment *shipment, const void *bytes, s
     return memcpy(shipment->copies + shipment->copied - len, bytes, len);
 }
 
-/* A delta's documents are scattered over the spool. Under a memory budget, each further pass over
- * them would map most of it again. */
+/* Copies an item into one compact buffer, if memory is tight. A delta's documents are scattered
+ * over the file-backed spool, so each further pass over them would map most of it again. */
 static void copy_item(struct fc_shipment *shipment, struct fc_spooled *item)
 {
     item->key = copy_bytes(shipment, item->key, strlen(item->key) + 1);
@@ -142,7 +145,9 @@ static void copy_item(struct fc_shipment *shipment, struct fc_spooled *item)
     item->bytes.data = copy_bytes(shipment, item->bytes.data, item->bytes.len);
 }
 
-/* A restricted offer may also delete its public version, and its group may need two operations. */
+/* Whether one more item fits, given what the node adds when an audience is stated. Each offer may
+ * need a second operation to delete its version for the old audience, and the group may need two of
+ * its own. Encryption also pads each document. */
 static bool fits_restricted(const struct fc_shipment *shipment, size_t content_bytes)
 {
     const struct fc_publisher *publisher = shipment->config->publisher;
@@ -195,6 +200,7 @@ static void take_items(struct fc_shipment *shipment, struct fc_spool *spool)
         shipment->count++;
     }
 
+    /* More documents follow, so this delta is full. */
     if (fc_spool_front(spool, &(struct fc_spooled){0})) {
         shipment->is_bulk = true;
         put_back_parts(shipment, spool);

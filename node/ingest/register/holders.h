@@ -1,4 +1,5 @@
-/* The participants that the sheet of a register can name as holders. */
+/* The participants that the sheet of a register can name as holders. A register is an issuer's list
+ * of certifications, and a holder is the participant that a row certifies. */
 #ifndef FC_NODE_INGEST_REGISTER_HOLDERS_H
 #define FC_NODE_INGEST_REGISTER_HOLDERS_H
 
