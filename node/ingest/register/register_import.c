@@ -1,3 +1,9 @@
+/* A register is an issuer's list of certifications. Each row says that a holder (a participant) is
+ * certified under a scheme, and may list its offers, each with the hash of its text at that time. A
+ * "line" is a row as read from the sheet. A row "counts" if it attests something.
+ *
+ * The import gives each line its key, compares it with the row published under that key, and
+ * publishes the new and changed ones. It then warns of published rows that the sheet lacks. */
 #include "node/ingest/register/register_import.h"
 
 #include "node/ingest/register/offer_lookup.h"
@@ -21,6 +27,7 @@ struct run {
     struct fc_offer_lookup lookup;
 };
 
+/* As a column, FC_REGISTER_COLUMNS means none in particular. */
 static const struct fc_register_place whole_file = {NULL, FC_REGISTER_COLUMNS};
 
 static struct fc_register_place place_of(const struct plan *plan, enum fc_register_column column)
@@ -228,6 +235,7 @@ static bool is_valid_row_of(const struct fc_register_line *line, const struct fc
     return !line->failed && !line->row.withdrawn && line->row.scheme == scheme;
 }
 
+/* Warns once for each scheme that the issuer may not attest, at the first line that uses it. */
 static void check_schemes(const struct run *run, const struct fc_issuer *issuer)
 {
     const struct fc_register_sheet *sheet = &run->sheet;
