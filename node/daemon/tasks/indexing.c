@@ -60,14 +60,14 @@ static void log_start(struct fc_indexing *indexing, uint64_t now_us)
 {
     if (!is_filling_index(indexing))
         return;
-    const bool searches_wait = !is_searchable(indexing);
-    if (indexing->logged_us > 0 && indexing->searches_wait == searches_wait)
+    const bool is_offline = !is_searchable(indexing);
+    if (indexing->logged_us > 0 && indexing->searches_wait == is_offline)
         return;
-    indexing->searches_wait = searches_wait;
+    indexing->searches_wait = is_offline;
 
     /* FC_INDEX_STALE means that the offline rebuild has not begun. Otherwise it was interrupted. */
     const char *prefix;
-    if (!searches_wait)
+    if (!is_offline)
         prefix = "building a new search index while the old one serves searches; ";
     else if (fc_replica_index_state(indexing->replica) == FC_INDEX_STALE)
         prefix = "rebuilding the search index, searches are refused meanwhile; ";
@@ -137,9 +137,9 @@ enum fc_err fc_indexing_run(struct fc_indexing *indexing, uint64_t now_us, bool 
     uint64_t end_us = fc_clock_mono_us();
     if (err != FC_OK)
         return err;
+
     /* Leave a gap, so that a command that sends several requests in a row does not have to wait for
      * a batch before each of them. */
-
     indexing->next_us = end_us + PAUSE_US;
     log_after_batch(indexing, end_us);
     return FC_OK;

@@ -109,9 +109,9 @@ static void read_duration(struct reader *reader, const struct fc_yaml_node *map,
     if (!node)
         return;
 
+    /* A bare number is in seconds. FC_QUANTITY_OFFSET reads one with a unit, in milliseconds. */
     if (node->text[strspn(node->text, "0123456789")] == 0)
         seconds = strtoull(node->text, NULL, 10);
-    /* FC_QUANTITY_OFFSET reads a duration in milliseconds. */
     else if (fc_quantity_read(FC_QUANTITY_OFFSET, FC_QUANTITY_SPACED, node->text, INT64_MAX, &ms) ==
              FC_OK)
         seconds = ms % 1000 == 0 ? ms / 1000 : 0;
