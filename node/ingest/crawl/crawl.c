@@ -300,15 +300,15 @@ static enum fc_err handle_page_result(struct crawler *crawler, size_t index, enu
 
     if (index > 0 && harvester->pages_expire && err == FC_E_MISSING && crawler->status == 410)
         return handle_expired(crawler, index);
-    /* A server that asks for a pause gets it: the harvest resumes later. */
 
+    /* A server that asks for a pause gets it: the harvest resumes later. */
     if (impact == FC_SOURCE_PAGE_LISTED &&
         (is_permanent || err == FC_E_ARG || (err == FC_E_AGAIN && crawl->retry_ms == 0)))
         return handle_failed_document(crawler, index);
     if (impact == FC_SOURCE_PAGE_DOCUMENT && (err == FC_E_AGAIN || err == FC_E_FORMAT))
         return fall_back_to_stored(crawler, &crawl->pages[index]);
-    /* A guessed page that fails temporarily may exist, but does not hold up the rest. */
 
+    /* A guessed page that fails temporarily may exist, but does not hold up the rest. */
     if (impact == FC_SOURCE_PAGE_OPTIONAL && err == FC_E_AGAIN)
         impact = FC_SOURCE_PAGE_PARTIAL;
     else if (impact == FC_SOURCE_PAGE_REQUIRED || !is_permanent)

@@ -117,7 +117,7 @@ static enum fc_err attempt_download(struct fc_page_download *download,
     struct fc_fetch_request request = *wanted;
     struct fc_file_draft draft;
     uint64_t disk_limit = fc_page_file_size_limit(folder);
-    /* Harvesters that send POST requests have the lower limit. */
+    /* Harvesters that build their own requests have the lower limit. */
     uint64_t size_limit =
         download->setup->harvester->build_post_body ? MESSAGE_BYTES_MAX : FC_CRAWL_PAGE_BYTES_MAX;
     enum fc_err err = fc_page_file_open(folder, download->file, &draft);
