@@ -41,20 +41,27 @@ enum fc_err fc_xml_text_from_latin(struct fc_span text, struct fc_spill_text *ou
         0x2013, 0x2014, 0x2dc,  0x2122, 0x161,  0x203a, 0x153,  0xfffd, 0x17e,  0x178};
     enum { PIECE_BYTES = 64 * 1024 };
     struct fc_span declaration = find_latin_declaration(text);
+    if (declaration.len == 0)
+        return FC_OK;
+
     struct fc_buf piece = {0};
     enum fc_err err = FC_OK;
-    for (size_t i = 0; i < text.len && declaration.len > 0 && err == FC_OK; i++) {
+    for (size_t i = 0; i < text.len && err == FC_OK; i++) {
         const uint8_t *at = text.data + i;
         uint32_t code = *at;
         /* Another XML declaration starts a concatenated file. */
         if (code == '<' && text.len - i > 5 && memcmp(at, "<?xml", 5) == 0 && fc_ascii_space(at[5]))
             declaration = find_latin_declaration(fc_span(at, text.len - i));
         /* Blank out encoding="...", which is no longer true of the output. */
-        if (at >= declaration.data && at < declaration.data + declaration.len)
+        if (declaration.len > 0 && at >= declaration.data &&
+            at < declaration.data + declaration.len)
             code = ' ';
         if (code >= 0x80 && code < 0xa0)
             code = windows[code - 0x80];
-        fc_char_append(&piece, code);
+        if (declaration.len > 0)
+            fc_char_append(&piece, code);
+        else
+            fc_buf_append(&piece, at, 1); /* this file is not Latin-1 */
 
         /* Pass the output on when a piece is full, and at the end. */
         if (piece.len < PIECE_BYTES && i + 1 < text.len)

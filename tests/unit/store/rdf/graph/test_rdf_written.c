@@ -491,6 +491,19 @@ static void units_of_two_bytes(void **state)
     fc_rdf_destroy(rdf);
 }
 
+static void utf8_may_follow_latin1(void **state)
+{
+    (void)state;
+    static const char xml[] =
+        "<?xml version='1.0' encoding='ISO-8859-1'?>" X "<d:title>B\xe4ume</d:title>" X_END
+        "<?xml version='1.0' encoding='UTF-8'?>" X "<d:title>Wälder</d:title>" X_END;
+    struct fc_rdf_diagnostics diagnostics = {0};
+    struct fc_rdf *rdf = read_as(FC_RDF_XML, fc_span_str(xml), NULL, &diagnostics);
+    check_says(xml, rdf, T "d:title 'Bäume', 'Wälder' .");
+    fc_rdf_diagnostics_finish(&diagnostics);
+    fc_rdf_destroy(rdf);
+}
+
 static void latin1_may_have_a_stylesheet(void **state)
 {
     (void)state;
@@ -532,6 +545,7 @@ int main(void)
         cmocka_unit_test(an_envelope),
         cmocka_unit_test(letters_of_western_europe),
         cmocka_unit_test(units_of_two_bytes),
+        cmocka_unit_test(utf8_may_follow_latin1),
         cmocka_unit_test(latin1_may_have_a_stylesheet),
         cmocka_unit_test(xml_properties_may_end_in_any_letter),
     };
