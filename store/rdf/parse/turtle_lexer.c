@@ -331,7 +331,7 @@ enum fc_err fc_turtle_lex_language(struct fc_turtle_lexer *lexer, struct fc_span
     const uint8_t *start = lexer->at;
     /* Read up to the next delimiter, so that a malformed tag can be repaired later. */
     while (lexer->at < lexer->end && (fc_ascii_letter(*lexer->at) || *lexer->at == '-' ||
-                                      !strchr(" \t\r\n,;.])#\"'<>@^", *lexer->at)))
+                                      !strchr(" \t\r\n,;.[](){}#\"'<>@^", *lexer->at)))
         lexer->at++;
     *tag = fc_span(start, (size_t)(lexer->at - start));
     if (lexer->strict && !fc_rdf_language_ok(*tag))

@@ -504,6 +504,17 @@ static void utf8_may_follow_latin1(void **state)
     fc_rdf_destroy(rdf);
 }
 
+static void brackets_end_a_language_tag(void **state)
+{
+    (void)state;
+    static const char trig[] = "{<urn:a> <urn:b> ('x'@en[] 'y'@en()), 'z'@en}";
+    struct fc_rdf_diagnostics diagnostics = {0};
+    struct fc_rdf *rdf = read_as(FC_RDF_TRIG, fc_span_str(trig), NULL, &diagnostics);
+    assert_false(fc_rdf_diagnostics_any(&diagnostics));
+    fc_rdf_diagnostics_finish(&diagnostics);
+    fc_rdf_destroy(rdf);
+}
+
 static void latin1_may_have_a_stylesheet(void **state)
 {
     (void)state;
@@ -546,6 +557,7 @@ int main(void)
         cmocka_unit_test(letters_of_western_europe),
         cmocka_unit_test(units_of_two_bytes),
         cmocka_unit_test(utf8_may_follow_latin1),
+        cmocka_unit_test(brackets_end_a_language_tag),
         cmocka_unit_test(latin1_may_have_a_stylesheet),
         cmocka_unit_test(xml_properties_may_end_in_any_letter),
     };
