@@ -62,6 +62,48 @@ const char *fc_desc_country_of(struct fc_describer *describer, struct fc_desc_ob
     return country_of(describer, object, ADDRESS_LEVELS);
 }
 
+static bool is_europe(const char *text)
+{
+    if (!text)
+        return false;
+    const struct fc_span name = fc_span_str(fc_iri_local(text));
+    return fc_country_named(name) && !fc_country_of_site(name);
+}
+
+/* NOLINTNEXTLINE(misc-no-recursion): bounded by the levels */
+static bool all_countries_within(struct fc_describer *describer, const struct fc_desc_node *node,
+                                 unsigned levels, struct fc_desc_list *countries)
+{
+    bool all_known = true;
+    for (const enum fc_property *property =
+             FC_PROPS(FC_PROP_ADDRESS, FC_PROP_COUNTRY, FC_PROP_LOCATION);
+         node && *property; property++) {
+        struct fc_desc_objects objects = fc_desc_objects_of(describer, node, *property);
+        for (uint32_t i = 0; i < objects.count; i++) {
+            struct fc_desc_object *object = &objects.items[i];
+            const struct fc_desc_node *inner =
+                levels > 0 ? fc_desc_node_of(describer, object) : NULL;
+            const char *name = object->text;
+            if (inner && *property == FC_PROP_COUNTRY)
+                name = fc_desc_first_scalar(describer, inner, FC_PROP_TITLE);
+
+            if (is_europe(name))
+                all_known = false;
+            else if (*property == FC_PROP_COUNTRY)
+                fc_desc_add_string(describer, countries, country_of(describer, object, levels));
+            else if (inner)
+                all_known &= all_countries_within(describer, inner, levels - 1, countries);
+        }
+    }
+    return all_known;
+}
+
+bool fc_desc_all_countries(struct fc_describer *describer, const struct fc_desc_node *node,
+                           struct fc_desc_list *countries)
+{
+    return all_countries_within(describer, node, ADDRESS_LEVELS, countries);
+}
+
 /* Returns a copy of an e-mail address or phone number as `normalise` writes it, or NULL if it is
  * invalid. */
 static const char *normalise_contact(struct fc_describer *describer, const char *text,

@@ -269,6 +269,11 @@ struct fc_desc_strings fc_desc_conditions(struct fc_describer *describer,
 /* Returns the country code of the node's address. */
 const char *fc_desc_country(struct fc_describer *describer, const struct fc_desc_node *node);
 
+/* Appends every country in the country fields of a node, which may be NULL, and of its addresses.
+ * Returns false if one of them is "Europe", which fc_desc_country would take for the EU. */
+bool fc_desc_all_countries(struct fc_describer *describer, const struct fc_desc_node *node,
+                           struct fc_desc_list *countries);
+
 /* Returns the country code of an object that is an address or a country's name. */
 const char *fc_desc_country_of(struct fc_describer *describer, struct fc_desc_object *object);
 

@@ -104,6 +104,10 @@ static void add_site(struct fc_describer *describer, struct sites *sites,
      * whereas fc_country_named and fc_desc_country read it as "EU". So it is detected as a name
      * that only the more lenient lookup accepts, and its address is then not consulted. */
     const bool is_europe = text && !country && fc_country_named(fc_span_str(fc_iri_local(text)));
+    if (!is_europe && !fc_desc_all_countries(describer, node, &sites->places)) {
+        sites->incomplete = true;
+        return;
+    }
     const char *address_country = node && !is_europe ? fc_desc_country(describer, node) : NULL;
 
     /* The country in the site's address is preferred to the one that its text names. Without

@@ -45,6 +45,11 @@ static const char *country_of(struct fc_describer *describer, struct fc_desc_obj
         object->is_used = code != NULL;
         return code;
     }
+    /* An address in "Europe", or in several countries, does not say whose law applies. */
+    struct fc_desc_list countries = {0};
+    if (!fc_desc_all_countries(describer, fc_desc_node_of(describer, object), &countries) ||
+        fc_desc_strings_of(describer, &countries).count > 1)
+        return NULL;
     return fc_desc_country_of(describer, object);
 }
 

@@ -289,6 +289,29 @@ static void a_host_without_a_location_counts_in_any_order(void **state)
         describe(state, OFFER "{'@id':'urn:a','location':'FR'}," GUEST SITE)->hosting_incomplete);
 }
 
+static void every_country_of_an_address_counts(void **state)
+{
+#define SERVICE "{'@id':'urn:x','@type':'ServiceOffering','name':'x',"
+    const struct fc_description *about =
+        describe(state, SERVICE "'location':{'country':['DE','US']}}");
+    assert_int_equal(about->hosting.count, 2);
+    assert_false(about->hosting_incomplete);
+
+    about = describe(state,
+                     SERVICE "'location':{'name':'Site A','address':{'addressCountry':'Europe'}}}");
+    assert_true(about->hosting_incomplete);
+
+    about =
+        describe(state, SERVICE "'provider':{'name':'P','legalAddress':{'addressCountry':'DE'}}}");
+    assert_string_equal(about->jurisdictions.items[0].country, "DE");
+    about = describe(state,
+                     SERVICE "'provider':{'name':'P','legalAddress':{'addressCountry':'Europe'}}}");
+    assert_true(about->jurisdictions.count == 0 || !about->jurisdictions.items[0].country);
+    about = describe(state, SERVICE
+                     "'provider':{'name':'P','legalAddress':{'addressCountry':['DE','US']}}}");
+    assert_true(about->jurisdictions.count == 0 || !about->jurisdictions.items[0].country);
+}
+
 static void a_credential_cannot_pass_for_another_issuers(void **state)
 {
 #define CERTIFIED_BY(members)                                                                      \
@@ -453,6 +476,7 @@ int main(void)
         cmocka_unit_test(untidy_datasets_are_shown_plainly),
         cmocka_unit_test(a_host_without_a_location_counts_in_any_order),
         cmocka_unit_test(a_credential_cannot_pass_for_another_issuers),
+        cmocka_unit_test(every_country_of_an_address_counts),
         cmocka_unit_test(large_documents_are_read_whole),
         cmocka_unit_test(excessive_sharing_ends_with_a_warning),
     };
