@@ -46,6 +46,7 @@ const char *fc_dsp_form_name(struct fc_dsp_scratch *scratch, const char *iri)
     } short_names[] = {{"dct:", FC_DCT}, {"dcat:", FC_DCAT}};
     for (size_t i = 0; i < sizeof short_names / sizeof short_names[0]; i++) {
         size_t len = strlen(short_names[i].ns);
+        /* A local part that starts with a slash or contains "#" keeps the full IRI. */
         if (strncmp(iri, short_names[i].ns, len) == 0 && iri[len] != '/' && !strchr(iri + len, '#'))
             return fc_dsp_scratch_join(scratch, short_names[i].prefix, iri + len);
     }
@@ -95,8 +96,10 @@ static const char *find_problem_in_list(struct fc_dsp_scratch *scratch,
 
 static const char *find_problem(struct fc_dsp_scratch *scratch, const struct fc_dsp_value *value)
 {
+    /* `unknown` is the framer's message about a part of the value that it did not understand. */
     if (value->unknown)
         return value->unknown;
+    /* A type that starts with "@" is the keyword "@json", not an IRI. */
     if (value->type && value->type[0] != '@' && !is_datatype(value->type)) {
         return FC_DSP_SAY(scratch, "a value has the type \"", value->type,
                           "\", which is not an IRI");
@@ -129,6 +132,8 @@ const char *fc_dsp_form_fault(struct fc_dsp_scratch *scratch, const struct fc_ds
     return find_problem(scratch, value);
 }
 
+/* A literal has either a string in `text`, or finished JSON in `raw`, which fc_json_made inserts
+ * verbatim. */
 static void write_literal(struct fc_json *json, const struct fc_dsp_value *value)
 {
     if (value->text)
@@ -194,6 +199,7 @@ void fc_dsp_form_write(struct fc_json *json, const char *key, const struct fc_ds
                        bool as_array)
 {
     struct fc_buf buffer = {0};
+    /* Percent-encode the characters that a strict parser would refuse in an IRI. */
     key = (const char *)fc_iri_strict(fc_span_str(key), &buffer).data;
     if (fc_dsp_only(values) && !as_array) {
         write_one(json, key, values);

@@ -13,8 +13,8 @@ const char *fc_dsp_form_word(const char *iri);
 /* The name of a dataset property: prefixed for DCAT and Dublin Core, else the full IRI. */
 const char *fc_dsp_form_name(struct fc_dsp_scratch *scratch, const char *iri);
 
-/* Whether a string used as a term would be read as one of the protocol's terms or as a prefixed
- * name. */
+/* Whether a string cannot safely be written where a term is expected, as in "format": a connector
+ * would read it as a keyword, as one of the protocol's own terms, or as a prefixed name. */
 bool fc_dsp_form_is_taken(const char *text);
 
 /* Whether a string is a valid identifier that expands to itself. */

@@ -1,4 +1,7 @@
-/* Default policy: the operator's policy for documents that have none. */
+/* Default policy: the operator's ODRL policy for documents that have none. The file is converted
+ * once to the Dataspace Protocol's form, a JSON array with one offer: [{"@id":"...", ...}]. An
+ * offer belongs to one dataset, so each dataset then gets a copy of that text with its own
+ * identifier. */
 #include <string.h>
 
 #include "node/formats/dsp/policy.h"
@@ -6,11 +9,13 @@
 
 enum { FILE_BYTES_MAX = 64 * 1024 };
 
-/* Reads the file as the only policy of a dummy entry. `compact` is its JSON on one line. */
+/* Converts the file by treating it as the only policy of a dummy entry, and appends the array to
+ * `out`. `compact` is the file's JSON on one line. */
 static enum fc_err read_default(struct fc_span compact, struct fc_buf *out, struct fc_error *error)
 {
     const struct fc_statements_options options = {.strict = false};
-    /* All datasets share the policy, so its offer gets an identifier derived from its text. */
+    /* `shared` says that the policy is for many datasets, so its own identifier cannot be the
+     * offer's. A new one is derived from `seed`. */
     const struct fc_dsp_own own = {.shared = true, .seed = compact};
     struct fc_statements statements;
     struct fc_dsp_scratch scratch = {0};
@@ -29,6 +34,8 @@ static enum fc_err read_default(struct fc_span compact, struct fc_buf *out, stru
         err = FC_OK; /* reported below */
     }
 
+    /* `count` policies were found, and `written` of them could be converted. `why` explains the
+     * first that could not. */
     if (err == FC_OK && (policies.count != 1 || policies.written != 1)) {
         err = fc_error_set(
             error, FC_E_FORMAT,
@@ -93,7 +100,7 @@ enum fc_err fc_dsp_policy_default_write(struct fc_json *json, struct fc_span pol
     if (err == FC_OK)
         err = fc_buf_check(&offers);
     if (err == FC_OK)
-        fc_json_made(json, "hasPolicy", fc_buf_span(&offers));
+        fc_json_made(json, "hasPolicy", fc_buf_span(&offers)); /* inserts the JSON verbatim */
     fc_buf_finish(&offers);
     return err;
 }

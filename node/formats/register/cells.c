@@ -1,4 +1,7 @@
-/* Reads the cells of one row of a register's sheet. */
+/* Reads and validates the cells of one row of a register, which is an issuer's list of
+ * certificates. A "line" is the result for one row, and a "place" is one column of that line.
+ * Reporting an error at a place marks its line as failed, and reading continues with the next
+ * cell. */
 #include <stdlib.h>
 
 #include "node/formats/register/internal.h"
@@ -40,6 +43,7 @@ static const char *read_text(const struct fc_register_sheet *sheet, struct fc_re
                                  "the cell shows an error or has no result: correct its formula");
         return NULL;
     }
+    /* The list of offers has its own limits, in read_offers. */
     if (at.column != FC_REGISTER_OFFERS && strlen(text) > FC_REGISTER_TEXT_BYTES_MAX) {
         fc_register_sheet_report(sheet, at, FC_REGISTER_ERROR, "too_large",
                                  "the text is longer than the limit of %d bytes: shorten it",
@@ -151,6 +155,8 @@ static const char *read_day(struct fc_register_sheet *sheet, struct fc_register_
 
     const struct parsed_days days = parse_days(&sheet->book, cell);
     const enum fc_sheet_dates order = at.line->layout->dates;
+    /* Discard the reading that the worksheet's date order rules out. If both remain, they must
+     * agree. */
     const char *first = order == FC_SHEET_MONTH_FIRST ? "" : days.day_first;
     const char *second = order == FC_SHEET_DAY_FIRST ? "" : days.month_first;
     const char *day = first[0] ? first : second;
@@ -213,8 +219,10 @@ static bool begins_iri(const char *text)
     return fc_url_is_web(start) || fc_ascii_begins(start, "urn:") || fc_ascii_begins(start, "did:");
 }
 
-/* Takes the next key off a list. A key ends before another IRI, or at a comma, semicolon, bar or
- * line break. An IRI may contain such punctuation, which there counts only next to white space. */
+/* Takes the next key off a list. A key may contain spaces. It ends before another IRI, or at a
+ * comma, semicolon, bar or line break. But an IRI (here, any key with a colon) may itself contain
+ * the first three, so they end it only next to white space: "urn:a,b" is one key, while "urn:a, b"
+ * and "urn:a,urn:b" are two. */
 static struct fc_span next_key(const char **list)
 {
     static const char separators[] = ",;| \t\n";
@@ -224,11 +232,11 @@ static struct fc_span next_key(const char **list)
         const struct fc_span word = fc_span(at, strcspn(at, separators));
         const char *end = at + word.len;
         const struct fc_span gap = fc_span(end, strspn(end, separators));
-        const bool has_mark = !fc_span_is_made_of(gap, " \t");
+        const bool has_delimiter = !fc_span_is_made_of(gap, " \t");
         is_iri |= fc_span_contains(word, ":");
         at = end + gap.len;
         const bool is_inside_iri = is_iri && fc_span_is_made_of(gap, ",;|");
-        if (!*at || begins_iri(at) || (has_mark && !is_inside_iri)) {
+        if (!*at || begins_iri(at) || (has_delimiter && !is_inside_iri)) {
             *list = at;
             return fc_span(start, (size_t)(end - start));
         }
