@@ -1,6 +1,12 @@
-/* Distributions of a dataset. They are copied from the document, with the format and access service
- * that the protocol also requires. A service's endpoint is for contract negotiation, so a file's
- * URL is not one: the service of a plain file has only an identifier. */
+/* Writes a dataset's distributions for the Dataspace Protocol. They are copied from the document,
+ * with the format and access service that the protocol also requires. A service's endpoint is for
+ * contract negotiation, so a file's URL is not one: the service of a plain file has only an
+ * identifier.
+ *
+ * The document is available in two forms: as a tree of its own statements (struct fc_dsp_value),
+ * and as its description (`about`), which is the same for all vocabularies. Distributions come from
+ * the tree's "distribution" property, or else from the description. If none has a location, meaning
+ * a file's URL or an endpoint, one more is made from the document's own address. */
 #include <ctype.h>
 #include <stdio.h>
 #include <string.h>
@@ -28,7 +34,7 @@ static struct fc_json *begin_object(struct fc_dsp_writing *writer)
     return outer;
 }
 
-/* Ends the object, and adds it to `outer` under `key`. */
+/* Ends the object, and inserts its finished JSON into `outer` under `key`. */
 static void end_object(struct fc_dsp_writing *writer, struct fc_json *outer, const char *key)
 {
     struct fc_buf text = {0};
@@ -43,13 +49,15 @@ static void end_object(struct fc_dsp_writing *writer, struct fc_json *outer, con
     fc_buf_finish(&text);
 }
 
-/* Whether a single term of the protocol expresses the value without loss. */
+/* Whether there is exactly one value, which is a bare identifier or a plain string. One JSON string
+ * then expresses it without loss. */
 static bool is_plain_term(const struct fc_dsp_value *value)
 {
     return fc_dsp_only(value) &&
            (fc_dsp_is_reference(value) || (value->text && !value->type && !value->language));
 }
 
+/* Writes the URL's scheme, such as "https", as the format. */
 static void write_scheme(struct fc_dsp_writing *writer, const char *address)
 {
     char scheme[32];
@@ -91,7 +99,7 @@ static void write_format(struct fc_dsp_writing *writer, const struct fc_dsp_valu
 
 static const struct fc_dsp_value *endpoint_of(const struct fc_dsp_value *service)
 {
-    /* EDC used the second name until 2025 */
+    /* The Eclipse Dataspace Connector used the second name until 2025. */
     const struct fc_dsp_value *found = fc_dsp_values(service, "endpointURL");
     return found ? found : fc_dsp_values(service, "endpointUrl");
 }
@@ -116,6 +124,8 @@ static void record_service(struct fc_dsp_writing *writer, const char *id, const 
     }
 }
 
+/* Writes "accessService" as a full object. `service` is its node in the document, or NULL. The two
+ * lists name the properties that are written here, so that fc_dsp_write_rest skips them. */
 static void write_service(struct fc_dsp_writing *writer, const struct fc_dsp_value *service,
                           const char *id, const char *endpoint)
 {
@@ -164,7 +174,8 @@ static const char *look_up_endpoint(struct fc_dsp_writing *writer,
     return valid_url_or_null(endpoint);
 }
 
-/* Writes the policies that apply only to this distribution. */
+/* Writes the policies that apply only to this distribution. Both results are finished JSON arrays:
+ * `offers` has the converted policies, and `left_out` has the reason for each of the others. */
 static void write_policies(struct fc_dsp_writing *writer, const struct fc_dsp_value *distribution)
 {
     struct fc_dsp_policies policies;
@@ -199,7 +210,8 @@ static void write_access_url(struct fc_dsp_writing *writer, const struct fc_dsp_
     fc_json_end(writer->json);
 }
 
-/* Returns true if the distribution has a location. `about` is its description, or NULL. */
+/* Writes one distribution, and returns whether it has a location. `about` is its description, or
+ * NULL. */
 static bool write_distribution(struct fc_dsp_writing *writer,
                                const struct fc_dsp_value *distribution,
                                const struct fc_desc_distribution *about)
@@ -234,7 +246,8 @@ static bool write_distribution(struct fc_dsp_writing *writer,
     write_policies(writer, distribution);
     fc_dsp_write_types(writer, distribution, FC_DCAT "Distribution");
 
-    /* The original format is copied too, unless the protocol's "format" has expressed all of it. */
+    /* The original format is copied too, unless the protocol's "format" has expressed all of it. If
+     * `format` is NULL, it merely ends the list early. */
     const char *format =
         is_plain_term(fc_dsp_values(distribution, "format")) ? FC_DCT "format" : NULL;
     const char *const written[] = {"accessService", "hasPolicy", "servicePolicy",
@@ -244,7 +257,8 @@ static bool write_distribution(struct fc_dsp_writing *writer,
     return endpoint || file;
 }
 
-/* Whether a URL is that of a file or web page rather than a service. */
+/* Whether a URL is that of a file or web page rather than a service: it is a value of one of the
+ * `file_properties`, on the node or up to `depth` levels below it. */
 static bool is_file_url(const struct fc_dsp_value *node, const char *address, unsigned depth)
 {
     for (const struct fc_dsp_property *property = node->properties; property;
@@ -269,6 +283,7 @@ static void write_address(struct fc_dsp_writing *writer, const char *address)
     write_format(writer, writer->node, NULL, address);
     if (is_file_url(writer->node, address, 2)) {
         fc_rdf_json_iri(writer->json, "accessService", service_id(writer, NULL));
+        /* An empty node has no URL of its own, so the access URL is always written. */
         write_access_url(writer, &(struct fc_dsp_value){.kind = FC_DSP_NODE}, address);
     } else {
         write_service(writer, NULL, NULL, address);
@@ -308,6 +323,7 @@ static bool write_described(struct fc_dsp_writing *writer, size_t *count)
     for (uint32_t i = 0; i < document->about.distribution_count; i++) {
         const struct fc_desc_distribution *about = &document->about.distributions[i];
         const bool has_url = about->download_urls.count + about->access_urls.count > 0;
+        /* Skip services, files without a URL, and the dataset itself. */
         if (about->service || !has_url || about->node == writer->node->source)
             continue;
         if (!count_distribution(writer, count))
@@ -331,14 +347,19 @@ bool fc_dsp_write_distributions(struct fc_dsp_writing *writer)
     const struct fc_dsp_value *each = fc_dsp_values(writer->node, "distribution");
     size_t count = 0;
     bool has_location = false;
+    /* A very large dataset keeps distributions in further entries, its parts, which are not
+     * read. */
     if (writer->offer->has_parts)
         fc_dsp_leave_out(writer, FC_DCAT "distribution", "those in the dataset's further parts");
     fc_json_array(writer->json, "distribution");
     for (; each; each = each->next) {
-        if (each->unknown == fc_dsp_too_large) { /* its policy may be among what is missing */
+        /* Omit a distribution that framing had to truncate, because its policy may be among what is
+         * missing. */
+        if (each->unknown == fc_dsp_too_large) {
             fc_dsp_leave_out(writer, FC_DCAT "distribution", each->unknown);
             continue;
         }
+        /* Skip literals and mere references, which describe nothing. */
         if (!each->source || fc_dsp_is_reference(each) || !count_distribution(writer, &count))
             continue;
         if (write_distribution(writer, each, description_of(&document->about, each->source)))

@@ -1,6 +1,18 @@
-/* The tree is built depth first. A "part" of a node, such as a distribution or a rule, is always
+/* Turns a document's graph, which may have cycles and shared nodes, into a tree that can be written
+ * as nested JSON. To "embed" a node is to copy it into the tree with its properties. A "reference"
+ * has only its identifier.
+ *
+ * The tree is built depth first. A "part" of a node, such as a distribution or a rule, is always
  * embedded. A "related" node is any other named one, such as the publisher. It is embedded only
- * within tighter limits, and is otherwise left as a reference. */
+ * within tighter limits, and is otherwise left as a reference.
+ *
+ * Framing does not fail on bad input. A value that cannot be represented faithfully, because a term
+ * is undefined or a limit was reached, gets a message in `unknown`. That message is passed up to
+ * its ancestors, so that a writer can leave out a whole policy or property and say why.
+ *
+ * Policies are often published without ODRL's JSON-LD context. Inside one, this file does that
+ * context's work: it expands ODRL's words to IRIs, and reads strings as links where ODRL expects a
+ * node. */
 #include "node/formats/dsp/frame.h"
 
 #include <string.h>
@@ -25,10 +37,10 @@ struct framer {
 
 /* What the values of a property are to its node. */
 struct role {
-    bool part; /* they belong to it, so they are always embedded */
-    bool link; /* a plain string is a node's identifier */
-    bool term; /* an action, operand, operator or profile */
-    bool bare; /* only the identifier matters */
+    bool is_part;         /* they belong to it, so they are always embedded */
+    bool strings_are_ids; /* a plain string is a node's identifier */
+    bool is_odrl_term;    /* an action, operand, operator or profile */
+    bool id_only;         /* only the identifier matters */
 };
 
 /* Returns the URL of the document's first context that could not be resolved, or NULL. */
@@ -63,7 +75,9 @@ static const char *expand_prefix(struct framer *framer, const char *text)
     return full ? full : text;
 }
 
-/* Expands the prefix of a remote policy context, which fc_statements_iri does not know. */
+/* Expands a prefix that is defined by a well-known remote context, which fc_statements_iri does not
+ * know. The document must name a context whose URL contains `context`. For Gaia-X, that URL is
+ * itself the namespace, provided that it ends with "#". Returns NULL if no entry applies. */
 static const char *expand_remote_prefix(struct framer *framer, const char *text)
 {
     static const struct {
@@ -87,7 +101,8 @@ static const char *expand_remote_prefix(struct framer *framer, const char *text)
     return NULL;
 }
 
-/* Expands a string that stands for a node. */
+/* Expands a string that stands for a node, such as "odrl:use". It tries the document's own
+ * prefixes, then those of remote contexts, and then the conventional ones. */
 static const char *expand_string(struct framer *framer, const char *text)
 {
     if (!strchr(text, ':') || fc_dsp_vocabulary_is_iri(text))
@@ -106,9 +121,11 @@ static const char *odrl_iri(struct framer *framer, const char *word)
     return fc_dsp_scratch_join(framer->scratch, FC_ODRL, word);
 }
 
-/* Returns the IRI of a property or class, or NULL. In a policy without ODRL's context, Gaia-X's
- * default vocabulary captures every term. So a Gaia-X IRI there gives way to ODRL's term of that
- * name, and is not trusted if an unknown context may define the term. */
+/* Returns the IRI of a property or class, or NULL if it is undefined. Normally that is what the
+ * document's context made of it. But in a policy, an undefined name is looked up in ODRL. So is a
+ * name in Gaia-X's namespace, because Gaia-X's context puts every undefined term there:
+ * "permission" becomes gx:permission. If ODRL has no such term, the Gaia-X IRI stands, unless an
+ * unknown context might have defined the term differently. */
 static const char *iri_of(struct framer *framer, const struct fc_stmt_name *name)
 {
     static const char gaia_x[] = "https://w3id.org/gaia-x/";
@@ -155,28 +172,33 @@ static bool is_protocol_term(const char *local)
     return fc_dsp_is_policy(local) || fc_dsp_is_any(local, names);
 }
 
-/* Whether an undefined member may be skipped: it states nothing, and cannot be meant as a rule. */
+/* Whether an undefined property may be dropped silently, as JSON-LD would do. It may not if an
+ * unknown context could define it. In a policy it could be meant as a rule, so only mere
+ * annotations are dropped there. */
 static bool is_ignorable(const struct framer *framer, const char *local)
 {
     static const char *const notes[] = {"comment", "description", "label", "name", "title", NULL};
     return !unknown_context(framer) && (!framer->in_policy || fc_dsp_is_any(local, notes));
 }
 
-/* `defined` means that a context defines the property, and so has already decided whether its
- * strings are links. */
+/* Decides how a property's values are framed. `defined` means that a context defines the property,
+ * and so has already decided whether its strings are links. */
 static struct role role_of(const struct framer *framer, const struct fc_dsp_property *property,
                            bool defined)
 {
     static const char *const terms[] = {"action",   "conflict", "function", "leftOperand",
                                         "operator", "profile",  NULL};
     const char *local = property->local;
-    struct role role = {.part = is_part(local)};
+    struct role role = {.is_part = is_part(local)};
     if (property->name && strncmp(property->name, FC_ODRL, sizeof FC_ODRL - 1) == 0) {
-        role.term = fc_dsp_is_any(local, terms);
-        role.bare = role.term || strcmp(local, "target") == 0;
-        role.link = role.term || (!defined && fc_dsp_vocabulary_is_link(local));
+        role.is_odrl_term = fc_dsp_is_any(local, terms);
+        role.id_only = role.is_odrl_term || strcmp(local, "target") == 0;
+        role.strings_are_ids = role.is_odrl_term || (!defined && fc_dsp_vocabulary_is_link(local));
     }
-    role.link = role.link || (role.part && !framer->in_policy && !fc_dsp_is_policy(local));
+    /* Outside policies, a string in place of a part, such as a distribution, is its identifier too.
+     * A string in place of a policy stays a literal. */
+    role.strings_are_ids =
+        role.strings_are_ids || (role.is_part && !framer->in_policy && !fc_dsp_is_policy(local));
     return role;
 }
 
@@ -217,7 +239,8 @@ static struct fc_dsp_value *embed_related(struct framer *framer, const struct fc
     return framed && !framed->unknown ? framed : NULL;
 }
 
-/* A refinement narrows an action, asset or party, so its identifier alone would say too much. */
+/* Whether an action, asset or party is narrowed by a refinement, as in "print, at most 300 dpi". It
+ * must then be embedded, because its identifier alone would mean more than was intended. */
 static bool is_refined(const struct fc_stmt_node *node)
 {
     return fc_stmt_values_named(node, "refinement") || fc_stmt_values_named(node, "constraint");
@@ -230,10 +253,12 @@ static struct fc_dsp_value *frame_node(struct framer *framer, const struct fc_st
 {
     struct fc_dsp_value *framed = NULL;
     bool is_ancestor = node && (framer->marks[node->number] & OPEN);
+    /* An ancestor is never embedded, which would be a cycle, and nor is a named node without
+     * statements. */
     if (node && !is_ancestor && (!id || node->properties || node->type_count > 0)) {
-        if (!id || role.part || (framer->in_policy && is_refined(node)))
+        if (!id || role.is_part || (framer->in_policy && is_refined(node)))
             return embed(framer, node);
-        if (!role.bare)
+        if (!role.id_only)
             framed = embed_related(framer, node);
         if (framed)
             return framed;
@@ -243,9 +268,10 @@ static struct fc_dsp_value *frame_node(struct framer *framer, const struct fc_st
     if (!framed)
         return NULL;
     framed->id = expand_prefix(framer, id);
+    /* A blank node gets here only as its own descendant, and there is no way to refer to it. */
     if (!id && framer->in_policy)
         framed->unknown = "it contains itself";
-    if (id && role.term)
+    if (id && role.is_odrl_term)
         resolve_term(framer, framed);
     return framed;
 }
@@ -253,8 +279,10 @@ static struct fc_dsp_value *frame_node(struct framer *framer, const struct fc_st
 static struct fc_dsp_value *frame_literal(struct framer *framer, const struct fc_stmt_value *value,
                                           struct role role)
 {
-    if (role.link && value->kind == FC_STMT_STRING && !value->datatype &&
-        (!value->language || role.term)) {
+    /* Read a plain string as an identifier where the role asks for that. For an ODRL term, a
+     * language tag is ignored. */
+    if (role.strings_are_ids && value->kind == FC_STMT_STRING && !value->datatype &&
+        (!value->language || role.is_odrl_term)) {
         const char *id = expand_string(framer, value->text);
         return frame_node(framer, fc_statements_find(framer->statements, id), id, role);
     }
@@ -338,6 +366,7 @@ static struct fc_dsp_property *add_property(struct framer *framer, struct fc_dsp
     for (; *at; at = &(*at)->next, count++)
         if (framer->in_policy && iri && (*at)->name && strcmp((*at)->name, iri) == 0)
             return *at;
+    /* Policies, rules and distributions are exempt from the limit. */
     if (count >= FC_DSP_PROPERTIES_MAX && !is_part(local)) {
         node->unknown = "it has more than 512 properties";
         return NULL;
@@ -393,7 +422,9 @@ static void frame_property(struct framer *framer, struct fc_dsp_value *node,
     }
 }
 
-/* The order for the subject's properties, which decides where a shared node is described. */
+/* The order in which the subject's properties are framed. A related node is embedded where it is
+ * first met, so an organisation that is both publisher and creator is described as the
+ * publisher. */
 enum pass { PUBLISHER, OTHERS, POLICIES };
 
 static enum pass pass_of(const struct fc_stmt_name *name)

@@ -44,7 +44,11 @@ static void append_uuid(const char digits[DIGITS + 1], struct fc_buf *out)
     fc_base64_encode(fc_span(text, len), out);
 }
 
-/* `says` is the policy's content, and `own` is the policy's own identifier, or NULL. */
+/* Appends an offer id that is derived from the dataset's `key` and the policy's content, `says`.
+ * `own` is the policy's own identifier, or NULL. The result is one of:
+ * - "urn:fedcat:offer:HASH", if there is no `own`;
+ * - `own` with the hash as its third part, if it is an EDC id, so that it still works there;
+ * - "urn:fedcat:offer:HASH:OWN" otherwise. */
 enum fc_err fc_dsp_offer_id(struct fc_span key, struct fc_span says, const char *own,
                             struct fc_buf *out)
 {

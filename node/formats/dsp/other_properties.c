@@ -1,4 +1,7 @@
-/* Properties outside the protocol's vocabulary, copied from the document unchanged. */
+/* Copies the properties outside the Dataspace Protocol's vocabulary from the document, unchanged.
+ * They share a budget of bytes for each dataset, of which `writer->room` is left. A property that
+ * exceeds it, or that connectors could not read, is omitted, and the reason is added to the JSON
+ * array `writer->left_out`. */
 #include <stdio.h>
 #include <string.h>
 
@@ -50,9 +53,9 @@ bool fc_dsp_write_property(struct fc_dsp_writing *writer, const char *key,
     struct fc_dsp_property alone = *property;
     alone.next = NULL;
     const struct fc_dsp_value wrapper = {.kind = FC_DSP_NODE, .properties = &alone};
-    size_t weight = fc_dsp_weight(&wrapper);
+    size_t bytes = fc_dsp_weight(&wrapper);
     const char *problem;
-    if (weight > writer->room)
+    if (bytes > writer->room)
         problem = "the entry exceeds the catalogue's limit of 32 KiB per dataset";
     else
         problem = fc_dsp_form_fault(&writer->scratch, &wrapper);
@@ -65,9 +68,10 @@ bool fc_dsp_write_property(struct fc_dsp_writing *writer, const char *key,
         key = fc_dsp_form_name(&writer->scratch, property->name);
     if (!key)
         return false;
+    /* Keywords are always an array, even if there is only one. */
     fc_dsp_form_write(writer->json, key, property->values,
                       strcmp(property->name, FC_DCAT "keyword") == 0);
-    writer->room -= weight;
+    writer->room -= bytes;
     return true;
 }
 
