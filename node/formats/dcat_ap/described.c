@@ -13,6 +13,8 @@ struct iri_digest {
     uint64_t parts[2];
 };
 
+/* Who described a node, and with what. The checksum shows when a feed merely repeats itself, as
+ * with the same publisher in every entry. */
 struct source {
     uint64_t feed;     /* the start of the describing participant's id, or RESERVED */
     uint64_t checksum; /* checksum of its latest description */
@@ -50,7 +52,8 @@ void fc_dcat_described_destroy(struct fc_dcat_described *described)
     free(described);
 }
 
-/* `list` is "" for the described nodes. */
+/* The described nodes and the sets of fc_dcat_described_first share one map. They are kept apart by
+ * hashing the set's name, `list`, which is "" for the described nodes. */
 static struct iri_digest digest_iri(const char *list, struct fc_span iri)
 {
     struct fc_buf scratch = {0};
@@ -99,6 +102,9 @@ static enum fc_err find_holder(const struct fc_dcat_others *others, const char *
 {
     struct fc_buf scratch[2] = {{0}};
     const struct fc_span strict = fc_iri_strict(fc_span_str(iri), &scratch[0]);
+    /* Try the IRI as given, percent-encoded, and decoded. Both conversions return their input if
+     * they change nothing, so comparing pointers finds the repeats. `err` stays FC_E_MISSING until
+     * a holder is found. */
     const char *const keys[] = {iri, (const char *)strict.data,
                                 (const char *)fc_iri_original(strict, &scratch[1]).data};
     enum fc_err err = scratch[0].failed || scratch[1].failed ? FC_E_NOMEM : FC_E_MISSING;
@@ -122,7 +128,8 @@ static enum fc_err find_holder(const struct fc_dcat_others *others, const char *
     return err;
 }
 
-/* Sets `*is_foreign` if only another participant may describe the node. */
+/* Sets `*is_foreign` if only another participant may describe the node: the holder of the entry
+ * with this key, or, if there is none, the participant whose certificate has this URL. */
 static enum fc_err check_foreign(const struct fc_dcat_described *described, const char *iri,
                                  const struct fc_hash *participant, bool *is_foreign)
 {

@@ -1,7 +1,10 @@
-/* Set of the nodes that an export has described, so that each is described once, by the publisher
- * with authority over it. An entry is described by the feeds that have its key, a participant by
- * itself, and any other node by the first feed that does so. Statements about one node in several
- * entries of a feed are merged. */
+/* Set of the RDF nodes that an export has described. An export merges the entries of all
+ * participants into one graph, where anyone's statements about an IRI would mix with its owner's.
+ * So each node is described once, by the publisher with authority over it:
+ * - an entry, by the participant that has precedence among those with its key (its "holder");
+ * - a participant, by itself;
+ * - any other node, by the first feed that describes it.
+ * Statements about one node in several entries of the same feed are merged. */
 #ifndef FC_NODE_FORMATS_DCAT_AP_DESCRIBED_H
 #define FC_NODE_FORMATS_DCAT_AP_DESCRIBED_H
 

@@ -94,6 +94,8 @@ static bool normalise_count(struct fc_span text, char buffer[FC_DCAT_ROOM_BYTES]
         fc_rdf_format(buffer, FC_DCAT_ROOM_BYTES, "%s", start);
         return true;
     }
+    /* Accept "1500.0" or "1.5E3" if it is a whole number, that is, if rounding does not change
+     * it. */
     double number = consists_of(text, "0123456789.+Ee") ? strtod(start, &end) : -1;
     fc_rdf_format(buffer, FC_DCAT_ROOM_BYTES, "%.0f", number);
     return end && !*end && number >= 0 && number < 1e15 && number == strtod(buffer, NULL);
@@ -250,6 +252,7 @@ static const char *normalise_literal(enum fc_dcat_value kind, struct fc_span tex
         return is_decimal(text) ? FC_XSD "decimal" : NULL;
     if (kind == FC_DCAT_DURATION)
         return is_duration(start) ? FC_XSD "duration" : NULL;
+    /* The only remaining kind is FC_DCAT_HEX. */
     if (text.len % 2 == 0 && consists_of(text, "0123456789abcdefABCDEF"))
         return FC_XSD "hexBinary";
     return NULL;
@@ -307,7 +310,7 @@ enum fc_dcat_verdict fc_dcat_value_fit(enum fc_dcat_value kind, const struct fc_
         return FC_DCAT_FITS;
     case FC_DCAT_LITERAL:
         return term->kind == FC_RDF_LITERAL ? FC_DCAT_FITS : FC_DCAT_UNFIT;
-    case FC_DCAT_NAME:
+    case FC_DCAT_NAME: /* must be text, but an IRI can be turned into text */
         *replacement = (struct fc_rdf_term){.kind = FC_RDF_LITERAL, .text = term->text};
         if (term->kind == FC_RDF_LITERAL)
             return FC_DCAT_FITS;

@@ -14,9 +14,10 @@ enum fc_dcat_verdict {
 
 enum { FC_DCAT_ROOM_BYTES = 2048 }; /* the size of the buffer for a replacement's text */
 
-/* Checks a value against a rule of this kind and provides a replacement if needed, whose strings
- * point into `term` or `buffer`. FC_DCAT_ANY and FC_DCAT_RESOURCE need the graph and are left to
- * the caller. */
+/* Checks a value against the `kind` of value that DCAT-AP requires of its property. Provides a
+ * replacement if needed, whose strings point into `term` or `buffer`. FC_DCAT_ANY and
+ * FC_DCAT_RESOURCE (a catalogue, dataset, series or data service) always fit here: checking the
+ * latter needs the graph, and is left to the caller. */
 enum fc_dcat_verdict fc_dcat_value_fit(enum fc_dcat_value kind, const struct fc_rdf_term *term,
                                        struct fc_rdf_term *replacement,
                                        char buffer[FC_DCAT_ROOM_BYTES]);

@@ -1,3 +1,8 @@
+/* An entry often gives only its publisher's IRI, but DCAT-AP requires a name. For each such agent,
+ * a small separate graph is built from the first source that exists: the entry with the agent's IRI
+ * as its key, the best credential about that IRI, or the certificate of the participant with that
+ * URL. The graph passes the usual check of who may describe a node (described.h), and is then
+ * merged into the entry's. */
 #include "node/formats/dcat_export/agents.h"
 
 #include <stdio.h>
@@ -33,7 +38,7 @@ struct copier {
     const struct fc_rdf *from;
     struct fc_rdf *to;
     unsigned number; /* makes this copy's labels unique */
-    uint8_t *levels; /* per term: how many levels have been copied, starting at it */
+    uint8_t *levels; /* per term: 1 + the greatest `depth` that it was copied with, or 0 */
 };
 
 static struct fc_rdf_term relabel_term(const struct copier *copier, fc_rdf_id id,
@@ -46,9 +51,10 @@ static struct fc_rdf_term relabel_term(const struct copier *copier, fc_rdf_id id
     return fc_rdf_blank(label);
 }
 
+/* Copies a node's statements, and those of the blank nodes up to `depth` links below it. */
 static enum fc_err copy_node(const struct copier *copier, fc_rdf_id id, unsigned depth)
 {
-    /* A node is visited again only by a shorter path, which reaches further below it. */
+    /* Copy a node again only if more levels remain than last time. This also ends cycles. */
     if (copier->levels[id] > depth)
         return FC_OK;
     copier->levels[id] = (uint8_t)(depth + 1);
@@ -75,7 +81,8 @@ static enum fc_err copy_agent(struct agent_adder *adder, const struct fc_rdf *fr
     bool record;
     fc_rdf_id id = fc_rdf_find_iri(from, iri);
     struct copier copier = {from, to, adder->count++, NULL};
-    /* A resource listed in a catalogue is never an agent, even if it is used as one. */
+    /* A dataset, service or other resource that a catalogue would list is never an agent, even if
+     * it is used as one. `record` is not needed. */
     if (id == FC_RDF_NONE || fc_dcat_entry_listed(from, id, &record))
         return FC_OK;
     copier.levels = calloc(fc_rdf_term_count(from), sizeof *copier.levels);
@@ -140,8 +147,8 @@ static bool is_better(const struct credential_search *search, const struct fc_ha
             fc_dcat_members_before(members, search->iri, participant, search->participant));
 }
 
-/* Makes a credential the best one if it has precedence and yields a description, which one without
- * the agent's name may not. */
+/* Makes a credential the best one if it has precedence and yields any statements about the agent. A
+ * credential that lacks the agent's name may yield none. */
 static enum fc_err consider_credential(void *ctx, const struct fc_hash *participant,
                                        struct fc_span key)
 {
@@ -166,7 +173,8 @@ static enum fc_err consider_credential(void *ctx, const struct fc_hash *particip
     return err;
 }
 
-/* Reads the agent's own entry, or else a credential about it, if there is one. */
+/* Reads the agent's own entry, or else a credential about it, if there is one. Sets `*participant`
+ * to its publisher, and may replace the graph `*agent`. */
 static enum fc_err read_entry(struct agent_adder *adder, const char *iri, struct fc_rdf **agent,
                               struct fc_hash *participant)
 {
@@ -240,6 +248,8 @@ enum fc_err fc_dcat_agents_add(struct fc_rdf *rdf, struct fc_dcat_described *des
         struct fc_rdf_term agent = fc_rdf_term(rdf, triple.o);
         const char *iri = (const char *)agent.text.data;
         bool first = false;
+        /* Look each agent up only once in an export, even if nothing is found. The set "agent "
+         * remembers the attempts. */
         if (agent.kind == FC_RDF_IRI && is_agent_property(rdf, triple.p) &&
             !fc_dcat_described_has(described, iri))
             err = fc_dcat_described_first(described, "agent ", iri, &first);

@@ -1,5 +1,12 @@
-/* A recursive-descent parser for exactly the JSON that an import writes. Each function returns
- * false on anything unexpected, and the caller then falls back to the JSON-LD processor. */
+/* A recursive-descent parser for exactly the JSON that an import writes. That is a flat list of
+ * nodes, without white space:
+ *
+ * {"@context":{...},"@graph":[{"@id":KEY,"@type":CLASSES,NAME:VALUES,...},...]}
+ *
+ * Each function returns false on anything unexpected, and the caller then falls back to the JSON-LD
+ * processor. So false never means that the document is invalid, only that this parser cannot be
+ * sure of giving the same result. The fc_rdf_take_* functions add a term or a statement to the
+ * graph. */
 #include "node/formats/dcat_export/fast_path.h"
 
 #include <string.h>
@@ -27,7 +34,7 @@ struct fast_reader {
     fc_rdf_id subject, property;          /* current statement */
     fc_rdf_id properties[PROPERTIES_MAX]; /* those of the current node */
     size_t property_count;
-    fc_rdf_id classes[CLASSES_MAX];
+    fc_rdf_id classes[CLASSES_MAX]; /* rdf:type and all classes so far, for has_described_class */
     size_t class_count;
     enum fc_err err;
 };
@@ -41,6 +48,8 @@ static bool consume(struct fast_reader *in, const char *expected)
     return true;
 }
 
+/* Reads a string. Gives up once the parser has seen white space or an optional escape (such as that
+ * of a slash), which an import does not write. */
 static bool read_string(struct fast_reader *in, struct fc_span *text)
 {
     const unsigned never_written = FC_JSON_SEEN_SPACE | FC_JSON_SEEN_ESCAPE;
@@ -72,6 +81,7 @@ static bool expand_name(struct fc_span *name, char buffer[NAME_BYTES])
     if (!prefix)
         return len > 0;
     size_t ns_len = strlen(prefix->ns), local_len = name->len - len - 1;
+    /* JSON-LD does not expand a prefix that is followed by "//". */
     if (ns_len + local_len >= NAME_BYTES ||
         (local_len >= 2 && memcmp(name->data + len + 1, "//", 2) == 0))
         return false;
@@ -109,6 +119,8 @@ static bool read_id(struct fast_reader *in, fc_rdf_id *id, size_t *bytes)
     if (!read_string(in, &text))
         return false;
     *bytes = text.len;
+    /* Most are IRIs that need no repair. A blank node's label is stored with the colon of its
+     * "_:". */
     if (fc_rdf_take_plain(&in->reader, text, id))
         return true;
     if (text.len > 2 && memcmp(text.data, "_:", 2) == 0)
@@ -135,6 +147,7 @@ static bool add_literal(struct fast_reader *in, struct fc_span text, struct fc_s
     return add_statement(in, id);
 }
 
+/* Reads a string, {"@id":...}, or {"@value":...} with either "@language" or "@type". */
 static bool read_value(struct fast_reader *in)
 {
     static const struct fc_span none = {NULL, 0};
@@ -200,6 +213,7 @@ static bool read_property(struct fast_reader *in)
         in->property = in->type;
         return read_values(in, read_class);
     }
+    /* Give up on rdf:type spelt as a property, and on credentials, which are not read as DCAT. */
     if (!read_name(in, &in->property) || in->property == in->type || !consume(in, ":") ||
         fc_dcat_is_credential_property(fc_rdf_term(in->reader.rdf, in->property).text) ||
         in->property_count == PROPERTIES_MAX)
@@ -219,6 +233,8 @@ static bool read_node(struct fast_reader *in)
     if (!consume(in, "{\"@id\":") || !read_id(in, &in->subject, &bytes) || bytes > FC_KEY_BYTES_MAX)
         return false;
     while (consume(in, ",")) {
+        /* Peek behind the key's quotation mark. The only keyword allowed here is "@type", and only
+         * once. */
         bool is_type = in->parser.at < in->parser.end - 1 && in->parser.at[1] == '@';
         if ((is_type && has_type) || !read_property(in))
             return false;
@@ -252,10 +268,13 @@ static bool read_nodes(struct fast_reader *in, struct fc_span key)
     while (consume(in, ","))
         if (!read_node(in))
             return false;
+    /* `has_unresolved` means that a relative IRI became a blank node, which needs the full reader's
+     * clean-up. */
     return consume(in, "]}\n") && in->parser.at == in->parser.end && !in->reader.has_unresolved &&
            !has_described_class(in);
 }
 
+/* The reader's callback for the line of a value. 0 means unknown. */
 static unsigned no_line(void *ctx, struct fc_span text)
 {
     (void)ctx;
@@ -266,7 +285,9 @@ static unsigned no_line(void *ctx, struct fc_span text)
 enum fc_err fc_dcat_written_read(struct fc_rdf *rdf, struct fc_span key, struct fc_span document,
                                  bool *read)
 {
-    struct fc_rdf_diagnostics diagnostics = {0}; /* an invalid value loses only that value */
+    /* With a list for diagnostics (`odds`), the reader is lenient: an invalid value loses only that
+     * value. */
+    struct fc_rdf_diagnostics diagnostics = {0};
     struct fc_error error;
     struct fc_arena arena = {0};
     struct fast_reader in = {.parser = {.end = document.data + document.len, .arena = &arena}};
@@ -283,6 +304,7 @@ enum fc_err fc_dcat_written_read(struct fc_rdf *rdf, struct fc_span key, struct 
                                        .odds = &diagnostics,
                                        .graph = FC_RDF_NONE,
                                        .line_of = no_line};
+    /* The document was validated above, so the graph need not check its strings for UTF-8 again. */
     fc_rdf_trust_text(rdf, document);
     in.err = fc_rdf_intern_iri(rdf, FC_RDF_TYPE, &in.type);
     in.classes[in.class_count++] = in.type;

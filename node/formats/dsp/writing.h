@@ -7,12 +7,12 @@
 enum { FC_DSP_IRI_BYTES_MAX = 2048 };
 
 struct fc_dsp_writing {
-    const struct fc_dsp_offer *offer;
-    const char *key;                 /* the entry's key, or its upstream id */
-    const struct fc_dsp_value *node; /* the document's subject */
+    const struct fc_dsp_offer *offer; /* the entry and its parsed document */
+    const char *key;                  /* the entry's key, or its upstream id */
+    const struct fc_dsp_value *node;  /* the document's subject */
     struct fc_dsp_scratch scratch;
     struct fc_json *json;
-    struct fc_dsp_own own;    /* the dataset's other identifiers */
+    struct fc_dsp_own own;    /* how policies may refer to this dataset, and how to find others */
     size_t room;              /* bytes left for properties outside the protocol */
     struct fc_json *left_out; /* array with a message per omitted property; or NULL */
     size_t left_out_count;
