@@ -1,5 +1,9 @@
-/* The add_* functions take nodes as strings (statements.h). They skip NULL values, and do nothing
- * after the first error. */
+/* Writes an entry's description (`about`), which is the same for all vocabularies, as DCAT-AP. A
+ * participant with a name becomes a foaf:Agent, and anything else a dcat:Dataset, a
+ * dcat:DataService or a plain dcat:Resource.
+ *
+ * The add_* functions take nodes as strings: an IRI, or "_:label" for a blank node. They skip NULL
+ * values, and do nothing after the first error. */
 #include "node/formats/dcat_export/mapping.h"
 
 #include <inttypes.h>
@@ -50,6 +54,7 @@ static bool is_iri(const char *text)
     return text && fc_iri_ok(text);
 }
 
+/* Whether the text is an IRI, or a web address that add_link can escape to make one. */
 static bool is_link(const char *text)
 {
     return text && (strncmp(text, "https://", 8) == 0 || strncmp(text, "http://", 7) == 0 ||
@@ -110,6 +115,8 @@ static void add_date(struct mapping *map, const char *subject, const char *predi
                                         [FC_DATE_DAY] = FC_XSD "date",
                                         [FC_DATE_TIME] = FC_XSD "dateTime"};
     struct fc_date date;
+    /* A full date or time must be in XML Schema's form, and a year or month in that of ISO 8601.
+     * Any other text is kept without a datatype. */
     bool valid = text && (fc_date_parse(fc_span_str(text), FC_DATE_XSD, &date) ||
                           (fc_date_parse(fc_span_str(text), FC_DATE_ISO8601, &date) &&
                            date.precision < FC_DATE_DAY));
@@ -260,6 +267,7 @@ static void add_classification(struct mapping *map)
     };
     for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++)
         add_values(map, map->key, &lists[i].rule, lists[i].values);
+    /* Terms and conditions become rights statements. */
     for (uint32_t i = 0; i < about->terms.count; i++) {
         const struct fc_desc_value terms = {.iri = about->terms.items[i]};
         add_value(map, map->key, &rights, &terms);
@@ -287,6 +295,8 @@ static void add_access(struct mapping *map, const char *node,
     else
         add_links(map, node, FC_DCAT "accessURL", map->about->homepages);
     add_links(map, node, FC_DCAT "downloadURL", file->download_urls);
+    /* Access through a service also gets a dcat:DataService, if it has the title and the endpoint
+     * that DCAT-AP requires of one. */
     if (file->service && file->titles.count > 0 && has_link(file->access_urls)) {
         struct blank blank;
         add_child(map, node, FC_DCAT "accessService", FC_DCAT "DataService", NULL, &blank);
@@ -334,6 +344,8 @@ static void add_resource(struct mapping *map)
     const struct fc_description *about = map->about;
     const char *key = map->key;
     bool is_dataset = strcmp(about->kind, "dataset") == 0;
+    /* A general service counts as a data service only if it has the title and the endpoint that
+     * DCAT-AP requires. */
     bool is_service = strcmp(about->kind, "data service") == 0 ||
                       (strcmp(about->kind, "service") == 0 && about->titles.count > 0 &&
                        has_link(about->endpoints));
@@ -356,6 +368,7 @@ static void add_resource(struct mapping *map)
     add_links(map, key, FC_DCAT "landingPage", about->homepages);
     add_links(map, key, FC_FOAF "page", about->documentation);
     add_links(map, key, FC_DCT "source", about->sources);
+    /* `licenses` includes those of the distributions, which in a dataset state their own. */
     add_values(map, key, &license, is_dataset ? about->own_licenses : about->licenses);
     add_agents(map);
     add_themes(map);
