@@ -42,8 +42,8 @@ enum {
     X(HISTORY, history, 10, false)              /* [participant, below, max] -> [[[head record,    \
                                                    ops]...], more] */                              \
     X(PROVE, prove, 11, false)                  /* [participant, key] -> [proof] */                \
-    X(RECORDS, records, 12, false)              /* [after index, max] -> [[[index, type,           \
-                                                   record]...], more] */                           \
+    X(RECORDS, records, 12, false)              /* [after index, max, optional type mask] ->       \
+                                                   [[[index, type, record]...], more] */           \
     X(RECORD, record, 13, false)                /* [hash] -> [record] */                           \
     X(CHARTER, charter, 14, false)              /* [version, 0: in force] -> [record, disputed] */ \
     X(BOOTSTRAP, bootstrap, 15, false)          /* [] -> [federation, [[node key,                  \

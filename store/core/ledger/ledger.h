@@ -14,9 +14,8 @@ FC_MUST_USE enum fc_err fc_ledger_create(const struct fc_hash *federation,
                                          struct fc_verifier verifier, struct fc_ledger **ledger);
 void fc_ledger_destroy(struct fc_ledger *ledger); /* NULL is fine */
 /* What `ledger` is now, as an object of its own that stays so while `ledger` changes: for readers
- * on other threads. It costs the list of checkpoints; `ledger` is copied when it next changes, if
- * this one is still there. Made and destroyed on the thread that changes `ledger`; not for a ledger
- * of a pool. FC_E_NOMEM. */
+ * on other threads. sharing.h says what it costs. Made and destroyed on the thread that changes
+ * `ledger`; not for a ledger of a pool. FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_ledger_share(const struct fc_ledger *ledger, struct fc_ledger **out);
 /* Another verifier from here on. Not for a ledger of a pool, which has its own. */
 void fc_ledger_verify_with(struct fc_ledger *ledger, struct fc_verifier verifier);
@@ -152,8 +151,7 @@ FC_MUST_USE enum fc_err fc_ledger_claimed_nodes(const struct fc_ledger *ledger,
                                                 void *ctx);
 size_t fc_ledger_node_count(const struct fc_ledger *ledger);
 void fc_ledger_node_at(const struct fc_ledger *ledger, size_t index, struct fc_node *out);
-/* The indexes of the nodes with an endpoint, valid until the ledger changes; NULL: no memory. Not
- * for a ledger from fc_ledger_share. */
+/* The indexes of the nodes with an endpoint, valid until the ledger changes. */
 const uint32_t *fc_ledger_reachable(const struct fc_ledger *ledger, size_t *count);
 /* FC_E_MISSING when `key` is no member's node, or its operator is revoked. */
 FC_MUST_USE enum fc_err fc_ledger_node(const struct fc_ledger *ledger, const struct fc_key *key,
