@@ -1,9 +1,11 @@
 /* Groups rows into offers, and gives each offer the key of its entry. A group is the rows of one
  * offer, and the base is the prefix of all keys that are generated for the participant.
- * - An ID that is an IRI or an existing key is the key. Any other ID is appended to the base.
- * - Spreadsheet programs reformat IDs, such as 001 to 1. So a numeric ID that no entry has stands
- * for an entry with an equivalent ID, if the title or the download URL agrees.
- * - An offer without an ID keeps the key of the existing entry with its title, or else with its
+ *
+ * An ID that is an IRI or an existing key is the key. Any other ID is appended to the base. But
+ * spreadsheet programs reformat IDs, such as 001 to 1. So a numeric ID that no entry has stands for
+ * an entry with an equivalent ID, if the title or the download URL agrees.
+ *
+ * An offer without an ID keeps the key of the existing entry with its title, or else with its
  * download or endpoint URL. A new one gets a hash of its title.
  *
  * There are four passes: find_originals resolves reformatted IDs, add_row builds the groups,

@@ -23,8 +23,8 @@ static void check_audience(struct fc_sheet_reading *reading, const struct fc_she
     if (reading->options->audience_stated || reading->failed ||
         !fc_audience_asks_secrecy(label, fc_span_str(cell->text)))
         return;
-    /* A placeholder such as "-" or "n/a" asks for nothing, with two exceptions: under "Public" it
-     * may mean "no", and "?" is refused under any of these headings. */
+    /* A placeholder such as "-" or "n/a" asks for nothing, except under a heading like "Public",
+     * where it may mean "no". A question mark does not count as a placeholder here. */
     if (label != FC_LABEL_IS_PUBLIC && fc_local_is_nothing(cell->text) && cell->text[0] != '?')
         return;
     fc_sheet_report(reading, cell, "audience", false,

@@ -3,8 +3,8 @@
  * - 0 is a digit that is always shown, and # is an optional one.
  * - Text in quotation marks, and a character after a backslash, are shown as they are.
  * - _x leaves a space as wide as x, and *x fills the cell with x.
- * - [$€-407] is a currency symbol with a locale. Other brackets hold a colour, a condition or
- * elapsed time.
+ * - [$€-407] is a currency symbol with a locale.
+ * - Other brackets hold a colour, a condition or elapsed time.
  * - A semicolon ends the pattern for positive numbers. */
 #include "node/formats/table/number_format.h"
 
