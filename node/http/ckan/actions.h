@@ -18,7 +18,8 @@ enum fc_err fc_ckan_resource_show(struct fc_ckan_request *request);
 /* Shows one organisation, group or tag. */
 enum fc_err fc_ckan_facet_show(struct fc_ckan_request *request);
 
-/* Lists the ids of packages. A long list is not written, but left in request->ids. */
+/* Lists the ids of packages. A long list is not written, but collected in request->ids; the
+ * function then returns FC_E_AGAIN until it has them all. */
 enum fc_err fc_ckan_package_list(struct fc_ckan_request *request);
 
 /* Writes such a long list, on a job thread. `kept` is the request. */

@@ -29,6 +29,8 @@ static void make_slug(struct fc_span title, struct fc_ckan_id id, bool add_suffi
             add_suffix = true;
         }
     }
+    /* `len` includes a trailing hyphen, so this also catches a slug of fewer than two
+     * characters. */
     if (add_suffix || len < 3)
         (void)snprintf(out + len, FC_CKAN_NAME_BYTES - len, "%08" PRIx64, id.high >> 32);
     else
@@ -93,7 +95,8 @@ const char *fc_ckan_group_name(const char *theme, char name[FC_CKAN_NAME_BYTES])
 {
     const char *english = fc_theme_english(fc_span_str(theme));
     const char *title = english ? english : theme;
-    /* Any other character is lost in the name, which then needs a suffix to be unique. */
+    /* A slug keeps only lower-case letters, digits and word breaks. So a theme with other
+     * characters needs a suffix to be unique, unless it is a known one with an English name. */
     bool plain = english || theme[strspn(theme, "abcdefghijklmnopqrstuvwxyz0123456789 ")] == '\0';
     make_slug(fc_span_str(title), fc_ckan_id(NULL, fc_span_str(title)), !plain, name);
     return title;

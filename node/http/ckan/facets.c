@@ -253,6 +253,7 @@ static enum fc_err sort_values(struct fc_ckan_request *request, struct tally *ta
     const struct fc_span field = fc_span(sort, strcspn(sort, " "));
     const struct fc_span direction = fc_ascii_trim(fc_span_str(sort + field.len));
     bool sorts_by_count = fc_ascii_eq(field, "package_count") || fc_ascii_eq(field, "packages");
+    /* compare_counts sorts in descending order, and the other two in ascending order. */
     *reversed = fc_ascii_eq(direction, sorts_by_count ? "asc" : "desc");
 
     int (*compare)(const void *, const void *) = NULL;
@@ -351,6 +352,7 @@ static enum fc_err show_organization(struct fc_ckan_request *request, const char
     return err;
 }
 
+/* A group's or tag's id is a hash of its name, so it is found by trying every value in use. */
 enum fc_err fc_ckan_write_facet_value(struct fc_ckan_request *request, enum fc_ckan_facet facet)
 {
     const char *text = fc_ckan_param_text(request, "id", 0);

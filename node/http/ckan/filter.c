@@ -46,7 +46,9 @@ enum fc_err fc_ckan_filter_query(struct fc_ckan_request *request, const struct f
     struct fc_docs *found = NULL;
     enum fc_err err =
         fc_query_run_within(request->replica, query, docs, &request->slice, &found, &result);
-    if (err == FC_OK && result->at_most) { /* q was also tried as a whole title */
+    /* `at_most` means that some matches could not be verified, so the result may be too large. That
+     * happens here because q is also tried as a whole title. */
+    if (err == FC_OK && result->at_most) {
         err = fc_ckan_refuse(request, FC_CKAN_SEARCH, NULL,
                              "Too many titles begin like q to compare them all. Put the words in "
                              "fq, or quote a title as title:\"...\".");
@@ -85,6 +87,7 @@ bool fc_ckan_organization_find(const struct fc_ledger *ledger, const char *text,
     return false;
 }
 
+/* Leaves `docs` unchanged if `condition` holds, and otherwise empties it. */
 static enum fc_err keep_all_if(bool condition, struct fc_docs *docs)
 {
     if (!condition)
@@ -159,6 +162,7 @@ struct group_search {
     char theme[FC_INDEX_VALUE_BYTES + 1]; /* empty until it is found */
 };
 
+/* Visits a theme, and saves it if it gives the group name that is sought. */
 static enum fc_err find_group(void *ctx, struct fc_span value, uint64_t count)
 {
     struct group_search *group = ctx;
@@ -184,6 +188,8 @@ static enum fc_err keep_group(struct fc_ckan_request *request, const struct fc_s
                                 docs);
 }
 
+/* Evaluates a term on groups, tags, res_format or license_id. A wildcard means "has any value", and
+ * is treated as an empty prefix. */
 static enum fc_err keep_facet_value(struct fc_ckan_request *request,
                                     const struct fc_solr_node *node, struct fc_docs *docs)
 {
@@ -209,6 +215,8 @@ static enum fc_err keep_facet_value(struct fc_ckan_request *request,
                                fc_span_str(value), docs);
 }
 
+/* Keeps the packages from `low` to `high`, inclusive. A short key is what a package's id encodes:
+ * the first bytes of its participant and of its key hash. */
 static enum fc_err keep_key_range(struct fc_ckan_request *request, struct fc_short_key low,
                                   struct fc_short_key high, struct fc_docs *docs)
 {
@@ -228,6 +236,7 @@ enum fc_err fc_ckan_filter_id(struct fc_ckan_request *request, const char *id, s
     return keep_key_range(request, key, key, docs);
 }
 
+/* Removes the package at one end of a range, if that end is exclusive: {A TO B}. */
 static enum fc_err drop_exclusive_bound(struct fc_ckan_request *request, struct fc_solr_bound bound,
                                         struct fc_docs *docs)
 {
@@ -263,6 +272,7 @@ static enum fc_err keep_ids(struct fc_ckan_request *request, const struct fc_sol
     return drop_exclusive_bound(request, node->high, docs);
 }
 
+/* Evaluates a term on metadata_modified. A single time is treated as a range of one instant. */
 static enum fc_err keep_times(struct fc_ckan_request *request, const struct fc_solr_node *node,
                               struct fc_docs *docs)
 {

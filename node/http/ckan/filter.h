@@ -10,8 +10,10 @@
 FC_MUST_USE enum fc_err fc_ckan_packages(struct fc_replica *replica, struct fc_docs **docs);
 
 /* Narrows `docs` to the matches of `text`, a query in Solr's syntax. `parameter` names it in error
- * messages. Like the next two, it returns FC_E_AGAIN if checking phrases has used up
- * request->slice. */
+ * messages.
+ *
+ * Checking a quoted phrase means reading documents, for which request->slice is the budget. This
+ * function and the next two return FC_E_AGAIN when it is used up. */
 FC_MUST_USE enum fc_err fc_ckan_filter(struct fc_ckan_request *request, const char *parameter,
                                        const char *text, struct fc_docs *docs);
 

@@ -33,6 +33,7 @@ char *fc_ckan_id_text(struct fc_ckan_id id, char out[FC_CKAN_ID_BYTES])
     return out;
 }
 
+/* Collects the hexadecimal digits, and validates the text by formatting them again. */
 bool fc_ckan_id_read(const char *text, struct fc_ckan_id *id)
 {
     char canonical[FC_CKAN_ID_BYTES];

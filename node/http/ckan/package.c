@@ -16,16 +16,17 @@ struct writer {
     struct fc_json *json;
     const struct fc_query_document *package;
     const struct fc_document *document;
-    const struct fc_description *about;
+    const struct fc_description *about; /* the document's description */
     struct fc_entry entry;
     char id[FC_CKAN_ID_BYTES];
-    struct fc_buf text; /* scratch space */
-    uint64_t modified_ms;
+    struct fc_buf text;        /* scratch space */
+    uint64_t modified_ms;      /* when this node received the entry's last change */
     struct fc_hash_table seen; /* the strings in the current list, as offsets into `names` */
     struct fc_buf names;       /* NUL-terminated strings */
     enum fc_err err;
 };
 
+/* A value has a `code` if it was recognised in a code list, such as that of licences or formats. */
 static const char *code_or_name(const struct fc_desc_value *value, const char *language)
 {
     return value->code ? value->code->code : fc_desc_value_name(value, NULL, language);
@@ -54,6 +55,7 @@ static uint64_t issued_time(const struct fc_description *about)
     return (uint64_t)fc_date_ms(&day);
 }
 
+/* Picks one translation, preferring the entry's own language. */
 static const char *text_of(const struct writer *writer, struct fc_desc_texts texts,
                            const char *fallback)
 {
@@ -140,6 +142,8 @@ static bool add_if_unseen(struct writer *writer, const char *name)
     return true;
 }
 
+/* Writes the themes as groups. They are normalised as in the search index, so that the names agree
+ * with those in facets. */
 static void write_groups(struct writer *writer)
 {
     fc_hash_table_clear(&writer->seen);
@@ -175,6 +179,8 @@ static void write_tags(struct writer *writer)
     fc_json_end(writer->json);
 }
 
+/* `number` is the distribution's index before the distributions were sorted by rank, so it may
+ * differ from the resource's position. */
 static struct fc_ckan_id resource_id(const char *package_id, uint32_t number)
 {
     char name[FC_CKAN_ID_BYTES + 12];
@@ -341,7 +347,7 @@ static void write_remaining_fields(struct writer *writer, const struct fc_ckan_o
     fc_json_end(json);
     write_groups(writer);
     write_tags(writer);
-    fc_json_uint(json, "num_tags", writer->seen.count);
+    fc_json_uint(json, "num_tags", writer->seen.count); /* write_tags left the tags there */
 
     fc_json_uint(json, "num_resources", writer->about->distribution_count);
     fc_json_array(json, "resources");
