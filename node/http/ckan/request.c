@@ -46,7 +46,8 @@ static char find_suffix(const struct fc_ckan_request *request, const char *name)
     return 0;
 }
 
-/* Validates and stores one value. `name` must live as long as the request. */
+/* Validates and stores one value; an empty one counts as absent. `name` must live as long as the
+ * request. */
 static enum fc_err add_value(struct fc_ckan_request *request, const char *name,
                              struct fc_span value)
 {
@@ -76,6 +77,7 @@ static enum fc_err add_value(struct fc_ckan_request *request, const char *name,
     request->parameters[request->parameter_count].name = name;
     request->parameters[request->parameter_count++].value = copy;
 
+    /* '?' and '!' mark boolean flags, and a '!' flag must be false. */
     if ((suffix == '?' || suffix == '!') && !fc_ckan_param_bool(request, name, &flag))
         return FC_E_ARG;
     if (suffix == '!' && flag) {
@@ -181,6 +183,7 @@ enum fc_err fc_ckan_request_read(struct fc_ckan_request *request)
     if (err != FC_OK || body.len == 0)
         return err;
 
+    /* Refuse a JSON array, and multipart/form-data, which is what fc_is_form tests for. */
     if (body.data[0] == '[' || fc_is_form(fc_http_header(request->call, "Content-Type"))) {
         return fc_ckan_refuse(request, FC_CKAN_BAD_REQUEST, NULL,
                               "The body must be a JSON object or a URL-encoded form.");

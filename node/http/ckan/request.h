@@ -1,4 +1,5 @@
-/* One call of a CKAN action: its parameters, from the query, a form or JSON, and its response. */
+/* One call of a CKAN action: its parameters, from the query, a form or JSON, and its response. A
+ * slow action is run repeatedly, one time slice at a time, and keeps its progress here. */
 #ifndef FC_NODE_HTTP_CKAN_REQUEST_H
 #define FC_NODE_HTTP_CKAN_REQUEST_H
 

@@ -66,7 +66,8 @@ static const struct fc_ckan_action actions[] = {
     {"site_read", site_read, false, ""},
 };
 
-/* The message goes under the name of the parameter that is wrong, if there is one. */
+/* The message goes under the name of the parameter that is wrong, if there is one and it does not
+ * collide with the member "__type". */
 static void write_error(struct fc_json *json, const char *type, const char *parameter,
                         const char *message)
 {
@@ -112,10 +113,13 @@ static void refuse_access(struct fc_http_call *call, unsigned status, const char
     reply_error(call, status, "Authorization Error", NULL, detail);
 }
 
-/* Whether an error must be sent as plain text. CKAN's harvester ignores the status, and takes any
- * JSON object without results for the last page. Its requests must also fail if its token is
- * revoked or a page is too large. A 400 stays JSON: it already fails the first harvest, which then
- * finds no datasets. */
+/* Whether an error must be sent as plain text instead of JSON. CKAN's harvester ignores the HTTP
+ * status, and takes any JSON object without results for the last page. Plain text makes the harvest
+ * fail instead.
+ *
+ * Errors 429 and 5xx are plain text for every client. Others, such as for a revoked token or a page
+ * that is too large, are so only for the harvester. A 400 stays JSON: it would already occur in the
+ * first harvest, which then fails because it finds no datasets. */
 static bool client_may_misread(const struct fc_http_call *call, unsigned status)
 {
     struct fc_span value;
@@ -165,6 +169,8 @@ static void continue_later(struct fc_http_call *call)
     struct fc_replica *replica = fc_http_replica(call);
     if (!replica)
         return;
+    /* Resume at once if indexing has finished. Otherwise poll the indexing task, or yield for 1 ms
+     * before the next slice of phrase checks. */
     if (request->indexing && fc_scanner_result(request->indexing) != FC_E_AGAIN) {
         run_action(call);
     } else if (fc_clock_wall_ms() < fc_http_now_ms(call) + SLOW_ACTION_MS &&
@@ -205,6 +211,8 @@ static void run_action(struct fc_http_call *call)
     if (err == FC_OK)
         err = request->action->run(request);
 
+    /* `ids` is set only by a long package_list: it is collected in slices, and then written on a
+     * job thread. */
     if (err == FC_E_AGAIN && request->ids)
         fc_http_pause(call, run_action);
     else if (err == FC_E_AGAIN)
@@ -277,8 +285,12 @@ const struct fc_http_group fc_ckan_group = {.name = "ckan",
                                             .routes = routes,
                                             .count = sizeof routes / sizeof routes[0],
                                             .below = "/api/",
+                                            /* formats the server's own errors below /api/ */
                                             .fault = write_server_error,
+                                            /* omit the members of an RFC 9457 problem, except its
+                                             * code */
                                             .own_faults = true,
                                             .refuse = refuse_access,
+                                            /* the clients are harvesters, which rarely retry */
                                             .harvested = true,
                                             .misreads = client_may_misread};

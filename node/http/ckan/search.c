@@ -63,7 +63,9 @@ static bool add_sort_key(struct page *page, unsigned position, struct fc_span fi
                          bool descending)
 {
     bool modified = fc_ascii_eq(field, "metadata_modified");
-    if (position > 0) /* equal scores are in order of arrival */
+    /* The only secondary key is the one that ranking applies anyway: among equal scores, the latest
+     * arrival comes first. */
+    if (position > 0)
         return page->sorting == BY_SCORE && modified && descending;
     page->order.descending = descending;
     if (modified || fc_ascii_eq(field, "id") || fc_ascii_eq(field, "name")) {
@@ -103,7 +105,9 @@ static enum fc_err read_sort(struct fc_ckan_request *request, struct page *page)
     return FC_OK;
 }
 
-/* As in CKAN, a q without a colon is a list of words; any other is in Solr's syntax. */
+/* Narrows `docs` by the parameter q. Plain words and phrases are parsed as a fedcat query, which
+ * stays in `page->query` for ranking. As in CKAN, a q with a colon is in Solr's syntax; so is one
+ * with another Solr operator, or without any word. Such a q filters but does not rank. */
 static enum fc_err apply_q(struct fc_ckan_request *request, struct page *page, struct fc_docs *docs)
 {
     const char *text = fc_ckan_param_text(request, "q", 0);
@@ -146,7 +150,7 @@ static enum fc_err apply_filters(struct fc_ckan_request *request, struct fc_docs
     return err;
 }
 
-/* A page in an order that only the search index knows. */
+/* Selects a page in order of score or title, by running a search within `docs`. */
 static enum fc_err select_ranked_page(struct fc_ckan_request *request, const struct fc_docs *docs,
                                       struct page *page)
 {
@@ -162,7 +166,8 @@ static enum fc_err select_ranked_page(struct fc_ckan_request *request, const str
         query->sort = page->order.descending ? FC_QUERY_NAME_DOWN : FC_QUERY_NAME_UP;
     }
 
-    /* The query only ranks `docs`, so it must not read their texts or remove any of them. */
+    /* `docs` is already filtered, and the query only ranks it. So phrases become plain words, which
+     * need no texts to be read, and negated clauses are emptied. */
     for (uint16_t i = 0; i < query->term_count; i++)
         if (query->terms[i].match == FC_QUERY_PHRASE)
             query->terms[i].match = FC_QUERY_EXACT;
@@ -225,7 +230,9 @@ static enum fc_err search_packages(struct fc_ckan_request *request, struct page 
     page->rows = DEFAULT_ROWS;
     fc_query_init(&page->query);
     page->query.limit = 0;
-    page->query.loose = true; /* so that a filter never adds matches */
+    /* A search normally leaves out loose matches, depending on what else it finds. Always include
+     * them, so that adding a filter never adds matches. */
+    page->query.loose = true;
     request->term_count = 0;
     request->slice = (struct fc_phrase_slice){
         fc_interop_phrase_checks(fc_http_interop(request->call)), PHRASE_SLICE_BYTES};
@@ -297,6 +304,7 @@ static enum fc_err locate_resource(struct fc_ckan_request *request, struct fc_ck
     uint32_t cursor = 0;
     if (fc_name_index_next(index, id.high, &cursor, entry))
         return FC_OK;
+    /* The id is unknown. That is final only after this request has had the index updated. */
     if (request->indexing)
         return FC_E_MISSING;
     err = fc_scanner_start(fc_http_scanner(request->call), index_resources, index,
@@ -304,7 +312,8 @@ static enum fc_err locate_resource(struct fc_ckan_request *request, struct fc_ck
     return err == FC_OK ? FC_E_AGAIN : err;
 }
 
-/* The index may be stale, so it only names the package to look for among the visible ones. */
+/* The index of resource ids may be stale, so it only suggests a package. That package is then
+ * looked up among the visible ones, and searched for the resource. */
 static enum fc_err show_resource(struct fc_ckan_request *request, struct page *page)
 {
     const char *text = fc_ckan_param_text(request, "id", 0);
@@ -453,6 +462,7 @@ static enum fc_err collect_ids(struct fc_ckan_request *request)
 
 enum fc_err fc_ckan_package_list(struct fc_ckan_request *request)
 {
+    /* A long list is in progress: continue it. */
     if (request->ids)
         return collect_ids(request);
     uint64_t total = fc_docs_count(request->packages);

@@ -5,6 +5,7 @@
 #include "node/http/ckan/solr.h"
 #include "store/util/date.h"
 
+/* UNITS is the number of units, and also stands for an invalid one. */
 enum unit { YEAR, MONTH, DAY, HOUR, MINUTE, SECOND, UNITS };
 
 /* Years and months have no fixed length. */
@@ -25,12 +26,15 @@ static enum unit read_unit(const char **at)
     return UNITS;
 }
 
+/* Rounds towards the past, also for a negative time. */
 static int64_t round_down(int64_t time_ms, int64_t step_ms)
 {
     return time_ms - (time_ms % step_ms + step_ms) % step_ms;
 }
 
-/* Adds `count` years or months, keeping the day if that month has it; or rounds down to one. */
+/* Adds `count` years or months; a day that the new month lacks becomes its last. With `rounds`,
+ * `count` is 0 and the time moves to the start of its year or month. Returns false outside the
+ * years 1 to 9999. */
 static bool move_months(int64_t *time_ms, enum unit unit, int64_t count, bool rounds)
 {
     struct tm date;

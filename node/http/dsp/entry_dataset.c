@@ -14,6 +14,8 @@ struct resolver {
     const struct fc_entry *entry;
 };
 
+/* Reads the document of the entry whose key is `id`. Returns FC_E_MISSING if it is absent, not on
+ * offer or damaged. */
 static enum fc_err find_content(void *ctx, const char *id, struct fc_buf *content)
 {
     const struct resolver *resolver = ctx;
@@ -41,6 +43,7 @@ static enum fc_err find_content(void *ctx, const char *id, struct fc_buf *conten
     return FC_E_MISSING;
 }
 
+/* Appends the endpoint URL of the service whose key is `id`, or returns FC_E_MISSING. */
 static enum fc_err find_endpoint(void *ctx, const char *id, struct fc_buf *endpoint)
 {
     struct fc_buf content = {0};
@@ -76,6 +79,7 @@ enum fc_err fc_dsp_convert_content(const struct fc_dsp_look *options,
     const struct fc_dsp_entries entries = {find_endpoint, find_content, shares_policy, &resolver};
     struct fc_dsp_offer offer;
     *outcome = FC_DSP_OTHER;
+    /* Try to rule the entry out by its raw bytes, which is cheaper than parsing it. */
     if (options->query &&
         !fc_dsp_query_may_match_bytes(options->query, content, options->filter_ns))
         return FC_OK;

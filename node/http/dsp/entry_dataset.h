@@ -17,8 +17,9 @@ struct fc_dsp_look {
     struct fc_dsp_services *services; /* collects services, or NULL */
     bool root;    /* the dataset is a message of its own, not part of a catalogue */
     char *reason; /* receives why the entry is not a dataset (FC_DSP_REASON_BYTES); may be NULL */
-    /* Returns whether a policy of this entry shares its identifier with another dataset's. For
-     * `kept`, see struct fc_dsp_own. May be NULL. */
+    /* Returns whether a policy of this entry shares its identifier with another dataset's. `kept`
+     * means that a connector assigned the identifier, so that the offer keeps it whatever the
+     * answer. May be NULL. */
     bool (*shares)(void *ctx, const struct fc_entry *entry, const char *policy, bool kept);
     void *ctx; /* for `shares` */
     /* Called for each entry in the same feed that the conversion looks up. May be NULL. */
