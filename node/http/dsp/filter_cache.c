@@ -15,7 +15,9 @@ enum {
     PREFIX_BITS = 24,   /* the longest key hash prefix that selects a bucket */
 };
 
-/* The number of entries with each enum fc_dsp_outcome, in four bytes. */
+/* The number of entries with each enum fc_dsp_outcome, in four bytes. An entry is a dataset, or is
+ * left out because it has no policy, has no endpoint, or is "foreign": the protocol cannot express
+ * its policies or its id. Entries with FC_DSP_OTHER are not counted. */
 struct bucket {
     uint8_t datasets, no_policy, foreign;
     unsigned no_endpoint : 5;
@@ -63,6 +65,7 @@ struct fc_hash fc_dsp_tally_last_key(const struct fc_dsp_tally *tally, uint32_t 
 {
     struct fc_hash key_hash;
     memset(key_hash.b, 0xff, sizeof key_hash.b);
+    /* The first four bytes are one less than those of the next bucket's first key. */
     fc_put_be32(key_hash.b, (uint32_t)((((uint64_t)bucket + 1) << (32 - tally->bits)) - 1));
     return key_hash;
 }
@@ -114,6 +117,7 @@ void fc_dsp_tally_refer(struct fc_dsp_tally *tally, const struct fc_hash *from,
 
 /* -- following a feed -------------------------------------------------------------------------- */
 
+/* Discards all counts, and allocates buckets for a feed with this many entries. */
 static enum fc_err start_tally(struct fc_dsp_tally *tally, uint64_t entries)
 {
     free(tally->buckets);
@@ -155,6 +159,8 @@ static enum fc_err invalidate_changed(struct fc_dsp_tally *tally, struct fc_repl
     uint64_t rows = 0;
     while (rows <= fc_dsp_tally_size(tally)) {
         enum fc_err err = fc_change_scan_next(replica, &scan, &cursor, &rows);
+        /* FC_E_MISSING ends the scan. FC_E_AGAIN only means that it paused without finding a
+         * change. */
         if (err != FC_OK && err != FC_E_AGAIN)
             return err == FC_E_MISSING ? FC_OK : err;
         struct bucket *bucket = &tally->buckets[fc_dsp_tally_bucket(tally, &cursor.key_hash)];
@@ -178,14 +184,20 @@ static enum fc_err apply_feed_changes(struct fc_dsp_tally *tally, struct fc_repl
                                       const struct fc_feed_stamp *now)
 {
     const struct fc_feed_stamp *before = &tally->stamp;
-    /* Buckets with a missing content are never counted, but other entries may refer to one. */
+    /* `missing` counts the feed's entries whose content is not at this node. Their own buckets are
+     * never counted, but other entries may refer to them, and contents arrive without a new
+     * version. */
     bool referred = before->missing > 0 || now->missing > 0;
+
+    /* Start again if the changes cannot be listed, if hidden versions or takedowns have changed, or
+     * if more contents are missing than there are buckets. */
     if (!fc_feed_stamp_continues(before, now) || before->visible_to != now->visible_to ||
         !fc_hash_eq(&before->takedowns, &now->takedowns) ||
         now->missing > fc_dsp_tally_size(tally)) {
         return FC_E_BOUND;
     }
 
+    /* First the changed entries, then the deleted ones. */
     enum fc_err err = invalidate_changed(tally, replica, false, &referred);
     if (err == FC_OK)
         err = invalidate_changed(tally, replica, true, &referred);
@@ -280,6 +292,7 @@ enum fc_err fc_dsp_tallies_open(struct fc_dsp_tallies *tallies, struct fc_replic
         return err;
 
     tally->claim.budget = fc_replica_budget(replica);
+    /* Update the tally in place, unless it is new or the feed has outgrown its buckets. */
     bool fits = tally->buckets && feed->entries <= (uint64_t)GROWTH_FACTOR * BUCKET_ENTRIES *
                                                        fc_dsp_tally_size(tally);
     if (fits)

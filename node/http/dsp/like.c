@@ -1,5 +1,12 @@
-/* The Shift-And algorithm: bit i of the state says that the text so far matches the pattern's first
- * i positions. */
+/* The Shift-And algorithm, which tracks all partial matches at once in a bit set, the state. Bit i
+ * says that the text so far matches the pattern's first i positions. Each character of the text
+ * moves a bit up by one if position i accepts the character, and otherwise drops it. Where a %
+ * precedes position i, bit i also stays set.
+ *
+ * For example, "a%b" has the positions a and b, and the state starts as {0}. The text "axb" takes
+ * it to {1}, {1} and {1, 2}. Bit 2 is the pattern's length, so the text matches.
+ *
+ * To "fold" a character is to remove its case and accents, which may change its length. */
 #include "node/http/dsp/like.h"
 
 #include <stdlib.h>
@@ -46,9 +53,12 @@ static struct fc_span next_character(struct fc_span *text, bool fold, char folde
     if (!fold || character.data[0] <= ' ')
         return character;
     const size_t len = fc_fold(character, folded, FOLDED_BYTES);
+    /* Folding drops a lone blank, such as a no-break space; compare it as an ordinary space. */
     return len == 0 && fc_blank_at(character, 0) ? fc_span_str(" ") : fc_span(folded, len);
 }
 
+/* Precomputes all positions that accept each ASCII character, so that matching one takes a single
+ * step. */
 static void fill_ascii_rows(struct fc_dsp_like *like)
 {
     const size_t words = like->words;

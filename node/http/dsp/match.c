@@ -1,8 +1,15 @@
 /* Evaluates the criteria of a filter (query.h) against an offer, in time linear in the offer's
  * size. The functions add an estimate of their work, in nanoseconds, to a running cost.
  *
- * In a criterion, `rights` are the values of the right operand, and `way` is the property path of
- * the left operand, with one step per line. */
+ * A criterion has a left operand, an operator and a right operand, as in: name like "%water%".
+ * `rights` are the values of the right operand, and `numbers` those of them that are numeric. The
+ * left operand says where to look in the offer, in one or both of two ways:
+ * - `field` is a property that is extracted from every document, whatever its vocabulary.
+ * - `way` is a path through the document, or NULL. It has one property IRI per line, and may end
+ *   with "@id", "@type" or "@value".
+ *
+ * A criterion holds if any value found there satisfies it; for != and "not in", if none is among
+ * `rights`. An offer matches if all criteria hold. */
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
@@ -23,7 +30,7 @@ struct matcher {
     const struct fc_dsp_criterion *criterion;
     uint64_t *cost_ns;
     /* for each node of the document, the `number` of the last criterion that it failed */
-    uint8_t *seen;
+    uint8_t *failed_criterion;
     uint8_t number; /* of `criterion`, counted from 1 */
 };
 
@@ -161,6 +168,8 @@ static bool value_matches(const struct matcher *matcher, const struct fc_dsp_val
         return any_value_matches(matcher, value->items, path);
     if (after_step(path, "@type"))
         return any_value_matches(matcher, value->types, "");
+    /* At the end of the path, test a node's id or a string, or else the raw JSON of a number or
+     * boolean. */
     if (!*path || path[0] == '@') {
         const char *name = fc_dsp_name(value);
         if (name)
@@ -175,15 +184,17 @@ static bool value_matches(const struct matcher *matcher, const struct fc_dsp_val
         if (!rest)
             continue;
 
-        /* A node is in the tree once for each link to it; its values are compared only once. */
+        /* A node appears in the tree once for each link to it. A failure is therefore cached under
+         * its `source`, the node in the document, so that its values are compared only once. A mere
+         * reference has no source, and a node with parts that were not understood is `unknown`. */
         const bool is_last_property = *rest == '\0' || *rest == '@';
-        const bool uses_seen = is_last_property && value->source && !value->unknown;
-        if (uses_seen && matcher->seen[value->source->number] == matcher->number)
+        const bool caches_failure = is_last_property && value->source && !value->unknown;
+        if (caches_failure && matcher->failed_criterion[value->source->number] == matcher->number)
             return false;
         if (any_value_matches(matcher, property->values, rest))
             return true;
-        if (uses_seen)
-            matcher->seen[value->source->number] = matcher->number;
+        if (caches_failure)
+            matcher->failed_criterion[value->source->number] = matcher->number;
     }
     return false;
 }
@@ -275,8 +286,9 @@ bool fc_dsp_query_matches(const struct fc_dsp_query *query, const struct fc_dsp_
     while (matcher.number < query->count && matches) {
         matcher.criterion = &query->criteria[matcher.number++];
         bool found = field_matches(&matcher, offer);
+        /* "Framing" unfolds the document's graph into a tree, with the offer at its root. */
         if (!found && matcher.criterion->way && !tree) {
-            matcher.seen = fc_dsp_scratch_take(&scratch, statements->node_count);
+            matcher.failed_criterion = fc_dsp_scratch_take(&scratch, statements->node_count);
             tree =
                 fc_dsp_frame(&scratch, statements, offer->document.about.node, FC_DSP_FRAME_ALWAYS);
         }
@@ -295,6 +307,7 @@ bool fc_dsp_query_may_match(const struct fc_dsp_query *query, const struct fc_ha
     uint64_t cost_ns = 0;
     for (size_t i = 0; i < query->count; i++) {
         const struct matcher matcher = {.criterion = &query->criteria[i], .cost_ns = &cost_ns};
+        /* A criterion on the participant alone can rule out the whole feed. */
         if (matcher.criterion->field == FC_DSP_PARTICIPANT && !matcher.criterion->way &&
             participant_matches(&matcher, participant) == is_negated(matcher.criterion)) {
             return false;
@@ -338,7 +351,8 @@ static bool may_contain(struct prefilter *prefilter, const char *text, size_t le
     return is_over_budget(prefilter) || contains(prefilter->content, tail, len);
 }
 
-/* Whether one of the values may occur. A number has many spellings. */
+/* Whether one of the right operand's values may occur. It searches only in a test for equality with
+ * a limited number of values, none of them a number: a number has many spellings. */
 static bool may_contain_value(struct prefilter *prefilter, const struct fc_dsp_criterion *criterion)
 {
     const bool tests_equality = criterion->op == FC_DSP_EQUAL || criterion->op == FC_DSP_CONTAINS ||
@@ -371,8 +385,9 @@ static bool may_contain_path(struct prefilter *prefilter, const struct fc_dsp_cr
     return true;
 }
 
-/* Whether the criterion can only match if its path and value are written in the document. That is
- * not so for a type that is no IRI: it may match the entry's kind, which is derived. */
+/* Whether the criterion can only match if its path and value are written in the document. That
+ * holds for a positive criterion that has a path but no field. It also holds for a type, if all
+ * values are IRIs; any other value may match the entry's kind, which is derived. */
 static bool must_occur_in_text(const struct fc_dsp_criterion *criterion)
 {
     if (!criterion->way || is_negated(criterion))

@@ -1,3 +1,5 @@
+/* The entry is converted to a protocol dataset in JSON (`dataset`), and also read as it was
+ * published (`document`). Each detail is then picked from those two. */
 #include "node/http/dsp/negotiation_details.h"
 
 #include <string.h>
@@ -50,8 +52,12 @@ static const char *issuing_provider(const struct fc_document *document)
     return fc_span_eq(host, fc_span_str(issuer + strlen(method))) ? issuer : NULL;
 }
 
-/* The participant id that the document gives for connectors, else its provider's. DIDs are
- * preferred, because connectors identify each other by them. */
+/* Returns the id by which connectors know the provider. They identify each other by DIDs, so the
+ * order of preference is:
+ * 1. The document's explicit participantId.
+ * 2. The first DID among the offer's assigner, the provider and the credential's issuer.
+ * 3. `publisher`, the DID of the participant that published the entry.
+ * 4. The first name in 2, even though it is no DID. */
 static struct fc_span participant_of(const struct fc_json_value *dataset,
                                      const struct fc_document *document, struct fc_span publisher)
 {
@@ -103,8 +109,8 @@ static const char *first_endpoint(const struct fc_json_value *dataset)
     return endpoint;
 }
 
-/* Whether the dataset came from a connector: only connectors name participants this way or use
- * offer ids that are not IRIs. */
+/* Whether the dataset came from a connector: only connectors state a participantId, or use offer
+ * ids that are not IRIs. */
 static bool is_from_connector(const struct fc_json_value *dataset,
                               const struct fc_document *document)
 {
@@ -117,7 +123,9 @@ static bool is_from_connector(const struct fc_json_value *dataset,
     return false;
 }
 
-/* A service's endpoint counts as a connector only if the document marks it as one. */
+/* Returns the connector's URL, or NULL. The dataset must have a service endpoint. A connector that
+ * the document names is preferred; the endpoint itself counts only if the dataset came from a
+ * connector. */
 static const char *connector_of(const struct fc_json_value *dataset,
                                 const struct fc_document *document)
 {
@@ -179,5 +187,6 @@ enum fc_err fc_dsp_negotiation(struct fc_interop *interop, const struct fc_reada
     fc_json_free(dataset);
     fc_buf_finish(&content);
     fc_buf_finish(&text);
+    /* FC_E_MISSING means that the entry is not a protocol dataset. */
     return err == FC_E_MISSING ? FC_OK : err;
 }

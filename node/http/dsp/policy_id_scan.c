@@ -1,3 +1,12 @@
+/* The scanner searches the JSON text for members whose names end in "olicy", which covers
+ * hasPolicy, servicePolicy and policy with any prefix. It tokenises only their values. For example,
+ * both of these yield the id "ex:1":
+ *
+ * "odrl:hasPolicy": {"@id": "ex:1", ...}
+ * "hasPolicy": ["ex:1"]
+ *
+ * Reporting too many ids is harmless, but none may be missed. So it first checks for what could
+ * hide one: a JWT, whose payload is in Base64, or a JSON-LD context that renames these members. */
 #include "node/http/dsp/policy_id_scan.h"
 
 #include <string.h>
@@ -96,7 +105,8 @@ static bool is_id_key(struct fc_span key)
     return fc_span_is_one_of(fc_span_from(key, start), names);
 }
 
-/* Scans the whole value of a "hasPolicy" member. */
+/* Scans the whole value of a "hasPolicy" member. It reports the id of each object down to
+ * DEPTH_MAX, and each string outside an object, unless a space shows it to be prose. */
 static void read_policies(struct scanner *scanner)
 {
     unsigned object_depth = 0, array_depth = 0;
@@ -184,7 +194,8 @@ static bool is_known_context(struct fc_span url)
     return false;
 }
 
-/* Scans a context, or an array of them, for an unfamiliar URL. */
+/* Scans the value of "@context" for an unfamiliar URL. Only strings outside objects are URLs of
+ * remote contexts; an object is an inline context. */
 static bool names_foreign_context(struct scanner *scanner)
 {
     int object_depth = 0, array_depth = 0;
@@ -233,14 +244,16 @@ static bool has_value_ending(struct fc_span document, const char *suffix,
     return false;
 }
 
-/* `before` precedes "olicy": only the names of properties count, not classes or ids. */
+/* `before` is the text before a value's final "olicy". Only a value that names a policy property
+ * can define an alias, as in "terms": "odrl:hasPolicy". Classes and ids cannot. */
 static bool is_not_policy_property(struct fc_span before)
 {
     return !fc_span_ends(before, "hasP") && !fc_span_ends(before, "serviceP") &&
            !fc_span_ends(before, ":p");
 }
 
-/* `before` precedes the value "@id": type coercion and the usual aliases are harmless. */
+/* `before` is the text before the value "@id". These uses are harmless: "@type": "@id", which is
+ * type coercion, and the aliases "id" and "uid", which is_id_key knows. */
 static bool is_usual_id(struct fc_span before)
 {
     while (before.len > 0 && memchr(": \t\r\n", before.data[before.len - 1], 5))
