@@ -1,6 +1,10 @@
-/* A name index maps hashes of policy ids (policy_id_scan.h) to candidate entries. To learn an
- * entry's real policy ids, it is converted to a dataset with a `shares` callback that only observes
- * them, and the output is discarded. */
+/* A name index maps hashes of policy ids to candidate entries. An id has two hashes, or "forms"
+ * (policy_id_scan.h): forms[0] is of the whole id, and forms[1] of its last segment, which finds
+ * the documents that abbreviate it.
+ *
+ * The index may be stale or match by accident, so each candidate is verified. To learn an entry's
+ * real policy ids, it is converted to a dataset, which calls the `shares` callback for each id. The
+ * callbacks used for that only observe the ids, and the output is discarded. */
 #include "node/http/dsp/shared_policy_ids.h"
 
 #include <string.h>
@@ -34,6 +38,7 @@ static void index_form(void *ctx, uint64_t form)
         indexer->err = err;
 }
 
+/* A `shares` callback that adds each policy id to the index. */
 static bool index_policy(void *ctx, const struct fc_entry *entry, const char *policy, bool kept)
 {
     uint64_t forms[FC_POLICY_ID_FORMS];
@@ -44,6 +49,7 @@ static bool index_policy(void *ctx, const struct fc_entry *entry, const char *po
     return false;
 }
 
+/* Indexes an entry's policy ids with the fast scan or, if that is unreliable, by converting it. */
 static enum fc_err index_entry(void *ctx, struct fc_name_index *index,
                                const struct fc_hash *participant, const struct fc_entry *entry,
                                struct fc_span content)
@@ -75,6 +81,7 @@ struct search {
     bool entry_has_policy, found; /* `found`: a dataset with the policy has been found */
 };
 
+/* A `shares` callback that notes whether the candidate has the policy id that is sought. */
 static bool compare_policy(void *ctx, const struct fc_entry *entry, const char *policy, bool kept)
 {
     struct search *search = ctx;
@@ -124,7 +131,8 @@ static unsigned verify_candidates(struct search *search, struct fc_dsp_sharing *
     return checked;
 }
 
-/* An id with too many candidates counts as shared, because an unchecked one may have it. */
+/* Whether a dataset with another key has this policy id. If the whole id has too many candidates,
+ * it counts as shared, because an unchecked one may have it. */
 static bool is_shared(struct fc_dsp_sharing *sharing, const struct fc_entry *entry,
                       const char *policy)
 {
@@ -147,6 +155,8 @@ bool fc_dsp_shares(void *ctx, const struct fc_entry *entry, const char *policy, 
     struct fc_dsp_sharing *sharing = ctx;
     if (kept || !sharing->index || sharing->err != FC_OK || is_named_after(policy, entry->key))
         return false;
+    /* Update the index on first use. If time runs out (FC_E_AGAIN), a request that cannot wait uses
+     * the partial index. */
     if (!sharing->read) {
         enum fc_err err = fc_dsp_sharing_update(sharing);
         sharing->read = err == FC_OK || (err == FC_E_AGAIN && !sharing->waits);
@@ -157,6 +167,7 @@ bool fc_dsp_shares(void *ctx, const struct fc_entry *entry, const char *policy, 
 
 /* -- restricted offers ------------------------------------------------------------------------- */
 
+/* Runs the same detection on one replica of restricted offers, with an index of its own. */
 static bool is_shared_in_view(struct fc_dsp_sharing *sharing, size_t view,
                               const struct fc_entry *entry, const char *policy)
 {

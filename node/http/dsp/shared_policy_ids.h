@@ -13,9 +13,10 @@
 struct fc_dsp_sharing {
     struct fc_name_index *index; /* from fc_interop_policy_index; NULL disables detection */
     struct fc_replica *replica;
-    uint64_t until_us;               /* monotonic deadline for updating the index */
-    bool waits;                      /* whether to wait for a complete index, or use it as it is */
-    struct fc_replica *const *views; /* the reader's restricted offers, as in struct fc_readable */
+    uint64_t until_us; /* monotonic deadline for updating the index */
+    bool waits;        /* whether to wait for a complete index, or use it as it is */
+    /* Extra replicas that hold the restricted offers which the client may read. */
+    struct fc_replica *const *views;
     size_t view_count;
 
     bool read; /* the index has been updated far enough to be used */

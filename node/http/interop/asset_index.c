@@ -36,6 +36,7 @@ struct lookup {
     uint64_t read_bytes;
 };
 
+/* Opens `lookup->matches` on the entries of the participant, or on all entries. */
 static enum fc_err open_index(struct lookup *lookup)
 {
     char id[2 * sizeof(struct fc_hash) + 1];
@@ -76,7 +77,7 @@ static enum fc_err verify_candidate(struct lookup *lookup, size_t identifier_ind
                                     const struct fc_query_document *candidate)
 {
     struct fc_entry entry;
-    lookup->read_bytes += lookup->content.len;
+    lookup->read_bytes += lookup->content.len; /* the previous candidate's document */
     if (lookup->read_bytes >= FC_ASSETS_READ_BYTES_MAX)
         return FC_E_BOUND;
 

@@ -30,6 +30,7 @@ bool fc_dcat_http_shows(const struct fc_replica *replica, const struct fc_hash *
            !fc_replica_hidden(replica, participant, entry->version);
 }
 
+/* A key's "holders" are the participants that publish an entry under it. */
 struct holder_search {
     const struct fc_dcat_http_others *others;
     const char *key;
@@ -93,6 +94,7 @@ static enum fc_err find_by_subject(void *ctx, const char *iri, fc_dcat_entry_vis
     }
     enum fc_err err = fc_asset_index_subject(others->replica, fc_span_str(iri), NULL,
                                              report_if_exported, &search);
+    /* FC_E_BOUND means that the list was cut short; use what was found. */
     return err == FC_E_BOUND ? FC_OK : err;
 }
 

@@ -26,7 +26,8 @@ struct fc_dcat_others fc_dcat_http_others(struct fc_dcat_http_others *others);
 FC_MUST_USE enum fc_err fc_dcat_http_context(void *ctx, const struct fc_hash *publisher,
                                              struct fc_span key, struct fc_buf *content);
 
-/* Whether an export includes the entry. */
+/* Whether an export includes the entry: it must be active or deprecated, public, not hidden, and
+ * have its content at this node. */
 bool fc_dcat_http_shows(const struct fc_replica *replica, const struct fc_hash *participant,
                         const struct fc_entry *entry);
 

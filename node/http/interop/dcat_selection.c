@@ -107,6 +107,7 @@ static enum fc_err visit_feed(void *ctx, const struct fc_feed *feed)
 {
     struct walker *walker = ctx;
     const struct fc_dcat_position at = walker->walk->at;
+    /* Skip the feeds before the position, resume within its own feed, and read later ones whole. */
     int order = at.order == FC_DCAT_BY_KEY ? fc_hash_cmp(&feed->participant, &at.participant) : 1;
     if (order < 0)
         return FC_OK;
@@ -116,8 +117,9 @@ static enum fc_err visit_feed(void *ctx, const struct fc_feed *feed)
                               visit_entry, walker);
 }
 
-/* The changelog has one activity for a key, so all participants' entries under that key are visited
- * at the time of that activity. */
+/* Visits one participant's entry under an activity's key. An activity is the changelog's record of
+ * a key's last change. There is only one per key, so all these entries share its time, and are
+ * ordered by participant. */
 static enum fc_err visit_holder(void *ctx, const struct fc_hash *participant,
                                 const struct fc_entry *entry)
 {
@@ -237,6 +239,7 @@ enum fc_err fc_dcat_selection_walk(const struct fc_dcat_selection *selection,
     return walk->more ? FC_OK : err;
 }
 
+/* Saves the number of the first arrival, and stops the iteration with FC_E_AGAIN. */
 static enum fc_err copy_first_index(void *ctx, const struct fc_arrival *arrival)
 {
     *(uint64_t *)ctx = arrival->index;

@@ -60,8 +60,8 @@ FC_MUST_USE enum fc_err fc_dcat_selection_walk(const struct fc_dcat_selection *s
                                                struct fc_replica *replica,
                                                struct fc_dcat_walk *walk);
 
-/* Sets `*lags` if the changelog has yet to read one of the replica's arrivals up to `index`.
- * Returns the store's errors. */
+/* The changelog follows the replica's numbered log of arrivals with some delay. Sets `*lags` if it
+ * has yet to read an arrival numbered `index` or lower. Returns the store's errors. */
 FC_MUST_USE enum fc_err fc_dcat_selection_lags(struct fc_replica *replica, uint64_t index,
                                                bool *lags);
 

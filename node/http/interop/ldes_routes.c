@@ -33,7 +33,7 @@ struct page {
     struct fc_ldes_stream stream;
     struct fc_contexts contexts;
     struct fc_buf etag_input, content;
-    uint64_t after_us;      /* the last member processed */
+    uint64_t after_us;      /* the time of the last member processed */
     uint64_t deadline_us;   /* the end of this time slice, on the monotonic clock */
     uint64_t content_bytes; /* counted towards PAGE_CONTENT_BYTES */
 };
@@ -264,6 +264,7 @@ static void serve_page(struct page *page)
 {
     bool disputed;
     bool is_root = page->level == 0;
+    /* The newest range has no end yet, so its page still grows. */
     bool grows = is_root || page->range.to_ms == UINT64_MAX;
     const struct fc_held *charter = fc_ledger_charter(fc_replica_ledger(page->replica), &disputed);
     fc_http_set(page->call, "Cache-Control",
@@ -336,8 +337,8 @@ static void serve_range(struct fc_http_call *call, enum fc_activity_level level)
         return;
 
     enum fc_err err = fc_activity_range_at(page->replica, level, from_ms, &page->range);
-    /* A page whose members have all expired is served empty, because earlier readers know its URL.
-     */
+    /* A page from before the oldest remaining range has had all its members expire. It is served
+     * empty, because earlier readers know its URL. */
     if (err == FC_E_MISSING && from_ms < page->range.from_ms && page->range.from_ms != UINT64_MAX) {
         page->range = (struct fc_activity_range){from_ms, from_ms};
         err = FC_OK;

@@ -117,6 +117,7 @@ static enum fc_err add_time_relation(struct fc_ldes_stream *stream, const char *
 {
     char label[64], time[48];
     struct triple_writer writer = {stream->rdf, page, FC_OK};
+    /* The relation is a blank node, labelled with its type and time: "_:LessThanRelation123". */
     snprintf(label, sizeof label, "_:%s%" PRIu64, strrchr(type, '#') + 1, time_ms);
     format_time(time_ms * 1000, time);
     add_iri(&writer, FC_TREE "relation", label);
