@@ -173,7 +173,7 @@ static enum fc_err update_feed(void *ctx, const struct fc_feed *feed)
     struct fc_name_index *index = ctx;
     enum fc_err err = select_feed(index, &feed->participant);
     if (err != FC_OK)
-        return err == FC_E_BOUND ? FC_OK : err;
+        return err == FC_E_BOUND ? FC_OK : err; /* feeds beyond FEEDS_MAX are not indexed */
 
     struct feed_progress *progress = &index->feeds[index->feed];
     index->entries += feed->entries;
@@ -193,7 +193,8 @@ static enum fc_err update_feed(void *ctx, const struct fc_feed *feed)
     return err;
 }
 
-/* Changes and deletions leave stale rows; when most rows are stale, the index is rebuilt. */
+/* Changes and deletions leave stale rows. Once over twice as many entries have been indexed as now
+ * exist, most rows are stale, so the index is emptied and the next update rebuilds it. */
 static void reset_if_stale(struct fc_name_index *index)
 {
     if (index->indexed_count / 2 > index->entries + STALE_ROWS_ALLOWED) {
@@ -257,7 +258,7 @@ static enum fc_err visit_while_prefix_matches(void *ctx, const struct fc_entry *
     struct prefix_scan *prefix_scan = ctx;
     prefix_scan->finished = fc_get_be64(entry->key_hash.b) != prefix_scan->candidate->key_prefix;
     if (prefix_scan->finished)
-        return FC_E_CLOSED;
+        return FC_E_CLOSED; /* only stops the iteration */
     return prefix_scan->each(prefix_scan->ctx, &prefix_scan->candidate->participant, entry);
 }
 

@@ -80,6 +80,8 @@ static bool is_valid(const struct fc_mcp_argument *argument, const struct fc_jso
     case FC_MCP_ARG_TEXT:
         if (argument->choices)
             return text && fc_is_one_of(text, argument->choices);
+        /* A forwarded argument may be any scalar, since it is converted to text. One that the tool
+         * reads itself must be a string. */
         return argument->parameter ? text != NULL : fc_json_kind(value) == FC_JSON_TEXT;
     case FC_MCP_ARG_TEXTS:
         for (size_t i = 0; i < fc_json_count(value); i++)

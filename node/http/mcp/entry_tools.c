@@ -29,7 +29,8 @@ static const struct fc_mcp_field identity_fields[] = {
      .description = "Others that publish this key. Pass one as `participant` for its entry."},
     {0}};
 
-/* Takes the participant that has precedence for the key, and names the others. */
+/* Several participants may publish one key. Takes the first that /v1 lists, which has precedence,
+ * and writes the others to the result. Returns false after setting `run->error`. */
 static bool choose_participant(struct fc_mcp_run *run, struct entry_ref *entry)
 {
     struct fc_http_subrequest request = {.path = "/v1/entries"};
@@ -100,7 +101,7 @@ static void write_url(struct fc_mcp_run *run, const char *name, const char *path
         fc_percent_encode(fc_span_str(key), &url);
     }
     fc_json_span(run->result.json, name, fc_buf_span(&url));
-    run->error.failed |= url.failed;
+    run->error.failed |= url.failed; /* reports a lack of memory */
     fc_buf_finish(&url);
 }
 
@@ -196,6 +197,7 @@ static void get_entry(struct fc_mcp_run *run)
         fc_mcp_result_copy(&run->result, entry_fields, meta);
         write_url(run, "url", fc_api_page_path(&entry.participant, &entry.key_hash, page), NULL);
     }
+    /* Only an entry with a description can have files. */
     if (fc_json_kind(description) == FC_JSON_OBJECT)
         write_files(run, &entry);
     run->result.languages[1] = NULL; /* it points into `meta` */

@@ -1,5 +1,9 @@
 /* Model Context Protocol server: JSON-RPC 2.0 over streamable HTTP, without sessions or streams.
- * Every POST stands alone; the router answers GET and DELETE with 405. */
+ * Every POST stands alone; the router answers GET and DELETE with 405.
+ *
+ * Two generations of the protocol are served (revision.h). Older clients begin with "initialize".
+ * Newer ones, marked `is_stateless` here, state their revision in each request, use
+ * "server/discover" instead, and get extra members in each result. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -25,6 +29,7 @@ static const char instructions[] =
 
 /* -- JSON-RPC ---------------------------------------------------------------------------------- */
 
+/* Writes a signed integer. fc_json_made inserts text that is already JSON. */
 static void write_integer(struct fc_json *json, const char *key, int64_t value)
 {
     char text[24];
@@ -296,6 +301,8 @@ static void refuse_revision(struct fc_http_call *call, const struct fc_json_valu
     fc_json_object(json, "error");
     write_integer(json, "code", revision->error);
     fc_json_text(json, "message", revision->message);
+    /* Outside the stateless revision, the only error is an unsupported version: list the
+     * choices. */
     if (!revision->is_stateless) {
         fc_json_object(json, "data");
         fc_mcp_revision_list(json, "supported");
@@ -346,5 +353,6 @@ const struct fc_http_group fc_mcp_group = {.name = "mcp",
                                            .routes = routes,
                                            .count = sizeof routes / sizeof routes[0],
                                            .below = "/mcp",
+                                           /* formats the server's own errors as JSON-RPC */
                                            .fault = write_transport_error,
                                            .own_faults = true};
