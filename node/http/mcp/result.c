@@ -103,6 +103,8 @@ struct target {
 
 static void copy_value(struct target to, const struct fc_json_value *value);
 
+/* Writes the concatenation of two strings. A lack of memory is flagged on `truncations`, which
+ * fc_mcp_result_finish checks. */
 static void write_joined(struct target to, struct fc_span first, const char *second)
 {
     struct fc_buf text = {0};
@@ -113,6 +115,8 @@ static void write_joined(struct target to, struct fc_span first, const char *sec
     fc_buf_finish(&text);
 }
 
+/* Copies a string, and cuts it at the target's limit. A cut URL is useless, so a URL may always
+ * have MCP_TEXT_BYTES_MAX. */
 static void copy_text(struct target to, const char *text)
 {
     struct fc_span full_text = fc_span_str(text);
@@ -166,6 +170,7 @@ static const struct fc_json_value *name_of(const struct fc_json_value *item)
     return item;
 }
 
+/* Copies up to MCP_LIST_MAX items. Of translated texts it keeps one language, as plain strings. */
 static void copy_list(struct target to, const struct fc_json_value *list)
 {
     const char *chosen = choose_language(to.result, list);
@@ -198,7 +203,9 @@ static void copy_list(struct target to, const struct fc_json_value *list)
                                       count);
 }
 
-/* Members of a description that the result has elsewhere: files, and the sources of a name. */
+/* Whether a member of a description repeats what the result has elsewhere. The files are listed
+ * separately; "labels", "names" and a single item in "titles" are what a name or title was chosen
+ * from. */
 static bool is_redundant(const char *name, const struct fc_json_value *value)
 {
     return strcmp(name, "files") == 0 || strcmp(name, "files_next") == 0 ||

@@ -47,6 +47,7 @@ static bool is_name_in_header(const char *header, const char *name)
     return matches;
 }
 
+/* Checks that "_meta" is complete and that the headers agree with the body. Sets `out->error`. */
 static void check_stateless_request(const struct fc_http_call *call,
                                     const struct fc_json_value *body, struct fc_mcp_revision *out)
 {
@@ -94,7 +95,8 @@ struct fc_mcp_revision fc_mcp_revision_check(const struct fc_http_call *call,
             check_stateless_request(call, body, &revision);
         }
     } else if (revision.requested && !fc_is_one_of(revision.requested, negotiated_revisions)) {
-        /* Only a stateless client knows the newer code. */
+        /* Only a stateless client, which states its version in "_meta", knows the newer error
+         * code. */
         revision.error = stated ? FC_MCP_UNSUPPORTED_VERSION : FC_MCP_REQUEST;
         revision.message = "Unsupported MCP-Protocol-Version. Use one of those in \"supported\".";
     }

@@ -142,6 +142,7 @@ static void search(struct fc_mcp_run *run)
                      "Nothing matches. Use fewer or broader words, drop a filter, or call "
                      "list_facet_values to see which values a filter has.");
 
+    /* Loose matches are weak hits that a search leaves out by default. */
     long long loose = fc_json_as_int(fc_json_get(page, "loose_matches"));
     if (loose > 0)
         fc_mcp_result_note_truncation(

@@ -22,6 +22,8 @@ void fc_mcp_tool_describe(struct fc_json *json, const struct fc_mcp_tool *tool)
     fc_json_end(json);
 }
 
+/* A successful result is JSON, and is sent twice: as a string, and verbatim as
+ * "structuredContent". */
 static void write_content(struct fc_json *json, struct fc_span text, bool is_error)
 {
     fc_json_array(json, "content");

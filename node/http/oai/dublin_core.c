@@ -82,7 +82,8 @@ static void put_agent(struct writer *writer, const char *element, const struct f
     put_element(writer, element, name ? name->text : agent->iri, NULL);
 }
 
-/* The elements with any number of values, which may continue in the entry's parts. */
+/* Writes the elements that may have any number of values. A large dataset is split into a main
+ * entry and further entries, its "parts", each of which may add values. */
 static void put_lists(struct writer *writer, const struct fc_description *about)
 {
     put_texts(writer, "title", about->titles);

@@ -69,7 +69,8 @@ struct lookup {
     const struct fc_dcat_entry *entry;
 };
 
-/* The changelog has chosen whose entry represents this key; the export must not choose another. */
+/* Chooses among the participants that publish `key`. For the record's own key, the changelog has
+ * already chosen, and the export must not choose another. */
 static enum fc_err find_holder(void *ctx, const char *key, struct fc_hash *participant)
 {
     const struct lookup *lookup = ctx;

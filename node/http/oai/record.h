@@ -1,4 +1,5 @@
-/* OAI-PMH records: the changelog's activities, with the entries' current content. */
+/* OAI-PMH records. Each is made from an activity, which is the changelog's note of a key's last
+ * creation, update or deletion, and from the entry's current content. */
 #ifndef FC_NODE_HTTP_OAI_RECORD_H
 #define FC_NODE_HTTP_OAI_RECORD_H
 
@@ -14,11 +15,12 @@ struct fc_pmh_records {
     struct fc_replica *replica;
     const char *base;     /* the node's URL */
     const char *contexts; /* the operator's folder of JSON-LD contexts */
-    bool
-        waits_for_index; /* while the search index is rebuilt, wait instead of leaving agents out */
-    struct fc_dcat_http_others others; /* initialised on first use */
-    struct fc_hash times_participant;  /* whose feed `times` describes */
-    struct fc_feed_times times;
+    /* While the search index is rebuilt, wait instead of leaving agents out. */
+    bool waits_for_index;
+    /* looks up the entries that a record refers to; set up on first use */
+    struct fc_dcat_http_others others;
+    struct fc_hash times_participant; /* whose feed `times` describes */
+    struct fc_feed_times times;       /* when that feed's versions were signed */
     struct fc_buf entry_buf, content; /* `content` is the document of the last record */
 };
 

@@ -146,6 +146,7 @@ static bool read_token(const char *token, enum fc_pmh_verb verb, struct fc_pmh_l
     for (size_t i = 0; i < NUMBERS; i++) {
         char *end;
         numbers[i] = strtoull(at, &end, 16);
+        /* No valid number exceeds the latest time in microseconds. */
         if (*end != '-' || numbers[i] > END_S * 1000000)
             return false;
         at = end + 1;
@@ -220,7 +221,7 @@ static void read_verb(struct fc_pmh_request *request)
             return;
         }
     }
-    request->error = NULL; /* this one takes precedence */
+    request->error = NULL; /* badVerb replaces any earlier error */
     fc_pmh_request_fail(request, "badVerb",
                         "The argument \"verb\" must be Identify, ListMetadataFormats, ListSets, "
                         "ListIdentifiers, ListRecords or GetRecord.");
@@ -230,7 +231,7 @@ static void read_verb(struct fc_pmh_request *request)
  * setSpecType. */
 static bool is_valid_name(const char *text, bool allow_colons)
 {
-    size_t len = 0;
+    size_t len = 0; /* of the current segment between colons; none may be empty */
     for (; *text; text++)
         if (allow_colons && *text == ':' && len > 0)
             len = 0;
@@ -321,8 +322,9 @@ static void read_list(struct fc_pmh_request *request)
         list->set = (struct fc_hash){0}; /* matches no participant */
 }
 
-/* The token is an exclusive argument. But piveau's importer repeats its first request's arguments
- * with every token, so those are accepted. */
+/* Replaces `request->list` with the token's. The protocol allows only the verb next to a token. But
+ * piveau's importer repeats its first request's arguments every time, so arguments that agree with
+ * the token are accepted. */
 static void apply_token(struct fc_pmh_request *request)
 {
     char *const *given = request->arguments;
