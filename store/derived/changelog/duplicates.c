@@ -137,6 +137,7 @@ enum fc_err fc_duplicate_after(struct fc_txn *txn, uint64_t after_us, struct fc_
                                struct fc_activity *out)
 {
     enum fc_err err;
+    /* Skip outdated time rows. At the end both times are UINT64_MAX, which also ends the loop. */
     do {
         err = read_next_time_row(txn, &after_us, storage, out);
     } while (err == FC_OK && out->time_us != after_us);

@@ -44,7 +44,9 @@ FC_MUST_USE enum fc_err fc_activity_row_read(struct fc_txn *txn, struct fc_activ
                                              const struct fc_member *members,
                                              struct fc_buf *storage, void *object);
 
-/* The persistent state of the log and its writer. */
+/* The persistent state of the log and its writer. The writer follows the arrival log, the replica's
+ * numbered list of the records that it has accepted. That list starts again, with a new epoch,
+ * after a restore or a repair. */
 struct fc_activity_mark {
     uint64_t epoch, arrival;     /* how far the arrival log has been read */
     uint64_t last_us;            /* of the last activity */
@@ -127,9 +129,10 @@ FC_MUST_USE enum fc_err fc_received_record_batch(struct fc_activity_log *log,
 
 /* -- duplicates.c ------------------------------------------------------------------------------ */
 
-/* Logs the state of a participant's entry under the key of `last`, if it has changed. `shown` is
- * the entry, or NULL if it is not visible. If `existed` is set, a deletion is logged even if the
- * entry has no row, as in a log that an older release wrote. */
+/* If several participants publish a key, one entry represents it in the main log, and the others
+ * are duplicates. This logs the state of a participant's duplicate under the key of `last`, if it
+ * has changed. `shown` is the entry, or NULL if it is not visible. If `existed` is set, a deletion
+ * is logged even if the entry has no row, as in a log that an older release wrote. */
 FC_MUST_USE enum fc_err fc_duplicate_log_change(struct fc_activity_log *log,
                                                 const struct fc_activity *last,
                                                 const struct fc_hash *participant,

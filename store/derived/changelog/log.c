@@ -168,7 +168,8 @@ void fc_activity_end_volume(struct fc_activity_log *log)
     log->mark.parts_in_volume = VOLUME_PARTS;
 }
 
-/* Parts start on a millisecond boundary, for clients with no finer resolution: the current part
+/* Starts a new part if there is none or the last one is full, and a new volume by the same rule.
+ * Parts start on a millisecond boundary, for clients with no finer resolution, so a full part
  * continues until the next boundary. */
 static enum fc_err start_part_if_full(struct fc_activity_log *log, uint64_t time_us)
 {
@@ -294,6 +295,7 @@ enum fc_err fc_activity_deletions_kept(struct fc_replica *replica, uint64_t now_
     err = fc_activity_mark_read(read.txn, &mark);
     fc_replica_read_end(&read);
 
+    /* All deletions since the last one that was dropped early are still there. */
     uint64_t since_us = now_us > mark.forgotten_us ? now_us - mark.forgotten_us : 0;
     if (err == FC_OK && since_us / 1000000 < *seconds)
         *seconds = since_us / 1000000;

@@ -7,14 +7,16 @@ static char row_kind_of(enum fc_activity_level level)
     return level == FC_ACTIVITY_VOLUME ? 'v' : 'p';
 }
 
-/* Finds the time of the first row of this kind at or after `from_ms`, or UINT64_MAX if there is
- * none. */
-static enum fc_err next_start(struct fc_txn *txn, char kind, uint64_t from_ms, uint64_t *start_ms)
+/* Finds the time of the first row of this kind at or after `from_time`, or UINT64_MAX if there is
+ * none. Times are in the rows' unit: microseconds for activities ('t'), and milliseconds for parts
+ * ('p') and volumes ('v'). */
+static enum fc_err next_start(struct fc_txn *txn, char kind, uint64_t from_time,
+                              uint64_t *start_time)
 {
-    struct fc_activity_key from = fc_activity_time_key(kind, from_ms);
+    struct fc_activity_key from = fc_activity_time_key(kind, from_time);
     struct fc_kv_scan scan =
         fc_kv_scan_from(txn, FC_TABLE_LOCAL, fc_activity_key_span(&from), FC_ACTIVITY_PREFIX_BYTES);
-    *start_ms =
+    *start_time =
         fc_kv_scan_next(&scan) ? fc_get_be64(scan.key.data + FC_ACTIVITY_PREFIX_BYTES) : UINT64_MAX;
     return fc_kv_scan_end(&scan);
 }

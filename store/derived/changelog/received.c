@@ -85,6 +85,7 @@ enum fc_err fc_received_record_batch(struct fc_activity_log *log, uint64_t *caug
     enum fc_err err = read_row(log->replica->txn, key, mark_members, &mark, &found);
     if (err != FC_OK)
         return err;
+    /* A restore or a repair starts a new epoch of the arrival log, which is read from its start. */
     if (!found || mark.epoch != end.epoch)
         mark = (struct fc_arrival_mark){.epoch = end.epoch};
 
