@@ -1,6 +1,17 @@
-/* The writer finds changes in three ways. It follows the replica's arrivals, and reads each changed
- * feed from the version that it read last. A review checks all feeds, for changes that had no
- * arrival. A sweep checks all logged keys, for entries that disappeared without a deletion. */
+/* The writer compares each entry with the last activity that is logged for its key, and logs the
+ * difference. It finds the entries to compare in three ways, in this order of priority:
+ *
+ * - It follows the arrivals, the replica's log of accepted records, and reads each changed feed
+ *   from the version that it read last.
+ * - A review checks all feeds, for changes that had no arrival.
+ * - A sweep checks all logged keys, for entries that disappeared without a deletion.
+ *
+ * The log has one activity per key. If several participants publish a key, the first one's entry
+ * represents it, the key is marked as shared, and the other entries are duplicates (duplicates.c).
+ * When that entry goes, a duplicate succeeds it, and clients see an update.
+ *
+ * A "part" in this file is an entry that holds a piece of a large main entry
+ * (store/core/record/part.h). internal.h lists the rows, such as 'w' and 'k'. */
 #include "store/derived/changelog/writer.h"
 
 #include <assert.h>
@@ -90,6 +101,7 @@ static enum fc_err log_removal(struct writer *writer, const struct fc_activity_l
     if (before->shared)
         err = fc_replica_holders(writer->log.replica, &before->activity.key_hash, find_successor,
                                  &successor);
+    /* If there is a successor, find_successor has turned the deletion into an update. */
     next.shared = next.activity.kind != FC_ACTIVITY_DELETE;
     if (next.shared)
         err = fc_duplicate_promote(&writer->log, &before->activity, &next.activity);
@@ -162,8 +174,9 @@ static enum fc_err log_main_entry_update(struct writer *writer, const struct fc_
     return fc_activity_append(&writer->log, &next, &before);
 }
 
-/* Parts are not logged: the entry that refers to a part changes with it. An awaited part's row has
- * a value once its takedown is logged. */
+/* Parts have no activities of their own. Instead their main entry is updated when a part's content
+ * arrives late or is taken down. A takedown is logged only once: the part's 'w' row, which is
+ * otherwise empty, gets a value to record that. */
 static enum fc_err log_part_change(struct writer *writer, const struct fc_hash *participant,
                                    const struct fc_entry *part)
 {
@@ -186,13 +199,15 @@ static enum fc_err log_part_change(struct writer *writer, const struct fc_hash *
     return log_main_entry_update(writer, participant, part);
 }
 
-/* For the tail: a change of an entry under a key that another participant's entry represents. */
+/* Updates the log of duplicates, if the key's last activity (`before`) is another participant's. */
 static enum fc_err log_duplicate_change(struct writer *writer, const struct fc_hash *participant,
                                         const struct fc_entry *entry, enum visibility visibility,
                                         const struct fc_activity_last *before)
 {
     if (visibility == CONTENT_PENDING || fc_hash_eq(&before->activity.participant, participant))
         return FC_OK;
+    /* This entry is about to replace the other participant's deletion in the main log. Keep that
+     * deletion among the duplicates. */
     if (visibility == SHOWN && before->activity.kind == FC_ACTIVITY_DELETE)
         return fc_duplicate_put(&writer->log, &before->activity);
     return fc_duplicate_log_change(&writer->log, &before->activity, participant,
@@ -322,6 +337,7 @@ static enum fc_err start_feed(struct writer *writer, const struct fc_hash *parti
     if (err != FC_OK && err != FC_E_MISSING)
         return err;
     err = fc_replica_row_seen(writer->log.replica, participant, &row);
+    /* The feed is gone or hidden. A sweep logs the deletion of its entries. */
     if (err == FC_E_MISSING && read_before) {
         struct fc_activity_key key = feed_key(participant);
         schedule_sweep(writer);
@@ -337,7 +353,9 @@ static enum fc_err start_feed(struct writer *writer, const struct fc_hash *parti
                            feed_progress.standing == standing;
     if (same_generation && feed_progress.version == feed->version)
         return FC_OK;
-    /* Changes in another incarnation, and deletions older than those retained, left no trace. */
+    /* Reading only the changes requires that the feed has advanced within one incarnation, and
+     * still has all deletions since the last read (it keeps those after `deletes_from`). Otherwise
+     * read all its entries, and let a sweep find the deleted ones. */
     bool incremental =
         same_generation && feed_progress.version >= feed->deletes_from &&
         feed_progress.version < feed->version &&
@@ -356,7 +374,8 @@ static enum fc_err start_feed(struct writer *writer, const struct fc_hash *parti
     return FC_OK;
 }
 
-/* Continues through a feed's entries in key order. */
+/* Continues through a feed's entries in key order. A row's key is the generation (4 bytes) and the
+ * key hash. `scan.through` means that the scan reached the end. */
 static enum fc_err read_all_entries(struct writer *writer, bool *finished)
 {
     struct fc_activity_position *position = writer->position;
@@ -379,7 +398,8 @@ static enum fc_err read_all_entries(struct writer *writer, bool *finished)
     return fc_kv_scan_end(&scan);
 }
 
-/* Continues through the entries added or deleted after a version. */
+/* Continues through the entries added or deleted after a version. A row's key is the generation (4
+ * bytes), the version (8) and the key hash. */
 static enum fc_err read_since(struct writer *writer, enum fc_table table, bool *finished)
 {
     struct fc_activity_position *position = writer->position;
@@ -557,8 +577,8 @@ static enum fc_err sweep_part(void *ctx, const struct fc_hash *participant,
     return log_part_change(ctx, participant, entry);
 }
 
-/* Scans all logged keys for entries that no longer exist. Parts have no logged keys, so the
- * withheld ones come first. */
+/* Scans all logged keys for entries that no longer exist. That would miss parts, which have no
+ * logged keys, so a sweep begins by checking the parts that are taken down. */
 static enum fc_err sweep(struct writer *writer)
 {
     struct fc_hash *key_hash = &writer->position->swept;
@@ -630,9 +650,12 @@ static enum fc_err recheck_awaited(struct writer *writer)
 
 /* -- entry points ------------------------------------------------------------------------------ */
 
-/* After a restore or a repair, anything may have changed, and later activities are lost: clients
- * that have read a part to its end would not read it again. A full scan also runs once a day, to
- * find changes that have no arrival. */
+/* Schedules the scans for changes that have no arrival: a sweep after a local takedown, and both a
+ * review and a sweep once a day.
+ *
+ * A new epoch means a restore or a repair. Anything may have changed, so both scans run at once.
+ * The log also starts a new volume, because clients that have already read its last range to the
+ * end would miss activities that were added to it. */
 static void schedule_full_scans(struct writer *writer)
 {
     struct fc_activity_mark *mark = &writer->log.mark;

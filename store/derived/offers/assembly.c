@@ -16,6 +16,8 @@ struct target {
     bool has_credentials; /* `credentials` has been read */
 };
 
+/* The state of resolving one IRI. Every key and subject that is tried, even in vain, is watched
+ * (names.h), so that the offer is assembled again when such an entry changes. */
 struct search {
     struct fc_offer_run *run;
     const struct fc_hash *participant;
@@ -88,6 +90,7 @@ static enum fc_err read_candidate(struct search *search, struct fc_offer_layer *
         return err;
 
     fc_offer_job_watch(&search->lookups, fc_offer_name_of_key(search->participant, stored.key));
+    /* Document numbers are watched only in the first layer, the replica that is being updated. */
     if (layer == search->run->layers)
         fc_offer_job_watch(&search->lookups, fc_offer_name_of_doc(doc));
     if (!fc_docs_has(layer->active, doc) || stored.entry.state != FC_CONTENT_PRESENT)
@@ -183,6 +186,7 @@ static enum fc_err search_feed(struct fc_offer_run *run, const struct fc_hash *p
     if (err == FC_E_MISSING)
         err = find_by_subject(&search, out);
 
+    /* A private view learns of changes to public entries only per feed (facts.h). */
     if (run->layer_count > 1)
         fc_offer_job_watch(&search.lookups, fc_offer_name_of_feed(participant));
     if (err == FC_OK)
@@ -225,6 +229,8 @@ struct assembler {
     enum fc_err err;
 };
 
+/* The describer's callback for a link. Returns false if the IRI resolves to nothing, or to the
+ * entry itself. */
 static bool find_linked(void *ctx, const char *iri, struct fc_linked_entry *out)
 {
     struct assembler *assembler = ctx;

@@ -1,3 +1,7 @@
+/* Evidence is filed under hashed names (names.h). Attesting an offer looks up each name that may
+ * refer to it: its credential's id, its key, its subject, the specifications that it links, and its
+ * participant. attest_label.c and attest_register.c check each piece that is found. The outcomes,
+ * failures included, are sorted so that every node stores the same list. */
 #include "store/derived/offers/attest.h"
 
 #include "store/derived/offers/label.h"
@@ -45,6 +49,7 @@ static enum fc_err pack_attestations(struct fc_buf *found, struct fc_buf *out)
         fc_sort_unique(items, found->len / sizeof *items, sizeof *items, compare_attestations);
     for (size_t i = 0; i < count && i < FC_ATTESTATIONS_MAX; i++) {
         items[i].from_ms -= items[i].from_ms % 1000;
+        /* An end must not be rounded down to 0, which would mean that there is none. */
         if (items[i].until_ms > 1000)
             items[i].until_ms -= items[i].until_ms % 1000;
         fc_attestation_pack(&items[i], out);
@@ -121,9 +126,9 @@ static enum fc_err examine_evidence_under(struct fc_attester *attester, struct f
         err = mark_matching(attester, rows, count);
     count = fc_sort_unique(rows, count, sizeof *rows, compare_evidence);
 
-    const size_t held = attester->arena->total_bytes;
+    const size_t bytes_before = attester->arena->total_bytes;
     for (size_t i = 0; i < count && i < FC_EVIDENCE_EXAMINED_MAX && err == FC_OK; i++) {
-        if (attester->arena->total_bytes - held > CARRIER_BYTES_MAX)
+        if (attester->arena->total_bytes - bytes_before > CARRIER_BYTES_MAX)
             break;
         const bool has_failed = is_failed_label(&rows[i]);
         if (has_failed)

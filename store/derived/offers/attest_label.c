@@ -1,4 +1,17 @@
-/* Whether a label counts for an offer (docs/reference/protocol.md, "Attestations"). */
+/* Decides whether a label counts for an offer (docs/reference/protocol.md, "Attestations").
+ *
+ * A label is a credential in which an issuer vouches for other credentials, which it lists by id
+ * and digest. It is trusted if evidence_job.c found it signed by an issuer that the governors name.
+ * A trusted label counts if:
+ *
+ * - its issuer may attest the scheme;
+ * - it lists the digest of the offer's credential;
+ * - the offer is in its provider's feed, and the provider is not the label's issuer;
+ * - its status lists are available, and neither revoke nor suspend it;
+ * - it lists every other credential that adds to the offer's description.
+ *
+ * Otherwise the first failed condition is recorded as its problem. fc_offer_job_watch records what
+ * the result depends on, so that the check is repeated when that changes. */
 #include "store/derived/offers/assembly.h"
 #include "store/derived/offers/attest.h"
 #include "store/derived/offers/trust.h"
@@ -199,7 +212,9 @@ static enum fc_err check_status(struct label_check *check, const struct fc_label
 
 /* -- all conditions ---------------------------------------------------------------------------- */
 
-/* The feed's owner must speak for the offer's issuer, and that must not be the label's issuer. */
+/* The URL in the feed owner's certificate must speak for the provider, who issued the offer's
+ * credential. Otherwise the entry is a copy of someone else's offer. A provider cannot label its
+ * own offer either. */
 static void check_provider(struct label_check *check)
 {
     struct fc_attester *attester = check->attester;
