@@ -28,9 +28,10 @@ static bool agent_is_holder(const struct fc_attester *attester, const struct fc_
     return iri_belongs_to_holder(attester, holder, agent->iri);
 }
 
-/* Whether the offer is the holder's own, and not one that it harvested, which nothing marks for
- * other nodes. Every stated provider must be the holder. If there is none, the row must name the
- * offer (`is_named`), or the offer's issuer or key must belong to the holder. */
+/* Whether the holder provides the offer itself. A feed may also contain harvested offers of others,
+ * and other nodes cannot tell those by any mark. So every stated provider must be the holder. If
+ * there is none, the row must name the offer (`is_named`), or the offer's issuer or key must belong
+ * to the holder. */
 static bool is_own_offer(const struct fc_attester *attester, bool is_named)
 {
     const struct fc_desc_agents providers = attester->document->about.providers;
@@ -78,6 +79,7 @@ enum fc_err fc_attest_register(struct fc_attester *attester, const struct fc_evi
         return err == FC_E_FORMAT ? FC_OK : err;
 
     const struct fc_register_offer *offer = find_offer(&row, attester->stored->key);
+    /* Without a document, it is the participant itself that is being attested. */
     const bool is_own = !attester->document || is_own_offer(attester, offer != NULL);
     /* A row that names offers covers only those. Any other row covers all the holder's own
      * offers. */

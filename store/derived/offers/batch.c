@@ -1,6 +1,14 @@
 /* Computes a batch: chooses the jobs and runs them. A job recomputes one document's supplement (the
- * statements of the entries that it links), evidence and attestations. It also records a watch list
- * of the names (names.h) that it depends on. batch_store.c writes the results. */
+ * statements of the entries that it links), evidence (the labels, status lists or register row in
+ * it) and attestations. It also records a watch list of the names (names.h) that it depends on.
+ *
+ * First a survey (survey.h) finds the documents that are due. Those whose evidence has just changed
+ * are urgent, and go first. Jobs then run until a limit is reached. What they change is collected
+ * in `run->triggers`, and makes further documents due for the next batch. batch_store.c writes the
+ * results.
+ *
+ * `run->layers[0]` is the replica that is being updated. A `derived` replica is a private view,
+ * whose `source` is the public replica. */
 #include "store/derived/offers/batch.h"
 
 #include <stdlib.h>
@@ -63,8 +71,9 @@ uint64_t fc_offer_public_changes(const struct fc_replica *replica)
 
 /* -- choosing the jobs ------------------------------------------------------------------------- */
 
-/* A job's place in the queue. Jobs run in order of their rounds; those below JOBS_MAX are
- * urgent. */
+/* A job's place in the queue. Each feed's jobs are numbered in rounds of FEED_JOBS_MIN, so sorting
+ * by round interleaves the feeds: AAAA BBBB AAAA. The rounds of urgent jobs start at 0, and those
+ * of the others at JOBS_MAX. */
 struct turn {
     uint32_t round, doc;
 };
@@ -288,7 +297,9 @@ static enum fc_err run_jobs(struct fc_offer_batch *batch, struct fc_offer_run *r
         bytes +=
             job->supplement.len + job->attestations.len + job->evidence.len + job->kept_lists.len;
 
-        /* Offers that wait for new evidence, and urgent results, must not wait for the rest. */
+        /* End the batch early after the last urgent job, so that its result is stored, or when new
+         * evidence has made other offers urgent. A caller without `should_stop` gets full
+         * batches. */
         const bool urgent_done = batch->count < count && list[batch->count - 1].round < JOBS_MAX &&
                                  list[batch->count].round >= JOBS_MAX;
         const bool has_new_evidence =
@@ -317,6 +328,8 @@ static enum fc_err compute_batch(struct fc_offer_batch *batch, struct fc_offer_r
                                  void *ctx)
 {
     struct fc_buf turns = {0};
+    /* Without jobs, a batch would only record which documents are visible. That is put off until
+     * many have changed. */
     batch->needs_storing =
         fc_offer_survey_pending(run, survey) > 0 ||
         fc_docs_count(survey->appeared) + fc_docs_count(survey->vanished) > UNRECORDED_MAX;

@@ -28,8 +28,9 @@ struct fc_offer_batch {
 
 void fc_offer_batch_finish(struct fc_offer_batch *batch);
 
-/* Counters that change whenever a replica may need another batch, except when a charter is
- * pinned. */
+/* Counters that change whenever a replica may need another batch, except when a charter is pinned.
+ * They identify the build of the index, and count the accepted records, the indexed documents, and
+ * the changes of records and contents that came without a head. */
 struct fc_offer_mark {
     uint64_t epoch, arrivals, documents, side_changes;
 };

@@ -41,7 +41,8 @@ static enum fc_err read_entry(struct writer *writer, const struct fc_index_doc *
 }
 
 /* Indexes the entry again with its new supplement, and sets `*doc` to its new number. Does nothing
- * if the entry has changed or gone since the job ran. */
+ * if the entry has changed or gone since the job ran, or its generation is no longer the feed's
+ * current copy (HELD). */
 static enum fc_err reindex_entry(struct writer *writer, const struct fc_offer_job *job,
                                  uint32_t *doc)
 {
@@ -61,6 +62,7 @@ static enum fc_err reindex_entry(struct writer *writer, const struct fc_offer_jo
         writer->replica->removals.count++;
     if (err == FC_OK)
         err = read_entry(writer, &location, &entry);
+    /* Announcing this many changes makes the index buffer them and write them together. */
     if (err == FC_OK && writer->in_bulk)
         err = fc_index_changes_begin(index, location.generation, FC_INDEX_CHANGES_MIN);
     if (err != FC_OK)
@@ -88,6 +90,7 @@ static enum fc_err write_attestations(struct writer *writer, const struct fc_off
     const struct fc_span packed = fc_buf_span(&job->attestations);
     struct fc_span before;
     enum fc_err err = fc_offer_row_get(index->txn, key, &before);
+    /* The old attestations quote other entries, so their text may have to be erased too. */
     if (before.len > 0 && job->reattested)
         writer->replica->removals.count++;
     if (err == FC_OK)
@@ -101,6 +104,8 @@ static enum fc_err write_attestations(struct writer *writer, const struct fc_off
     return fc_offer_row_put(index, fc_offer_key_numbered(FC_OFFER_ROW_ATTESTATIONS, doc), packed);
 }
 
+/* Replaces the evidence rows of `job->doc` with the new ones, under the number `doc`. The CARRIED
+ * row lists the old ones. It is copied first, because writing invalidates borrowed rows. */
 static enum fc_err write_evidence(struct writer *writer, const struct fc_offer_job *job,
                                   uint32_t doc)
 {
@@ -127,6 +132,9 @@ static enum fc_err write_evidence(struct writer *writer, const struct fc_offer_j
     return fc_offer_row_put(index, fc_offer_key_numbered(FC_OFFER_ROW_CARRIED, doc), list);
 }
 
+/* Records a finished job in the sets (enum fc_offer_set). `doc` is the document's number from now
+ * on. A job has a watch list unless its document is gone or hidden. A changed result is logged only
+ * for a document that is still there and is not new (FRESH). */
 static void update_sets(struct writer *writer, const struct fc_offer_job *job, uint32_t doc)
 {
     struct fc_docs *const *sets = writer->batch->after.of;
@@ -140,6 +148,7 @@ static void update_sets(struct writer *writer, const struct fc_offer_job *job, u
     else
         fc_docs_remove(sets[FC_OFFERS_TRACKED], job->doc);
 
+    /* A renumbered document takes its old number's place in every set. */
     for (unsigned set = 0; doc != job->doc && set < FC_OFFER_SETS; set++) {
         if (fc_docs_has(sets[set], job->doc))
             fc_docs_add(sets[set], doc);
@@ -225,6 +234,7 @@ enum fc_err fc_offer_batch_store(struct fc_offer_batch *batch, struct fc_replica
     if (!batch->needs_storing)
         return FC_OK;
     batch->needs_storing = false;
+    /* A rebuilt index numbers its documents differently, so the results are discarded. */
     if (!fc_offer_mark(replica, &mark) || mark.epoch != batch->epoch) {
         batch->more = true;
         batch->settled = false;

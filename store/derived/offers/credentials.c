@@ -10,7 +10,8 @@ static const char *identifier_of(const struct fc_json_view *value)
     return fc_json_view_is_object(value) ? fc_member_id(value) : fc_json_view_text(value);
 }
 
-/* The envelope has added the JWT's claims to the credential, so its payload is read again. */
+/* Parses a JWT's payload as it was signed. The envelope's copy will not do, because the JWT's
+ * claims have been merged into it. Returns FC_E_FORMAT for an SD-JWT. */
 static enum fc_err load_payload(struct fc_span token, struct fc_arena *arena, struct fc_buf *text,
                                 const struct fc_json_view **payload)
 {
@@ -78,7 +79,9 @@ static bool all_members_pass(const struct fc_json_view *object,
     return true;
 }
 
-/* Whether a value of a presentation's member is mere metadata, which cannot describe an offer. */
+/* Whether a value of a presentation's member is mere metadata, which cannot describe an offer. That
+ * is a scalar under one of the names below, a context that only defines prefixes, or a proof with
+ * no id and nothing nested. */
 static bool is_wrapper_metadata(const struct fc_json_view *member, const struct fc_json_view *value)
 {
     static const char *const names[] = {
@@ -118,6 +121,7 @@ static bool adds_nothing(const struct fc_envelope *envelope, const struct fc_jso
     return true;
 }
 
+/* Whether the document states nothing outside its credentials, and has no SD-JWT (`selective`). */
 static bool has_only_credentials(const struct fc_envelope *envelope)
 {
     for (const struct fc_envelope_part *text = envelope->texts.first; text; text = text->next)

@@ -57,6 +57,7 @@ enum fc_err fc_evidence_write(struct fc_index *index, uint32_t doc, struct fc_sp
         struct fc_index_key key = fc_offer_key(FC_OFFER_ROW_EVIDENCE);
         fc_offer_key_append(&key, list.data + at, KEY_BYTES);
         fc_offer_key_append(&key, number, sizeof number);
+        /* Putting an empty value deletes the row. */
         err = fc_offer_row_put(index, key,
                                fc_span(list.data + at + KEY_BYTES, remove ? 0 : VALUE_BYTES));
     }
@@ -94,6 +95,7 @@ static enum fc_err choose_carrier(struct fc_evidence_row *kept, const struct fc_
     if (err != FC_OK)
         return err;
 
+    /* A positive order means that `other` wins. */
     int order = (int)fc_hash_eq(&second.participant, preferred) -
                 (int)fc_hash_eq(&first.participant, preferred);
     if (order == 0)
@@ -123,6 +125,7 @@ static enum fc_err find_in_layer(struct fc_offer_layer *layer, struct fc_offer_n
         row.doc = fc_get_be32(scan.key.data + ROW_KEY_BYTES - 4);
         if (!fc_docs_has(layer->visible, row.doc))
             continue;
+        /* The key order puts all carriers of one credential next to each other. */
         if (last && fc_hash_eq(&last->digest, &row.digest)) {
             scan.err = choose_carrier(last, &row, preferred);
             continue;
