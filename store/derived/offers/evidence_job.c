@@ -1,3 +1,11 @@
+/* The job has two steps. First it verifies each label, status list or register row in the document
+ * (the carrier), and files the outcome as evidence under a hashed name (names.h) that the offers
+ * concerned look up.
+ *
+ * Then, if that evidence differs from what is stored, it makes those offers due through
+ * `run->triggers`. Offers that have had a job watch the names that they looked up, so reporting the
+ * names is enough. The others are searched for. Urgent triggers put an offer at the front of the
+ * next batch. */
 #include "store/derived/offers/evidence_job.h"
 
 #include "store/derived/offers/evidence.h"
@@ -50,8 +58,8 @@ static void file_evidence(struct carrier *carrier, struct fc_evidence_row eviden
 
 /* -- labels and lists -------------------------------------------------------------------------- */
 
-/* A label that fails here concerns only the offers of its own feed, so forgeries elsewhere cost an
- * offer nothing. */
+/* Files a label under each offer that it lists. A trusted label applies to offers in any feed. An
+ * untrusted one is filed only for its own feed, so forgeries elsewhere cost an offer nothing. */
 static void add_label(struct carrier *carrier, const struct fc_signed_credential *credential,
                       const struct fc_label *label, const struct fc_trust *trust)
 {
@@ -74,6 +82,8 @@ static void add_label(struct carrier *carrier, const struct fc_signed_credential
             (struct offer_selector){trusted ? KEY_ANYWHERE : KEY_IN_FEED, *own_feed, item->id});
     }
 
+    /* A label that lists no offer by digest cannot count. It is filed under its subject, so that
+     * the offer with that key or subject can show why. */
     if (lists_offer || !label->subject)
         return;
     evidence.problem = trusted ? FC_PROBLEM_NO_DIGEST : trust->problem;
@@ -170,7 +180,8 @@ static enum fc_attestation_problem problem_of_row(const struct carrier *carrier,
                : FC_PROBLEM_ISSUER_FROZEN;
 }
 
-/* A row is ignored unless it is public and in the feed of a listed issuer. */
+/* A row is ignored unless it is public and in the feed of a listed issuer. A run with two layers
+ * belongs to a private view, whose entries are not public. */
 static enum fc_err check_register_row(struct carrier *carrier)
 {
     const struct fc_stored_entry *stored = carrier->stored;
@@ -229,6 +240,7 @@ static enum fc_err schedule_by_subject(struct fc_offer_run *run, uint32_t genera
     return err;
 }
 
+/* Makes a whole feed due, except its supporting entries, such as addresses and prices. */
 static enum fc_err schedule_feed(struct fc_offer_run *run, uint32_t generation)
 {
     struct fc_docs *docs = NULL;

@@ -60,6 +60,8 @@ static void pack_identity(struct collector *collector, const struct fc_certifica
     fc_pack_bin(&collector->value, certificate->url);
 }
 
+/* For a private view: adds one fact that covers a feed owner's name and URL, and the state of its
+ * public feed. */
 static enum fc_err add_feed_of_view(void *ctx, const struct fc_replica_row *row)
 {
     struct collector *collector = ctx;
@@ -86,6 +88,8 @@ static void add_renamed_members(struct collector *collector)
     }
 }
 
+/* For a private view: adds one fact that changes with any evidence in the public replica. Also
+ * reads the takedowns, which pack_public_feed needs. */
 static enum fc_err add_public_evidence(struct collector *collector)
 {
     const struct fc_offer_layer *public = fc_offer_run_public_layer(collector->run);
@@ -112,6 +116,7 @@ enum fc_err fc_offer_facts_make(struct fc_offer_run *run, struct fc_buf *out)
     for (uint32_t i = 0; i < run->issuers.count; i++)
         add_issuer(&collector, &run->issuers.items[i]);
     enum fc_err err = FC_OK;
+    /* One layer is the public replica alone; a private view has two. */
     if (run->layer_count == 1) {
         add_renamed_members(&collector);
     } else {

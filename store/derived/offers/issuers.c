@@ -55,6 +55,7 @@ static bool write_key(const struct fc_json_view *jwk, struct fc_buf *out)
         {"crv", "kty", "x"}, {"crv", "kty", "x", "y"}, {"e", "kty", "n"}};
     const char *type = fc_json_view_text(fc_json_view_get(jwk, "kty"));
     const int index = type ? fc_span_index(fc_span_str(type), types) : -1;
+    /* "d" is the private part of a key. */
     if (index < 0 || fc_json_view_get(jwk, "d"))
         return false;
     for (const char *const *name = members[index]; *name; name++) {
@@ -337,6 +338,8 @@ struct narrowing {
     struct fc_issuers *issuers;
 };
 
+/* Keeps only what a later version of the section also grants. A rule is encoded as a takedown
+ * record, whose `commitment` is the hash of the section's manifest. */
 static enum fc_err narrow_to_later_section(void *ctx, const struct fc_held *rule, uint64_t serial)
 {
     (void)serial;

@@ -88,6 +88,7 @@ static bool read_item(const struct fc_json_view *json, struct fc_label_item *out
     }
 
     out->id = fc_member_id(json);
+    /* An item may be an offer unless all its specific types say that it is something else. */
     out->may_be_offer = out->id && (types.offer || !types.other);
     out->is_level_1 = types.level_1;
     return true;
@@ -107,6 +108,7 @@ static enum fc_err read_items(const struct fc_signed_credential *credential, str
     size_t capacity = 0;
     for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++)
         capacity += fc_json_view_count(lists[i]);
+    /* One more is allowed for the subject, which is counted even if it only contains the list. */
     if (capacity > FC_LABEL_ITEMS_MAX + 1)
         return FC_OK;
 
@@ -174,6 +176,7 @@ static void read_statuses(const struct fc_json_view *list, struct fc_label *out)
 
 /* -- labels and lists -------------------------------------------------------------------------- */
 
+/* Returns the scheme of a Gaia-X level, or NULL. "SC" is Standard Compliance. */
 static const struct fc_code *scheme_of_level(const char *level)
 {
     static const char *const levels[] = {"SC", "L1", "L2", "L3", NULL};
@@ -211,6 +214,7 @@ enum fc_err fc_label_read(const struct fc_signed_credential *credential, struct 
     const char *assigned = fc_label_assigned_to(credential);
     const char *level = member_text_or_id(subject, "labelLevel");
     *out = (struct fc_label){.subject = assigned ? assigned : fc_member_id(subject)};
+    /* A provider's answers for Tagus level 1 are read as a label that lists nothing. */
     if (assigned) {
         out->scheme = scheme_of_level("L1");
         return FC_OK;

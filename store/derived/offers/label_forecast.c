@@ -41,6 +41,8 @@ static bool has_hash(const struct fc_buf *sorted, const struct fc_hash *hash)
            bsearch(hash, sorted->data, sorted->len / sizeof *hash, sizeof *hash, fc_compare_hashes);
 }
 
+/* Adds a credential to the summary. Status lists are ignored. A label with items adds the offers
+ * that it lists, and any other credential adds its digest. */
 static enum fc_err add_credential(struct summary *summary,
                                   const struct fc_signed_credential *credential,
                                   struct fc_arena *arena)
@@ -88,6 +90,8 @@ static void add_key(struct effects *effects, struct fc_buf *set, const struct fc
     fc_buf_append(&effects->keys, key_hash, sizeof *key_hash);
 }
 
+/* Records an entry as edited if it had credentials, and their digests differ or no longer cover all
+ * of it. Also records each offer for which it no longer carries a label. */
 static void add_differences(struct effects *effects, const struct fc_hash *key_hash,
                             const struct summary *before, const struct summary *after)
 {
@@ -200,16 +204,17 @@ static enum fc_err check_offer(void *ctx, const struct fc_attested_offer *offer)
     const struct effects *effects = ctx;
     const struct fc_label_forecast *forecast = effects->forecast;
     struct fc_forecast_loss loss = {.offer = offer, .cause = FC_LOSS_CARRIER};
-    const bool is_edited = find_edit(effects, &loss);
+    const bool offer_or_link_edited = find_edit(effects, &loss);
     enum fc_err err = FC_OK;
     for (uint32_t i = 0; i < offer->attestations.count && err == FC_OK; i++) {
         loss.label = &offer->attestations.items[i];
         if (!is_valid_or_future_label(loss.label, forecast->now_ms))
             continue;
-        if (!is_edited)
+        if (!offer_or_link_edited)
             loss.entry = fc_span_str(loss.label->key);
-        const bool is_lost = is_edited || (is_dropped(effects, offer, loss.label) &&
-                                           !keeps_scheme(effects, offer, loss.label->scheme));
+        const bool is_lost =
+            offer_or_link_edited || (is_dropped(effects, offer, loss.label) &&
+                                     !keeps_scheme(effects, offer, loss.label->scheme));
         if (is_lost)
             err = forecast->each(forecast->ctx, &loss);
     }
