@@ -1,3 +1,9 @@
+/* The index holds a document's terms in one of two places (store/index/README.md). Those of a
+ * recent document are in a single PENDING row. Later they are merged into bitmaps, such as the set
+ * of visible ("seen") documents, and into columns. A layer combines both.
+ *
+ * Subjects have no bitmaps, only a column of hashes. A lookup by subject scans that column, until a
+ * feed has had enough lookups to justify a hash table. */
 #include "store/derived/offers/layer.h"
 
 #include "store/index/analyser/filter_values.h"
@@ -42,6 +48,7 @@ static enum fc_err add_unmerged(struct fc_offer_layer *layer, uint32_t doc, stru
     if (terms.status == FC_STATUS_ACTIVE)
         fc_docs_add(layer->active, doc);
     while (fc_terms_next(&terms.items, &tag, &bytes)) {
+        /* The two marks are filter terms of a single byte. */
         const unsigned mark = tag == FC_TAG_FILTER && bytes.len == 1 ? bytes.data[0] : 0;
         if (mark == FC_FILTER_FOLLOW_UP)
             fc_docs_add(layer->follow_up, doc);

@@ -71,6 +71,8 @@ static enum fc_err get_supplement(struct fc_replica *replica, struct fc_txn *txn
     return copy_current_links(replica, &feed.participant, stored, out, complete);
 }
 
+/* Returns FC_E_MISSING unless the carrier, the entry with the label or register row, is shown. A
+ * private view (`derived`) also looks in the public replica (`source`). */
 static enum fc_err find_carrier(struct fc_replica *replica,
                                 const struct fc_attestation *attestation)
 {
@@ -268,8 +270,9 @@ static enum fc_err list_offer(struct listing *listing, uint32_t doc)
     return listing->each(listing->ctx, &offer);
 }
 
-/* Narrows `docs` to the offers that would become due if the listing's keys changed. Every offer
- * watches its own key and those that it links. */
+/* Narrows `docs` to the offers that may depend on the listing's keys. Every offer watches its own
+ * key and those that it links (names.h). So this pretends that the keys have changed, and lets the
+ * survey mark their watchers as due in a temporary, empty set. */
 static enum fc_err narrow_to_watchers(struct listing *listing, const struct fc_hash *participant,
                                       struct fc_docs *docs)
 {
@@ -369,6 +372,8 @@ static enum fc_err append_change(struct fc_offer_layer *layer, const uint8_t *nu
     return fc_buf_check(out);
 }
 
+/* The log has one row for each batch that changed offers. `serial` numbers the rows from 1, and
+ * `index` is a place in a row's array of document numbers. */
 static enum fc_err read_changes(struct fc_offer_layer *layer,
                                 struct fc_offer_changes_position *position, size_t max,
                                 struct fc_buf *out, bool *more)

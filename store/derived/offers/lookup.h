@@ -73,9 +73,9 @@ FC_MUST_USE enum fc_err fc_offers_bound_to(struct fc_replica *replica,
                                            const struct fc_hash *key_hashes, size_t count,
                                            fc_attested_offer_each *each, void *ctx);
 
-/* A position in the log of offers whose facts or attestations changed without a change to their own
- * entry. A position that is zeroed, or belongs to another build of the index, jumps to the end of
- * the log. */
+/* A position in the log of offers whose supplement or attestations changed without a change to
+ * their own entry. A position that is zeroed, or belongs to another build of the index, jumps to
+ * the end of the log. */
 struct fc_offer_changes_position {
     uint64_t epoch;
     uint32_t serial, index; /* of the next change */

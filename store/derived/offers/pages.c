@@ -97,6 +97,7 @@ static enum fc_err write_page(const struct fc_page_writer *writer, struct fc_ind
     const struct fc_index_key key = next->key;
     struct fc_span stored;
     const enum fc_err err = fc_offer_row_get(index->txn, key, &stored);
+    /* `first` stays 0, so that `old.doc` is a slot in the page. */
     struct fc_page_reader old = {.rest = stored};
     if (err != FC_OK)
         return err;

@@ -5,9 +5,10 @@
 
 enum { PAGE_BITS = 9, PERIOD_BYTES = 8 };
 
-/* Returns the key prefix of one of four lists. A `counted` list, which facets count, has a document
- * under its scheme without the edition. The other list has it under the edition and the family, for
- * filtering only. */
+/* Returns the key prefix of one of four lists: two for attestations of offers, and two for those of
+ * providers. The `counted` list has a document under its scheme without the edition, such as
+ * "iso-27001", which is what facets count. The other list serves only filters, and has it under the
+ * edition ("iso-27001:2022") and under any broader scheme. */
 static struct fc_index_key list_key(bool of_provider, bool counted)
 {
     struct fc_index_key key = fc_offer_key(FC_OFFER_ROW_PERIODS);
@@ -97,6 +98,7 @@ static enum fc_err collect_attested(const struct fc_periods_query *query, bool c
                                     const struct fc_code *scheme, struct fc_docs *docs)
 {
     const struct fc_page_table table = table_of(query->of_provider, counted, scheme);
+    /* Without a clock, use the last possible second, which only periods without an end contain. */
     struct collector collector = {.now = query->now_ms > 0 ? seconds_of(query->now_ms)
                                                            : UINT32_MAX - 1,
                                   .seconds_to_change = UINT32_MAX,
