@@ -9,7 +9,9 @@
 #include "store/derived/offers/pages.h"
 #include "store/util/hash_map.h"
 
-/* What has changed, and so makes jobs due. The sets of names hold fc_offer_name_hash values. */
+/* What has changed, and so makes jobs due: documents directly, and names through the documents that
+ * watch them. Urgent jobs run first. The sets of names use struct fc_docs as a plain set of 32-bit
+ * numbers, and hold fc_offer_name_hash values. */
 struct fc_offer_triggers {
     struct fc_docs *names, *urgent_names;
     struct fc_docs *docs, *urgent_docs;
@@ -43,7 +45,8 @@ static inline struct fc_offer_layer *fc_offer_run_public_layer(struct fc_offer_r
 const struct fc_certificate *fc_offer_run_certificate(const struct fc_offer_run *run,
                                                       const struct fc_hash *participant);
 
-/* Whether a participant's register counts: it is a member, and neither frozen nor contested. */
+/* Whether a participant's register counts: it is a member that is neither revoked, frozen nor
+ * contested, and pinning a charter cannot expel it. */
 bool fc_offer_run_in_good_standing(const struct fc_offer_run *run,
                                    const struct fc_hash *participant);
 

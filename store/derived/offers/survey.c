@@ -1,6 +1,13 @@
 /* A survey works in three steps. It compares the visible documents and the facts (facts.h) with the
  * stored ones, turns each difference into names (names.h), and marks as due the documents that have
- * one of those names on their watch list. */
+ * one of those names on their watch list.
+ *
+ * For example, an offer links an address, so its job put the name of the address's key on its watch
+ * list. Editing the address makes a new document appear under that key. The key's name goes into
+ * `run->triggers`, and the offer becomes due.
+ *
+ * A new document has no watch list yet. It is due if the analyser marked it as needing a job
+ * (`follow_up`), or if there is evidence for it. */
 #include "store/derived/offers/survey.h"
 
 #include "store/derived/offers/evidence.h"
@@ -103,6 +110,8 @@ static enum fc_err has_evidence(struct change_scan *scan, const struct fc_stored
     if (scan->generation != stored->generation)
         err = fc_evidence_exists(scan->run, &holder, &scan->is_holder);
     scan->generation = stored->generation;
+    /* A register row about the feed's owner concerns all its entries, except supporting ones such
+     * as addresses. */
     *found = scan->is_holder && !fc_docs_has(scan->run->layers[0].supporting, stored->doc);
     const size_t name_count = subject ? 3 : 2;
     for (size_t i = 0; i < name_count && err == FC_OK && !*found; i++)
@@ -182,6 +191,7 @@ static enum fc_err add_common(struct fc_docs *to, const struct fc_docs *a, const
     return both ? FC_OK : FC_E_NOMEM;
 }
 
+/* Replaces the contents of `docs`. Intersecting with NULL empties a set. */
 static void assign_set(struct fc_docs *docs, const struct fc_docs *with)
 {
     fc_docs_and(docs, NULL);
@@ -224,8 +234,8 @@ struct matcher {
     uint64_t filter[FILTER_BITS / 64];
 };
 
-/* Triggers the document if a name on its watch list has changed. The first name is its own, and is
- * skipped. */
+/* Triggers the document if a name on its watch list has changed. The first name is skipped: it only
+ * records the document's key, for when the document is gone. */
 static void match_watch_list(struct matcher *matcher, uint32_t doc, struct fc_span watched)
 {
     struct fc_offer_triggers *triggers = matcher->triggers;
@@ -263,6 +273,7 @@ enum fc_err fc_offer_survey_mark_due(struct fc_offer_run *run, const struct fc_o
     struct matcher matcher = {.triggers = triggers};
     enum fc_err err = FC_OK;
     fc_docs_or(triggers->names, triggers->urgent_names);
+    /* This set holds name hashes, so `walk.doc` is one of those. */
     for (struct fc_doc_walk walk = {.docs = triggers->names}; fc_doc_walk_next(&walk);)
         matcher.filter[walk.doc % FILTER_BITS / 64] |= (uint64_t)1 << (walk.doc % 64);
     if (fc_docs_count(triggers->names) > 0)

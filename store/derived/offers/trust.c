@@ -12,6 +12,8 @@ enum fc_err fc_trust_check(const struct fc_offer_run *run,
 {
     const struct fc_issuer *issuer = fc_issuers_find(&run->issuers, credential->issuer);
     *out = (struct fc_trust){.problem = FC_PROBLEM_ISSUER_UNKNOWN};
+    /* An issuer that is a participant keeps a register, and has no keys to sign credentials
+     * with. */
     if (!issuer || issuer->is_participant)
         return FC_OK;
     uint64_t from_ms = 0, until_ms = 0;
@@ -82,6 +84,7 @@ static enum fc_err add_version(struct versions *versions, struct fc_span documen
         versions->revoked.len = versions->suspended.len = 0;
         versions->until_ms = 0;
     }
+    /* Of several versions with the same date, the earliest expiry counts. 0 means none. */
     if (trust.until_ms > 0 && (versions->until_ms == 0 || trust.until_ms < versions->until_ms))
         versions->until_ms = trust.until_ms;
     versions->has_version = true;
@@ -99,6 +102,7 @@ static int compare_newest_first(const void *a, const void *b)
     return (left->from_ms < right->from_ms) - (left->from_ms > right->from_ms);
 }
 
+/* Adds the newest versions that entries in feeds contain. */
 static enum fc_err add_carried(struct versions *versions, struct fc_offer_name name)
 {
     struct fc_buf found = {0};
@@ -120,6 +124,7 @@ static enum fc_err add_carried(struct versions *versions, struct fc_offer_name n
     return err;
 }
 
+/* Adds the replica's own copies (kept_lists.h). */
 static enum fc_err add_kept(struct versions *versions, struct fc_offer_name name)
 {
     struct fc_buf found = {0};

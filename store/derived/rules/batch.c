@@ -1,3 +1,10 @@
+/* Verdicts are stored as sets of index documents: one per verdict, and one per feed and kind of
+ * violation. A set has a row for each chunk of 65,536 documents. A visible document that is in no
+ * verdict's set is due.
+ *
+ * All rows share one stamp, a hash of the rules, the release and the build of the index. While the
+ * stored stamp is not the current one, batches validate nothing and delete the outdated rows
+ * instead. */
 #include "store/derived/rules/batch.h"
 
 #include "store/derived/rules/verdict_sets.h"
@@ -83,6 +90,8 @@ static enum fc_err find_due(const struct fc_verdict_sets *sets, struct plan *pla
     return err;
 }
 
+/* Lists the entries to validate. The plan stays empty, and another batch is requested, if the stamp
+ * or the rules have changed since this batch began, or if outdated rows must be deleted first. */
 static enum fc_err make_plan(struct fc_verdict_batch *batch, struct fc_assessor *assessor,
                              struct plan *plan)
 {
@@ -125,6 +134,7 @@ static enum fc_err validate_entry(struct fc_verdict_batch *batch, struct fc_asse
                                    .verdict = result.verdict,
                                    .has_parts = result.has_parts};
     err = add_item(batch, &item);
+    /* Add an item for each violation. */
     item.verdict = FC_VERDICT_NONE;
     for (uint32_t i = 0; i < result.details.result_count && err == FC_OK; i++) {
         item.id = fc_violation_id(&result.details.results[i]);
