@@ -25,6 +25,8 @@ bool fc_ruleset_ruling(const struct fc_ledger *ledger, struct fc_ruleset_ruling 
     *out = (struct fc_ruleset_ruling){0};
     if (!first)
         return false;
+    /* The first charter's hash is the federation's id. A rule is encoded as a takedown record,
+     * whose `commitment` is the hash of the rule set. */
     const struct fc_ruling ruling = fc_ledger_ruling(ledger, &first->record.hash, &name);
     if (ruling.rule.kind != FC_RULE_SECTION)
         return false;

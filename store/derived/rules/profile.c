@@ -112,6 +112,12 @@ static bool details_are_external(const struct fc_ruleset_profile *profile,
     return !any && result->detail_count > 0;
 }
 
+/* A result is external in these cases:
+ *
+ * - sh:class, if the value is described elsewhere;
+ * - sh:minCount on an inverse path to an IRI, since another document may hold the link;
+ * - sh:node and sh:and, if all failures within them are external;
+ * - sh:or, and sh:xone with no match, if some alternative has only external failures. */
 bool fc_ruleset_profile_is_external(const struct fc_ruleset_profile *profile,
                                     const struct fc_rdf *data, const struct fc_shacl_result *result)
 {

@@ -33,6 +33,8 @@ static enum fc_err check_visible(struct fc_replica *replica, const struct fc_has
     return err;
 }
 
+/* Whether an error of fc_ruleset_in_force means that the rules are absent, not ready or
+ * unusable. */
 static bool are_rules_unavailable(enum fc_err err)
 {
     return err == FC_E_MISSING || err == FC_E_AGAIN || err == FC_E_VERSION || err == FC_E_FORMAT ||
@@ -171,6 +173,8 @@ static enum fc_err find_rows(struct report *report)
     struct fc_kv_scan scan = fc_kv_scan(report->sets.txn, FC_TABLE_INDEX, fc_index_span(&prefix));
     while (fc_kv_scan_next(&scan) && scan.key.len == prefix.len + sizeof id.b + 2) {
         const uint8_t *next = scan.key.data + prefix.len, *chunk = next + sizeof id.b;
+        /* A new id begins: rank the previous one, and empty the set by intersecting it with
+         * NULL. */
         if (memcmp(next, id.b, sizeof id.b) != 0) {
             insert_ranked_row(report, &id, docs);
             fc_docs_and(docs, NULL);
@@ -254,7 +258,7 @@ static enum fc_err put_report(const struct report *report, struct fc_buf *out)
         }
         fc_json_object(json, NULL);
         fc_json_uint(json, "count", row->count);
-        fc_json_made(json, "violation", fc_buf_span(&row->violation));
+        fc_json_made(json, "violation", fc_buf_span(&row->violation)); /* inserts finished JSON */
         fc_json_array(json, "examples");
         for (size_t i = 0; i < row->example_count && err == FC_OK; i++)
             err = put_example(report, row->examples[i], json);

@@ -102,6 +102,8 @@ static bool ends_with_name(struct fc_span iri, struct fc_span name)
            memcmp(iri.data + iri.len - name.len, name.data, name.len) == 0;
 }
 
+/* An owl:imports is resolved by a file with that URL, by another file whose name is the IRI's last
+ * segment, or by an ontology that some file declares. */
 static void warn_of_unresolved_imports(struct loader *loader)
 {
     const struct fc_ruleset_files *files = &loader->rules->files;
@@ -141,6 +143,8 @@ static void warn_of_mistake(void *loader, const char *text)
     warn(loader, "%s", text);
 }
 
+/* Parses a file of shapes or a vocabulary on its own. Records its counts, imports and warnings and,
+ * for shapes, the kinds that they apply to. */
 static enum fc_err check_graph(struct loader *loader, uint32_t index)
 {
     const struct fc_ruleset_file *file = &loader->rules->files.items[index];
@@ -156,7 +160,8 @@ static enum fc_err check_graph(struct loader *loader, uint32_t index)
         collect_imports(loader, index, graph);
         warn_of_values(loader, file, &diagnostics);
     }
-    /* Shapes in a misspelt namespace are taken for a vocabulary. */
+    /* A file whose SHACL namespace is misspelt seems to have no shapes, and so becomes a
+     * vocabulary. Look for such mistakes there too. */
     if (err == FC_OK && file->role == FC_RULESET_VOCABULARY)
         err = fc_shape_mistakes(graph, warn_of_mistake, loader);
     if (err == FC_OK && counts->statements == 0)

@@ -45,6 +45,7 @@ static unsigned decode_kinds(struct fc_unpack *in)
     for (uint32_t left = fc_unpack_array(in, 1, FC_RULESET_KINDS); left > 0; left--) {
         struct fc_span name = fc_unpack_str(in, WORD_BYTES);
         int index = fc_ruleset_kind_index(name);
+        /* A bit at or above `index` means that this name is repeated or out of order. */
         if (index < 0 || set >> index != 0 || !fc_span_eq(name, fc_span_str(kinds[index])))
             fc_unpack_fail(in, FC_E_FORMAT);
         else
