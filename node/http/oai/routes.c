@@ -1,6 +1,9 @@
-/* OAI-PMH 2.0 data provider at /oai. Lists are read from the changelog, where a change moves its
- * key to the end and nothing else moves. A position in it therefore stays valid, and a datestamp is
- * when this node logged the change, however long ago it was signed. */
+/* OAI-PMH 2.0 data provider at /oai. An OAI record is an entry, and a set is a participant.
+ *
+ * Lists are read from the changelog, which has one "activity" for each key: its last creation,
+ * update or deletion. A change moves its key to the end, and nothing else moves. A position in the
+ * changelog therefore stays valid, and a datestamp is when this node logged the change, however
+ * long ago it was signed. */
 #include <inttypes.h>
 #include <stdlib.h>
 
@@ -114,6 +117,7 @@ static void list_sets(struct response *response)
         struct fc_participant participant;
         fc_ledger_participant_at(ledger, i, &participant);
         const struct fc_certificate *certificate = &participant.certificate->certificate;
+        /* In ListSets, `set` is the position: the last participant that was listed. */
         if (list->has_set && fc_hash_cmp(&certificate->participant, &list->set) <= 0)
             continue;
         response->more = response->items == PAGE_ITEMS;
@@ -136,8 +140,9 @@ static void list_sets(struct response *response)
     put_token(response);
 }
 
-/* Appends a record, or nothing on an error. Returns FC_E_AGAIN if its agents cannot be found until
- * the search index is rebuilt. */
+/* Appends a record, or nothing on an error. A record includes its agents, such as the publisher,
+ * which are found through the search index. Returns FC_E_AGAIN to wait if they were missed because
+ * the index is being rebuilt (`others.behind`). */
 static enum fc_err put_record(struct response *response, const struct fc_activity *activity)
 {
     size_t start = response->body.len;
@@ -150,8 +155,9 @@ static enum fc_err put_record(struct response *response, const struct fc_activit
     return err;
 }
 
-/* Appends the next item of a list. Stops the iteration with FC_E_BOUND when the page is full, and
- * with FC_E_AGAIN to continue in another time slice. */
+/* Appends the next item of a list, or skips it if its content has not arrived (FC_E_MISSING). Stops
+ * the iteration with FC_E_BOUND when the page is full, and with FC_E_AGAIN to continue in another
+ * time slice. */
 static enum fc_err put_item(void *ctx, const struct fc_activity *activity)
 {
     struct response *response = ctx;
@@ -177,7 +183,8 @@ static enum fc_err put_item(void *ctx, const struct fc_activity *activity)
         return err;
 
     const struct fc_span content = fc_buf_span(&response->records->content);
-    if (err == FC_OK && content.len > 0) /* a dataset with parts fills a page */
+    /* A large dataset that is stored as several entries fills a page. */
+    if (err == FC_OK && content.len > 0)
         response->content_bytes +=
             fc_part_has(activity->key, content) ? PAGE_CONTENT_BYTES : content.len;
     if (err == FC_OK)
@@ -327,6 +334,7 @@ static void run_slice(struct fc_http_call *call)
     if (err == FC_OK) {
         reply(call, response);
     } else if (err == FC_E_AGAIN && !fc_http_stopping(call)) {
+        /* Wait for the search index if it was needed; otherwise only yield to other requests. */
         if (!index_incomplete ||
             !fc_asset_index_waits(call, records.replica, INDEX_WAIT_MS, run_slice))
             fc_http_pause(call, run_slice);
@@ -340,9 +348,12 @@ static void run_slice(struct fc_http_call *call)
     }
 }
 
-/* Harvesters pass responseDate as `from` the next time, so no change that this response cannot see
- * may get an earlier datestamp. A batch of the changelog is stamped before it is committed; if one
- * overlaps this request, the only safe date is that of the last visible change. */
+/* Chooses the responseDate. Harvesters pass it as `from` the next time, so a change that this
+ * response cannot see must never get an earlier datestamp.
+ *
+ * The changelog stamps a batch of changes before it commits them. If it was writing one when this
+ * request began, the current time may be too late, so the time of the last visible change is
+ * used. */
 static uint64_t response_date_ms(struct fc_http_call *call, const struct fc_activity_summary *log)
 {
     uint64_t now_ms = fc_http_now_ms(call), last_ms = log->last_us / 1000;

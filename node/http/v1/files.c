@@ -12,12 +12,14 @@ struct request {
     struct fc_hash key_hash, participant;
     struct fc_files_position after;
     uint64_t limit;
-    bool with_rows;
+    bool with_rows;   /* add each file's labelled rows for display */
     unsigned holders; /* the number of feeds that have the key */
+    /* the public replica, and those with the caller's restricted offers */
     struct fc_readable readable;
     struct fc_replica *from; /* the replica in `readable` that has the entry */
 };
 
+/* Counts the feeds that have the key, and remembers the last one. */
 static enum fc_err count_holder(void *ctx, struct fc_replica *from,
                                 const struct fc_hash *participant, const struct fc_entry *entry)
 {
@@ -87,7 +89,7 @@ static enum fc_err read_content(struct fc_http_call *call, struct request *reque
     struct fc_feed feed;
     enum fc_err err = fc_replica_feed(replica, &request->participant, &feed);
     if (err == FC_OK) {
-        fc_api_note_feed(call, replica, &feed);
+        fc_api_note_feed(call, replica, &feed); /* sets the Fedcat-Feed header */
         err = fc_readable_entry(&request->readable, &request->participant, &request->key_hash,
                                 &entry_buf, &entry, &request->from);
     }
@@ -127,6 +129,7 @@ static enum fc_err write_files(struct fc_json *json, const struct request *reque
         err = FC_E_NOMEM;
     if (err == FC_OK)
         err = fc_description_files_json(json, &files);
+    /* Any replica but the public one holds restricted offers. */
     if (request->from != request->readable.replica)
         fc_json_bool(json, "restricted", true);
     fc_json_end(json);

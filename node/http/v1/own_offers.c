@@ -13,12 +13,15 @@ bool fc_own_feed_open(struct fc_http_call *call, const struct fc_hash *participa
                                  .participant = *participant,
                                  .readable = fc_caller_reads(fc_http_caller(call), participant)};
     if (feed->readable)
-        fc_http_mark_decrypted(call);
+        fc_http_mark_decrypted(call); /* makes the response private */
     return feed->replica != NULL;
 }
 
 /* Runs a read-only request of the control protocol on this thread, and frees `arguments`. `in` is
- * set up to unpack the response's body, which is kept in `storage`. */
+ * set up to unpack the response's body, which is kept in `storage`.
+ *
+ * The service answers FC_E_DENIED if this node has no usable reading key. That becomes
+ * FC_E_MISSING, which the functions that list offers or groups treat as an empty list. */
 static enum fc_err query_service(const struct fc_own_feed *feed, enum fc_verb verb,
                                  struct fc_buf *arguments, struct fc_buf *storage,
                                  struct fc_unpack *in)
@@ -132,6 +135,7 @@ enum fc_err fc_own_feed_groups(const struct fc_own_feed *feed,
     enum fc_err err = query_service(feed, FC_VERB_GROUPS, &arguments, &storage, &in);
 
     each(ctx, built_in);
+    /* The response is [[name, ...]]. */
     fc_unpack_array(&in, 1, 1);
     const uint32_t count = fc_unpack_array(&in, 0, UINT32_MAX);
     for (uint32_t i = 0; i < count && err == FC_OK; i++) {

@@ -1,5 +1,7 @@
-/* A provider's own restricted offers and groups, for the routes that write and edit them. What
- * these functions return may be shown only to a caller who reads as that participant. */
+/* A provider's own restricted offers and groups, for the routes that write and edit them. A
+ * restricted offer is stored encrypted, under another key than its real one. These functions
+ * decrypt it with the participant's reading key, so their results may be shown only to a caller who
+ * may read that participant's restricted offers. */
 #ifndef FC_NODE_HTTP_V1_OWN_OFFERS_H
 #define FC_NODE_HTTP_V1_OWN_OFFERS_H
 

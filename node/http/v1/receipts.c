@@ -15,6 +15,8 @@ enum { ASK_TIMEOUT_MS = 5000, URL_BYTES = 200 };
 
 /* -- this node as a witness -------------------------------------------------------------------- */
 
+/* Opens the operator's feed key, which signs receipts. There is no passphrase, so a sealed key
+ * fails. */
 static enum fc_err open_operator_key(const struct fc_http_call *call, struct fc_keyfile *key)
 {
     const char *name = fc_http_operator_name(call);
@@ -39,6 +41,7 @@ static void refuse_other_head(struct fc_http_call *call, struct fc_replica *repl
         fc_http_fail(call, 409, "OTHER_HEAD", "The node does not hold this feed.");
 }
 
+/* Sends the response for an error of open_operator_key or fc_witness_sign. */
 static void refuse_receipt(struct fc_http_call *call, struct fc_replica *replica,
                            const struct fc_hash *participant, enum fc_err err)
 {
@@ -203,7 +206,8 @@ static void reply_collected(struct fc_http_call *call)
     }
 }
 
-/* If the job starts, it takes over the contents of `proof` and leaves it empty. */
+/* Starts the job that asks other nodes, subject to the client's rate limit (fc_http_may_relay). If
+ * it starts, it takes over the contents of `proof` and leaves it empty. */
 static void start_collecting(struct fc_http_call *call, struct fc_replica *replica,
                              struct fc_buf *proof)
 {

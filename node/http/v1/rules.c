@@ -16,6 +16,8 @@ static void get_rules(struct fc_http_call *call)
     char href[FC_HTTP_BASE_BYTES + 32];
     if (!replica)
         return;
+    /* The ruling says which rule set is in force. Loading that set may fail, which the response
+     * reports. */
     (void)fc_ruleset_ruling(fc_replica_ledger(replica), &status.ruling);
     status.err = fc_ruleset_in_force(replica, true, &status.rules, &status.error);
     (void)snprintf(href, sizeof href, "%s/v1/rules/files/", fc_http_root(call));
@@ -99,7 +101,9 @@ static enum fc_err check_syntax(struct fc_span text, struct fc_error *error)
     struct fc_arena arena = {0};
     struct fc_envelope envelope;
     enum fc_err err = fc_envelope_open(text, false, &arena, &envelope, error);
-    if (err == FC_E_JSON && !envelope.root) /* only strict reading tells the line and column */
+    /* The first reading was lenient. If it found no JSON at all, read again strictly, because only
+     * that reports the line and column. A limit exceeded there counts as a syntax error. */
+    if (err == FC_E_JSON && !envelope.root)
         err = fc_envelope_open(text, true, &arena, &envelope, error);
     else if (err != FC_E_NOMEM)
         err = FC_OK;

@@ -53,8 +53,9 @@ static bool check_added(struct reader *reader, enum fc_err err, const char *name
     return err == FC_OK;
 }
 
-/* Adds a parameter's values as alternatives: a hit must have one of them. With `is_facet`, the
- * clause is left out when that facet's own values are counted. */
+/* Adds a parameter's values as alternatives: a hit must have one of them. With `is_facet`, they
+ * form a "choice": a clause that is left out when that facet's own values are counted. Without it
+ * they count as typed by a user, so that a place is also found by its words. */
 static bool read_values(struct reader *reader, const char *name, enum fc_query_field field,
                         bool is_facet)
 {
@@ -106,6 +107,7 @@ static bool read_date_bound(struct reader *reader, const char *field, bool is_up
     return true;
 }
 
+/* Reads FIELD, FIELD_from and FIELD_to. The last two form one range, in a clause of its own. */
 static bool read_dates(struct reader *reader, enum fc_query_field field)
 {
     const char *name = fc_query_field_name(field);
@@ -144,7 +146,8 @@ static bool read_price_max(struct reader *reader)
         snprintf(text, sizeof text, "<=%.*s%s", (int)given.len, (const char *)given.data,
                  memchr(given.data, '/', given.len) ? "" : "/month");
     char *comma = strchr(text, ',');
-    /* A comma before three digits may separate thousands, unless the amount starts with "0,". */
+    /* Turn a decimal comma into a point. A comma before exactly three digits may separate
+     * thousands, so it is left alone, unless the amount starts with "0,". */
     if (comma && (strspn(comma + 1, "0123456789") != 3 || strncmp(text, "<=0,", 4) == 0))
         *comma = '.';
     if (len < 0 || (size_t)len >= sizeof text || !fc_range_price_read(fc_span_str(text), &range))

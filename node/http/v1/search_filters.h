@@ -6,6 +6,7 @@
 #include "node/http/server/http.h"
 #include "node/http/v1/search_body.h"
 
+/* A date field has three parameters, such as modified, modified_from and modified_to. */
 #define FC_SEARCH_DATE_NAMES(id, name, ...) name, (name "_from"), (name "_to"),
 
 /* The names of all filter parameters, for an array initialiser. It ends with a comma. */
