@@ -130,6 +130,8 @@ struct fc_ruleset_counts fc_ruleset_file_count(const struct fc_rdf *graph)
     const fc_rdf_id path = fc_rdf_find_iri(graph, FC_SHACL_NS "path");
     const fc_rdf_id concept = fc_rdf_find_iri(graph, "http://www.w3.org/2004/02/skos/core#Concept");
     struct fc_ruleset_counts counts = {.statements = count};
+    /* Each pass reads one subject. It is a property shape if it has sh:path, even if it also has a
+     * target. */
     for (size_t i = 0; i < count;) {
         bool node = false, property = false;
         for (const fc_rdf_id subject = triples[i].s; i < count && triples[i].s == subject; i++) {
@@ -146,7 +148,8 @@ struct fc_ruleset_counts fc_ruleset_file_count(const struct fc_rdf *graph)
     return counts;
 }
 
-/* Generators put notes beside a context, which read as statements about blank nodes. */
+/* Tells a vocabulary from a context with other members. Tools that generate contexts put notes
+ * beside them, but those read only as statements about blank nodes. */
 static bool has_named_subject(const struct fc_rdf *graph)
 {
     size_t count;

@@ -131,7 +131,8 @@ static enum fc_err find_kind(struct validation *run, const struct fc_statements 
     run->kind = (unsigned)(kind >= 0 ? kind : fc_ruleset_kind_index(fc_span_str("other")));
     run->out->kind = fc_ruleset_kind_name(run->kind);
 
-    /* With an unknown context, these two may only mean that the class was not understood. */
+    /* With an unknown context, the kinds "other" and "credential" may only mean that the class was
+     * not understood, so the entry could be of any kind. */
     const bool is_uncertain =
         statements->unknown_context_count > 0 &&
         (strcmp(run->out->kind, "other") == 0 || strcmp(run->out->kind, "credential") == 0);
@@ -149,6 +150,7 @@ static enum fc_err add_statements(struct validation *run, const struct fc_statem
             " is not in the rules: embed it in the document, or ask the governors to add it");
         return FC_OK;
     }
+    /* The number of parts read so far tells the documents' blank nodes apart. */
     enum fc_err err = fc_data_graph_add(run->validator->graph, statements,
                                         (uint32_t)run->parts.table.count, &run->validator->scratch);
     if (err == FC_E_BOUND)
@@ -184,6 +186,8 @@ static enum fc_err add_part(void *ctx, struct fc_span key)
     return err;
 }
 
+/* Whether a term is the key of one of this entry's parts. fc_part_whole gives the main entry's
+ * key. */
 static bool names_part(const struct validation *run, fc_rdf_id id)
 {
     const struct fc_rdf_term term = fc_rdf_term(run->validator->graph, id);

@@ -108,6 +108,8 @@ enum fc_err fc_verdict_sets_of(const struct fc_verdict_sets *sets, uint32_t doc,
     return FC_OK;
 }
 
+/* Adds the visible documents that the index has not yet merged into its bitmaps. Each has an
+ * FC_INDEX_PENDING row, which has nothing to do with the verdict "pending". */
 static enum fc_err add_unmerged(struct fc_txn *txn, uint32_t generation, struct fc_docs *docs)
 {
     static const uint8_t kind = FC_INDEX_PENDING;
@@ -129,6 +131,8 @@ static enum fc_err add_unmerged(struct fc_txn *txn, uint32_t generation, struct 
 enum fc_err fc_verdict_sets_visible(const struct fc_verdict_sets *sets, uint32_t generation,
                                     struct fc_docs *docs)
 {
+    /* FC_SET_SEEN holds the visible merged documents, and FC_INDEX_MERGED those of one
+     * generation. */
     static const uint8_t seen[2] = {FC_INDEX_SET, FC_SET_SEEN};
     enum fc_err err = fc_index_docs_all(sets->txn, fc_span(seen, sizeof seen), docs);
     if (err == FC_OK && generation != 0) {
@@ -176,11 +180,13 @@ enum fc_err fc_verdict_sets_keep(const struct fc_verdict_sets *sets, enum fc_ver
                                  struct fc_docs *docs)
 {
     struct fc_docs *set = NULL;
+    /* Without rules, every document counts as "no_rule". Intersecting with NULL empties the set. */
     if (!sets->has_rules) {
         if (verdict != FC_VERDICT_NO_RULE)
             fc_docs_and(docs, NULL);
         return FC_OK;
     }
+    /* A document is pending if it has none of the other verdicts. */
     if (verdict == FC_VERDICT_PENDING)
         return subtract_sets(sets, FC_VERDICT_UNCHECKED, docs);
     enum fc_err err = read_set(sets, verdict, &set);
