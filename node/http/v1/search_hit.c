@@ -67,6 +67,8 @@ static void put_highlighted(struct fc_buf *out, const struct fc_query_text *text
     put_raw(out, "]}");
 }
 
+/* Appends why the entry matched: for each typed word, the field and word that matched it, and
+ * how. */
 static void put_reasons(struct fc_buf *out, const struct fc_query_hit *hit)
 {
     put_raw(out, "[");
@@ -106,6 +108,7 @@ static void put_links(struct fc_buf *out, const struct fc_query_hit *hit, const 
     size_t root_len = strnlen(root, FC_HTTP_BASE_BYTES);
     fc_api_entry_path(root, &hit->participant, &hit->key_hash, href);
     put_text(put_raw(out, ",\"href\":"), href);
+    /* Keep the root that `href` starts with, and overwrite the rest. */
     fc_api_page_path(&hit->participant, &hit->key_hash, href + root_len);
     put_text(put_raw(out, ",\"page\":"), href);
 }
@@ -122,6 +125,7 @@ static void put_entry(struct fc_buf *out, const struct fc_query_hit *hit, const 
     put_text(put_raw(out, ",\"status\":"), fc_status_name(hit->status));
     put_text(put_raw(out, ",\"content\":"), fc_content_state_name(hit->content));
     put_raw(out, hit->contested ? ",\"contested\":true" : ",\"contested\":false");
+    /* View 0 is the public catalogue; the others hold restricted offers. */
     if (hit->view != 0)
         put_raw(out, ",\"restricted\":true");
 }
@@ -188,12 +192,14 @@ static void write_duplicates(struct fc_json *json, const struct fc_query_hit *hi
     fc_json_end(json);
 }
 
-/* Leaves the object open, for the caller to add to and close. */
+/* Leaves the object open, for the caller to add to and close. `root` is the path that the server's
+ * links start with, or NULL if the result is not for HTTP. */
 void fc_search_hit_json(struct fc_json *json, const struct fc_query_hit *hit, const char *root,
                         const struct fc_hit_check *check)
 {
     fc_json_object(json, NULL);
     fc_json_span(json, "key", hit->key);
+    /* `out` is the buffer inside `json`, so the two ways of writing can be mixed. */
     struct fc_buf *out = fc_json_members(json);
     if (!out)
         return;

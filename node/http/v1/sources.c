@@ -72,7 +72,7 @@ static void get_source(struct fc_http_call *call)
         for (size_t i = 0; i < fc_json_count(harvests); i++) {
             struct fc_buf text = {0};
             if (fc_json_dump(fc_json_at(harvests, i), &text) == FC_OK)
-                fc_json_made(json, NULL, fc_buf_span(&text));
+                fc_json_made(json, NULL, fc_buf_span(&text)); /* inserts the JSON verbatim */
             fc_buf_finish(&text);
         }
     }

@@ -3,7 +3,8 @@
 #include "node/http/v1/sources.h"
 #include "node/http/v1/v1.h"
 
-/* Sends `body`, or the response for `err`. Frees `body` either way. */
+/* Sends `body`, or the response for `err`. Frees `body` either way. The handlers do not wait for
+ * the rule set to load (their argument `false`), and get FC_E_AGAIN instead. */
 static void reply_report(struct fc_http_call *call, enum fc_err err, struct fc_buf *body,
                          const char *not_found_message)
 {

@@ -1,6 +1,13 @@
-/* Loads entries as XFSC assets, and finds them by id. An id can match an entry in two ways: the
- * entry is "keyed" by it, or is "about" it, as a credential is about its subject. xfsc.h gives the
- * order in which each look-up reports the two. */
+/* Loads entries as XFSC assets, and finds them by id.
+ *
+ * An id can match an entry in two ways: the entry is "keyed" by it, or is "about" it, as a
+ * credential is about its subject. Any participant may publish under any id, so there can be many
+ * matches, and their order decides which one a client gets.
+ *
+ * The participant `first`, normally the caller, leads. The rest follow by precedence
+ * (precedence.h), which starts with the "owners": those whose certificate has the id's domain. The
+ * caller and the owners together are called "preferred". A DID document, or "identity", that is
+ * keyed by the id is listed after the credentials about that DID. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -11,7 +18,8 @@
 #include "store/index/postings/observer.h"
 #include "store/util/list.h"
 
-enum { READING_MS_MAX = 10 * 1000 }; /* well below the usual client timeout of 30 s */
+/* How long a request waits for the search index: well below the usual client timeout of 30 s. */
+enum { READING_MS_MAX = 10 * 1000 };
 
 /* -- one entry --------------------------------------------------------------------------------- */
 
@@ -64,6 +72,8 @@ enum fc_err fc_xfsc_asset_load(struct fc_replica *replica, const struct fc_hash 
 
 /* -- look-up ----------------------------------------------------------------------------------- */
 
+/* Returns true if the search index is ready. Otherwise the request is suspended until `again` runs,
+ * or is refused because it has waited too long. */
 bool fc_xfsc_ready(struct fc_http_call *call, struct fc_replica *replica, fc_http_handler *again)
 {
     if (fc_replica_index_state(replica) == FC_INDEX_READY)
@@ -84,6 +94,8 @@ struct key_lookup {
     void *ctx;
 };
 
+/* Reports a visible, public entry if it belongs to the current pass: that for `first`, or that for
+ * the others. */
 static enum fc_err report_holder(void *ctx, const struct fc_hash *participant,
                                  const struct fc_entry *entry)
 {
@@ -182,7 +194,8 @@ static enum fc_err add_match(void *ctx, const struct fc_hash *participant,
     return FC_OK;
 }
 
-/* Within a feed, newest first, so a renewed credential precedes the one it replaces. */
+/* Orders by participant: `first`, and then by precedence. Within a feed the newest comes first, so
+ * a renewed credential precedes the one it replaces. */
 static int compare_matches(const void *a, const void *b)
 {
     const struct match *left = a, *right = b;
@@ -253,6 +266,8 @@ static enum fc_err collect_about(struct match_list *match_list, enum publishers 
     return err == FC_OK && truncated ? FC_E_BOUND : err;
 }
 
+/* Reports the entries that are about the id. `search` supplies only the replica, the id and
+ * `first`. Returns FC_E_BOUND after reporting an incomplete list. */
 static enum fc_err report_about(const struct match_list *search, enum publishers publishers,
                                 fc_asset_found *each, void *ctx)
 {
@@ -275,8 +290,10 @@ enum fc_err fc_xfsc_about(struct fc_replica *replica, struct fc_span id,
     return report_about(&search, ANYONE, each, ctx);
 }
 
-/* Reports both kinds of match: the preferred participants', then the others', and DID documents
- * last. */
+/* Reports every entry that the id can name, in this order:
+ * 1. The preferred participants' entries that are keyed by it, then theirs about it.
+ * 2. The same for all other participants.
+ * 3. DID documents that are keyed by it. */
 enum fc_err fc_xfsc_called(struct fc_replica *replica, struct fc_span id,
                            const struct fc_hash *first, fc_asset_found *each, void *ctx)
 {
@@ -335,6 +352,7 @@ static bool is_squatted(const struct match_list *keyed)
     return false;
 }
 
+/* Whether any match is something other than a DID document. */
 static bool has_asset(const struct match_list *keyed)
 {
     for (size_t i = 0; i < keyed->count; i++)
@@ -343,8 +361,13 @@ static bool has_asset(const struct match_list *keyed)
     return false;
 }
 
-/* Looks up the id in the request's path. Entries about it are searched only if no asset is keyed by
- * it, or only third parties' are. */
+/* Looks up the id in the request's path. The entries keyed by it are reported by category:
+ * available, taken down, DID documents. In two cases, entries about the id come before them:
+ * - No asset is keyed by it: everyone's entries about it are reported.
+ * - Only third parties' assets are (is_squatted): those of the preferred participants are.
+ *
+ * FC_E_BOUND, from a limit or from `each`, ends the list and sets `found->truncated`. Returns false
+ * if the request was refused, or is suspended until `again` runs. */
 bool fc_xfsc_find(struct fc_http_call *call, struct fc_replica *replica, fc_http_handler *again,
                   fc_asset_found *each, void *ctx, struct fc_xfsc_found *found)
 {

@@ -40,7 +40,8 @@ static bool check_content_type(struct fc_http_call *call, const char *header,
 }
 
 /* Reads a document again after it failed with `err`, this time without requiring an id that can be
- * a key. Returns `err` if the id was not the problem. */
+ * a key. That overcomes FC_E_SUBJECT (no usable id), and FC_E_BOUND if it is the id that is too
+ * long. Returns `err` if the id was not the problem. */
 static enum fc_err read_keyless(struct fc_span content, struct fc_document *document,
                                 enum fc_err err)
 {
@@ -65,6 +66,9 @@ static bool is_of_other_type(const char *header, struct fc_span body)
     return !fc_ascii_begins(text, "{") && !fc_ascii_begins(text, "eyJ");
 }
 
+/* Parses the body, or the file in a multipart form. `content` gets the document's bytes, which may
+ * be stored in `hold`. If it `is_entry`, it is to be published and needs an id that can be its key.
+ * Returns false after sending an error response. */
 bool fc_xfsc_document(struct fc_http_call *call, bool is_entry, struct fc_buf *hold,
                       struct fc_span *content, struct fc_document *document)
 {
@@ -125,6 +129,7 @@ bool fc_xfsc_is_credential(const struct fc_document *document)
            has_node_of_type(&document->statements, "VerifiableCredential");
 }
 
+/* Checks the credential's validity period. Returns false after sending an error response. */
 bool fc_xfsc_is_valid_now(struct fc_http_call *call, const struct fc_credential *credential)
 {
     bool early = credential->period == FC_CREDENTIAL_NOT_YET &&
@@ -161,6 +166,8 @@ static bool check_issuer(struct fc_http_call *call, const struct fc_document *do
     return false;
 }
 
+/* Checks that a document may be uploaded: a credential needs an issuer, and must be valid now.
+ * Returns false after sending an error response. */
 bool fc_xfsc_is_acceptable(struct fc_http_call *call, const struct fc_document *document,
                            struct fc_span content)
 {

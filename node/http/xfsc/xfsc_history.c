@@ -1,3 +1,9 @@
+/* The feed's heads are read backwards, and each PUT of the asset's key is one version. A change of
+ * status is thus met before the PUT that it applies to.
+ *
+ * A "renewal" is a head with exactly two operations: a PUT of the asset as a credential, and a
+ * DELETE of another key. The walk then follows the deleted key. For example, "PUT a", then "PUT b,
+ * DELETE a" gives b two versions. */
 #include "node/http/xfsc/xfsc_history.h"
 
 #include <stdio.h>
@@ -10,7 +16,7 @@
 struct walk {
     struct fc_xfsc_history *out;
     struct fc_hash key_hash; /* the asset's key at the current head */
-    /* set by a newer head for the version that is found next; 0 if none */
+    /* The newest change of status that applies to the next PUT found; 0 if there is none. */
     enum fc_status later_status;
     bool renewed;              /* the key is that of a replaced credential */
     bool has_gap;              /* a head's operations are not stored */
@@ -100,9 +106,12 @@ enum fc_err fc_xfsc_history_read(struct fc_replica *replica, const struct fc_has
     if (err != FC_OK && err != FC_E_CLOSED)
         return err;
 
+    /* The history is also complete if the walk reached the feed's very first head, version 1.1. */
     if (err == FC_OK && !walk.has_gap && walk.oldest_version == fc_version_make(1, 1))
         out->complete = true;
-    if (out->count == 0) { /* older than all stored heads */
+    /* The entry is older than all stored heads. The record of its arrival may still have its
+     * time. */
+    if (out->count == 0) {
         (void)!fc_replica_news_arrival(replica, participant, entry->version, &news);
         out->versions[out->count++] = (struct fc_xfsc_version){.time_ms = news.time_ms};
     }

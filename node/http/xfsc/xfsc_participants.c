@@ -104,8 +104,10 @@ static enum fc_err search_credentials(struct self_description *description,
     return err;
 }
 
-/* Prefers a credential under the participant's own id, then one about it, then any entry with that
- * id other than a DID document. */
+/* Finds a participant's self-description in its own feed. In order of preference, that is:
+ * 1. A participant credential whose key is the participant's XFSC id (its DID, URL or URN).
+ * 2. The newest participant credential whose subject is that id.
+ * 3. Any other entry with that key, except a DID document. */
 static void load_description(const struct fc_participant *participant,
                              struct self_description *description)
 {
@@ -146,6 +148,7 @@ static void write_member(struct fc_json *json, struct fc_replica *replica,
     description_finish(&description);
 }
 
+/* A revoked participant is still listed, unless the revocation removed it. */
 static bool is_member(const struct fc_participant *participant)
 {
     return !participant->revocation || participant->revocation->revocation.mode != FC_REVOKE_REMOVE;
@@ -165,6 +168,8 @@ static bool read_page(struct fc_http_call *call, uint64_t *offset, uint64_t *lim
     return false;
 }
 
+/* GET /xfsc/participants. Self-descriptions are found through the search index. While that is being
+ * rebuilt, fc_xfsc_ready returns false and runs the handler again later. */
 void fc_xfsc_members(struct fc_http_call *call)
 {
     struct fc_replica *replica = fc_http_replica(call);
@@ -248,6 +253,7 @@ static bool find_member(struct fc_http_call *call, struct fc_replica *replica,
     return false;
 }
 
+/* GET /xfsc/participants/{id} */
 void fc_xfsc_member(struct fc_http_call *call)
 {
     struct fc_replica *replica = fc_http_replica(call);
@@ -302,6 +308,7 @@ static bool authorise_write(struct fc_http_call *call, struct fc_replica *replic
     return true;
 }
 
+/* Runs when the daemon has answered the write. */
 static void on_replaced(struct fc_http_call *call, enum fc_err code, struct fc_span text,
                         struct fc_span body)
 {
@@ -377,6 +384,7 @@ static void replace_description(struct fc_http_call *call, struct fc_replica *re
     description_finish(&description);
 }
 
+/* PUT /xfsc/participants/{id}. Each check sends its own error response. */
 void fc_xfsc_member_renew(struct fc_http_call *call)
 {
     struct fc_replica *replica = fc_http_replica(call);
@@ -415,6 +423,8 @@ static void destroy_response(void *kept)
     free(response);
 }
 
+/* DELETE /xfsc/participants/{id}. The response shows the participant as it was, so it is prepared
+ * first, and sent once the deletion has succeeded. */
 void fc_xfsc_member_withdraw(struct fc_http_call *call)
 {
     struct fc_replica *replica = fc_http_replica(call);
