@@ -1,3 +1,7 @@
+/* An entry with the key of a part is legitimate in two cases. It may hold some of a large dataset,
+ * whose main entry refers to it by the binary digits that end its key. Or it may be a carrier: it
+ * holds a piece of a section of the governors' rules, and its key names that piece's hash. Both
+ * claims are checked against the documents. */
 #include "store/derived/strays/check.h"
 
 #include "store/core/record/part.h"

@@ -157,7 +157,8 @@ enum fc_err fc_strays_count(struct fc_replica *replica, const struct fc_hash *pa
     enum fc_err err = read_rows(&walk.check, NULL, budget->parts + 1, &rows);
     const size_t count = rows.len / sizeof(struct fc_part_row);
     if (err == FC_OK && count > budget->parts) {
-        /* Only its rows are charged, so that the other feeds of a page can still be counted. */
+        /* The feed has too many parts to test. Charge only for reading its index rows, so that the
+         * other feeds that share the budget can still be counted. */
         budget->parts -= count / ROWS_PER_PART;
         err = FC_E_BOUND;
     }

@@ -25,6 +25,7 @@ enum fc_err fc_feed_stamp_takedowns(struct fc_replica *source, struct fc_buf *ou
     enum fc_err err = fc_replica_read_begin(source, &read);
     if (err != FC_OK)
         return err;
+    /* Add this node's own blocks. Their keys are 'T', the participant and the key hash. */
     struct fc_kv_scan scan = fc_kv_scan(read.txn, FC_TABLE_LOCAL, fc_span_str("T"));
     while (fc_kv_scan_next(&scan))
         if (scan.key.len == 1 + 2 * HASH_BYTES) /* see fc_takedown_key */

@@ -9,9 +9,11 @@
 
 /* The state of a feed. It changes with its entries, their contents and their visibility. */
 struct fc_feed_stamp {
-    uint64_t epoch;
+    uint64_t epoch;      /* of the source; changes with a restore or a repair */
     uint64_t generation; /* 0 if the source does not have the feed */
+    /* The feed's version, and the version after which it has kept its deletions. */
     fc_version version, deletes_from;
+    /* The number of missing contents, and whether the feed is damaged. */
     uint64_t missing, damaged;
     uint64_t contested, visible_to; /* `visible_to` is the last version that is not hidden */
     struct fc_hash head, takedowns;

@@ -102,6 +102,7 @@ static enum fc_err scan_rows(struct fc_txn *txn, uint32_t generation,
                              uint64_t *rows)
 {
     bool full_scan = scan->wanted && scan->since == 0, found = false;
+    /* A new cursor starts at the first version after `since`. */
     if (!full_scan && cursor->version <= scan->since)
         *cursor = (struct fc_change_cursor){.version = scan->since + 1};
 

@@ -1,5 +1,6 @@
-/* Reads the source of a derived replica: its feeds, and the entries that have changed in them.
- * Feeds that are set aside are read like any other. */
+/* Reads the source of a derived replica (derived.h): its feeds, and the entries that have changed
+ * in them. Feeds that are set aside, which hides them after a rollback of their head, are read like
+ * any other. */
 #ifndef FC_STORE_DERIVED_VIEWS_SOURCE_H
 #define FC_STORE_DERIVED_VIEWS_SOURCE_H
 
