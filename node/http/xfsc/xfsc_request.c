@@ -28,6 +28,7 @@ void fc_xfsc_refuse_err(struct fc_http_call *call, enum fc_err err, const char *
                    fc_err_text(err));
 }
 
+/* Responds with an error from the daemon, using its message `text` if there is one. */
 void fc_xfsc_refuse_answer(struct fc_http_call *call, enum fc_err code, struct fc_span text)
 {
     const char *default_text = fc_err_text(code);
@@ -36,6 +37,8 @@ void fc_xfsc_refuse_answer(struct fc_http_call *call, enum fc_err code, struct f
                    (const char *)message.data);
 }
 
+/* Allocates zeroed state that lives as long as the call. Returns NULL after sending an error
+ * response. */
 void *fc_xfsc_keep_new(struct fc_http_call *call, size_t size, void (*destroy)(void *kept))
 {
     void *kept = calloc(1, size);
@@ -46,6 +49,7 @@ void *fc_xfsc_keep_new(struct fc_http_call *call, size_t size, void (*destroy)(v
     return kept;
 }
 
+/* Adds XFSC's "message" to an error that the HTTP server itself sends. */
 void fc_xfsc_fault(struct fc_json *json, const char *detail)
 {
     fc_json_text(json, "message", detail);
@@ -60,11 +64,14 @@ bool fc_xfsc_query_bool(struct fc_http_call *call, const char *name, bool *out)
     return false;
 }
 
+/* Finds the participant that the request's token is for. Returns false, without responding, if
+ * there is none. */
 bool fc_xfsc_caller(struct fc_http_call *call, struct fc_replica *replica, struct fc_hash *out)
 {
     return fc_interop_caller(call, replica, out) == FC_OK;
 }
 
+/* Like fc_xfsc_caller, but sends an error response on failure. */
 bool fc_xfsc_authorize(struct fc_http_call *call, struct fc_replica *replica, struct fc_hash *out)
 {
     enum fc_err err = fc_interop_caller(call, replica, out);

@@ -29,6 +29,7 @@ static enum schema_type type_of(const struct fc_ruleset *rules, uint32_t index)
     return fc_ruleset_counts(rules, index).concepts > 0 ? VOCABULARY : ONTOLOGY;
 }
 
+/* GET /xfsc/schemas. Here and below, `rules` is NULL if the federation has no rule set. */
 void fc_xfsc_schemas(struct fc_http_call *call)
 {
     struct fc_ruleset *rules;
@@ -48,6 +49,7 @@ void fc_xfsc_schemas(struct fc_http_call *call)
     fc_ruleset_release(rules);
 }
 
+/* GET /xfsc/schemas/{id} */
 void fc_xfsc_schema(struct fc_http_call *call)
 {
     struct fc_ruleset *rules;
@@ -161,7 +163,7 @@ void fc_xfsc_schema_latest(struct fc_http_call *call)
     else if (composite->rules)
         fc_http_work(call, merge_schemas, reply_composite);
     else
-        reply_composite(call);
+        reply_composite(call); /* without rules, the document is empty */
 }
 
 void fc_xfsc_schema_change(struct fc_http_call *call)

@@ -6,6 +6,9 @@
 
 enum { ASSETS_PER_REQUEST = 20 }; /* at most, as in XFSC */
 
+/* If the query sets verifySchema or strict, validates the document against the federation's rules,
+ * and sets `*judged` (may be NULL) to whether it conforms to shapes that apply to it. Returns false
+ * after sending an error response. */
 bool fc_xfsc_check_schema(struct fc_http_call *call, struct fc_span content, bool *judged)
 {
     struct fc_http_validation result = {0};
@@ -60,6 +63,7 @@ static void destroy_request(void *kept)
     free(request);
 }
 
+/* Reads a document from the asset's feed. The validator also calls it for other entries there. */
 static enum fc_err read_content(void *ctx, struct fc_span key, struct fc_buf *content)
 {
     const struct request *request = ctx;
@@ -88,6 +92,8 @@ static bool load_asset(struct fc_http_call *call, struct request *request, const
     fc_buf_clear(&request->key);
     fc_buf_clear(&request->content);
 
+    /* fc_xfsc_called visits the entries that have the id as their key or subject, the best first.
+     * FC_E_BOUND only means that it did not visit them all. */
     enum fc_err err = fc_xfsc_called(request->replica, fc_span_str(id), has_caller ? &caller : NULL,
                                      select_first_present, request);
     if (request->found && (err == FC_OK || err == FC_E_BOUND))
@@ -120,6 +126,8 @@ static void add_violations(struct fc_json *json, const struct fc_conformance *ju
     }
 }
 
+/* Whether the file has shapes for the kind (dataset, service, ...) of any asset validated so
+ * far. */
 static bool is_applied(const struct request *request, const struct fc_ruleset_file *file)
 {
     return file->role == FC_RULESET_SHAPES && (file->kinds & request->kinds);
@@ -189,6 +197,8 @@ static void reply_report(struct fc_http_call *call, struct request *request)
     fc_buf_finish(&violations);
 }
 
+/* Validates one asset, and then yields or sends the report. While the search index is being
+ * rebuilt, fc_xfsc_ready suspends the request and calls this again. */
 static void validate_next_asset(struct fc_http_call *call)
 {
     struct request *request = fc_http_kept(call);

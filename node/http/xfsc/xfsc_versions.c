@@ -30,6 +30,8 @@ static void requested_finish(struct requested *requested)
     fc_buf_finish(&requested->key);
 }
 
+/* Loads the best match with its content and history. It then returns FC_E_BOUND, which makes
+ * fc_xfsc_find stop without an error. */
 static enum fc_err load_first_match(void *ctx, const struct fc_hash *participant,
                                     const struct fc_entry *entry)
 {
@@ -44,7 +46,7 @@ static enum fc_err load_first_match(void *ctx, const struct fc_hash *participant
     requested->asset.entry.key = fc_buf_span(&requested->key);
     requested->participant = *participant;
     requested->found = err == FC_OK;
-    return err == FC_OK ? FC_E_BOUND : err; /* one is enough */
+    return err == FC_OK ? FC_E_BOUND : err;
 }
 
 /* Returns false if the request was refused, or is suspended until `again` runs. The caller must
@@ -84,6 +86,9 @@ static void reply_past_version(struct fc_http_call *call, const struct requested
     fc_http_reply_json(call, 200, json);
 }
 
+/* Handles the "version" parameter of a request for an asset. Returns true if it is absent or names
+ * the current version, which the caller then serves. Otherwise a response has been sent, or the
+ * request is suspended until `again` runs. */
 bool fc_xfsc_is_current(struct fc_http_call *call, fc_http_handler *again)
 {
     struct fc_span text;
@@ -174,6 +179,7 @@ static void write_history_warnings(struct fc_json *json, const struct requested 
     fc_xfsc_warnings(json, no_content, incomplete);
 }
 
+/* GET /xfsc/assets/{id}/versions */
 void fc_xfsc_versions(struct fc_http_call *call)
 {
     struct requested requested = {.found = false};
@@ -257,6 +263,8 @@ static void write_provenance(struct fc_json *json, const struct requested *reque
     fc_json_end(json);
 }
 
+/* GET /xfsc/assets/{id}/provenance. The signed head that added a version stands in for its
+ * provenance credential, so a version whose head is no longer stored is left out. */
 void fc_xfsc_provenance(struct fc_http_call *call)
 {
     struct requested requested = {.found = false};
@@ -327,6 +335,7 @@ static void revoke(struct fc_http_call *call, const struct requested *requested,
     }
 }
 
+/* POST /xfsc/assets/{id}/versions/{version}/revoke */
 void fc_xfsc_revoke_version(struct fc_http_call *call)
 {
     struct fc_replica *replica = fc_http_replica(call);
