@@ -337,7 +337,8 @@ static void serve_range(struct fc_http_call *call, enum fc_activity_level level)
         return;
 
     enum fc_err err = fc_activity_range_at(page->replica, level, from_ms, &page->range);
-    /* A page from before the oldest remaining range has had all its members expire. It is served
+    /* If no range starts at `from_ms`, `range.from_ms` is the start of the next one, or UINT64_MAX.
+     * A missing page before an existing one is taken to have lost all its members. It is served
      * empty, because earlier readers know its URL. */
     if (err == FC_E_MISSING && from_ms < page->range.from_ms && page->range.from_ms != UINT64_MAX) {
         page->range = (struct fc_activity_range){from_ms, from_ms};
