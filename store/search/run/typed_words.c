@@ -1,3 +1,13 @@
+/* Each word from the search box, whose clauses are marked `typed`, is handled by the first rule
+ * that applies:
+ * 1. A mistyped field name before a colon is dropped.
+ * 2. A compound of known words becomes its parts: "Krankenhaus" and "Verzeichnis" for
+ * "Krankenhausverzeichnis".
+ * 3. A word that occurs somewhere, in any form, is kept.
+ * 4. Any other is repaired if possible; see add_unknown_word.
+ *
+ * "Known" means that the built-in thesaurus has the word. Words are compared folded: in lower case
+ * and without accents. Sets of languages are bit masks. */
 #include "store/search/run/typed_words.h"
 
 #include <string.h>
@@ -15,7 +25,8 @@ static void set_word(struct fc_word *word, struct fc_span text)
 }
 
 /* Whether the thesaurus has another form of the word, if only inside a phrase: Polish "ścieżki"
- * beside "ścieżka rowerowa". `stem` must have space for one more letter. */
+ * beside "ścieżka rowerowa". It tries the stem with each of four vowels as an ending, so `stem`
+ * must have space for one more letter. */
 static bool has_other_form(int language, char *stem, size_t len)
 {
     enum { STEM_BYTES_MIN = 5 };
@@ -33,11 +44,15 @@ static enum fc_err exists_anywhere(struct fc_typed_query *typed, struct fc_span 
     const struct fc_member_word *members;
     struct fc_word_places places;
     uint32_t count = 0;
+
+    /* Try the word itself in the thesaurus, in the index's dictionary (`places.rows` is 0 if it is
+     * not there), and in the documents that are not merged into the index yet. */
     struct fc_known_word known = fc_known_word(word);
     enum fc_err err = fc_run_word_places(typed->run, word, &places);
     *exists = places.rows > 0 || known.languages || known.stop_languages ||
               fc_run_has_unmerged_word(typed->run, word);
 
+    /* Then try its stem in each language. */
     for (int language = 0; language < FC_STEM_LANGUAGES && err == FC_OK && !*exists; language++) {
         struct fc_concept_word found;
         char text[FC_WORD_BYTES_MAX + 1];
@@ -54,6 +69,7 @@ static enum fc_err exists_anywhere(struct fc_typed_query *typed, struct fc_span 
                   (stem.len < word.len && has_other_form(language, text, stem.len));
     }
 
+    /* Finally try the participants' legal names and the operator's thesauri. */
     if (err == FC_OK && !*exists)
         err = fc_run_member_words(typed->run, word, &members, &count);
     *exists =
@@ -105,9 +121,10 @@ static bool is_inflection(struct fc_typed_query *typed, struct fc_span word)
 }
 
 /* Adds the parts of a compound in one of the query's languages, or returns false if it is not one.
- * With `ends`, one known part is enough. */
-static bool add_compound_parts(struct fc_typed_query *typed, const struct fc_word *word, bool ends,
-                               struct fc_typed_word *source)
+ * All parts must be known, unless `one_known_part` is set. A word that is known itself is never
+ * split. */
+static bool add_compound_parts(struct fc_typed_query *typed, const struct fc_word *word,
+                               bool one_known_part, struct fc_typed_word *source)
 {
     struct fc_span parts[FC_COMPOUND_PARTS_MAX];
     size_t count = 0;
@@ -116,7 +133,7 @@ static bool add_compound_parts(struct fc_typed_query *typed, const struct fc_wor
     for (int language = 0; language < FC_STEM_LANGUAGES && count == 0; language++) {
         if (!(typed->languages & 1u << language))
             continue;
-        if (ends)
+        if (one_known_part)
             count = fc_compound_ends(typed->stemmer, language, fc_folded_text(word), parts);
         else
             count = fc_compound_parts(typed->stemmer, language, fc_folded_text(word), parts);
@@ -179,6 +196,8 @@ static enum fc_err add_unknown_word(struct fc_typed_query *typed, const struct f
 
     char corrected[FC_WORD_BYTES_MAX];
     size_t len = 0;
+    /* A lone unknown word may be a name. Without languages, a short one is corrected only to a word
+     * that is in the index. */
     const uint32_t languages = typed->is_lone_unknown ? 0 : typed->languages;
     err = fc_run_respelled(typed->run, fc_folded_text(word), languages, corrected, &len);
     if (err != FC_OK)
@@ -186,6 +205,7 @@ static enum fc_err add_unknown_word(struct fc_typed_query *typed, const struct f
     if (len > 0) {
         source->respelled = true;
         set_word(&replacement, fc_span(corrected, len));
+        /* List the correction in the result. */
         fc_run_also(typed->run, source->text, fc_span(corrected, len), "");
         add_word(typed, &replacement, source);
         return FC_OK;
@@ -268,6 +288,8 @@ enum fc_err fc_typed_read_words(struct fc_typed_query *typed)
         struct fc_word_reader reader = fc_word_reader(value);
         struct fc_word word;
         while (err == FC_OK && fc_word_next(&reader, &word)) {
+            /* If the word may be unfinished, its clause has a second term, which matches it as a
+             * prefix. */
             struct fc_typed_word source = {
                 .text = fc_span(value.data + word.at, word.end - word.at),
                 .prefix_term = clause->count > 1 ? (uint16_t)(clause->first + 1) : 0};
