@@ -41,10 +41,10 @@ static inline size_t fc_list_grow(void *list, size_t item_bytes, size_t cap, siz
         return cap;
 
     memcpy(&items, list, sizeof items);
-    items = realloc(items, new_cap * item_bytes);
-    if (!items)
+    void *grown = realloc(items, new_cap * item_bytes);
+    if (!grown)
         return cap;
-    memcpy(list, &items, sizeof items);
+    memcpy(list, &grown, sizeof grown);
     return new_cap;
 }
 

@@ -104,7 +104,7 @@ static enum fc_err read_line(struct fc_page_list *list, struct fc_span line)
     struct fc_json_value *value;
     uint64_t file = 0, waste = 0;
     enum fc_err err = fc_json_parse(line, &value, NULL);
-    const char *url = fc_json_get_text(value, "url");
+    const char *url = err == FC_OK ? fc_json_get_text(value, "url") : NULL;
     if (err == FC_OK && url)
         err = fc_page_list_add(&list->pages, &list->count, &list->cap, url);
     else if (err == FC_E_JSON) /* truncated by a crash */

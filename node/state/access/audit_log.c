@@ -137,6 +137,7 @@ static enum fc_err read_next_line(const struct fc_home *home, struct cursor *cur
 {
     char path[PATH_MAX];
     for (;;) {
+        /* NOLINTNEXTLINE(clang-analyzer-unix.Malloc): fc_audit_read frees both cursors' lines */
         cursor->len = cursor->file ? getline(&cursor->line, &cursor->capacity, cursor->file) : -1;
         if (cursor->len > 0 || cursor->generation == 0)
             return cursor->file && ferror(cursor->file) ? FC_E_IO : FC_OK;

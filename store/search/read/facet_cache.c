@@ -133,11 +133,11 @@ static enum fc_err intern_list(struct column *column, struct fc_span list, uint1
 static enum fc_err load_column(struct column *column, unsigned facet, struct fc_span row,
                                const uint32_t *docs, size_t count)
 {
-    uint32_t previous = UINT32_MAX;
+    uint32_t previous = 0;
     uint16_t code = 0;
     for (size_t i = 0; i < count; i++) {
         uint32_t stored = fc_facet_columns_code(fc_facet_columns_doc(row, docs[i]), facet);
-        if (stored != previous) {
+        if (i == 0 || stored != previous) {
             /* The stored page has its own encoding: 0 for no value, a single small value number as
              * it is, or, from FC_FACET_COLUMNS_FAR on, a reference to a list. Turn all three into a
              * list of little-endian 32-bit numbers. */

@@ -75,7 +75,7 @@ static enum fc_exit read_file(struct fc_cli *cli, const char *path, struct fc_bo
 /* A seed is only parsed here: it is looked up once the other addresses have named a federation. */
 static enum fc_exit read_address(struct fc_cli *cli, struct fc_join_address *address)
 {
-    const char *text = address->text, *expected = "";
+    const char *text = address->text;
     enum fc_exit status;
     switch (address->kind) {
     case FC_JOIN_FILE:
@@ -88,15 +88,16 @@ static enum fc_exit read_address(struct fc_cli *cli, struct fc_join_address *add
     case FC_JOIN_ENDPOINT:
         if (fc_bootfile_from_endpoint(text, &address->boot) == FC_OK)
             return FC_EXIT_OK;
-        expected = "endpoint: expected tcp://HOST:PORT#NODE-KEY@FEDERATION-ID";
+        fc_cli_warn(
+            cli, "%.300s: invalid endpoint: expected tcp://HOST:PORT#NODE-KEY@FEDERATION-ID", text);
         break;
     case FC_JOIN_SEED:
         if (fc_bootfile_add_seed(&address->boot, text) == FC_OK)
             return FC_EXIT_OK;
-        expected = "DNS seed: expected dns:NAME or dns://SERVER-IP:PORT/NAME";
+        fc_cli_warn(cli, "%.300s: invalid DNS seed: expected dns:NAME or dns://SERVER-IP:PORT/NAME",
+                    text);
         break;
     }
-    fc_cli_warn(cli, "%.300s: invalid %s", text, expected);
     return FC_EXIT_USAGE;
 }
 
