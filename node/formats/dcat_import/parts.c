@@ -410,14 +410,45 @@ static size_t count_main_items(const struct partitioner *state)
     return count;
 }
 
+/* Returns FC_E_BOUND if the parts would exceed FC_DCAT_WHOLE_BYTES_MAX together. The sum of the
+ * items' sizes is only an upper bound, since a part has one copy of a node that its items share. So
+ * if that sum is too large, the items are measured again in groups of a part's size. */
+static enum fc_err check_whole_size(struct partitioner *state)
+{
+    struct fc_dcat_cut *cut = state->cut;
+    uint64_t upper_bound = 0, bytes = 0, group_bytes = 0;
+    for (size_t i = 0; i < state->count; i++)
+        upper_bound += state->items[i].bytes;
+    if (upper_bound <= FC_DCAT_WHOLE_BYTES_MAX)
+        return FC_OK;
+
+    enum fc_err err = FC_OK;
+    cut->to = NULL;
+    for (size_t i = 0; i < state->count && err == FC_OK; i++) {
+        const struct item *item = &state->items[i];
+        if (group_bytes + item->bytes > scaled(state->split, PART_BYTES)) {
+            bytes += cut->bytes;
+            group_bytes = 0;
+            fc_dcat_cut_next(cut);
+        }
+        group_bytes += item->bytes;
+        err = fc_dcat_cut_statement(cut, &item->triple);
+    }
+    bytes += cut->bytes;
+    fc_dcat_cut_next(cut);
+    if (err == FC_OK && bytes > FC_DCAT_WHOLE_BYTES_MAX)
+        return FC_E_BOUND;
+    return err;
+}
+
 static enum fc_err emit_all(struct partitioner *state)
 {
-    uint64_t bytes = 0;
     enum fc_err err = list_items(state);
-    for (size_t i = 0; i < state->count; i++)
-        bytes += state->items[i].bytes;
-    if (err == FC_OK && (state->count == 0 || bytes > FC_DCAT_WHOLE_BYTES_MAX))
-        err = FC_E_BOUND;
+    if (err == FC_OK && state->count == 0)
+        return FC_E_BOUND;
+    const enum fc_err size_err = check_whole_size(state);
+    if (size_err != FC_OK)
+        return size_err;
 
     size_t main_count = count_main_items(state);
     if (err == FC_OK)

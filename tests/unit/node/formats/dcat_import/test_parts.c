@@ -289,6 +289,43 @@ static void one_that_is_too_large_is_left_out(void **state)
     }
 }
 
+/* Splits a dataset whose distributions all reach one long text, more than the limit in total. Each
+ * has the text as its own description, or else they share a licence that has it. */
+static struct given split_repetitive(bool in_license)
+{
+    enum { TEXT_BYTES = 32 * 1024, COUNT = FC_DCAT_WHOLE_BYTES_MAX / TEXT_BYTES + 1 };
+    static char text[TEXT_BYTES];
+    struct given given = {.count = 0};
+    const struct fc_dcat_split how = {&given, count_given, count_fault};
+    struct fc_rdf *rdf = make(COUNT, UINT32_MAX, 0);
+    memset(text, 'x', sizeof text);
+    for (unsigned i = 0; i < COUNT; i++) {
+        char name[64];
+        snprintf(name, sizeof name, KEY "/%u", i);
+        assert_int_equal(fc_dcat_say_iri(rdf, name, FC_DCT "license", "urn:l"), FC_OK);
+        if (!in_license || i == 0)
+            assert_int_equal(fc_dcat_say_text(rdf, in_license ? "urn:l" : name,
+                                              FC_DCT "description", fc_span(text, sizeof text),
+                                              NULL, NULL),
+                             FC_OK);
+    }
+    fc_rdf_sort(rdf);
+    assert_int_equal(fc_dcat_split(rdf, &how), FC_OK);
+    fc_rdf_destroy(rdf);
+    return given;
+}
+
+static void a_whole_dataset_is_bounded(void **state)
+{
+    (void)state;
+    struct given given = split_repetitive(true); /* each part has the licence only once */
+    assert_true(given.count > 1);
+    assert_int_equal(given.faults, 0);
+    given = split_repetitive(false);
+    assert_int_equal(given.count, 0);
+    assert_int_equal(given.faults, 1);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -296,6 +333,7 @@ int main(void)
         cmocka_unit_test(a_change_is_small),
         cmocka_unit_test(words_lead_to_the_entry),
         cmocka_unit_test(one_that_is_too_large_is_left_out),
+        cmocka_unit_test(a_whole_dataset_is_bounded),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
