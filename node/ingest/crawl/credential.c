@@ -17,6 +17,7 @@ struct fc_crawl_credential {
     struct fc_token_supply supply;
     struct fc_buf secret; /* the token, the password's header or the client secret */
     struct fc_token_service *service;
+    bool is_login; /* `secret` comes from a user name and password in the URL */
 };
 
 /* Removes trailing blanks. Returns false if what remains is not one line, and so cannot be a
@@ -69,6 +70,7 @@ enum fc_err fc_credential_create(const struct fc_source *source,
     } else if (source->token_file[0]) {
         err = fc_credential_read_secret("token file", source->token_file, &created->secret, error);
     } else {
+        created->is_login = source->login[0] != '\0';
         fc_buf_text(&created->secret, source->login);
         err = fc_buf_check(&created->secret);
     }
@@ -169,6 +171,8 @@ const char *fc_credential_explain_refusal(const struct fc_crawl_credential *used
     if (used->supply.command[0])
         return "the server rejected the token: the token command must print a new, valid one each "
                "time";
+    if (used->is_login)
+        return "the server rejected the user name and password: correct them in the source's URL";
     return "the server rejected the token: renew the token file; if each token works only once, "
            "use --token-url or --token-command";
 }

@@ -85,9 +85,13 @@ says 'requires --client-id' check --token-url "$host/token"
 says 'require --token-url' check "${audience[@]}"
 says 'mutually exclusive' check "${dcp[@]}" --token-command true
 
-# with --no-public, what needs a token is not published
+# a password in the URL has no token file to renew
 found solo
 stop solo
+says 'rejected the user name and password' \
+    fc solo source add "http://me:s3cr3t@${host#http://}/dsp" --any-address
+
+# with --no-public, what needs a token is not published
 fc solo source add "$host/dsp" --name edc --any-address "${dcp[@]}" --no-public >/dev/null 2>&1
 says 'held back 120 entries' fc solo source run edc
 # shellcheck disable=SC2016 # no shell may expand it
