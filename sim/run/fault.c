@@ -61,7 +61,8 @@ void fc_fault_finish(struct fc_run *run)
 {
     for (uint32_t i = 0; i < run->fault_count; i++) {
         free(run->faults[i]->nodes);
-        free(run->faults[i]->rows);
+        if (i < run->scenario->fault_count) /* a repetition borrows its rows */
+            free(run->faults[i]->rows);
         free(run->faults[i]->keeps_down);
         free(run->faults[i]->outage.sites);
         free(run->faults[i]->outage.edges);
@@ -148,9 +149,17 @@ static void plan_next(struct fc_run *run, const struct fc_active_fault *fault)
     spec.at_us += spec.every_us;
     if (spec.every_us == 0 || spec.at_us >= run->scenario->run_us)
         return;
-    const struct fc_active_fault *next = add(run, &spec, NULL);
-    if (next)
-        fc_run_alarm(run, spec.at_us, FC_ACTION_FAULT, next->index);
+    struct fc_active_fault *next = add(run, &spec, NULL);
+    if (!next)
+        return;
+    if (spec.kind == FC_FAULT_TRACE) {
+        next->rows = fault->rows;
+        next->row_count = fault->row_count;
+        next->keeps_down = calloc(run->fleet.nodes, sizeof *next->keeps_down);
+        if (!next->keeps_down)
+            return;
+    }
+    fc_run_alarm(run, spec.at_us, FC_ACTION_FAULT, next->index);
 }
 
 void fc_fault_alarm(struct fc_run *run, enum fc_action action, uint32_t index)

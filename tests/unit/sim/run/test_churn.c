@@ -133,6 +133,24 @@ static void contradictory_keys_are_refused(void **state)
     }
 }
 
+static void a_trace_repeats(void **state)
+{
+    (void)state;
+    char path[] = "/tmp/fedcat-trace-XXXXXX", yaml[256];
+    FILE *file = fdopen(mkstemp(path), "w");
+    assert_non_null(file);
+    fputs("1 0 down\n", file);
+    fclose(file);
+    snprintf(yaml, sizeof yaml,
+             "federation: {kind: light, nodes: 8}\n"
+             "faults: [{what: trace, path: %s, every: 4 s}, {what: restart, nodes: [0], at: 7 s}]\n"
+             "run: {for: 10 s}\n",
+             path);
+    struct fc_summary summary = sim_play(yaml);
+    unlink(path);
+    assert_int_equal((int)summary.value[FC_MEASURE_NODES_UP], 7); /* down again at 9 s */
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -141,6 +159,7 @@ int main(void)
         cmocka_unit_test(nodes_are_up_for_their_share_of_the_time),
         cmocka_unit_test(full_nodes_catch_up_and_return_when_churn_ends),
         cmocka_unit_test(a_trace_ends_after_its_duration),
+        cmocka_unit_test(a_trace_repeats),
         cmocka_unit_test(contradictory_keys_are_refused),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
