@@ -32,11 +32,25 @@ static bool is_opaque_token(const char *text)
     return letters == 0 || hex || (len >= SHORTEST_HASH && digits > 0);
 }
 
+/* Whether the text is a polygon in WKT, such as "POLYGON((1 2,..." or "MULTIPOLYGON Z EMPTY". */
+static bool is_wkt_polygon(const char *text)
+{
+    if (strncmp(text, "MULTI", 5) == 0)
+        text += 5;
+    if (strncmp(text, "POLYGON", 7) != 0)
+        return false;
+    text += 7;
+    text += strspn(text, "ZM \t\r\n");
+    if (*text != '(')
+        return strcmp(text, "EMPTY") == 0;
+    text += strspn(text, "( \t\r\n");
+    return strspn(text, "+-.0123456789") > 0;
+}
+
 static bool is_prose(const char *text)
 {
     bool is_json = text[0] == '{' || (text[0] == '[' && text[1] && strchr("{[\"", text[1]));
-    bool is_geometry = strncmp(text, "POLYGON", 7) == 0 || strncmp(text, "MULTIPOLYGON", 12) == 0;
-    return !is_json && !is_geometry && !fc_iri_ok(text) && !is_opaque_token(text) &&
+    return !is_json && !is_wkt_polygon(text) && !fc_iri_ok(text) && !is_opaque_token(text) &&
            strcmp(text, "true") != 0 && strcmp(text, "false") != 0;
 }
 

@@ -455,6 +455,19 @@ static int destroy(void **state)
     return 0;
 }
 
+static void prose_may_begin_like_a_geometry(void **state)
+{
+    const struct fc_description *about = describe(
+        state, "{'@context':{'@vocab':'https://schema.org/'},'@id':'urn:x','name':'Krill','award':["
+               "'POLYGON project prize','POLYGONS','MULTIPOLYGON (simplified) layer',"
+               "'POLYGON((1 2,3 2,3 4,1 2))','MULTIPOLYGON Z ( ((-1 2 0,3 2 0,3 4 0,-1 2 0)))',"
+               "'POLYGON EMPTY']}");
+    assert_int_equal(about->other_texts.count, 3);
+    assert_true(has_text(about->other_texts, "POLYGON project prize"));
+    assert_true(has_text(about->other_texts, "POLYGONS"));
+    assert_true(has_text(about->other_texts, "MULTIPOLYGON (simplified) layer"));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -466,6 +479,7 @@ int main(void)
         cmocka_unit_test(tm_forum_offerings_have_a_seller_and_a_price),
         cmocka_unit_test(schema_org_datasets_have_coverage),
         cmocka_unit_test(an_offer_may_have_its_providers_id),
+        cmocka_unit_test(prose_may_begin_like_a_geometry),
         cmocka_unit_test(plain_json_has_coverage),
         cmocka_unit_test(only_lists_and_plain_arrays_keep_their_order),
         cmocka_unit_test(a_document_without_an_id_gets_a_key),
