@@ -17,6 +17,18 @@ hub=(fc hub setup --federation "Example Data Space" --name "Nimbus Cloud SAS" --
 says "Example Data Space is founded" "${hub[@]}"
 keys=$(cat "$SCRATCH"/hub/keys/*.key | cksum)
 says "Example Data Space is founded" fc hub setup --quiet
+# a resumed setup warns of the options that differ from its charter, and only of those
+own=$SCRATCH/hub/keys/governor-operator.key
+refused 0 "--key is ignored" fc hub setup --quiet --key "$SCRATCH/missing.key"
+refused 0 "--federation is ignored" fc hub setup --quiet --federation Other
+refused 0 "--quorum is ignored" fc hub setup --quiet --quorum 2
+refused 0 "--admit is ignored" fc hub setup --quiet --admit 2
+refused 0 "--governor-name is ignored" fc hub setup --quiet --governor-name Bruno
+refused 0 "--governor is ignored" fc hub setup --quiet --governor "Bruno,IT,$own"
+fc hub setup --quiet --governor "Bruno,IT,$SCRATCH/missing.key" >/dev/null 2>&1
+"${hub[@]}" --key "$own" --quorum 1 --admit 1 --governor-name "Nimbus Cloud SAS" \
+    --governor "Nimbus Cloud SAS,FR,$own" >/dev/null 2>"$SCRATCH/err"
+[ ! -s "$SCRATCH/err" ] || fail "unchanged options cause a warning: $(cat "$SCRATCH/err")"
 start hub
 says "already running" fc hub setup --quiet
 [ "$(cat "$SCRATCH"/hub/keys/*.key | cksum)" = "$keys" ] || fail "a key was overwritten"

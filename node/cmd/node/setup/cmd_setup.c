@@ -275,18 +275,20 @@ static enum fc_exit finish_if_signed(struct fc_cli *cli, const char *path)
 
 /* -- the command ------------------------------------------------------------------------------- */
 
-/* A resumed setup keeps its charter, so another --key would be ignored. */
-static enum fc_exit check_same_key(struct fc_cli *cli, const struct input *input, const char *path)
+/* Refuses a --key that is not in the charter. An unreadable one only causes a warning, because a
+ * resumed setup signs nothing, and the key may have been moved off the machine. */
+static enum fc_exit check_same_key(struct fc_cli *cli, const struct input *input,
+                                   const struct fc_charter *terms)
 {
-    struct fc_founding_draft draft;
     struct fc_keyfile key;
     char *key_path = NULL;
-    enum fc_exit status = fc_founding_draft_read(cli, path, &draft);
-    if (status != FC_EXIT_OK)
-        return status;
-    if (find_or_create_governor_key(cli, input, &key_path) == FC_EXIT_OK &&
-        fc_keyfile_read(key_path, &key) == FC_OK &&
-        !fc_proof_governs(draft.terms, &key.public_key)) {
+    if (find_or_create_governor_key(cli, input, &key_path) != FC_EXIT_OK)
+        return FC_EXIT_OK; /* it has printed the reason */
+    enum fc_exit status = FC_EXIT_OK;
+    enum fc_err err = fc_keyfile_read(key_path, &key);
+    if (err != FC_OK) {
+        fc_cli_warn(cli, "--key is ignored: cannot read %s: %s", key_path, fc_err_text(err));
+    } else if (!fc_proof_governs(terms, &key.public_key)) {
         fc_cli_warn(cli,
                     "%s is not a governor's key in the charter that this setup began with. To "
                     "found a federation with it, use another --home",
@@ -294,6 +296,64 @@ static enum fc_exit check_same_key(struct fc_cli *cli, const struct input *input
         status = FC_EXIT_USAGE;
     }
     free(key_path);
+    return status;
+}
+
+static bool has_governor_named(const struct fc_charter *terms, const char *name)
+{
+    for (uint32_t i = 0; i < terms->governor_count; i++)
+        if (fc_span_eq(terms->governors[i].name, fc_span_str(name)))
+            return true;
+    return false;
+}
+
+/* `text` is NAME,COUNTRY,KEY. Parsing modifies it, and prints the reason if it is invalid. */
+static bool has_governor(struct fc_cli *cli, const struct fc_charter *terms, char *text)
+{
+    struct fc_governor given;
+    if (fc_governance_governor(cli, text, &given) != FC_EXIT_OK)
+        return false;
+    for (uint32_t i = 0; i < terms->governor_count; i++) {
+        const struct fc_governor *listed = &terms->governors[i];
+        if (memcmp(&listed->key, &given.key, sizeof given.key) == 0)
+            return fc_span_eq(listed->name, given.name) &&
+                   fc_span_eq(listed->country, given.country);
+    }
+    return false;
+}
+
+static void warn_ignored(const struct fc_cli *cli, const char *option)
+{
+    fc_cli_warn(cli,
+                "%s is ignored: this setup keeps the charter that it began with. To found a "
+                "different federation, use another --home",
+                option);
+}
+
+/* A resumed setup keeps its charter, so this reports the options that differ from it. */
+static enum fc_exit check_same_charter(struct fc_cli *cli, struct input *input, const char *path)
+{
+    struct fc_founding_draft draft;
+    enum fc_exit status = fc_founding_draft_read(cli, path, &draft);
+    if (status != FC_EXIT_OK)
+        return status;
+    const struct fc_charter *terms = draft.terms;
+    if (input->federation && !fc_span_eq(terms->name, fc_span_str(input->federation)))
+        warn_ignored(cli, "--federation");
+    if (input->quorum != 0 && input->quorum != terms->quorum)
+        warn_ignored(cli, "--quorum");
+    if (input->admit != 0 && input->admit != terms->admit)
+        warn_ignored(cli, "--admit");
+    if (input->governor && !has_governor_named(terms, input->governor))
+        warn_ignored(cli, "--governor-name");
+    for (uint32_t i = 0; i < input->other_count; i++) {
+        if (!has_governor(cli, terms, input->others[i])) {
+            warn_ignored(cli, "--governor");
+            break;
+        }
+    }
+    if (input->key)
+        status = check_same_key(cli, input, terms);
     fc_founding_draft_finish(&draft);
     return status;
 }
@@ -317,8 +377,8 @@ static enum fc_exit set_up(struct fc_cli *cli, struct input *input, const char *
     }
 
     enum fc_exit status = FC_EXIT_OK;
-    if (has_draft && input->key)
-        status = check_same_key(cli, input, draft_path);
+    if (has_draft)
+        status = check_same_charter(cli, input, draft_path);
     if (status != FC_EXIT_OK)
         return status;
     if (!has_draft) {
