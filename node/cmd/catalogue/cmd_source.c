@@ -1,4 +1,16 @@
-/* `fedcat source`: manages the external catalogues that this node harvests. */
+/* `fedcat source`: manages the external catalogues that this node harvests.
+ *
+ * A source may have a credential (a token or password) that shows more than the public sees. Its
+ * access mode says who gets what:
+ *
+ * ANONYMOUS: there is no credential, and everything is public.
+ * FILTERED: what only the credential sees goes to the source's group, or else is held back.
+ * PUBLIC: everything that the credential sees is public (--public).
+ * RESTRICTED: everything goes to the group (--for, without a credential).
+ *
+ * A source that was restored from a backup may be paused automatically, because its settings may be
+ * out of date. It then has a `restored.pause_reason`, and waits for the operator unless
+ * `restored.resumes_itself` is set, in which case a harvest that finds no risk resumes it. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -111,6 +123,7 @@ static void print_source(struct fc_cli *cli, const struct fc_source *source)
                source->group);
     if (fc_source_held_back_text(source, text))
         printf("  %s\n", text);
+    /* Print the last error, unless the source waits for the operator, as explained above. */
     if (source->text[0] && (!source->restored.pause_reason[0] || source->restored.resumes_itself))
         printf("  %s%s%s\n", fc_cli_red(cli), source->text, fc_cli_plain(cli));
     fc_source_missing_print(&cli->home, source, "  ", stdout);
@@ -239,6 +252,8 @@ static void choose_access(const struct input *input, struct fc_source *source)
     const bool credential = fc_source_has_credential(source);
     const bool fully_restricted =
         source->access == FC_SOURCE_RESTRICTED || (input->group && !credential);
+    /* --for sets the group. --public clears it, as does --no-public unless the source is fully
+     * restricted. Otherwise a source that gets its first credential defaults to all members. */
     if (input->group)
         snprintf(source->group, sizeof source->group, "%s", input->group);
     else if (input->public || (input->not_public && !fully_restricted))
@@ -268,15 +283,16 @@ static enum fc_exit set_access(struct fc_cli *cli, const struct input *input,
     if (status != FC_EXIT_OK)
         return status;
     choose_access(input, source);
+    /* A new source has no name yet, and its `as` is not set either. */
     return check_group(cli, input, source->name[0] ? source->as : input->as);
 }
 
-/* An existing source gets a credential or another choice of --public, and is harvested at once. */
+/* Changes an existing source's credential or audience, and makes its next harvest due now. */
 static enum fc_exit change_access(struct fc_cli *cli, const struct input *input,
                                   struct fc_source *source)
 {
-    if (fc_url_credentials_find(input->target)
-            .data) { /* it replaces the credential that the source had */
+    /* A password in the URL replaces the credential that the source had. */
+    if (fc_url_credentials_find(input->target).data) {
         snprintf(source->url, sizeof source->url, "%s", input->target);
         source->token_file[0] = 0;
         source->token = (struct fc_token_supply){.command = ""};
@@ -284,7 +300,8 @@ static enum fc_exit change_access(struct fc_cli *cli, const struct input *input,
 
     struct fc_crawl_credential *credential = NULL;
     enum fc_exit status = set_access(cli, input, source);
-    if (status == FC_EXIT_OK && fc_token_options_given(&input->token)) /* is its file readable? */
+    /* The credential is opened only to check that its file is readable. */
+    if (status == FC_EXIT_OK && fc_token_options_given(&input->token))
         status = fc_token_options_open(cli, source, &credential);
     fc_credential_destroy(credential);
     if (status != FC_EXIT_OK)
@@ -350,10 +367,12 @@ static void resolve_key_name(struct fc_cli *cli, struct fc_source *source)
     cli->status = FC_EXIT_OK;
 }
 
+/* Finds the catalogue behind the URL, which may be a portal's front page, and saves a new source
+ * for it. */
 static enum fc_exit add_new(struct fc_cli *cli, const struct input *input)
 {
     struct fc_source source = {.every_ms = input->every_ms, .any_address = input->any_address};
-    struct fc_discovery find = {.url = source.url, .any_address = input->any_address};
+    struct fc_discovery discovery = {.url = source.url, .any_address = input->any_address};
     if (strlen(input->target) >= sizeof source.url)
         return refuse_too_long(cli, input->target);
     if ((input->name && strlen(input->name) >= sizeof source.name) ||
@@ -368,29 +387,30 @@ static enum fc_exit add_new(struct fc_cli *cli, const struct input *input)
     if (status == FC_EXIT_OK)
         status = refuse_duplicate(cli, source.url);
     if (status == FC_EXIT_OK)
-        status = fc_token_options_open(cli, &source, &find.credential);
+        status = fc_token_options_open(cli, &source, &discovery.credential);
     if (status != FC_EXIT_OK)
         return status;
 
-    enum fc_err err = fc_discover_catalogue(&find);
-    fc_credential_destroy(find.credential);
+    enum fc_err err = fc_discover_catalogue(&discovery);
+    fc_credential_destroy(discovery.credential);
     if (err != FC_OK)
-        return fc_source_refuse(cli, source.url, err, find.error.text);
-    if (strlen(find.found_url) >= sizeof source.catalogue)
-        return refuse_too_long(cli, find.found_url);
-    status = refuse_duplicate(cli, find.found_url);
+        return fc_source_refuse(cli, source.url, err, discovery.error.text);
+    if (strlen(discovery.found_url) >= sizeof source.catalogue)
+        return refuse_too_long(cli, discovery.found_url);
+    status = refuse_duplicate(cli, discovery.found_url);
     if (status != FC_EXIT_OK)
         return status;
 
-    (void)fc_source_display_url(find.found_url, source.catalogue);
-    snprintf(source.kind, sizeof source.kind, "%s", find.harvester->name);
+    (void)fc_source_display_url(discovery.found_url, source.catalogue);
+    snprintf(source.kind, sizeof source.kind, "%s", discovery.harvester->name);
     snprintf(source.as, sizeof source.as, "%s", input->as ? input->as : "");
     resolve_key_name(cli, &source);
     if (input->name) {
         snprintf(source.name, sizeof source.name, "%s", input->name);
     } else {
+        /* Names appear in logs and metrics, so a restricted source is not named after its URL. */
         const char *basis =
-            source.access == FC_SOURCE_RESTRICTED ? FC_SOURCE_UNNAMED : find.found_url;
+            source.access == FC_SOURCE_RESTRICTED ? FC_SOURCE_UNNAMED : discovery.found_url;
         err = fc_source_choose_name(&cli->home, basis, source.name);
         if (err == FC_E_BOUND)
             return refuse_too_many(cli);
@@ -406,9 +426,10 @@ static enum fc_exit run_add(struct fc_cli *cli, const struct input *input)
     enum fc_exit status = check_key(cli, input);
     if (status != FC_EXIT_OK)
         return status;
-    bool changes = fc_token_options_given(&input->token) || input->public || input->not_public ||
-                   input->group || fc_url_credentials_find(input->target).data;
-    if (changes && fc_source_find(&cli->home, input->target, &known) == FC_OK)
+    bool changes_access = fc_token_options_given(&input->token) || input->public ||
+                          input->not_public || input->group ||
+                          fc_url_credentials_find(input->target).data;
+    if (changes_access && fc_source_find(&cli->home, input->target, &known) == FC_OK)
         return change_access(cli, input, &known);
     return add_new(cli, input);
 }
@@ -469,8 +490,8 @@ static enum fc_exit set_paused(struct fc_cli *cli, struct fc_source *source, boo
     else
         fc_source_resume(source);
     enum fc_err err = fc_source_write(&cli->home, source, false);
-    if (err == FC_OK && was_auto_paused &&
-        !paused) { /* the harvest that paused it counts as failed */
+    /* The harvest that paused the source counted as failed: clear its error, and retry now. */
+    if (err == FC_OK && was_auto_paused && !paused) {
         source->next_ms = 0;
         source->text[0] = 0;
         err = fc_source_write_state(&cli->home, source);
