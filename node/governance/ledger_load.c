@@ -233,7 +233,7 @@ enum fc_exit fc_ledger_load_from(struct fc_cli *cli, struct fc_client *client,
         err = fc_record_parse(fc_buf_span(&charter), &first);
     /* The node has verified its records, so this verifier accepts every signature. */
     if (err == FC_OK)
-        err = fc_ledger_create(&first.hash, fc_verifier_of_stored(), ledger);
+        err = fc_ledger_create(&first.hash, fc_ledger_trusting_verifier(), ledger);
     fc_buf_finish(&charter);
     if (err == FC_OK)
         err = fill_from_node(client, scope, *ledger);

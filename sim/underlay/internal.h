@@ -83,7 +83,7 @@ static inline struct fc_border *fc_underlay_border(const struct fc_underlay *und
     return &underlay->borders[(size_t)from * underlay->config.topology->region_count + to];
 }
 
-static inline bool fc_is_border(uint32_t from, uint32_t to)
+static inline bool fc_underlay_is_border(uint32_t from, uint32_t to)
 {
     return from != to && from != FC_TOPOLOGY_NONE && to != FC_TOPOLOGY_NONE;
 }

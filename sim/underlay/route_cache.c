@@ -40,7 +40,7 @@ static void flush_route(struct fc_underlay *underlay, uint32_t site, struct fc_r
 
         site = fc_edge_other_end(edge, site);
         uint32_t next = topology->sites[site].region;
-        if (fc_is_border(region, next)) {
+        if (fc_underlay_is_border(region, next)) {
             fc_volume_add(&fc_underlay_border(underlay, region, next)->crossing, pending[0]);
             fc_volume_add(&fc_underlay_border(underlay, next, region)->crossing, pending[1]);
             crosses = true;

@@ -19,7 +19,7 @@ void fc_underlay_count(struct fc_underlay *underlay, uint32_t from, uint32_t to,
 {
     const struct fc_volume message = {bytes, 1};
     uint32_t origin = underlay->region_of[from], destination = underlay->region_of[to];
-    bool abroad = fc_is_border(origin, destination);
+    bool abroad = fc_underlay_is_border(origin, destination);
     if (!fc_underlay_connected(underlay, from, to))
         return;
 

@@ -66,7 +66,7 @@ void fc_attestations_json(struct fc_json *json, struct fc_attestations attestati
     fc_json_end(json);
 }
 
-void fc_packed_attestations_json(struct fc_json *json, struct fc_span packed, uint64_t now_ms)
+void fc_attestations_packed_json(struct fc_json *json, struct fc_span packed, uint64_t now_ms)
 {
     struct fc_arena arena = {0};
     struct fc_attestations attestations;

@@ -15,7 +15,7 @@ void fc_attestations_json(struct fc_json *json, struct fc_attestations attestati
 
 /* Like fc_attestations_json, for packed attestations. If they cannot be unpacked, the JSON output
  * is marked as failed. */
-void fc_packed_attestations_json(struct fc_json *json, struct fc_span packed, uint64_t now_ms);
+void fc_attestations_packed_json(struct fc_json *json, struct fc_span packed, uint64_t now_ms);
 
 /* Adds the attestations that count as certificates to an open "certifications" array. */
 void fc_attested_certifications_json(struct fc_json *json, struct fc_attestations attestations,

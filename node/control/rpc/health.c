@@ -33,7 +33,7 @@ static struct fc_core_status core_status(const struct fc_service *service)
     return core;
 }
 
-bool fc_service_is_in_sync(const struct fc_service *service)
+bool fc_health_is_in_sync(const struct fc_service *service)
 {
     const bool is_alone =
         !service->expects_peers && !fc_replica_lacks_pinned_charter(service->replica);

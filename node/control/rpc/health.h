@@ -31,7 +31,7 @@ struct fc_health fc_health_of(const struct fc_service *service);
 /* Whether a running node has all the records that it can know of. It must be in sync with a peer
  * (apart from feeds that wait for disk space) or expect no peers, and must not be catching up after
  * a restore. Call this only on the event loop. */
-bool fc_service_is_in_sync(const struct fc_service *service);
+bool fc_health_is_in_sync(const struct fc_service *service);
 
 struct fc_message_status;
 

@@ -6,9 +6,9 @@
 #include "node/state/sources/published.h"
 #include "store/derived/rules/batch.h"
 
-enum fc_err fc_source_violations(struct fc_replica *replica, const struct fc_home *home,
-                                 const struct fc_source *source, uint32_t rows, bool wait,
-                                 struct fc_buf *out)
+enum fc_err fc_verdicts_report_source(struct fc_replica *replica, const struct fc_home *home,
+                                      const struct fc_source *source, uint32_t rows, bool wait,
+                                      struct fc_buf *out)
 {
     struct fc_buf hashes = {0};
     enum fc_err err = fc_source_keys_read(home, source->name, FC_SOURCE_KEYS, &hashes);
@@ -60,7 +60,8 @@ static enum fc_err report_source(struct fc_call *call, struct fc_span name, uint
     enum fc_err err = fc_source_find(call->service->home, text, &source);
     bool found = err == FC_OK;
     if (found)
-        err = fc_source_violations(call->replica, call->service->home, &source, rows, false, out);
+        err = fc_verdicts_report_source(call->replica, call->service->home, &source, rows, false,
+                                        out);
     if (err == FC_E_MISSING)
         fc_call_say(call, "%s",
                     found ? "the source's participant is not admitted; see fedcat participants"

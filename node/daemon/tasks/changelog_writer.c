@@ -43,8 +43,8 @@ static enum fc_err write_batch(struct fc_changelog_writer *writer, uint32_t entr
     if (err != FC_OK)
         return err;
     uint64_t start_us = fc_clock_mono_us();
-    err = fc_activity_write_batch(replica, &writer->position, fc_clock_wall_ms() * 1000, entries,
-                                  &writer->more);
+    err = fc_changelog_write_batch(replica, &writer->position, fc_clock_wall_ms() * 1000, entries,
+                                   &writer->more);
     *took_us = fc_clock_mono_us() - start_us;
     return fc_service_end(replica, err);
 }
@@ -89,7 +89,7 @@ enum fc_err fc_changelog_writer_run(struct fc_changelog_writer *writer, uint64_t
     writer->ended_us = end_us;
     writer->recheck_us = end_us + RECHECK_US;
     if (err != FC_OK) {
-        writer->position = (struct fc_activity_position){0}; /* it may be ahead of the store */
+        writer->position = (struct fc_changelog_position){0}; /* it may be ahead of the store */
         writer->more = true;
         return err;
     }

@@ -9,7 +9,7 @@
 struct fc_changelog_writer {
     struct fc_replica *replica;
     struct fc_interop *interop; /* is told when a batch runs; may be NULL */
-    struct fc_activity_position position;
+    struct fc_changelog_position position;
     struct fc_arrival_mark seen; /* arrivals up to here are fully logged */
     uint64_t next_us;            /* earliest time of the next batch */
     uint64_t recheck_us;         /* when to check again even if nothing arrived */

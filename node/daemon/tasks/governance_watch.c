@@ -126,7 +126,7 @@ static enum fc_err record_changes(struct fc_governance_watch *watch, uint64_t no
     const bool settling_due =
         service->clock.view == FC_CLOCK_GOOD &&
         fc_settling_is_due(service->replica, now_ms, service->settle_after_ms);
-    if ((!changed && !settling_due) || !fc_service_is_in_sync(service))
+    if ((!changed && !settling_due) || !fc_health_is_in_sync(service))
         return FC_OK;
     if (changed) {
         const enum fc_err err = remember_impositions(watch, now_ms);

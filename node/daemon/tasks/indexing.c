@@ -61,9 +61,9 @@ static void log_start(struct fc_indexing *indexing, uint64_t now_us)
     if (!is_filling_index(indexing))
         return;
     const bool is_offline = !is_searchable(indexing);
-    if (indexing->logged_us > 0 && indexing->searches_wait == is_offline)
+    if (indexing->logged_us > 0 && indexing->is_offline == is_offline)
         return;
-    indexing->searches_wait = is_offline;
+    indexing->is_offline = is_offline;
 
     /* FC_INDEX_STALE means that the offline rebuild has not begun. Otherwise it was interrupted. */
     const char *prefix;
@@ -80,8 +80,8 @@ static void log_after_batch(struct fc_indexing *indexing, uint64_t now_us)
 {
     if (indexing->logged_us > 0 && !is_filling_index(indexing)) {
         log_progress(indexing, now_us,
-                     indexing->searches_wait ? "searches are available again; "
-                                             : "switched to the new index; ");
+                     indexing->is_offline ? "searches are available again; "
+                                          : "switched to the new index; ");
         indexing->logged_us = 0;
     } else if (indexing->logged_us > 0 && now_us - indexing->logged_us >= LOG_INTERVAL_US) {
         log_progress(indexing, now_us, "");

@@ -20,7 +20,7 @@ struct fc_indexing { /* set `replica` and `log`, and zero the rest */
     uint64_t arrivals, arrival_us;
     uint64_t logged_us; /* when progress was last logged; 0 between rebuilds */
     uint64_t next_us;   /* earliest time of the next batch */
-    bool searches_wait; /* the rebuild that was last logged is an offline one */
+    bool is_offline;    /* the rebuild that was last logged is an offline one */
 };
 
 /* Returns when the next batch is due, or UINT64_MAX if no rebuild is needed or under way. */

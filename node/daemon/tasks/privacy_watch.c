@@ -53,7 +53,7 @@ void fc_privacy_watch_init(struct fc_privacy_watch *watch, const struct fc_servi
 static bool has_the_rules(const struct fc_service *service)
 {
     struct fc_core_status status;
-    if (fc_service_is_in_sync(service))
+    if (fc_health_is_in_sync(service))
         return true;
     fc_core_get_status(service->core, &status);
     /* `restore --caught-up` vouches for the restored store, not for one that peers are filling. */
@@ -71,7 +71,7 @@ static void remember_public_charter(const struct fc_service *service,
         state->public_charter = (struct fc_hash){{0}};
     } else if (version > 1 && !state->awaiting_sync) {
         const struct fc_hash *settled = &fc_ledger_charter_version(ledger, version)->record.hash;
-        if (!fc_hash_eq(settled, &state->public_charter) && fc_service_is_in_sync(service))
+        if (!fc_hash_eq(settled, &state->public_charter) && fc_health_is_in_sync(service))
             state->public_charter = *settled;
     }
 }

@@ -16,7 +16,7 @@ enum {
     INDEX_BYTES_PER_ENTRY = 600,
 };
 
-uint64_t fc_disk_reserve_bytes(uint64_t disk_bytes)
+uint64_t fc_space_watch_reserve_bytes(uint64_t disk_bytes)
 {
     const uint64_t third = disk_bytes / 3;
     return third < FC_DISK_RESERVE_BYTES_MAX ? third : FC_DISK_RESERVE_BYTES_MAX;
@@ -83,7 +83,7 @@ static uint64_t usable_bytes(const struct fc_service *service)
     free(path);
     if (!is_known)
         return UINT64_MAX;
-    const uint64_t reserve = fc_disk_reserve_bytes(total_bytes);
+    const uint64_t reserve = fc_space_watch_reserve_bytes(total_bytes);
     if (free_bytes < reserve / 4)
         return 0;
     if (fc_kv_stat(fc_replica_kv(service->replica), &store) == FC_OK)

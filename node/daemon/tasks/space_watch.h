@@ -12,7 +12,7 @@ enum { FC_DISK_RESERVE_BYTES_MAX = 64 * 1024 * 1024 };
 
 /* The disk space to keep in reserve: FC_DISK_RESERVE_BYTES_MAX, or a third of the disk if that is
  * less. */
-uint64_t fc_disk_reserve_bytes(uint64_t disk_bytes);
+uint64_t fc_space_watch_reserve_bytes(uint64_t disk_bytes);
 
 struct fc_space_watch {
     const struct fc_service *service;

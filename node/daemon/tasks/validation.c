@@ -27,7 +27,7 @@ struct fc_judging {
     uint64_t recheck_us; /* when to check again even without changes */
     struct fc_batch_thread thread;
     /* These belong to the thread while it is busy. */
-    struct fc_assessor assessor;
+    struct fc_entry_validator assessor;
     struct fc_verdict_batch batch;
     struct fc_error error;
 };
@@ -47,7 +47,7 @@ static void stop_thread(struct fc_judging *validator)
     if (!validator->thread.reader)
         return;
     fc_batch_thread_stop(&validator->thread);
-    fc_assessor_finish(&validator->assessor);
+    fc_entry_validator_finish(&validator->assessor);
     fc_verdict_batch_finish(&validator->batch);
     fc_batch_thread_finish(&validator->thread);
 }

@@ -42,7 +42,7 @@ const char *fc_dsp_scratch_span(struct fc_dsp_scratch *scratch, struct fc_span s
     return result;
 }
 
-const char *fc_dsp_scratch_say(struct fc_dsp_scratch *scratch, const char *const *parts)
+const char *fc_dsp_scratch_message(struct fc_dsp_scratch *scratch, const char *const *parts)
 {
     size_t count = 0;
     while (parts[count])

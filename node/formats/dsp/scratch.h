@@ -24,8 +24,8 @@ const char *fc_dsp_scratch_span(struct fc_dsp_scratch *scratch, struct fc_span s
 
 /* Builds a message from a NULL-terminated list of parts. Long parts are truncated at a character
  * boundary. */
-const char *fc_dsp_scratch_say(struct fc_dsp_scratch *scratch, const char *const *parts);
+const char *fc_dsp_scratch_message(struct fc_dsp_scratch *scratch, const char *const *parts);
 #define FC_DSP_SAY(scratch, ...)                                                                   \
-    fc_dsp_scratch_say(scratch, (const char *const[]){__VA_ARGS__, NULL})
+    fc_dsp_scratch_message(scratch, (const char *const[]){__VA_ARGS__, NULL})
 
 #endif

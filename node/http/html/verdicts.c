@@ -207,7 +207,7 @@ void fc_page_source_violations(struct fc_html_page *page, struct fc_replica *rep
     /* Skip the work if no rule set is in force. */
     if (!fc_ruleset_ruling(fc_replica_ledger(replica), &ruling))
         return;
-    const enum fc_err err = fc_source_violations(replica, fc_http_home(page->call), source,
-                                                 FC_VERDICT_REPORT_ROWS, true, &text);
+    const enum fc_err err = fc_verdicts_report_source(replica, fc_http_home(page->call), source,
+                                                      FC_VERDICT_REPORT_ROWS, true, &text);
     put_report(page, parse_report(err, &text));
 }

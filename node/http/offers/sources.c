@@ -282,8 +282,8 @@ static void reply_violations(struct fc_http_call *call)
     struct fc_replica *replica = fc_http_replica(call);
     if (!replica)
         return;
-    enum fc_err err = fc_source_violations(replica, job->home, find_source(job),
-                                           FC_VERDICT_REPORT_ROWS, false, &body);
+    enum fc_err err = fc_verdicts_report_source(replica, job->home, find_source(job),
+                                                FC_VERDICT_REPORT_ROWS, false, &body);
     if (err == FC_OK)
         fc_http_reply(call, 200, "application/json", &body);
     else

@@ -211,7 +211,7 @@ void fc_search_hit_json(struct fc_json *json, const struct fc_query_hit *hit, co
         write_duplicates(json, hit);
     put_validity_and_card(out, hit, check);
     if (hit->attestations.len > 0)
-        fc_packed_attestations_json(json, hit->attestations, check->now_ms);
+        fc_attestations_packed_json(json, hit->attestations, check->now_ms);
     fc_warnings_json(json, check->warnings);
     if (root)
         write_provider_and_facts(json, hit);

@@ -75,9 +75,10 @@ static void get_source_report(struct fc_http_call *call)
         reply_report(call, FC_E_MISSING, &body,
                      "No source has this name; see /v1/sources for the list.");
     else
-        reply_report(call,
-                     fc_source_violations(replica, fc_http_home(call), &source, rows, false, &body),
-                     &body, "The participant that this source publishes as is not admitted.");
+        reply_report(
+            call,
+            fc_verdicts_report_source(replica, fc_http_home(call), &source, rows, false, &body),
+            &body, "The participant that this source publishes as is not admitted.");
 }
 
 static const struct fc_http_route routes[] = {

@@ -39,7 +39,7 @@ static enum fc_err store_kind(const struct fc_home *home, const struct fc_source
 enum fc_err fc_source_upgrade_kind(const struct fc_home *home, struct fc_source *source,
                                    struct fc_crawl_credential *credential, bool dry_run)
 {
-    if (fc_harvester(source->kind) != &fc_dcat_kind_flags || !asks_for_records(source->catalogue))
+    if (fc_harvester(source->kind) != &fc_dcat_harvester || !asks_for_records(source->catalogue))
         return FC_OK;
     struct fc_discovery discovery = {
         .url = source->catalogue, .any_address = source->any_address, .credential = credential};

@@ -103,7 +103,7 @@ enum fc_err fc_novelty_assess_page(struct fc_hash_map *seen, const struct fc_har
 
     /* Except in plain DCAT, a page without entries counts as new if its body has not been seen
      * before. */
-    if (tally.entries == 0 && harvester != &fc_dcat_kind_flags) {
+    if (tally.entries == 0 && harvester != &fc_dcat_harvester) {
         tally_entry(&tally, fc_quick_hash(SEED_BODY, body));
         /* Retention empties many pages of a stream, and a small page may list a few deletions. */
         if (tally.fresh > 0 && (harvester->pages_expire || body.len < BARE_PAGE_BYTES))

@@ -112,10 +112,10 @@ static enum fc_source_page_impact impact_of_loss(const char *url)
     return fc_listing_is_document(url) ? FC_SOURCE_PAGE_LISTED : FC_SOURCE_PAGE_PARTIAL;
 }
 
-const struct fc_harvester fc_dcat_kind_flags = {.name = "dcat",
-                                                .discovery_urls = conventional_paths,
-                                                .recognises = recognises,
-                                                .read = read_page,
-                                                .find_next_pages = next_pages,
-                                                .reduce_history = fc_listing_resolve,
-                                                .missing_page_impact = impact_of_loss};
+const struct fc_harvester fc_dcat_harvester = {.name = "dcat",
+                                               .discovery_urls = conventional_paths,
+                                               .recognises = recognises,
+                                               .read = read_page,
+                                               .find_next_pages = next_pages,
+                                               .reduce_history = fc_listing_resolve,
+                                               .missing_page_impact = impact_of_loss};

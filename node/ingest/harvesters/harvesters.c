@@ -6,14 +6,14 @@
 const struct fc_harvester *const fc_harvesters[] = {
     &fc_ckan_harvester,   &fc_ogc_records_harvester, &fc_dataspace_harvester,
     &fc_events_harvester, &fc_oai_harvester,         &fc_csw_harvester,
-    &fc_ldes_harvester,   &fc_dcat_kind_flags,       NULL};
+    &fc_ldes_harvester,   &fc_dcat_harvester,        NULL};
 
 const struct fc_harvester *fc_harvester(const char *name)
 {
     for (const struct fc_harvester *const *harvester = fc_harvesters; *harvester; harvester++)
         if (strcmp((*harvester)->name, name) == 0)
             return *harvester;
-    return name[0] ? NULL : &fc_dcat_kind_flags;
+    return name[0] ? NULL : &fc_dcat_harvester;
 }
 
 const struct fc_harvester *fc_harvester_of(const struct fc_source_page *page)

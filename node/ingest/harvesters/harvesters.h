@@ -15,7 +15,7 @@ const struct fc_harvester *fc_harvester(const char *name);
 /* The harvester for a response; NULL if it is not a catalogue. */
 const struct fc_harvester *fc_harvester_of(const struct fc_source_page *page);
 
-extern const struct fc_harvester fc_dcat_kind_flags;       /* dcat.c */
+extern const struct fc_harvester fc_dcat_harvester;        /* dcat.c */
 extern const struct fc_harvester fc_dataspace_harvester;   /* dataspace.c */
 extern const struct fc_harvester fc_events_harvester;      /* events.c */
 extern const struct fc_harvester fc_csw_harvester;         /* csw.c */

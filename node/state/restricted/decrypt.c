@@ -45,7 +45,7 @@ enum fc_err fc_opened_totals_put(struct fc_replica *view, const struct fc_opened
     return err;
 }
 
-static void wipe_keys(struct fc_opener *opener)
+static void wipe_keys(struct fc_decryptor *opener)
 {
     if (opener->keys.data)
         fc_wipe(opener->keys.data, opener->keys.len);
@@ -53,14 +53,14 @@ static void wipe_keys(struct fc_opener *opener)
     opener->keys_loaded = false;
 }
 
-void fc_opener_finish(struct fc_opener *opener)
+void fc_decryptor_finish(struct fc_decryptor *opener)
 {
     wipe_keys(opener);
     fc_buf_finish(&opener->keys);
     fc_buf_finish(&opener->document);
 }
 
-void fc_opener_select(struct fc_opener *opener, const struct fc_hash *participant)
+void fc_decryptor_select(struct fc_decryptor *opener, const struct fc_hash *participant)
 {
     wipe_keys(opener);
     opener->participant = *participant;
@@ -85,13 +85,14 @@ static void item_finish(struct item *item)
     fc_buf_finish(&item->link_buf);
 }
 
-static enum fc_err get_link(struct fc_opener *opener, enum fc_opened_note kind, struct item *item)
+static enum fc_err get_link(struct fc_decryptor *opener, enum fc_opened_note kind,
+                            struct item *item)
 {
     item->key = fc_note_key((char)kind, &opener->participant, &item->key_hash);
     return fc_opened_link_get(opener->view, &item->key, &item->link_buf, &item->old_link);
 }
 
-static enum fc_err item_load(struct fc_opener *opener, struct item *item)
+static enum fc_err item_load(struct fc_decryptor *opener, struct item *item)
 {
     enum fc_err err = fc_derived_source_entry(opener->source, &opener->participant, &item->key_hash,
                                               &item->outer_buf, &item->outer);
@@ -119,7 +120,7 @@ static bool has_same_content(const struct item *item)
 }
 
 /* Reads the encrypted document. Without one, it sets the link's state and returns FC_E_MISSING. */
-static enum fc_err read_document(struct fc_opener *opener, struct item *item)
+static enum fc_err read_document(struct fc_decryptor *opener, struct item *item)
 {
     if (!item->exists)
         return FC_E_MISSING;
@@ -133,8 +134,8 @@ static enum fc_err read_document(struct fc_opener *opener, struct item *item)
 }
 
 /* Turns the result of decrypting into the link's state. FC_E_DENIED means that no key fits. */
-static enum fc_err set_link_state(struct fc_opener *opener, struct item *item, enum fc_err result,
-                                  const struct fc_error *error)
+static enum fc_err set_link_state(struct fc_decryptor *opener, struct item *item,
+                                  enum fc_err result, const struct fc_error *error)
 {
     if (result == FC_E_NOMEM)
         return result;
@@ -152,7 +153,7 @@ static enum fc_err set_link_state(struct fc_opener *opener, struct item *item, e
 }
 
 /* Stores the new link, and updates the totals and the notes of entries that wait for content. */
-static enum fc_err store_link(struct fc_opener *opener, const struct item *item)
+static enum fc_err store_link(struct fc_decryptor *opener, const struct item *item)
 {
     static const struct fc_buf empty;
     const struct fc_note_key key =
@@ -194,7 +195,7 @@ static bool is_link_current(const struct item *item)
 
 /* -- groups ------------------------------------------------------------------------------------ */
 
-static enum fc_err update_group(struct fc_opener *opener, struct item *item)
+static enum fc_err update_group(struct fc_decryptor *opener, struct item *item)
 {
     if (is_link_current(item))
         return FC_OK;
@@ -223,7 +224,7 @@ static enum fc_err update_group(struct fc_opener *opener, struct item *item)
 }
 
 /* Loads the keys of all of the participant's groups that the view could open. */
-static enum fc_err load_keys(struct fc_opener *opener)
+static enum fc_err load_keys(struct fc_decryptor *opener)
 {
     struct fc_note_key key = fc_note_key(FC_OPENED_GROUP, &opener->participant, NULL);
     const size_t prefix_len = key.len;
@@ -253,7 +254,7 @@ static enum fc_err load_keys(struct fc_opener *opener)
 
 /* Marks a decrypted offer as read, or as withheld if a block or local takedown names its real
  * key. */
-static enum fc_err apply_blocks(struct fc_opener *opener, struct item *item,
+static enum fc_err apply_blocks(struct fc_decryptor *opener, struct item *item,
                                 struct fc_span real_key)
 {
     const struct fc_entry entry = {.key = real_key, .key_hash = fc_key_hash(real_key)};
@@ -266,7 +267,7 @@ static enum fc_err apply_blocks(struct fc_opener *opener, struct item *item,
 }
 
 /* Tries to decrypt an offer. Sets the new link, and on success `opened`. */
-static enum fc_err open_offer(struct fc_opener *opener, struct item *item,
+static enum fc_err open_offer(struct fc_decryptor *opener, struct item *item,
                               struct fc_restricted_opened *opened)
 {
     struct fc_error error = {0};
@@ -292,7 +293,7 @@ static enum fc_err open_offer(struct fc_opener *opener, struct item *item,
 
 /* Takes an offer from the view itself, since its group may no longer open. Returns FC_E_MISSING if
  * another entry has the first claim to its key. */
-static enum fc_err load_offer_from_view(struct fc_opener *opener, struct item *item,
+static enum fc_err load_offer_from_view(struct fc_decryptor *opener, struct item *item,
                                         struct fc_restricted_opened *opened, struct fc_buf *buf)
 {
     const struct fc_hash *participant = &opener->participant;
@@ -313,7 +314,7 @@ static enum fc_err load_offer_from_view(struct fc_opener *opener, struct item *i
     return err;
 }
 
-static enum fc_err show_offer(struct fc_opener *opener, const struct item *item,
+static enum fc_err show_offer(struct fc_decryptor *opener, const struct item *item,
                               const struct fc_restricted_offer *offer)
 {
     struct fc_entry entry = {.key = offer->key,
@@ -326,7 +327,7 @@ static enum fc_err show_offer(struct fc_opener *opener, const struct item *item,
 
 /* Replaces the entry's claim and its text. If the entry is no longer shown under the real key that
  * it had, sets `*vacated_key` to that key's hash, and otherwise to zero. */
-static enum fc_err store_offer(struct fc_opener *opener, const struct item *item,
+static enum fc_err store_offer(struct fc_decryptor *opener, const struct item *item,
                                const struct fc_restricted_offer *offer, struct fc_hash *vacated_key)
 {
     static const struct fc_buf empty;
@@ -361,7 +362,7 @@ static enum fc_err store_offer(struct fc_opener *opener, const struct item *item
 
 /* Shows the entry that has the next claim to a real key. Its text was not kept, so it is decrypted
  * again; if that fails it loses its claim. Returns FC_E_MISSING if no claim is left. */
-static enum fc_err promote_claim(struct fc_opener *opener, const struct fc_hash *real_key_hash,
+static enum fc_err promote_claim(struct fc_decryptor *opener, const struct fc_hash *real_key_hash,
                                  bool *shown)
 {
     struct item item = {0};
@@ -384,7 +385,8 @@ static enum fc_err promote_claim(struct fc_opener *opener, const struct fc_hash 
     return err;
 }
 
-static enum fc_err refill_vacated_key(struct fc_opener *opener, const struct fc_hash *real_key_hash)
+static enum fc_err refill_vacated_key(struct fc_decryptor *opener,
+                                      const struct fc_hash *real_key_hash)
 {
     bool shown = false;
     enum fc_err err = fc_derived_delete(opener->view, &opener->participant, real_key_hash);
@@ -393,7 +395,7 @@ static enum fc_err refill_vacated_key(struct fc_opener *opener, const struct fc_
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
-static enum fc_err update_offer(struct fc_opener *opener, struct item *item, bool retry)
+static enum fc_err update_offer(struct fc_decryptor *opener, struct item *item, bool retry)
 {
     const bool is_current = is_link_current(item);
     const bool was_read = is_current && item->old_link.state == FC_OPENED_READ;
@@ -422,8 +424,8 @@ static enum fc_err update_offer(struct fc_opener *opener, struct item *item, boo
     return err;
 }
 
-enum fc_err fc_opener_update(struct fc_opener *opener, const struct fc_hash *outer_key_hash,
-                             bool retry)
+enum fc_err fc_decryptor_update(struct fc_decryptor *opener, const struct fc_hash *outer_key_hash,
+                                bool retry)
 {
     struct item item = {.key_hash = *outer_key_hash};
     enum fc_err err = item_load(opener, &item);

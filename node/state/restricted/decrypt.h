@@ -26,12 +26,12 @@ FC_MUST_USE enum fc_err fc_opened_totals_put(struct fc_replica *view,
                                              const struct fc_opened_totals *totals);
 
 /* The caller sets the members up to `totals`, and zeroes the others. The pointers are borrowed. */
-struct fc_opener {
+struct fc_decryptor {
     struct fc_replica *view, *source; /* the private view, and the public replica */
     const struct fc_box_key *secret;  /* the reading key */
     const struct fc_log *log;         /* or NULL */
     struct fc_opened_totals totals;
-    struct fc_hash participant; /* see fc_opener_select */
+    struct fc_hash participant; /* see fc_decryptor_select */
     bool changed;               /* something was written to the view */
     bool gained_keys;           /* a group had a new key, so locked offers may open now */
     bool keys_loaded;
@@ -39,16 +39,16 @@ struct fc_opener {
     struct fc_buf document; /* scratch */
 };
 
-void fc_opener_finish(struct fc_opener *opener);
+void fc_decryptor_finish(struct fc_decryptor *opener);
 
 /* Chooses the feed for the following calls. */
-void fc_opener_select(struct fc_opener *opener, const struct fc_hash *participant);
+void fc_decryptor_select(struct fc_decryptor *opener, const struct fc_hash *participant);
 
 /* Makes the view agree with what the source holds under one key: a group, an offer or nothing. An
  * offer that was decrypted stays while its entry is unchanged, even if its group no longer opens.
  * One that was locked is tried again only with `retry`. Returns the stores' errors or
  * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_opener_update(struct fc_opener *opener,
-                                         const struct fc_hash *outer_key_hash, bool retry);
+FC_MUST_USE enum fc_err fc_decryptor_update(struct fc_decryptor *opener,
+                                            const struct fc_hash *outer_key_hash, bool retry);
 
 #endif

@@ -170,7 +170,7 @@ static enum fc_err step_pass(struct fc_view_slice *slice, struct progress *progr
     enum fc_err err = next_entry(slice, progress);
     if (err == FC_OK) {
         bool retry = progress->retry && progress->phase == PHASE_KNOWN_OFFERS;
-        err = fc_opener_update(&slice->opener, &progress->cursor.key_hash, retry);
+        err = fc_decryptor_update(&slice->opener, &progress->cursor.key_hash, retry);
         if (slice->opener.gained_keys)
             progress->retry = true;
         slice->opener.gained_keys = false;
@@ -196,7 +196,7 @@ static bool has_reached(const struct progress *progress, const struct fc_feed_st
 enum fc_err fc_feed_pass_run(struct fc_view_slice *slice, const struct fc_hash *participant,
                              const struct fc_feed_stamp *current)
 {
-    struct fc_opener *opener = &slice->opener;
+    struct fc_decryptor *opener = &slice->opener;
     const struct fc_note_key key = fc_note_key(FC_OPENED_PROGRESS, participant, NULL);
     struct progress progress;
     enum fc_err err = load_progress(opener->view, &key, &progress);
@@ -210,7 +210,7 @@ enum fc_err fc_feed_pass_run(struct fc_view_slice *slice, const struct fc_hash *
         opener->changed = true;
     if (progress.phase != PHASE_IDLE && !may_resume(&progress, current))
         begin_pass(&progress, current);
-    fc_opener_select(opener, participant);
+    fc_decryptor_select(opener, participant);
 
     /* The deadline counts only once a row was read, so that every slice gets somewhere. */
     const uint64_t rows_before = slice->rows;

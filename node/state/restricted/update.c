@@ -110,7 +110,7 @@ static enum fc_err visit_feeds(const struct fc_feed_watch *watch, struct fc_priv
 static enum fc_err continue_cycle(struct fc_private_views *views, struct fc_private_view *view,
                                   struct fc_view_slice *slice, size_t *next)
 {
-    struct fc_opener *opener = &slice->opener;
+    struct fc_decryptor *opener = &slice->opener;
     enum fc_err err = fc_opened_totals_get(view->replica, &opener->totals);
     if (err == FC_E_MISSING && view->followed_round == 0) { /* a new view */
         opener->changed = true;
@@ -162,7 +162,7 @@ static enum fc_err run_follow_transaction(struct fc_private_views *views,
     if (err == FC_OK && (slice.opener.changed || slice.rows >= ROWS_WORTH_A_COMMIT))
         err = fc_replica_commit(view->replica);
     fc_replica_abort(view->replica); /* does nothing after a commit */
-    fc_opener_finish(&slice.opener);
+    fc_decryptor_finish(&slice.opener);
 
     /* If feeds are left, the next slice continues the cycle. Otherwise the cycle ends here. */
     if (err == FC_OK && next < views->watch.count) {

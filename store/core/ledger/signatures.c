@@ -70,7 +70,7 @@ static void accept_all(void *ctx, struct fc_verify_job *jobs, size_t count)
         jobs[i].valid = true;
 }
 
-struct fc_verifier fc_verifier_of_stored(void)
+struct fc_verifier fc_ledger_trusting_verifier(void)
 {
     return (struct fc_verifier){NULL, accept_all};
 }

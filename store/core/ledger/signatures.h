@@ -6,6 +6,6 @@
 
 /* Accepts every signature. Use it only for the records that this node has verified and stored, and
  * then replace it with fc_ledger_verify_with. */
-struct fc_verifier fc_verifier_of_stored(void);
+struct fc_verifier fc_ledger_trusting_verifier(void);
 
 #endif

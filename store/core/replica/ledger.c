@@ -192,7 +192,7 @@ static enum fc_err open_from_pool(struct fc_replica *replica, struct fc_txn *txn
 static enum fc_err rebuild_ledger(struct fc_replica *replica, struct fc_txn *txn,
                                   struct fc_ledger **ledger)
 {
-    enum fc_err err = fc_replica_ledger_load(replica, txn, fc_verifier_of_stored(), ledger);
+    enum fc_err err = fc_replica_ledger_load(replica, txn, fc_ledger_trusting_verifier(), ledger);
     if (err == FC_OK && replica->shared)
         fc_ledger_pool_join(replica->shared->ledgers, *ledger);
     else if (err == FC_OK)

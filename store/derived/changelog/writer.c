@@ -31,7 +31,7 @@ enum {
 /* The state of one batch. */
 struct writer {
     struct fc_activity_log log;
-    struct fc_activity_position *position;
+    struct fc_changelog_position *position;
     struct fc_buf entry_buf;    /* backs the current entry */
     struct fc_buf activity_buf; /* backs its key's last activity */
     uint32_t budget;            /* entries left to examine */
@@ -315,7 +315,7 @@ static enum fc_err load_progress(const struct writer *writer, const struct fc_ha
 }
 
 static enum fc_err save_progress(const struct writer *writer,
-                                 const struct fc_activity_position *position)
+                                 const struct fc_changelog_position *position)
 {
     struct fc_activity_key key = feed_key(&position->participant);
     uint8_t value[PROGRESS_BYTES];
@@ -329,7 +329,7 @@ static enum fc_err save_progress(const struct writer *writer,
 /* Starts reading a feed if it has changed. */
 static enum fc_err start_feed(struct writer *writer, const struct fc_hash *participant)
 {
-    struct fc_activity_position *position = writer->position;
+    struct fc_changelog_position *position = writer->position;
     struct fc_replica_row row;
     struct feed_progress feed_progress;
     enum fc_err err = load_progress(writer, participant, &feed_progress);
@@ -363,7 +363,7 @@ static enum fc_err start_feed(struct writer *writer, const struct fc_hash *parti
     if (read_before && !incremental)
         schedule_sweep(writer);
 
-    position->phase = incremental ? FC_ACTIVITY_PUTS : FC_ACTIVITY_ALL_ENTRIES;
+    position->phase = incremental ? FC_CHANGELOG_PUTS : FC_CHANGELOG_ALL_ENTRIES;
     position->participant = *participant;
     position->generation = feed->generation;
     position->version = feed->version;
@@ -378,7 +378,7 @@ static enum fc_err start_feed(struct writer *writer, const struct fc_hash *parti
  * key hash. `scan.through` means that the scan reached the end. */
 static enum fc_err read_all_entries(struct writer *writer, bool *finished)
 {
-    struct fc_activity_position *position = writer->position;
+    struct fc_changelog_position *position = writer->position;
     struct fc_entry_key key = fc_entry_key(position->generation, &position->key_hash);
     struct fc_span from = fc_span(key.b, sizeof key.b);
     struct fc_kv_scan scan = fc_kv_scan_from(txn(writer), FC_TABLE_ENTRY, from, 4);
@@ -402,7 +402,7 @@ static enum fc_err read_all_entries(struct writer *writer, bool *finished)
  * bytes), the version (8) and the key hash. */
 static enum fc_err read_since(struct writer *writer, enum fc_table table, bool *finished)
 {
-    struct fc_activity_position *position = writer->position;
+    struct fc_changelog_position *position = writer->position;
     struct fc_version_key key =
         fc_version_key(position->generation, position->entry_version, &position->key_hash);
     struct fc_span from = fc_span(key.b, sizeof key.b);
@@ -420,30 +420,30 @@ static enum fc_err read_since(struct writer *writer, enum fc_table table, bool *
 
 static enum fc_err continue_feed(struct writer *writer)
 {
-    struct fc_activity_position *position = writer->position;
+    struct fc_changelog_position *position = writer->position;
     struct fc_replica_row row;
     bool finished = false;
     enum fc_err err = fc_replica_row_seen(writer->log.replica, &position->participant, &row);
     if (err == FC_E_MISSING || (err == FC_OK && row.feed.generation != position->generation)) {
         position->phase =
-            FC_ACTIVITY_IDLE; /* it has changed meanwhile, so it is not marked as read */
+            FC_CHANGELOG_IDLE; /* it has changed meanwhile, so it is not marked as read */
         return start_feed(writer, &position->participant);
     }
-    if (err == FC_OK && position->phase == FC_ACTIVITY_ALL_ENTRIES)
+    if (err == FC_OK && position->phase == FC_CHANGELOG_ALL_ENTRIES)
         err = read_all_entries(writer, &finished);
     else if (err == FC_OK)
         err = read_since(writer,
-                         position->phase == FC_ACTIVITY_PUTS ? FC_TABLE_BYVER : FC_TABLE_DELETED,
+                         position->phase == FC_CHANGELOG_PUTS ? FC_TABLE_BYVER : FC_TABLE_DELETED,
                          &finished);
     if (err != FC_OK || !finished)
         return err;
-    if (position->phase == FC_ACTIVITY_PUTS) {
-        position->phase = FC_ACTIVITY_DELETES;
+    if (position->phase == FC_CHANGELOG_PUTS) {
+        position->phase = FC_CHANGELOG_DELETES;
         position->entry_version = position->since;
         memset(position->key_hash.b, 0xff, sizeof position->key_hash.b);
         return FC_OK;
     }
-    position->phase = FC_ACTIVITY_IDLE;
+    position->phase = FC_CHANGELOG_IDLE;
     return save_progress(writer, position);
 }
 
@@ -510,7 +510,7 @@ static enum fc_err process_next_arrival(struct writer *writer, bool *idle)
         err = process_record(writer, &next.arrival);
     *idle = !next.found;
     /* If the process exits before a feed is finished, its arrival is processed again. */
-    if (err == FC_OK && next.found && writer->position->phase == FC_ACTIVITY_IDLE)
+    if (err == FC_OK && next.found && writer->position->phase == FC_CHANGELOG_IDLE)
         mark->arrival = next.arrival.index;
     else if (err == FC_OK && next.found)
         writer->position->arrival = next.arrival.index;
@@ -665,7 +665,7 @@ static void schedule_full_scans(struct writer *writer)
         mark->epoch = replica->state.epoch;
         mark->arrival = 0;
         mark->reviewed_ms = writer->log.now_us / 1000;
-        *writer->position = (struct fc_activity_position){0};
+        *writer->position = (struct fc_changelog_position){0};
         if (restored) {
             mark->reviewed_ms = 0;
             fc_activity_end_volume(&writer->log);
@@ -684,14 +684,14 @@ static void schedule_full_scans(struct writer *writer)
 
 static enum fc_err process_batch(struct writer *writer, bool *more)
 {
-    struct fc_activity_position *position = writer->position;
+    struct fc_changelog_position *position = writer->position;
     struct fc_activity_mark *mark = &writer->log.mark;
     enum fc_err err = FC_OK;
     bool idle = false;
     while (err == FC_OK && writer->budget > 0 && !idle) {
-        if (position->phase != FC_ACTIVITY_IDLE) {
+        if (position->phase != FC_CHANGELOG_IDLE) {
             err = continue_feed(writer);
-            if (err == FC_OK && position->phase == FC_ACTIVITY_IDLE && position->arrival) {
+            if (err == FC_OK && position->phase == FC_CHANGELOG_IDLE && position->arrival) {
                 mark->arrival = position->arrival;
                 position->arrival = 0;
             }
@@ -710,9 +710,9 @@ static enum fc_err process_batch(struct writer *writer, bool *more)
     return err;
 }
 
-enum fc_err fc_activity_write_batch(struct fc_replica *replica,
-                                    struct fc_activity_position *position, uint64_t now_us,
-                                    uint32_t entries_max, bool *more)
+enum fc_err fc_changelog_write_batch(struct fc_replica *replica,
+                                     struct fc_changelog_position *position, uint64_t now_us,
+                                     uint32_t entries_max, bool *more)
 {
     struct writer writer = {
         .log = {.replica = replica, .now_us = now_us}, .position = position, .budget = entries_max};

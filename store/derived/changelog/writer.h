@@ -8,9 +8,14 @@
 
 /* The writer's position, which the caller keeps in memory between batches. Zero it to start. If it
  * is lost, some work is repeated. */
-struct fc_activity_position {
+struct fc_changelog_position {
     /* A feed is read either in full, or incrementally: first its puts, then its deletions. */
-    enum { FC_ACTIVITY_IDLE, FC_ACTIVITY_ALL_ENTRIES, FC_ACTIVITY_PUTS, FC_ACTIVITY_DELETES } phase;
+    enum {
+        FC_CHANGELOG_IDLE,
+        FC_CHANGELOG_ALL_ENTRIES,
+        FC_CHANGELOG_PUTS,
+        FC_CHANGELOG_DELETES
+    } phase;
     struct fc_hash participant; /* of the feed being read */
     uint64_t arrival;           /* the arrival that triggered the read, or 0 in a full scan */
     uint32_t generation;        /* the feed's generation when the read began */
@@ -27,8 +32,8 @@ struct fc_activity_position {
 
 /* Processes up to about `entries_max` entries, and sets `*more` if work remains. Needs the write
  * transaction. Returns the store's errors. */
-FC_MUST_USE enum fc_err fc_activity_write_batch(struct fc_replica *replica,
-                                                struct fc_activity_position *position,
-                                                uint64_t now_us, uint32_t entries_max, bool *more);
+FC_MUST_USE enum fc_err fc_changelog_write_batch(struct fc_replica *replica,
+                                                 struct fc_changelog_position *position,
+                                                 uint64_t now_us, uint32_t entries_max, bool *more);
 
 #endif

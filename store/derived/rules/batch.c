@@ -92,12 +92,12 @@ static enum fc_err find_due(const struct fc_verdict_sets *sets, struct plan *pla
 
 /* Lists the entries to validate. The plan stays empty, and another batch is requested, if the stamp
  * or the rules have changed since this batch began, or if outdated rows must be deleted first. */
-static enum fc_err make_plan(struct fc_verdict_batch *batch, struct fc_assessor *assessor,
+static enum fc_err make_plan(struct fc_verdict_batch *batch, struct fc_entry_validator *assessor,
                              struct plan *plan)
 {
     struct fc_verdict_sets sets;
     struct fc_replica *replica;
-    enum fc_err err = fc_assessor_enter(assessor, &replica);
+    enum fc_err err = fc_entry_validator_enter(assessor, &replica);
     if (err != FC_OK)
         return err;
     err = fc_verdict_sets_begin(&sets, replica);
@@ -108,7 +108,7 @@ static enum fc_err make_plan(struct fc_verdict_batch *batch, struct fc_assessor 
     if (err == FC_OK && !batch->more)
         err = find_due(&sets, plan);
     fc_verdict_sets_end(&sets);
-    fc_assessor_leave(assessor);
+    fc_entry_validator_leave(assessor);
     return err;
 }
 
@@ -122,11 +122,11 @@ static enum fc_err add_item(struct fc_verdict_batch *batch, const struct fc_verd
 
 /* If the entry has changed since the plan, it has a new document, so the verdict for the old one is
  * never used. */
-static enum fc_err validate_entry(struct fc_verdict_batch *batch, struct fc_assessor *assessor,
-                                  const struct due_entry *due)
+static enum fc_err validate_entry(struct fc_verdict_batch *batch,
+                                  struct fc_entry_validator *assessor, const struct due_entry *due)
 {
-    struct fc_assessment result;
-    enum fc_err err = fc_assessor_validate(assessor, &due->participant, &due->key_hash, &result);
+    struct fc_entry_validation result;
+    enum fc_err err = fc_entry_validator_run(assessor, &due->participant, &due->key_hash, &result);
     if (err != FC_OK)
         return err == FC_E_MISSING ? FC_OK : err;
     struct fc_verdict_item item = {.doc = due->doc,
@@ -143,13 +143,14 @@ static enum fc_err validate_entry(struct fc_verdict_batch *batch, struct fc_asse
     return err;
 }
 
-enum fc_err fc_verdict_batch_validate(struct fc_verdict_batch *batch, struct fc_assessor *assessor,
+enum fc_err fc_verdict_batch_validate(struct fc_verdict_batch *batch,
+                                      struct fc_entry_validator *assessor,
                                       bool (*should_stop)(void *ctx), void *ctx,
                                       struct fc_error *error)
 {
     batch->count = 0;
     batch->more = batch->outdated = false;
-    enum fc_err err = fc_assessor_load(assessor, true, error);
+    enum fc_err err = fc_entry_validator_load(assessor, true, error);
     if (err != FC_OK)
         return err;
 
@@ -301,18 +302,18 @@ enum fc_err fc_verdict_batch_store(struct fc_verdict_batch *batch, struct fc_rep
 
 enum fc_err fc_verdict_catch_up(struct fc_replica *replica)
 {
-    struct fc_assessor assessor = {.replica = replica};
+    struct fc_entry_validator assessor = {.replica = replica};
     struct fc_verdict_batch batch = {0};
     if (!fc_verdict_mark(replica, &batch.mark))
         return FC_OK;
     enum fc_err err = FC_OK;
-    batch.more = fc_assessor_load(&assessor, true, NULL) == FC_OK;
+    batch.more = fc_entry_validator_load(&assessor, true, NULL) == FC_OK;
     while (batch.more && err == FC_OK) {
         err = fc_verdict_batch_validate(&batch, &assessor, NULL, NULL, NULL);
         if (err == FC_OK)
             err = fc_verdict_batch_store(&batch, replica);
     }
     fc_verdict_batch_finish(&batch);
-    fc_assessor_finish(&assessor);
+    fc_entry_validator_finish(&assessor);
     return err;
 }

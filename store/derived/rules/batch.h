@@ -33,7 +33,7 @@ void fc_verdict_batch_finish(struct fc_verdict_batch *batch);
  * entry and can end the batch. Fails if the rules or an entry cannot be loaded
  * (validate_entry.h). */
 FC_MUST_USE enum fc_err fc_verdict_batch_validate(struct fc_verdict_batch *batch,
-                                                  struct fc_assessor *assessor,
+                                                  struct fc_entry_validator *assessor,
                                                   bool (*should_stop)(void *ctx), void *ctx,
                                                   struct fc_error *error);
 

@@ -44,16 +44,16 @@ static bool are_rules_unavailable(enum fc_err err)
 enum fc_err fc_verdict_explain(struct fc_replica *replica, const struct fc_hash *participant,
                                const struct fc_hash *key_hash, bool wait, struct fc_buf *out)
 {
-    struct fc_assessor assessor = {.replica = replica};
-    struct fc_assessment result = {0};
+    struct fc_entry_validator assessor = {.replica = replica};
+    struct fc_entry_validation result = {0};
     bool restricted; /* an encrypted entry has no verdict */
     enum fc_err err = check_visible(replica, participant, key_hash, &restricted);
     if (err != FC_OK)
         return err;
 
-    err = restricted ? FC_OK : fc_assessor_load(&assessor, wait, NULL);
+    err = restricted ? FC_OK : fc_entry_validator_load(&assessor, wait, NULL);
     if (err == FC_OK && !restricted)
-        err = fc_assessor_validate(&assessor, participant, key_hash, &result);
+        err = fc_entry_validator_run(&assessor, participant, key_hash, &result);
     else if (are_rules_unavailable(err))
         err = fc_verdict_of(replica, participant, key_hash, &result.verdict);
     /* The stored verdict cannot be explained until the rules are loaded. */
@@ -74,7 +74,7 @@ enum fc_err fc_verdict_explain(struct fc_replica *replica, const struct fc_hash 
         fc_json_array(json, "results");
         fc_json_end(json);
     }
-    fc_assessor_finish(&assessor);
+    fc_entry_validator_finish(&assessor);
     return end_json(json, err, out);
 }
 
@@ -188,15 +188,15 @@ static enum fc_err find_rows(struct report *report)
 }
 
 /* Validates a document again, to describe the rows whose first example it is. */
-static enum fc_err describe_rows_of_doc(struct report *report, struct fc_assessor *assessor,
+static enum fc_err describe_rows_of_doc(struct report *report, struct fc_entry_validator *assessor,
                                         uint32_t doc)
 {
-    struct fc_assessment result = {0};
+    struct fc_entry_validation result = {0};
     struct fc_index_doc location;
     enum fc_err err = fc_index_doc_get(report->sets.txn, doc, &location);
     if (err == FC_OK)
-        err = fc_assessor_validate(assessor, &report->scope->participant, &location.key_hash,
-                                   &result);
+        err = fc_entry_validator_run(assessor, &report->scope->participant, &location.key_hash,
+                                     &result);
     for (uint32_t i = 0; err == FC_OK && i < result.details.result_count; i++) {
         struct fc_violation_id id = fc_violation_id(&result.details.results[i]);
         for (struct row *row = report->rows; row < report->rows + report->count; row++) {
@@ -214,12 +214,12 @@ static enum fc_err describe_rows_of_doc(struct report *report, struct fc_assesso
 
 static enum fc_err describe_rows(struct report *report, bool wait)
 {
-    struct fc_assessor assessor = {.replica = report->sets.replica};
-    enum fc_err err = report->count > 0 ? fc_assessor_load(&assessor, wait, NULL) : FC_OK;
+    struct fc_entry_validator assessor = {.replica = report->sets.replica};
+    enum fc_err err = report->count > 0 ? fc_entry_validator_load(&assessor, wait, NULL) : FC_OK;
     for (uint32_t i = 0; i < report->count && err == FC_OK; i++)
         if (report->rows[i].violation.len == 0)
             err = describe_rows_of_doc(report, &assessor, report->rows[i].examples[0]);
-    fc_assessor_finish(&assessor);
+    fc_entry_validator_finish(&assessor);
     return err;
 }
 

@@ -4,7 +4,7 @@
 
 #include "store/derived/rules/cache.h"
 
-void fc_assessor_finish(struct fc_assessor *assessor)
+void fc_entry_validator_finish(struct fc_entry_validator *assessor)
 {
     fc_document_validator_destroy(assessor->validator);
     assessor->validator = NULL;
@@ -12,7 +12,8 @@ void fc_assessor_finish(struct fc_assessor *assessor)
     fc_buf_finish(&assessor->row);
 }
 
-enum fc_err fc_assessor_enter(struct fc_assessor *assessor, struct fc_replica **replica)
+enum fc_err fc_entry_validator_enter(struct fc_entry_validator *assessor,
+                                     struct fc_replica **replica)
 {
     *replica = assessor->replica;
     if (!assessor->reader)
@@ -20,18 +21,19 @@ enum fc_err fc_assessor_enter(struct fc_assessor *assessor, struct fc_replica **
     return fc_reader_begin(assessor->reader, replica);
 }
 
-void fc_assessor_leave(struct fc_assessor *assessor)
+void fc_entry_validator_leave(struct fc_entry_validator *assessor)
 {
     if (assessor->reader)
         fc_reader_end(assessor->reader);
 }
 
-enum fc_err fc_assessor_load(struct fc_assessor *assessor, bool wait, struct fc_error *error)
+enum fc_err fc_entry_validator_load(struct fc_entry_validator *assessor, bool wait,
+                                    struct fc_error *error)
 {
     struct fc_ruleset_ruling ruling;
     struct fc_ruleset *rules = NULL;
     struct fc_replica *replica;
-    enum fc_err err = fc_assessor_enter(assessor, &replica);
+    enum fc_err err = fc_entry_validator_enter(assessor, &replica);
     if (err != FC_OK)
         return err;
     if (!assessor->validator || !fc_ruleset_ruling(fc_replica_ledger(replica), &ruling) ||
@@ -40,7 +42,7 @@ enum fc_err fc_assessor_load(struct fc_assessor *assessor, bool wait, struct fc_
         assessor->validator = NULL;
         err = fc_ruleset_in_force(replica, wait, &rules, error);
     }
-    fc_assessor_leave(assessor);
+    fc_entry_validator_leave(assessor);
     if (err == FC_OK && rules) {
         assessor->rules = fc_ruleset_hash(rules);
         err = fc_document_validator_create(rules, &assessor->validator);
@@ -50,7 +52,7 @@ enum fc_err fc_assessor_load(struct fc_assessor *assessor, bool wait, struct fc_
 }
 
 struct part_reader {
-    struct fc_assessor *assessor;
+    struct fc_entry_validator *assessor;
     const struct fc_hash *participant;
     bool was_called;
 };
@@ -61,20 +63,21 @@ static enum fc_err read_part(void *ctx, struct fc_span key, struct fc_buf *conte
     struct fc_hash key_hash = fc_key_hash(key);
     struct fc_replica *replica;
     parts->was_called = true;
-    enum fc_err err = fc_assessor_enter(parts->assessor, &replica);
+    enum fc_err err = fc_entry_validator_enter(parts->assessor, &replica);
     if (err != FC_OK)
         return err;
     err = fc_replica_content(replica, parts->participant, &key_hash, content);
-    fc_assessor_leave(parts->assessor);
+    fc_entry_validator_leave(parts->assessor);
     return err == FC_E_CORRUPT ? FC_E_MISSING : err;
 }
 
 /* A damaged content counts as missing, so that it does not hold up the other entries. */
-static enum fc_err read_entry(struct fc_assessor *assessor, const struct fc_hash *participant,
-                              const struct fc_hash *key_hash, struct fc_entry *entry)
+static enum fc_err read_entry(struct fc_entry_validator *assessor,
+                              const struct fc_hash *participant, const struct fc_hash *key_hash,
+                              struct fc_entry *entry)
 {
     struct fc_replica *replica;
-    enum fc_err err = fc_assessor_enter(assessor, &replica);
+    enum fc_err err = fc_entry_validator_enter(assessor, &replica);
     if (err != FC_OK)
         return err;
     fc_buf_clear(&assessor->row);
@@ -82,7 +85,7 @@ static enum fc_err read_entry(struct fc_assessor *assessor, const struct fc_hash
     err = fc_replica_entry(replica, participant, key_hash, &assessor->row, entry);
     if (err == FC_OK && entry->state == FC_CONTENT_PRESENT)
         err = fc_replica_content(replica, participant, key_hash, &assessor->content);
-    fc_assessor_leave(assessor);
+    fc_entry_validator_leave(assessor);
     if (err != FC_E_CORRUPT && err != FC_E_WITHHELD)
         return err;
     entry->state = err == FC_E_WITHHELD ? FC_CONTENT_REFUSED : FC_CONTENT_MISSING;
@@ -104,12 +107,13 @@ static enum fc_verdict verdict_of(enum fc_conformance_outcome outcome)
     return FC_VERDICT_UNCHECKED;
 }
 
-enum fc_err fc_assessor_validate(struct fc_assessor *assessor, const struct fc_hash *participant,
-                                 const struct fc_hash *key_hash, struct fc_assessment *out)
+enum fc_err fc_entry_validator_run(struct fc_entry_validator *assessor,
+                                   const struct fc_hash *participant,
+                                   const struct fc_hash *key_hash, struct fc_entry_validation *out)
 {
     struct part_reader parts = {assessor, participant, false};
     struct fc_entry entry;
-    *out = (struct fc_assessment){.verdict = FC_VERDICT_PENDING};
+    *out = (struct fc_entry_validation){.verdict = FC_VERDICT_PENDING};
     enum fc_err err = read_entry(assessor, participant, key_hash, &entry);
     if (err != FC_OK || entry.state == FC_CONTENT_MISSING)
         return err;

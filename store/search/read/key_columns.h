@@ -12,7 +12,8 @@ struct fc_key_chunk {
     fc_version versions[FC_DOCS_CHUNK];
 };
 
-/* A zeroed struct is empty. fc_run_key_columns (name_order.h) returns a reader's instance. */
+/* A zeroed struct is empty. fc_name_order_key_columns (name_order.h) returns a reader's instance.
+ */
 struct fc_key_columns {
     struct fc_key_chunk **chunks; /* an element is NULL if none of its documents is cached */
     size_t chunk_count;

@@ -112,7 +112,7 @@ enum fc_err fc_run_spoken_chunk(struct fc_search_run *run, uint8_t tier, uint32_
         sets[count++] = &by_chunk[fc_run_chunk_position(run, chunk)];
     }
 
-    enum fc_err err = fc_run_item_rows(run, tier, chunk, term, rows, &row_count);
+    enum fc_err err = fc_rows_of_item(run, tier, chunk, term, rows, &row_count);
     for (size_t i = 0; i < row_count && err == FC_OK; i++)
         err = fc_docs_unpack_within(docs, chunk, rows[i], sets, count);
     return err;

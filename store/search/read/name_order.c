@@ -64,7 +64,7 @@ static enum fc_err open_orders(struct fc_search_run *run, struct fc_name_orders 
     return FC_OK;
 }
 
-enum fc_err fc_run_key_columns(struct fc_search_run *run, struct fc_key_columns **columns)
+enum fc_err fc_name_order_key_columns(struct fc_search_run *run, struct fc_key_columns **columns)
 {
     struct fc_name_orders *orders;
     enum fc_err err = open_orders(run, &orders);
@@ -169,7 +169,7 @@ static enum fc_err update_order(struct fc_search_run *run, const struct fc_colla
     return err;
 }
 
-enum fc_err fc_run_name_order(struct fc_search_run *run, const struct fc_collation *collation,
+enum fc_err fc_name_order_get(struct fc_search_run *run, const struct fc_collation *collation,
                               const uint32_t **docs, size_t *count)
 {
     struct fc_name_orders *orders;

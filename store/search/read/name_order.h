@@ -16,13 +16,13 @@ struct fc_name_orders;
 void fc_name_orders_destroy(struct fc_name_orders *orders); /* NULL is fine */
 
 /* Gets the visible documents in order of name. The list is borrowed until the next call. */
-FC_MUST_USE enum fc_err fc_run_name_order(struct fc_search_run *run,
+FC_MUST_USE enum fc_err fc_name_order_get(struct fc_search_run *run,
                                           const struct fc_collation *collation,
                                           const uint32_t **docs, size_t *count);
 
 /* Gets the reader's cache of sort keys for key_order.h. It is stored with the name orders because
  * the same events invalidate it. Fails with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_run_key_columns(struct fc_search_run *run,
-                                           struct fc_key_columns **columns);
+FC_MUST_USE enum fc_err fc_name_order_key_columns(struct fc_search_run *run,
+                                                  struct fc_key_columns **columns);
 
 #endif

@@ -45,7 +45,7 @@ void fc_run_pending(struct fc_search_run *run, uint8_t tag, struct fc_span item,
     /* The hash table only finds complete items. Without it, all rows are scanned. */
     const struct fc_unmerged_items *all = NULL;
     if (!prefix && run->pending_count > 0)
-        all = fc_run_unmerged(run);
+        all = fc_unmerged_get(run);
     if (all) {
         fc_unmerged_find(run, all, tag, item, docs);
         return;
@@ -78,8 +78,8 @@ static enum fc_err may_have_tails(struct fc_search_run *run, uint32_t chunk, boo
     return err;
 }
 
-enum fc_err fc_run_item_rows(struct fc_search_run *run, uint8_t tag, uint32_t chunk,
-                             struct fc_span item, struct fc_span rows[2], size_t *count)
+enum fc_err fc_rows_of_item(struct fc_search_run *run, uint8_t tag, uint32_t chunk,
+                            struct fc_span item, struct fc_span rows[2], size_t *count)
 {
     struct fc_index_key key = fc_index_key_item(tag, chunk, item);
     bool may_have = false;
@@ -101,7 +101,7 @@ enum fc_err fc_run_item_chunk(struct fc_search_run *run, uint8_t tag, uint32_t c
 {
     struct fc_span rows[2];
     size_t count;
-    enum fc_err err = fc_run_item_rows(run, tag, chunk, item, rows, &count);
+    enum fc_err err = fc_rows_of_item(run, tag, chunk, item, rows, &count);
     for (size_t i = 0; i < count && err == FC_OK; i++)
         err = fc_docs_unpack(docs, chunk, rows[i]);
     return err;

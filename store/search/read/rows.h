@@ -6,8 +6,7 @@
 
 /* Gets an item's row in one chunk and that row's tail, both borrowed from the store. `*count` is
  * how many of the two exist. */
-FC_MUST_USE enum fc_err fc_run_item_rows(struct fc_search_run *run, uint8_t tag, uint32_t chunk,
-                                         struct fc_span item, struct fc_span rows[2],
-                                         size_t *count);
+FC_MUST_USE enum fc_err fc_rows_of_item(struct fc_search_run *run, uint8_t tag, uint32_t chunk,
+                                        struct fc_span item, struct fc_span rows[2], size_t *count);
 
 #endif

@@ -92,7 +92,7 @@ enum fc_err fc_run_by_name(struct fc_search_run *run, const struct fc_name_curso
         err = fc_run_sort_names(run, collation, run->found, &sorted_matches, &total);
         docs = sorted_matches;
     } else if (err == FC_OK) {
-        err = fc_run_name_order(run, collation, &docs, &total);
+        err = fc_name_order_get(run, collation, &docs, &total);
     }
 
     if (err == FC_OK && cursor->given)

@@ -95,7 +95,7 @@ static struct fc_unmerged_items *create_items(const struct fc_search_run *run)
 
 /* The rows of one commit, and their order, never change, so their index is kept between searches,
  * in `run->memory`. Without a commit number, it belongs to this search alone. */
-const struct fc_unmerged_items *fc_run_unmerged(struct fc_search_run *run)
+const struct fc_unmerged_items *fc_unmerged_get(struct fc_search_run *run)
 {
     struct fc_unmerged_items **cached = run->number ? &run->memory->unmerged : &run->unmerged;
     if (*cached && (*cached)->commit != run->number) {
@@ -132,7 +132,7 @@ void fc_unmerged_find(const struct fc_search_run *run, const struct fc_unmerged_
 
 static bool part_has_word(struct fc_search_run *run, struct fc_span word)
 {
-    const struct fc_unmerged_items *items = run->pending_count > 0 ? fc_run_unmerged(run) : NULL;
+    const struct fc_unmerged_items *items = run->pending_count > 0 ? fc_unmerged_get(run) : NULL;
     bool found = false;
     for (uint8_t tier = 0; items && tier < FC_TIERS && !found; tier++) {
         uint32_t hash, first = first_with_hash(items, tier, word, &hash);
@@ -141,7 +141,7 @@ static bool part_has_word(struct fc_search_run *run, struct fc_span word)
     return found;
 }
 
-bool fc_run_has_unmerged_word(struct fc_search_run *run, struct fc_span word)
+bool fc_unmerged_has_word(struct fc_search_run *run, struct fc_span word)
 {
     bool found = false;
     for (uint32_t i = 0; i < run->part_count && !found; i++)

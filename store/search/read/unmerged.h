@@ -10,10 +10,10 @@ void fc_unmerged_items_destroy(struct fc_unmerged_items *items); /* NULL is fine
 
 /* Returns the index of run->pending, which is cached for the commit being searched, or NULL if out
  * of memory. */
-const struct fc_unmerged_items *fc_run_unmerged(struct fc_search_run *run);
+const struct fc_unmerged_items *fc_unmerged_get(struct fc_search_run *run);
 
 /* Whether a pending row of any part of the search has the word, in any tier. */
-bool fc_run_has_unmerged_word(struct fc_search_run *run, struct fc_span word);
+bool fc_unmerged_has_word(struct fc_search_run *run, struct fc_span word);
 
 /* Adds the documents of run->pending that have an item. */
 void fc_unmerged_find(const struct fc_search_run *run, const struct fc_unmerged_items *items,

@@ -58,18 +58,18 @@ static enum fc_err find_word(struct fc_typed_query *typed, size_t i, struct fc_u
     /* The lookups record `run->origin` with each word, to explain the hits later. */
     if (is_derived) {
         run->origin.via = source->is_part ? FC_VIA_PART : FC_VIA_SPELLING;
-        run->origin.expansion = fc_run_keep(run, fc_folded_text(word));
+        run->origin.expansion = fc_run_keep(run, fc_typed_folded_text(word));
     }
 
     /* Compounds go first, while the cursor is still at the word's page of the dictionary. */
-    enum fc_err err = fc_run_compounds(run, fc_folded_text(word), unit);
+    enum fc_err err = fc_run_compounds(run, fc_typed_folded_text(word), unit);
     /* Stem a word of the thesaurus only in the languages that have it: English "use" is not Catalan
      * "ús". A mask of 0 means all languages. */
     if (typed->senses[i].concept != FC_CONCEPT_NONE)
-        run->word_languages = fc_known_word(fc_folded_text(word)).languages;
+        run->word_languages = fc_known_word(fc_typed_folded_text(word)).languages;
     if (err == FC_OK)
         err = fc_run_word(run, FC_QUERY_WORD, word,
-                          is_derived ? fc_folded_text(word) : source->text, unit);
+                          is_derived ? fc_typed_folded_text(word) : source->text, unit);
     run->word_languages = 0;
     if (err == FC_OK && is_derived)
         fc_tiers_merge(unit->tiers + FC_TIERS, unit->tiers);
@@ -130,7 +130,7 @@ static enum fc_err find_synonyms(struct fc_typed_query *typed, size_t i, struct 
                                  struct fc_unit *synonyms)
 {
     const struct fc_expansion_word *sense = &typed->senses[i];
-    const struct fc_span name = typed->words[i].is_part ? fc_folded_text(&sense->word) : text;
+    const struct fc_span name = typed->words[i].is_part ? fc_typed_folded_text(&sense->word) : text;
     enum fc_err err = fc_run_named(typed->run, name, sense->concept, synonyms);
     if (err == FC_OK && sense->concept != FC_CONCEPT_NONE)
         err = fc_run_concept(typed->run, sense->concept, text, synonyms);

@@ -99,7 +99,7 @@ static enum fc_err try_word(struct respelling *state, struct fc_span word, size_
         if (err != FC_OK)
             return err;
     }
-    const uint32_t pending_rows = fc_run_has_unmerged_word(state->run, word) ? 1 : 0;
+    const uint32_t pending_rows = fc_unmerged_has_word(state->run, word) ? 1 : 0;
     return consider_candidate(state, word, places.rows + pending_rows);
 }
 

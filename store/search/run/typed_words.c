@@ -50,7 +50,7 @@ static enum fc_err exists_anywhere(struct fc_typed_query *typed, struct fc_span 
     struct fc_known_word known = fc_known_word(word);
     enum fc_err err = fc_run_word_places(typed->run, word, &places);
     *exists = places.rows > 0 || known.languages || known.stop_languages ||
-              fc_run_has_unmerged_word(typed->run, word);
+              fc_unmerged_has_word(typed->run, word);
 
     /* Then try its stem in each language. */
     for (int language = 0; language < FC_STEM_LANGUAGES && err == FC_OK && !*exists; language++) {
@@ -64,7 +64,7 @@ static enum fc_err exists_anywhere(struct fc_typed_query *typed, struct fc_span 
         stem = fc_span(text, stem.len);
         if (!fc_span_eq(stem, word))
             err = fc_run_word_places(typed->run, stem, &places);
-        *exists = places.rows > 0 || fc_run_has_unmerged_word(typed->run, stem) ||
+        *exists = places.rows > 0 || fc_unmerged_has_word(typed->run, stem) ||
                   fc_concept_find(typed->stemmer, language, stem, &at, &found) ||
                   (stem.len < word.len && has_other_form(language, text, stem.len));
     }
@@ -128,17 +128,17 @@ static bool add_compound_parts(struct fc_typed_query *typed, const struct fc_wor
 {
     struct fc_span parts[FC_COMPOUND_PARTS_MAX];
     size_t count = 0;
-    if (fc_known_word(fc_folded_text(word)).languages)
+    if (fc_known_word(fc_typed_folded_text(word)).languages)
         return false;
     for (int language = 0; language < FC_STEM_LANGUAGES && count == 0; language++) {
         if (!(typed->languages & 1u << language))
             continue;
         if (one_known_part)
-            count = fc_compound_ends(typed->stemmer, language, fc_folded_text(word), parts);
+            count = fc_compound_ends(typed->stemmer, language, fc_typed_folded_text(word), parts);
         else
-            count = fc_compound_parts(typed->stemmer, language, fc_folded_text(word), parts);
+            count = fc_compound_parts(typed->stemmer, language, fc_typed_folded_text(word), parts);
     }
-    if (count > 0 && is_inflection(typed, fc_folded_text(word)))
+    if (count > 0 && is_inflection(typed, fc_typed_folded_text(word)))
         return false;
 
     source->is_part = count > 0;
@@ -170,7 +170,7 @@ static bool is_in_phrase(const struct fc_typed_query *typed, const struct fc_wor
     fc_expansion_find_concepts(typed->stemmer, -1, words, count);
     for (size_t i = 0; i < count; i++)
         if (words[i].concept != FC_CONCEPT_NONE &&
-            fc_span_eq(fc_folded_text(&words[i].word), fc_folded_text(word)))
+            fc_span_eq(fc_typed_folded_text(&words[i].word), fc_typed_folded_text(word)))
             return true;
     return false;
 }
@@ -182,7 +182,7 @@ static enum fc_err add_unknown_word(struct fc_typed_query *typed, const struct f
 {
     struct fc_word replacement;
     size_t cut = 0;
-    enum fc_err err = fc_run_cut(typed->run, fc_folded_text(word), &cut);
+    enum fc_err err = fc_run_cut(typed->run, fc_typed_folded_text(word), &cut);
     if (err != FC_OK)
         return err;
     if (cut > 0) {
@@ -199,7 +199,7 @@ static enum fc_err add_unknown_word(struct fc_typed_query *typed, const struct f
     /* A lone unknown word may be a name. Without languages, a short one is corrected only to a word
      * that is in the index. */
     const uint32_t languages = typed->is_lone_unknown ? 0 : typed->languages;
-    err = fc_run_respelled(typed->run, fc_folded_text(word), languages, corrected, &len);
+    err = fc_run_respelled(typed->run, fc_typed_folded_text(word), languages, corrected, &len);
     if (err != FC_OK)
         return err;
     if (len > 0) {
@@ -221,7 +221,7 @@ static enum fc_err read_word(struct fc_typed_query *typed, const struct fc_word 
                              struct fc_typed_word *source)
 {
     source->original = *word;
-    if (source->may_be_field && !fc_known_word(fc_folded_text(word)).languages)
+    if (source->may_be_field && !fc_known_word(fc_typed_folded_text(word)).languages)
         return FC_OK;
     if (add_compound_parts(typed, word, false, source))
         return FC_OK;
@@ -229,9 +229,9 @@ static enum fc_err read_word(struct fc_typed_query *typed, const struct fc_word 
     bool exists = false;
     enum fc_err err = FC_OK;
     if (source->prefix_term)
-        err = is_indexed_prefix(typed, fc_folded_text(word), &exists);
+        err = is_indexed_prefix(typed, fc_typed_folded_text(word), &exists);
     if (err == FC_OK && !exists)
-        err = exists_anywhere(typed, fc_folded_text(word), &exists);
+        err = exists_anywhere(typed, fc_typed_folded_text(word), &exists);
     if (err != FC_OK)
         return err;
 

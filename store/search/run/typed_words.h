@@ -27,7 +27,7 @@ struct fc_typed_query {
     bool is_lone_unknown; /* the query is a single unknown word, which may be a name */
 };
 
-static inline struct fc_span fc_folded_text(const struct fc_word *word)
+static inline struct fc_span fc_typed_folded_text(const struct fc_word *word)
 {
     return fc_span(word->text, word->len);
 }

@@ -53,7 +53,7 @@ static enum fc_exit check_space(struct fc_cli *cli, const char *folder, uint64_t
     if (stat(folder, &target) != 0 || stat(cli->home.path, &home) != 0 ||
         target.st_dev != home.st_dev || !fc_file_disk_space(folder, &free_bytes, &total_bytes))
         return FC_EXIT_OK;
-    const uint64_t needed = (2 * store_bytes) + fc_disk_reserve_bytes(total_bytes);
+    const uint64_t needed = (2 * store_bytes) + fc_space_watch_reserve_bytes(total_bytes);
     if (free_bytes >= needed)
         return FC_EXIT_OK;
     fc_cli_warn(cli,

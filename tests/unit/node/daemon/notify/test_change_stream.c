@@ -15,7 +15,7 @@ static const uint64_t day_us = 24ull * 3600 * 1000000;
 struct subscriber {
     struct fc_test_case *test;
     struct fc_change_stream *stream;
-    struct fc_activity_position place;
+    struct fc_changelog_position place;
     uint64_t now_us;
     size_t count;
     char lines[512]; /* "acme added 1/1;": the participant's and the general sequence number */
@@ -48,7 +48,7 @@ static void write_log(struct subscriber *it)
     struct fc_replica *replica = it->test->a.replica;
     for (bool more = true; more;) {
         assert_ok(fc_replica_begin(replica));
-        assert_ok(fc_activity_write_batch(replica, &it->place, it->now_us, 100, &more));
+        assert_ok(fc_changelog_write_batch(replica, &it->place, it->now_us, 100, &more));
         assert_ok(fc_replica_commit(replica));
     }
 }

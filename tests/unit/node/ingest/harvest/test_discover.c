@@ -122,7 +122,7 @@ static void an_answer_tells_its_kind(void **state)
         const struct fc_harvester *kind = fc_harvester_of(&page);
         assert_ptr_equal(kind, cases[i].kind ? fc_harvester(cases[i].kind) : NULL);
     }
-    assert_ptr_equal(fc_harvester(""), &fc_dcat_kind_flags);
+    assert_ptr_equal(fc_harvester(""), &fc_dcat_harvester);
     assert_null(fc_harvester("gopher"));
 }
 

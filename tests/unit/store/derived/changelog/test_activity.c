@@ -22,20 +22,20 @@ struct log {
     size_t count;
 };
 
-static void follow_in(struct fc_test_node *node, struct fc_activity_position *place,
+static void follow_in(struct fc_test_node *node, struct fc_changelog_position *place,
                       uint64_t now_us, uint32_t step)
 {
     bool more = true;
     for (int i = 0; more; i++) {
         assert_true(i < 100000);
         assert_ok(fc_replica_begin(node->replica));
-        assert_ok(fc_activity_write_batch(node->replica, place, now_us, step, &more));
+        assert_ok(fc_changelog_write_batch(node->replica, place, now_us, step, &more));
         assert_ok(fc_replica_commit(node->replica));
     }
 }
 
 /* In steps so small that each ends within something. */
-static void follow(struct fc_test_node *node, struct fc_activity_position *place, uint64_t now_us)
+static void follow(struct fc_test_node *node, struct fc_changelog_position *place, uint64_t now_us)
 {
     follow_in(node, place, now_us, 3);
 }
@@ -86,7 +86,7 @@ static void erase(struct fc_test_node *node, const struct fc_test_party *party, 
 static void test_what_came_changed_and_went(void **state)
 {
     struct fc_test_case *test = *state;
-    struct fc_activity_position place = {0};
+    struct fc_changelog_position place = {0};
     fc_test_publish_one(&test->a, &test->acme, "urn:one", "{\"a\":1}");
     follow(&test->a, &place, start_us);
     fc_test_publish_one(&test->a, &test->acme, "urn:two", "{\"a\":2}");
@@ -107,7 +107,7 @@ static void test_what_came_changed_and_went(void **state)
 static void test_status_ends_and_revives(void **state)
 {
     struct fc_test_case *test = *state;
-    struct fc_activity_position place = {0};
+    struct fc_changelog_position place = {0};
     struct fc_test_batch batch = {0};
     fc_test_publish_one(&test->a, &test->acme, "urn:one", "{\"a\":1}");
     follow(&test->a, &place, start_us);
@@ -129,12 +129,12 @@ static void test_first_start(void **state)
     fc_test_publish_one(&test->a, &test->acme, "urn:one", "{\"a\":1}");
     fc_test_publish_one(&test->a, &test->acme, "urn:one", "{\"a\":2}");
     fc_test_publish_one(&test->a, &test->acme, "urn:two", "{\"a\":2}");
-    follow(&test->a, &(struct fc_activity_position){0}, start_us);
+    follow(&test->a, &(struct fc_changelog_position){0}, start_us);
     struct log *before = read_log(&test->a);
     assert_int_equal(before->count, 2);
     assert_int_equal(before->lines[0].text[0], '+');
     fc_test_node_reopen(&test->a);
-    follow(&test->a, &(struct fc_activity_position){0}, start_us + 1000);
+    follow(&test->a, &(struct fc_changelog_position){0}, start_us + 1000);
     struct log *after = read_log(&test->a);
     assert_memory_equal(before, after, sizeof *before);
     free(before);
@@ -183,7 +183,7 @@ static void put_many(struct fc_test_node *node, const struct fc_test_party *part
 static void test_parts_by_time(void **state)
 {
     struct fc_test_case *test = *state;
-    struct fc_activity_position place = {0};
+    struct fc_changelog_position place = {0};
     put_many(&test->a, &test->acme, 450, "{\"a\":1}");
     follow_in(&test->a, &place, start_us, 64);
     struct ranges parts = parts_of(&test->a);
@@ -222,7 +222,7 @@ static void test_parts_by_time(void **state)
 static void test_deletions_end(void **state)
 {
     struct fc_test_case *test = *state;
-    struct fc_activity_position place = {0};
+    struct fc_changelog_position place = {0};
     uint64_t year_us = 365ull * 24 * 3600 * 1000000, seconds;
     fc_test_publish_one(&test->a, &test->acme, "urn:one", "{\"a\":1}");
     fc_test_publish_one(&test->a, &test->acme, "urn:two", "{\"a\":1}");
@@ -241,7 +241,7 @@ static void test_deletions_end(void **state)
 static void test_one_key_of_two(void **state)
 {
     struct fc_test_case *test = *state;
-    struct fc_activity_position place = {0};
+    struct fc_changelog_position place = {0};
     fc_test_admit(&test->a, &test->fed, &test->other);
     fc_test_publish_one(&test->a, &test->acme, "urn:one", "{\"a\":1}");
     follow(&test->a, &place, start_us);
@@ -280,7 +280,7 @@ static void expect_of(struct fc_test_node *node, const struct fc_test_party *par
 static void test_by_participant(void **state)
 {
     struct fc_test_case *test = *state;
-    struct fc_activity_position place = {0};
+    struct fc_changelog_position place = {0};
     fc_test_admit(&test->a, &test->fed, &test->other);
     fc_test_publish_one(&test->a, &test->acme, "urn:one", "{\"a\":1}");
     fc_test_publish_one(&test->a, &test->acme, "urn:two", "{\"a\":1}");
@@ -301,7 +301,7 @@ static void test_by_participant(void **state)
 static void test_log_without_index_gets_one(void **state)
 {
     struct fc_test_case *test = *state;
-    struct fc_activity_position place = {0};
+    struct fc_changelog_position place = {0};
     const struct fc_activity_selection selection = {0, UINT64_MAX, &test->acme.id};
     uint64_t count;
     put_many(&test->a, &test->acme, 600, "{\"a\":1}");
@@ -324,7 +324,7 @@ static void test_log_without_index_gets_one(void **state)
 /* A feed that was caught up with leaves no trace of what went, and what stayed does not move. */
 static void catch_up(struct fc_test_case *test, enum fc_load_mode mode)
 {
-    struct fc_activity_position place = {0};
+    struct fc_changelog_position place = {0};
     put_many(&test->a, &test->acme, 20, "{\"a\":1}");
     assert_ok(fc_test_catch_up(&test->a, &test->b, &test->acme.id, FC_LOAD_WHOLE, 4096));
     follow(&test->b, &place, start_us);
@@ -392,7 +392,7 @@ static void pass_content(struct fc_test_case *test, const char *key)
 static void test_contents_that_come_later(void **state)
 {
     struct fc_test_case *test = *state;
-    struct fc_activity_position place = {0};
+    struct fc_changelog_position place = {0};
     fc_test_publish_one(&test->a, &test->acme, "urn:one", "{\"a\":1}");
     assert_ok(fc_test_pass_delta(&test->a, &test->b, &test->acme.id, false));
     follow(&test->b, &place, start_us);
@@ -406,7 +406,7 @@ static void test_contents_that_come_later(void **state)
 static void test_parts_of_a_whole(void **state)
 {
     struct fc_test_case *test = *state;
-    struct fc_activity_position place = {0}, other = {0};
+    struct fc_changelog_position place = {0}, other = {0};
     struct fc_test_batch batch = {0};
     fc_test_batch_put(&batch, "urn:one", "{\"a\":1}");
     fc_test_batch_put(&batch, "urn:one#fedcat-part-1", "{\"a\":2}");
@@ -448,7 +448,7 @@ static void test_parts_of_a_whole(void **state)
 static void test_takedowns_and_revocations(void **state)
 {
     struct fc_test_case *test = *state;
-    struct fc_activity_position place = {0};
+    struct fc_changelog_position place = {0};
     struct fc_hash one = fc_key_hash(fc_span_str("urn:one"));
     struct fc_buf record = {0};
     fc_test_publish_one(&test->a, &test->acme, "urn:one", "{\"a\":1}");
@@ -491,7 +491,7 @@ static void test_times_of_receipt(void **state)
 {
     const uint64_t second_us = 1000000, later_us = start_us + 3600 * second_us;
     struct fc_test_case *test = *state;
-    struct fc_activity_position place = {0};
+    struct fc_changelog_position place = {0};
     follow(&test->a, &place, start_us);
     const struct fc_hash prompt = add_freeze(test, 1);
     expect_received(&test->a, prompt, 0, false);
@@ -511,7 +511,7 @@ static void test_times_of_receipt(void **state)
 static void test_restored(void **state)
 {
     struct fc_test_case *test = *state;
-    struct fc_activity_position place = {0};
+    struct fc_changelog_position place = {0};
     fc_test_publish_one(&test->a, &test->acme, "urn:one", "{\"a\":1}");
     follow(&test->a, &place, start_us);
     assert_int_equal(parts_of(&test->a).count, 1);

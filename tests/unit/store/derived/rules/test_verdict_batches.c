@@ -129,10 +129,10 @@ static bool after_one(void *ctx)
 
 static void judge_one(struct fc_test_node *node, struct fc_verdict_batch *batch)
 {
-    struct fc_assessor assessor = {.replica = node->replica};
+    struct fc_entry_validator assessor = {.replica = node->replica};
     assert_true(fc_verdict_mark(node->replica, &batch->mark));
     assert_ok(fc_verdict_batch_validate(batch, &assessor, after_one, NULL, NULL));
-    fc_assessor_finish(&assessor);
+    fc_entry_validator_finish(&assessor);
 }
 
 static void store(struct fc_test_node *node, struct fc_verdict_batch *batch)

@@ -182,7 +182,7 @@ static uint64_t read_middle(struct world *world)
                                 PAGE, sorted));
     assert_memory_equal(cached, sorted, sizeof cached);
     struct fc_key_columns *columns;
-    assert_ok(fc_run_key_columns(index.run, &columns));
+    assert_ok(fc_name_order_key_columns(index.run, &columns));
     uint64_t reads = columns->reads;
     fc_query_matches_close(&index);
     return reads;
