@@ -3,7 +3,7 @@
 #include "net/core/hub_failure_detector.h"
 #include "net/exchange/accept.h"
 #include "net/exchange/sync.h"
-#include "net/session/bootstrap_peers.h"
+#include "net/session/listed_peers.h"
 #include "net/session/peer.h"
 #include "net/session/pending.h"
 #include "net/session/state_digest.h"

@@ -3,8 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "net/session/bootstrap_peers.h"
 #include "net/session/cursor.h"
+#include "net/session/listed_peers.h"
 #include "net/session/peer.h"
 #include "net/session/pending.h"
 #include "net/view/registry.h"

@@ -2,8 +2,8 @@
  * node reads from it for a while, since what it holds may show that it is a member, and serves it
  * nothing until then. See docs/reference/protocol.md, "Bootstrap peers". */
 #include "net/core/internal.h"
-#include "net/session/bootstrap_peers.h"
 #include "net/session/cursor.h"
+#include "net/session/listed_peers.h"
 #include "net/session/table.h"
 
 static void promote(struct fc_core *core, struct fc_session *session)

@@ -28,7 +28,7 @@ struct fc_want_request; /* net/exchange/want.c */
 
 struct fc_core {
     struct fc_core_config config;
-    struct fc_listed *listed; /* config.bootstrap_count of them: net/session/bootstrap_peers.h */
+    struct fc_listed *listed; /* config.bootstrap_count of them: net/session/listed_peers.h */
     struct fc_bootstrap *bootstrap; /* the same peers, for the view */
     struct fc_rng rng;
     const struct fc_view_ops *view_ops;

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "net/session/bootstrap_peers.h"
+#include "net/session/listed_peers.h"
 #include "net/session/session.h"
 #include "store/util/sorted.h"
 

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "net/session/bootstrap_peers.h"
+#include "net/session/listed_peers.h"
 #include "net/session/peer.h"
 #include "net/session/table.h"
 #include "store/util/list.h"

@@ -4,7 +4,7 @@
 #ifndef FC_NET_TRANSPORT_CONNS_H
 #define FC_NET_TRANSPORT_CONNS_H
 
-#include "net/transport/receive_backlog.h"
+#include "net/transport/intake_monitor.h"
 
 enum {
     FC_ROUTE_BYTES = 5, /* the routing ids ROUTER draws */

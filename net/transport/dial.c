@@ -37,7 +37,7 @@ static bool try_next_address(struct fc_transport *transport, struct fc_transport
     for (;;) {
         fc_transport_socket_close(link->dealer, link->monitor);
         link->dealer = link->monitor = NULL;
-        /* Stop watching the old connection's unread bytes (receive_backlog.h). */
+        /* Stop watching the old connection's unread bytes (intake_monitor.h). */
         fc_intake_leave(transport->intake, link->watched);
         link->watched = 0;
         if (dial->next == dial->addresses.count)

@@ -14,13 +14,13 @@
  *   stand (fewer where the limit on descriptors is low); beyond that the oldest goes, of the
  *   newcomer's own address if it holds a quarter of the room.
  * - The limit on message size also holds for the commands of a handshake, so a stranger could make
- *   it keep 4 MiB. net/transport/receive_backlog.c ends such a connection, and reads the monitor
+ *   it keep 4 MiB. net/transport/intake_monitor.c ends such a connection, and reads the monitor
  *   so that it can while the daemon is busy.
  * - A full queue of unread messages stops a connection's input. When the peer is then lost, and a
  *   heartbeat is due or one of the peer's is among what was read ahead, the library aborts the
  *   process: "Assertion failed: !_io_error", its issue 4364. So that queue has no bound in
  * messages, and no heartbeats are sent, for the core pings. What waits unread is bounded in bytes
- * instead (net/transport/receive_backlog.c): above 16 MiB the core lets pushes go, which the cursor
+ * instead (net/transport/intake_monitor.c): above 16 MiB the core lets pushes go, which the cursor
  * finds; above 64 MiB, or 256 MiB of all, a link ends.
  * - The limit on message size holds for a frame, and the frames of a message that never ends are
  *   kept without any bound: one frame a message, others are dropped, and count as unread.

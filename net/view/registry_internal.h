@@ -10,12 +10,12 @@
 #define FC_NET_VIEW_REGISTRY_INTERNAL_H
 
 #include "net/view/bootstrap_visits.h"
-#include "net/view/hub_clients.h"
 #include "net/view/hub_selection.h"
 #include "net/view/local_hubs.h"
 #include "net/view/message.h"
 #include "net/view/pick.h"
 #include "net/view/registry.h"
+#include "net/view/served_nodes.h"
 #include "net/wire/deadline.h"
 
 #define NEVER UINT64_MAX

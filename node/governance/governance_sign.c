@@ -1,6 +1,7 @@
 /* Files that gather signatures: who signed, how many are still missing, what to do next. */
 #include <stdlib.h>
 
+#include "node/control/cli/output_files.h"
 #include "node/governance/duplicates.h"
 #include "node/governance/entry_preview.h"
 #include "node/governance/governance.h"
@@ -8,10 +9,9 @@
 #include "node/governance/record_summary.h"
 #include "node/governance/records_age.h"
 #include "node/governance/rotation_guard.h"
-#include "node/governance/signature_count.h"
+#include "node/governance/signature_tally.h"
 #include "node/governance/signed_decisions.h"
 #include "node/governance/signing.h"
-#include "node/control/cli/output_files.h"
 #include "store/core/ledger/lapse.h"
 #include "store/util/os/file.h"
 

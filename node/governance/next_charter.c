@@ -3,7 +3,7 @@
 #include <stdlib.h>
 
 #include "node/governance/governance.h"
-#include "node/governance/signature_count.h"
+#include "node/governance/signature_tally.h"
 #include "store/util/merkle.h"
 #include "store/util/os/file.h"
 #include "store/util/pack.h"

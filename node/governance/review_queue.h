@@ -4,7 +4,7 @@
 
 #include "node/control/cli/cli.h"
 #include "node/governance/admission.h"
-#include "node/governance/signature_count.h"
+#include "node/governance/signature_tally.h"
 
 /* One decision for the governor to make. The item owns its buffers. */
 struct fc_review_item {

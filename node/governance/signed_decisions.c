@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-#include "node/governance/signature_count.h"
+#include "node/governance/signature_tally.h"
 #include "node/os/clock.h"
 #include "node/state/home/cosigned.h"
 #include "node/state/pending/work.h"

@@ -11,7 +11,7 @@
 
 #include "node/formats/restricted/group.h"
 #include "node/formats/restricted/offer.h"
-#include "node/state/restricted/views.h"
+#include "node/state/restricted/private_views.h"
 #include "store/search/run/query.h"
 #include "store/util/splitmix.h"
 #include "tests/bench/bench.h"

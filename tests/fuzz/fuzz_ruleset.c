@@ -2,8 +2,8 @@
  * judges a document; one that does not says why. */
 #include <stdlib.h>
 
+#include "store/derived/rules/document_validator.h"
 #include "store/derived/rules/ruleset_summary.h"
-#include "store/derived/rules/validate_document.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -9,7 +9,7 @@
 #include "node/formats/convert/schema_org_documents.h"
 #include "node/formats/input/archive.h"
 #include "node/formats/input/catalogue_file.h"
-#include "node/formats/input/diagnostics.h"
+#include "node/formats/input/failure_cause.h"
 #include "store/model/document/text.h"
 #include "store/rdf/contexts/contexts.h"
 #include "store/rdf/graph/canon.h"

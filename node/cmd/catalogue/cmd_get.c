@@ -8,7 +8,7 @@
 #include "node/control/cli/verdict_text.h"
 #include "node/control/render/description.h"
 #include "node/control/render/show.h"
-#include "node/http/rows/rows.h"
+#include "node/http/rows/fact_rows.h"
 #include "node/os/clock.h"
 #include "store/core/record/restricted.h"
 #include "store/util/config/option.h"

@@ -14,7 +14,7 @@
 #include "node/formats/convert/sheet.h"
 #include "node/formats/dcat_import/split.h"
 #include "node/formats/input/catalogue_file.h"
-#include "node/formats/input/diagnostics.h"
+#include "node/formats/input/failure_cause.h"
 #include "node/formats/table/workbook.h"
 #include "node/ingest/import/dkan_keys.h"
 #include "node/ingest/import/unnamed_keys.h"

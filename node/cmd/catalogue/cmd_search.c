@@ -13,12 +13,12 @@
 #include "node/control/rpc/entry_warnings.h"
 #include "node/control/rpc/search_reasons.h"
 #include "node/formats/vc_jwt/credential.h"
-#include "node/http/rows/rows.h"
+#include "node/http/rows/fact_rows.h"
 #include "node/http/v1/search_form.h"
 #include "node/os/clock.h"
 #include "node/os/terminal.h"
 #include "store/model/document/stem.h"
-#include "store/search/read/result.h"
+#include "store/search/read/query_result.h"
 #include "store/util/config/option.h"
 
 struct input {

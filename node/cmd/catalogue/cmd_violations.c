@@ -6,7 +6,7 @@
 #include "node/control/cli/default_participant.h"
 #include "node/control/cli/verdict_text.h"
 #include "node/os/terminal.h"
-#include "store/derived/rules/report.h"
+#include "store/derived/rules/verdict_report.h"
 
 enum { INDENT = 10 };
 

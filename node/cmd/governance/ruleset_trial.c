@@ -6,8 +6,8 @@
 #include "node/governance/ruleset_proposal.h"
 #include "node/os/terminal.h"
 #include "store/core/record/part.h"
+#include "store/derived/rules/document_validator.h"
 #include "store/derived/rules/ruleset_summary.h"
-#include "store/derived/rules/validate_document.h"
 #include "store/util/hash_map.h"
 #include "store/util/list.h"
 

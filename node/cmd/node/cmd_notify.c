@@ -4,7 +4,7 @@
 #include <unistd.h>
 
 #include "node/control/cli/cli.h"
-#include "node/daemon/notify/certificates.h"
+#include "node/daemon/notify/curve_certificates.h"
 
 struct input {
     const char *verb, *name, *file;

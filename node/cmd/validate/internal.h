@@ -4,7 +4,7 @@
 
 #include "node/cmd/validate/data.h"
 #include "node/cmd/validate/outcome.h"
-#include "store/derived/rules/validate_document.h"
+#include "store/derived/rules/document_validator.h"
 
 /* -- report_turtle.c --------------------------------------------------------------------------- */
 

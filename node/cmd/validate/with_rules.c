@@ -9,7 +9,7 @@
 #include "node/cmd/validate/locate.h"
 #include "node/formats/convert/schema_org.h"
 #include "node/formats/dcat_import/split.h"
-#include "node/formats/input/diagnostics.h"
+#include "node/formats/input/failure_cause.h"
 #include "store/core/record/part.h"
 #include "store/model/document/statements.h"
 #include "store/rdf/graph/names.h"

@@ -14,7 +14,7 @@
 #include "node/state/config/thesaurus_files.h"
 #include "node/state/home/keyfile.h"
 #include "node/state/home/node_operator.h"
-#include "node/state/restricted/views.h"
+#include "node/state/restricted/private_views.h"
 #include "store/index/postings/observer.h"
 #include "store/kv/lmdb/files.h"
 #include "store/kv/lmdb/lmdb.h"

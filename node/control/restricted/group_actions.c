@@ -2,7 +2,7 @@
  *
  * An action changes a draft, which is the decrypted copy of a group; group_updates.c later encrypts
  * the drafts into the delta. "The index" is the encrypted entry that lists all of the participant's
- * groups (owner.h). */
+ * groups (group_owner.h). */
 #include <stdlib.h>
 
 #include "node/control/restricted/group_check_cache.h"

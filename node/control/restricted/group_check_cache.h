@@ -1,6 +1,6 @@
 /* Remembers whose groups were found up to date, so that a publish need not decrypt all of them. A
  * group is up to date if it is encrypted for exactly the current reading keys of those members who
- * may read. That remains true until the owner's feed or the roster (eligible_readers.h) changes, so
+ * may read. That remains true until the owner's feed or the roster (reader_roster.h) changes, so
  * a check records the state of both.
  *
  * A group that a delta encrypts for is always checked, whatever is remembered here. */

@@ -7,8 +7,8 @@
  * one that was encrypted for a reading key that its owner has since replaced, is treated in the
  * same way.
  *
- * The group index (owner.h) lists all groups. Operations added here were not requested, so they are
- * counted in `out->extra_count`. */
+ * The group index (group_owner.h) lists all groups. Operations added here were not requested, so
+ * they are counted in `out->extra_count`. */
 #include <stdio.h>
 
 #include "node/control/restricted/rewrite.h"

@@ -8,8 +8,8 @@
 #ifndef FC_NODE_CONTROL_RESTRICTED_REWRITE_H
 #define FC_NODE_CONTROL_RESTRICTED_REWRITE_H
 
-#include "node/control/restricted/eligible_readers.h"
-#include "node/control/restricted/owner.h"
+#include "node/control/restricted/group_owner.h"
+#include "node/control/restricted/reader_roster.h"
 #include "node/control/restricted/write_decision.h"
 #include "store/util/hash_map.h"
 

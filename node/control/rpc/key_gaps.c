@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "node/control/restricted/eligible_readers.h"
+#include "node/control/restricted/reader_roster.h"
 #include "node/control/rpc/call.h"
 #include "node/state/home/key_problems.h"
 #include "node/state/home/key_set.h"

@@ -5,7 +5,7 @@
 #include "store/maintenance/scrub.h"
 #include "node/control/rpc/call.h"
 #include "node/control/rpc/offers.h"
-#include "node/state/restricted/views.h"
+#include "node/state/restricted/private_views.h"
 
 enum fc_err fc_service_scrub(struct fc_call *call)
 {

@@ -7,7 +7,7 @@
 #include "node/control/rpc/search_reasons.h"
 #include "node/control/rpc/signature.h"
 #include "node/control/rpc/verdicts.h"
-#include "node/state/restricted/views.h"
+#include "node/state/restricted/private_views.h"
 #include "store/index/postings/rebuild.h"
 #include "store/search/run/query.h"
 

@@ -2,7 +2,7 @@
 #ifndef FC_NODE_CONTROL_RPC_SEARCH_REASONS_H
 #define FC_NODE_CONTROL_RPC_SEARCH_REASONS_H
 
-#include "store/search/read/result.h"
+#include "store/search/read/query_result.h"
 #include "store/util/pack.h"
 
 /* How much detail a command asks for in the response to ASK, the search verb. An older node refuses

@@ -207,7 +207,7 @@ struct fc_service {
     /* Starts or polls a background pass; FC_E_AGAIN until it is done. NULL unless the node runs. */
     enum fc_err (*scrub)(void *ctx, uint64_t *ticket);
     void *scrub_ctx;
-    struct fc_private_views *private_views; /* node/state/restricted/views.h; or NULL */
+    struct fc_private_views *private_views; /* node/state/restricted/private_views.h; or NULL */
     struct fc_board *board;                 /* node/state/conditions/board.h; NULL: the node is stopped */
 };
 

@@ -4,7 +4,7 @@
 
 #include "node/control/rpc/call.h"
 #include "node/state/sources/published.h"
-#include "store/derived/rules/batch.h"
+#include "store/derived/rules/verdict_batch.h"
 
 enum fc_err fc_verdicts_report_source(struct fc_replica *replica, const struct fc_home *home,
                                       const struct fc_source *source, uint32_t rows, bool wait,

@@ -5,7 +5,7 @@
 
 #include "node/control/rpc/service.h"
 #include "node/state/sources/source.h"
-#include "store/derived/rules/report.h"
+#include "store/derived/rules/verdict_report.h"
 
 /* Runs fc_verdict_report on the entries that a source has published. Returns FC_E_MISSING if the
  * source's participant is not known, or an error of fc_source_keys_read. */

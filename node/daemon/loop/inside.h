@@ -7,6 +7,7 @@
 #include "net/transport/transport.h"
 #include "net/transport/verify_pool.h"
 #include "node/control/rpc/status_snapshot.h"
+#include "node/daemon/forward/condition_watch.h"
 #include "node/daemon/forward/forwarder.h"
 #include "node/daemon/loop/background_job.h"
 #include "node/daemon/loop/clients.h"
@@ -16,7 +17,6 @@
 #include "node/daemon/tasks/alerts.h"
 #include "node/daemon/tasks/bootstrapper.h"
 #include "node/daemon/tasks/changelog_writer.h"
-#include "node/daemon/tasks/clock_watch.h"
 #include "node/daemon/tasks/erasure_schedule.h"
 #include "node/daemon/tasks/first_sync.h"
 #include "node/daemon/tasks/governance_watch.h"
@@ -27,7 +27,10 @@
 #include "node/daemon/tasks/privacy_watch.h"
 #include "node/daemon/tasks/restore_watch.h"
 #include "node/daemon/tasks/scrubbing.h"
+#include "node/daemon/tasks/space_watch.h"
 #include "node/daemon/tasks/thesaurus_loader.h"
+#include "node/daemon/tasks/timekeeping.h"
+#include "node/daemon/tasks/tls_watch.h"
 #include "node/daemon/tasks/upkeep.h"
 #include "node/daemon/tasks/validation.h"
 #include "node/daemon/tasks/view_scrubbing.h"
@@ -35,9 +38,6 @@
 #include "node/http/server/server.h"
 #include "node/os/call_queue.h"
 #include "store/util/cache.h"
-#include "node/daemon/tasks/tls_watch.h"
-#include "node/daemon/forward/condition_watch.h"
-#include "node/daemon/tasks/space_watch.h"
 
 /* A message that a link did not take; it goes back to the core. */
 struct returned {

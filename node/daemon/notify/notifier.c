@@ -6,9 +6,9 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "node/daemon/notify/change_stream.h"
 #include "node/daemon/notify/pub_listener.h"
 #include "node/daemon/notify/pub_socket.h"
-#include "node/daemon/notify/stream.h"
 #include "node/os/clock.h"
 #include "store/util/thread.h"
 

@@ -6,7 +6,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "node/daemon/notify/certificates.h"
+#include "node/daemon/notify/curve_certificates.h"
 #include "node/daemon/notify/pub_socket.h"
 #include "store/util/sorted.h"
 

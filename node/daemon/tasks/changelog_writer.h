@@ -1,5 +1,5 @@
-/* Changelog writer: keeps the change log (store/derived/changelog/log.h) up to date with the
- * catalogue, one batch per event loop iteration and using a small share of the time. */
+/* Changelog writer: keeps the change log (store/derived/changelog/activity_log.h) up to date with
+ * the catalogue, one batch per event loop iteration and using a small share of the time. */
 #ifndef FC_NODE_DAEMON_TASKS_CHANGELOG_WRITER_H
 #define FC_NODE_DAEMON_TASKS_CHANGELOG_WRITER_H
 

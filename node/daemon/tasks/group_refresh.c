@@ -4,8 +4,8 @@
 #include <unistd.h>
 
 #include "node/control/render/record_text.h"
-#include "node/control/restricted/eligible_readers.h"
-#include "node/control/restricted/owner.h"
+#include "node/control/restricted/group_owner.h"
+#include "node/control/restricted/reader_roster.h"
 #include "node/control/rpc/write_request.h"
 #include "node/state/access/grant.h"
 

@@ -5,7 +5,7 @@
 
 #include "node/control/rpc/expiring_certificates.h"
 #include "node/control/rpc/message.h"
-#include "node/daemon/tasks/clock_watch.h"
+#include "node/daemon/tasks/timekeeping.h"
 #include "node/os/clock.h"
 #include "node/state/home/author.h"
 #include "node/state/home/certificate_expiry.h"

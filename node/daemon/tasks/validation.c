@@ -4,7 +4,7 @@
 #include <stdlib.h>
 
 #include "node/daemon/tasks/batch_thread.h"
-#include "store/derived/rules/batch.h"
+#include "store/derived/rules/verdict_batch.h"
 
 enum {
     BATCH_US = 250 * 1000, /* of validation, between two commits */

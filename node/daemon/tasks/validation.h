@@ -1,6 +1,6 @@
 /* Background validation ("judging") of entries against the federation's rules
- * (store/derived/rules/batch.h): a thread validates one batch at a time, and the event loop stores
- * the verdicts. Without rules there is no thread. */
+ * (store/derived/rules/verdict_batch.h): a thread validates one batch at a time, and the event loop
+ * stores the verdicts. Without rules there is no thread. */
 #ifndef FC_NODE_DAEMON_TASKS_VALIDATION_H
 #define FC_NODE_DAEMON_TASKS_VALIDATION_H
 

@@ -8,7 +8,7 @@
 #define FC_NODE_DAEMON_TASKS_VIEW_SCRUBBING_H
 
 #include "node/daemon/tasks/scrubbing.h"
-#include "node/state/restricted/views.h"
+#include "node/state/restricted/private_views.h"
 
 struct fc_view_scrubbing { /* set the first two members, and zero the others */
     struct fc_scrubbing *store;

@@ -14,7 +14,7 @@
 #include "store/rdf/graph/names.h"
 #include "store/util/append.h"
 #include "store/util/ascii.h"
-#include "store/util/os/memory_budget.h"
+#include "store/util/os/resident_budget.h"
 
 /* -- recognising ------------------------------------------------------------------------------- */
 

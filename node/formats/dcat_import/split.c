@@ -12,7 +12,7 @@
 #include "store/rdf/write/write.h"
 #include "store/util/limits.h"
 #include "store/util/list.h"
-#include "store/util/os/memory_budget.h"
+#include "store/util/os/resident_budget.h"
 #include "store/util/os/spill.h"
 #include "store/util/thread_pool.h"
 

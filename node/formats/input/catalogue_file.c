@@ -6,7 +6,7 @@
 #include "node/formats/convert/dsp_to_dcat.h"
 #include "node/formats/convert/sheet.h"
 #include "node/formats/input/archive.h"
-#include "node/formats/input/diagnostics.h"
+#include "node/formats/input/failure_cause.h"
 #include "node/formats/table/workbook.h"
 #include "store/util/bytes.h"
 #include "store/util/text_encoding.h"
@@ -67,7 +67,7 @@ static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_conve
 }
 
 /* Reads a file that no converter claims; `text` is its decoded content. The fc_cause_* functions
- * (diagnostics.h) recognise what else it may be, and put that into `error`. */
+ * (failure_cause.h) recognise what else it may be, and put that into `error`. */
 static enum fc_err read_rdf(struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
                             struct fc_span text, const struct fc_file_format *format,
                             struct fc_error *error)

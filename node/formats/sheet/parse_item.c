@@ -1,8 +1,8 @@
 /* Converts one item of a cell to an RDF value, according to the type of its field. */
 
 #include "node/formats/sheet/service.h"
+#include "node/formats/sheet/translation.h"
 #include "node/formats/sheet/urls.h"
-#include "node/formats/sheet/values.h"
 #include "store/model/document/text.h"
 #include "store/rdf/graph/names.h"
 

@@ -3,7 +3,7 @@
 
 #include "node/formats/sheet/reading.h"
 #include "store/util/ascii.h"
-#include "store/util/os/memory_budget.h"
+#include "store/util/os/resident_budget.h"
 
 enum { SAMPLE_BYTES = 64 * 1024 };
 

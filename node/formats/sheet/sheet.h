@@ -3,7 +3,7 @@
 #ifndef FC_NODE_FORMATS_SHEET_SHEET_H
 #define FC_NODE_FORMATS_SHEET_SHEET_H
 
-#include "node/formats/table/problem.h"
+#include "node/formats/table/sheet_problem.h"
 #include "node/formats/table/workbook.h"
 
 struct fc_hash;

@@ -5,9 +5,9 @@
  * cell is translated only if every item translates back to the original, so that importing an
  * unedited export changes nothing. */
 
+#include "node/formats/sheet/translation.h"
 #include "node/formats/sheet/service.h"
 #include "node/formats/sheet/urls.h"
-#include "node/formats/sheet/values.h"
 #include "store/model/document/country.h"
 #include "store/model/document/text.h"
 #include "store/util/ascii.h"

@@ -5,7 +5,7 @@
 #include <stdarg.h>
 
 #include "node/formats/table/formula.h"
-#include "store/util/os/memory_budget.h"
+#include "store/util/os/resident_budget.h"
 #include "store/util/sorted.h"
 
 void fc_table_builder_finish(struct fc_workbook_builder *builder)

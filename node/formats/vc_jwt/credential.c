@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "node/formats/vc_jwt/data_model.h"
-#include "node/formats/vc_jwt/key_lookup.h"
+#include "node/formats/vc_jwt/signer_key.h"
 #include "node/formats/vc_jwt/token.h"
 #include "node/formats/vc_jwt/verdict.h"
 #include "store/model/document/text.h"

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/formats/vc_jwt/key_lookup.h"
+#include "node/formats/vc_jwt/signer_key.h"
 #include "node/formats/vc_jwt/verdict.h"
 #include "store/model/document/sd_jwt.h"
 #include "store/util/json/base64.h"

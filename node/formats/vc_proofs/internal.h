@@ -2,7 +2,7 @@
 #ifndef FC_NODE_FORMATS_VC_PROOFS_INTERNAL_H
 #define FC_NODE_FORMATS_VC_PROOFS_INTERNAL_H
 
-#include "node/formats/vc_jwt/key_lookup.h"
+#include "node/formats/vc_jwt/signer_key.h"
 #include "node/formats/vc_proofs/proofs.h"
 #include "store/rdf/graph/parse_error.h"
 #include "store/util/json/view.h"

@@ -1,7 +1,7 @@
 /* Verifier for proofs embedded in a JSON document: W3C "Verifiable Credential Data Integrity 1.0"
  * ("DI" below), with the EdDSA and ECDSA (P-256 and P-384) cryptosuites over canonical JSON or
  * canonical RDF; Ed25519Signature2020; and JsonWebSignature2020, including the variants of Gaia-X
- * clearing houses. Keys are found as for tokens (node/formats/vc_jwt/key_lookup.h); nothing is
+ * clearing houses. Keys are found as for tokens (node/formats/vc_jwt/signer_key.h); nothing is
  * fetched.
  */
 #ifndef FC_NODE_FORMATS_VC_PROOFS_PROOFS_H

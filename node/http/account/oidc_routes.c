@@ -3,7 +3,7 @@
  * Every outcome redirects to /account, so there is no return URL that another site could choose. */
 #include <stdlib.h>
 
-#include "node/http/auth/provider.h"
+#include "node/http/auth/oidc_client.h"
 #include "node/http/server/access.h"
 #include "node/http/server/cookies.h"
 #include "store/util/os/entropy.h"

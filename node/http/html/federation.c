@@ -1,7 +1,7 @@
 /* Federation page: its governors, id and number of participants. */
 #include <stdio.h>
 
-#include "node/http/html/layout.h"
+#include "node/http/html/page_layout.h"
 #include "node/http/html/pages.h"
 #include "node/http/i18n/locale.h"
 

@@ -3,8 +3,8 @@
 #include <string.h>
 
 #include "node/control/render/dataset_files.h"
-#include "node/http/html/facts.h"
-#include "node/http/html/layout.h"
+#include "node/http/html/page_facts.h"
+#include "node/http/html/page_layout.h"
 #include "node/http/html/values.h"
 
 enum { FILES_PER_PAGE = 100, ABSTRACT_BYTES = 300 };

@@ -3,7 +3,7 @@
 #define FC_NODE_HTTP_HTML_FILE_LIST_H
 
 #include "node/control/render/dataset_files.h"
-#include "node/http/html/layout.h"
+#include "node/http/html/page_layout.h"
 
 /* Appends one page of files to the page's main part, with a link to the next; nothing if there are
  * none. The query parameter "files" selects the page. */

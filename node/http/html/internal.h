@@ -2,10 +2,10 @@
 #ifndef FC_NODE_HTTP_HTML_INTERNAL_H
 #define FC_NODE_HTTP_HTML_INTERNAL_H
 
-#include "node/http/html/layout.h"
+#include "node/http/html/page_layout.h"
 #include "node/http/v1/search_filters.h"
 #include "node/state/sources/source.h"
-#include "store/search/read/result.h"
+#include "store/search/read/query_result.h"
 #include "store/search/run/query.h"
 
 /* -- search_filter_form.c ---------------------------------------------------------------------- */

@@ -2,7 +2,7 @@
 #ifndef FC_NODE_HTTP_HTML_PAGES_H
 #define FC_NODE_HTTP_HTML_PAGES_H
 
-#include "node/http/html/layout.h"
+#include "node/http/html/page_layout.h"
 #include "node/http/v1/v1.h"
 
 fc_http_handler fc_page_search, fc_page_provider, fc_page_entry, fc_page_participants,

@@ -3,8 +3,8 @@
 
 #include "node/control/render/show.h"
 #include "node/control/rpc/entry_warnings.h"
-#include "node/http/html/facts.h"
 #include "node/http/html/internal.h"
+#include "node/http/html/page_facts.h"
 #include "node/http/html/pages.h"
 #include "node/http/html/title.h"
 #include "node/http/i18n/locale.h"

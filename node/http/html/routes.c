@@ -1,7 +1,7 @@
 /* Routes of the web page. Views that depend on streamed updates or the reader's own files only
  * describe themselves and ask for JavaScript. */
 
-#include "node/http/html/layout.h"
+#include "node/http/html/page_layout.h"
 #include "node/http/html/pages.h"
 #include "store/util/append.h"
 

@@ -10,14 +10,14 @@
 
 #include "node/control/rpc/signature.h"
 #include "node/http/html/internal.h"
-#include "node/http/html/layout.h"
+#include "node/http/html/page_layout.h"
 #include "node/http/html/pages.h"
 #include "node/http/html/search_hit.h"
 #include "node/http/html/search_notes.h"
 #include "node/http/html/title.h"
 #include "node/http/server/readable.h"
 #include "node/http/server/views.h"
-#include "store/search/read/result.h"
+#include "store/search/read/query_result.h"
 #include "store/util/append.h"
 #include "store/util/url.h"
 

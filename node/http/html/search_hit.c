@@ -4,16 +4,16 @@
 #include <string.h>
 
 #include "node/control/render/dataset_files.h"
-#include "node/http/html/facts.h"
 #include "node/http/html/internal.h"
-#include "node/http/html/layout.h"
+#include "node/http/html/page_facts.h"
+#include "node/http/html/page_layout.h"
 #include "node/http/html/title.h"
 #include "node/http/html/values.h"
 #include "node/http/i18n/locale.h"
 #include "node/http/rows/sources.h"
 #include "node/http/server/readable.h"
 #include "node/http/v1/v1.h"
-#include "store/search/read/result.h"
+#include "store/search/read/query_result.h"
 
 static bool is_field(const struct fc_query_reason *reason, const char *field)
 {

@@ -4,9 +4,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "node/http/html/layout.h"
+#include "node/http/html/page_layout.h"
 #include "node/http/server/readable.h"
-#include "store/search/read/result.h"
+#include "store/search/read/query_result.h"
 
 /* Whether the query has hits once the clause at this index is removed. */
 static bool has_hits_without(const struct fc_readable *readable, const struct fc_query *query,

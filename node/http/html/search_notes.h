@@ -2,9 +2,9 @@
 #ifndef FC_NODE_HTTP_HTML_SEARCH_NOTES_H
 #define FC_NODE_HTTP_HTML_SEARCH_NOTES_H
 
-#include "node/http/html/layout.h"
+#include "node/http/html/page_layout.h"
 #include "node/http/server/readable.h"
-#include "store/search/read/result.h"
+#include "store/search/read/query_result.h"
 
 /* For an empty result, names the filters without which there would be hits. Also says how many
  * entries are searched only in part, if any. */

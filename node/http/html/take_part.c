@@ -1,6 +1,6 @@
 /* "Take part" page: the ways to join the federation and to publish in it. */
 
-#include "node/http/html/layout.h"
+#include "node/http/html/page_layout.h"
 #include "node/http/html/pages.h"
 
 static void put_hosted(struct fc_html_page *page, const struct fc_config_sign_in *config)

@@ -5,7 +5,7 @@
 #include "store/util/bytes.h"
 #include "store/util/json/json.h"
 
-/* The HTML template of all pages, with "{key}" placeholders (node/http/html/layout.c). */
+/* The HTML template of all pages, with "{key}" placeholders (node/http/html/page_layout.c). */
 struct fc_span fc_page_document(void);
 
 /* Calls `each` for every file except the template, with a name such as "i18n/de.json". */

@@ -3,9 +3,9 @@
 #include <string.h>
 
 #include "node/http/interop/dcat_lookup.h"
-#include "store/derived/changelog/log.h"
-#include "store/derived/changelog/query.h"
-#include "store/derived/changelog/tail.h"
+#include "store/derived/changelog/activity_log.h"
+#include "store/derived/changelog/activity_query.h"
+#include "store/derived/changelog/activity_tail.h"
 #include "store/search/run/query.h"
 
 enum { SKIPPED_PER_PAGE = 3000 }; /* entries that do not qualify: about 15 ms of look-ups */

@@ -5,7 +5,7 @@
 #define FC_NODE_HTTP_INTEROP_LDES_STREAM_H
 
 #include "node/formats/dcat_export/export.h"
-#include "store/derived/changelog/log.h"
+#include "store/derived/changelog/activity_log.h"
 
 enum { FC_LDES_URL_BYTES = 512 };
 

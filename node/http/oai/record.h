@@ -7,7 +7,7 @@
 #include "node/formats/dcat_export/export.h"
 #include "node/http/interop/dcat_lookup.h"
 #include "node/http/oai/request.h"
-#include "store/derived/changelog/log.h"
+#include "store/derived/changelog/activity_log.h"
 
 /* The state for writing records from one snapshot of the replica. The caller sets the first four
  * members, which are borrowed, and zeroes the rest. */

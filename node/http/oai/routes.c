@@ -11,10 +11,10 @@
 #include "node/http/interop/interop.h"
 #include "node/http/oai/dublin_core.h"
 #include "node/http/oai/record.h"
-#include "node/http/server/branding.h"
+#include "node/http/server/site_branding.h"
 #include "node/os/clock.h"
 #include "store/core/record/part.h"
-#include "store/derived/changelog/query.h"
+#include "store/derived/changelog/activity_query.h"
 #include "store/rdf/graph/names.h"
 #include "store/util/date.h"
 

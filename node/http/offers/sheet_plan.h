@@ -17,7 +17,7 @@
 #include "node/http/v1/v1.h"
 #include "node/state/sources/feed_sources.h"
 #include "store/core/replica/replica.h"
-#include "store/derived/rules/validate_document.h"
+#include "store/derived/rules/document_validator.h"
 #include "store/util/arena.h"
 
 enum {

@@ -6,7 +6,7 @@
 #ifndef FC_NODE_HTTP_ROWS_BUILDER_H
 #define FC_NODE_HTTP_ROWS_BUILDER_H
 
-#include "node/http/rows/rows.h"
+#include "node/http/rows/fact_rows.h"
 
 struct fc_row_builder {
     const struct fc_description *description;

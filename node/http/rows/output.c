@@ -1,5 +1,5 @@
 /* Output of fact rows: as JSON for the web page's script, and as text for the command line. */
-#include "node/http/rows/rows.h"
+#include "node/http/rows/fact_rows.h"
 
 #include "node/os/terminal.h"
 

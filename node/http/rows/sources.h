@@ -4,11 +4,11 @@
 #define FC_NODE_HTTP_ROWS_SOURCES_H
 
 #include "node/control/render/dataset_files.h"
-#include "node/http/rows/rows.h"
+#include "node/http/rows/fact_rows.h"
 #include "node/http/server/http.h"
 #include "node/http/server/readable.h"
 #include "store/derived/offers/lookup.h"
-#include "store/search/read/result.h"
+#include "store/search/read/query_result.h"
 
 struct fc_request_reader {
     struct fc_row_reader reader; /* points into this struct */

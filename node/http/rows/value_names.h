@@ -2,7 +2,7 @@
 #ifndef FC_NODE_HTTP_ROWS_VALUE_NAMES_H
 #define FC_NODE_HTTP_ROWS_VALUE_NAMES_H
 
-#include "node/http/rows/rows.h"
+#include "node/http/rows/fact_rows.h"
 
 enum fc_value_form {
     FC_VALUE_NAME,     /* its name; none if it has only an IRI */

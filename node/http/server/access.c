@@ -11,7 +11,7 @@
  * repeats all checks. The flag stays set, so a call waits for keys only once. */
 #include "node/http/server/access.h"
 
-#include "node/http/auth/provider.h"
+#include "node/http/auth/oidc_client.h"
 #include "node/http/server/cookies.h"
 #include "node/http/server/inside.h"
 #include "node/http/server/privacy.h"

@@ -1,5 +1,5 @@
 /* Authentication: from a bearer token, a bearer JWT or a session cookie to the caller. */
-#include "node/http/auth/provider.h"
+#include "node/http/auth/oidc_client.h"
 #include "node/http/server/access.h"
 #include "node/http/server/cookies.h"
 #include "node/http/server/inside.h"

@@ -11,18 +11,18 @@
 #include "node/http/limits/waiters.h"
 #include "node/http/limits/watch.h"
 #include "node/http/server/access.h"
-#include "node/http/server/branding.h"
 #include "node/http/server/http.h"
 #include "node/http/server/server.h"
+#include "node/http/server/site_branding.h"
 #include "node/http/server/text.h"
+#include "node/http/server/tls_files.h"
 #include "node/http/server/tools.h"
 #include "node/http/server/worker_threads.h"
 #include "node/http/server/write.h"
 #include "node/os/call_queue.h"
 #include "node/state/access/audit_log.h"
 #include "node/state/home/token.h"
-#include "node/state/restricted/views.h"
-#include "node/http/server/tls_files.h"
+#include "node/state/restricted/private_views.h"
 
 enum { FC_HTTP_FIELDS_MAX = 32, FC_HTTP_HEADERS_MAX = 16, FC_HTTP_DELAYED_MAX = 64 };
 

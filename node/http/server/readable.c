@@ -3,7 +3,7 @@
 #include <stdlib.h>
 
 #include "node/control/rpc/precedence.h"
-#include "node/state/restricted/links.h"
+#include "node/state/restricted/opened_links.h"
 
 /* A view lags behind the public replica, so its copy of an offer counts only if
  * fc_opened_find_outer finds the encrypted entry there, unchanged and not hidden. */

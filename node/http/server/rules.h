@@ -3,7 +3,7 @@
 #define FC_NODE_HTTP_SERVER_RULES_H
 
 #include "node/http/server/http.h"
-#include "store/derived/rules/validate_document.h"
+#include "store/derived/rules/document_validator.h"
 
 /* Sets `*rules` to the rule set in force, or to NULL if there is none. The caller releases it with
  * fc_ruleset_release. If it has not arrived or cannot be loaded, answers the call with 503 and

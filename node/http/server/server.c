@@ -6,7 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "node/http/auth/provider.h"
+#include "node/http/auth/oidc_client.h"
 #include "node/http/server/inside.h"
 #include "node/http/server/listen.h"
 #include "node/os/clock.h"

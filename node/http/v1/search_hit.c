@@ -9,7 +9,7 @@
 #include "node/control/rpc/entry_warnings.h"
 #include "node/http/v1/search_form.h"
 #include "node/http/v1/v1.h"
-#include "store/search/read/result.h"
+#include "store/search/read/query_result.h"
 #include "store/util/date.h"
 
 /* Appends JSON syntax as it is. It returns `out`, so that a member's name and value fit in one

@@ -3,10 +3,10 @@
 #define FC_NODE_HTTP_V1_V1_H
 
 #include "node/control/rpc/message.h"
-#include "node/http/rows/rows.h"
+#include "node/http/rows/fact_rows.h"
 #include "node/http/server/http.h"
-#include "store/core/ledger/rules.h"
 #include "node/http/server/readable.h"
+#include "store/core/ledger/rules.h"
 
 enum { FC_API_PAGE_DEFAULT = 100, FC_API_PAGE_MAX = 1000 };
 static const char fc_api_record_type[] = "application/vnd.fedcat.record";

@@ -5,7 +5,7 @@
 #include <string.h>
 #include <time.h>
 
-#include "node/formats/input/diagnostics.h"
+#include "node/formats/input/failure_cause.h"
 #include "node/ingest/crawl/credential.h"
 #include "node/ingest/crawl/page_files.h"
 #include "node/os/clock.h"

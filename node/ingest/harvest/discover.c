@@ -18,7 +18,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/formats/input/diagnostics.h"
+#include "node/formats/input/failure_cause.h"
 #include "node/ingest/crawl/crawl.h"
 #include "node/ingest/crawl/credential.h"
 #include "node/ingest/crawl/media_type.h"

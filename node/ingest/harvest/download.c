@@ -9,7 +9,7 @@
 #include <string.h>
 
 #include "node/formats/convert/schema_org.h"
-#include "node/formats/input/diagnostics.h"
+#include "node/formats/input/failure_cause.h"
 #include "node/ingest/crawl/crawl.h"
 #include "node/ingest/crawl/links.h"
 #include "node/ingest/crawl/page_list.h"

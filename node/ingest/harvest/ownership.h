@@ -15,7 +15,7 @@
 #ifndef FC_NODE_INGEST_HARVEST_OWNERSHIP_H
 #define FC_NODE_INGEST_HARVEST_OWNERSHIP_H
 
-#include "node/ingest/import/key_list.h"
+#include "node/ingest/import/harvest_keys.h"
 #include "node/ingest/publish/publisher.h"
 #include "node/state/sources/source.h"
 #include "store/rdf/graph/rdf.h"

@@ -5,7 +5,7 @@
 #define FC_NODE_INGEST_HARVEST_PRIVATE_ENTRIES_H
 
 #include "node/ingest/harvest/coverage.h"
-#include "node/ingest/import/key_list.h"
+#include "node/ingest/import/harvest_keys.h"
 
 struct fc_private_entries {         /* all zero is empty */
     struct fc_harvest_names hidden; /* keys that only the credential sees, parts included */

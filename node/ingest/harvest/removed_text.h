@@ -12,7 +12,7 @@
 #ifndef FC_NODE_INGEST_HARVEST_REMOVED_TEXT_H
 #define FC_NODE_INGEST_HARVEST_REMOVED_TEXT_H
 
-#include "node/ingest/import/key_list.h"
+#include "node/ingest/import/harvest_keys.h"
 #include "node/ingest/publish/publisher.h"
 #include "node/state/sources/source.h"
 

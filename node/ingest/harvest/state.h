@@ -5,7 +5,7 @@
 #define FC_NODE_INGEST_HARVEST_STATE_H
 
 #include "node/formats/dcat_import/inventory.h"
-#include "node/ingest/import/key_list.h"
+#include "node/ingest/import/harvest_keys.h"
 
 #define FC_HARVEST_STATE_FILE "ledger"
 

@@ -1,4 +1,5 @@
-/* The state of one harvest run, and the steps that run.c takes with it. Private to this folder. */
+/* The state of one harvest run, and the steps that source_run.c takes with it. Private to this
+ * folder. */
 #ifndef FC_NODE_INGEST_HARVEST_WORK_H
 #define FC_NODE_INGEST_HARVEST_WORK_H
 
@@ -6,7 +7,7 @@
 #include "node/ingest/harvest/deletion_rule.h"
 #include "node/ingest/harvest/private_entries.h"
 #include "node/ingest/harvest/restricted_pass.h"
-#include "node/ingest/harvest/run.h"
+#include "node/ingest/harvest/source_run.h"
 
 enum { FC_WORK_ERRORS_REPORTED = 500 };
 

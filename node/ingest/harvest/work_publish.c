@@ -5,7 +5,7 @@
 
 #include "node/formats/dcat_import/origins.h"
 #include "node/formats/dcat_import/split.h"
-#include "node/formats/input/diagnostics.h"
+#include "node/formats/input/failure_cause.h"
 #include "node/ingest/harvest/internal.h"
 #include "node/ingest/harvest/removed_text.h"
 #include "node/ingest/harvesters/signed_documents.h"

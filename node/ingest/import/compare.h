@@ -3,7 +3,7 @@
 #ifndef FC_NODE_INGEST_IMPORT_COMPARE_H
 #define FC_NODE_INGEST_IMPORT_COMPARE_H
 
-#include "node/ingest/import/key_list.h"
+#include "node/ingest/import/harvest_keys.h"
 #include "node/ingest/publish/publisher.h"
 
 struct fc_compared { /* strings are borrowed for the call */

@@ -5,7 +5,7 @@
 #define FC_NODE_INGEST_IMPORT_DKAN_KEYS_H
 
 #include "node/formats/dcat_import/catalogue.h"
-#include "node/ingest/import/key_list.h"
+#include "node/ingest/import/harvest_keys.h"
 #include "node/ingest/publish/publisher.h"
 
 /* What is known about whose entries the feed has. The lists are sorted; NULL: empty. */

@@ -5,7 +5,7 @@
 
 #include "node/control/cli/faults.h"
 #include "node/formats/dcat_import/catalogue.h"
-#include "node/ingest/import/key_list.h"
+#include "node/ingest/import/harvest_keys.h"
 #include "node/ingest/publish/publisher.h"
 #include "store/rdf/graph/rdf.h"
 

@@ -6,7 +6,7 @@
 #define FC_NODE_INGEST_IMPORT_IMPORT_CACHE_H
 
 #include "node/formats/dcat_import/split.h"
-#include "node/ingest/import/key_list.h"
+#include "node/ingest/import/harvest_keys.h"
 #include "node/ingest/publish/publisher.h"
 
 /* The import cache of one feed. */

@@ -13,7 +13,7 @@
 #include "node/ingest/import/deletions.h"
 #include "node/ingest/publish/batch.h"
 #include "node/ingest/publish/existing_entries.h"
-#include "store/util/os/memory_budget.h"
+#include "store/util/os/resident_budget.h"
 
 enum { RESIDENT_BYTES = 48 * 1024 * 1024 };
 

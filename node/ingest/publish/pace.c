@@ -1,6 +1,6 @@
 #include "node/ingest/publish/pace.h"
 
-#include "store/util/os/memory_budget.h"
+#include "store/util/os/resident_budget.h"
 
 size_t fc_pace_next(struct fc_pace *pace, uint64_t changes, uint64_t now_us)
 {

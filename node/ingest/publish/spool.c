@@ -6,7 +6,7 @@
 
 #include "store/core/record/part.h"
 #include "store/util/list.h"
-#include "store/util/os/memory_budget.h"
+#include "store/util/os/resident_budget.h"
 #include "store/util/os/spill.h"
 
 /* The first block is small and in memory; later ones are file-backed (store/util/os/spill.h). */

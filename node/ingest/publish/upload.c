@@ -9,7 +9,7 @@
 #include "node/ingest/publish/pace.h"
 #include "node/os/clock.h"
 #include "store/core/record/part.h"
-#include "store/util/os/memory_budget.h"
+#include "store/util/os/resident_budget.h"
 
 enum {
     OPS_BYTES_DELTA = FC_OPS_BYTES_MAX * 9 / 10,

@@ -3,15 +3,15 @@
  * differs.
  *
  * A decrypted offer is shown under the real key inside it. Several entries may claim one real key,
- * and only the first claim is shown (links.h). When that entry goes, the key is vacated and the
- * next claim takes its place. */
+ * and only the first claim is shown (opened_links.h). When that entry goes, the key is vacated and
+ * the next claim takes its place. */
 #include "node/state/restricted/decrypt.h"
 
 #include <string.h>
 
 #include "node/formats/restricted/group.h"
 #include "node/formats/restricted/offer.h"
-#include "node/state/restricted/links.h"
+#include "node/state/restricted/opened_links.h"
 #include "store/derived/views/derived.h"
 #include "store/derived/views/source.h"
 

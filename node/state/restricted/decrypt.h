@@ -3,7 +3,7 @@
  *
  * There are two kinds of encrypted entry. A group holds group keys, which its members open with
  * their reading keys. An offer is encrypted with one of its provider's group keys, and is "locked"
- * if the view has none that fits. links.h explains the bookkeeping and its terms. */
+ * if the view has none that fits. opened_links.h explains the bookkeeping and its terms. */
 #ifndef FC_NODE_STATE_RESTRICTED_DECRYPT_H
 #define FC_NODE_STATE_RESTRICTED_DECRYPT_H
 

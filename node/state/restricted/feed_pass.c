@@ -2,7 +2,7 @@
 
 #include "node/os/clock.h"
 #include "node/state/restricted/decrypt.h"
-#include "node/state/restricted/links.h"
+#include "node/state/restricted/opened_links.h"
 #include "store/core/record/restricted.h"
 #include "store/core/replica/state.h"
 #include "store/derived/views/derived.h"

@@ -1,8 +1,8 @@
-/* Read snapshots of private views (see views.h), which any thread may take. A snapshot first
- * acquires its views under the pool's mutex, so that they stay open, and then begins a read
+/* Read snapshots of private views (see private_views.h), which any thread may take. A snapshot
+ * first acquires its views under the pool's mutex, so that they stay open, and then begins a read
  * transaction on each. */
-#include "node/state/restricted/update.h"
 #include "node/state/restricted/view_pool.h"
+#include "node/state/restricted/view_update.h"
 #include "store/derived/views/derived.h"
 #include "store/index/postings/observer.h"
 

@@ -7,8 +7,8 @@
 #include <stdatomic.h>
 
 #include "node/state/restricted/decrypt.h"
-#include "node/state/restricted/views.h"
-#include "node/state/restricted/watch.h"
+#include "node/state/restricted/feed_watch.h"
+#include "node/state/restricted/private_views.h"
 
 enum { FC_PRIVATE_VIEW_SPARE_READERS = 4 };
 
@@ -26,7 +26,7 @@ struct fc_private_view {
     size_t spare_count, users;
     uint64_t last_read; /* the pool's `reads` when it was last read */
 
-    /* The rest belongs to the writer. update.c explains cycles, and watch.h rounds. */
+    /* The rest belongs to the writer. view_update.c explains cycles, and feed_watch.h rounds. */
     uint64_t followed_round;   /* the round that the view has caught up with, or 0 */
     uint64_t cycle_round;      /* the round at which the current cycle began, or 0 between cycles */
     struct fc_hash cycle_next; /* the feed with which the cycle continues */

@@ -7,7 +7,7 @@
 #include "store/core/memo/memo.h"
 #include "store/core/replica/feed_row.h"
 #include "store/core/replica/observer.h"
-#include "store/core/replica/scrub_mark.h"
+#include "store/core/replica/removals.h"
 
 /* The counters that are stored in table META. */
 struct fc_replica_state {

@@ -1,6 +1,6 @@
 /* The log of duplicates. If several participants publish the same key, the main log follows only
  * one of their entries. The changes of the others are logged here, and only the tail
- * (store/derived/changelog/tail.h) shows them.
+ * (store/derived/changelog/activity_tail.h) shows them.
  *
  * 'A' 'D' H(key), participant -> the entry's last activity; expires if it is a deletion
  * 'A' 'T' time -> H(key), participant; expires */

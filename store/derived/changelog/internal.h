@@ -11,13 +11,13 @@
  * 'w' participant, H(key) -> marks an entry whose content is awaited
  * 'r' record hash -> when a decision of the governors was received
  * 'n' -> the last arrival that was examined for the 'r' rows
- * 'v' time -> empty; the start of a volume (see log.h)
+ * 'v' time -> empty; the start of a volume (see activity_log.h)
  * 'p' time -> empty; the start of a part */
 #ifndef FC_STORE_DERIVED_CHANGELOG_INTERNAL_H
 #define FC_STORE_DERIVED_CHANGELOG_INTERNAL_H
 
 #include "store/core/replica/state.h"
-#include "store/derived/changelog/log.h"
+#include "store/derived/changelog/activity_log.h"
 #include "store/util/field_table.h"
 
 enum { FC_ACTIVITY_PREFIX_BYTES = 2 }; /* 'A' and the kind of row */

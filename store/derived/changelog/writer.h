@@ -4,7 +4,7 @@
 #ifndef FC_STORE_DERIVED_CHANGELOG_WRITER_H
 #define FC_STORE_DERIVED_CHANGELOG_WRITER_H
 
-#include "store/derived/changelog/log.h"
+#include "store/derived/changelog/activity_log.h"
 
 /* The writer's position, which the caller keeps in memory between batches. Zero it to start. If it
  * is lost, some work is repeated. */

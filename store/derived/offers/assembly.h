@@ -2,8 +2,8 @@
 #ifndef FC_STORE_DERIVED_OFFERS_ASSEMBLY_H
 #define FC_STORE_DERIVED_OFFERS_ASSEMBLY_H
 
-#include "store/derived/offers/credentials.h"
 #include "store/derived/offers/run.h"
+#include "store/derived/offers/signed_credentials.h"
 
 /* Describes `stored` together with the entries that it links. Sets the job's supplement, and adds
  * the names that were looked up to its watch list. On success the caller finishes `out`. Returns

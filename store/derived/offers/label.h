@@ -4,7 +4,7 @@
 #ifndef FC_STORE_DERIVED_OFFERS_LABEL_H
 #define FC_STORE_DERIVED_OFFERS_LABEL_H
 
-#include "store/derived/offers/credentials.h"
+#include "store/derived/offers/signed_credentials.h"
 #include "store/model/codes/codes.h"
 
 enum { FC_LABEL_ITEMS_MAX = 1024, FC_LABEL_STATUSES_MAX = 4 };

@@ -1,7 +1,7 @@
 #include "store/derived/rules/verdict_sets.h"
 
 #include "store/derived/rules/cache.h"
-#include "store/derived/rules/validate_document.h"
+#include "store/derived/rules/document_validator.h"
 #include "store/index/postings/observer.h"
 
 /* The stamp includes the index's epoch, because a rebuilt index numbers its documents

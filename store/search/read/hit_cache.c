@@ -6,7 +6,7 @@
 #include "store/model/description/cache.h"
 #include "store/model/description/document.h"
 #include "store/model/document/stem.h"
-#include "store/search/read/result.h"
+#include "store/search/read/query_result.h"
 #include "store/util/date.h"
 
 struct fc_hit_cache {

@@ -9,7 +9,7 @@
 #include "store/search/read/entry_cache.h"
 #include "store/search/read/hit_cache.h"
 #include "store/search/read/postings_cache.h"
-#include "store/search/read/result.h"
+#include "store/search/read/query_result.h"
 
 enum {
     FC_UNITS_MAX = 8,              /* words that affect ranking; others only have to match */

@@ -1,5 +1,5 @@
 /* Query expansion with the operator's thesauri: finds the documents that have any label of the
- * concepts that store/search/thesaurus/match.h chose. */
+ * concepts that store/search/thesaurus/label_match.h chose. */
 #ifndef FC_STORE_SEARCH_RUN_LABEL_SYNONYMS_H
 #define FC_STORE_SEARCH_RUN_LABEL_SYNONYMS_H
 

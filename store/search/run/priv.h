@@ -7,7 +7,7 @@
 #include "store/search/read/joint_search.h"
 #include "store/search/read/search_run.h"
 #include "store/search/run/query.h"
-#include "store/search/thesaurus/match.h"
+#include "store/search/thesaurus/label_match.h"
 
 /* The documents that hold a term. With `unit`, of a term of text, also where, to rank by. */
 FC_MUST_USE enum fc_err fc_run_term(struct fc_search_run *run, const struct fc_query_term *term,

@@ -6,7 +6,7 @@
 #include "store/core/replica/replica.h"
 #include "store/search/parse/query_types.h"
 #include "store/search/read/matches.h"
-#include "store/search/read/result.h"
+#include "store/search/read/query_result.h"
 
 /* Reads from the open write transaction or from a read transaction of its own. Spans live as long
  * as the result. FC_E_MISSING: this replica keeps no index, or must rebuild it; FC_E_STALE: the

@@ -10,7 +10,7 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-#include "store/util/os/memory_budget.h"
+#include "store/util/os/resident_budget.h"
 
 /* Returns the descriptor of a new file without a name, or -1. */
 static int open_temporary_file(void)

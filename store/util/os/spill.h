@@ -1,7 +1,8 @@
 /* Spill-to-disk allocator, for data that may exceed physical memory. Allocations up to
  * FC_SPILL_BYTES are ordinary memory; larger ones are mapped from an unnamed file in $TMPDIR
  * (default /var/tmp), which the kernel pages in and out. If that file cannot be created, ordinary
- * memory is used. Under a tight budget (store/util/os/memory_budget.h), files are used from 2 MiB.
+ * memory is used. Under a tight budget (store/util/os/resident_budget.h), files are used from 2
+ * MiB.
  */
 #ifndef FC_STORE_UTIL_OS_SPILL_H
 #define FC_STORE_UTIL_OS_SPILL_H

@@ -7,7 +7,7 @@
 #include <unistd.h>
 
 #include "store/util/os/file.h"
-#include "store/util/os/memory_budget.h"
+#include "store/util/os/resident_budget.h"
 #include "store/util/os/spill.h"
 
 static enum fc_err reserve(struct fc_spill_text *text, size_t bytes)

@@ -14,7 +14,7 @@
 #include "node/cmd/catalogue/groups/group_report.h"
 #include "node/cmd/catalogue/groups/provider.h"
 #include "node/control/cli/key_report.h"
-#include "node/control/restricted/owner.h"
+#include "node/control/restricted/group_owner.h"
 #include "node/state/home/marks.h"
 
 static enum fc_err ignore_entry(void *ctx, const struct fc_message_entry *entry)

@@ -3,8 +3,8 @@
 #include "node/cmd/catalogue/groups/key_export.h"
 #include "node/cmd/catalogue/groups/provider.h"
 #include "node/state/home/marks.h"
+#include "node/state/restricted/private_views.h"
 #include "node/state/restricted/reading_keys.h"
-#include "node/state/restricted/views.h"
 
 enum { KEY_DIGITS_MIN = 8 };
 

@@ -3,7 +3,7 @@
 #define FC_NODE_CMD_CATALOGUE_INGEST_RULES_CHECK_H
 
 #include "node/control/cli/client.h"
-#include "store/derived/rules/validate_document.h"
+#include "store/derived/rules/document_validator.h"
 #include "store/rdf/graph/rdf.h"
 
 struct fc_conformity {

@@ -4,7 +4,7 @@
 
 #include "node/control/cli/cli.h"
 #include "node/ingest/crawl/credential.h"
-#include "node/ingest/harvest/run.h"
+#include "node/ingest/harvest/source_run.h"
 
 /* Harvests, prints the result and updates `source`, which is saved unless this is a dry run.
  * Returns FC_EXIT_PARTLY if something was skipped, and FC_EXIT_BUSY if another process is

@@ -6,7 +6,7 @@
 #include <sys/types.h>
 
 #include "net/core/survey.h"
-#include "node/cmd/node/recovery/recovery_keys.h"
+#include "node/cmd/node/recovery/key_owners.h"
 
 enum { FC_CATCH_UP_WAIT_MS = 2 * 60 * 1000 }; /* a peer redials after a minute at the latest */
 

@@ -1,10 +1,10 @@
 /* Internal interfaces of backup, restore, takeover and recovery. An "owner" is a participant whose
- * recovery key was supplied (recovery_keys.h). The "inventory" is a backup's node.json
+ * recovery key was supplied (key_owners.h). The "inventory" is a backup's node.json
  * (backup_inventory.c). Functions that return an exit status print their errors. */
 #ifndef FC_NODE_CMD_NODE_RECOVERY_INTERNAL_H
 #define FC_NODE_CMD_NODE_RECOVERY_INTERNAL_H
 
-#include "node/cmd/node/recovery/recovery_keys.h"
+#include "node/cmd/node/recovery/key_owners.h"
 #include "node/cmd/node/setup/join_addresses.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"

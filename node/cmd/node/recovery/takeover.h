@@ -3,7 +3,7 @@
 #ifndef FC_NODE_CMD_NODE_RECOVERY_TAKEOVER_H
 #define FC_NODE_CMD_NODE_RECOVERY_TAKEOVER_H
 
-#include "node/cmd/node/recovery/recovery_keys.h"
+#include "node/cmd/node/recovery/key_owners.h"
 
 struct fc_takeover {
     struct fc_owners *owners;

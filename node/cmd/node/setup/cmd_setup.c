@@ -17,7 +17,7 @@
 #include "node/control/cli/passphrase.h"
 #include "node/governance/founding_charter.h"
 #include "node/governance/governance.h"
-#include "node/governance/signature_count.h"
+#include "node/governance/signature_tally.h"
 #include "node/governance/signing.h"
 #include "store/core/proof/proof.h"
 

@@ -7,7 +7,7 @@
 #include "node/control/cli/output_files.h"
 #include "node/governance/admission.h"
 #include "node/governance/governance.h"
-#include "node/governance/signature_count.h"
+#include "node/governance/signature_tally.h"
 #include "node/governance/signing.h"
 #include "node/state/home/cosigned.h"
 

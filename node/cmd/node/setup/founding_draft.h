@@ -3,7 +3,7 @@
 #ifndef FC_NODE_CMD_NODE_SETUP_FOUNDING_DRAFT_H
 #define FC_NODE_CMD_NODE_SETUP_FOUNDING_DRAFT_H
 
-#include "node/governance/signature_count.h"
+#include "node/governance/signature_tally.h"
 #include "node/governance/signing.h"
 
 struct fc_founding_draft {

@@ -2,7 +2,7 @@
 #ifndef FC_NODE_CONTROL_RPC_GROUPS_GROUP_MEMBERS_H
 #define FC_NODE_CONTROL_RPC_GROUPS_GROUP_MEMBERS_H
 
-#include "node/control/restricted/eligible_readers.h"
+#include "node/control/restricted/reader_roster.h"
 #include "node/control/rpc/message.h"
 
 /* The name in JSON of the number of members that have no reading key. */

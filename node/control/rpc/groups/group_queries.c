@@ -1,12 +1,12 @@
 /* Handlers of the verbs that read a participant's own groups and restricted offers. service.h lists
  * their arguments and responses.
  *
- * The node decrypts both with the participant's reading key (node/control/restricted/owner.h).
- * Clients know an offer by its real key, while the feed stores it under an opaque key. A
- * participant without a group index has no groups. Here, FC_E_AGAIN means that a document has not
- * arrived from peers yet. */
-#include "node/control/restricted/eligible_readers.h"
-#include "node/control/restricted/owner.h"
+ * The node decrypts both with the participant's reading key
+ * (node/control/restricted/group_owner.h). Clients know an offer by its real key, while the feed
+ * stores it under an opaque key. A participant without a group index has no groups. Here,
+ * FC_E_AGAIN means that a document has not arrived from peers yet. */
+#include "node/control/restricted/group_owner.h"
+#include "node/control/restricted/reader_roster.h"
 #include "node/control/rpc/call.h"
 #include "node/control/rpc/groups/own_offer.h"
 #include "node/control/rpc/write_request.h"

@@ -1,14 +1,15 @@
 /* Handlers for AS_READER and VIEWS.
  *
  * A private view is a replica that holds, decrypted, the restricted offers that one reading key
- * opens (node/state/restricted/views.h). AS_READER wraps another request, and answers it from a
- * participant's views together with the public replica. VIEWS reports the status of all views. */
+ * opens (node/state/restricted/private_views.h). AS_READER wraps another request, and answers it
+ * from a participant's views together with the public replica. VIEWS reports the status of all
+ * views. */
 
 #include "node/control/rpc/call.h"
 #include "node/control/rpc/offers.h"
 #include "node/control/rpc/precedence.h"
 #include "node/os/clock.h"
-#include "node/state/restricted/views.h"
+#include "node/state/restricted/private_views.h"
 #include "store/derived/rules/verdict.h"
 
 /* How long a running node spends updating views before it answers FC_E_AGAIN. */

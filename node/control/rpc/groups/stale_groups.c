@@ -2,8 +2,8 @@
 
 #include <stdlib.h>
 
-#include "node/control/restricted/eligible_readers.h"
-#include "node/control/restricted/owner.h"
+#include "node/control/restricted/group_owner.h"
+#include "node/control/restricted/reader_roster.h"
 #include "node/control/rpc/call.h"
 #include "node/state/home/key_problems.h"
 #include "node/state/home/key_set.h"

@@ -11,7 +11,7 @@
 
 #include <cmocka.h>
 
-#include "net/transport/receive_backlog.h"
+#include "net/transport/intake_monitor.h"
 
 enum { KIB = 1024 };
 

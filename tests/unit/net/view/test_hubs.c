@@ -1,4 +1,5 @@
-/* Hubs and dial-only nodes in a federation of light nodes: net/view/hub_selection.h and served.h.
+/* Hubs and dial-only nodes in a federation of light nodes: net/view/hub_selection.h and
+ * served_nodes.h.
  */
 #include <setjmp.h>
 #include <stdarg.h>

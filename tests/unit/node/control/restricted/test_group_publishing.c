@@ -10,8 +10,8 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "node/control/restricted/eligible_readers.h"
-#include "node/control/restricted/owner.h"
+#include "node/control/restricted/group_owner.h"
+#include "node/control/restricted/reader_roster.h"
 #include "node/control/rpc/groups/own_offer.h"
 #include "node/control/rpc/write_request.h"
 #include "node/state/home/keyfile.h"

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "node/daemon/notify/stream.h"
+#include "node/daemon/notify/change_stream.h"
 #include "node/http/v1/cursor.h"
 #include "node/state/config/config.h"
 #include "store/derived/changelog/writer.h"

@@ -11,8 +11,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/http/html/facts.h"
-#include "node/http/rows/rows.h"
+#include "node/http/html/page_facts.h"
+#include "node/http/rows/fact_rows.h"
 #include "store/core/record/entry.h"
 
 static const uint64_t NOW_MS = 1767225600000; /* the start of 2026 */

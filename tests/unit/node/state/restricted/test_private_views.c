@@ -12,8 +12,8 @@
 
 #include "node/formats/restricted/group.h"
 #include "node/formats/restricted/offer.h"
-#include "node/state/restricted/links.h"
-#include "node/state/restricted/update.h"
+#include "node/state/restricted/opened_links.h"
+#include "node/state/restricted/view_update.h"
 #include "store/index/postings/rebuild.h"
 #include "store/search/run/query.h"
 #include "store/util/os/directory.h"

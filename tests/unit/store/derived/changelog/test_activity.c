@@ -4,8 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "store/derived/changelog/activity_query.h"
 #include "store/derived/changelog/internal.h"
-#include "store/derived/changelog/query.h"
 #include "store/derived/changelog/received.h"
 #include "store/derived/changelog/writer.h"
 #include "store/kv/core/scan.h"

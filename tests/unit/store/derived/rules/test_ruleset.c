@@ -8,8 +8,8 @@
 #include <jansson.h>
 #include <stdlib.h>
 
+#include "store/derived/rules/document_validator.h"
 #include "store/derived/rules/ruleset_summary.h"
-#include "store/derived/rules/validate_document.h"
 #include "store/util/append.h"
 
 static struct fc_span text_of(const json_t *object, const char *name)

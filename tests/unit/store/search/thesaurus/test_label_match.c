@@ -9,7 +9,7 @@
 #include <stdio.h>
 
 #include "store/rdf/parse/read.h"
-#include "store/search/thesaurus/match.h"
+#include "store/search/thesaurus/label_match.h"
 #include "store/search/thesaurus/skos.h"
 
 static const char turtle[] =

@@ -12,7 +12,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "store/util/os/memory_budget.h"
+#include "store/util/os/resident_budget.h"
 #include "store/util/os/spill.h"
 #include "tests/support/memory.h"
 #include "tests/support/sanitized.h"

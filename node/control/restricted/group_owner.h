@@ -1,0 +1,107 @@
+/* A participant's own groups and restricted offers, read back from its feed with its reading key.
+ * The feed is the only state, so a restored node, or one that took the feed over, needs only the
+ * key.
+ *
+ * The entry keys of groups and restricted offers are opaque. Each is a hash of the participant's
+ * naming secret and of the group's name or the offer's real key (protocol.md, section 15).
+ *
+ * The group index is a group entry without readers, under the same key in every feed. It holds the
+ * naming secret, and lists the key hash of each group's entry in place of members. One look-up
+ * therefore tells whether a feed has groups, and none of them has to be searched for. */
+#ifndef FC_NODE_CONTROL_RESTRICTED_GROUP_OWNER_H
+#define FC_NODE_CONTROL_RESTRICTED_GROUP_OWNER_H
+
+#include "node/control/restricted/context.h"
+#include "node/formats/restricted/group.h"
+#include "node/formats/restricted/offer.h"
+#include "node/state/restricted/reading_keys.h"
+
+#define FC_GROUP_INDEX_NAME ".index"
+
+struct fc_group_owner {
+    struct fc_group_context context;
+    struct fc_hash participant;
+    bool has_index;
+    /* Why the index cannot be opened; FC_OK if it is open or there is none. */
+    enum fc_err index_err;
+    struct fc_restricted_group index;
+    bool index_is_stale;       /* it was encrypted with a reading key that has been replaced */
+    bool has_published_key;    /* the feed has a reading key */
+    bool has_key;              /* the home has its secret */
+    struct fc_reading_key key; /* the published reading key, if `has_key` */
+    struct fc_reading_keys home_keys; /* all of its keys in the home; loaded when `key` fails */
+    bool has_home_keys;
+    /* The group keys loaded so far, and the name of the group of each. */
+    struct fc_group_key *keyring;
+    char **keyring_names;
+    size_t keyring_count;
+    size_t groups_loaded; /* how many of the index's groups have been searched for keys */
+};
+
+/* The key of the group index's entry. */
+struct fc_restricted_id fc_group_index_id(void);
+
+/* Calls back for the group index of each feed that has one. */
+FC_MUST_USE enum fc_err fc_group_indexes_each(struct fc_replica *replica,
+                                              enum fc_err (*each)(void *ctx,
+                                                                  const struct fc_hash *participant,
+                                                                  const struct fc_entry *entry),
+                                              void *ctx);
+
+/* Whether the error is the store's or a lack of memory, rather than a fact about one entry. */
+bool fc_group_error_is_fatal(enum fc_err err);
+
+/* Opens the participant's group index, if it has one. Fails only with fatal errors; any other
+ * failure is left in `index_err`. The caller finishes `out` in any case. */
+FC_MUST_USE enum fc_err fc_group_owner_open(const struct fc_group_context *context,
+                                            const struct fc_hash *participant,
+                                            struct fc_group_owner *out);
+void fc_group_owner_finish(struct fc_group_owner *owner);
+
+/* Sets the response's text and returns `err`. */
+__attribute__((format(printf, 3, 4))) enum fc_err fc_group_owner_fail(
+    const struct fc_group_owner *owner, enum fc_err err, const char *format, ...);
+
+/* Returns FC_OK if the index is open or there is none. Otherwise returns FC_E_AGAIN or FC_E_DENIED,
+ * with a message in the context. */
+FC_MUST_USE enum fc_err fc_group_owner_check_index(const struct fc_group_owner *owner);
+
+/* Loads the published reading key into `key`, if it is in the home. Returns the store's errors. */
+FC_MUST_USE enum fc_err fc_group_owner_find_key(struct fc_group_owner *owner);
+
+/* Reads the entry with this key hash, leaving its key and media type empty. Returns FC_E_MISSING if
+ * there is none. */
+FC_MUST_USE enum fc_err fc_group_owner_entry(const struct fc_group_owner *owner,
+                                             const struct fc_hash *key_hash, struct fc_entry *out);
+
+/* Returns the key hash of a group's entry. The index must be open. */
+struct fc_hash fc_group_owner_group_hash(const struct fc_group_owner *owner, const char *name);
+
+/* Returns the key of the encrypted entry that holds an offer. The index must be open. */
+struct fc_restricted_id fc_group_owner_offer_id(const struct fc_group_owner *owner,
+                                                const struct fc_hash *real_key_hash);
+
+/* Decrypts the group with this key hash. Sets `*is_stale` if it was encrypted with a reading key
+ * that has been replaced. Returns FC_E_MISSING if there is no such entry, FC_E_AGAIN if its
+ * document has not arrived, FC_E_WITHHELD, or an error of fc_restricted_group_recover. */
+FC_MUST_USE enum fc_err fc_group_owner_load(struct fc_group_owner *owner,
+                                            const struct fc_hash *key_hash,
+                                            struct fc_restricted_group *out, bool *is_stale);
+
+/* Like fc_group_owner_load, but by name, and with an error message in the context. Returns FC_E_ARG
+ * if there is no such group. */
+FC_MUST_USE enum fc_err fc_group_owner_load_named(struct fc_group_owner *owner, const char *name,
+                                                  struct fc_restricted_group *out, bool *is_stale);
+
+/* Makes fc_group_owner_open_offer try this group's keys before it opens other groups. */
+FC_MUST_USE enum fc_err fc_group_owner_add_to_keyring(struct fc_group_owner *owner,
+                                                      const struct fc_restricted_group *group);
+
+/* Decrypts the offer whose encrypted entry has this key hash. `*group` is its group's name, valid
+ * until the owner is finished. Returns the same errors as fc_group_owner_load. */
+FC_MUST_USE enum fc_err fc_group_owner_open_offer(struct fc_group_owner *owner,
+                                                  const struct fc_hash *key_hash,
+                                                  struct fc_restricted_opened *out,
+                                                  const char **group);
+
+#endif

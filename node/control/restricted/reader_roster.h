@@ -1,0 +1,86 @@
+/* The roster: which participants can read restricted offers now, and with which reading keys,
+ * according to the ledger and the feeds.
+ *
+ * The provider is the participant that owns a group. It chooses the members of its named groups,
+ * while the built-in group "members" holds every member of the federation that can read. Keys that
+ * the governors certified for a member without its choosing them are imposed (protocol.md, 11.13).
+ * Governors could use those to read in the member's name, so the provider must confirm them. */
+#ifndef FC_NODE_CONTROL_RESTRICTED_READER_ROSTER_H
+#define FC_NODE_CONTROL_RESTRICTED_READER_ROSTER_H
+
+#include "node/formats/restricted/group.h"
+#include "node/state/home/home.h"
+#include "store/core/replica/replica.h"
+
+/* The numbers are part of the response to GROUP. */
+enum fc_reader_state {
+    FC_READER_READS = 0,
+    FC_READER_NO_KEY = 1,
+    FC_READER_REVOKED = 2,
+    FC_READER_EXPIRED = 3,
+    FC_READER_CONTESTED = 4,
+    FC_READER_UNKNOWN = 5,     /* it has no certificate */
+    FC_READER_PENDING = 6,     /* it could read, but the group's entry does not include it yet */
+    FC_READER_UNCONFIRMED = 7, /* the governors set its keys, and the provider has not agreed */
+    /* this node lacks the disk space for its feed, which may have a new key */
+    FC_READER_BEHIND = 8,
+};
+
+const char *fc_reader_state_name(enum fc_reader_state state);
+
+/* Reads a participant's published reading key. Returns FC_E_MISSING if it has none, FC_E_AGAIN if
+ * the document has not arrived, FC_E_FORMAT, FC_E_WITHHELD or the store's errors. */
+FC_MUST_USE enum fc_err fc_roster_published_key(struct fc_replica *replica,
+                                                const struct fc_hash *participant,
+                                                struct fc_key *key);
+
+/* A hash that changes whenever the result of fc_roster_find may have changed for anybody. */
+FC_MUST_USE enum fc_err fc_roster_fingerprint(struct fc_replica *replica,
+                                              const struct fc_home *home, uint64_t now_ms,
+                                              struct fc_hash *out);
+
+/* A cache that reads each participant's key at most once. Set the first three members and zero the
+ * rest. It is valid until the replica changes. */
+struct fc_roster {
+    struct fc_replica *replica;
+    const struct fc_home *home; /* holds the provider's confirmations; may be NULL */
+    uint64_t now_ms;
+    struct fc_roster_row *rows;
+    size_t count;
+};
+
+void fc_roster_finish(struct fc_roster *roster);
+
+/* Finds out whether a participant can read a provider's group. `key` is zero unless the state is
+ * FC_READER_READS. In a named group, a member whose keys the governors have set keeps the reading
+ * key that it has there, and gets no other until the provider confirms. Returns the store's
+ * errors. */
+FC_MUST_USE enum fc_err fc_roster_find(struct fc_roster *roster, const struct fc_hash *provider,
+                                       const struct fc_restricted_group *group,
+                                       const struct fc_hash *participant,
+                                       enum fc_reader_state *state, struct fc_key *key);
+
+/* Records that the provider accepts all keys imposed on the participant so far. Returns
+ * FC_E_MISSING if there are none, or an error of the store or of writing files. */
+FC_MUST_USE enum fc_err fc_roster_confirm(const struct fc_roster *roster,
+                                          const struct fc_hash *provider,
+                                          const struct fc_hash *participant);
+
+enum fc_roster_change {
+    FC_ROSTER_SAME,
+    FC_ROSTER_GREW,   /* there are new readers */
+    FC_ROSTER_SHRANK, /* a reading key lost its access, so the group needs a new key */
+};
+
+/* Brings the reading keys of a group's members up to date; for the built-in group, the members too.
+ */
+FC_MUST_USE enum fc_err fc_roster_update(struct fc_roster *roster, const struct fc_hash *provider,
+                                         struct fc_restricted_group *group,
+                                         enum fc_roster_change *change);
+
+/* The member with this id, or NULL. Members are sorted by id. */
+struct fc_restricted_member *fc_roster_member(const struct fc_restricted_group *group,
+                                              const struct fc_hash *participant);
+void fc_roster_sort(struct fc_restricted_group *group);
+
+#endif

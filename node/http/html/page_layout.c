@@ -1,0 +1,270 @@
+#include "node/http/html/page_layout.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "node/http/i18n/files.h"
+#include "node/http/server/privacy.h"
+#include "node/http/server/site_branding.h"
+#include "store/util/append.h"
+#include "store/util/crypto.h"
+
+enum { SUMMARY_BYTES = 300 }; /* for the description; previews show less */
+
+/* Content Security Policy: no external resources, only our scripts, no markup built from strings.
+ */
+static const char policy[] =
+    "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; "
+    "base-uri 'none'; form-action 'self'; frame-ancestors 'none'; "
+    "require-trusted-types-for 'script'; trusted-types 'none'";
+
+const char *fc_page_catalogue_url(const struct fc_http_call *call, char base[FC_HTTP_BASE_BYTES])
+{
+    const char *main_url = fc_http_catalogue(call);
+    return main_url[0] ? main_url : fc_http_base(call, base);
+}
+
+void fc_page_begin(struct fc_http_call *call, struct fc_html_page *page)
+{
+    struct fc_span requested = fc_span(NULL, 0);
+    *page = (struct fc_html_page){.call = call, .root = fc_http_root(call)};
+    page->catalogue = fc_page_catalogue_url(call, page->base);
+    (void)fc_http_query(call, "lang", &requested);
+    fc_languages_read(requested, fc_http_header(call, "Accept-Language"), page->languages);
+    page->words = fc_words_choose(page->languages);
+}
+
+void fc_page_put_heading(struct fc_html_page *page, const char *path, const char *title,
+                         const char *lead)
+{
+    title = fc_word(page->words, title);
+    lead = fc_word(page->words, lead);
+    fc_buf_text(&page->path, path);
+    fc_buf_text(&page->title, title);
+    fc_buf_text(&page->summary, lead);
+    page->is_translated = true;
+    fc_markup(&page->main, NULL, "<h1>%s</h1>\n<p class=\"lead\">%s</p>\n", title, lead);
+}
+
+void fc_page_finish(struct fc_html_page *page)
+{
+    struct fc_buf *texts[] = {&page->title,      &page->summary, &page->path,
+                              &page->feed_query, &page->head,    &page->main};
+    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++)
+        fc_buf_finish(texts[i]);
+}
+
+/* -- the head ---------------------------------------------------------------------------------- */
+
+/* Links to the page in each language, which has its own URL. */
+static void put_languages(struct fc_buf *out, const struct fc_html_page *page)
+{
+    const char *separator = memchr(page->path.data, '?', page->path.len) ? "&" : "?";
+    for (size_t i = 0; fc_words_at(i); i++) {
+        const char *language = fc_words_language(fc_words_at(i));
+        fc_markup(out, NULL,
+                  "<link rel=\"alternate\" hreflang=\"%s\" href=\"%s%.*s%slang=%s\" data-here>\n",
+                  language, page->catalogue, FC_SPAN_ARGS(page->path), separator, language);
+    }
+    fc_markup(out, NULL,
+              "<link rel=\"alternate\" hreflang=\"x-default\" href=\"%s%.*s\" data-here>\n",
+              page->catalogue, FC_SPAN_ARGS(page->path));
+}
+
+/* Writes the canonical URL. A page requested in a specific language is its own canonical version.
+ */
+static void put_canonical(struct fc_buf *out, const struct fc_html_page *page)
+{
+    struct fc_span requested;
+    const char *separator = memchr(page->path.data, '?', page->path.len) ? "&lang=" : "?lang=";
+    bool has_language = page->is_translated && fc_http_query(page->call, "lang", &requested) &&
+                        fc_span_eq(requested, fc_span_str(fc_words_language(page->words)));
+    const char *language = has_language ? fc_words_language(page->words) : "";
+    fc_markup(out, NULL, "<link rel=\"canonical\" href=\"%s%.*s%s%s\" data-here>\n",
+              page->catalogue, FC_SPAN_ARGS(page->path), has_language ? separator : "", language);
+    fc_markup(out, NULL, "<meta property=\"og:url\" content=\"%s%.*s%s%s\" data-here>\n",
+              page->catalogue, FC_SPAN_ARGS(page->path), has_language ? separator : "", language);
+}
+
+static void put_feeds(struct fc_buf *out, const struct fc_html_page *page)
+{
+    static const struct {
+        const char *type, *path;
+    } feeds[] = {{"application/atom+xml", "/v1/search.atom"},
+                 {"application/feed+json", "/v1/search.json-feed"}};
+    if (!page->has_feed)
+        return;
+    for (size_t i = 0; i < sizeof feeds / sizeof feeds[0]; i++) {
+        fc_markup(out, NULL,
+                  "<link rel=\"alternate\" type=\"%s\" title=\"%.*s\" href=\"%s%s%s%.*s\" "
+                  "data-here>\n",
+                  feeds[i].type, FC_SPAN_ARGS(page->title), page->root, feeds[i].path,
+                  page->feed_query.len ? "?" : "", FC_SPAN_ARGS(page->feed_query));
+    }
+}
+
+/* Elements marked "data-here" describe only this page: the script removes them when it navigates.
+ */
+static void put_head(struct fc_buf *out, const struct fc_html_page *page)
+{
+    bool truncated;
+    struct fc_span summary =
+        fc_markup_excerpt(fc_buf_span(&page->summary), SUMMARY_BYTES, &truncated);
+    struct fc_span site = fc_site_name(page->call);
+    const char *ellipsis = truncated ? "…" : "";
+    if (page->restricted) {
+        fc_markup(out, NULL,
+                  "<title>%.*s</title>\n<meta name=\"robots\" content=\"noindex\" data-here>\n",
+                  FC_SPAN_ARGS(site));
+        return;
+    }
+
+    fc_markup(out, NULL,
+              "<title>%.*s · %.*s</title>\n"
+              "<meta property=\"og:title\" content=\"%.*s\" data-here>\n"
+              "<meta property=\"og:type\" content=\"website\" data-here>\n"
+              "<meta property=\"og:site_name\" content=\"%.*s\">\n"
+              "<meta name=\"twitter:card\" content=\"summary_large_image\">\n",
+              FC_SPAN_ARGS(page->title), FC_SPAN_ARGS(site), FC_SPAN_ARGS(page->title),
+              FC_SPAN_ARGS(site));
+    if (summary.len > 0) {
+        fc_markup(out, NULL,
+                  "<meta name=\"description\" content=\"%.*s%s\" data-here>\n"
+                  "<meta property=\"og:description\" content=\"%.*s%s\" data-here>\n",
+                  FC_SPAN_ARGS(summary), ellipsis, FC_SPAN_ARGS(summary), ellipsis);
+    }
+    if (page->noindex)
+        fc_markup(out, NULL, "<meta name=\"robots\" content=\"noindex\" data-here>\n");
+    if (page->path.len > 0)
+        put_canonical(out, page);
+    if (page->path.len > 0 && page->is_translated)
+        put_languages(out, page);
+    put_feeds(out, page);
+    fc_buf_append(out, page->head.data, page->head.len);
+}
+
+/* -- the document ------------------------------------------------------------------------------ */
+
+static void put_brand(struct fc_buf *out, const struct fc_html_page *page)
+{
+    struct fc_span name = fc_site_name(page->call);
+    if (fc_site_logo(page->call)->media_type)
+        fc_markup(out, NULL, "<img src=\"%s/logo\" height=\"32\" alt=\"\">", page->root);
+    fc_markup(out, NULL, "<bdi>%.*s</bdi>", (int)name.len, (const char *)name.data);
+}
+
+static void put_site_links(struct fc_buf *out, const struct fc_html_page *page)
+{
+    const struct fc_config_site *site = fc_site_config(page->call);
+    const struct {
+        const char *message, *url;
+    } links[] = {{"site.about", site->about_url},
+                 {"site.imprint", site->imprint_url},
+                 {"site.privacy", site->privacy_url},
+                 {"site.accessibility", site->accessibility_url}};
+    for (size_t i = 0; i < sizeof links / sizeof links[0]; i++)
+        if (links[i].url && links[i].url[0])
+            fc_markup(out, NULL, "<a href=\"%s\" data-message=\"%s\">%s</a> ", links[i].url,
+                      links[i].message, fc_word(page->words, links[i].message));
+}
+
+static void put_account_link(struct fc_buf *out, const struct fc_html_page *page)
+{
+    const struct fc_caller *caller = fc_http_caller(page->call);
+    fc_markup(out, page->words, "<li><a href=\"%s/account\">{nav.account}", page->root);
+    if (caller->session)
+        fc_markup(out, NULL, " <bdi class=\"user\">%s</bdi>", caller->name);
+    fc_markup(out, NULL, "</a></li>\n");
+}
+
+/* Expands a "{key}" placeholder of node/web/index.html: a part of the page, else a message. */
+static void expand_placeholder(struct fc_buf *out, const struct fc_html_page *page,
+                               struct fc_span key)
+{
+    char name[64], base[FC_HTTP_BASE_BYTES];
+    snprintf(name, sizeof name, "%.*s", FC_SPAN_ARGS(key));
+    if (strcmp(name, "root") == 0) {
+        fc_markup(out, NULL, "%s", page->root);
+    } else if (strcmp(name, "base") == 0) { /* previews need absolute URLs */
+        fc_markup(out, NULL, "%s", fc_http_base(page->call, base));
+    } else if (strcmp(name, "language") == 0) {
+        fc_markup(out, NULL, "%s", fc_words_language(page->words));
+    } else if (strcmp(name, "head") == 0) {
+        put_head(out, page);
+    } else if (strcmp(name, "brand") == 0) {
+        put_brand(out, page);
+    } else if (strcmp(name, "site_links") == 0) {
+        put_site_links(out, page);
+    } else if (strcmp(name, "account_link") == 0) {
+        if (fc_http_offers_sign_in(page->call))
+            put_account_link(out, page);
+    } else if (strcmp(name, "skip_link") == 0) {
+        fc_markup(out, NULL, "<a class=\"skip\" href=\"#%s\">%s</a>",
+                  page->has_results ? "results" : "main",
+                  fc_word(page->words, page->has_results ? "skip_results" : "skip"));
+    } else if (strcmp(name, "main") == 0) {
+        fc_buf_append(out, page->main.data, page->main.len);
+    } else {
+        const char *text = fc_word(page->words, name);
+        fc_markup(out, NULL, "%s", text ? text : name);
+    }
+}
+
+static void put_document(struct fc_buf *out, const struct fc_html_page *page)
+{
+    struct fc_span rest = fc_page_document();
+    for (;;) {
+        const uint8_t *open = memchr(rest.data, '{', rest.len);
+        if (!open)
+            break;
+        const size_t literal_len = (size_t)(open - rest.data);
+        const uint8_t *close = memchr(open, '}', rest.len - literal_len);
+        if (!close)
+            break;
+        fc_buf_append(out, rest.data, literal_len);
+        expand_placeholder(out, page, fc_span(open + 1, (size_t)(close - open) - 1));
+        rest = fc_span(close + 1, rest.len - (size_t)(close + 1 - rest.data));
+    }
+    fc_buf_append(out, rest.data, rest.len);
+}
+
+void fc_page_reply(struct fc_html_page *page, unsigned status)
+{
+    struct fc_http_call *call = page->call;
+    struct fc_buf body = {0};
+    char etag[33];
+    put_document(&body, page);
+    bool failed = page->title.failed || page->summary.failed || page->path.failed ||
+                  page->feed_query.failed || page->head.failed || page->main.failed;
+    body.failed = body.failed || failed;
+    fc_page_finish(page);
+
+    fc_http_set(call, "Content-Security-Policy", policy);
+    fc_http_set(call, "Referrer-Policy", "no-referrer");
+    fc_http_set(call, "Cross-Origin-Opener-Policy", "same-origin");
+    fc_http_set(call, "Cache-Control", "no-cache");
+    fc_http_set(call, "Vary", "Accept-Language");
+    fc_hex(fc_hash("fedcat.asset.1", fc_buf_span(&body)).b, 16, etag);
+    if (status == 200)
+        fc_http_etag(call, etag);
+    fc_http_reply(call, status, "text/html; charset=utf-8", &body);
+}
+
+/* -- branding ---------------------------------------------------------------------------------- */
+
+void fc_page_logo(struct fc_http_call *call)
+{
+    const struct fc_logo *logo = fc_site_logo(call);
+    char etag[33];
+    if (!logo->media_type) {
+        fc_http_fail(call, 404, "MISSING", "This node has no logo.");
+        return;
+    }
+    /* An SVG file may contain scripts, which must not run if it is opened as a page. */
+    fc_http_set(call, "Content-Security-Policy",
+                "default-src 'none'; style-src 'unsafe-inline'; img-src data:; sandbox");
+    fc_http_set(call, "Cache-Control", "max-age=600");
+    fc_hex(fc_hash("fedcat.asset.1", fc_buf_span(&logo->bytes)).b, 16, etag);
+    fc_http_etag(call, etag);
+    fc_http_reply_static(call, 200, logo->media_type, fc_buf_span(&logo->bytes));
+}

@@ -1,0 +1,48 @@
+/* The frame of a server-rendered page: text and links that work without JavaScript, and the
+ * metadata for search engines and link previews. A handler calls fc_page_begin, fills in the page's
+ * buffers, and ends with fc_page_reply. */
+#ifndef FC_NODE_HTTP_HTML_PAGE_LAYOUT_H
+#define FC_NODE_HTTP_HTML_PAGE_LAYOUT_H
+
+#include "node/http/i18n/markup.h"
+#include "node/http/server/http.h"
+
+struct fc_html_page {
+    struct fc_http_call *call;
+    char languages[FC_LANGUAGE_LIST_BYTES]; /* the reader's; selects among an entry's texts */
+    const struct fc_words *words;           /* messages in the first supported one of those */
+    const char *root;                       /* prefix of internal links (fc_http_root) */
+    const char *catalogue;                  /* prefix of canonical links */
+    char base[FC_HTTP_BASE_BYTES];          /* storage for `catalogue` */
+    struct fc_buf title, summary;           /* plain text; the second is a sentence or two */
+    struct fc_buf path;                     /* canonical, with the query: "/search?q=a" */
+    /* the search ("q=a") for the links to Atom and JSON feeds, if `has_feed` */
+    struct fc_buf feed_query;
+    struct fc_buf head, main; /* markup */
+    bool has_feed;
+    bool has_results;   /* an element with the id "results", for the skip link */
+    bool noindex;       /* search engines skip it but follow its links */
+    bool restricted;    /* shows a restricted offer, so <head> must reveal nothing */
+    bool is_translated; /* the text is our own and exists in all languages */
+};
+
+/* The canonical base URL of entries: http.catalogue_url, else this server's. Returns `base`, or a
+ * string that lives as long as the server. */
+const char *fc_page_catalogue_url(const struct fc_http_call *call, char base[FC_HTTP_BASE_BYTES]);
+void fc_page_begin(struct fc_http_call *call, struct fc_html_page *page);
+
+/* Sends the response and frees the page. */
+void fc_page_reply(struct fc_html_page *page, unsigned status);
+
+/* Sets the path, heading and lead paragraph of a page whose text is our own. `title` and `lead` are
+ * message keys. */
+void fc_page_put_heading(struct fc_html_page *page, const char *path, const char *title,
+                         const char *lead);
+void fc_page_finish(struct fc_html_page *page); /* frees without responding */
+
+fc_http_handler fc_page_logo; /* GET /logo */
+
+/* The two arguments of "%.*s", for a span or a buffer. */
+#define FC_SPAN_ARGS(span) (int)(span).len, (const char *)(span).data
+
+#endif

@@ -1,0 +1,126 @@
+/* Fact rows: the facts shown for an entry, in the reader's language, with their basis and warnings.
+ * Only this module decides what is shown. The page's script, the served HTML and `get --about` just
+ * lay the rows out. A "card" is the summary of an entry in a list of search results. */
+#ifndef FC_NODE_HTTP_ROWS_FACT_ROWS_H
+#define FC_NODE_HTTP_ROWS_FACT_ROWS_H
+
+#include <stdio.h>
+
+#include "node/http/i18n/messages.h"
+#include "store/util/arena.h"
+
+/* The person for whom the rows are made. */
+struct fc_row_reader {
+    const struct fc_words *words; /* the messages in the reader's language */
+    const char *languages;        /* from fc_languages_read; selects among an entry's texts */
+    uint64_t now_ms;
+};
+
+/* How far a certificate can be relied on. */
+enum fc_row_standing {
+    FC_ROW_NO_STANDING, /* the item is not a certificate */
+    FC_ROW_ATTESTED,
+    FC_ROW_PROVIDER, /* attested for the provider, not for an offer */
+    FC_ROW_CLAIMED,
+    FC_ROW_FUTURE, /* attested from a later date */
+    FC_ROW_ENDED,
+    FC_ROW_INVALID,
+};
+
+/* Returns the name used in the API, or NULL for FC_ROW_NO_STANDING. */
+const char *fc_row_standing_name(enum fc_row_standing standing);
+
+/* A link to the entry that contains the label or the register row behind an attestation. */
+struct fc_row_evidence {
+    const char *text, *href;
+    const char *key; /* the entry's key, which the command line prints instead */
+};
+
+/* One value of a row. The strings are plain text, and any of them may be NULL. */
+struct fc_row_item {
+    const char *text;
+    const char *href;             /* a web, mailto: or tel: address, or a path of this site */
+    const char *note;             /* minor details */
+    const char *warning;          /* why it must not be relied on */
+    bool is_heading;              /* of the items that follow */
+    struct fc_desc_strings codes; /* what the command line prints instead of the text */
+    enum fc_row_standing standing;
+    const char *standing_text; /* `standing` in the reader's language */
+    struct fc_row_evidence evidence;
+};
+
+enum fc_row_section {
+    FC_ROW_KEY, /* the key facts, shown first */
+    FC_ROW_DETAILS,
+    FC_ROW_PARTY,  /* about a company */
+    FC_ROW_ACCESS, /* how to get it, or to reach its provider */
+};
+
+/* How a row's items are laid out: one per line, separated by commas, as tags, or as code. */
+enum fc_row_layout { FC_ROW_LINES, FC_ROW_LIST, FC_ROW_TAGS, FC_ROW_CODES };
+
+struct fc_row {
+    const char *name, *label; /* an identifier, and its translation */
+    enum fc_row_section section;
+    enum fc_row_layout layout;
+    bool compared; /* the row appears when offers are compared */
+    /* A sentence that says what the row rests on, if a reader could mistake a claim for a checked
+     * fact. Otherwise NULL. */
+    const char *basis;
+    /* The label on the command line, or NULL if the summary of `get --about` already has the
+     * values. */
+    const char *command_label;
+    const struct fc_row_item *items;
+    uint32_t count;
+    struct fc_desc_strings card; /* the texts for the card */
+    /* The certificates on that card. Their texts include their standing. */
+    const struct fc_row_item *card_items;
+    uint32_t card_item_count;
+};
+
+struct fc_fact_rows { /* in the order in which they are shown; none is empty */
+    const struct fc_row *list;
+    uint32_t count;
+    struct fc_arena arena;
+};
+
+/* Builds an entry's rows, which borrow from `description`. With `for_card`, builds only those that
+ * a search result shows. This and the next three functions fail only with FC_E_NOMEM; call
+ * fc_fact_rows_finish even then. */
+FC_MUST_USE enum fc_err fc_fact_rows_of_entry(const struct fc_description *description,
+                                              const struct fc_row_reader *reader, bool for_card,
+                                              struct fc_fact_rows *out);
+
+/* Builds all rows of an entry in the feed of `participant`, with links to the entries that it was
+ * assembled from. If `participant` is NULL, those are named but not linked. */
+FC_MUST_USE enum fc_err fc_fact_rows_in_feed(const struct fc_description *description,
+                                             const struct fc_hash *participant,
+                                             const struct fc_row_reader *reader,
+                                             struct fc_fact_rows *out);
+
+/* What registers attest about a participant itself: one row, or none. */
+FC_MUST_USE enum fc_err fc_fact_rows_of_holder(struct fc_attestations attestations,
+                                               const struct fc_row_reader *reader,
+                                               struct fc_fact_rows *out);
+
+/* The rows of one of an entry's files: its status, formats, licences, conditions and date. */
+FC_MUST_USE enum fc_err fc_fact_rows_of_file(const struct fc_desc_distribution *file,
+                                             const char *language,
+                                             const struct fc_row_reader *reader,
+                                             struct fc_fact_rows *out);
+void fc_fact_rows_finish(struct fc_fact_rows *rows);
+
+/* These return false if there are only `codes`, which the web page does not show. */
+bool fc_row_item_is_visible(const struct fc_row_item *item);
+bool fc_row_is_visible(const struct fc_row *row);
+
+/* Writes the member "rows", as the schema "Row" of openapi.json. */
+void fc_fact_rows_json(struct fc_json *json, const struct fc_fact_rows *rows);
+
+/* Prints the rows that have a `command_label`, and the warnings of the others. */
+void fc_fact_rows_print(const struct fc_fact_rows *rows, FILE *out);
+
+/* Prints the card texts of all rows as one indented line, or nothing if there are none. */
+void fc_fact_rows_print_card(const struct fc_fact_rows *rows, FILE *out);
+
+#endif

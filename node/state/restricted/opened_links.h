@@ -1,0 +1,75 @@
+/* Links between encrypted entries in the public replica ("outer") and the decrypted ("opened")
+ * offers that a private view holds under their real keys ("inner"). Links are stored as notes, the
+ * view's bookkeeping rows (store/derived/views/notes.h). */
+#ifndef FC_NODE_STATE_RESTRICTED_OPENED_LINKS_H
+#define FC_NODE_STATE_RESTRICTED_OPENED_LINKS_H
+
+#include "store/derived/views/notes.h"
+
+/* Finds the encrypted entry behind a decrypted offer. Returns FC_E_MISSING unless `source` still
+ * has that entry, unchanged, with its content and not hidden. Also returns the stores' errors. */
+FC_MUST_USE enum fc_err fc_opened_find_outer(struct fc_replica *view, struct fc_replica *source,
+                                             const struct fc_hash *participant,
+                                             const struct fc_hash *real_key_hash,
+                                             struct fc_hash *outer_key_hash);
+
+/* Finds the real key under which the view shows an encrypted entry. Returns FC_E_MISSING if the
+ * view does not show that entry. */
+FC_MUST_USE enum fc_err fc_opened_find_inner(struct fc_replica *view,
+                                             const struct fc_hash *participant,
+                                             const struct fc_hash *outer_key_hash,
+                                             struct fc_hash *real_key_hash);
+
+/* The kinds of notes. The kind is the first byte of a note's key. Each comment gives the rest of
+ * the key and, after "->", the value; H() is a key's hash. */
+enum fc_opened_note {
+    FC_OPENED_GROUP = 'g',    /* participant, H(outer key) -> link with the group's keys */
+    FC_OPENED_OFFER = 'o',    /* participant, H(outer key) -> link */
+    FC_OPENED_WAITING = 'w',  /* participant, H(outer key), of links that wait for content */
+    FC_OPENED_CLAIM = 'c',    /* participant, H(real key), inverted version, H(outer key) */
+    FC_OPENED_PROGRESS = 'p', /* participant -> how far its feed was followed */
+    FC_OPENED_TOTALS = 't',   /* -> struct fc_opened_totals */
+};
+
+/* The result of the last attempt to decrypt an entry. The values are stored, and their order
+ * matters. */
+enum fc_opened_state {
+    FC_OPENED_NONE,
+    FC_OPENED_PENDING,  /* its content has not arrived */
+    FC_OPENED_WITHHELD, /* by a takedown or a block */
+    FC_OPENED_LOCKED,   /* not encrypted to this reader */
+    FC_OPENED_DAMAGED,
+    FC_OPENED_READ, /* decrypted */
+};
+
+struct fc_opened_link {
+    enum fc_opened_state state;
+    fc_version version;
+    struct fc_hash commitment;    /* of the outer entry */
+    struct fc_hash real_key_hash; /* of an offer that was read */
+    struct fc_span group_keys;    /* of a group that was read */
+};
+
+/* Reads a link. `out->group_keys` points into `buf`. A link that does not exist is returned with
+ * state FC_OPENED_NONE. */
+FC_MUST_USE enum fc_err fc_opened_link_get(struct fc_replica *view, const struct fc_note_key *key,
+                                           struct fc_buf *buf, struct fc_opened_link *out);
+
+/* Stores a link, or deletes it if its state is FC_OPENED_NONE. Needs the write transaction. */
+FC_MUST_USE enum fc_err fc_opened_link_put(struct fc_replica *view, const struct fc_note_key *key,
+                                           const struct fc_opened_link *link);
+
+/* Returns the key of an entry's claim note. A provider may put one real key into several encrypted
+ * entries. Each claims it, and the view shows the first claim: the one with the highest version,
+ * then the lowest hash. */
+struct fc_note_key fc_opened_claim_key(const struct fc_hash *participant,
+                                       const struct fc_opened_link *link,
+                                       const struct fc_hash *outer_key_hash);
+
+/* Finds the entry with the first claim to a real key. Returns FC_E_MISSING if nothing claims it. */
+FC_MUST_USE enum fc_err fc_opened_first_claim(struct fc_replica *view,
+                                              const struct fc_hash *participant,
+                                              const struct fc_hash *real_key_hash,
+                                              struct fc_hash *outer_key_hash);
+
+#endif

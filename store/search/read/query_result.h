@@ -1,0 +1,154 @@
+/* Search results. Everything that a result points to stays valid until fc_query_result_destroy. */
+#ifndef FC_STORE_SEARCH_READ_QUERY_RESULT_H
+#define FC_STORE_SEARCH_READ_QUERY_RESULT_H
+
+#include "store/core/replica/replica.h"
+#include "store/derived/offers/issuers.h"
+#include "store/derived/rules/verdict.h"
+#include "store/model/description/description.h"
+#include "store/model/description/document.h"
+#include "store/search/parse/query_types.h"
+#include "store/search/read/card.h"
+
+/* A byte range of a hit's text that matched, for highlighting. */
+struct fc_query_mark {
+    uint16_t at, len;
+};
+
+struct fc_query_text {
+    struct fc_span text; /* UTF-8, one line, no control or bidirectional characters */
+    char language[FC_DOCUMENT_LANGUAGE_BYTES]; /* a tag, or empty if not specified */
+    struct fc_query_mark marks[FC_QUERY_MARKS_MAX];
+    uint32_t mark_count;
+};
+
+/* Where a hit's provider or country was stated. */
+enum fc_query_source {
+    FC_SAID_NOWHERE,
+    FC_SAID_DOCUMENT, /* the entry's own document */
+    FC_SAID_PROVIDER, /* the provider's own entry, or certificate */
+    FC_SAID_MEMBER,   /* the certificate of the participant that published it */
+};
+
+/* Returns NULL for FC_SAID_NOWHERE. */
+const char *fc_query_source_name(enum fc_query_source source);
+
+/* How a query word led to a word of a hit. */
+enum fc_query_via {
+    FC_VIA_WORD,     /* the word itself, in any inflection */
+    FC_VIA_PART,     /* as a part of a compound, or through one of its own parts */
+    FC_VIA_SPELLING, /* a spelling correction */
+    FC_VIA_SYNONYM,  /* or a translation */
+    FC_VIA_RELATED,  /* a related or ambiguous word; only in partial hits */
+    FC_VIA_PROPERTY, /* it names a value of a filter */
+    FC_VIA_NARROWER, /* a kind of it */
+};
+
+const char *fc_query_via_name(enum fc_query_via via);
+enum { FC_QUERY_REASONS = 8, FC_QUERY_FILTERS = 12 };
+struct fc_query_reason { /* why a hit matches a query word */
+    struct fc_span typed;
+    /* name, keyword, provider, description, other, key, or a filter's field */
+    struct fc_span field;
+    struct fc_span word; /* as in the entry; for a property, its value or empty for any */
+    enum fc_query_via via;
+    struct fc_span expansion; /* what was searched for instead of `typed`; may be empty */
+};
+
+struct fc_query_filter { /* a filter that a query word suggests */
+    struct fc_span typed;
+    enum fc_query_field field;
+    struct fc_span value;
+    uint64_t count; /* the hits that it leaves */
+};
+
+enum { FC_QUERY_OTHERS_MAX = 31 };
+struct fc_query_origin { /* an entry, and who published it */
+    struct fc_hash participant, key_hash;
+    struct fc_span key, member;
+    uint32_t view; /* as in a hit */
+};
+
+struct fc_query_hit {
+    struct fc_hash participant, key_hash;
+    struct fc_span member; /* the participant's legal name */
+    struct fc_span key;
+    uint32_t view; /* 0: a public entry; n: a restricted offer from the nth view of the search */
+    fc_version version;
+    enum fc_status status;
+    enum fc_content_state content;
+    bool contested;
+    enum fc_verdict verdict;
+    uint64_t time_ms;     /* signed by the participant: the feed is current as of then */
+    uint64_t accepted_ms; /* when this node received that head, by its own clock */
+    uint32_t score;       /* comparable within one result */
+    bool partial;         /* matches only some of the typed words: not counted in the total */
+    /* Set with snippets; empty if absent from the document. */
+    struct fc_query_text name, snippet;
+    struct fc_span kind, provider, country; /* `provider` is its name, or else its identifier */
+    enum fc_query_source provider_from, country_from;
+    /* The entry that describes the provider. The key hash is zero if a participant's certificate
+     * does, and both are zero if the provider is unknown. */
+    struct fc_hash provider_participant, provider_key_hash;
+    uint64_t valid_until_ms; /* from the document or its credential, or 0 if neither has it */
+    const struct fc_document_fact *facts; /* key facts (store/model/description/facts.h) */
+    uint32_t fact_count;
+    struct fc_span card;         /* dates, licences and formats (store/search/read/card.h) */
+    struct fc_span attestations; /* encoded by fc_attestation_pack */
+    /* Duplicates from other participants; only if the query has `together`. */
+    const struct fc_query_origin *others;
+    uint32_t other_count;
+    const struct fc_query_reason *reasons; /* only with snippets */
+    uint32_t reason_count;
+};
+
+struct fc_query_value {
+    struct fc_span value; /* what to filter by, with FC_QUERY_EQUAL */
+    struct fc_span name;  /* for display; a participant's legal name */
+    uint64_t count;
+    struct fc_span iri; /* of a theme or label that has no name: `name` is only its last segment */
+};
+
+struct fc_query_facet {
+    enum fc_facet facet;
+    struct fc_query_value *values; /* most frequent first, then by value */
+    uint32_t value_count;
+    uint64_t others; /* distinct values that are not listed */
+};
+
+struct fc_query_also { /* an expansion of a query word that had matches */
+    struct fc_span typed, word;
+    const char *language; /* ISO 639-1 of `word`; "" for a spelling correction */
+};
+
+struct fc_query_result {
+    uint64_t total;   /* entries that match, exact unless `at_most` */
+    bool at_most;     /* a phrase was too frequent to check in every text that has its words */
+    uint64_t loose;   /* loose matches that were left out (store/search/run/loose_matches.c) */
+    uint64_t entries; /* searchable entries */
+    /* Searchable entries with more words than are indexed; 0 for a query without words. */
+    uint64_t truncated;
+    uint64_t as_of_ms; /* the oldest signed time among the hits' feeds; 0 without hits */
+    bool by_verdict;   /* the query filters by `conforms` */
+    bool has_rules;    /* the federation has validation rules */
+    /* If both are set: the entries that are not validated yet, and may be missing from the
+     * result. */
+    uint64_t pending_verdicts;
+    uint64_t pending_offers; /* about how many are yet to be assembled or checked; 0 is exact */
+    bool by_attestation;     /* the query filters by `attested` or `provider-attested` */
+    enum fc_issuers_state issuers;
+    uint64_t next_change_ms; /* when an attestation that it depends on starts or ends */
+    struct fc_query_hit *hits;
+    uint32_t hit_count;
+    struct fc_query_facet facets[FC_FACETS];
+    uint32_t facet_count;
+    struct fc_query_also *also;
+    uint32_t also_count;
+    struct fc_query_filter filters[FC_QUERY_FILTERS];
+    uint32_t filter_count;
+    struct fc_span next; /* the cursor of the next page, or empty on the last */
+};
+
+void fc_query_result_destroy(struct fc_query_result *result); /* NULL is fine */
+
+#endif
