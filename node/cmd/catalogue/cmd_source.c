@@ -438,12 +438,20 @@ static enum fc_exit run_check(struct fc_cli *cli, const struct input *input)
 {
     struct fc_source source = {.paused = false};
     struct fc_crawl_credential *credential = NULL;
+    char *url = strdup(input->target);
+    enum fc_err err = url ? fc_url_credentials_extract(url, source.login) : FC_E_NOMEM;
+    if (err != FC_OK) {
+        free(url);
+        return fc_cli_fail(cli, err, "cannot use the URL's password");
+    }
+
     enum fc_exit status = fc_token_options_apply(cli, &input->token, &source);
     if (status == FC_EXIT_OK)
         status = fc_token_options_open(cli, &source, &credential);
     if (status == FC_EXIT_OK)
-        status = fc_source_check(cli, input->target, input->any_address, credential);
+        status = fc_source_check(cli, url, input->any_address, credential);
     fc_credential_destroy(credential);
+    free(url);
     return status;
 }
 

@@ -90,6 +90,8 @@ found solo
 stop solo
 says 'rejected the user name and password' \
     fc solo source add "http://me:s3cr3t@${host#http://}/dsp" --any-address
+says 'rejected the user name and password' \
+    fc solo source check "http://me:s3cr3t@${host#http://}/dsp" --any-address
 
 # with --no-public, what needs a token is not published
 fc solo source add "$host/dsp" --name edc --any-address "${dcp[@]}" --no-public >/dev/null 2>&1
