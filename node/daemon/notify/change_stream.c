@@ -26,17 +26,20 @@ struct change {
 };
 
 struct fc_change_stream {
+    /* A random id, by which subscribers notice that the numbering has restarted. */
     uint8_t id[8];
-    uint64_t sequence;
-    uint64_t sent_us;              /* time of the last activity that was sent */
-    struct fc_arrival_mark cursor; /* all that arrived up to here has been sent */
-    uint64_t next_index;           /* the cursor's index once the batch is sent */
-    struct counter *counters;      /* sorted by participant */
+    uint64_t sequence; /* the number of changes sent so far */
+    uint64_t sent_us;  /* time of the last activity that was sent */
+    /* A position in the arrival log. The changes of all updates up to it have been sent. Its
+     * `epoch` changes when that log is reset. */
+    struct fc_arrival_mark cursor;
+    uint64_t next_index;      /* the cursor's index once the batch is sent */
+    struct counter *counters; /* sorted by participant */
     /* `watched` is the number of counters with a subscription. */
     size_t counter_count, counter_cap, watched;
     struct change batch[BATCH];
     size_t batch_count;
-    struct fc_buf keys;
+    struct fc_buf keys; /* the entry keys of the batch, one after another */
 };
 
 enum fc_err fc_change_stream_create(struct fc_replica *replica, struct fc_change_stream **out)
@@ -68,7 +71,8 @@ void fc_change_stream_destroy(struct fc_change_stream *stream)
 
 /* Finds or adds a participant's counter, which is valid until the next is added. Returns NULL when
  * out of memory. */
-static struct counter *counter_of(struct fc_change_stream *stream, const struct fc_hash *id)
+static struct counter *find_or_add_counter(struct fc_change_stream *stream,
+                                           const struct fc_hash *id)
 {
     const size_t low = fc_lower_bound(i, stream->counter_count,
                                       fc_hash_cmp(&stream->counters[i].participant, id) < 0);
@@ -93,7 +97,7 @@ enum fc_err fc_change_stream_subscribe(struct fc_change_stream *stream, const ch
     const size_t suffix_len = strlen(prefix + ID_CHARS);
     if (strncmp(prefix + ID_CHARS, "/heartbeat", suffix_len) != 0)
         return FC_OK;
-    struct counter *counter = counter_of(stream, &id);
+    struct counter *counter = find_or_add_counter(stream, &id);
     if (!counter)
         return FC_E_NOMEM;
 
@@ -140,6 +144,8 @@ static enum fc_err add_change(void *ctx, const struct fc_activity *activity)
     return fc_buf_check(&stream->keys);
 }
 
+/* Returns the `reason` field for an entry that the changelog reports as deleted. The changelog does
+ * not record a reason, so it is derived from the entry's present state. */
 static const char *deletion_reason(struct fc_replica *replica, const struct fc_activity *activity)
 {
     struct fc_buf entry_buf = {0};
@@ -243,7 +249,7 @@ void fc_change_stream_send(struct fc_change_stream *stream, struct fc_change_sin
 {
     for (size_t i = 0; i < stream->batch_count; i++) {
         const struct change *change = &stream->batch[i];
-        struct counter *counter = counter_of(stream, &change->activity.participant);
+        struct counter *counter = find_or_add_counter(stream, &change->activity.participant);
         if (!counter)
             return; /* the next read continues here */
         counter->sequence++;

@@ -10,10 +10,12 @@
 
 #include "store/core/replica/replica.h"
 
-enum { FC_STREAM_WATCHED_MAX = 2048 }; /* participants whose own heartbeats are subscribed to */
+/* The most participants for which subscribers can have a separate heartbeat at one time. */
+enum { FC_STREAM_WATCHED_MAX = 2048 };
 
 struct fc_change_stream;
 
+/* Receives the finished messages. `topic` and `body` are valid only during the call. */
 struct fc_change_sink {
     void (*send)(void *ctx, const char *topic, struct fc_span body);
     void *ctx;
@@ -25,11 +27,15 @@ FC_MUST_USE enum fc_err fc_change_stream_create(struct fc_replica *replica,
                                                 struct fc_change_stream **out);
 void fc_change_stream_destroy(struct fc_change_stream *stream); /* NULL is fine */
 
-/* Reads the next batch from a snapshot; send it before reading again. Sets `*more` if the log
- * continues. Returns FC_E_STALE if the arrival log was reset, which needs a new stream, or a store
- * error. */
+/* Reads the next batch of changes from `replica`, which is a snapshot, and keeps it in the stream.
+ * A batch that was not sent is read again. Sets `*more` if further changes follow the batch.
+ *
+ * Cursors are positions in the arrival log, the replica's list of updates in the order in which
+ * they reached this node. Returns FC_E_STALE if that log was reset: the caller must then create a
+ * new stream. May also return a store error. */
 FC_MUST_USE enum fc_err fc_change_stream_read(struct fc_change_stream *stream,
                                               struct fc_replica *replica, bool *more);
+/* Sends one message for each change in the batch that was last read. */
 void fc_change_stream_send(struct fc_change_stream *stream, struct fc_change_sink sink);
 
 /* Sends the general heartbeat, and one for each participant that is subscribed to. */

@@ -21,7 +21,8 @@ static size_t skip_any(struct fc_span text, size_t at, const char *characters)
     return at;
 }
 
-/* Finds the line `name = "key"`. Z85 has neither quotes nor blanks. */
+/* Finds the line `name = "key"` and parses its key. Keys are written in Z85, ZeroMQ's base-85
+ * encoding, which uses neither quotes nor blanks. */
 static bool find_key(struct fc_span text, const char *name, struct fc_curve_key *key)
 {
     const size_t name_len = strlen(name);
@@ -31,6 +32,8 @@ static bool find_key(struct fc_span text, const char *name, struct fc_curve_key 
             size_t start = skip_any(text, skip_any(text, at + name_len, " \t"), "=");
             start = skip_any(text, start, " \t\"'");
             const size_t end = start + FC_CURVE_KEY_CHARS;
+            /* The key has a fixed length, so a quote, white space or the end of the file must
+             * follow it. */
             return end <= text.len &&
                    (end == text.len || skip_any(text, end, " \t\r\n\"'") > end) &&
                    fc_curve_key_parse(fc_span(text.data + start, FC_CURVE_KEY_CHARS), key);

@@ -35,7 +35,8 @@ struct fc_notifier {
     pthread_mutex_t mutex; /* guards changes of the members below */
     pthread_cond_t changed;
     struct settings settings;
-    _Atomic uint64_t generation; /* of the settings */
+    /* Incremented whenever the settings change. The thread reads it without the mutex. */
+    _Atomic uint64_t generation;
     bool stop;
 };
 
@@ -48,12 +49,14 @@ struct session {
     struct fc_reader *reader;
     struct fc_change_stream *stream;
     uint64_t resume_us; /* no changes are sent before this time */
-    /* When the next heartbeat is due, and how far a new subscriber may bring it forward. */
-    uint64_t heartbeat_us, greeting_us;
+    /* `heartbeat_us` is when the next heartbeat is due. A new subscription brings the heartbeat
+     * forward to `earliest_heartbeat_us`, which is shortly after the previous one. */
+    uint64_t heartbeat_us, earliest_heartbeat_us;
+    /* These flags prevent the same failure from being logged repeatedly. */
     bool read_failed, subscription_failed;
 };
 
-static bool is_current(const struct session *session)
+static bool has_current_settings(const struct session *session)
 {
     return session->generation == session->notifier->generation;
 }
@@ -96,8 +99,8 @@ static void handle_subscriptions(struct session *session, uint64_t until_us)
                        "subscribed to one by one; subscribe to all instead",
                        FC_STREAM_WATCHED_MAX);
         session->subscription_failed = session->subscription_failed || err != FC_OK;
-        if (change.active && session->greeting_us < session->heartbeat_us)
-            session->heartbeat_us = session->greeting_us;
+        if (change.active && session->earliest_heartbeat_us < session->heartbeat_us)
+            session->heartbeat_us = session->earliest_heartbeat_us;
     }
 }
 
@@ -110,13 +113,15 @@ static bool step_session(struct session *session)
     const enum fc_err err = read_batch(session, &more);
     /* FC_E_STALE means that the log was reset. The settings are checked after the read, so that
      * nothing is sent that was logged after the node became private (see fc_notifier_run). */
-    if (err == FC_E_STALE || !is_current(session))
+    if (err == FC_E_STALE || !has_current_settings(session))
         return false;
     if (err != FC_OK && !session->read_failed)
         fc_log_say(session->notifier->log, FC_LOG_ERROR,
                    "notify: cannot read the changelog: %s (retrying)", fc_err_text(err));
     session->read_failed = err != FC_OK;
 
+    /* The listener returns true if it has just opened a new socket. The old subscriptions are then
+     * gone, and the subscribers need time to reconnect. */
     if (session->stream && fc_pub_listener_run(&session->listener, now_us)) {
         fc_change_stream_unsubscribe_all(session->stream);
         session->resume_us = now_us + RECONNECT_US;
@@ -132,7 +137,7 @@ static bool step_session(struct session *session)
     if (err == FC_OK && now_us >= session->heartbeat_us) {
         fc_change_stream_heartbeat(session->stream, sink);
         session->heartbeat_us = now_us + session->settings.heartbeat_seconds * 1000000ull;
-        session->greeting_us = now_us + GREETING_US;
+        session->earliest_heartbeat_us = now_us + GREETING_US;
     }
     handle_subscriptions(session, fc_clock_mono_us() + (more ? BUSY_US : IDLE_US));
     return true;

@@ -15,8 +15,12 @@ FC_MUST_USE enum fc_err fc_notifier_create(const struct fc_home *home, struct fc
                                            const struct fc_log *log, struct fc_notifier **out);
 void fc_notifier_destroy(struct fc_notifier *notifier); /* NULL is fine */
 
-/* Applies the settings. Call it on every turn before the changelog writer runs: then nothing that
- * is logged after the node became private is sent without consent. */
+/* Passes the current settings to the thread. A private node sends no notifications unless
+ * `config->allow_private` is set.
+ *
+ * Call this on every turn of the event loop, before the changelog writer runs. That order ensures
+ * that the thread knows that the node has become private before it can read any change that was
+ * logged afterwards. */
 void fc_notifier_run(struct fc_notifier *notifier, const struct fc_config_notify *config,
                      const struct fc_privacy_state *privacy);
 

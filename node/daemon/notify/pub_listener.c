@@ -13,7 +13,9 @@
 enum {
     SCAN_US = 1000 * 1000,
     RETRY_US = 1000 * 1000,
-    QUICK_RETRIES = 10, /* libzmq frees the port of a closed socket in the background */
+    /* This many attempts to bind are made without a pause, before a failure is reported, because
+     * libzmq frees the port of a closed socket in the background. */
+    QUICK_RETRIES = 10,
 };
 
 static int compare_keys(const void *a, const void *b)
@@ -71,8 +73,10 @@ static bool scan_subscribers(struct fc_pub_listener *listener)
     return changed;
 }
 
-/* A new or removed file shows in the folder's time at once; an edited one at the next scan. */
-static bool subscribers_changed(struct fc_pub_listener *listener, uint64_t now_us)
+/* Rereads the allowed keys if that is due, and returns whether they have changed. Adding or
+ * removing a file changes the folder's modification time, which causes a scan at once. An edited
+ * file is noticed by the periodic scan. */
+static bool rescan_if_due(struct fc_pub_listener *listener, uint64_t now_us)
 {
     struct stat status;
     char *folder = fc_home_path(listener->home, FC_CURVE_SUBSCRIBERS);
@@ -127,7 +131,7 @@ static const char *open_socket(struct fc_pub_listener *listener, const char *end
 bool fc_pub_listener_run(struct fc_pub_listener *listener, uint64_t now_us)
 {
     /* Keys are checked only in the handshake, so everyone has to connect again. */
-    if (listener->curve && subscribers_changed(listener, now_us)) {
+    if (listener->curve && rescan_if_due(listener, now_us)) {
         fc_pub_socket_close(listener->socket);
         listener->socket = NULL;
     }
@@ -139,6 +143,7 @@ bool fc_pub_listener_run(struct fc_pub_listener *listener, uint64_t now_us)
     listener->failures = problem ? listener->failures + 1 : 0;
     listener->open_us = listener->failures >= QUICK_RETRIES ? now_us + RETRY_US : 0;
 
+    /* The board lists the conditions that need the operator's attention. Success clears ours. */
     if (!problem)
         fc_board_withdraw(listener->log->board, FC_CONDITION_TASK_FAILING, "notify");
     if (listener->failures == QUICK_RETRIES)

@@ -9,14 +9,17 @@
 struct fc_pub_listener {
     const struct fc_home *home;
     const struct fc_log *log;
-    const char *listen; /* as in fedcat.yaml */
-    bool curve;
+    const char *listen;           /* as in fedcat.yaml */
+    bool curve;                   /* encrypt with CURVE, and admit only the allowed subscribers */
     struct fc_pub_socket *socket; /* NULL: not open */
-    struct fc_curve_key *allowed; /* sorted */
+    struct fc_curve_key *allowed; /* the subscribers' public keys, sorted */
+    /* The number of keys in `allowed`, and of key files that the last scan could not read. */
     size_t allowed_count, unreadable_count;
-    uint64_t folder_ns, scan_us; /* the folder's time of modification; the next scan */
-    uint64_t open_us;            /* the next attempt */
-    unsigned failures;           /* in a row */
+    /* The modification time of the subscribers' folder at the last scan, and when the next scan is
+     * due. */
+    uint64_t folder_ns, scan_us;
+    uint64_t open_us;  /* when to try again to open the socket */
+    unsigned failures; /* consecutive failures to open it */
 };
 
 /* Call it several times a second. Returns true if the socket was just opened, and so has no

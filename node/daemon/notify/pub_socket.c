@@ -25,7 +25,7 @@ struct fc_pub_socket {
     zactor_t *authenticator;
     FILE *log_stream;
     const struct fc_log *log;
-    char *path; /* of an ipc socket, once it is ours */
+    char *path; /* the ipc socket file that we created and must remove, or NULL */
 };
 
 /* -- keys -------------------------------------------------------------------------------------- */
@@ -102,6 +102,8 @@ static enum fc_err start_library(struct fc_pub_socket *pub)
 
 /* -- the socket -------------------------------------------------------------------------------- */
 
+/* Makes the socket a CURVE server that admits only the keys in `setup->allowed`. libzmq checks each
+ * client by asking czmq's zauth actor, over ZAP (the ZeroMQ Authentication Protocol). */
 static enum fc_err require_curve(struct fc_pub_socket *pub, const struct fc_pub_setup *setup)
 {
     zcertstore_t *store = zcertstore_new(NULL);

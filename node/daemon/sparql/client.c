@@ -93,6 +93,8 @@ void fc_sparql_close(struct fc_sparql_endpoint *endpoint)
     *endpoint = (struct fc_sparql_endpoint){0};
 }
 
+/* Describes an HTTP error status in `endpoint->error`. Returns FC_E_FORMAT if the data may be to
+ * blame, and otherwise FC_E_IO. */
 static enum fc_err explain_status(struct fc_sparql_endpoint *endpoint, unsigned status)
 {
     const struct fc_buf *response = &endpoint->response;
@@ -176,6 +178,8 @@ static void append_escaped_triples(struct fc_buf *out, struct fc_span triples)
     fc_buf_append(out, triples.data + from, triples.len - from);
 }
 
+/* Replaces all the graphs with one SPARQL Update request: a DROP for each graph, followed by one
+ * INSERT DATA for those that have triples. */
 static enum fc_err update(struct fc_sparql_endpoint *endpoint, const struct fc_sparql_graph *graphs,
                           size_t count)
 {
@@ -205,6 +209,8 @@ enum fc_err fc_sparql_write(struct fc_sparql_endpoint *endpoint,
                             const struct fc_sparql_graph *graphs, size_t count)
 {
     enum fc_err err = FC_OK;
+    /* `config->update` is the URL for SPARQL Update. Without it, the Graph Store Protocol is used,
+     * which takes one request per graph. */
     if (count > 0 && endpoint->config->update)
         return update(endpoint, graphs, count);
     for (size_t i = 0; i < count && err == FC_OK; i++) {

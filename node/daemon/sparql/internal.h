@@ -1,4 +1,6 @@
-/* What the files of node/daemon/sparql share with each other only. */
+/* Internals of the SPARQL mirror, which copies the catalogue's entries into an external triple
+ * store ("the store") as named graphs. The entries are divided into shards, and the store is
+ * brought up to date one shard at a time. graphs.h describes the graphs. */
 #ifndef FC_NODE_DAEMON_SPARQL_INTERNAL_H
 #define FC_NODE_DAEMON_SPARQL_INTERNAL_H
 
@@ -18,6 +20,7 @@
 struct fc_sparql_endpoint {
     const struct fc_config_sparql *config; /* borrowed */
     struct fc_fetch *fetch;                /* NULL: closed */
+    /* The value of the Authorization header, and buffers that are reused for each request. */
     struct fc_buf authorization, url, body, response;
     struct fc_error error; /* why the last call failed */
 };
@@ -40,28 +43,31 @@ struct fc_sparql_graph {
 FC_MUST_USE enum fc_err fc_sparql_write(struct fc_sparql_endpoint *endpoint,
                                         const struct fc_sparql_graph *graphs, size_t count);
 
-/* A text that contains the graph's literals, in the store's choice of format; valid until the next
- * call. Errors as above. */
+/* Fetches the graph `name`. Sets `*text` to the store's unparsed response, which contains the
+ * graph's literals in a format of the store's choice. The text is valid until the next call.
+ * Returns the same errors as fc_sparql_write. */
 FC_MUST_USE enum fc_err fc_sparql_read(struct fc_sparql_endpoint *endpoint, const char *name,
                                        struct fc_span *text);
 
 /* -- shard.c ----------------------------------------------------------------------------------- */
 
+/* The arguments and results of fc_sparql_reconcile. */
 struct fc_sparql_shard_job {
     struct fc_sparql_endpoint *endpoint;
-    const char *prefix;
+    const char *prefix; /* the beginning of every graph's name */
     unsigned shard;
-    /* the sorted struct fc_sparql_item that the shard should have (fc_sparql_list) */
+    /* The entries that the store should hold for this shard: a sorted array of struct
+     * fc_sparql_item, as made by fc_sparql_list. */
     struct fc_span wanted;
     void *ctx;
-    /* As fc_sparql_render. */
+    /* Converts one entry to triples, with the same results as fc_sparql_render. */
     enum fc_err (*render)(void *ctx, const struct fc_sparql_item *item,
                           struct fc_sparql_rendered *out);
     /* Called for each graph that the store refuses. */
     void (*refused)(void *ctx, const char *graph, const char *key, const char *reason);
 
     /* Results: */
-    uint64_t graphs;  /* that are up to date */
+    uint64_t graphs;  /* the number of graphs that are up to date */
     uint64_t written; /* graphs replaced or dropped */
     bool unfinished;  /* some graphs were refused or are provisional: try again later */
 };
@@ -77,8 +83,8 @@ struct fc_sparql_setup {
     const struct fc_home *home;
     const struct fc_log *log;
     struct fc_readers *readers;
-    struct fc_config_sparql config; /* these two are constant while the worker runs */
-    char *contexts;
+    struct fc_config_sparql config; /* constant while the worker runs */
+    char *contexts;                 /* the folder of JSON-LD contexts; also constant */
     atomic_bool stop;
     pthread_mutex_t mutex; /* guards `privacy` */
     struct fc_privacy_state privacy;
