@@ -1,3 +1,5 @@
+/* The workbook's arrays and text are "spill" memory, which moves to a temporary file when it grows
+ * large (store/util/os/spill.h). */
 #include "node/formats/table/builder.h"
 
 #include <inttypes.h>
@@ -70,11 +72,12 @@ uint32_t fc_table_builder_add_text(struct fc_workbook_builder *builder, struct f
     fc_cell_normalise(text, scratch);
     if (pool->len + scratch->len > FC_WORKBOOK_BYTES_MAX)
         fail_too_large(builder);
+    /* Stop after an error, or if nothing is left of the text after normalising. */
     if (builder->err != FC_OK || (scratch->len == padding && !scratch->failed))
         return 0;
 
     uint32_t offset = (uint32_t)(pool->len + padding);
-    fc_buf_append(scratch, "", 1);
+    fc_buf_append(scratch, "", 1); /* the terminating NUL */
     builder->err = scratch->failed ? FC_E_NOMEM : fc_spill_text_add(pool, fc_buf_span(scratch));
     return builder->err == FC_OK ? offset : 0;
 }
@@ -87,6 +90,7 @@ uint32_t fc_table_builder_add_number(struct fc_workbook_builder *builder, double
     const char *point = strchr(text, '.');
     int decimals = point ? (int)strlen(point + 1) : 0;
     decimals = decimals > decimals_min ? decimals : decimals_min;
+    /* Print the number again if it needs padding. A number in exponent notation is never padded. */
     if ((digits_min > 1 || decimals_min > 0) && !strchr(text, 'e')) {
         const int point_len = decimals > 0 ? 1 : 0;
         (void)snprintf(text, sizeof text, "%0*.*f", digits_min + point_len + decimals, decimals,
@@ -98,6 +102,7 @@ uint32_t fc_table_builder_add_number(struct fc_workbook_builder *builder, double
 uint32_t fc_table_builder_add_time(struct fc_workbook_builder *builder, double seconds)
 {
     char text[48];
+    /* A negative or absurdly large value is shown as 00:00. */
     const int64_t rounded = seconds >= 0 && seconds < 1e15 ? llround(seconds) : 0;
     const int len = snprintf(text, sizeof text, "%02" PRId64 ":%02d:%02d", rounded / 3600,
                              (int)(rounded / 60 % 60), (int)(rounded % 60));
@@ -243,6 +248,8 @@ static void insert_cell(struct fc_workbook_builder *builder, size_t row_index, s
     if (row->first + row->count != book->cell_count) {
         uint32_t first = (uint32_t)book->cell_count;
         for (uint32_t i = 0; i < row->count; i++) {
+            /* Reserve for an empty cell, because the text of the moved cell has been counted
+             * already. */
             if (!reserve_cell(builder, (struct fc_cell){0}))
                 return;
             book->cells[book->cell_count++] = book->cells[row->first + i];
@@ -266,8 +273,8 @@ static size_t find_cell(const struct fc_workbook *book, const struct fc_workbook
     return fc_lower_bound(i, row->count, book->cells[row->first + i].column < column);
 }
 
-/* Applies a range to one of the rows that it spans. Returns the number of cells that it
- * processed. */
+/* Applies a range to one of the rows that it spans. Returns the number of cells that it removed or
+ * gave a link, which apply_ranges() counts towards its limit on work. */
 typedef size_t apply_range_fn(struct fc_workbook_builder *builder,
                               const struct fc_cell_range *range, size_t row_index);
 
@@ -382,6 +389,8 @@ void fc_table_builder_end_worksheet(struct fc_workbook_builder *builder)
         apply_ranges(builder, FC_RANGE_LINK, set_link, &steps_done);
         apply_ranges(builder, FC_RANGE_TOTALS, mark_total, &steps_done);
         apply_ranges(builder, FC_RANGE_SUM, mark_labelled_total, &steps_done);
+        /* This comes last, so that the copies carry their links and are not taken for the labels of
+         * total rows. */
         apply_ranges(builder, FC_RANGE_MERGED, repeat_merged, &steps_done);
     }
     builder->range_count = 0;

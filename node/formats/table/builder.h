@@ -23,7 +23,7 @@ struct fc_cell_range {
 struct fc_workbook_builder {
     struct fc_workbook *book; /* the result, owned by the caller */
     enum fc_err err;
-    struct fc_buf scratch;
+    struct fc_buf scratch;        /* holds a text while it is being normalised */
     struct fc_cell_range *ranges; /* of the current worksheet */
     size_t range_count, range_cap;
 };
@@ -59,6 +59,7 @@ uint32_t fc_table_builder_add_time(struct fc_workbook_builder *builder, double s
  * text is empty or the table is full. */
 uint8_t fc_table_builder_add_unit(struct fc_workbook_builder *builder, const char *text);
 
+/* Starts a worksheet, which becomes the current one. `name` is the text offset of its name. */
 void fc_table_builder_begin_worksheet(struct fc_workbook_builder *builder, uint32_t name,
                                       bool hidden);
 
@@ -71,8 +72,9 @@ void fc_table_builder_add_cell(struct fc_workbook_builder *builder, uint32_t row
  * points into this workbook. */
 uint32_t fc_table_builder_add_link(struct fc_workbook_builder *builder, struct fc_span target);
 
-/* Inspects a cell's formula. A sum makes its row a possible total row. Returns the offset of the
- * target if the formula is a hyperlink, and 0 otherwise. */
+/* Inspects the formula of a cell, without storing it. If the formula is a sum, the row is noted as
+ * a possible total row. If the formula is a hyperlink, stores its target and returns the target's
+ * offset. Otherwise returns 0. */
 uint32_t fc_table_builder_add_formula(struct fc_workbook_builder *builder, uint32_t row,
                                       uint32_t column, struct fc_span formula);
 

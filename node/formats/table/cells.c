@@ -52,6 +52,8 @@ bool fc_cell_is_error(struct fc_span text)
         if (fc_span_eq(text, fc_span(at, strcspn(at, " "))))
             return true;
 
+    /* The general form is "#", a word in capitals, and "!" or "?". Any non-ASCII byte counts as a
+     * capital. */
     for (size_t i = 1; i < text.len - 1; i++)
         if (text.data[i] < 0x80 && !strchr("ABCDEFGHIJKLMNOPQRSTUVWXYZ0/_.", text.data[i]))
             return false;
@@ -94,6 +96,7 @@ void fc_cell_normalise(struct fc_span text, struct fc_buf *out)
 {
     const size_t start = out->len;
     text = trim_blanks(text);
+    /* Replace each CR LF, and each CR on its own, with LF. */
     while (text.len > 0) {
         const uint8_t *cr = memchr(text.data, '\r', text.len);
         if (!cr)
@@ -110,12 +113,15 @@ void fc_cell_normalise(struct fc_span text, struct fc_buf *out)
 
 bool fc_table_format_serial_date(double serial, bool epoch_1904, char out[FC_SERIAL_DATE_BYTES])
 {
+    /* LAST_SERIAL is near the end of the four-digit years. FALSE_LEAP_DAY is the serial number of
+     * 29 February 1900. */
     enum { DAY_SECONDS = 86400, LAST_SERIAL = 2957000, FALSE_LEAP_DAY = 60 };
     const int first_serial = epoch_1904 ? 0 : 1;
     if (!(serial >= first_serial && serial < LAST_SERIAL)) /* also rejects NaN */
         return false;
 
-    /* Excel counts a 29 February 1900, which shifts all later dates by a day. */
+    /* Excel counts a 29 February 1900, which never existed. So day 0 is 31 December 1899 for
+     * earlier dates, and 30 December 1899 for later ones. */
     const int epoch_day = serial < FALSE_LEAP_DAY ? 31 : 30;
     int32_t epoch = epoch_1904 ? fc_date_days(1904, 1, 1) : fc_date_days(1899, 12, epoch_day);
     int64_t seconds = llround(serial * DAY_SECONDS);

@@ -7,13 +7,15 @@
 #include "store/util/os/spill.h"
 
 enum {
-    FC_WORKBOOK_BYTES_MAX = 512 * 1024 * 1024, /* unpacked; also the text of all cells together */
+    /* The limit on the size of an unpacked file, and also on the text of all cells together. */
+    FC_WORKBOOK_BYTES_MAX = 512 * 1024 * 1024,
     FC_WORKBOOK_CELLS_MAX = 32 * 1024 * 1024,
     FC_WORKSHEETS_MAX = 256,
     FC_WORKSHEET_ROWS_MAX = 1048576,
     FC_WORKSHEET_COLUMNS_MAX = 16384,
     FC_CELL_BYTES_MAX = 1024 * 1024,
-    FC_HEADING_ROWS = 100, /* non-empty rows in which the headings are looked for */
+    /* Column headings are looked for in this many non-empty rows from the top. */
+    FC_HEADING_ROWS = 100,
     FC_COLUMN_NAME_BYTES = 8,
 };
 
@@ -69,7 +71,7 @@ struct fc_workbook {
 
 /* Options for reading. If they are all zero, everything is detected. */
 struct fc_workbook_options {
-    const char *encoding;
+    const char *encoding; /* the encoding of a CSV file, or NULL to detect it */
     const char *language; /* the likely one, for detecting a code page */
     /* Recognises the column headings that the caller expects. They are the best evidence of a CSV
      * file's separator. */
@@ -106,7 +108,9 @@ void fc_cell_normalise(struct fc_span text, struct fc_buf *out);
 
 enum { FC_SERIAL_DATE_BYTES = 40 };
 
-/* Writes a spreadsheet's serial day number in ISO 8601. Returns false if it is out of range. */
+/* Spreadsheets store a date as a "serial" number of days, whose fraction is the time of day. Writes
+ * such a date in ISO 8601, without the time if that is midnight. Returns false if the date is out
+ * of range. */
 bool fc_table_format_serial_date(double serial, bool epoch_1904, char out[FC_SERIAL_DATE_BYTES]);
 
 #endif

@@ -8,6 +8,7 @@
 #include "store/util/ascii.h"
 #include "store/util/text/words.h"
 
+/* Indexes into `pages`. */
 enum { WESTERN, CENTRAL, CYRILLIC, GREEK, BALTIC, LATIN_2, PAGES };
 
 static const struct fc_code_page pages[PAGES] = {
@@ -129,6 +130,7 @@ const struct fc_code_page *fc_code_page_named(const char *name)
     size_t len = strlen(name);
     if (strcasecmp(name, "latin1") == 0 || strcasecmp(name, "iso-8859-1") == 0)
         return &pages[WESTERN];
+    /* Accept any name that ends in the code page's number, such as "1250" or "8859-2". */
     for (size_t i = 0; i < PAGES; i++) {
         const char *number = strchr(pages[i].name, '-') + 1;
         if (len >= strlen(number) && strcmp(name + len - strlen(number), number) == 0)
@@ -163,6 +165,7 @@ static bool contains(const char16_t *list, uint16_t point)
 /* Converts to lower case. It covers only the letters of these code pages. */
 static uint16_t to_lower(uint16_t point)
 {
+    /* Greek capitals with an accent (tonos) are at no fixed distance from their small letters. */
     static const char16_t upper_tonos[] = u"ΆΈΉΊΌΎΏ", lower_tonos[] = u"άέήίόύώ";
     for (size_t i = 0; point >= 0x386 && upper_tonos[i]; i++)
         if (point == upper_tonos[i])
@@ -176,7 +179,8 @@ static uint16_t to_lower(uint16_t point)
     if (point >= 0x400 && point <= 0x40f) /* further Cyrillic capitals, such as Ё */
         return point + 0x50;
 
-    /* In Latin Extended-A, each capital is followed by its small letter. */
+    /* In Latin Extended-A, each capital is followed by its small letter. The capitals have even
+     * code points, except in two ranges where they have odd ones. */
     if (point < 0x100 || point > 0x17e)
         return point;
     const bool odd_is_upper = (point >= 0x139 && point <= 0x148) || point >= 0x179;
@@ -202,7 +206,9 @@ static int score_symbol(uint16_t before, uint16_t point, uint16_t after)
     return is_letter(before) || is_letter(after) ? 2 : 4;
 }
 
-/* How plausible a character is between its neighbours. */
+/* Scores how plausible the code point `point` is between its neighbours, in the language of
+ * `alphabet`. The weights are heuristic: 4 is the best score, and a negative score is evidence
+ * against the alphabet. */
 static int score_character(const struct alphabet *alphabet, uint16_t before, uint16_t point,
                            uint16_t after)
 {
@@ -226,7 +232,9 @@ static int score_character(const struct alphabet *alphabet, uint16_t before, uin
         score -= 4; /* three non-ASCII characters in a row */
     if (point == u'ς' && is_letter(after))
         score -= 8; /* a final sigma inside a word */
-    /* Italian accents end a word, and French è is followed by a consonant: else these are Czech. */
+    /* Czech text that is misread as windows-1252 resembles Italian or French, because č turns into
+     * è and ě into ì. Two rules tell them apart: an Italian accent comes at the end of a word, and
+     * a French è is not followed by a vowel or by k. */
     if (alphabet->language[0] == 'i' && alphabet->language[1] == 't' && is_letter(after))
         score -= 4;
     if (lower_case == u'è' && contains(u"aeiouk", to_lower(after)))

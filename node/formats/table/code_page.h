@@ -15,8 +15,8 @@ struct fc_code_page {
  * is unknown. Code pages are static data. */
 const struct fc_code_page *fc_code_page_named(const char *name);
 
-/* The code page in which the text looks most like a European language. `language` breaks ties and
- * may be NULL. */
+/* Returns the code page in which the text looks most like a European language. `language` is the
+ * two-letter code of the expected language, which gets a small bonus. It may be NULL. */
 const struct fc_code_page *fc_code_page_detect(struct fc_span text, const char *language);
 
 /* Appends the text as UTF-8. */

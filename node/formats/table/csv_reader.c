@@ -39,6 +39,7 @@ static void read_quoted(struct csv_reader *reader)
         }
         size_t len = (size_t)(quote - start);
         reader->at += len + 1;
+        /* Two quotation marks in a row stand for one literal mark, and do not end the text. */
         bool doubled = reader->at < reader->text.len && reader->text.data[reader->at] == '"';
         fc_table_builder_append(reader->builder, &reader->cell,
                                 fc_span(start, doubled ? len + 1 : len));
@@ -65,8 +66,8 @@ static void read_cell(struct csv_reader *reader)
             reader->at++;
         if (reader->builder->err != FC_OK || ends_cell(reader, reader->at))
             return;
-        /* Text follows the quotation. If that spanned lines, its supposed end is more likely the
-         * opening mark of a later cell. */
+        /* Text follows the closing quotation mark. If the quoted part spanned several lines, the
+         * real closing mark is probably missing, and the mark that was found opens a later cell. */
         if (memchr(text + start, '\n', end - start))
             fc_table_builder_fail(reader->builder, "unreadable", reader->row,
                                   "a quotation mark is not closed: add the missing one");
@@ -131,6 +132,8 @@ static void read_row(struct csv_reader *reader)
     if (end == '\r' && reader->at < reader->text.len && reader->text.data[reader->at] == '\n')
         reader->at++;
 
+    /* Record the row's width, unless the builder dropped the row because all its cells were
+     * empty. */
     if (book->row_count > 0 && book->rows[book->row_count - 1].number == reader->row)
         book->rows[book->row_count - 1].width = column < UINT16_MAX ? (uint16_t)column : UINT16_MAX;
 }
@@ -145,9 +148,11 @@ static void read_rows(struct csv_reader *reader, size_t rows_max)
     fc_buf_finish(&reader->decoded);
 }
 
-/* Scores a trial parse by its most likely heading row. The score packs three criteria, the most
- * significant first: the row's number of known headings, the number of rows of the same width, and
- * that width. The second is 0 for a row with neither a heading nor a separator. */
+/* Scores a trial parse. Each row is scored as a possible heading row, and the highest score is
+ * returned. Three criteria are packed into one number, the most significant first:
+ * 1. the number of known headings in the row;
+ * 2. the number of rows of the same width, or 0 if the row is a single cell that is no heading;
+ * 3. the row's width. */
 static uint64_t score_rows(const struct fc_workbook *book, bool (*is_heading)(const char *text))
 {
     uint64_t best = 0;
@@ -277,6 +282,8 @@ static bool is_mostly_utf8(struct fc_span text)
     return valid >= invalid;
 }
 
+/* Sets `reader->page` to the code page that the options name. If they name no encoding and the text
+ * is not UTF-8, the code page is guessed. */
 static void choose_code_page(struct csv_reader *reader, const struct fc_workbook_options *options)
 {
     const char *name = options->encoding;

@@ -7,7 +7,8 @@
 
 enum { LABEL_BYTES = 48 };
 
-/* Each language's folded labels, in the form "|total|sum|". */
+/* The labels of each language, normalised by fc_fold and joined in the form "|total|sum|". The
+ * table is generated from total_labels.txt. */
 static const struct {
     const char *language, *labels;
 } total_labels[] = {
@@ -27,6 +28,8 @@ struct fc_span fc_formula_link(struct fc_span formula)
     rest = fc_span_from(rest, 1);
     const struct fc_span target = fc_span_take(&rest, '"');
     rest = fc_ascii_trim(rest);
+    /* The string is the whole target only if the argument ends here. In "https://" & A1 it does
+     * not. */
     return rest.len > 0 && strchr(",;)", rest.data[0]) ? target : none;
 }
 
@@ -37,6 +40,8 @@ bool fc_formula_is_sum(struct fc_span formula)
 
 bool fc_formula_is_total_label(struct fc_span text)
 {
+    /* The text is searched for as "|text|", so that only whole labels match. The 3 extra bytes are
+     * for the two bars and the NUL. */
     char label[LABEL_BYTES + 3] = "|";
     if (fc_span_ends(text, ":"))
         text.len--;
