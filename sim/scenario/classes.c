@@ -10,8 +10,8 @@
 
 enum { PPM = 1000000 };
 
-/* Resolves a class's range of bandwidths, in which FC_SCENARIO_ANY means unlimited and 0 means
- * inherited. */
+/* Resolves a class's range of bandwidths in place. On entry, FC_SCENARIO_ANY means unlimited, and 0
+ * means that the class inherits `min` and `max`. On return, 0 means unlimited. */
 static void inherit_bandwidth(uint64_t range[2], uint64_t min, uint64_t max)
 {
     if (range[0] == FC_SCENARIO_ANY) {
@@ -120,7 +120,8 @@ static bool check_distinct(const struct fc_scenario_item *item)
             return fc_clash_in(item, "name", "is '%s', as in classes.%u; rename one", class->name,
                                i);
         /* A class without a count, share or list takes the remaining nodes, and only one may do so.
-         * A class with `each` is exempt, because its size follows from the topology. */
+         * A class with `each` is exempt: it has that many nodes per site or country, so its size
+         * follows from the topology. */
         if (earlier->pick.kind == FC_PICK_ALL && class->pick.kind == FC_PICK_ALL &&
             earlier->place.each == 0 && class->place.each == 0)
             return fc_clash_in(item, "",
@@ -139,20 +140,23 @@ static bool is_shipped_view(const char *name)
            strcmp(name, "all") == 0 || strcmp(name, "static") == 0;
 }
 
-/* Each shipped view has a handshake of its own, but `static` accepts the links that `all` dials.
- * Other combinations get a warning when they run. */
+/* Checks that the class's view protocol can form links with the federation's. Each view that ships
+ * with fedcat has its own handshake, so two different ones cannot connect. The exception is that
+ * `static` accepts the links that `all` dials. A combination with any other view passes here, and
+ * gets a warning when it runs. */
 static bool check_view(const struct fc_scenario_item *item)
 {
-    const char *own = item->scenario->classes[item->index].view,
-               *common = item->scenario->federation.view;
-    if (!is_shipped_view(own) || !is_shipped_view(common) || strcmp(own, common) == 0 ||
-        (strcmp(own, "all") == 0 && strcmp(common, "static") == 0))
+    const char *class_view = item->scenario->classes[item->index].view,
+               *federation_view = item->scenario->federation.view;
+    if (!is_shipped_view(class_view) || !is_shipped_view(federation_view) ||
+        strcmp(class_view, federation_view) == 0 ||
+        (strcmp(class_view, "all") == 0 && strcmp(federation_view, "static") == 0))
         return true;
     return fc_clash_in(
         item, "view",
         "is %s, which cannot form links with federation.view %s; remove it or change "
         "federation.view (the only shipped mix is a class with 'all' in a 'static' federation)",
-        own, common);
+        class_view, federation_view);
 }
 
 static bool check_class(const struct fc_scenario_item *item)
@@ -214,6 +218,8 @@ static bool check_reference(const struct fc_scenario_item *item, const char *nam
         return fc_clash_in(item, key, "is '%s', which has %u nodes, but needs at least %u", name,
                            sizes[index], needed);
 
+    /* With FC_HUBS_BY_CLASS, a node names every node of the hub class as its hub, and a view holds
+     * only FC_VIEW_NAMED_MAX named hubs. */
     if (is_hubs_key && scenario->classes[item->index].hubs_by == FC_HUBS_BY_CLASS && sizes &&
         sizes[index] > FC_VIEW_NAMED_MAX)
         return fc_clash_in(item, key,
@@ -238,6 +244,8 @@ static bool check_selection(const struct fc_scenario_item *item, const struct fc
                            pick->kind == FC_PICK_COUNT ? pick->count : 1);
 }
 
+/* Checks the references to classes in all four lists of the scenario. On entry, `item.list` is
+ * "classes". */
 static bool check_references(struct fc_scenario_item item, const uint32_t *sizes)
 {
     const struct fc_scenario *scenario = item.scenario;
@@ -269,6 +277,7 @@ bool fc_scenario_classes_fit(const struct fc_scenario *scenario, struct fc_scena
 {
     struct fc_scenario_item item = {scenario, clash, "classes", 0};
     uint32_t sizes[FC_SCENARIO_CLASSES_MAX + 1];
+    /* From here on, 0 means that the sizes of the classes cannot be checked yet. */
     uint32_t nodes = scenario->federation.nodes;
     for (; item.index < scenario->class_count; item.index++) {
         if (!check_class(&item))

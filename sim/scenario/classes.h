@@ -1,4 +1,7 @@
-/* Classes of nodes in a scenario: their sizes, their inherited settings and their validation. */
+/* Classes of nodes in a scenario: their sizes, their inherited settings and their validation.
+ *
+ * A class is a named group of nodes that share settings such as bandwidth and protocol. Each item
+ * of the scenario's `classes:` list defines one. */
 #ifndef FC_SIM_SCENARIO_CLASSES_H
 #define FC_SIM_SCENARIO_CLASSES_H
 
@@ -6,8 +9,9 @@
 
 #define FC_CLASS_OTHER "other" /* the nodes that no class takes */
 
-/* Class `index` with the values that it inherits from `federation` and `links`; a bandwidth of 0
- * is unlimited. Index `class_count` is FC_CLASS_OTHER. Pointers are borrowed from the scenario. */
+/* Returns a copy of the class at `index`, with its unset values filled in from the scenario's
+ * `federation` and `links` sections. In the result, a bandwidth of 0 means unlimited. The index
+ * `class_count` selects FC_CLASS_OTHER. Pointers are borrowed from the scenario. */
 struct fc_class_spec fc_scenario_class(const struct fc_scenario *scenario, uint32_t index);
 
 /* Writes the number of initial nodes of each class, including FC_CLASS_OTHER, so `sizes` needs

@@ -8,7 +8,7 @@ enum fc_fault_trait {
     FC_WITH_FOR = 1 << 0,      /* it has a duration; otherwise it is instantaneous */
     FC_WITH_PICK = 1 << 1,     /* share, count, nodes or countries: the affected nodes */
     FC_WITH_COUNT = 1 << 2,    /* the number of nodes that join or leave */
-    FC_WITH_PARTS = 1 << 3,    /* instead of a node selection */
+    FC_WITH_PARTS = 1 << 3,    /* `parts`, which may replace a node selection */
     FC_WITH_SKEW = 1 << 4,     /* the offset of the nodes' clocks */
     FC_WITH_FACTOR = 1 << 5,   /* the factor on latencies */
     FC_WITH_LOSS = 1 << 6,     /* the share of messages lost */
@@ -17,11 +17,14 @@ enum fc_fault_trait {
     FC_WITH_DOWN = 1 << 9,     /* how long a crashed node stays down */
     FC_WITH_PATH = 1 << 10,    /* a file to read */
     /* Other traits. */
-    FC_FAULT_OF_SOME = 1 << 11,     /* a node selection is required */
-    FC_FAULT_OF_FULL = 1 << 12,     /* not supported by light nodes */
-    FC_FAULT_MENDED = 1 << 13,      /* ends with the run, even if permanent */
+    FC_FAULT_OF_SOME = 1 << 11, /* a node selection is required */
+    FC_FAULT_OF_FULL = 1 << 12, /* not supported by light nodes */
+    /* Even if the fault has no duration, it is undone at the end of the run. */
+    FC_FAULT_MENDED = 1 << 13,
     FC_FAULT_OF_UNDERLAY = 1 << 14, /* it selects sites or edges, not nodes */
-    FC_FAULT_NESTS = 1 << 15,       /* it sets a state of each node, which its end resets */
+    /* The fault sets a state of each node, and its end resets that state. Where faults of one kind
+     * overlap, a node stays affected until the last of them ends. */
+    FC_FAULT_NESTS = 1 << 15,
 };
 
 /* Each row is X(with, id, name, word, traits, description). `with` is an argument of the caller's,

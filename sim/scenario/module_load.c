@@ -61,7 +61,8 @@ static bool find_in_directory(const char *directory, size_t len, const char *nam
     return used < FC_MODULE_PATH_BYTES && access(path, F_OK) == 0;
 }
 
-/* The name under which a module is searched, or its path. */
+/* Returns the module's origin, which is either a path or a name to search for. It is the module's
+ * `file` setting if there is one, and otherwise `name`. */
 static const char *origin_of(const struct fc_scenario *scenario, const char *name)
 {
     const struct fc_module_spec *spec = fc_module_spec_find(&scenario->modules, name);
@@ -113,6 +114,8 @@ static enum fc_err __attribute__((format(printf, 5, 6))) module_error(
     return FC_E_FORMAT;
 }
 
+/* Lists candidates for fc_nearest. `ctx` describes the `spread` key, whose `words` are the names of
+ * the built-in protocols. */
 static const char *builtin_name_at(const void *ctx, uint32_t index)
 {
     return ((const struct fc_field *)ctx)->words[index];
@@ -136,7 +139,8 @@ static enum fc_err unknown_module_error(const struct fc_scenario *scenario, cons
         origin, origin, origin);
 }
 
-/* A parameter as a scenario key whose value is a uint64_t, or a bool for a flag. */
+/* Describes a module's parameter as a scenario key, so that fc_field_read and fc_field_write can
+ * handle it. Its value is a uint64_t, or a bool for a flag. */
 static struct fc_field field_of(const struct fedcat_param *param)
 {
     static const enum fc_quantity_kind kinds[] = {
@@ -226,6 +230,7 @@ static enum fc_err read_params(const struct fc_scenario *scenario, struct fc_mod
         if (apply_setting(scenario, &spec->settings[i], module, clash) != FC_OK)
             return FC_E_FORMAT;
 
+    /* Record which callback is running, so that a crash can be attributed to the module. */
     const struct fc_module_call call = {module, "check", FEDCAT_NONE};
     const struct fc_module_call *outer = fc_module_call_begin(&call);
     const char *problem = protocol->check ? protocol->check(module->param) : NULL;
@@ -348,6 +353,7 @@ static void describe_module(const struct fc_module *module, struct fc_buf *out)
 enum fc_err fc_module_describe(const char *origin, struct fc_buf *out, struct fc_error *error)
 {
     const struct fc_scenario_source source = {"--module", false, error};
+    /* Loading needs a scenario, so make one that contains only this module. */
     struct fc_scenario scenario = {.modules = {.count = 1, .directory = "./"}};
     struct fc_module_spec *spec = &scenario.modules.items[0];
     struct fc_scenario_clash clash;
@@ -376,8 +382,8 @@ static void find_source(struct fc_module_files *files)
     files->source[0] = 0;
 }
 
-/* Allows one second, because files that were copied together differ by a moment, in either
- * order. */
+/* Whether the source is newer than the shared object. One second is tolerated, because files that
+ * were copied together get slightly different times, in either order. */
 static bool is_stale(const struct fc_module_files *files)
 {
     struct stat object, source;

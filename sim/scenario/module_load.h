@@ -1,7 +1,9 @@
-/* The protocol modules that a scenario uses: finding and loading them, their parameters and files.
+/* Finds and loads the protocol modules that a scenario uses. A module is a plug-in broadcast
+ * protocol, which the federation or a class of nodes selects with its `spread` key.
  *
  * A module without a path is searched as NAME.so beside the scenario's file, then in the
- * directories of FEDCAT_MODULE_PATH, then among the shipped modules. */
+ * directories of FEDCAT_MODULE_PATH, then among the shipped modules, which are compiled into the
+ * program. */
 #ifndef FC_SIM_SCENARIO_MODULE_LOAD_H
 #define FC_SIM_SCENARIO_MODULE_LOAD_H
 
@@ -40,8 +42,9 @@ FC_MUST_USE enum fc_err fc_module_describe(const char *origin, struct fc_buf *ou
 struct fc_module_files {
     char name[FC_MODULE_NAME_BYTES];
     char object[FC_MODULE_PATH_BYTES]; /* the shared object */
-    char source[FC_MODULE_PATH_BYTES]; /* beside it, as .c, .cc or .cpp; "": not found */
-    bool stale;                        /* the source was changed after the object was built */
+    /* The source file beside the object, ending in .c, .cc or .cpp. Empty if there is none. */
+    char source[FC_MODULE_PATH_BYTES];
+    bool stale; /* the source was changed after the object was built */
 };
 
 /* Gets the files of the module at `index`, among those that are not compiled into the program.
@@ -49,9 +52,10 @@ struct fc_module_files {
 bool fc_scenario_module_files(const struct fc_scenario *scenario, uint32_t index,
                               struct fc_module_files *out);
 
-/* Points a module to a copy of its file. The copy need not be loadable from here, because the
- * defaults of its parameters are made explicit first. May fail with FC_E_FORMAT, FC_E_BOUND or
- * FC_E_NOMEM. */
+/* Changes the scenario so that it loads the module `name` from `path`, which is to hold a copy of
+ * the module's file. All parameters, including defaults, are read from the original and stored in
+ * the scenario, so this process need not be able to load the copy. May fail with FC_E_FORMAT,
+ * FC_E_BOUND or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_scenario_move_module(struct fc_scenario *scenario, const char *name,
                                                 const char *path);
 

@@ -43,6 +43,8 @@ static struct fc_module_spec *find_or_add_entry(const struct fc_scenario_source 
     return spec;
 }
 
+/* Copies a non-empty scalar to `out`. It goes through a temporary field description, to get the
+ * same checks and messages as any other key. */
 static enum fc_err read_text(const struct fc_scenario_source *source, const char *key,
                              const struct fc_yaml_node *value, char *out, size_t out_bytes)
 {
@@ -57,6 +59,8 @@ static enum fc_err read_text(const struct fc_scenario_source *source, const char
     return FC_OK;
 }
 
+/* Reads one key of a module's entry: either `file` or a parameter. A parameter that is already set
+ * is overwritten. */
 static enum fc_err read_setting(const struct fc_scenario_source *source,
                                 const struct fc_yaml_node *key, const struct fc_yaml_node *value,
                                 struct fc_module_spec *spec)

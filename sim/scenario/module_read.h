@@ -14,7 +14,9 @@ FC_MUST_USE enum fc_err fc_modules_read(const struct fc_scenario_source *source,
                                         const struct fc_yaml_node *map,
                                         struct fc_modules_spec *modules);
 
-/* If `spread` is a path, makes it the `file` of the module it names. `spread` may be NULL. */
+/* `spread` is the value of the key that selects the broadcast protocol, or NULL. If it is a path
+ * such as ./mine.so, it is stored as the `file` of the module "mine", which is added if necessary.
+ * Any other value is ignored. */
 FC_MUST_USE enum fc_err fc_modules_read_spread(const struct fc_scenario_source *source,
                                                const struct fc_yaml_node *spread,
                                                struct fc_modules_spec *modules);

@@ -1,4 +1,8 @@
-/* Selections by the names of sites: `sites: [Paris, Oslo]` and `edges: [[Paris, Frankfurt]]`. */
+/* Reads and writes selections (struct fc_pick) that name sites of the topology: `sites: [Paris,
+ * Oslo]` and `edges: [[Paris, Frankfurt]]`.
+ *
+ * A selection's `count` is its number of sites or edges. Its `names` is a flat array with one name
+ * per site, or two consecutive names per edge. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

@@ -53,6 +53,8 @@ const char *fc_nearest(const char *name, const char *(*name_at)(const void *ctx,
     unsigned fewest_edits = (unsigned)strlen(name) / 3 + 2; /* anything farther is not a typo */
     for (uint32_t i = 0; (candidate = name_at(ctx, i)); i++) {
         unsigned edits = edit_distance(name, candidate, fewest_edits);
+        /* The second test rejects a short candidate whose every character may have been
+         * replaced. */
         if (edits < fewest_edits && edits < strlen(candidate)) {
             fewest_edits = edits;
             best = candidate;
