@@ -1,10 +1,16 @@
-/* Cursors, which merge the rows in the file with those of deferred commits. A deferred row hides
- * the file's row with the same key. A cursor keeps a copy of its key, so that it can find its place
- * again after a write, or after returning a deferred row. */
+/* Cursors of the LMDB backend. A transaction sees rows from two places: LMDB's data file, and the
+ * in-memory overlay with the rows of deferred commits, which have not reached the file yet. A
+ * cursor merges both in key order. A deferred row hides the file's row with the same key. If a
+ * lookup in the overlay finds nothing, the `node` of its result is NULL.
+ *
+ * A cursor keeps a copy of its key, so that it can find its place again after a write, or after
+ * returning a deferred row. */
 #include <stdlib.h>
 
 #include "store/kv/lmdb/internal.h"
 
+/* A cursor that has taken SCAN_STEPS steps has asked for read-ahead (see fc_lmdb_next). Withdraws
+ * that request, and restarts the count. */
 static void end_scan(struct lmdb_cursor *cursor)
 {
     if (cursor->steps == SCAN_STEPS)
@@ -159,6 +165,9 @@ enum fc_err fc_lmdb_next(struct fc_kv_cursor *base, struct fc_span *found, struc
             fc_lmdb_advice_pass(&cursor->txn->lmdb->advice, true);
     }
 
+    /* If LMDB's cursor is still on the current row and nothing has been written since, it can
+     * simply step on. Otherwise search both the overlay and the file for the first key after the
+     * saved one. */
     if (cursor->on_row && cursor->changes == cursor->txn->changes) {
         rc = mdb_cursor_get(cursor->cursor, &file_key, &file_value, MDB_NEXT);
     } else {

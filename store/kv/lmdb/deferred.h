@@ -1,9 +1,15 @@
-/* Deferred commits as readers see them: pairs a snapshot of the data file with the overlay that
- * belongs on top of it, and numbers the commits.
+/* Tracks deferred commits, so that each reader gets a consistent state of the store.
  *
- * Each commit takes the next number, deferred or not, and a flush takes none. So these numbers
- * differ from the data file's own, which are called `in_file` here. Only the writer's thread
- * changes anything, and it may read the members without the mutex. */
+ * A deferred commit is not written to LMDB's data file at once. Its rows stay in memory, in the
+ * overlay (overlay.h), until a flush writes all of them to the file as one commit. A reader
+ * therefore needs both a snapshot of the file and the overlay that belongs on top of that snapshot.
+ *
+ * Commits are numbered in two ways. LMDB numbers the commits of the file; such a number is called
+ * `in_file` here. The store's own number counts every commit, deferred or not, and does not count
+ * flushes. Five deferred commits and a flush thus add five to the store's number, and one to
+ * LMDB's.
+ *
+ * Only the writer's thread changes anything, and it may read the members without the mutex. */
 #ifndef FC_STORE_KV_LMDB_DEFERRED_H
 #define FC_STORE_KV_LMDB_DEFERRED_H
 
@@ -12,11 +18,13 @@
 #include "store/kv/journal/overlay.h"
 
 struct fc_lmdb_deferred {
-    pthread_mutex_t mutex;       /* guards the members below */
-    struct fc_overlay_view view; /* as of the last commit; there may be no overlay */
-    /* The file's commit under the overlay. Without an overlay, the commit of the last flush. */
+    pthread_mutex_t mutex; /* guards the members below */
+    /* The overlay, or NULL, and in `view.commit` the number of deferred commits that it holds. */
+    struct fc_overlay_view view;
+    /* LMDB's number of the commit on top of which the overlay lies. Without an overlay, it is the
+     * number of the commit that the last flush made. */
     uint64_t in_file;
-    uint64_t offset;               /* added to a commit number of the file to get ours */
+    uint64_t offset; /* the store's commit number minus LMDB's, not counting the overlay */
     int64_t added[FC_TABLE_COUNT]; /* the overlay's net change in each table's row count */
 };
 

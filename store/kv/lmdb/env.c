@@ -1,7 +1,12 @@
-/* Opening and closing the LMDB environment, including the replay of the journal after a crash. The
- * replay starts from the base, an earlier commit that is complete on disk; a commit's `head` is its
- * header in the data file. journal.h explains the base and the file's mark, and recovery.h decides
- * what is replayed. */
+/* Opening and closing the LMDB environment, including recovery after a crash.
+ *
+ * A commit that is in the write-ahead journal is written to the data file without a sync, so a
+ * crash can leave that file inconsistent. The journal therefore names a "base": an earlier commit
+ * that is complete on disk, and whose pages are protected from reuse. It also keeps the base's
+ * `head`, which is the contents of LMDB's meta page for that commit. Recovery writes the head back
+ * into the file (recovery.h), and this file then replays the journal's commits.
+ *
+ * While a journal exists, the data file carries a "mark" in its format version field. */
 #include <assert.h>
 #include <errno.h>
 #include <stdlib.h>
@@ -122,7 +127,9 @@ out:
 
 _Static_assert((int)FC_JOURNAL_HEAD_BYTES == (int)FC_LMDB_HEAD_BYTES, "it keeps one");
 
-/* The pin is a read transaction: LMDB does not reuse a page that a reader might still need. */
+/* Journal callback that describes the last commit in `state`, and protects its pages so that it can
+ * serve as a base. The pin is a read transaction: LMDB does not reuse a page that a reader might
+ * still need. */
 static int pin_last_commit(void *ctx, struct fc_journal_state *state, void **pin)
 {
     const struct lmdb *lmdb = ctx;
@@ -168,6 +175,7 @@ int fc_lmdb_apply_changes(const struct lmdb *lmdb, MDB_txn *txn, struct fc_span 
         rc =
             change.deletes ? mdb_del(txn, table, &key, NULL) : mdb_put(txn, table, &key, &value, 0);
     }
+    /* Only successful deletions are journalled, so a row that is not found means damage. */
     return rc == MDB_NOTFOUND ? MDB_CORRUPTED : rc;
 }
 
@@ -222,6 +230,8 @@ static enum fc_err replay_journal(struct lmdb *lmdb, const struct fc_lmdb_recove
     return err == FC_E_IO && fc_lmdb_is_full(lmdb->dir) ? FC_E_FULL : err;
 }
 
+/* Applies one commit from the journal to the in-memory overlay instead of the file. `base` reads
+ * the file, to find out how each change affects its table's row count. */
 static enum fc_err replay_into_overlay(struct lmdb *lmdb, MDB_txn *base, struct fc_span changes)
 {
     const struct fc_overlay_view next = {lmdb->deferred.view.overlay,
@@ -248,12 +258,14 @@ static enum fc_err replay_into_overlay(struct lmdb *lmdb, MDB_txn *base, struct 
     return FC_OK;
 }
 
-/* Opens the base for reading, with the journal's commits in the overlay. The files stay as a crash
- * leaves them, and the first write that finds free space reopens the store. */
+/* The fallback for a disk that has no space for the replay. Opens the base for reading, and loads
+ * the journal's commits into the overlay. The files stay as a crash leaves them, and the first
+ * write that finds free space reopens the store. */
 static enum fc_err open_unreplayed(struct lmdb *lmdb, const struct fc_lmdb_recovery *recovery)
 {
     MDB_txn *base = NULL;
-    /* Undo the partial replay, by rolling the file back to its base again. */
+    /* Undo the partial replay, by rolling the file back to its base again. The `true` keeps older
+     * releases from opening the file even while its mark is lifted. */
     enum fc_err err = fc_lmdb_pages_return(recovery->fd, recovery->journal.base.head, true);
     if (!err)
         err = open_base(lmdb, recovery);
@@ -277,7 +289,9 @@ static enum fc_err open_unreplayed(struct lmdb *lmdb, const struct fc_lmdb_recov
 static enum fc_err recover(struct lmdb *lmdb, struct fc_lmdb_damage *damage)
 {
     struct fc_lmdb_recovery recovery;
-    /* Drop any overlay: the journal has all of its rows. A batch counts as one commit there. */
+    /* Drop any overlay, because the journal has all of its rows. The second argument is the number
+     * of LMDB commits that the replay will make of them. Deferred commits are replayed together as
+     * one, whereas those that open_unreplayed loaded are replayed one by one. */
     fc_lmdb_deferred_flushed(&lmdb->deferred, lmdb->unreplayed ? lmdb->deferred.view.commit : 1);
     lmdb->unreplayed = false;
     lmdb->flush_error = 0;
@@ -286,6 +300,8 @@ static enum fc_err recover(struct lmdb *lmdb, struct fc_lmdb_damage *damage)
     bool replays = !err && recovery.replay_count > 0;
     if (replays)
         err = replay_journal(lmdb, &recovery);
+    /* If the replay ran out of disk space, open the store without it, except during the repair of a
+     * damaged journal. */
     if (!err)
         err = fc_lmdb_recovery_end(&recovery);
     else if (replays && err == FC_E_FULL && !(damage && damage->found))
@@ -315,6 +331,7 @@ static enum fc_err open_recovered(struct lmdb *lmdb)
     return err;
 }
 
+/* Recovers the data file if necessary, and opens it. */
 static enum fc_err open_data(struct lmdb *lmdb, struct fc_lmdb_damage *damage)
 {
     enum fc_err err = lmdb->dir_unsynced ? fc_lmdb_sync(lmdb->dir) : FC_OK;
@@ -359,6 +376,8 @@ enum fc_err fc_lmdb_resume(struct lmdb *lmdb)
 
 enum fc_err fc_lmdb_reopen(struct lmdb *lmdb)
 {
+    /* Sync the data file and remove the journal. If the journal has failed for good, go on
+     * regardless: reopening will replay it. */
     int rc = lmdb->journal ? fc_journal_settle(lmdb->journal) : 0;
     if (rc && !fc_journal_failed(lmdb->journal))
         return fc_lmdb_translate(rc);
@@ -376,7 +395,7 @@ enum fc_err fc_lmdb_open_dir(struct lmdb *lmdb, bool create, struct fc_lmdb_dama
     enum fc_err err = FC_OK;
     if (create) {
         err = fc_lmdb_make_dir(lmdb->dir);
-        if (err == FC_E_KNOWN)
+        if (err == FC_E_KNOWN) /* the directory exists already */
             err = FC_OK;
     } else if (access(lmdb->data, F_OK)) {
         err = fc_lmdb_errno(errno);
@@ -384,7 +403,9 @@ enum fc_err fc_lmdb_open_dir(struct lmdb *lmdb, bool create, struct fc_lmdb_dama
     if (!err)
         err = fc_lmdb_lock(lmdb->dir, &lmdb->owner);
 
-    /* A leftover spare store means that a rewrite was interrupted, perhaps during its switch. */
+    /* A rewrite (rewrite.h) builds a new data file in the subdirectory FC_LMDB_SPARE. If that still
+     * exists, the rewrite was interrupted, perhaps between renaming the new file and syncing the
+     * directory. */
     bool interrupted = false;
     if (!err)
         err = fc_lmdb_flag_get(lmdb->dir, FC_LMDB_SPARE, &interrupted);

@@ -1,4 +1,5 @@
-/* Flushing: writes the deferred commits in the overlay (deferred.h) to the data file. */
+/* Flushing. The rows of deferred commits are in the journal and in memory (the overlay, see
+ * deferred.h), but not yet in LMDB's data file. A flush writes them there as one commit. */
 #include <assert.h>
 #include <errno.h>
 
@@ -27,6 +28,7 @@ static int write_deferred(const struct lmdb *lmdb, MDB_txn *txn)
             MDB_val key = val(row.key);
             rc = row.deleted ? mdb_del(txn, lmdb->tables[table], &key, NULL)
                              : fc_lmdb_put_row(txn, lmdb->tables[table], &row);
+            /* A deleted row need not be in the file: it may have existed only in the overlay. */
             if (rc == MDB_NOTFOUND)
                 rc = 0;
         }
@@ -41,6 +43,8 @@ static int commit_deferred(const struct lmdb *lmdb)
     int rc = mdb_txn_begin(lmdb->env, NULL, 0, &txn);
     if (!rc)
         rc = write_deferred(lmdb, txn);
+    /* The journal has these rows already. An empty list of changes tells it that this commit is the
+     * flush. It then always sets `journalled`, which means that LMDB need not sync. */
     if (!rc)
         rc = fc_journal_begin(lmdb->journal, &(struct fc_buf){0}, &journalled);
     if (rc) {
@@ -57,6 +61,7 @@ static int commit_deferred(const struct lmdb *lmdb)
 
 int fc_lmdb_flush(struct lmdb *lmdb)
 {
+    /* `view.commit` is the number of deferred commits. They become one commit in the file. */
     int rc = lmdb->deferred.view.commit > 0 ? commit_deferred(lmdb) : 0;
     if (!rc && lmdb->deferred.view.overlay)
         fc_lmdb_deferred_flushed(&lmdb->deferred, 1);
@@ -66,10 +71,13 @@ int fc_lmdb_flush(struct lmdb *lmdb)
 
 enum fc_err fc_lmdb_flush_or_replay(struct lmdb *lmdb)
 {
+    /* With `unreplayed`, the disk was too full to replay the journal when the store was opened.
+     * Such a store cannot flush. It is reopened once there is space, which tries the replay
+     * again. */
     int rc = lmdb->unreplayed ? ENOSPC : fc_lmdb_flush(lmdb);
-    bool replays =
+    bool should_reopen =
         rc == MDB_PANIC || rc == MDB_MAP_FULL || (lmdb->unreplayed && !fc_lmdb_is_full(lmdb->dir));
-    if (!replays || lmdb->open)
+    if (!should_reopen || lmdb->open) /* reopening is impossible while a transaction is open */
         return fc_lmdb_write_error(lmdb, rc);
     enum fc_err err = fc_lmdb_reopen(lmdb);
     return !err && lmdb->unreplayed ? FC_E_FULL : err;

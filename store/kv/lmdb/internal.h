@@ -1,5 +1,13 @@
 /* Types and functions shared by the files of the LMDB backend, the only ones that see LMDB's own
- * types. A function that returns an int returns 0, an LMDB error code or an errno value. */
+ * types. A function that returns an int returns 0, an LMDB error code or an errno value.
+ *
+ * One thread writes to the store. Other threads read it through "readers" (fc_kv_reader_open). The
+ * "map" is LMDB's memory map of the data file, and the "journal" is our write-ahead log in front of
+ * that file.
+ *
+ * A direct commit writes its rows to the data file at once. A deferred commit writes them only to
+ * the journal and to the "overlay", a set of rows in memory that hide those of the file. A flush
+ * later writes the whole overlay to the file as one commit. */
 #ifndef FC_STORE_KV_LMDB_INTERNAL_H
 #define FC_STORE_KV_LMDB_INTERNAL_H
 
@@ -58,7 +66,7 @@ struct lmdb {
     uint64_t map_bytes_max; /* 0 for no limit */
     uint64_t large_bytes;   /* the size from which read-ahead is turned off */
 
-    bool journaled;
+    bool journaled;             /* the store is configured to use a journal */
     struct fc_journal *journal; /* exists while a journalled environment is open */
     struct fc_buf changes;      /* the write transaction's changes, encoded for the journal */
     struct fc_lmdb_advice advice;
@@ -83,14 +91,16 @@ struct lmdb {
 
     struct fc_lmdb_deferred deferred;
     bool defers; /* commits may be deferred */
-    /* How many more commits go directly to the file before deferring starts, and the limit of that
-     * allowance. */
+    /* Deferring starts only after some direct commits. `direct_left` counts those down. While there
+     * is nothing to flush, it grows again by one every TICK_US, up to `direct_commits`. */
     uint32_t direct_left, direct_commits;
-    uint64_t tick_us;       /* when the next periodic flush is due */
-    atomic_int flush_error; /* of the last flush, while its commits are missing from the file */
+    uint64_t tick_us; /* when the next periodic flush is due */
+    /* Why the last flush failed, as an LMDB error code or errno value, or 0 if it succeeded. */
+    atomic_int flush_error;
     /* The overlay holds the journal left by a crash, because the disk has no space to replay it. */
     bool unreplayed;
-    /* A power cut could undo the switch to a rewritten file, so nothing may be committed. */
+    /* The directory has not been synced since a rewrite replaced the data file. A power cut could
+     * bring the old file back, so nothing may be committed. */
     bool dir_unsynced;
 };
 
@@ -126,7 +136,8 @@ struct lmdb_cursor {
     LIST_ENTRY(lmdb_cursor) link;
     MDB_cursor *cursor;
     enum fc_table table;
-    struct fc_overlay_row next_deferred; /* while `on_row`: the first deferred row after the key */
+    /* the first overlay row after `key`; valid while `on_row` */
+    struct fc_overlay_row next_deferred;
     /* LMDB's cursor is on `key`, provided that `changes` still equals the transaction's. */
     bool on_row;
     uint64_t changes;
@@ -135,6 +146,7 @@ struct lmdb_cursor {
     uint8_t key[FC_KV_KEY_BYTES_MAX]; /* the current position */
 };
 
+/* val and span convert between our byte strings and LMDB's, without copying the bytes. */
 static inline MDB_val val(struct fc_span span)
 {
     MDB_val val = {.mv_size = span.len};
@@ -186,6 +198,7 @@ void fc_lmdb_admit_readers(struct lmdb *lmdb);
 
 /* -- env.c ------------------------------------------------------------------------------------- */
 
+/* Stores FORMAT under the key `format_name`. */
 int fc_lmdb_put_format(MDB_txn *txn);
 
 /* Applies changes in the journal's encoding to `txn`. */
@@ -207,8 +220,10 @@ bool fc_lmdb_is_unusable(const struct lmdb *lmdb);
  * recovery. `damage` may be NULL. */
 enum fc_err fc_lmdb_open_dir(struct lmdb *lmdb, bool create, struct fc_lmdb_damage *damage);
 
-/* Applies and removes the changes that follow the pages of a copy, if there are any. Not synced. */
+/* A copy of a store can have deferred changes appended after the pages of its data file. Cuts these
+ * off `file` and applies them as a commit. Does not sync the file. */
 enum fc_err fc_lmdb_complete_copy(const char *file);
+/* Returns the size of the map with which a store is opened. */
 uint64_t fc_lmdb_first_map_bytes(const struct fc_kv_lmdb_config *config);
 
 /* -- flush.c ----------------------------------------------------------------------------------- */

@@ -10,6 +10,8 @@
 
 static const uint64_t map_bytes_ceiling = (uint64_t)1 << 45;
 
+/* The margin is the map space that should be free when a write transaction begins. It is a quarter
+ * of the map, up to this size. */
 static const uint64_t margin_bytes_max = (uint64_t)64 << 20;
 
 uint64_t fc_lmdb_used_bytes(const struct lmdb *lmdb)
@@ -89,7 +91,8 @@ static enum fc_err grow_map(struct lmdb *lmdb, uint64_t bytes)
         return FC_OK;
 
     assert(!lmdb->open);
-    /* The journal's pins are read transactions, which must end before the map moves. */
+    /* The journal protects old pages by keeping read transactions open, and these must end before
+     * the map moves. Settling the journal syncs the data file and ends them. */
     int rc = lmdb->journal ? fc_journal_settle(lmdb->journal) : 0;
     if (rc)
         return fc_lmdb_translate(rc);

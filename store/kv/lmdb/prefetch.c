@@ -7,7 +7,7 @@
 
 enum {
     SAMPLE_ROWS = 4,      /* rows sampled to see whether the others need prefetching */
-    WAYS_MAX = 512,       /* descents made in parallel */
+    DESCENTS_MAX = 512,   /* descents made in parallel */
     VALUE_PAGES_MAX = 16, /* of one value */
 };
 
@@ -17,6 +17,8 @@ struct descent {
     uint32_t pages; /* how many pages to read there; 0 once finished */
 };
 
+/* Returns a descent that reads `pages` pages from `page` on. It is finished already if `pages` is 0
+ * or the pages lie outside the map. */
 static struct descent descent_at(const struct fc_lmdb_map *map, uint64_t page, uint64_t pages)
 {
     pages = pages < VALUE_PAGES_MAX ? pages : VALUE_PAGES_MAX;
@@ -29,6 +31,8 @@ static struct descent descent_at(const struct fc_lmdb_map *map, uint64_t page, u
 static bool find_node(const uint8_t *page, uint32_t page_bytes, const struct page_header *header,
                       struct fc_span key, struct node *node)
 {
+    /* The page header is followed by a two-byte slot for each node. `lower` is where the slots
+     * end. */
     uint32_t lower = header->u.room.lower;
     if (lower < HEADER_BYTES + 2 || lower > page_bytes)
         return false;
@@ -65,6 +69,7 @@ static struct descent descend_one_level(const struct fc_lmdb_map *map, struct de
     if (!(node.flags & NODE_BIG) || !fc_span_eq(node.key, key))
         return end;
 
+    /* A large value lies in consecutive overflow pages, after a single page header. */
     memcpy(&overflow_page, node.data.data, sizeof overflow_page);
     const uint64_t last_byte = HEADER_BYTES + (uint64_t)node.data_len - 1;
     return descent_at(map, overflow_page, last_byte / map->page_bytes + 1);
@@ -87,6 +92,7 @@ static bool sample_has_page_fault(const struct fc_lmdb_map *map, const struct ta
     for (size_t i = 0; i < SAMPLE_ROWS; i++) {
         const size_t index = (2 * i + 1) * keys->count / SAMPLE_ROWS / 2; /* middle of part i */
         struct fc_span key = keys->key(keys->ctx, index, key_buf);
+        /* An empty key is skipped. */
         struct descent descent = descent_at(map, table->root, key.len > 0 ? 1 : 0);
         for (unsigned depth = 0; depth <= table->depth && descent.pages > 0; depth++)
             descent = descend_one_level(map, descent, key);
@@ -96,7 +102,8 @@ static bool sample_has_page_fault(const struct fc_lmdb_map *map, const struct ta
     return false;
 }
 
-/* If the advice is ignored, only time is lost. */
+/* Asks the kernel to start reading the next pages of each descent, without repeating the previous
+ * descent's request. If the advice is ignored, only time is lost. */
 static void request_pages(const struct fc_lmdb_map *map, const struct descent *descents,
                           size_t count)
 {
@@ -112,7 +119,7 @@ static void prefetch_batch(const struct fc_lmdb_map *map, const struct table *ta
                            const struct fc_kv_keys *keys, size_t first, size_t count)
 {
     uint8_t key_buf[FC_KV_KEY_BYTES_MAX];
-    struct descent descents[WAYS_MAX];
+    struct descent descents[DESCENTS_MAX];
     for (size_t i = 0; i < count; i++)
         descents[i] = descent_at(map, table->root, 1);
     for (unsigned depth = 0; depth < table->depth; depth++) {
@@ -126,16 +133,16 @@ static void prefetch_batch(const struct fc_lmdb_map *map, const struct table *ta
     }
 }
 
-void fc_lmdb_prefetch(const struct fc_lmdb_map *map, struct fc_span row,
+void fc_lmdb_prefetch(const struct fc_lmdb_map *map, struct fc_span table_row,
                       const struct fc_kv_keys *keys)
 {
     struct table table;
-    if (row.len != sizeof table || keys->count <= SAMPLE_ROWS)
+    if (table_row.len != sizeof table || keys->count <= SAMPLE_ROWS)
         return;
-    memcpy(&table, row.data, sizeof table);
+    memcpy(&table, table_row.data, sizeof table);
     if (table.depth > DEPTH_MAX || !sample_has_page_fault(map, &table, keys))
         return;
-    for (size_t first = 0; first < keys->count; first += WAYS_MAX)
+    for (size_t first = 0; first < keys->count; first += DESCENTS_MAX)
         prefetch_batch(map, &table, keys, first,
-                       keys->count - first < WAYS_MAX ? keys->count - first : WAYS_MAX);
+                       keys->count - first < DESCENTS_MAX ? keys->count - first : DESCENTS_MAX);
 }

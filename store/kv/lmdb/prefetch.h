@@ -17,9 +17,9 @@ struct fc_lmdb_map {
     uint64_t pages;      /* in use */
 };
 
-/* Prefetches the pages of the rows with these keys. `row` is their table's row in LMDB's main
+/* Prefetches the pages of the rows with these keys. `table_row` is their table's row in LMDB's main
  * database, from a commit whose pages do not change meanwhile. */
-void fc_lmdb_prefetch(const struct fc_lmdb_map *map, struct fc_span row,
+void fc_lmdb_prefetch(const struct fc_lmdb_map *map, struct fc_span table_row,
                       const struct fc_kv_keys *keys);
 
 #endif
