@@ -9,7 +9,7 @@
 #include "store/core/replica/local_rows.h"
 #include "store/core/replica/state.h"
 
-/* The key of the replica's copy in table LOCAL. */
+/* Returns the key of the replica's copy in table LOCAL: the letter 'R', followed by the hash. */
 static struct fc_local_key piece_key(const struct fc_hash *hash)
 {
     struct fc_local_key key = {.b = {'R'}, .len = 1 + sizeof hash->b};
@@ -51,6 +51,8 @@ enum fc_err fc_piece_read_copy(struct fc_replica *replica, const struct fc_hash 
     return fc_buf_check(out);
 }
 
+/* Called for each participant that has an entry under a piece's key. Appends the participant's id
+ * to the buffer `ctx` if the entry's content is present and has a size that a piece can have. */
 static enum fc_err collect_holder(void *ctx, const struct fc_hash *participant,
                                   const struct fc_entry *entry)
 {
@@ -95,6 +97,7 @@ enum fc_err fc_piece_find(struct fc_replica *replica, const struct fc_hash *hash
     return fc_piece_read_from_feeds(replica, hash, out);
 }
 
+/* The callback of fc_section_join. A missing piece may still arrive, so it yields FC_E_AGAIN. */
 static enum fc_err fetch(void *ctx, const struct fc_hash *hash, struct fc_buf *out)
 {
     enum fc_err err = fc_piece_find(ctx, hash, out);
@@ -110,6 +113,8 @@ enum fc_err fc_rules_section_data(struct fc_replica *replica, const struct fc_ha
 enum fc_err fc_rules_section(struct fc_replica *replica, struct fc_span name, struct fc_buf *out)
 {
     struct fc_hash name_hash = fc_key_hash(name);
+    /* The ruling is the rule in force for this section, and `held` is the record that contains
+     * it. */
     struct fc_ruling ruling = fc_ledger_ruling(replica->ledger, &replica->federation, &name_hash);
     if (ruling.rule.kind != FC_RULE_SECTION)
         return FC_E_MISSING;

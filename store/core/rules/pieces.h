@@ -1,6 +1,10 @@
-/* Reads the data of rule sections (section.h) from a replica. Its pieces arrive in entries of any
- * feed, and the replica keeps its own copy, so that deleting such an entry withdraws nothing. A
- * section's name need not be known to this release. */
+/* Reads the data of a section, which is a named part of the federation's rules, from a replica. The
+ * data is cut into pieces, and a manifest lists their hashes (section.h). The governors sign a rule
+ * that gives the manifest's hash.
+ *
+ * The manifest and the pieces arrive as entries, which any participant may publish. The replica
+ * keeps its own copy of each, so that deleting such an entry does not withdraw the rules. These
+ * functions also work for sections whose names this release does not know. */
 #ifndef FC_STORE_CORE_RULES_PIECES_H
 #define FC_STORE_CORE_RULES_PIECES_H
 
@@ -20,8 +24,10 @@ FC_MUST_USE enum fc_err fc_rules_section_data(struct fc_replica *replica,
  * has a copy of the manifest. */
 FC_MUST_USE enum fc_err fc_pieces_in_force(struct fc_replica *replica, struct fc_buf *hashes);
 
-/* Like fc_pieces_in_force, but includes rules that are carried over and outranked by a higher
- * serial, and also looks for the manifests in feeds. */
+/* Like fc_pieces_in_force, but for every section rule that is still valid under the current charter
+ * ("carried over"). That includes a rule that a newer one, with a higher serial number, has
+ * superseded. If the replica has no copy of a manifest, this function also looks for it in the
+ * feeds. */
 FC_MUST_USE enum fc_err fc_pieces_of_carried_rules(struct fc_replica *replica,
                                                    struct fc_buf *hashes);
 
@@ -29,7 +35,8 @@ FC_MUST_USE enum fc_err fc_pieces_of_carried_rules(struct fc_replica *replica,
 FC_MUST_USE enum fc_err fc_piece_read_copy(struct fc_replica *replica, const struct fc_hash *hash,
                                            struct fc_buf *out);
 
-/* The same from an entry of a feed, which is how new nodes receive it. */
+/* Appends a piece or manifest from the entry that carries it in any feed, or returns FC_E_MISSING.
+ * This is how a new node obtains it. */
 FC_MUST_USE enum fc_err fc_piece_read_from_feeds(struct fc_replica *replica,
                                                  const struct fc_hash *hash, struct fc_buf *out);
 

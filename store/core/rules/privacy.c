@@ -29,7 +29,8 @@ bool fc_privacy_rule_is(const struct fc_takedown *takedown, bool *on)
     const struct fc_hash off = off_commitment();
     struct fc_rule rule;
     *on = !fc_hash_eq(&takedown->commitment, &off);
-    /* The ledger goes by the key's hash, whatever name the tag shows. */
+    /* The rule must be about the federation itself and about the privacy section. The record's
+     * `reason` also names a section, but the ledger goes by the hash in `key`, so this does too. */
     return fc_hash_eq(&takedown->key, &name) &&
            fc_hash_eq(&takedown->participant, &takedown->federation) &&
            fc_rule_read(takedown->reason, &rule) && rule.kind == FC_RULE_SECTION;
@@ -41,6 +42,8 @@ struct scan {
     const struct fc_privacy_memory *memory;
     struct fc_hash off_commitment;
     uint64_t off_version, off_serial; /* of the rule in force if it says "off"; else 0 */
+    /* `found_remembered` means that the ledger has the rule in `memory->on`. `has_on_in_force`
+     * means that an "on" rule is in force and is not outranked. */
     bool found_remembered, has_on_in_force;
     struct fc_privacy_rule result;
 };
@@ -59,6 +62,8 @@ static bool is_outranked(const struct scan *scan, const struct fc_privacy_on *on
            (!in_force && on->version > 0 && scan->off_version > on->version);
 }
 
+/* Called for each stored privacy rule, whether or not it is in force. Adds the effect of an "on"
+ * rule to the result, and skips an "off" rule. */
 static enum fc_err visit_rule(void *ctx, const struct fc_held *held, uint64_t serial)
 {
     struct scan *scan = ctx;
@@ -107,6 +112,7 @@ struct fc_privacy_rule fc_privacy_rule(const struct fc_ledger *ledger,
         scan.off_serial = ruling.rule.serial;
     }
 
+    /* The 0 selects all serial numbers. The call cannot fail, because visit_rule never does. */
     (void)!fc_ledger_each_section(ledger, federation, &name, 0, visit_rule, &scan);
 
     /* The ledger has lost the rule that this node obeyed last. */

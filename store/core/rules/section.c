@@ -42,6 +42,8 @@ bool fc_carrier_piece(struct fc_span key, struct fc_hash *piece)
            fc_span_eq(key, fc_carrier_key(piece, expected));
 }
 
+/* A manifest is the MessagePack array [FORMAT, size of the data, concatenated hashes of the
+ * pieces]. */
 enum fc_err fc_manifest_write(struct fc_span data, struct fc_buf *out)
 {
     struct fc_hash hashes[FC_SECTION_BYTES_MAX / FC_SECTION_PIECE_BYTES];

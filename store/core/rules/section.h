@@ -26,6 +26,7 @@ FC_MUST_USE enum fc_err fc_manifest_write(struct fc_span data, struct fc_buf *ou
 
 /* Returns FC_E_FORMAT or FC_E_BOUND if `bytes` is not a valid manifest. */
 FC_MUST_USE enum fc_err fc_manifest_parse(struct fc_span bytes, struct fc_manifest *out);
+/* Returns the hash of the piece at `index`, which must be less than the manifest's `count`. */
 struct fc_hash fc_manifest_piece(const struct fc_manifest *manifest, uint32_t index);
 
 /* Identifies a piece or a manifest. */
@@ -34,8 +35,9 @@ struct fc_hash fc_piece_hash(struct fc_span piece);
 /* The piece of `data` that starts at index x FC_SECTION_PIECE_BYTES. */
 struct fc_span fc_piece_at(struct fc_span data, uint32_t index);
 
-/* The key of the entry that carries it, stored in `out`. It is the key of a part
- * (store/core/record/part.h), so that no search or export shows the entry. */
+/* Writes the key of the entry that carries a piece or manifest to `out`, and returns it. The key
+ * has the form that is used for the parts of a large dataset (store/core/record/part.h), because
+ * searches and exports leave such entries out. */
 struct fc_span fc_carrier_key(const struct fc_hash *piece, char out[FC_CARRIER_KEY_BYTES]);
 
 /* Extracts the piece's hash from such a key. Returns false for any other key. */

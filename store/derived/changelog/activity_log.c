@@ -1,3 +1,12 @@
+/* Stores, expires and reads the activities. Each kind of row is identified by a letter (internal.h
+ * lists them all). This file uses:
+ *
+ * - 'k': the last activity of an entry's key, stored under the key's hash
+ * - 't': the index by time, whose values are such hashes
+ * - 's': the index by participant and time, which activity_query.c fills
+ * - 'd': the times of the deletions, so that the oldest can be expired
+ * - 'p' and 'v': the start times of the parts and of the volumes
+ * - 'm': the "mark", a single row with the log's counters and the writer's progress */
 #include "store/derived/changelog/activity_log.h"
 
 #include <string.h>
@@ -162,6 +171,7 @@ static enum fc_err save_last_activity(struct fc_activity_log *log,
 
 /* -- appending --------------------------------------------------------------------------------- */
 
+/* Marks the last part and the last volume as full, so that start_part_if_full starts new ones. */
 void fc_activity_end_volume(struct fc_activity_log *log)
 {
     log->mark.activities_in_part = PART_ACTIVITIES;
@@ -241,6 +251,9 @@ enum fc_err fc_activity_set_shared(struct fc_activity_log *log, struct fc_activi
 
 /* -- expiry ------------------------------------------------------------------------------------ */
 
+/* Removes all rows of the deletion that was logged at `time_us`. The index by time gives its key
+ * hash, and the key's row gives its participant. If one of these rows is missing or damaged, the
+ * rows that can still be found are removed. */
 static enum fc_err expire_deletion(struct fc_activity_log *log, uint64_t time_us)
 {
     struct fc_activity_key key = fc_activity_time_key('t', time_us);

@@ -23,9 +23,11 @@ struct fc_activity {
     struct fc_span key;
 };
 
+/* Selects whether a function works on volumes or on parts. */
 enum fc_activity_level { FC_ACTIVITY_VOLUME = 1, FC_ACTIVITY_PART };
 
-/* Activities with from_ms <= time < to_ms. */
+/* The period that a volume or a part covers. It contains the activities with from_ms <= time <
+ * to_ms. */
 struct fc_activity_range {
     uint64_t from_ms;
     uint64_t to_ms; /* UINT64_MAX: the last range, which still grows */

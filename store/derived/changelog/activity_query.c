@@ -1,3 +1,10 @@
+/* The queries read one of two indexes: the index by time (rows of kind 't'), or the index by
+ * participant and time. The keys of both end in the activity's time, as 8 bytes. Their values are
+ * the key hash under which the activity is stored.
+ *
+ * This file also builds the index by participant, from the index by time. The single row of kind
+ * 'i' says how far it has got. The log's "mark" holds its counters and the time of its newest
+ * activity (`last_us`). */
 #include "store/derived/changelog/activity_query.h"
 
 #include "store/derived/changelog/internal.h"
@@ -95,6 +102,8 @@ static enum fc_err scan_selection(
     if (err != FC_OK)
         return err;
 
+    /* The scan covers the keys that differ from `from` only in the time. Setting `scan.err` stops
+     * it, and fc_kv_scan_end returns that error. */
     struct fc_kv_scan scan =
         fc_kv_scan_from(read.txn, FC_TABLE_LOCAL, fc_activity_key_span(&from), from.len - 8);
     scan.err = selection->participant ? check_index_complete(read.txn) : FC_OK;

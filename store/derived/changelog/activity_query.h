@@ -30,7 +30,7 @@ FC_MUST_USE enum fc_err fc_activity_find(struct fc_replica *replica, const struc
 struct fc_activity_summary { /* all zero if the log is empty */
     uint64_t first_us;       /* of the oldest activity */
     uint64_t last_us;        /* all future activities are later */
-    uint64_t deletions;
+    uint64_t deletions;      /* how many deletions the log retains */
 };
 
 FC_MUST_USE enum fc_err fc_activity_summarise(struct fc_replica *replica,

@@ -11,6 +11,10 @@ enum fc_err fc_activity_end(struct fc_replica *replica, struct fc_activity_end *
         return err;
     err = fc_activity_mark_read(read.txn, &mark);
     fc_replica_read_end(&read);
+
+    /* A restore or a repair restarts the list of arrivals under a new epoch. If the writer's stored
+     * state, `mark`, is from another epoch, it has read none of the current list. A review and a
+     * sweep are the writer's scans of all feeds and of all logged keys. */
     const uint64_t epoch = fc_replica_arrival_mark(replica).epoch;
     *end = (struct fc_activity_end){.time_us = mark.last_us,
                                     .arrival = {epoch, mark.epoch == epoch ? mark.arrival : 0},
@@ -43,6 +47,7 @@ static enum fc_err emit_duplicates_before(struct merge *merge, uint64_t time_us)
 static enum fc_err merge_activity(void *ctx, const struct fc_activity *activity)
 {
     struct merge *merge = ctx;
+    /* The range starts on a whole millisecond, so it may include slightly earlier activities. */
     if (activity->time_us <= merge->after_us)
         return FC_OK;
     enum fc_err err = emit_duplicates_before(merge, activity->time_us);

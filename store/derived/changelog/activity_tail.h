@@ -1,12 +1,15 @@
-/* Changelog tail: the latest changes of each participant's entries, for a reader that keeps up.
+/* Reads the latest changes of all entries, for a client that follows the changelog closely.
  *
- * The changelog follows one entry per key. The tail also has the changes of other participants'
- * entries under the same key (store/derived/changelog/duplicates.c), which it keeps for a day. */
+ * If several participants publish the same key, the main log follows only one of their entries. The
+ * changes of the other entries, the duplicates, are logged separately and kept for a day
+ * (store/derived/changelog/duplicates.c). The "tail" merges both logs in time order. */
 #ifndef FC_STORE_DERIVED_CHANGELOG_ACTIVITY_TAIL_H
 #define FC_STORE_DERIVED_CHANGELOG_ACTIVITY_TAIL_H
 
 #include "store/derived/changelog/activity_log.h"
 
+/* How far the changelog has been written. Its writer works in the background through the arrivals,
+ * the replica's numbered list of the records that it has accepted. */
 struct fc_activity_end {
     uint64_t time_us;               /* of the last activity, or 0 if there is none */
     struct fc_arrival_mark arrival; /* the last arrival that the writer has read */

@@ -27,6 +27,8 @@ struct fc_activity_key {
     size_t len;
 };
 
+/* These four functions build the key of a row. `kind` is one of the letters listed above, and the
+ * other arguments form the rest of the key. fc_activity_feed_key builds that of an 's' row. */
 struct fc_activity_key fc_activity_key(char kind, struct fc_span rest);
 struct fc_activity_key fc_activity_time_key(char kind, uint64_t time);
 struct fc_activity_key fc_activity_feed_key(const struct fc_hash *participant, uint64_t time);
@@ -38,8 +40,9 @@ static inline struct fc_span fc_activity_key_span(const struct fc_activity_key *
     return fc_span(key->b, key->len);
 }
 
-/* Copies a row to `storage` and unpacks it into `object`, whose spans point into the copy. Returns
- * FC_E_MISSING or FC_E_CORRUPT if the row is absent or malformed. */
+/* Copies a row to `storage` and unpacks it into `object`. The table `members` describes the
+ * object's layout. Spans in the object point into the copy. Returns FC_E_MISSING if the row is
+ * absent, or FC_E_CORRUPT if it is malformed. */
 FC_MUST_USE enum fc_err fc_activity_row_read(struct fc_txn *txn, struct fc_activity_key key,
                                              const struct fc_member *members,
                                              struct fc_buf *storage, void *object);
@@ -53,11 +56,14 @@ struct fc_activity_mark {
     uint64_t activities_in_part; /* activities logged in the last part */
     uint64_t parts_in_volume;    /* parts of the last volume */
     uint64_t deletions;          /* currently retained */
-    uint64_t forgotten_us;       /* time of the last deletion that was dropped early, or 0 */
-    uint64_t takedowns;          /* the count of local takedowns when last checked */
-    uint64_t reviewed_ms;        /* time of the last full scan */
-    bool needs_review;           /* all feeds must be scanned */
-    bool needs_sweep;            /* all keys must be scanned */
+    /* If there are too many deletions, the oldest are dropped before their year is over. This is
+     * the time of the last one that was dropped in this way, or 0. */
+    uint64_t forgotten_us;
+    /* How many takedowns this node's operator had made when the writer last checked. */
+    uint64_t takedowns;
+    uint64_t reviewed_ms; /* when the daily review and sweep were last scheduled */
+    bool needs_review;    /* all feeds must be checked for unlogged changes */
+    bool needs_sweep;     /* all logged keys must be checked for vanished entries */
 };
 
 /* Write access to the log for one transaction. */
@@ -68,9 +74,11 @@ struct fc_activity_log {
     struct fc_buf row; /* scratch space */
 };
 
+/* Packs `object` as `members` describes it, and stores it under `key`. */
 FC_MUST_USE enum fc_err fc_activity_row_write(struct fc_activity_log *log,
                                               struct fc_activity_key key,
                                               const struct fc_member *members, const void *object);
+/* Reads the log's state. If there is no log yet, zeroes `*mark` and returns FC_E_MISSING. */
 FC_MUST_USE enum fc_err fc_activity_mark_read(struct fc_txn *txn, struct fc_activity_mark *mark);
 
 /* Stores the log's state, if it has changed. */
@@ -117,34 +125,39 @@ FC_MUST_USE enum fc_err fc_activity_index_by_participant(struct fc_activity_log 
 /* Makes the next activity start a new part and a new volume. */
 void fc_activity_end_volume(struct fc_activity_log *log);
 
-/* Drops empty ranges. */
+/* Deletes the parts and volumes that no longer contain any activity. */
 FC_MUST_USE enum fc_err fc_activity_prune(struct fc_activity_log *log);
 
 /* -- received.c -------------------------------------------------------------------------------- */
 
-/* Records the time of receipt for a batch of newly arrived decisions, and sets `*more` if some
- * remain. `*caught_up_us` is the last time that none remained, or 0 if that is unknown. */
+/* Records the time of receipt for a batch of the governors' newly arrived records, and sets `*more`
+ * if some remain. The caller keeps `*caught_up_us` between calls, and starts it at 0. The function
+ * sets it to the current time whenever no record remains. */
 FC_MUST_USE enum fc_err fc_received_record_batch(struct fc_activity_log *log,
                                                  uint64_t *caught_up_us, bool *more);
 
 /* -- duplicates.c ------------------------------------------------------------------------------ */
 
-/* If several participants publish a key, one entry represents it in the main log, and the others
- * are duplicates. This logs the state of a participant's duplicate under the key of `last`, if it
- * has changed. `shown` is the entry, or NULL if it is not visible. If `existed` is set, a deletion
- * is logged even if the entry has no row, as in a log that an older release wrote. */
+/* If several participants publish the same key, the main log follows only one of their entries,
+ * which "represents" the key. The other entries are duplicates, and have a separate log.
+ *
+ * This function logs a change of the duplicate that belongs to `participant`, if there was one.
+ * `last` is the key's last activity in the main log, and only supplies the key. `shown` is the
+ * participant's entry, or NULL if it is not visible. `existed` makes the function log a deletion
+ * even if the duplicate was never logged, which is the case in a log that an older release
+ * wrote. */
 FC_MUST_USE enum fc_err fc_duplicate_log_change(struct fc_activity_log *log,
                                                 const struct fc_activity *last,
                                                 const struct fc_hash *participant,
                                                 const struct fc_entry *shown, bool existed);
 
-/* Stores an activity under its existing timestamp, such as a deletion that another participant's
- * entry replaces in the main log. */
+/* Stores an activity in the log of duplicates, without changing its timestamp. For example, this
+ * preserves a deletion that another participant's entry is about to replace in the main log. */
 FC_MUST_USE enum fc_err fc_duplicate_put(struct fc_activity_log *log,
                                          const struct fc_activity *activity);
 
-/* Logs the deletion of `gone`, which represented a key, and drops the duplicate's row of
- * `successor`, which takes its place. */
+/* Records that the duplicate `successor` now represents a key instead of the entry `gone`. Adds the
+ * deletion of `gone` to the log of duplicates, and removes `successor` from that log. */
 FC_MUST_USE enum fc_err fc_duplicate_promote(struct fc_activity_log *log,
                                              const struct fc_activity *gone,
                                              const struct fc_activity *successor);
@@ -154,12 +167,12 @@ FC_MUST_USE enum fc_err fc_duplicate_promote(struct fc_activity_log *log,
 FC_MUST_USE enum fc_err fc_duplicate_next_holder(struct fc_txn *txn, const struct fc_hash *key_hash,
                                                  struct fc_hash *participant);
 
-/* Reads the first activity after `after_us`. Its time is UINT64_MAX if there is none, and its key
- * points into `storage`. */
+/* Reads the first activity after `after_us` from the log of duplicates. Its time is UINT64_MAX if
+ * there is none, and its key points into `storage`. */
 FC_MUST_USE enum fc_err fc_duplicate_after(struct fc_txn *txn, uint64_t after_us,
                                            struct fc_buf *storage, struct fc_activity *out);
 
-/* Expires at most `max` old activities. */
+/* Expires at most `max` activities of the log of duplicates that are more than a day old. */
 FC_MUST_USE enum fc_err fc_duplicate_expire(struct fc_activity_log *log, uint32_t max);
 
 #endif
