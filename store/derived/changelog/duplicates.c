@@ -1,9 +1,12 @@
 /* The log of duplicates. If several participants publish the same key, the main log follows only
- * one of their entries. The changes of the others are logged here, and only the tail
- * (store/derived/changelog/activity_tail.h) shows them.
+ * one of their entries. The changes (activities) of the others are logged here, and only
+ * fc_activity_tail shows them. There are two kinds of rows, whose keys start with 'A' like all of
+ * the changelog's:
  *
- * 'A' 'D' H(key), participant -> the entry's last activity; expires if it is a deletion
- * 'A' 'T' time -> H(key), participant; expires */
+ * - A 'D' row maps a key's hash and a participant to the last activity of that entry. It expires
+ *   after a day if the activity is a deletion.
+ * - A 'T' row, or time row, maps an activity's time to the key's hash and the participant. It
+ *   always expires after a day. */
 #include "store/derived/changelog/internal.h"
 
 #include <string.h>
@@ -53,6 +56,9 @@ enum fc_err fc_duplicate_put(struct fc_activity_log *log, const struct fc_activi
     return err;
 }
 
+/* Compares a participant's entry with its 'D' row, and logs the difference. `shown` is the entry,
+ * or NULL if it is not visible. `last` only supplies the key. If `existed` is set, a deletion is
+ * logged even if there is no row. */
 enum fc_err fc_duplicate_log_change(struct fc_activity_log *log, const struct fc_activity *last,
                                     const struct fc_hash *participant, const struct fc_entry *shown,
                                     bool existed)
@@ -76,10 +82,13 @@ enum fc_err fc_duplicate_log_change(struct fc_activity_log *log, const struct fc
         next.version = 0;
     }
     next.key = last->key;
+    /* Both logs draw their timestamps from one sequence, so that they can be merged. */
     next.time_us = log->mark.last_us = fc_activity_next_us(log);
     return fc_duplicate_put(log, &next);
 }
 
+/* The duplicate `successor` replaces the entry `gone` in the main log. It therefore loses its row
+ * here, and the deletion of `gone` is logged here. */
 enum fc_err fc_duplicate_promote(struct fc_activity_log *log, const struct fc_activity *gone,
                                  const struct fc_activity *successor)
 {
@@ -93,6 +102,8 @@ enum fc_err fc_duplicate_promote(struct fc_activity_log *log, const struct fc_ac
     return err;
 }
 
+/* Advances `*participant` to the next one that has a 'D' row for the key. Returns FC_E_MISSING at
+ * the end. */
 enum fc_err fc_duplicate_next_holder(struct fc_txn *txn, const struct fc_hash *key_hash,
                                      struct fc_hash *participant)
 {

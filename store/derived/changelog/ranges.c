@@ -1,4 +1,7 @@
-/* Changelog ranges: finding parts and volumes, and pruning empty ones. */
+/* Finds the changelog's ranges, and prunes empty ones. The logged changes (activities) are grouped
+ * by time into parts, and the parts into volumes. A range is the period that a part or a volume
+ * covers. Only its start is stored, in the key of a row. It ends where the next range of the same
+ * level starts. */
 #include "store/derived/changelog/internal.h"
 #include "store/kv/core/scan.h"
 
@@ -88,6 +91,7 @@ static enum fc_err prune_range(void *ctx, const struct fc_activity_range *range)
         return FC_OK;
     enum fc_err err = next_start(pruning->txn, pruning->child_kind,
                                  range->from_ms * pruning->child_units_per_ms, &next);
+    /* Keep the range if the first child at or after its start lies before its end. */
     if (err != FC_OK || next / pruning->child_units_per_ms < range->to_ms)
         return err;
     struct fc_activity_key key = fc_activity_time_key(pruning->kind, range->from_ms);

@@ -1,3 +1,6 @@
+/* The times are collected by following the arrival log, the replica's numbered list of accepted
+ * records. A row of kind 'r' holds the time for one record. The single row of kind 'n' holds the
+ * "mark", the position up to which the arrival log has been read. */
 #include "store/derived/changelog/received.h"
 
 #include "store/derived/changelog/internal.h"
@@ -50,6 +53,7 @@ struct batch {
     uint32_t count;
 };
 
+/* Called for each arrival. Stops the iteration with FC_E_AGAIN when the batch is full. */
 static enum fc_err add_to_batch(void *ctx, const struct fc_arrival *arrival)
 {
     struct batch *batch = ctx;
@@ -79,6 +83,8 @@ enum fc_err fc_received_record_batch(struct fc_activity_log *log, uint64_t *caug
 {
     const struct fc_activity_key key = fc_activity_key('n', (struct fc_span){0});
     const struct fc_arrival_mark end = fc_replica_arrival_mark(log->replica);
+    /* `*caught_up_us` is when this function last reached the end of the arrival log, or 0. All
+     * unread records arrived after that, so their time is exact enough if that was recently. */
     const bool exact = *caught_up_us != 0 && log->now_us <= *caught_up_us + EXACT_WITHIN_US;
     struct fc_arrival_mark mark;
     bool found;

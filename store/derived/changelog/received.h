@@ -1,5 +1,6 @@
-/* Times of receipt: when this node got each decision of the governors. Most of these records carry
- * no date, and the arrival log has no clock, so the changelog's writer notes its own. */
+/* Records when this node received each decision of the governors. Most of these records carry no
+ * date, and the replica stores only the order in which records arrived. The changelog's writer
+ * therefore notes the time at which it first sees each one. */
 #ifndef FC_STORE_DERIVED_CHANGELOG_RECEIVED_H
 #define FC_STORE_DERIVED_CHANGELOG_RECEIVED_H
 

@@ -30,6 +30,8 @@ enum {
 
 /* The state of one batch. */
 struct writer {
+    /* `log.mark` is the state that is stored between batches, while `position` is only kept in
+     * memory. */
     struct fc_activity_log log;
     struct fc_changelog_position *position;
     struct fc_buf entry_buf;    /* backs the current entry */
@@ -57,6 +59,8 @@ enum visibility {
     SHOWN,
 };
 
+/* Classifies an entry. One that is restricted, hidden, or neither active nor deprecated counts as
+ * gone, because clients of the log must not see it. */
 static enum visibility visibility_of(const struct writer *writer, const struct fc_hash *participant,
                                      const struct fc_entry *entry)
 {
@@ -146,6 +150,7 @@ static enum fc_err load_entry(struct writer *writer, const struct fc_hash *parti
                               const struct fc_hash *key_hash, struct fc_entry *entry)
 {
     struct fc_replica_row row;
+    /* Read the row of the participant's feed. A hidden feed counts as missing. */
     enum fc_err err = fc_replica_row_seen(writer->log.replica, participant, &row);
     fc_buf_clear(&writer->entry_buf);
     if (err != FC_OK)
@@ -210,6 +215,8 @@ static enum fc_err log_duplicate_change(struct writer *writer, const struct fc_h
      * deletion among the duplicates. */
     if (visibility == SHOWN && before->activity.kind == FC_ACTIVITY_DELETE)
         return fc_duplicate_put(&writer->log, &before->activity);
+    /* If the key was shared and the entry no longer exists, log its deletion even if an older
+     * release never logged the duplicate. */
     return fc_duplicate_log_change(&writer->log, &before->activity, participant,
                                    visibility == SHOWN ? entry : NULL, before->shared && !entry);
 }
@@ -235,6 +242,9 @@ static enum fc_err log_change(struct writer *writer, const struct fc_hash *parti
         return err;
     if (visibility == SHOWN)
         return log_shown(writer, participant, entry, logged ? &before : NULL);
+    /* Content that is pending or withheld may become available, so the entry is checked again
+     * later. Until then, a pending entry keeps its last activity, and a withheld one counts as
+     * removed. */
     if (visibility == CONTENT_PENDING || visibility == WITHHELD) {
         err = await_content(writer, participant, key_hash);
         if (err != FC_OK || visibility == CONTENT_PENDING)
@@ -297,7 +307,7 @@ struct feed_progress { /* a feed's state when it was last read */
     uint64_t standing;
 };
 
-enum { PROGRESS_BYTES = 20 };
+enum { PROGRESS_BYTES = 20 }; /* the three members, big-endian: 4 + 8 + 8 bytes */
 
 static enum fc_err load_progress(const struct writer *writer, const struct fc_hash *participant,
                                  struct feed_progress *feed_progress)
@@ -418,6 +428,8 @@ static enum fc_err read_since(struct writer *writer, enum fc_table table, bool *
     return fc_kv_scan_end(&scan);
 }
 
+/* Reads more of the current feed, and moves to the next phase when one is finished. Table BYVER
+ * lists a feed's entries by version, and table DELETED lists its deletions by version. */
 static enum fc_err continue_feed(struct writer *writer)
 {
     struct fc_changelog_position *position = writer->position;
@@ -449,6 +461,7 @@ static enum fc_err continue_feed(struct writer *writer)
 
 /* -- finding work ------------------------------------------------------------------------------ */
 
+/* Starts the work that a newly arrived record calls for. */
 static enum fc_err process_record(struct writer *writer, const struct fc_arrival *arrival)
 {
     struct fc_record record;
@@ -667,7 +680,7 @@ static void schedule_full_scans(struct writer *writer)
         mark->reviewed_ms = writer->log.now_us / 1000;
         *writer->position = (struct fc_changelog_position){0};
         if (restored) {
-            mark->reviewed_ms = 0;
+            mark->reviewed_ms = 0; /* makes the daily scans below due now */
             fc_activity_end_volume(&writer->log);
         }
     }
@@ -682,6 +695,8 @@ static void schedule_full_scans(struct writer *writer)
     }
 }
 
+/* Works until the budget is spent or nothing is left to do. A feed that is being read comes first,
+ * then the next arrival, then the review, and then the sweep. */
 static enum fc_err process_batch(struct writer *writer, bool *more)
 {
     struct fc_changelog_position *position = writer->position;
@@ -691,6 +706,7 @@ static enum fc_err process_batch(struct writer *writer, bool *more)
     while (err == FC_OK && writer->budget > 0 && !idle) {
         if (position->phase != FC_CHANGELOG_IDLE) {
             err = continue_feed(writer);
+            /* The arrival that caused this read counts as processed once the feed is finished. */
             if (err == FC_OK && position->phase == FC_CHANGELOG_IDLE && position->arrival) {
                 mark->arrival = position->arrival;
                 position->arrival = 0;
@@ -722,6 +738,7 @@ enum fc_err fc_changelog_write_batch(struct fc_replica *replica,
     if (err == FC_E_MISSING)
         err = FC_OK;
 
+    /* Empty ranges of the log are pruned only by a batch that completes a sweep. */
     bool swept = false;
     if (err == FC_OK) {
         schedule_full_scans(&writer);

@@ -7,7 +7,11 @@
 #include "store/derived/changelog/activity_log.h"
 
 /* The writer's position, which the caller keeps in memory between batches. Zero it to start. If it
- * is lost, some work is repeated. */
+ * is lost, some work is repeated.
+ *
+ * The writer follows the arrivals, the replica's numbered list of accepted records, and reads each
+ * feed that they change. To catch other changes, it sometimes scans all feeds (a review) and all
+ * keys in the log (a sweep). */
 struct fc_changelog_position {
     /* A feed is read either in full, or incrementally: first its puts, then its deletions. */
     enum {
@@ -19,9 +23,13 @@ struct fc_changelog_position {
     struct fc_hash participant; /* of the feed being read */
     uint64_t arrival;           /* the arrival that triggered the read, or 0 in a full scan */
     uint32_t generation;        /* the feed's generation when the read began */
-    fc_version version, since;  /* its version then, and the version read previously */
-    uint64_t standing;          /* encodes which of its versions were visible then */
-    fc_version entry_version;   /* with `key_hash`, the last entry examined */
+    /* `version` is the feed's version when the read began. An incremental read covers the changes
+     * after version `since`. */
+    fc_version version, since;
+    /* Encodes whether the participant was revoked when the read began, and after which version. If
+     * this changes, the whole feed is read again. */
+    uint64_t standing;
+    fc_version entry_version; /* with `key_hash`, the last entry examined */
     struct fc_hash key_hash;
     struct fc_hash reviewed; /* the last participant in the scan of all feeds */
     struct fc_hash swept;    /* the last key hash in the scan of all logged keys */

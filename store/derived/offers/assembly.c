@@ -1,5 +1,9 @@
 /* A link resolves within the offer's own feed: to the entry whose key is the IRI, or else the IRI
- * without its fragment, or else to the only entry that has the IRI as its subject. */
+ * without its fragment, or else to the only entry that has the IRI as its subject.
+ *
+ * Entries are looked up in the run's layers. A layer is one replica with its search index, in which
+ * each entry has a document number (`doc`). Usually there is one layer. A private view, which is a
+ * replica of decrypted restricted offers, has two: itself, and then the public replica. */
 #include "store/derived/offers/assembly.h"
 
 #include "store/index/analyser/identifier_terms.h"
@@ -36,6 +40,7 @@ static const struct fc_stmt_node *find_node_for_iri(const struct fc_document *do
     const struct fc_stmt_node *node = fc_statements_find(&document->statements, iri);
     if (node && node->properties)
         return node;
+    /* If the IRI is the entry's key, it stands for the document's main subject. */
     return strcmp(key, iri) == 0 ? document->about.node : NULL;
 }
 
@@ -48,11 +53,15 @@ static struct fc_span copy_to_arena(struct fc_offer_run *run, struct fc_span byt
     return copy ? fc_span(copy, bytes.len) : (struct fc_span){0};
 }
 
+/* An entry that may be the target of a link. A supporting entry only adds a detail to its subject,
+ * such as a company's registration number. */
 struct candidate {
     struct target target;
     bool is_supporting;
 };
 
+/* Parses an entry, and packs its statements about the IRI into `out`. Returns FC_E_MISSING if it
+ * cannot be parsed or has no such statements. */
 static enum fc_err extract_statements(struct search *search, const struct fc_stored_entry *stored,
                                       struct candidate *out)
 {
@@ -104,7 +113,7 @@ static enum fc_err read_candidate(struct search *search, struct fc_offer_layer *
     entry->iri = copy_to_arena(search->run, fc_span_str(search->iri), &err);
     entry->key = copy_to_arena(search->run, stored.entry.key, &err);
     entry->commitment = stored.entry.commitment;
-    entry->is_restricted = layer->replica->derived;
+    entry->is_restricted = layer->replica->derived; /* only a private view is `derived` */
     return err;
 }
 
@@ -160,6 +169,8 @@ static enum fc_err count_in_layer(struct search *search, struct fc_offer_layer *
     return err;
 }
 
+/* Sets `*out` if exactly one entry qualifies. If there is none or the subject is ambiguous, leaves
+ * `*out` alone and still returns FC_OK. */
 static enum fc_err find_by_subject(struct search *search, struct target *out)
 {
     struct tally tally = {0};

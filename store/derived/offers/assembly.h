@@ -1,13 +1,22 @@
-/* Assembly: finds the entries that a document links, and describes it with their statements. */
+/* Assembles an offer from several entries. An offer may refer by IRI to things that other entries
+ * of its feed describe, such as its provider or an address. Assembly finds those entries, and adds
+ * their statements to the offer's description.
+ *
+ * A job is the work on one document, and a run holds the caches and replicas that a batch of jobs
+ * shares (run.h). */
 #ifndef FC_STORE_DERIVED_OFFERS_ASSEMBLY_H
 #define FC_STORE_DERIVED_OFFERS_ASSEMBLY_H
 
 #include "store/derived/offers/run.h"
 #include "store/derived/offers/signed_credentials.h"
 
-/* Describes `stored` together with the entries that it links. Sets the job's supplement, and adds
- * the names that were looked up to its watch list. On success the caller finishes `out`. Returns
- * FC_E_JSON if the content is not a document, FC_E_NOMEM, or a store error. */
+/* Parses the entry `stored` into `out`, together with the statements of the entries that it links.
+ * Those statements are also saved in `job->supplement`, for the search index. Every key and subject
+ * that was looked up is added to `job->watched`, so that the job runs again when such an entry
+ * changes.
+ *
+ * On success the caller frees `out` with fc_document_finish. Returns FC_E_JSON if the content is
+ * not a document, FC_E_NOMEM, or a store error. */
 FC_MUST_USE enum fc_err fc_assembly_describe(struct fc_offer_run *run, struct fc_offer_job *job,
                                              const struct fc_stored_entry *stored,
                                              struct fc_document *out);
