@@ -44,6 +44,8 @@ static const void *cache_get(const struct fc_replica *replica, const struct cach
     return cache ? fc_hash_map_get(&cache->map, fc_span(key, sizeof *key)) : NULL;
 }
 
+/* Stores a summary. The cache is created on first use, and the replica then owns it. A full cache
+ * is simply emptied. */
 static enum fc_err cache_put(struct fc_replica *replica, const struct cache_key *key,
                              struct fc_span value)
 {
@@ -112,6 +114,7 @@ static enum fc_err collect_references(struct fc_span document, struct fc_buf *ou
 
 /* -- what a part can belong to ----------------------------------------------------------------- */
 
+/* Reads an entry's document into `check->document`, and deducts its size from the budget. */
 static enum fc_err read_document(struct fc_stray_check *check, const struct fc_entry *entry)
 {
     uint64_t *left = &check->budget->document_bytes;
@@ -143,6 +146,8 @@ static enum fc_err check_refers_to(struct fc_stray_check *check, const struct fc
     return FC_OK;
 }
 
+/* Sets `*belongs` if the part's main entry accounts for it. The main entry's key is the part's key
+ * without its suffix. Returns FC_E_MISSING if there is no such entry. */
 static enum fc_err check_belongs_to_dataset(struct fc_stray_check *check,
                                             const struct fc_entry *part, bool *belongs)
 {
@@ -158,8 +163,9 @@ static enum fc_err check_belongs_to_dataset(struct fc_stray_check *check,
         return err;
     if (main_entry.state == FC_CONTENT_PRESENT)
         return check_refers_to(check, &main_entry, part, belongs);
-    /* A publisher can withhold the main document for ever, so a missing one must not hide a part
-     * that has content. */
+    /* The main document is not here, so its references cannot be checked. The part is then accepted
+     * only if it has no document either. Otherwise a publisher could hide content in parts by never
+     * supplying the main document. */
     *belongs = part->state != FC_CONTENT_PRESENT;
     return FC_OK;
 }
@@ -193,6 +199,8 @@ static enum fc_err check_piece_hash(struct fc_stray_check *check, const struct f
     return cache_put(check->replica, &key, fc_span(&actual, sizeof actual));
 }
 
+/* Sets `*belongs` if a rule names `piece`, the hash in the carrier's key, and if the carrier's
+ * document either has that hash or is not here. */
 static enum fc_err check_belongs_to_rule(struct fc_stray_check *check,
                                          const struct fc_entry *carrier,
                                          const struct fc_hash *piece, bool *belongs)
@@ -207,7 +215,8 @@ static enum fc_err check_belongs_to_rule(struct fc_stray_check *check,
     return FC_OK;
 }
 
-/* An absent or damaged entry accounts for no part. fc_replica_verify reports the damage. */
+/* Whether the error means that an entry is absent, withheld or damaged. A part whose claim depends
+ * on such an entry counts as a stray. Reporting damage is left to fc_replica_verify. */
 static bool is_unreadable(enum fc_err err)
 {
     return err == FC_E_MISSING || err == FC_E_WITHHELD || err == FC_E_CORRUPT;

@@ -1,4 +1,6 @@
-/* Tests single parts of one feed for being strays (store/derived/strays/strays.h). */
+/* Tests whether a part is a stray. A part is an entry whose key ends in "fedcat-part-" and binary
+ * digits. It is a stray if it belongs neither to a large dataset nor to a rule;
+ * store/derived/strays/strays.h gives the exact conditions. */
 #ifndef FC_STORE_DERIVED_STRAYS_CHECK_H
 #define FC_STORE_DERIVED_STRAYS_CHECK_H
 
@@ -10,13 +12,15 @@ struct fc_stray_check {
     const struct fc_hash *participant;
     struct fc_strays_budget *budget;
     struct fc_buf entry_buf, document, references; /* scratch space */
-    /* The sorted hashes of the pieces that rules name. They are read when the first part needs
-     * them. */
+    /* The governors' rules are cut into pieces, each of which is stored in a part. `pieces` holds
+     * the sorted hashes of all pieces that the rules name. They are read when the first part needs
+     * them, which sets `has_pieces`. */
     bool has_pieces;
     struct fc_buf pieces;
     size_t piece_count;
 };
 
+/* Frees the buffers in `check`. */
 void fc_stray_check_finish(struct fc_stray_check *check);
 
 /* Tests a part, and charges the budget. Returns FC_E_AGAIN if the budget is already used up, or a

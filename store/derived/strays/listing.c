@@ -15,6 +15,7 @@ static enum fc_err pass_if_listed(void *ctx, const struct fc_entry *entry)
     struct listing *listing = ctx;
     bool is_listed = true;
     enum fc_err err = FC_OK;
+    /* A part is listed only if it is a stray. */
     if (fc_part_is(entry->key))
         err = fc_stray_check_part(&listing->check, entry, &is_listed);
     if (err == FC_OK && is_listed)

@@ -1,3 +1,6 @@
+/* There are two ways to find a feed's parts. The search index has a row for each part, which holds
+ * the key hashes of the part and of its main entry. While the index is not ready, all entries of
+ * the feed are scanned instead. A step is one call of fc_strays_next. */
 #include "store/derived/strays/strays.h"
 
 #include "store/core/replica/state.h"
@@ -37,19 +40,21 @@ static enum fc_err pass_if_stray(struct walk *walk, const struct fc_entry *entry
 
 /* -- with the index ---------------------------------------------------------------------------- */
 
-static enum fc_err read_rows(const struct fc_stray_check *check, const struct fc_part_row *after,
-                             size_t max, struct fc_buf *rows)
+/* Appends to `rows` up to `max` of the feed's part rows that follow `after`, which is NULL at the
+ * start. A feed that is absent or hidden has none. */
+static enum fc_err read_part_rows(const struct fc_stray_check *check,
+                                  const struct fc_part_row *after, size_t max, struct fc_buf *rows)
 {
     struct fc_replica_row feed;
     struct fc_replica_read read;
-    struct fc_kv_prefix_view side;
+    struct fc_kv_prefix_view index_view;
     enum fc_err err = fc_replica_row_seen(check->replica, check->participant, &feed);
     if (err != FC_OK)
         return err == FC_E_MISSING ? FC_OK : err;
     err = fc_replica_read_begin(check->replica, &read);
     if (err != FC_OK)
         return err;
-    err = fc_part_rows_read(fc_index_view(check->replica->index, read.txn, &side),
+    err = fc_part_rows_read(fc_index_view(check->replica->index, read.txn, &index_view),
                             feed.feed.generation, after, max, rows);
     fc_replica_read_end(&read);
     return err;
@@ -81,7 +86,7 @@ static enum fc_err step_by_index(struct walk *walk)
     const struct fc_part_row last = {walk->cursor->main_entry, walk->cursor->part};
     const bool has_begun = walk->cursor->order != FC_STRAYS_AT_START;
     struct fc_buf rows = {0};
-    enum fc_err err = read_rows(&walk->check, has_begun ? &last : NULL, STEP_PARTS, &rows);
+    enum fc_err err = read_part_rows(&walk->check, has_begun ? &last : NULL, STEP_PARTS, &rows);
     const size_t count = rows.len / sizeof last;
     if (err == FC_OK)
         err = walk_rows(walk, (const void *)rows.data, count);
@@ -133,7 +138,7 @@ enum fc_err fc_strays_next(struct fc_replica *replica, const struct fc_hash *par
     return err;
 }
 
-static enum fc_err count_unless_withheld(void *ctx, const struct fc_entry *entry)
+static enum fc_err count_unless_taken_down(void *ctx, const struct fc_entry *entry)
 {
     uint64_t *count = ctx;
     if (entry->state != FC_CONTENT_REFUSED)
@@ -147,14 +152,15 @@ enum fc_err fc_strays_count(struct fc_replica *replica, const struct fc_hash *pa
     struct fc_strays_cursor cursor = {0};
     struct walk walk = {.check = {.replica = replica, .participant = participant, .budget = budget},
                         .cursor = &cursor,
-                        .each = count_unless_withheld,
+                        .each = count_unless_taken_down,
                         .ctx = out};
     struct fc_buf rows = {0};
     *out = 0;
     if (!has_index(replica))
         return FC_E_AGAIN;
 
-    enum fc_err err = read_rows(&walk.check, NULL, budget->parts + 1, &rows);
+    /* Ask for one row more than the budget allows, to detect a feed that exceeds it. */
+    enum fc_err err = read_part_rows(&walk.check, NULL, budget->parts + 1, &rows);
     const size_t count = rows.len / sizeof(struct fc_part_row);
     if (err == FC_OK && count > budget->parts) {
         /* The feed has too many parts to test. Charge only for reading its index rows, so that the
@@ -168,5 +174,6 @@ enum fc_err fc_strays_count(struct fc_replica *replica, const struct fc_hash *pa
     fc_stray_check_finish(&walk.check);
     if (err != FC_OK)
         *out = 0;
+    /* Here FC_E_AGAIN means that the budget ran out during the walk. */
     return err == FC_E_AGAIN ? FC_E_BOUND : err;
 }

@@ -31,12 +31,13 @@ static inline struct fc_strays_budget fc_strays_full_budget(void)
     return (struct fc_strays_budget){FC_STRAYS_PARTS_MAX, FC_STRAYS_DOCUMENT_BYTES_MAX};
 }
 
-/* A position in a feed. Zero it to start. A walk keeps the order in which it began. */
+/* A position in a feed. Zero it to start. The order of a walk depends on whether the search index
+ * is ready at its first step, and stays the same afterwards. */
 struct fc_strays_cursor {
     enum fc_strays_order {
         FC_STRAYS_AT_START,
-        FC_STRAYS_BY_INDEX, /* H(main entry's key), then H(key) */
-        FC_STRAYS_BY_ENTRY, /* H(key), while the search index is built */
+        FC_STRAYS_BY_INDEX, /* by the main entry's key hash, then by the part's */
+        FC_STRAYS_BY_ENTRY, /* by key hash; used while the index is being built */
     } order;
     /* The key hashes of the last part that was tested (`part`) and of its main entry. */
     struct fc_hash main_entry, part;

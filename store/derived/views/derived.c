@@ -14,8 +14,8 @@ void fc_derived_attach(struct fc_replica *derived, struct fc_replica *source)
     derived->budget = source->budget;
 }
 
-/* Stores a feed's row, and advances the arrival index, by which caches notice that the replica has
- * changed. */
+/* Stores the row that describes a feed. Also advances `state.index`, the counter by which caches
+ * notice that a replica has changed. */
 static enum fc_err store_row(struct fc_replica *derived, const struct fc_replica_row *row)
 {
     derived->state.index++;
@@ -35,6 +35,8 @@ enum fc_err fc_derived_put(struct fc_replica *derived, const struct fc_hash *par
     next.size = document.len;
     next.state = FC_CONTENT_PRESENT;
 
+    /* Compress the document into `frame`, and read the feed's row, or initialise one for a new
+     * feed. `frame` and `old` are the replica's scratch buffers. */
     fc_buf_clear(&derived->frame);
     fc_buf_clear(&derived->old);
     enum fc_err err = fc_replica_codec(derived, &codec);
@@ -65,6 +67,7 @@ enum fc_err fc_derived_delete(struct fc_replica *derived, const struct fc_hash *
     assert(derived->source && derived->txn);
     struct fc_replica_row row;
     enum fc_err err = fc_replica_row_get(derived, participant, &row);
+    /* The version 0 below keeps the deletion out of the feed's log of recent deletions. */
     if (err == FC_OK)
         err = fc_replica_entry_delete(derived, &row, key_hash, 0);
     if (err == FC_OK)
@@ -82,6 +85,7 @@ enum fc_err fc_derived_sync_visibility(struct fc_replica *derived, struct fc_rep
     if (err != FC_OK)
         return err == FC_E_MISSING ? FC_OK : err;
 
+    /* This look-up returns FC_E_MISSING if the source lacks the feed or hides it. */
     err = fc_replica_row_seen(source, participant, &original);
     if (err != FC_OK && err != FC_E_MISSING)
         return err;
@@ -89,5 +93,7 @@ enum fc_err fc_derived_sync_visibility(struct fc_replica *derived, struct fc_rep
     err = store_row(derived, &row);
     if (err != FC_OK)
         return err;
+    /* Tell the replica's observer, the search index, that the feed's visibility may have
+     * changed. */
     return FC_OBSERVE(derived, standing_changed, row.feed.generation, row.feed.aside);
 }

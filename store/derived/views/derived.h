@@ -8,9 +8,10 @@
 
 #include "store/core/replica/replica.h"
 
-/* Lends `derived` the ledger, thesaurus and feed times of `source`. Call it before each use: they
- * are valid until the source is next written or, if it is a reader's, until that reader ends. Both
- * replicas belong to the calling thread. */
+/* Lets `derived` borrow the ledger and the thesaurus of `source`, and look up the times of its
+ * feeds there. Call it before each use of `derived`, because what is borrowed is valid only until
+ * the source is next written. If the source is a read-only snapshot, it is valid until that
+ * snapshot ends. Both replicas must belong to the calling thread. */
 void fc_derived_attach(struct fc_replica *derived, struct fc_replica *source);
 
 /* Adds or replaces an entry, using the key, media type, status, version and salt of `entry`. Needs

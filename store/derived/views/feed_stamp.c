@@ -54,21 +54,21 @@ enum fc_err fc_feed_stamp_read(struct fc_replica *source, struct fc_span takedow
                                const struct fc_hash *participant, struct fc_feed_stamp *out)
 {
     struct fc_replica_row row;
-    struct fc_index_generation standing = {.participant = *participant};
+    struct fc_index_generation visibility = {.participant = *participant};
     enum fc_err err = fc_replica_row_get(source, participant, &row);
     *out = (struct fc_feed_stamp){0};
     if (err != FC_OK)
         return err == FC_E_MISSING ? FC_OK : err;
     /* This sets `contested` and `seen_max`, the last visible version, from the ledger. */
-    fc_index_judge(source->ledger, row.feed.aside, &standing);
+    fc_index_judge(source->ledger, row.feed.aside, &visibility);
     *out = (struct fc_feed_stamp){.epoch = source->state.epoch,
                                   .generation = row.feed.generation,
                                   .version = row.feed.version,
                                   .deletes_from = row.feed.deletes_from,
                                   .missing = row.feed.missing,
                                   .damaged = row.feed.damaged,
-                                  .contested = standing.contested,
-                                  .visible_to = standing.seen_max,
+                                  .contested = visibility.contested,
+                                  .visible_to = visibility.seen_max,
                                   .head = row.feed.head_hash,
                                   .takedowns = combine_takedowns(takedowns, participant)};
     return FC_OK;
@@ -85,6 +85,8 @@ bool fc_feed_stamp_continues(const struct fc_feed_stamp *before, const struct fc
     if (before->generation == 0 || before->generation != now->generation ||
         before->epoch != now->epoch || before->damaged || now->damaged)
         return false;
+    /* The same version must have the same head. A later version can be reached only if the source
+     * remembers all deletions since `before`, and the feed's key was not replaced meanwhile. */
     if (before->version == now->version)
         return fc_hash_eq(&before->head, &now->head);
     return before->version < now->version && now->deletes_from <= before->version &&

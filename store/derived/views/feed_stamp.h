@@ -1,5 +1,10 @@
-/* Feed stamps, by which the owner of a derived replica detects that a feed of its source has
- * changed. Feeds that are set aside are read like any other. */
+/* Feed stamps. A derived replica (derived.h) holds entries that were computed from those of another
+ * replica, the source. A stamp summarises the state of one feed in the source. The code that
+ * maintains the derived replica saves the stamp, and later compares it with a new one to detect
+ * changes.
+ *
+ * A feed that is set aside, which hides it after a rollback of its head, has a stamp like any
+ * other. */
 #ifndef FC_STORE_DERIVED_VIEWS_FEED_STAMP_H
 #define FC_STORE_DERIVED_VIEWS_FEED_STAMP_H
 
@@ -9,13 +14,21 @@
 
 /* The state of a feed. It changes with its entries, their contents and their visibility. */
 struct fc_feed_stamp {
-    uint64_t epoch;      /* of the source; changes with a restore or a repair */
-    uint64_t generation; /* 0 if the source does not have the feed */
-    /* The feed's version, and the version after which it has kept its deletions. */
+    /* Identifies the source's store. It changes when the store is restored or repaired. */
+    uint64_t epoch;
+    /* Identifies the stored copy of the feed, which a full sync replaces. It is 0 if the source
+     * does not have the feed. */
+    uint64_t generation;
+    /* The feed's current version. The source remembers which entries were deleted only for the
+     * versions after `deletes_from`. */
     fc_version version, deletes_from;
     /* The number of missing contents, and whether the feed is damaged. */
     uint64_t missing, damaged;
-    uint64_t contested, visible_to; /* `visible_to` is the last version that is not hidden */
+    /* Whether the feed's entries are marked as contested, and the last version whose entries are
+     * visible. */
+    uint64_t contested, visible_to;
+    /* The hash of the feed's head, and a combined hash of the takedowns and blocks that affect
+     * it. */
     struct fc_hash head, takedowns;
 };
 

@@ -1,5 +1,6 @@
-/* Notes: rows that the owner of a derived replica keeps in it, such as where an entry came from.
- * They are written in the same transactions as its entries. */
+/* Notes: key-value rows for the bookkeeping of the code that maintains a derived replica
+ * (derived.h). A note may say, for example, where an entry came from. Notes are stored in the
+ * derived replica, and are written in the same transactions as its entries. */
 #ifndef FC_STORE_DERIVED_VIEWS_NOTES_H
 #define FC_STORE_DERIVED_VIEWS_NOTES_H
 
@@ -10,7 +11,8 @@ struct fc_note_key {
     size_t len;
 };
 
-/* `kind` is a lower-case letter. The key consists of it and those hashes that are not NULL. */
+/* Builds a key from `kind`, followed by those of the two hashes that are not NULL. `kind` is a
+ * lower-case letter that the caller chooses to tell its sorts of notes apart. */
 struct fc_note_key fc_note_key(char kind, const struct fc_hash *first,
                                const struct fc_hash *second);
 void fc_note_key_append(struct fc_note_key *key, const uint8_t *bytes, size_t len);

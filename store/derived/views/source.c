@@ -62,6 +62,8 @@ enum fc_err fc_derived_source_missing(struct fc_replica *source, uint32_t genera
                                       void *ctx)
 {
     struct fc_hash key_hash = {{0}};
+    /* Each missing content has a row whose key ends in the entry's key hash. The bytes before that
+     * hash are the same for the whole generation, so they serve as the scan's prefix. */
     const struct fc_missing_key key = fc_missing_key(generation, &key_hash);
     const size_t prefix = sizeof key.b - HASH_BYTES;
     struct fc_replica_read read;
@@ -80,7 +82,9 @@ enum fc_err fc_derived_source_missing(struct fc_replica *source, uint32_t genera
 
 /* -- changes ----------------------------------------------------------------------------------- */
 
-/* `value` is the entry's row, or empty if it has to be looked up. */
+/* Sets `*wanted` to whether the scan accepts the entry's key. `value` is the entry's row when
+ * FC_TABLE_ENTRY is scanned. The rows of FC_TABLE_BYVER are empty, so the entry is then looked up.
+ * An absent or damaged entry is not wanted. */
 static enum fc_err check_wanted(struct fc_txn *txn, uint32_t generation,
                                 const struct fc_change_scan *scan, const struct fc_hash *key_hash,
                                 struct fc_span value, bool *wanted)
@@ -95,8 +99,14 @@ static enum fc_err check_wanted(struct fc_txn *txn, uint32_t generation,
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
-/* A scan of all entries goes by key, which is faster. Any other goes by version. The keys of all
- * three tables start with the generation, and end with the key hash. */
+/* Does the work of fc_change_scan_next. The table that is read depends on what the scan selects:
+ *
+ * - All entries (`wanted` is set and `since` is 0): FC_TABLE_ENTRY, which saves a look-up for each
+ *   entry. Its keys are the generation and the key hash.
+ * - Changed entries (`wanted` is set and `since` is not 0): FC_TABLE_BYVER. Its keys are the
+ *   generation, the version and the key hash.
+ * - Deleted entries (`wanted` is NULL): FC_TABLE_DELETED, with keys like those of
+ *   FC_TABLE_BYVER. */
 static enum fc_err scan_rows(struct fc_txn *txn, uint32_t generation,
                              const struct fc_change_scan *scan, struct fc_change_cursor *cursor,
                              uint64_t *rows)
@@ -111,15 +121,17 @@ static enum fc_err scan_rows(struct fc_txn *txn, uint32_t generation,
         fc_version_key(generation, cursor->version, &cursor->key_hash);
     struct fc_span from =
         full_scan ? fc_span(by_key.b, sizeof by_key.b) : fc_span(by_version.b, sizeof by_version.b);
-    enum fc_table changes = scan->wanted ? FC_TABLE_BYVER : FC_TABLE_DELETED;
+    enum fc_table version_table = scan->wanted ? FC_TABLE_BYVER : FC_TABLE_DELETED;
+    /* Scan from the cursor for as long as the keys begin with this generation. */
     struct fc_kv_scan table =
-        fc_kv_scan_from(txn, full_scan ? FC_TABLE_ENTRY : changes, from, sizeof generation);
+        fc_kv_scan_from(txn, full_scan ? FC_TABLE_ENTRY : version_table, from, sizeof generation);
 
-    uint32_t read = 0;
-    while (!found && read < ROWS_PER_SCAN && fc_kv_scan_next(&table)) {
+    uint32_t rows_read = 0;
+    while (!found && rows_read < ROWS_PER_SCAN && fc_kv_scan_next(&table)) {
+        /* The row at the cursor itself was dealt with by the previous call. */
         if (fc_span_eq(table.key, from))
             continue;
-        read++;
+        rows_read++;
         cursor->version = full_scan ? 0 : fc_get_be64(table.key.data + sizeof generation);
         memcpy(cursor->key_hash.b, table.key.data + table.key.len - HASH_BYTES, HASH_BYTES);
         if (scan->wanted)
@@ -128,11 +140,11 @@ static enum fc_err scan_rows(struct fc_txn *txn, uint32_t generation,
             found = true;
     }
 
-    *rows += read;
+    *rows += rows_read;
     enum fc_err err = fc_kv_scan_end(&table);
     if (err != FC_OK || found)
         return err;
-    return read == ROWS_PER_SCAN ? FC_E_AGAIN : FC_E_MISSING;
+    return rows_read == ROWS_PER_SCAN ? FC_E_AGAIN : FC_E_MISSING;
 }
 
 enum fc_err fc_change_scan_next(struct fc_replica *source, const struct fc_change_scan *scan,

@@ -7,8 +7,9 @@
 #include "store/core/replica/replica.h"
 #include "store/util/pack.h"
 
-/* Returns an in-memory counter that rises when stamps may have changed without a new head in the
- * arrival log. */
+/* Returns a counter of the changes that reached the source without a new head, such as a takedown
+ * or a document that arrived late. When it has risen, any feed may have changed. The counter is not
+ * stored on disk. */
 uint64_t fc_derived_side_changes(const struct fc_replica *source);
 
 /* Appends the ids of all feeds, in order. */
@@ -25,10 +26,13 @@ FC_MUST_USE enum fc_err fc_derived_source_withholds(struct fc_replica *source,
                                                     const struct fc_hash *participant,
                                                     const struct fc_entry *entry, bool *withholds);
 
+/* Selects entries of one participant's feed that changed after version `since`. If `wanted` is set,
+ * the scan finds the existing entries whose keys it accepts. If it is NULL, the scan finds the
+ * entries that were deleted. */
 struct fc_change_scan {
     struct fc_hash participant;
-    fc_version since;                   /* 0 selects all entries */
-    bool (*wanted)(struct fc_span key); /* if NULL, the deleted entries are scanned instead */
+    fc_version since; /* 0 selects all entries */
+    bool (*wanted)(struct fc_span key);
 };
 
 struct fc_change_cursor { /* the last row that was read; all zero at first */

@@ -1,5 +1,11 @@
-/* Analyser: computes an entry's index terms (store/index/analyser/terms.h) from its key, its
- * content and its supplement (store/model/description/supplement.h), which is mostly empty. */
+/* The analyser computes an entry's index terms, which are the words and values that a search can
+ * find it by. terms.h describes their encoding. The inputs are the entry's key, its content and its
+ * supplement. The supplement holds statements that an offer takes from the entries it links, such
+ * as its prices, and is usually empty.
+ *
+ * Words are indexed by tier, which is the role of the text that they occur in: name, keyword,
+ * provider, body text or detail. A facet is an attribute that hits are counted and filtered by,
+ * such as the licence. To fold a text is to put it in lower case and remove its accents. */
 #ifndef FC_STORE_INDEX_ANALYSER_ANALYSER_H
 #define FC_STORE_INDEX_ANALYSER_ANALYSER_H
 
@@ -16,6 +22,7 @@
 /* Cache of normalised facet values, which repeat often in catalogues. */
 enum { FC_FACET_VALUE_SLOTS = 128, FC_FACET_INPUT_BYTES = 48 };
 
+/* One slot: for this `facet`, the text `input` is normalised to the `len` bytes of `value`. */
 struct fc_facet_value {
     uint8_t facet, input_len, len; /* a free slot has an empty input */
     char input[FC_FACET_INPUT_BYTES], value[FC_INDEX_VALUE_BYTES];
@@ -25,7 +32,9 @@ struct fc_facet_values { /* a zeroed struct is an empty cache */
     struct fc_facet_value slots[FC_FACET_VALUE_SLOTS];
 };
 
-/* Cache of fc_index_equal_term, a cryptographic hash, for the providers of a catalogue. */
+/* An "equal term" lets a search match a complete value exactly. It is the byte FC_TERM_EQUAL and 16
+ * bytes of a cryptographic hash. The same providers occur in many entries, so their equal terms are
+ * cached. */
 enum { FC_INDEX_EQUAL_BYTES = 17, FC_EQUAL_TERM_SLOTS = 128, FC_EQUAL_INPUT_BYTES = 174 };
 
 struct fc_equal_terms { /* a zeroed struct is an empty cache */
@@ -39,15 +48,21 @@ struct fc_equal_terms { /* a zeroed struct is an empty cache */
 struct fc_analyser {
     struct fc_stemmer *stemmer;
     struct fc_codec *codec;
-    struct fc_buf terms;        /* the entry's encoded terms, as in an FC_INDEX_PENDING row */
-    struct fc_buf words;        /* its unstemmed words; only fc_analyse_apart fills this */
-    struct fc_buf plain;        /* its decompressed content */
-    struct fc_buf unsaid;       /* its untagged texts, until their language has been guessed */
-    struct fc_hash_table table; /* hash of a term of the current document -> offset in `terms` */
-    uint32_t stamp; /* the entry's serial number, which marks its words in `words_known` */
+    struct fc_buf terms;  /* the entry's terms, encoded as terms.h describes */
+    struct fc_buf words;  /* its unstemmed words; only fc_analyse_apart fills this */
+    struct fc_buf plain;  /* its decompressed content */
+    struct fc_buf unsaid; /* texts without a language tag, until it is guessed */
+    /* Detects duplicate terms. It maps a term's hash to the term's offset in `terms`. */
+    struct fc_hash_table table;
+    /* A serial number of the current entry. A word in `words_known` that bears this number has
+     * already occurred in the entry. */
+    uint32_t stamp;
     uint32_t term_count, word_count; /* both count towards FC_INDEX_TERMS_MAX */
     uint32_t languages;              /* of the entry's texts: a bit for each fc_stem language */
     bool apart;                      /* fc_analyse_apart is running */
+
+    /* Caches that last from entry to entry: of the meanings of property names, of normalised facet
+     * values, of providers' equal terms, and of words' stems. */
     struct fc_desc_cache names;
     struct fc_facet_values values;
     struct fc_equal_terms providers;
@@ -103,10 +118,14 @@ enum fc_term {
     FC_TERM_PAIR = 5,     /* two neighbouring words (store/index/thesaurus/pairs.h) */
 };
 
-enum { FC_TERM_TRUNCATED = 0xff }; /* after FC_TERM_LANGUAGE: not all its words are indexed */
+/* FC_TERM_LANGUAGE followed by this byte marks an entry of which only some words are indexed. */
+enum { FC_TERM_TRUNCATED = 0xff };
 
 enum {
-    FC_INDEX_PLACE_BYTES = FC_INDEX_EQUAL_BYTES + 3, /* optionally ends in a country code */
+    /* The greatest length of an FC_TERM_PLACE term, which is a hash and optionally a country
+     * code. */
+    FC_INDEX_PLACE_BYTES = FC_INDEX_EQUAL_BYTES + 3,
+    /* Only this many bytes of a folded value go into the hash of its equal term. */
     FC_INDEX_EQUAL_TEXT_MAX = 2048,
 };
 
@@ -115,6 +134,7 @@ static inline bool fc_term_is_word(struct fc_span term)
     return term.data[0] > FC_TERM_PAIR;
 }
 
+/* Makes the FC_TERM_PAIR term from the 56-bit hash of two neighbouring words. */
 static inline void fc_index_pair_term(uint64_t pair, uint8_t out[FC_PAIR_TERM_BYTES])
 {
     fc_put_be64(out, (uint64_t)FC_TERM_PAIR << 56 | pair);
@@ -142,7 +162,7 @@ bool fc_index_day(struct fc_span text, int32_t *day);
  * already has the item. It does not count towards the limit on a document's words. */
 bool fc_analyser_add_once(struct fc_analyser *analyser, uint8_t tag, struct fc_span bytes);
 
-/* Appends all of the document's facet values and filter terms in the same way. */
+/* Appends all of the document's facet values and filter terms to analyser->terms. */
 void fc_filter_terms_add(struct fc_analyser *analyser, const struct fc_document *document);
 
 #endif

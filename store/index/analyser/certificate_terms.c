@@ -1,16 +1,22 @@
-/* Certificate terms. An entry has each scheme that it claims as a value, whatever the date, and a
- * term for each lapse: a time in which none of its certificates of that scheme is valid. A search
- * compares those with its clock, so an expiry writes nothing. */
+/* Index terms for the certificates that an offer claims. A scheme is a kind of certificate, such as
+ * ISO 27001.
+ *
+ * An entry is indexed under every scheme that it claims, whatever the dates. In addition, it gets a
+ * term for each lapse, which is a time in which none of its certificates of that scheme is valid. A
+ * certificate for 2025 alone gives two lapses: until the end of 2024, and from 2026 on. A search
+ * leaves out the entries that have a lapse today, so the index need not change when a certificate
+ * expires. */
 #include <stdlib.h>
 
 #include "store/index/analyser/filter_terms.h"
 #include "store/util/pack.h"
 
 struct validity_period {
-    uint64_t scheme;     /* fc_lapse_scheme */
+    uint64_t scheme;     /* a hash of the scheme's normalised name */
     int32_t first, last; /* days since 1970, inclusive */
 };
 
+/* Appends the certificate's struct validity_period to `periods`, under the scheme `name`. */
 static void record_validity(struct fc_analyser *analyser, struct fc_buf *periods, const char *name,
                             const struct fc_desc_certificate *certificate)
 {
@@ -22,10 +28,12 @@ static void record_validity(struct fc_analyser *analyser, struct fc_buf *periods
     fc_buf_append(periods, &period, sizeof period);
 }
 
-/* Makes the entry match `label:` for the certificate's scheme and all broader ones and, if
- * `certifies`, `certified:` too. Facet counts list it only under the scheme without its edition:
- * "iso-27001" for "iso-27001:2022". The other codes become filter terms, which match but are not
- * counted. */
+/* Adds a certificate whose scheme is in the built-in code list. The entry then matches the filter
+ * `label:` for that scheme and all broader ones. If `certifies` is set, it matches `certified:` for
+ * them too.
+ *
+ * Facet counts list the entry only under the scheme without its edition: "iso-27001" for
+ * "iso-27001:2022". The other codes become filter terms, which match but are not counted. */
 static void add_listed_scheme(struct fc_analyser *analyser, struct fc_buf *periods,
                               const struct fc_desc_certificate *certificate, bool certifies)
 {
