@@ -38,8 +38,9 @@ void fc_terms_add_name(struct fc_analyser *analyser, enum fc_facet facet, const 
     char shortened[FC_INDEX_VALUE_BYTES];
     struct fc_span full_text = fc_span_str(text), name = fc_facet_text(facet, full_text);
     struct fc_buf decoded = {0};
-    /* fc_facet_text shortens only URLs. One with escapes is found in both its encoded and its
-     * decoded form. */
+    /* fc_facet_text cuts a URL down to the part that names the value, and leaves other texts alone,
+     * so a shorter result means a URL. A URL with percent escapes is indexed in both its encoded
+     * and its decoded form. */
     bool is_url = name.len < full_text.len;
     if (is_url && memchr(name.data, '%', name.len)) {
         enum fc_err err = fc_percent_decode(name, false, &decoded);
@@ -53,6 +54,9 @@ void fc_terms_add_name(struct fc_analyser *analyser, enum fc_facet facet, const 
     /* Count the name only if its folded form is new, so that two spellings count once. */
     if (fc_terms_add_alias(analyser, facet, name) && counted)
         fc_terms_add_value(analyser, facet, fc_facet_shorten(name, shortened));
+
+    /* A place is also found by each word of its name, unless that name is still a host and a
+     * path. */
     const bool is_url_path = is_url && memchr(name.data, '/', name.len);
     if (facet == FC_FACET_PLACE && !is_url_path)
         add_place_words(analyser, name);

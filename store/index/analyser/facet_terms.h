@@ -1,5 +1,9 @@
-/* Appends one value or name to an entry's terms (analyser->terms). The first three functions return
- * whether the term was new. */
+/* Appends facet terms to analyser->terms, the terms of the entry that is being analysed. A facet is
+ * an attribute such as the licence. A search can filter by it, and can count how many hits have
+ * each of its values. Every term added here can match a filter, but only some appear in those
+ * counts.
+ *
+ * The functions that return a bool return whether the entry did not have the term yet. */
 #ifndef FC_STORE_INDEX_ANALYSER_FACET_TERMS_H
 #define FC_STORE_INDEX_ANALYSER_FACET_TERMS_H
 
@@ -15,8 +19,9 @@ bool fc_terms_add_filter(struct fc_analyser *analyser, unsigned kind, struct fc_
 /* Adds another name that the entry is found by, but not counted under. */
 bool fc_terms_add_alias(struct fc_analyser *analyser, enum fc_facet facet, struct fc_span text);
 
-/* Adds a name that has no code. It is found in folded form and, if `counted`, counted as it is
- * written. */
+/* Adds a free-text name, which is not in the facet's code list. Filters match its folded form, in
+ * lower case and without accents. If `counted` is set, the entry is also counted under the name as
+ * it is written. */
 void fc_terms_add_name(struct fc_analyser *analyser, enum fc_facet facet, const char *text,
                        bool counted);
 

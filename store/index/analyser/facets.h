@@ -11,9 +11,10 @@ struct fc_facet_definition {
     /* Identifies the facet in the control protocol. It never changes, so a new facet takes the next
      * unused number, and its row can go anywhere before CONFORMS. */
     uint8_t number;
+    /* The form in which the facet's values are stored and counted. */
     enum {
         FC_FACET_AS_NAMED,  /* counted by code, or else as written */
-        FC_FACET_AS_FOLDED, /* counted in folded form */
+        FC_FACET_AS_FOLDED, /* counted in lower case, without accents */
         FC_FACET_AS_SET,    /* a filter is a set that must contain all of an entry's countries */
     } form;
     /* Set by CODES(list) in the table: the facet's values are looked up in that code list. */
@@ -22,16 +23,20 @@ struct fc_facet_definition {
     /* Set by FROM(member): the offset of the facet's values in struct fc_description. If it is 0,
      * filter_terms.c has special code to add them. */
     size_t source;
-    bool nested;        /* an entry is also counted under the families of its codes */
-    bool closed;        /* every value is a code, or "other" */
-    bool strict;        /* the filter is a guarantee, so no other clause may add hits */
+    bool nested; /* also counted under the broader codes of its codes */
+    bool closed; /* every value is a code, or "other" */
+    /* Users rely on the filter as a guarantee, so no other clause of a query may add hits that fail
+     * it. */
+    bool strict;
     const char *values; /* all values, as in "yes, no"; only examples if it has a code list */
 };
 
 #define FC_SCHEME_EXAMPLES "gaia-x, gaia-x-l1, gaia-x-l2, iso-27001, secnumcloud, c5, hds, ..."
 
-/* X(id, name, alias, values for docs/use/searching.md, members of its definition). The facets from
- * CONFORMS on are not terms of a document. */
+/* Each row is X(id, name, alias, description, ...). The description of the values appears in
+ * docs/use/searching.md. The remaining arguments initialise the struct fc_facet_definition. The
+ * values of CONFORMS and the facets after it are not taken from an entry's document, so the
+ * analyser makes no terms for them. */
 /* clang-format off */
 #define FC_FACET_TABLE(X)                                                                          \
     X(KIND, "kind", "type",                                                                        \

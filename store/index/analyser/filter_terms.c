@@ -8,7 +8,8 @@
 #include "store/model/document/text.h"
 #include "store/util/pack.h"
 
-/* Adds a value of a facet that is counted in folded form. `text` may be NULL. */
+/* Adds a value of a facet that is counted in folded form, which is lower case without accents. Of
+ * an IRI only the last segment is used. `text` may be NULL. */
 static void add_folded(struct fc_analyser *analyser, enum fc_facet facet, const char *text)
 {
     char value[FC_INDEX_VALUE_BYTES];
@@ -59,6 +60,8 @@ static void add_code(struct fc_analyser *analyser, enum fc_facet facet, const st
     }
 }
 
+/* Adds each value by its code. A value without a code is counted as "other" if the facet has a
+ * closed list of values, and otherwise under its name. */
 static void add_described_values(struct fc_analyser *analyser, enum fc_facet facet,
                                  struct fc_desc_values values, const char *language)
 {
@@ -73,6 +76,8 @@ static void add_described_values(struct fc_analyser *analyser, enum fc_facet fac
     }
 }
 
+/* Whether some distribution that is a file, not a service, has no licence. A licence of the entry
+ * itself (`own_licenses`) covers all its files. */
 static bool has_unlicensed_file(const struct fc_description *about)
 {
     if (about->own_licenses.count > 0)
@@ -141,6 +146,7 @@ void fc_filter_terms_add(struct fc_analyser *analyser, const struct fc_document 
     add_openness(analyser, about);
     if (fc_desc_has_exit_terms(about))
         fc_terms_add_value(analyser, FC_FACET_EXIT, fc_span_str("stated"));
+    /* An offer that states no life-cycle stage counts as "current". */
     if (about->lifecycle || (document->kind && fc_document_is_offer(fc_span_str(document->kind))))
         fc_terms_add_value(analyser, FC_FACET_LIFECYCLE,
                            fc_span_str(about->lifecycle ? about->lifecycle->code : "current"));

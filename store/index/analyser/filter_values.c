@@ -47,6 +47,8 @@ struct fc_filter_item fc_lapse_item(const struct fc_lapse *lapse)
     uint8_t bytes[16];
     const bool not_yet = lapse->first == INT32_MIN;
     fc_put_be64(bytes, lapse->scheme);
+    /* Inverting the bits of the last day makes the FC_FILTER_NOT_YET lapses sort in descending
+     * order. */
     fc_put_be32(bytes + 8, not_yet ? ~encode_day(lapse->last) : encode_day(lapse->first));
     fc_put_be32(bytes + 12, encode_day(lapse->last));
     return fc_filter_item(not_yet ? FC_FILTER_NOT_YET : FC_FILTER_ENDED,
@@ -74,9 +76,9 @@ static struct fc_span strip_prefix(struct fc_span text, const char *prefix)
     return len > 0 ? fc_span(text.data + len, text.len - len) : text;
 }
 
-/* Reduces an HTTP URL to its last segment, and leaves other texts unchanged. That segment does not
- * identify a licence or an act, nor anything if it has no letter, like a gazetteer's number. Such
- * URLs keep their host and path. */
+/* Reduces an HTTP URL to its last segment, and leaves other texts unchanged. In two cases the last
+ * segment is not enough to identify the value, so the host and path are kept: for licences and
+ * legislation, and if the segment has no letter, as in "geonames.org/2950159". */
 struct fc_span fc_facet_text(enum fc_facet facet, struct fc_span text)
 {
     struct fc_span rest = strip_prefix(strip_prefix(text, "http://"), "https://");
@@ -118,7 +120,8 @@ uint32_t fc_column_of_degrees(double degrees)
     return (uint32_t)((degrees + 180) * (FC_COLUMN_TURN / 360.0) + 1.5);
 }
 
-/* The bits of floating-point numbers that are not negative sort as the numbers do. */
+/* Uses the bit pattern of the amount as a float, because floats that are not negative sort as their
+ * bits do. 1 is added because 0 means "not specified". */
 uint32_t fc_column_of_price(double amount)
 {
     float value = 0;
@@ -133,6 +136,8 @@ uint32_t fc_column_of_price(double amount)
 
 uint32_t fc_column_of_price_order(enum fc_price_unit unit, const char *currency, double amount)
 {
+    /* The currencies in the order in which they sort. The empty one is for a price without a
+     * currency. */
     static const char *const currencies[] = {"EUR", "",    "ALL", "BAM", "BGN", "CAD", "CHF", "CZK",
                                              "DKK", "GBP", "HUF", "ISK", "JPY", "MDL", "MKD", "NOK",
                                              "PLN", "RON", "RSD", "SEK", "TRY", "UAH", "USD", NULL};

@@ -1,4 +1,7 @@
-/* Encodings of filter values, which the index and the queries share. */
+/* Encodings of the values that searches filter by. The index and the queries must encode them
+ * alike. A value is stored in one of two ways (terms.h): as a filter item, which is a byte string
+ * that documents are looked up by, or in a column, which holds one 32-bit number for each
+ * document. */
 #ifndef FC_STORE_INDEX_ANALYSER_FILTER_VALUES_H
 #define FC_STORE_INDEX_ANALYSER_FILTER_VALUES_H
 
@@ -6,8 +9,9 @@
 #include "store/model/codes/bbox.h"
 #include "store/model/description/offer_terms.h"
 
-/* The first byte of an FC_TAG_FILTER item is a facet, followed by another name for one of its
- * values, or one of these. */
+/* The first byte of a filter item (tag FC_TAG_FILTER) is its kind. If the kind is an enum fc_facet,
+ * the rest is an alternative name for a value of that facet. Otherwise the kind is one of these,
+ * and the comment says what follows it. */
 enum fc_filter_term {
     FC_FILTER_PLACE_WORD = 0x40, /* a word of a place's name */
     FC_FILTER_CURRENCY,          /* of the price: three capitals, FC_ANY_CURRENCY, or nothing */
@@ -19,11 +23,15 @@ enum fc_filter_term {
     /* One of several areas: its four sides, 32 bits each. Without a value, it marks an entry that
      * has several areas. */
     FC_FILTER_AREA,
-    FC_FILTER_SERVED,     /* a place where a service is offered, normalised as for the facet */
-    FC_FILTER_NOT_YET,    /* the lapse before the first certificate starts (struct fc_lapse) */
-    FC_FILTER_ENDED,      /* a lapse after a certificate has ended */
-    FC_FILTER_SUPPORTING, /* no value: an address, a price, a label or the like */
-    FC_FILTER_FOLLOW_UP,  /* no value: store/derived/offers has to read it */
+    FC_FILTER_SERVED,  /* a place where a service is offered, normalised as for the facet */
+    FC_FILTER_NOT_YET, /* the lapse before the first certificate starts (struct fc_lapse) */
+    FC_FILTER_ENDED,   /* a lapse after a certificate has ended */
+    /* No value. Marks an entry that only supports others, such as an address, a price or a
+     * label. */
+    FC_FILTER_SUPPORTING,
+    /* No value. Marks an entry that store/derived/offers must process, for example to follow its
+     * links. */
+    FC_FILTER_FOLLOW_UP,
 };
 
 #define FC_ANY_CURRENCY "*" /* the currency of a free offer */
@@ -43,12 +51,13 @@ struct fc_filter_item {
 /* Makes an FC_TAG_FILTER item. `value` has at most FC_INDEX_VALUE_BYTES. */
 struct fc_filter_item fc_filter_item(unsigned kind, struct fc_span value);
 
-/* A time in which an entry has no valid certificate of a scheme. */
+/* A lapse is a time in which an entry has no valid certificate of a scheme, such as ISO 27001. */
 struct fc_lapse {
     uint64_t scheme;     /* fc_lapse_scheme of the facet's normalised value */
     int32_t first, last; /* days since 1970; INT32_MIN and INT32_MAX if it is open */
 };
 
+/* Hashes a scheme's normalised name. */
 uint64_t fc_lapse_scheme(struct fc_span value);
 
 /* A lapse's item is its kind (1 byte), scheme (8), sort key (4) and last day (4). The first two are

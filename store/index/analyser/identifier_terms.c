@@ -20,7 +20,8 @@ struct fc_filter_item fc_issuer_item(struct fc_span issuer)
     return fc_filter_item(FC_FILTER_ISSUER, fc_span(hash.b, 16));
 }
 
-/* Whether store/derived/offers has to read the entry. */
+/* Whether the entry must be processed further by store/derived/offers, which connects offers with
+ * the entries that they link and with their attestations. */
 static bool needs_follow_up(const struct fc_entry *entry, const struct fc_description *about)
 {
     if (about->has_links || about->has_evidence)
@@ -51,6 +52,7 @@ void fc_identifier_terms_add(struct fc_buf *terms, const struct fc_entry *entry,
     if (subject.len > 0 && !fc_span_eq(subject, key))
         fc_terms_add_number(terms, FC_COLUMN_SUBJECT, fc_column_of_subject(subject));
 
+    /* Loire and Tagus are releases of the Gaia-X credential format. */
     const char *format = document && document->format ? document->format : "";
     if (strcmp(format, "loire") == 0 || strcmp(format, "tagus") == 0)
         fc_terms_add_item(terms, FC_TAG_FILTER, (const uint8_t[]){FC_FILTER_GAIA_X}, 1);

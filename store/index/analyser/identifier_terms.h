@@ -1,7 +1,10 @@
-/* Index terms for an entry's secondary identifiers: the SHA-256 of its content, its subject where
- * that is not its key, and its issuer. The first two are unique to most entries, so they are stored
- * as 32-bit hashes in columns, which cost no row per document. Also marks the entries that link
- * others, or that others link or attest by more than their key. */
+/* Index terms that find an entry by something other than its key: by the SHA-256 of its content, by
+ * the subject that it describes, or by its issuer. The first two differ for almost every entry, and
+ * as ordinary terms would each need a row. They are therefore stored as 32-bit hashes in columns
+ * (terms.h).
+ *
+ * This module also adds the markers FC_FILTER_FOLLOW_UP, FC_FILTER_SUPPORTING and FC_FILTER_GAIA_X,
+ * which filter_values.h explains. */
 #ifndef FC_STORE_INDEX_ANALYSER_IDENTIFIER_TERMS_H
 #define FC_STORE_INDEX_ANALYSER_IDENTIFIER_TERMS_H
 

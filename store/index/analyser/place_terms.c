@@ -69,7 +69,9 @@ static void add_covered_place(struct fc_analyser *analyser, const struct fc_desc
     fc_terms_add_names(analyser, FC_FACET_PLACE, &without_code, about->language, !country);
     add_known_place(analyser, &known);
 
-    /* A service is also found by the places that lie within those where it is offered. */
+    /* A service that is offered in Germany should also be found by a search for Berlin. Its places
+     * therefore get FC_FILTER_SERVED terms too, which a search looks up for the regions around the
+     * place that it wants. */
     if (strcmp(about->kind, "service") != 0)
         return;
     for (uint32_t i = 0; i < place->labels.count; i++) {
@@ -83,10 +85,12 @@ static void add_covered_place(struct fc_analyser *analyser, const struct fc_desc
 
 /* -- sets of countries ------------------------------------------------------------------------- */
 
-/* Adds the terms for the filters `hosting-only` and `jurisdiction-only`, for an entry whose
- * countries are all known. It is counted under each single country or group that contains them all:
- * {DE} under DE, EU and EEA, but {DE, NO} only under EEA. `items` points to the first of `count`
- * pointers to country codes, which are `stride` bytes apart. */
+/* Adds the terms for the filter `hosting-only` or `jurisdiction-only`. All of the entry's countries
+ * must be known. The entry is counted under each single country or group that contains them all:
+ * {DE} under DE, EU and EEA, but {DE, NO} only under EEA.
+ *
+ * The callers keep their country codes in arrays of different types. `items` therefore points to
+ * the first code's `const char *`, and each of the others lies `stride` bytes further on. */
 static void add_country_set(struct fc_analyser *analyser, enum fc_facet facet, const void *items,
                             size_t stride, uint32_t count)
 {

@@ -1,3 +1,6 @@
+/* Entries are analysed by a thread pool (struct fc_team). Several full syncs may run at once, each
+ * with its own generation, so the results are sorted into one queue for each generation. A queue is
+ * a list of blocks in which the results lie end to end. */
 #include "store/index/analyser/preanalysis.h"
 
 #include <stdlib.h>
@@ -5,7 +8,9 @@
 
 enum {
     BLOCK_BYTES = 256 * 1024,
-    KEPT_BYTES_MAX = 64 * 1024 * 1024, /* enough for most of a chunk of 1 KB documents */
+    /* Beyond this limit, entries are not submitted. It is enough for most of the documents that are
+     * indexed in one batch, if each has 1 KB. */
+    KEPT_BYTES_MAX = 64 * 1024 * 1024,
 };
 
 /* The header for one entry; its row, terms and words follow. */
@@ -124,7 +129,8 @@ static void write_span(uint8_t **at, struct fc_span bytes)
     *at += bytes.len;
 }
 
-/* A generation that was abandoned meanwhile has no queue. */
+/* Appends a result to its generation's queue. The result is dropped if that generation has been
+ * discarded meanwhile. */
 static enum fc_err store_result(struct fc_preanalysis *preanalysis,
                                 const struct fc_team_terms *terms)
 {
@@ -158,6 +164,7 @@ static enum fc_err collect_results(struct fc_preanalysis *preanalysis, bool all)
         if (err == FC_OK)
             err = store_result(preanalysis, &terms);
     }
+    /* FC_E_MISSING means that the pool has no more results. */
     return err == FC_E_MISSING ? FC_OK : err;
 }
 

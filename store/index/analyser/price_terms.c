@@ -58,7 +58,9 @@ static void add_amounts(struct fc_analyser *analyser, const struct fc_descriptio
 {
     const struct fc_desc_charge *main_charge = about->main_charge;
     const char *currency = main_charge->currency ? main_charge->currency : "";
-    char code[5] = ""; /* has a fourth letter, so that a longer name is not taken for a code */
+    /* The currency in capitals. A code has three letters; a fourth is kept so that a longer name is
+     * not cut down to a valid code. */
+    char code[5] = "";
     const size_t len = strnlen(currency, sizeof code - 1);
     for (size_t i = 0; i < len; i++) {
         code[i] = currency[i];
@@ -96,6 +98,8 @@ void fc_price_terms_add(struct fc_analyser *analyser, const struct fc_descriptio
 {
     const struct fc_desc_charge *main_charge = about->main_charge;
     const bool has_cost = main_charge && main_charge->value > 0;
+    /* `about->free` is what the document states: yes, no or nothing. The offer is free if it says
+     * so and its main charge does not contradict that, or if any of its plans is free. */
     bool is_free = about->free == FC_DESC_YES && !has_cost;
     bool is_comparable = false; /* all charges in the main charge's plan are known */
     for (uint32_t i = 0; i < about->plans.count; i++) {
@@ -113,6 +117,9 @@ void fc_price_terms_add(struct fc_analyser *analyser, const struct fc_descriptio
         add_price_class(analyser, "free");
     if (has_cost || about->is_partly_free || (about->free == FC_DESC_NO && !is_free))
         add_price_class(analyser, "paid");
+
+    /* Amounts are indexed only if they give the full price: either all charges in the main charge's
+     * plan are known, or the offer costs nothing. */
     if (is_comparable)
         add_amounts(analyser, about);
     else if (is_free && !has_cost)
