@@ -1,4 +1,7 @@
-/* Range terms: an entry's dates and bounding box, as values of the index's columns. */
+/* Index terms for filtering by range: an entry's dates, the periods that it covers, and its
+ * bounding box. They are stored in columns, each of which holds one 32-bit number for every
+ * document. 0 means "no value", so FC_DAY_ZERO is added to days to keep those before 1970
+ * positive. */
 #include <stdlib.h>
 
 #include "store/index/analyser/filter_terms.h"
@@ -19,12 +22,13 @@ static bool read_date(const char *text, struct fc_date *date, struct day_range *
     int32_t month = date->precision >= FC_DATE_MONTH ? (int32_t)date->month : 1;
     int32_t first =
         fc_date_days(year, month, date->precision >= FC_DATE_DAY ? (int32_t)date->day : 1);
-    int32_t next = first + 1;
+    int32_t day_after = first + 1;
     if (date->precision < FC_DATE_DAY) {
         const bool ends_year = date->precision == FC_DATE_YEAR || month == 12;
-        next = ends_year ? fc_date_days(year + 1, 1, 1) : fc_date_days(year, month + 1, 1);
+        day_after = ends_year ? fc_date_days(year + 1, 1, 1) : fc_date_days(year, month + 1, 1);
     }
-    *days = (struct day_range){(uint32_t)(first + FC_DAY_ZERO), (uint32_t)(next - 1 + FC_DAY_ZERO)};
+    *days = (struct day_range){(uint32_t)(first + FC_DAY_ZERO),
+                               (uint32_t)(day_after - 1 + FC_DAY_ZERO)};
     return true;
 }
 
@@ -76,7 +80,9 @@ static int compare_first_days(const void *a, const void *b)
     return (left->first > right->first) - (left->first < right->first);
 }
 
-/* The columns hold the span of all periods. The few entries with gaps have a term for each. */
+/* Stores the start of the earliest period and the end of the latest in columns. Each gap between
+ * the periods becomes an FC_FILTER_GAP term with its first and last day, so that a search can rule
+ * out a range that falls into the gap. */
 static void add_periods(struct fc_buf *terms, const struct fc_description *about)
 {
     struct day_range single;
@@ -113,7 +119,8 @@ static void add_periods(struct fc_buf *terms, const struct fc_description *about
         free(periods);
 }
 
-/* The columns hold the box around all areas. The few entries with several have a term for each. */
+/* Stores the box around all of the entry's areas in columns. An entry with several areas also gets
+ * an FC_FILTER_AREA term without a value, as a marker, and one with the sides of each area. */
 static void add_areas(struct fc_analyser *analyser, const struct fc_description *about)
 {
     static const uint8_t several_areas = FC_FILTER_AREA;

@@ -46,6 +46,8 @@ bool fc_read_ahead_is_full(const struct fc_read_ahead *ahead)
     return fc_team_full(ahead->pool);
 }
 
+/* Hands the entry at `ahead->last` to the pool, with its compressed content. Damaged and unwanted
+ * entries are skipped. */
 static enum fc_err submit_entry(struct fc_read_ahead *ahead, struct fc_txn *txn, struct fc_span row)
 {
     struct fc_team_entry job = {
@@ -63,6 +65,7 @@ static enum fc_err submit_entry(struct fc_read_ahead *ahead, struct fc_txn *txn,
 enum fc_err fc_read_ahead_read(struct fc_read_ahead *ahead, struct fc_txn *txn, uint32_t generation,
                                const struct fc_hash *after)
 {
+    /* Resume where the last call stopped, unless the caller has already got further than that. */
     if (generation > ahead->generation || fc_hash_cmp(after, &ahead->last) > 0)
         ahead->last = *after;
     ahead->generation = generation;
@@ -71,6 +74,7 @@ enum fc_err fc_read_ahead_read(struct fc_read_ahead *ahead, struct fc_txn *txn, 
     struct fc_span from = fc_span(key.b, sizeof key.b);
     struct fc_kv_scan scan = fc_kv_scan_from(txn, FC_TABLE_ENTRY, from, sizeof generation);
     while (!fc_team_full(ahead->pool) && fc_kv_scan_next(&scan)) {
+        /* The entry at the starting position has been dealt with already. */
         if (fc_span_eq(scan.key, from))
             continue;
         memcpy(ahead->last.b, scan.key.data + sizeof generation, sizeof ahead->last.b);

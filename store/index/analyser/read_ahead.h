@@ -15,7 +15,8 @@ struct fc_read_ahead *fc_read_ahead_create(struct fc_analyser *analyser,
                                            bool (*is_wanted)(struct fc_span key));
 void fc_read_ahead_destroy(struct fc_read_ahead *ahead); /* NULL is fine */
 
-/* The first generation that has not been read to its end. */
+/* Entries are read in order of generation (the number of a feed's stored copy), and then of key
+ * hash. Returns the first generation that has not been read to its end. */
 uint32_t fc_read_ahead_generation(const struct fc_read_ahead *ahead);
 bool fc_read_ahead_is_full(const struct fc_read_ahead *ahead);
 
@@ -24,9 +25,9 @@ bool fc_read_ahead_is_full(const struct fc_read_ahead *ahead);
 FC_MUST_USE enum fc_err fc_read_ahead_read(struct fc_read_ahead *ahead, struct fc_txn *txn,
                                            uint32_t generation, const struct fc_hash *after);
 
-/* Takes the result for an entry, and drops those of earlier entries. `*found` is false if there is
- * none, or if the entry's row has changed since. `terms` is valid until the next call. Fails with
- * FC_E_NOMEM. */
+/* Takes the result for an entry, and drops those of earlier entries. `row` is the entry's encoded
+ * row as it is now stored. `*found` is false if there is no result, or if the row has changed since
+ * it was read. `terms` is valid until the next call. Fails with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_read_ahead_take(struct fc_read_ahead *ahead, uint32_t generation,
                                            const struct fc_hash *key_hash, struct fc_span row,
                                            struct fc_team_terms *terms, bool *found);

@@ -32,6 +32,8 @@ bool fc_analyser_add_once(struct fc_analyser *analyser, uint8_t tag, struct fc_s
     struct fc_buf *terms = &analyser->terms;
     if (bytes.len == 0 || terms->failed)
         return false;
+    /* `analyser->table` maps the hash of each item to its offset in `terms`. Compare the tag,
+     * length and bytes of the items that have the same hash. */
     uint32_t hash = (uint32_t)fc_quick_hash(tag, bytes), offset = (uint32_t)terms->len;
     struct fc_hash_probe probe = fc_hash_table_probe(&analyser->table, hash);
     while (fc_hash_probe_next(&probe)) {

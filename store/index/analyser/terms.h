@@ -1,4 +1,7 @@
-/* Index terms of an entry: words by field, facet values and a name. */
+/* The encoding of an entry's index terms, which are everything that the search index records about
+ * it: its words, its facet values, its name, and numbers such as dates and prices. The analyser
+ * writes them into one byte string, from which the index is then updated. In the index, an entry is
+ * called a document. */
 #ifndef FC_STORE_INDEX_ANALYSER_TERMS_H
 #define FC_STORE_INDEX_ANALYSER_TERMS_H
 
@@ -19,7 +22,9 @@ enum {
 /* A column holds one number for each document, for ranges, sorting and look-up. The number is 0 if
  * the document does not specify it. */
 enum fc_column {
-    FC_COLUMN_FROM, /* days + FC_DAY_ZERO, as are the next five */
+    /* FROM and UNTIL bound the time in which the entry is valid. They and the next four columns
+     * hold days since 1970 plus FC_DAY_ZERO. */
+    FC_COLUMN_FROM,
     FC_COLUMN_UNTIL,
     FC_COLUMN_ISSUED,
     FC_COLUMN_MODIFIED,
@@ -44,19 +49,24 @@ enum { FC_COLUMNS = FC_COLUMN_SUBJECT + 1 };
 
 /* Encoded terms are a header followed by items. The header is the generation (4 bytes), version
  * (8), status (1), from (4) and until (4), all big-endian. An item is a tag byte, a length byte and
- * that many bytes. The tags below FC_TIERS mark words of that tier. */
+ * that many bytes.
+ *
+ * An item with a tag below FC_TIERS is a word. Its tag is an enum fc_document_tier, which says
+ * whether the word occurs in a name, a keyword, the body text and so on. These are the other
+ * tags. */
 enum {
-    FC_TAG_FACET = 0x10,  /* + enum fc_facet */
+    FC_TAG_FACET = 0x10,  /* a facet's value; the enum fc_facet is added to the tag */
     FC_TAG_FILTER = 0x2f, /* stored like a facet's value, but not counted (filter_values.h) */
     FC_TAG_PROVIDER = 0x30,
-    FC_TAG_NAME = 0x31,
-    FC_TAG_WRITTEN_NAME = 0x32,
-    FC_TAG_NUMBER = 0x33, /* a column and its value, 32 bits */
-    FC_TERMS_HEAD = 21,   /* the size of the header */
+    FC_TAG_NAME = 0x31,         /* the name in lower case, without accents */
+    FC_TAG_WRITTEN_NAME = 0x32, /* the name as it is written */
+    FC_TAG_NUMBER = 0x33,       /* a column and its value, 32 bits */
+    FC_TERMS_HEAD = 21,         /* the size of the header */
 };
 
 _Static_assert(FC_TAG_FACET + FC_FACETS_INDEXED <= FC_TAG_FILTER, "every facet has a tag");
 
+/* The decoded header, and the items that follow it. */
 struct fc_terms {
     uint32_t generation;
     fc_version version;

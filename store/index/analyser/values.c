@@ -1,4 +1,6 @@
-/* Normalisation of document values for the index. */
+/* Normalises the values of documents, so that different spellings give the same index term.
+ * analyser.h declares these functions. The two caches here are direct-mapped: a hash of the input
+ * picks one slot, and a miss overwrites it. */
 #include <string.h>
 
 #include "store/index/analyser/analyser.h"

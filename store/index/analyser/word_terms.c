@@ -22,6 +22,7 @@ size_t fc_word_terms(struct fc_stemmer *stemmer, int language, struct fc_span wo
                      struct fc_word_terms *out)
 {
     struct fc_span parts[FC_COMPOUND_PARTS_MAX];
+    /* fc_small_word returns a bit for each language in which the word is a stop word. */
     if (language >= 0 && fc_small_word(word) & 1u << language)
         return 0; /* stop words get no stem: "para" would match "Paris" */
     struct fc_span stem = fc_stem(stemmer, language, word);

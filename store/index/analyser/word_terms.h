@@ -1,4 +1,6 @@
-/* Derived terms of a word: its stem, and the stems of a compound's parts. */
+/* Derives the additional terms that a word is indexed under: its stem and, if it is a compound, the
+ * stems of its parts. A `language` is a number as in fc_stem, or -1 for no stemming. The FC_TERM_
+ * constants here are marker bytes that are appended to a term. */
 #ifndef FC_STORE_INDEX_ANALYSER_WORD_TERMS_H
 #define FC_STORE_INDEX_ANALYSER_WORD_TERMS_H
 
@@ -9,8 +11,9 @@
  * it. */
 enum { FC_TERM_PART = 1 };
 
-/* The same for the less certain parts of fc_compound_ends, which match only in titles and keywords.
- */
+/* Appended instead of FC_TERM_PART if the compound could not be split entirely into known words, so
+ * that the parts are less certain (fc_compound_ends). Such parts match only in titles and
+ * keywords. */
 enum { FC_TERM_END = 2 };
 
 /* Appended to a word of a URL inside a text, which is found as typed but not as a synonym. */
@@ -38,7 +41,10 @@ struct fc_word_known {
     int8_t language;
     uint8_t count;                      /* of derived terms */
     uint8_t len[1 + FC_WORD_TERMS_MAX]; /* of the word, then of each term */
-    uint8_t tiers; /* a bit for each tier of document `stamp` that has it; managed by the caller */
+    /* The caller uses these two to skip repeated words. `stamp` is the serial number of the last
+     * document that had the word. `tiers` has a bit for each kind of text (enum fc_document_tier)
+     * in which that document had it. */
+    uint8_t tiers;
     uint32_t stamp;
     char text[FC_KNOWN_WORD_BYTES]; /* the word and its terms, concatenated */
 };

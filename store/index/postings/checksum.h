@@ -1,11 +1,13 @@
-/* Index checksums: verify that the search index matches the entries. */
+/* Checksums that verify the search index. The same sums are computed once from the index and once
+ * from the entries. If they differ, the index is wrong. */
 #ifndef FC_STORE_INDEX_POSTINGS_CHECKSUM_H
 #define FC_STORE_INDEX_POSTINGS_CHECKSUM_H
 
 #include "store/core/replica/replica.h"
 
-/* Sums over facts such as (entry, field, term). Equal catalogues have equal sums, regardless of
- * document numbering. */
+/* Each fact that the index records, such as "this entry has this word in this field", is hashed,
+ * and the hashes are added up. Equal catalogues therefore have equal sums, however their documents
+ * are numbered. */
 struct fc_index_sums {
     uint64_t terms, facets, places; /* sums of hashes */
     uint64_t term_count, facet_count, documents;

@@ -52,6 +52,7 @@ enum fc_err fc_column_page_put(struct fc_index *index, const struct fc_index_key
     for (size_t slot = 0; slot < FC_COLUMN_PAGE; slot++) {
         if (fc_get_be32(values + (4 * slot)) == 0)
             continue;
+        /* There are too many values for a sparse row, so store the full page. */
         if (len == sizeof sparse)
             return fc_index_row_put(index, key, fc_span(values, FC_COLUMN_PAGE_BYTES));
         sparse[len] = (uint8_t)(slot >> 8);

@@ -1,7 +1,10 @@
-/* Column pages: rows that hold one 32-bit value for each of FC_COLUMN_PAGE documents; 0 is none.
+/* A column holds one 32-bit value, such as a date or a price, for each document of the search
+ * index. 0 means no value. The column is stored in pages of FC_COLUMN_PAGE consecutive documents,
+ * one row for each page. A full row is simply an array of the values.
  *
- * Document numbers are never reused, so old pages end up with few values. A sparse row lists only
- * those, each after its 16-bit place, and a page without values has no row. All big-endian. */
+ * Document numbers are never reused, so old pages end up with few values. Such a page has a sparse
+ * row, which lists pairs of a 16-bit position in the page and a value. The length of a row tells
+ * the two forms apart. A page without values has no row. All numbers are big-endian. */
 #ifndef FC_STORE_INDEX_POSTINGS_COLUMN_PAGES_H
 #define FC_STORE_INDEX_POSTINGS_COLUMN_PAGES_H
 

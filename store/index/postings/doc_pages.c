@@ -1,7 +1,12 @@
-/* Writes the rows that identify documents: ENTRY maps an entry to its document number, DOCS maps a
- * page of consecutive numbers back to their entries and folded names, and WRITTEN_NAME holds a name
- * as written if folding loses detail. Documents mostly arrive in number order, so their shared page
- * stays open and is written once. */
+/* Writes the index rows that identify documents. A document is an indexed entry, and has a number.
+ *
+ * - An ENTRY row maps an entry to its document number.
+ * - A DOCS row maps a page of consecutive numbers back to their entries, and holds their names in
+ *   folded form (lower case, without accents).
+ * - A WRITTEN_NAME row holds a name as it is written, if folding loses detail.
+ *
+ * Documents mostly arrive in number order, so the page that they share stays open in memory and is
+ * written once. */
 #include "store/index/postings/internal.h"
 
 #include <string.h>
@@ -54,8 +59,8 @@ enum fc_err fc_doc_pages_add(struct fc_doc_pages *pages, struct fc_index *index,
     struct fc_index_key name_key = fc_index_key_doc(FC_INDEX_WRITTEN_NAME, doc);
     struct fc_index_doc row = {.generation = generation, .key_hash = *key_hash};
     struct fc_span bytes, written = {0};
-    uint8_t tag, number[4];
-    fc_put_be32(number, doc);
+    uint8_t tag, doc_number[4];
+    fc_put_be32(doc_number, doc);
 
     struct fc_span items = fc_span(terms.data + FC_TERMS_HEAD, terms.len - FC_TERMS_HEAD);
     while (fc_terms_next(&items, &tag, &bytes)) {
@@ -64,9 +69,10 @@ enum fc_err fc_doc_pages_add(struct fc_doc_pages *pages, struct fc_index *index,
         if (tag == FC_TAG_WRITTEN_NAME)
             written = bytes;
     }
+    /* `written` records in the page that the document has a WRITTEN_NAME row. */
     row.written = written.len > 0;
 
-    enum fc_err err = fc_index_row_put(index, &entry_key, fc_span(number, sizeof number));
+    enum fc_err err = fc_index_row_put(index, &entry_key, fc_span(doc_number, sizeof doc_number));
     if (err == FC_OK && row.written)
         err = fc_index_row_put(index, &name_key, written);
     if (err == FC_OK)

@@ -1,15 +1,19 @@
-/* Facet columns: columnar storage of document facets. Each row holds a page of
- * FC_FACET_COLUMNS_DOCS documents, so that counting facets reads few rows, and only the bytes of
- * the matching documents. All numbers are little-endian.
+/* Facet columns record which values each document has for each facet, such as its licences and
+ * formats. A search reads them to count its hits by value. One row holds a page of
+ * FC_FACET_COLUMNS_DOCS consecutive documents, so counting reads few rows. All integers are
+ * little-endian.
  *
- * A row has three parts: a 16-bit code per document and facet, a scale, and a tail with lists of
- * values. Code 0 means no value. A code below FC_FACET_COLUMNS_FAR is the number of a single value.
- * Any other code gives the offset of a list in the tail, in units of 8 << scale bytes, so that it
- * can address a tail of any length. A list is a count followed by value numbers, 32 bits each.
+ * Values are stored as numbers. For the facet `state`, the number is the state itself, and for
+ * `participant` it is the generation of the feed. For `provider` it is the key of a PROVIDER_NUMBER
+ * row (rows.h), and for all other facets the key of a VALUE_NUMBER row.
  *
- * What a value's number means depends on the facet. For a state it is the state itself, for a
- * participant the generation, for a provider the key of a PROVIDER_NUMBER row, and otherwise the
- * key of a VALUE_NUMBER row.
+ * A full row has three parts:
+ * 1. A 16-bit code for each document and facet. Code 0 means no value. A code below
+ * FC_FACET_COLUMNS_FAR is the number of the document's only value. Any other code gives the offset
+ * of a list in the tail.
+ * 2. The scale, in 8 bytes. Offsets count units of (8 << scale) bytes, so a larger scale lets the
+ * codes address a longer tail.
+ * 3. The tail, which holds the lists. A list is a count followed by value numbers, 32 bits each.
  *
  * Document numbers are never reused, so old pages end up with few documents. These have sparse
  * rows, which are shorter than any full row: a 16-bit count, the documents' 16-bit positions in
@@ -24,7 +28,7 @@ enum {
     FC_FACET_COLUMNS_DOC_BYTES = 2 * FC_FACETS_INDEXED,
     FC_FACET_COLUMNS_SCALE_AT = FC_FACET_COLUMNS_DOCS * FC_FACET_COLUMNS_DOC_BYTES,
     FC_FACET_COLUMNS_BYTES = FC_FACET_COLUMNS_SCALE_AT + 8, /* without the tail */
-    FC_FACET_COLUMNS_FAR = 0x8000,
+    FC_FACET_COLUMNS_FAR = 0x8000, /* the lowest code that refers to a list */
 };
 
 /* Returns one facet's code from `doc`, a result of fc_facet_columns_doc. */
@@ -40,6 +44,7 @@ static inline uint32_t fc_facet_columns_number(struct fc_span numbers, size_t i)
     return (uint32_t)at[0] | (uint32_t)at[1] << 8 | (uint32_t)at[2] << 16 | (uint32_t)at[3] << 24;
 }
 
+/* Returns the key of the row whose page contains `doc`. */
 struct fc_index_key fc_facet_columns_key(uint32_t doc);
 
 /* Basic validation of a row; lists are checked as they are read. */
@@ -74,19 +79,23 @@ FC_MUST_USE enum fc_err fc_facet_columns_set(struct fc_buf *page, uint32_t place
 /* Makes the row of a finished page: sparse if it has few documents, and empty if it has none. */
 void fc_facet_columns_pack(struct fc_buf *page);
 
-/* Updates only the state of a merged document. Needs the write transaction. */
+/* Changes the `state` facet of a document that is already in the columns. Needs the write
+ * transaction. */
 FC_MUST_USE enum fc_err fc_facet_columns_put_state(struct fc_index *index, uint32_t doc,
                                                    enum fc_status status);
 
 /* -- values' numbers ----------------------------------------------------------------------------*/
 
+/* Returns the key of the VALUE_NUMBER row, which maps a number back to the facet's value. */
 struct fc_index_key fc_value_key_number(unsigned facet, uint32_t number);
 
 /* Finds the highest number among the facet's values, or 0 if it has none. */
 FC_MUST_USE enum fc_err fc_value_last_number(struct fc_txn *txn, unsigned facet, uint32_t *number);
 
-/* Records that a FACET row was created or deleted: `had` and `has` say whether it exists before and
- * after. A value keeps its `*number` while it has any row. Needs the write transaction. */
+/* Maintains the number of a facet's value, and returns it in `*number`. The documents that have a
+ * value are listed in one or more FACET rows, and the value keeps its number while any of those
+ * exists. Call this when such a row changes: `had` and `has` say whether the row exists before and
+ * after. Needs the write transaction. */
 FC_MUST_USE enum fc_err fc_value_note(struct fc_index *index, unsigned facet, struct fc_span value,
                                       bool had, bool has, uint32_t *number);
 

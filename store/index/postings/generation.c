@@ -1,12 +1,17 @@
-/* The life cycle of a generation (one copy of a feed) in the index:
+/* The life cycle of a generation, which is one stored copy of a feed, in the search index:
+ *
  * 1. STAGED: a full sync is fetching it. Its entries are indexed in large batches, in order of key
- * hash, and `upto` in its row is the last one done. `index->staged` estimates how many wait, in all
- * generations together.
- * 2. HELD: the feed has switched to it. The remaining entries are indexed, and it becomes visible.
+ * hash. `upto` in the generation's row is the last key hash done. `index->staged` estimates how
+ * many entries are waiting, in all generations together.
+ * 2. HELD: it has become the feed's current copy. The remaining entries are indexed, and it becomes
+ * visible.
  * 3. DROPPED: it is hidden at once, and purged in steps.
  *
- * Showing and hiding changes only the stored set of visible documents, FC_SET_SEEN. Updates are
- * skipped while the index is absent or stale (fc_index_idle). */
+ * An indexed entry is called a document, and has a number. A set of documents (struct fc_docs) is
+ * stored as one row for each chunk of FC_DOCS_CHUNK consecutive numbers. Showing or hiding a
+ * generation leaves its terms alone, and changes the set of visible documents, FC_SET_SEEN.
+ *
+ * Updates are skipped while the index is absent or has to be rebuilt, which fc_index_idle tests. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -27,8 +32,9 @@ enum fc_err fc_index_generation_new(struct fc_index *index, uint32_t generation,
     return fc_index_generation_put(index, generation, &row);
 }
 
-/* Derives a generation's visibility from the ledger. `seen_max` is its highest visible version, so
- * 0 hides everything. */
+/* Sets `row->contested` and `row->seen_max` from the ledger. `seen_max` is the highest visible
+ * version, so 0 hides everything. `aside` says that the feed is set aside, which hides it after a
+ * rollback of its head. */
 void fc_index_judge(const struct fc_ledger *ledger, bool aside, struct fc_index_generation *row)
 {
     struct fc_participant member;
@@ -71,12 +77,14 @@ static enum fc_err hide_later_versions(struct fc_index *index, uint32_t generati
     return fc_kv_scan_end(&scan);
 }
 
-/* Removes `all`, a generation's documents, from a stored set, and adds `members` instead. */
+/* Removes `all`, a generation's documents, from a stored set, and adds `members` instead. `members`
+ * is a subset of `all`, or NULL for none. */
 static enum fc_err replace_set_members(struct fc_index *index, enum fc_docs_set set,
                                        const struct fc_docs *all, const struct fc_docs *members)
 {
     enum fc_err err = FC_OK;
     for (uint32_t chunk = 0; err == FC_OK; chunk++) {
+        /* Skip to the next chunk in which `all` has a document. */
         chunk = fc_docs_chunk(all, chunk);
         if (chunk == UINT32_MAX)
             break;
@@ -104,6 +112,7 @@ static enum fc_err replace_set_members(struct fc_index *index, enum fc_docs_set 
 static enum fc_err update_visibility(struct fc_index *index, uint32_t generation,
                                      const struct fc_index_generation *row)
 {
+    /* The generation's MERGED rows list its documents. */
     struct fc_index_key prefix = fc_index_key_doc(FC_INDEX_MERGED, generation);
     struct fc_docs *all = fc_docs_create(), *visible = NULL;
     bool is_current = row->state == FC_GENERATION_HELD;
@@ -135,7 +144,9 @@ static enum fc_err save_and_update_visibility(struct fc_index *index, uint32_t g
 
 /* -- full syncs -------------------------------------------------------------------------------- */
 
-/* Starts analysing a staged entry on another thread. `plain` is its uncompressed content. */
+/* Starts analysing a staged entry on another thread, and keeps the result in `index->early`.
+ * `plain` is the entry's uncompressed content. fc_index_takes rules out the entries that are never
+ * indexed. */
 enum fc_err fc_index_look_ahead(struct fc_index *index, uint32_t generation,
                                 const struct fc_entry *entry, struct fc_span plain)
 {
@@ -187,8 +198,9 @@ static enum fc_err index_rest_in_bulk(struct fc_index *index, uint32_t generatio
     return err;
 }
 
-/* Up to this many waiting entries are not indexed in bulk. Each gets a pending row of its own, to
- * be merged later together with other feeds'. */
+/* If no more than this many entries are waiting, they are not indexed in bulk. Each gets a pending
+ * row, which holds its terms until they are merged into the index together with those of other
+ * feeds. */
 enum { SMALL_SYNC_ENTRIES = 256 };
 
 /* Indexes the generation's entries whose key hashes are above `upto`. */
@@ -284,7 +296,8 @@ enum fc_err fc_index_generation_keep(struct fc_index *index, uint32_t generation
     if (fc_index_idle(index))
         return FC_OK;
 
-    /* Staged entries are merged before they become visible: searches do not read those rows. */
+    /* Searches do not read the pending rows of staged entries, so merge those rows into the index
+     * before the generation becomes visible. */
     enum fc_err err = fc_index_merge_staged(index);
     bool is_small = index->staged <= SMALL_SYNC_ENTRIES;
     if (err == FC_OK && !is_small)
@@ -298,6 +311,8 @@ enum fc_err fc_index_generation_keep(struct fc_index *index, uint32_t generation
     row.state = FC_GENERATION_HELD;
     fc_index_judge(ledger, false, &row);
     err = save_and_update_visibility(index, generation, &row);
+    /* This must follow the change of state, because fc_index_put defers the entries of a staged
+     * generation. */
     if (err == FC_OK && is_small)
         return index_rest_one_by_one(index, generation, &upto);
     return err;
@@ -391,12 +406,14 @@ enum fc_err fc_index_generation_tidy(struct fc_index *index, uint32_t generation
     if (err != FC_E_MISSING)
         return err;
 
-    /* No indexed entry is left, so delete the generation's other rows. */
+    /* No indexed entry is left, so delete the generation's other rows: the rule violations of its
+     * entries, and the list of its datasets' parts. */
     struct fc_index_key violations = fc_verdict_key_violation(generation, NULL);
     err = fc_verdict_rows_delete(index, fc_index_span(&violations), left);
     if (err == FC_OK)
         err = fc_part_rows_purge(index, generation, left);
-    /* PURGED rows may still refer to the generation; they need not be checked. */
+    /* If some budget is left, all those rows are gone. Documents that still wait to be purged may
+     * refer to the generation, but that does not prevent its deletion. */
     if (err == FC_OK && *left > 0)
         return delete_generation(index, generation);
     return err;

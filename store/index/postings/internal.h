@@ -1,6 +1,10 @@
-/* Declarations that are private to store/index/postings. The kinds of rows (NAME, ENTRY, PURGED and
- * so on) are those of rows.h. A generation is one stored copy of a feed. It is "staged" while a
- * full sync fetches it, and "filling" while a rebuild has yet to index some of its entries. */
+/* Declarations that are private to store/index/postings, grouped by the file that defines them.
+ *
+ * A document is an indexed entry, and is identified by a number (`doc`). Its terms are the words
+ * and values that it is found by, encoded as in terms.h. Names in capitals, such as NAME and ENTRY,
+ * are the kinds of index rows in rows.h. A generation is one stored copy of a feed. It is "staged"
+ * while a full sync fetches it, and "filling" while a rebuild has yet to index some of its
+ * entries. */
 #ifndef FC_STORE_INDEX_POSTINGS_INTERNAL_H
 #define FC_STORE_INDEX_POSTINGS_INTERNAL_H
 
@@ -9,7 +13,8 @@
 
 /* -- held_names.c ------------------------------------------------------------------------------ */
 
-/* The keys of NAME rows that a rebuild has yet to write. A zeroed struct is empty. */
+/* A NAME row finds a document by its name. A rebuild collects the keys of these rows here, so that
+ * it can write them in sorted order. A zeroed struct is empty. */
 struct fc_held_names {
     struct fc_buf keys;
     size_t written; /* the number of keys written so far */
@@ -44,19 +49,24 @@ FC_MUST_USE enum fc_err fc_bulk_add(struct fc_bulk *bulk, uint32_t generation, u
 /* Collects one entry as the next document, unless it is being deleted. Write when the buffer is
  * full. */
 FC_MUST_USE enum fc_err fc_bulk_put(struct fc_bulk *bulk, struct fc_team_entry entry);
+/* Writes everything that is buffered to the index. */
 FC_MUST_USE enum fc_err fc_bulk_write(struct fc_bulk *bulk);
 
-/* Switches to rebuild mode, which spans many transactions without rewriting the same rows in each:
- * words and names are written in batches once the buffer is full, and everything else immediately.
+/* Switches to rebuild mode. A rebuild spans many transactions, and should not rewrite the rows of
+ * common words in each. Words and names therefore stay in the buffer until it is full, while
+ * everything else is written in every transaction.
+ *
  * The writer takes analysed entries from `ahead` and buffers the names in `names`. Both must
  * outlive `bulk`. */
 void fc_bulk_for_rebuild(struct fc_bulk *bulk, struct fc_read_ahead *ahead,
                          struct fc_held_names *names);
 bool fc_bulk_full(const struct fc_bulk *bulk);
+/* In rebuild mode, writes what is buffered except for the words and names. */
 FC_MUST_USE enum fc_err fc_bulk_write_documents(struct fc_bulk *bulk);
 
 /* Sorts the words. It does not use the index, so it may run on another thread. */
 FC_MUST_USE enum fc_err fc_bulk_words_begin(struct fc_bulk *bulk, struct fc_stemmer *stemmer);
+/* Writes up to `words_max` of the sorted words, and sets `*more` if some remain. */
 FC_MUST_USE enum fc_err fc_bulk_words_write(struct fc_bulk *bulk, uint32_t words_max, bool *more);
 
 /* Buffers the words and names of up to `max` documents again, after a restart or an abort has lost
@@ -66,7 +76,8 @@ FC_MUST_USE enum fc_err fc_bulk_recall(struct fc_bulk *bulk, uint32_t *doc, uint
 
 /* -- doc_pages.c ------------------------------------------------------------------------------- */
 
-/* The page of documents that is being edited. In a zeroed struct no page is open. The functions
+/* A page is one row that maps FC_DOC_PAGE consecutive document numbers to their entries. This
+ * struct holds the page that is being edited. In a zeroed struct no page is open. The functions
  * below need the write transaction. */
 struct fc_doc_pages {
     /* `is_stored` says whether the open page already has a row in the store. */
@@ -90,9 +101,10 @@ FC_MUST_USE enum fc_err fc_doc_pages_close(struct fc_doc_pages *pages, struct fc
 
 /* -- rebuild_batches.c ------------------------------------------------------------------------- */
 
-/* Index rebuild in batches, one transaction each: clear the old rows, register the existing feeds
- * and full syncs, then index their entries. The index is not queried until it is complete; a second
- * one may be (store/index/postings/observer.h). */
+/* The index is rebuilt in batches of one transaction each. The old rows are cleared, the existing
+ * feeds and full syncs are registered, and then their entries are indexed. Searches do not use the
+ * index until it is complete, but may use an older one meanwhile
+ * (store/index/postings/observer.h). */
 
 /* The limits of one batch. */
 struct fc_fill_step {
@@ -110,7 +122,9 @@ struct fc_fill_step {
 FC_MUST_USE enum fc_err fc_index_clear(struct fc_index *index, struct fc_fill_step *step,
                                        bool *more);
 
-/* Starts on a cleared table; register current and incoming generations in the same transaction. */
+/* Begins to fill an index that has been cleared. `epoch` is a number that tells this index from all
+ * others. The caller must register all generations in the same transaction, with the next two
+ * functions. */
 FC_MUST_USE enum fc_err fc_index_fill_begin(struct fc_index *index, uint64_t epoch);
 
 /* Registers a feed's current generation. `aside` says that the feed is set aside, and so hidden. */
@@ -125,14 +139,18 @@ FC_MUST_USE enum fc_err fc_index_fill_load(struct fc_index *index, uint32_t gene
 /* Indexes the next entries; index->filling is set if there are more. */
 FC_MUST_USE enum fc_err fc_index_fill(struct fc_index *index, struct fc_fill_step *step);
 
-/* Whether a chunk is being sorted on another thread, so that there is nothing to write. That
- * happens only after a step with `has_time`. Needs no transaction. */
+/* Whether the rebuild has nothing to write because another thread is still sorting the buffered
+ * words. That happens only after a batch whose `has_time` was set. Needs no transaction. */
 bool fc_index_fill_waits(const struct fc_index *index);
 
 /* -- purge_rows.c ------------------------------------------------------------------------------ */
 
-/* Whether fc_purge_row_put may be used for `old`. Its rows are kept few and small, because a single
- * thread analyses them. */
+/* A deleted document waits in a PURGED row until it is purged, that is, removed from the rows of
+ * all its terms. The PURGED row holds either those terms, or the entry and its content, which are
+ * then analysed at the purge.
+ *
+ * Returns whether the second form may be used for the deleted entry `old`. Such rows are kept few
+ * and small, because a single thread analyses them. */
 bool fc_purge_row_fits(const struct fc_index *index, const struct fc_entry *old);
 
 /* Queues a document for purging like fc_index_purge_later, but stores its entry and content instead
