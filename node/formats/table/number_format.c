@@ -47,6 +47,7 @@ static enum fc_number_kind kind_of(const char *code)
         const struct fc_span item = take_item(&code);
         if (item.len == 1 && strchr("dDyY", item.data[0]))
             return FC_NUMBER_DATE;
+        /* `code` already points past the item, so this looks for a colon that follows it. */
         if ((item.len == 1 || item.data[0] == '[') && *code == ':')
             kind = FC_NUMBER_TIME;
     }
@@ -112,6 +113,7 @@ static void append_words(struct unit_text *unit, struct fc_span text)
     }
 }
 
+/* Copies the trimmed unit to `out`. A unit that overflowed is written as "". */
 static void write_unit(const struct unit_text *unit, char out[FC_UNIT_BYTES])
 {
     const struct fc_span text =
@@ -146,7 +148,8 @@ static struct fc_span currency_of(struct fc_span symbol_and_locale)
     return symbol;
 }
 
-/* The text that one item of a format code displays, unless it stands for a part of the number. */
+/* Returns the literal text that one item of a format code displays. The result is empty for an item
+ * that has none, such as a digit placeholder or a colour. */
 static struct fc_span literal_of(struct fc_span item)
 {
     const uint8_t first = item.data[0];

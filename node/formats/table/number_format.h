@@ -20,8 +20,9 @@ struct fc_number_format fc_number_format_parse(const char *code);
 /* Returns the built-in format with this id (ECMA-376, part 1, 18.8.30). */
 struct fc_number_format fc_number_format_built_in(unsigned id);
 
-/* Writes the text that a format code shows beside positive numbers, such as the "€/month" of
- * 0.00 "€/month". A currency symbol whose locale decides its meaning becomes its code. */
+/* Writes the text that a format code shows beside positive numbers, such as the "€/month" of 0.00
+ * "€/month". If the format gives a locale for an ambiguous currency symbol, the symbol is replaced
+ * with the currency's code: a Canadian "$" becomes "CAD". */
 void fc_number_format_unit(const char *code, char unit[FC_UNIT_BYTES]);
 
 /* Writes the text that surrounds the digits of a displayed number. Unless `currency` is "", it

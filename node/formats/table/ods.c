@@ -13,15 +13,16 @@ struct ods_reader {
     struct fc_workbook_builder *builder;
     struct fc_hash style;        /* the hashed name of the style being defined */
     struct fc_buf hidden_styles; /* the hashed names of the styles that hide a table */
+    /* The position of the current cell, and the repeat counts of the current row and cell. */
     uint32_t row, column, rows_repeated, columns_repeated;
-    unsigned paragraphs;      /* how many the current cell has had */
+    unsigned paragraphs;      /* the number of paragraphs read in the current cell */
     unsigned paragraph_depth; /* open elements within a paragraph, including itself */
-    unsigned skipped_depth;   /* the same within an element that is being skipped */
+    unsigned skipped_depth;   /* open elements within a skipped element, including itself */
     bool in_cell;
     bool is_uncalculated; /* the cell has a formula, and no value in its attributes */
     bool is_percentage;
     char currency[FC_UNIT_BYTES]; /* the cell's currency attribute, or "" */
-    struct fc_cell cell;          /* its text is set if it has a typed value */
+    struct fc_cell cell;          /* the current cell; `cell.text` stays 0 until a value is found */
     struct fc_buf text;           /* the cell's displayed text */
 };
 
@@ -88,7 +89,8 @@ static double parse_duration(const char *duration)
     return seconds;
 }
 
-/* A cell's type says which attribute has its value (19.385). Some writers set others too. */
+/* Sets the current cell from the value in its attributes, if there is one. The cell's type says
+ * which attribute holds the value (section 19.385), though some programs set the others too. */
 static void read_typed_value(struct ods_reader *reader, const char **attributes)
 {
     const char *type = fc_package_attribute(attributes, "value-type");
@@ -104,6 +106,7 @@ static void read_typed_value(struct ods_reader *reader, const char **attributes)
     } else if (equals(type, "time") && time[0] == 'P') {
         reader->cell.text = fc_table_builder_add_time(reader->builder, parse_duration(time));
     } else if (date[0]) {
+        /* A date at midnight is stored without its time. */
         const char *midnight = strstr(date, "T00:00:00");
         reader->cell.text = fc_table_builder_add_text(
             reader->builder, fc_span(date, midnight ? (size_t)(midnight - date) : strlen(date)));
@@ -119,6 +122,8 @@ static void read_typed_value(struct ods_reader *reader, const char **attributes)
         reader->is_uncalculated = false;
 }
 
+/* Whether LibreOffice has marked the cell as an error. fc_package_attribute() cannot be used,
+ * because it ignores the prefix that distinguishes this attribute from office:value-type. */
 static bool is_error(const char **attributes)
 {
     for (const char **each = attributes; *each; each += 2)
@@ -139,6 +144,7 @@ static void start_cell(struct ods_reader *reader, const char **attributes)
         read_typed_value(reader, attributes);
 
     reader->columns_repeated = count_attribute(attributes, "number-columns-repeated");
+    /* A cell that is not merged gives a range of one cell, which the builder ignores. */
     const struct fc_cell_range merged = {
         .kind = FC_RANGE_MERGED,
         .first_row = reader->row,
@@ -268,6 +274,8 @@ static void end_row(struct ods_reader *reader)
     const struct fc_workbook *book = reader->builder->book;
     const struct fc_workbook_row last =
         book->row_count > 0 ? book->rows[book->row_count - 1] : (struct fc_workbook_row){0};
+    /* The builder stores no empty rows, so its last row may be an earlier one, or belong to the
+     * previous worksheet. */
     bool has_cells = last.number == reader->row && last.worksheet + 1u == book->worksheet_count;
     for (uint32_t i = 1; has_cells && i < reader->rows_repeated && reader->builder->err == FC_OK;
          i++)

@@ -26,7 +26,7 @@ struct fc_sheet_problem {
     const char *heading;   /* of the column, as written; or "" */
     const char *value;     /* the text at fault, possibly shortened; or "" */
     const char *message;   /* in English: the cause and the remedy, without the place */
-    const char *published; /* the entry's value that it is compared with; or "" */
+    const char *published; /* the published entry's value that the cell was compared with; or "" */
     uint32_t more_rows;    /* later rows that a warning also applies to; the message counts them */
     bool note;             /* a warning that needs no remedy, such as one about a title row */
     const char *property;  /* the IRI of what the column holds, or would hold; may be NULL */

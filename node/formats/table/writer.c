@@ -78,6 +78,7 @@ static void put_xml_text(struct fc_buf *out, const char *text)
         if ((*at < ' ' && *at != '\n' && *at != '\t') || (at[0] == '_' && at[1] == 'x')) {
             point = *at;
         } else if (at[0] == 0xef && at[1] == 0xbf && at[2] >= 0xbe) {
+            /* These three bytes are U+FFFE (EF BF BE) or U+FFFF (EF BF BF) in UTF-8. */
             point = at[2] & 1u ? 0xffff : 0xfffe;
             at += 2;
         }
@@ -117,6 +118,7 @@ static void put_xlsx_row(struct fc_table_writer *writer, const char *const *cell
     fc_buf_text(&writer->body, "</row>");
 }
 
+/* Writes the XML that precedes the rows, including the width and style of each column. */
 static void begin_worksheet(struct fc_table_writer *writer)
 {
     char tag[128];
@@ -157,6 +159,7 @@ enum fc_err fc_table_writer_end(struct fc_table_writer *writer, size_t columns, 
 {
     if (!writer->separator)
         fc_buf_text(&writer->body, "</sheetData></worksheet>");
+    /* These parts are used only for XLSX, which is the format when there is no separator. */
     const struct fc_package_part parts[] = {
         {"[Content_Types].xml", fc_span_str(content_types)},
         {"_rels/.rels", fc_span_str(package_relations)},

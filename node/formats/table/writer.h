@@ -10,7 +10,7 @@ struct fc_table_writer {
     char separator;        /* 0 for XLSX */
     struct fc_buf body;    /* the CSV text, or the worksheet's XML */
     struct fc_buf columns; /* two bytes for each: its width and its style */
-    size_t rows;
+    size_t rows;           /* the number of rows written so far */
 };
 
 /* Describes the next XLSX column; call it before the first row. With `is_text`, whatever is typed
@@ -20,8 +20,8 @@ void fc_table_writer_column(struct fc_table_writer *writer, unsigned width, bool
 /* Appends a row. The first row holds the headings. Each cell is UTF-8, or NULL if it is empty. */
 void fc_table_writer_row(struct fc_table_writer *writer, const char *const *cells, size_t count);
 
-/* Appends the file to `out` and frees the writer's memory. Returns FC_E_BOUND if there are too many
- * rows or columns, or FC_E_NOMEM. */
+/* Appends the file to `out` and frees the writer's memory. `columns` is the number of columns in
+ * the table. Returns FC_E_BOUND if there are too many rows or columns, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_table_writer_end(struct fc_table_writer *writer, size_t columns,
                                             struct fc_buf *out);
 

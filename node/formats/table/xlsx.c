@@ -1,6 +1,9 @@
-/* XLSX reader (ECMA-376, part 1, section 18). The package's parts refer to each other through
- * relationship files. The reader follows them to the workbook, its styles and shared strings, and
- * then each worksheet. */
+/* XLSX reader (ECMA-376, part 1, section 18). An XLSX file is a zip "package" of XML files, called
+ * parts. Each part may have a relationship file, which maps ids to other parts or to URLs. The
+ * reader follows these to the workbook, its styles and shared strings, and then each worksheet.
+ *
+ * Shared strings are a list of texts that cells refer to by index. A "table" is a range within a
+ * worksheet that has a part of its own; it is read only to find its total rows. */
 #include <stdlib.h>
 
 #include "node/formats/table/builder.h"
@@ -14,13 +17,13 @@
 enum {
     PATH_BYTES = 512,
     STYLES_MAX = 65536,
-    BUILT_IN_FORMATS = 164,
-    TABLES_MAX = 1000, /* in a worksheet; further ones are not examined */
+    BUILT_IN_FORMATS = 164, /* number format ids below this are predefined */
+    TABLES_MAX = 1000,      /* in a worksheet; further ones are not examined */
 };
 
 struct style {
     struct fc_number_format format;
-    uint8_t unit;
+    uint8_t unit; /* index into the workbook's `units` */
 };
 
 /* Names, paths and strings are held as offsets of text in the workbook. */
@@ -101,6 +104,7 @@ static void start_relationship(void *ctx, const char *name, const char **attribu
             fc_hash_map_add(&reader->targets, fc_span(key.b, 8), &target, sizeof target);
 }
 
+/* Returns the length of the path's folder, including its final slash, or 0 if it has none. */
 static int folder_length(const char *path)
 {
     const char *slash = strrchr(path, '/');
@@ -125,6 +129,7 @@ static const char *resolve_path(const struct xlsx_reader *reader, const char *fr
 {
     const char *path = fc_workbook_text(reader->builder->book, target);
     int folder = path[0] == '/' ? 0 : folder_length(from);
+    /* Each leading "../" removes the last component of the folder. */
     for (; folder > 0 && strncmp(path, "../", 3) == 0; path += 3) {
         const char *slash = memrchr(from, '/', (size_t)folder - 1);
         folder = slash ? (int)(slash - from) + 1 : 0;
@@ -217,6 +222,7 @@ static const char *read_reference(const char *text, uint32_t *row, uint32_t *col
 {
     uint32_t letters = 0;
     char *end;
+    /* The letters are a number in base 26, in which A is 1. `| 0x20` converts to lower case. */
     for (; fc_ascii_letter((uint8_t)*text) && letters <= FC_WORKSHEET_COLUMNS_MAX; text++)
         letters = 26 * letters + (uint32_t)((*text | 0x20) - 'a' + 1);
     unsigned long number = strtoul(text, &end, 10);
@@ -243,7 +249,8 @@ static void add_range(struct xlsx_reader *reader, const char **attributes,
         fc_table_builder_add_range(reader->builder, range);
 }
 
-/* The last rows of a table may be totals (18.5.1.2). */
+/* Handles <table>. Its last "totalsRowCount" rows are totals (section 18.5.1.2). The count is
+ * ignored unless it leaves at least one other row in the table. */
 static void start_table(void *ctx, const char *name, const char **attributes)
 {
     struct xlsx_reader *reader = ctx;
@@ -278,11 +285,15 @@ static void add_link(struct xlsx_reader *reader, const char **attributes)
 
 static void start_cell(struct xlsx_reader *reader, const char **attributes)
 {
+    /* The attribute "r" gives the cell's position. Without it, the cell follows the previous
+     * one. */
     reader->column = reader->next_column;
     (void)read_reference(fc_package_attribute(attributes, "r"), &reader->row, &reader->column);
     reader->next_column = reader->column + 1;
     (void)snprintf(reader->type, sizeof reader->type, "%s", fc_package_attribute(attributes, "t"));
     reader->style =
+        /* The attribute "s" is the index of the style. The modulo keeps an invalid index within the
+         * array. */
         reader->styles[strtoul(fc_package_attribute(attributes, "s"), NULL, 10) % STYLES_MAX];
     reader->has_value = reader->has_formula = false;
     fc_buf_clear(&reader->value);
@@ -322,6 +333,7 @@ static struct fc_cell value_of_cell(struct xlsx_reader *reader)
     }
     if (equals(reader->type, "b") && numeric)
         return (struct fc_cell){.text = store_text(reader, number != 0 ? "TRUE" : "FALSE")};
+    /* A date at midnight is stored without its time. */
     if (equals(reader->type, "d") && strncmp(text + strlen("2026-03-01"), "T00:00:00", 9) == 0)
         reader->value.len = strlen("2026-03-01");
     if (!numeric || (reader->type[0] && !equals(reader->type, "n")))
