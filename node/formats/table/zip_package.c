@@ -96,6 +96,7 @@ struct part_parser {
     struct fc_workbook_builder *builder;
     const struct fc_package_events *events;
     unsigned depth;
+    /* bytes read since the last start tag or text; detects an overlong tag */
     size_t bytes_since_event;
 };
 
@@ -139,6 +140,8 @@ static void on_text(void *ctx, const char *text, int len)
         part_parser->events->text(part_parser->events->ctx, fc_span(text, (size_t)len));
 }
 
+/* Refuses a DOCTYPE with an internal subset, because the entities declared there could expand to a
+ * huge text. */
 static void on_doctype(void *ctx, const char *name, const char *system, const char *public,
                        int has_subset)
 {
@@ -185,6 +188,7 @@ bool fc_package_parse(struct fc_package *package, const char *path,
                       const struct fc_package_events *events)
 {
     if (package->builder->err != FC_OK)
+        /* The result is true because false would report a missing part. */
         return true;
     struct archive *archive = open_zip(package->zip);
     struct archive_entry *entry;

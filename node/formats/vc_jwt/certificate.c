@@ -13,6 +13,7 @@
 
 enum { DER_BYTES_MAX = 16 * 1024, ROOTS_FILE_BYTES_MAX = 8 * 1024 * 1024 };
 
+/* Parses one certificate. Returns NULL if it is invalid or is followed by other bytes. */
 static X509 *read_der(struct fc_span der)
 {
     const unsigned char *at = der.data;
@@ -53,6 +54,7 @@ void fc_roots_destroy(struct fc_roots *roots)
     free(roots);
 }
 
+/* Adds `root` to the store, and releases the caller's reference to it. */
 static enum fc_err add_root(struct fc_roots *roots, X509 *root)
 {
     int added = root ? X509_STORE_add_cert(roots->store, root) : 0;
@@ -62,6 +64,8 @@ static enum fc_err add_root(struct fc_roots *roots, X509 *root)
 
 enum fc_err fc_roots_add(struct fc_roots *roots, struct fc_span file)
 {
+    /* Try the file as one DER certificate first. If that fails, read it as PEM. `err` stays
+     * FC_E_FORMAT until a certificate has been found. */
     X509 *root = read_der(file);
     enum fc_err err = root ? add_root(roots, root) : FC_E_FORMAT;
     BIO *text = err == FC_E_FORMAT && file.len <= ROOTS_FILE_BYTES_MAX
@@ -89,6 +93,7 @@ bool fc_certificates_read(const struct fc_json_view *holder, struct fc_certifica
     for (const struct fc_json_view *item = fc_json_view_first(list); item && !out->unreadable;
          item = fc_json_view_after(list, item)) {
         const char *text = fc_json_view_text(item);
+        /* Base64 takes 4 characters for every 3 bytes. */
         out->unreadable = !text || strlen(text) > DER_BYTES_MAX / 3 * 4 ||
                           fc_base64_any_decode(text, &out->ders[out->count]) != FC_OK;
         out->count++;
@@ -105,6 +110,8 @@ void fc_certificates_finish(struct fc_certificates *certificates)
 
 /* -- verifying chains -------------------------------------------------------------------------- */
 
+/* Writes the subject's name in the form of RFC 2253, but with non-ASCII characters unescaped.
+ * fc_verdict_copy() truncates it to fit. */
 static void print_subject(X509 *certificate, char *subject, size_t size)
 {
     BIO *text = BIO_new(BIO_s_mem());
@@ -144,7 +151,8 @@ static enum fc_chain_state verify_chain(STACK_OF(X509) * chain, const struct fc_
     return state;
 }
 
-/* Returns false if one of the certificates cannot be parsed. */
+/* Parses the certificates into `chain`, and lists their subjects in `out`. Returns false if any
+ * certificate is unreadable. */
 static bool parse_chain(const struct fc_certificates *certificates, STACK_OF(X509) * chain,
                         struct fc_chain *out)
 {

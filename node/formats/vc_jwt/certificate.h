@@ -17,6 +17,7 @@ void fc_roots_destroy(struct fc_roots *roots); /* NULL is fine */
 FC_MUST_USE enum fc_err fc_roots_add(struct fc_roots *roots, struct fc_span file);
 
 struct fc_certificates { /* as attached to a key or signature */
+    /* each certificate in DER, starting with that of the key itself */
     struct fc_buf ders[FC_CHAIN_MAX];
     uint32_t count;
     bool unreadable;                      /* the chain is too long or malformed */
@@ -28,7 +29,9 @@ struct fc_certificates { /* as attached to a key or signature */
 bool fc_certificates_read(const struct fc_json_view *holder, struct fc_certificates *out);
 void fc_certificates_finish(struct fc_certificates *certificates);
 
-/* Verifies the chain, whose first certificate must be for exactly this key. `roots` may be NULL. */
+/* Verifies the chain at the time `now_ms`, and stores the result in `out`. The first certificate
+ * must be for exactly this key. If `roots` is NULL, trust is not checked, and a chain that is
+ * otherwise in order gets the state FC_CHAIN_UNJUDGED. */
 void fc_certificates_verify(const struct fc_certificates *certificates,
                             const struct fc_jose_key *key, const struct fc_roots *roots,
                             uint64_t now_ms, struct fc_chain *out);

@@ -39,7 +39,7 @@ struct checker {
     json root;           /* the parsed `text`; NULL if that is a JWT */
     /* Inside a JWT, the string or envelope in `text` that holds it, for line numbers; else NULL. */
     json token;
-    unsigned depth;
+    unsigned depth;    /* the current nesting of visit_value() */
     char pointer[256]; /* JSON Pointer to the current value */
     enum fc_err err;   /* a failure of the check itself, not a problem of the document */
 };
@@ -59,6 +59,8 @@ static size_t push_pointer(struct checker *checker, const char *name)
     return len;
 }
 
+/* Extends the JSON Pointer with the member `name` and, if its value `list` is an array, with
+ * `index`. Returns the previous length, for pop_pointer. */
 static size_t push_item_pointer(struct checker *checker, const char *name, json list, size_t index)
 {
     size_t before = push_pointer(checker, name), len = strlen(checker->pointer);
@@ -196,7 +198,7 @@ static void check_name_and_description(struct checker *checker, json object)
     }
 }
 
-/* An issuer or holder. */
+/* Checks the member `name`, which is "issuer" or "holder", if it is present. */
 static void check_party(struct checker *checker, const struct statement *statement,
                         const char *name)
 {
@@ -232,11 +234,12 @@ static void check_subjects(struct checker *checker, const struct statement *stat
     }
 }
 
-/* Java omits seconds that are zero, "2026-03-01T12:00Z", so a second attempt inserts ":00" between
- * the minutes and the zone, which has up to six characters. */
+/* Java omits seconds that are zero, as in "2026-03-01T12:00Z". So if the text cannot be parsed, a
+ * second attempt inserts ":00" between the minutes and the zone. The zone has up to six
+ * characters. */
 bool fc_data_model_time(const char *text, uint64_t *ms)
 {
-    enum { MINUTE_END = 16 };
+    enum { MINUTE_END = 16 }; /* the length of "2026-03-01T12:00" */
     char full[MINUTE_END + 12];
     size_t len = text ? strlen(text) : 0;
     if (text && fc_time_read(text, ms))
@@ -403,7 +406,7 @@ static void check_statement(struct checker *checker, struct statement *statement
 
 static void visit_value(struct checker *checker, json value);
 
-/* The members that hold credentials, as in credential.c. */
+/* Visits the members that may hold credentials. credential.c searches the same ones. */
 static void visit_members(struct checker *checker, json object)
 {
     static const char *const names[] = {"verifiableCredential",
@@ -432,6 +435,8 @@ static void visit_token(struct checker *checker, json source, struct fc_span tex
     struct fc_vc_token token;
     json outer = checker->token;
     enum fc_err err = fc_token_open(text, &token);
+    /* Only the outermost JWT has a position in the document, so a nested one does not replace
+     * it. */
     checker->token = outer ? outer : source;
     if (err == FC_OK && (has_jwt_as_id(token.statement) || has_envelope_type(token.statement))) {
         visit_value(checker, token.statement);

@@ -14,11 +14,12 @@
 #include "store/util/bytes.h"
 
 struct fc_data_model_problem { /* valid during the callback */
-    /* JSON Pointer to the member, which may be missing. It continues inside a JWT as if the
-     * credential were written in its place. */
+    /* A JSON Pointer to the member that is wrong or missing. For a member inside a JWT, the pointer
+     * is written as if the decoded credential stood in place of the JWT. */
     const char *pointer;
-    const char *message; /* what is wrong and what is allowed; has no text of the document */
-    unsigned line;       /* of the member, the object that lacks it, or the JWT that holds it */
+    /* Says what is wrong and what is allowed. It never quotes the document. */
+    const char *message;
+    unsigned line; /* of the member, the object that lacks it, or the JWT that holds it */
     /* The problem is common among wallets, so signature checks let it pass. The only such problem
      * is a string, normally a JWT, in place of a credential object in a 2.0 presentation. */
     bool tolerated;

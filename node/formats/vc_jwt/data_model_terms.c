@@ -26,7 +26,8 @@ static bool has_inline_context(const struct fc_json_view *contexts)
     return false;
 }
 
-/* Writes a document with only the contexts and the types that are strings. */
+/* Writes a reduced document, {"@context": ..., "@type": [...]}, so that expanding it tests only the
+ * contexts and types. Types that are not strings are left out. */
 static void write_outline(const struct fc_json_view *contexts, const struct fc_json_view *types,
                           struct fc_buf *out)
 {

@@ -4,9 +4,12 @@
 
 #include "store/util/json/view.h"
 
-/* Checks the definitions that a credential's @context makes inline. It passes if it makes none, or
- * if it also names a context that is not built in. `types` may be NULL. Returns FC_E_FORMAT if they
- * are not valid JSON-LD, FC_E_GAP if a type does not expand to a URL, or FC_E_NOMEM. */
+/* Checks the term definitions that are written inline in a credential's @context. `contexts` is the
+ * value of "@context". `types` is the value of "type", and may be NULL.
+ *
+ * Returns FC_E_FORMAT if the definitions are not valid JSON-LD, FC_E_GAP if a type does not expand
+ * to a URL, or FC_E_NOMEM. Returns FC_OK without checking if there are no inline definitions, or if
+ * the credential also names a context that is not built in. */
 FC_MUST_USE enum fc_err fc_data_model_check_terms(const struct fc_json_view *contexts,
                                                   const struct fc_json_view *types);
 

@@ -15,11 +15,11 @@ struct location {
     char host[HOST_BYTES_MAX + 1];
     uint32_t port;
     char path[FC_KEY_BYTES_MAX + sizeof "/.well-known/did.json"];
-    size_t len;
+    size_t len; /* of `path` */
 };
 
-/* Rejects a trailing dot and IP addresses (which the method forbids); international names must be
- * A-labels. */
+/* Stores a host name in lower case. Returns false for an invalid name, a trailing dot, or an IP
+ * address, which did:web forbids. International names must be in their ASCII form ("xn--"). */
 static bool read_host(struct fc_span text, struct location *out)
 {
     size_t label_start = 0;
@@ -79,9 +79,12 @@ static bool take_encoded(struct fc_span *rest, uint8_t *c)
     return *c >= ' ' && *c != 0x7f && *c != '/' && *c != '\\';
 }
 
-/* Normalises as in RFC 3986, section 6.2.2: unreserved characters are literal and all others are
- * encoded. An unencoded reserved character is rejected: it makes a different URL than the encoded
- * form, which is what a DID has. */
+/* Appends "/" and one segment to the path, normalised as in RFC 3986, section 6.2.2: unreserved
+ * characters are literal, and all others are percent-encoded. Returns false for an empty segment,
+ * "." or "..".
+ *
+ * An unencoded reserved character is also rejected. A DID can contain it only in encoded form, and
+ * the two forms make different URLs. */
 static bool add_segment(struct fc_span text, struct location *out)
 {
     static const char digits[] = "0123456789ABCDEF";
@@ -189,22 +192,24 @@ bool fc_did_web_scope(struct fc_span url, struct fc_did_web_scope *out)
     *out = (struct fc_did_web_scope){0};
     if (!read_did(url, &location) && !read_url(url, &location, &covers_host))
         return false;
-    const size_t host = (size_t)snprintf(text, sizeof text, "%s:%u", location.host, location.port);
-    memcpy(text + host, location.path, location.len);
-    out->host = fc_sha256(fc_span(text, host));
+    const size_t host_len =
+        (size_t)snprintf(text, sizeof text, "%s:%u", location.host, location.port);
+    memcpy(text + host_len, location.path, location.len);
+    out->host = fc_sha256(fc_span(text, host_len));
     if (!covers_host)
-        out->document = fc_sha256(fc_span(text, host + location.len));
+        out->document = fc_sha256(fc_span(text, host_len + location.len));
     return true;
 }
 
 bool fc_did_web_is_vouched(const char *did, struct fc_span url)
 {
-    struct location named, vouched;
+    struct location did_location, url_location;
     bool covers_host = false;
-    if (!read_did(fc_span_str(did), &named) ||
-        (!read_did(url, &vouched) && !read_url(url, &vouched, &covers_host)))
+    if (!read_did(fc_span_str(did), &did_location) ||
+        (!read_did(url, &url_location) && !read_url(url, &url_location, &covers_host)))
         return false;
-    return named.port == vouched.port && strcmp(named.host, vouched.host) == 0 &&
-           (covers_host ||
-            fc_span_eq(fc_span(named.path, named.len), fc_span(vouched.path, vouched.len)));
+    return did_location.port == url_location.port &&
+           strcmp(did_location.host, url_location.host) == 0 &&
+           (covers_host || fc_span_eq(fc_span(did_location.path, did_location.len),
+                                      fc_span(url_location.path, url_location.len)));
 }

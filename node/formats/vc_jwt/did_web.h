@@ -5,20 +5,26 @@
 
 #include "store/util/crypto.h"
 
-/* Whether the owner of `url` also controls the DID's document. An https URL without a path covers
- * every DID on that host and port. One with a path covers only the DID of that path, and may be
- * https://host/path, the same with a trailing slash, or the document's own URL. A did:web covers
- * the DIDs that resolve to the same URL. Ambiguous URLs cover nothing: those with user info, a
- * query, a fragment, dot segments, empty segments, an IP address or a non-ASCII host. */
+/* Whether `url` "covers" the DID, which means that the URL's owner also controls the DID's
+ * document.
+ * - An https URL without a path covers every DID on that host and port.
+ * - An https URL with a path covers only the DID of that path. For example, did:web:host:a is
+ *   covered by https://host/a, https://host/a/ and https://host/a/did.json.
+ * - `url` may itself be a did:web. It then covers the DIDs whose document has the same location.
+ *
+ * Ambiguous URLs cover nothing: those with user info, a query, a fragment, dot segments, empty
+ * segments, an IP address or a non-ASCII host. */
 bool fc_did_web_is_vouched(const char *did, struct fc_span url);
 
 /* The DIDs that a URL covers, in a form that can be indexed. */
 struct fc_did_web_scope {
-    struct fc_hash host;     /* with its port */
-    struct fc_hash document; /* the location of the only DID; zero: every DID on the host */
+    struct fc_hash host; /* the hash of "host:port" */
+    /* If the URL covers a single DID, the hash of the location of its document. Zero if the URL
+     * covers every DID on the host. */
+    struct fc_hash document;
 };
 
-/* Returns false if the URL covers no DID. */
+/* Computes the scope of a URL or did:web. Returns false if it covers no DID. */
 bool fc_did_web_scope(struct fc_span url, struct fc_did_web_scope *out);
 
 #endif

@@ -17,7 +17,9 @@ bool fc_public_key_is_usable(const struct fc_json_view *jwk)
     return usable;
 }
 
-/* Explains an error of node/formats/vc_jwt/did.h. */
+/* Turns an error from reading a key into FC_E_FORMAT with a message. The codes are those of did.h:
+ * FC_E_REVOKED means that a private key is included, and FC_E_DENIED that the key is not for
+ * signatures. */
 static enum fc_err refuse_key(const struct fc_public_keys *keys, enum fc_err err)
 {
     if (err == FC_E_NOMEM)
@@ -43,7 +45,8 @@ static void write_member(const char *name, struct fc_span bytes, struct fc_buf *
     fc_buf_text(out, "\"");
 }
 
-/* `width` is in bytes; 0: as few as the number needs. */
+/* Writes the key's OpenSSL `parameter` as the JWK member `name`. The number is padded to `width`
+ * bytes, or not at all if `width` is 0. */
 static bool write_number(const EVP_PKEY *pkey, const char *parameter, const char *name, int width,
                          struct fc_buf *out)
 {
@@ -91,8 +94,9 @@ static bool write_members(const EVP_PKEY *pkey, struct fc_buf *out)
     return true;
 }
 
-/* Every key is re-encoded, so that it has one fingerprint in whatever form it came. `pkey` may be
- * NULL. */
+/* Converts a key to a JWK and passes that to the callback. Every key is re-encoded here, so that
+ * its thumbprint does not depend on the form it came in. A NULL `pkey` is reported as an unusable
+ * key. */
 static enum fc_err emit_pkey(const struct fc_public_keys *keys, const EVP_PKEY *pkey)
 {
     struct fc_buf text = {0};
@@ -122,7 +126,8 @@ static enum fc_err emit_der(const struct fc_public_keys *keys, struct fc_span de
     return err;
 }
 
-/* Emits and frees `key`, or explains `err`, which is the result of reading it. */
+/* `err` is the result of reading `key`. Passes the key to the callback if that succeeded, and sets
+ * the error message otherwise. Frees `key` in both cases. */
 static enum fc_err emit_did_key(const struct fc_public_keys *keys, enum fc_err err,
                                 struct fc_did_key *key)
 {
@@ -161,8 +166,8 @@ static enum fc_err read_certificate(const struct fc_public_keys *keys, struct fc
     return err;
 }
 
-/* The certificates after the first are its authorities', whose keys must not become the issuer's.
- */
+/* Reads PEM blocks up to and including the first certificate. Later certificates belong to
+ * certificate authorities, whose keys must not be taken for the issuer's. */
 static enum fc_err read_pem(const struct fc_public_keys *keys, struct fc_span file)
 {
     if (contains(file, "PRIVATE KEY-----"))
@@ -172,12 +177,12 @@ static enum fc_err read_pem(const struct fc_public_keys *keys, struct fc_span fi
     char *type = NULL, *header = NULL;
     unsigned char *der = NULL;
     long len = 0;
-    bool has_block = false, in_chain = false;
-    while (err == FC_OK && !in_chain && PEM_read_bio(bio, &type, &header, &der, &len) == 1) {
+    bool has_block = false, is_certificate = false;
+    while (err == FC_OK && !is_certificate && PEM_read_bio(bio, &type, &header, &der, &len) == 1) {
         const struct fc_span bytes = fc_span(der, (size_t)len);
         has_block = true;
-        in_chain = strcmp(type, PEM_STRING_X509) == 0;
-        if (in_chain)
+        is_certificate = strcmp(type, PEM_STRING_X509) == 0;
+        if (is_certificate)
             err = read_certificate(keys, bytes);
         else
             err = emit_der(keys, bytes);
@@ -218,6 +223,7 @@ static bool has_private_key(const struct fc_json_view *method)
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
         if (fc_json_view_get(method, names[i]))
             return true;
+    /* "d" is the private part of a JWK. */
     return fc_json_view_get(fc_json_view_get(method, "publicKeyJwk"), "d") != NULL;
 }
 

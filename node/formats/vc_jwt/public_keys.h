@@ -6,6 +6,7 @@
 
 #include "store/util/json/view_load.h"
 
+/* Where the readers deliver their results. `each` is called with `ctx` for every key. */
 struct fc_public_keys {
     struct fc_arena *arena; /* owns the JWKs */
     enum fc_err (*each)(void *ctx, const struct fc_json_view *jwk);
@@ -13,9 +14,12 @@ struct fc_public_keys {
     struct fc_error *error;
 };
 
-/* The file is the DID document of `did`, whose assertion keys are taken; a JWK; a JWK set; or in
- * PEM, public keys or a certificate chain, of which the first certificate counts. A file with a
- * private key, or with no key, is refused. */
+/* Reads the keys in a file, which may be:
+ * - the DID document of `did`, from which only the assertion keys are taken;
+ * - a JWK or a JWK set;
+ * - public keys in PEM;
+ * - a certificate chain in PEM, from which only the first certificate's key is taken.
+ * A file with a private key, or with no key, is refused. */
 FC_MUST_USE enum fc_err fc_public_keys_of_file(const struct fc_public_keys *keys,
                                                struct fc_span file, const char *did);
 
