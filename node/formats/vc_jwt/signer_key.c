@@ -100,8 +100,9 @@ enum fc_err fc_signer_check(const struct fc_did_key *key, enum fc_jose_alg alg,
                             struct fc_span signed_bytes, struct fc_span signature,
                             struct fc_credential *credential)
 {
-    /* A pinned ("listed") key needs no hash: nothing is compared with it, and it is slow to
-     * compute. */
+    /* Record the key's hash, which lets callers tell whether two documents have the same signer.
+     * Hashing is slow, and is skipped for a pinned ("listed") key, with which nothing is
+     * compared. */
     if (!credential->source.listed)
         credential->key = fc_jose_key_hash(key->key);
     if (!allows_algorithm(key, alg)) {

@@ -6,21 +6,27 @@
 #include "node/formats/vc_jwt/credential.h"
 #include "node/formats/vc_jwt/did.h"
 
-struct fc_signer { /* borrowed */
+/* The key that a signature claims to be made with. The strings are borrowed. */
+struct fc_signer {
     const char *did;
-    const char *key_id; /* NULL: not specified */
-    enum fc_did_use use;
+    const char *key_id;  /* NULL: not specified */
+    enum fc_did_use use; /* the purpose for which the DID document must allow the key */
 };
 
-/* Finds the signer's key. Returns FC_OK with `key` and `credential->source` set, or with no key and
- * a verdict in `credential` that gives the reason. May return FC_E_NOMEM or the resolver's
- * errors. */
+/* Finds the signer's key, using `resolver` to look up DID documents. `credential` is the result of
+ * the verification in progress.
+ *
+ * If a usable key is found, sets `key`, records in `credential->source` where it came from, and
+ * checks its certificates. Otherwise leaves `key->key` NULL and sets a verdict in `credential` that
+ * gives the reason. Both cases return FC_OK. The errors are FC_E_NOMEM and those of the
+ * resolver. */
 FC_MUST_USE enum fc_err fc_signer_key(const struct fc_credential_resolver *resolver,
                                       const struct fc_signer *signer,
                                       struct fc_credential *credential, struct fc_did_key *key);
 
-/* Sets `credential->chain` from the certificates attached to the signature, which override those
- * attached to the key. */
+/* Verifies that `certificates` are a chain for `key`, and stores the result in `credential->chain`.
+ * This replaces any earlier result, so a chain attached to the signature can override the key's
+ * own. */
 void fc_signer_certificates(const struct fc_credential_resolver *resolver,
                             const struct fc_certificates *certificates,
                             const struct fc_did_key *key, struct fc_credential *credential);

@@ -1,3 +1,6 @@
+/* Throughout this file, `credential` is the result of the verification, not the document.
+ * fc_verdict() sets its state, a reason code, and up to two arguments for the reason's message.
+ * fc_verdict_copy() is a truncating string copy. */
 #include "node/formats/vc_jwt/token.h"
 
 #include <stdio.h>
@@ -84,7 +87,8 @@ static const char *issuer_of(const struct fc_vc_token *token, bool *issuers_diff
     return issuer;
 }
 
-/* Finds the signer's DID: the part of "kid" before the fragment, else the issuer. */
+/* Sets `token->key_id` and `token->did`. The signer's DID is taken from "kid" if that is a DID URL,
+ * and from the issuer otherwise. Any query or fragment is removed. */
 static enum fc_err find_signer(struct fc_vc_token *token, const char *issuer)
 {
     const char *kid = fc_json_view_text(fc_json_view_get(token->header, "kid"));
@@ -111,6 +115,7 @@ static bool is_credential_type(const char *type)
     for (size_t i = 0; i < sizeof generic_types / sizeof generic_types[0]; i++)
         if (strcasecmp(type, generic_types[i]) == 0)
             return true;
+    /* Accept one of the two-letter types, alone or with a suffix such as "+jwt". */
     for (size_t i = 0; i < sizeof credential_types / sizeof credential_types[0]; i++)
         if (strncasecmp(type, credential_types[i], 2) == 0 && (type[2] == '\0' || type[2] == '+'))
             return true;
@@ -124,7 +129,7 @@ static bool check_type(const struct fc_vc_token *token, const char *name,
 {
     const struct fc_json_view *value = fc_json_view_get(token->header, name);
     const char *type = fc_json_view_text(value);
-    char shown[61]; /* sanitised: this is untrusted input */
+    char shown[61]; /* kept short, because the type is untrusted input */
     bool is_content_type = strcmp(name, "cty") == 0;
     if (!value)
         return true;
@@ -138,8 +143,9 @@ static bool check_type(const struct fc_vc_token *token, const char *name,
     return false;
 }
 
-/* Checks that the header allows verification; extensions change what is signed (RFC 7515 section
- * 4.1.11, RFC 7797). If it does not, sets the verdict and returns false. */
+/* Checks that the header allows verification, and sets `*alg` to its algorithm, or to 0 if that is
+ * unsupported. On failure, sets the verdict and returns false. The extensions "crit" and "b64" are
+ * refused because they change what is signed (RFC 7515 section 4.1.11, RFC 7797). */
 static bool check_header(const struct fc_vc_token *token, enum fc_jose_alg *alg,
                          struct fc_credential *credential)
 {
@@ -221,6 +227,7 @@ static enum fc_err verify_signature(const struct fc_vc_token *token,
     }
     if (err == FC_OK)
         err = fc_signer_key(resolver, &signer, credential, &key);
+    /* If `key.key` is NULL, no usable key was found, and the verdict already says why. */
     if (err == FC_OK && key.key && fc_certificates_read(token->header, &certificates))
         verify_certificates(resolver, &certificates, &key, credential);
     if (err == FC_OK && key.key)

@@ -8,14 +8,14 @@
 #include "store/model/document/text.h"
 
 struct fc_vc_token {
-    struct fc_jwt jwt;
+    struct fc_jwt jwt;     /* the parts of the token, still encoded */
     struct fc_buf text;    /* the decoded payload */
     struct fc_arena arena; /* holds the JSON below */
     const struct fc_json_view *header, *payload;
     const struct fc_json_view *statement; /* the credential or presentation in the payload */
-    bool presentation;
-    char *did; /* of the signing key; owned */
-    const char *key_id;
+    bool presentation;                    /* `statement` is a presentation, not a credential */
+    char *did;                            /* the signer's DID; owned, and set by fc_token_judge */
+    const char *key_id;                   /* the header's "kid" or NULL; set by fc_token_judge */
 };
 
 /* Parses a token, which borrows from `text`. Returns FC_E_JSON, FC_E_FORMAT or FC_E_BOUND if it
@@ -27,8 +27,8 @@ void fc_token_close(struct fc_vc_token *token);
 /* Returns the id of an issuer, holder or key: the string itself, the object's id, or NULL. */
 const char *fc_token_id(const struct fc_json_view *value);
 
-/* Downgrades the verdict on a valid token that lacks the domain or challenge that a verifier
- * requested. */
+/* Checks the payload against `asked`, the domain and challenge that the verifier told the signer to
+ * include. If either does not match, a verdict of "verified" in `credential` becomes "wrong". */
 void fc_token_asked(const struct fc_json_view *payload, const struct fc_credential_asked *asked,
                     struct fc_credential *credential);
 

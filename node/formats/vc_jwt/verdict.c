@@ -27,7 +27,8 @@ const char *fc_chain_state_name(enum fc_chain_state state)
     return names[state];
 }
 
-/* A credential's "standing" is its revocation status, and the "gap" is why that is unknown. */
+/* A credential's "standing" is its revocation status. If the status is unknown, the "gap" is the
+ * reason. */
 const char *fc_standing_state_name(enum fc_standing_state state)
 {
     static const char *const names[] = {NULL, "valid", "unknown", "suspended", "revoked"};
@@ -48,7 +49,8 @@ void fc_verdict_copy(char *out, size_t size, const char *text)
     out[len] = '\0';
 }
 
-/* The name and message of each code. Each {} is replaced with an argument; `about` names them. */
+/* The name and message of each reason code. Each {} in a message is replaced with an argument, and
+ * `about` lists the names of those arguments. "BARE" in a code means unsigned. */
 static const struct {
     const char *name, *text, *about[FC_CREDENTIAL_ABOUT_MAX];
 } codes[FC_CREDENTIAL_CODES] = {
@@ -186,6 +188,8 @@ const char *fc_credential_about_name(enum fc_credential_code code, unsigned at)
     return at < FC_CREDENTIAL_ABOUT_MAX ? codes[code].about[at] : NULL;
 }
 
+/* Writes the code's message to `credential->why`, with the arguments from `credential->about`
+ * filled in. */
 static void format_message(struct fc_credential *credential)
 {
     char text[2 * FC_CREDENTIAL_NAME_BYTES + FC_CREDENTIAL_WHY_BYTES];

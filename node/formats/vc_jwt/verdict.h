@@ -4,8 +4,9 @@
 
 #include "node/formats/vc_jwt/credential.h"
 
-/* Sets the state, the reason code and its message. Arguments that the code does not use are
- * NULL. */
+/* Sets the credential's state and reason code, and formats the code's message. The two arguments
+ * fill the placeholders in that message (see the table in verdict.c). Pass NULL for those that it
+ * does not have. */
 void fc_verdict(struct fc_credential *credential, enum fc_credential_state state,
                 enum fc_credential_code code, const char *argument1, const char *argument2);
 

@@ -11,9 +11,9 @@
 
 /* A credential's reference to one bit of a status list. */
 struct status_entry {
-    bool suspension;
-    uint64_t index; /* UINT64_MAX: unknown */
-    const char *list, *issuer;
+    bool suspension;                 /* the bit means suspended, as opposed to revoked */
+    uint64_t index;                  /* UINT64_MAX: unknown */
+    const char *list, *issuer;       /* the list's URL, and the credential's issuer */
     char text[2 * FC_KEY_BYTES_MAX]; /* storage for `list` and `issuer` */
 };
 
@@ -28,6 +28,8 @@ static bool parse_status_entry(const char *text, struct status_entry *entry)
             return false;
     }
     entry->suspension = strcmp(parts[0], "suspension") == 0;
+    /* An index that starts with "-" is unknown. So is one of more than 18 digits, which no list is
+     * long enough for. */
     entry->index =
         parts[1][0] == '-' || strlen(parts[1]) > 18 ? UINT64_MAX : strtoull(parts[1], NULL, 10);
     entry->list = parts[2];
@@ -35,20 +37,23 @@ static bool parse_status_entry(const char *text, struct status_entry *entry)
     return true;
 }
 
+/* The cache has space for the lists of two documents with the maximum number of status entries. */
 enum { CACHED_MAX = 2 * FC_STATUS_ENTRIES_MAX };
 
 struct cached_list {
     char *list, *issuer;
-    uint64_t document; /* number of the last document whose limit it counted towards */
+    /* The serial number of the last document that was charged for this list. It prevents charging a
+     * document twice. */
+    uint64_t document_serial;
     struct fc_status_list found;
 };
 
 struct fc_standing_lists {
     struct fc_standing_source source;
     struct cached_list cached[CACHED_MAX];
-    size_t count, bytes;
-    uint64_t document;     /* number of documents checked */
-    size_t document_bytes; /* size of the current document's lists */
+    size_t count, bytes;      /* the number of cached lists, and their total size */
+    uint64_t document_serial; /* the serial number of the current document */
+    size_t document_bytes;    /* size of the current document's lists */
 };
 
 struct fc_standing_lists *fc_standing_create(const struct fc_standing_source *source)
@@ -85,7 +90,7 @@ static void begin_document(struct fc_standing_lists *lists)
 {
     if (lists->count > CACHED_MAX - FC_STATUS_ENTRIES_MAX || lists->bytes > FC_STANDING_BYTES_MAX)
         clear_cache(lists);
-    lists->document++;
+    lists->document_serial++;
     lists->document_bytes = 0;
 }
 
@@ -105,8 +110,9 @@ static enum fc_err load_list(struct fc_standing_lists *lists, const struct statu
     return FC_OK;
 }
 
-/* Gets a list from the cache, loading it if need be, and charges its size to the current document,
- * cached or not. Sets `*found` to NULL if the document's lists exceed the limit. */
+/* Gets a list from the cache, loading it if necessary. The first time that a document uses a list,
+ * the list's size is "charged" to the document's limit, even if it was cached. Sets `*found` to
+ * NULL if that limit is already exceeded or the cache is full. */
 static enum fc_err find_list(struct fc_standing_lists *lists, const struct status_entry *entry,
                              const struct fc_status_list **found)
 {
@@ -115,7 +121,7 @@ static enum fc_err find_list(struct fc_standing_lists *lists, const struct statu
     while (at < lists->count && (strcmp(lists->cached[at].list, entry->list) != 0 ||
                                  strcmp(lists->cached[at].issuer, entry->issuer) != 0))
         at++;
-    bool charged = at < lists->count && lists->cached[at].document == lists->document;
+    bool charged = at < lists->count && lists->cached[at].document_serial == lists->document_serial;
     if (!charged && (at == CACHED_MAX || lists->document_bytes > FC_STANDING_BYTES_MAX))
         return FC_OK;
 
@@ -127,16 +133,16 @@ static enum fc_err find_list(struct fc_standing_lists *lists, const struct statu
     struct cached_list *cached = &lists->cached[at];
     if (!charged)
         lists->document_bytes += cached->found.bits.len;
-    cached->document = lists->document;
+    cached->document_serial = lists->document_serial;
     *found = &cached->found;
     return FC_OK;
 }
 
 /* -- checking the status ----------------------------------------------------------------------- */
 
-/* Whether a list may decide this credential's status. If no certificate covers a DID, anyone can
- * publish a document for it that adds their own key to the issuer's, so the list must then have the
- * same key as the credential. */
+/* Whether a list may decide this credential's status. It may if its signing key is known to belong
+ * to the issuer (`vouched`). Otherwise anyone could have published a DID document that adds their
+ * own key to the issuer's, so the list must be signed with the same key as the credential. */
 static bool is_authoritative(const struct fc_status_list *list, const struct status_entry *entry,
                              const struct fc_credential *credential)
 {
@@ -178,8 +184,8 @@ enum fc_err fc_standing_judge(struct fc_standing_lists *lists, const struct fc_d
         struct status_entry entry = {.list = ""};
         if (facts[i].field != FC_FIELD_STATUS)
             continue;
-        /* FC_STATUS_INCOMPLETE stands for status entries that were not extracted, and has no
-         * list. */
+        /* FC_STATUS_INCOMPLETE stands for status entries that were not extracted. `list` then stays
+         * NULL, which makes the status unknown. */
         if (strcmp(facts[i].text, FC_STATUS_INCOMPLETE) != 0) {
             if (!parse_status_entry(facts[i].text, &entry))
                 continue;
@@ -188,8 +194,8 @@ enum fc_err fc_standing_judge(struct fc_standing_lists *lists, const struct fc_d
                 return err;
         }
         struct fc_standing standing = look_up_status(list, &entry, out);
-        /* Higher states are worse. Among unknown ones, a limit that was reached is the reason to
-         * give. */
+        /* Keep the worst status, which has the highest value. If several are unknown, prefer the
+         * reason that there were too many lists. */
         if (standing.state > worst.state ||
             (standing.state == worst.state && standing.gap == FC_STANDING_MANY))
             worst = standing;

@@ -11,8 +11,9 @@
 #include "node/formats/vc_proofs/status_list.h"
 #include "store/model/description/document.h"
 
-/* Limit on the decompressed lists that one document references; the last list may exceed it. It is
- * per document, so that no verdict depends on the other documents in a response. */
+/* Once the lists that a document refers to add up to more than this many decompressed bytes, its
+ * remaining lists are not consulted. The limit is per document, so that no verdict depends on the
+ * other documents in a response. */
 enum { FC_STANDING_BYTES_MAX = 16 * 1024 * 1024 };
 
 /* A cache of lists, shared by all documents in one response. */
@@ -20,10 +21,14 @@ struct fc_standing_lists;
 struct fc_standing_lists *fc_standing_create(const struct fc_standing_source *source);
 void fc_standing_destroy(struct fc_standing_lists *lists); /* NULL is fine */
 
-/* Sets `out->standing` from the facts, or extracted values, that fc_document_show found in the
- * document. On entry, `out` holds the result of fc_credential_check, or is all zero if that is
- * unknown. It is needed when no certificate vouches for the issuer: a list then counts only if the
- * same key signed it and the credential. May return FC_E_NOMEM or the source's errors. */
+/* Looks up a document's revocation status and stores it in `out->standing`. `facts` are the values
+ * that fc_document_show extracted from the document, which include its references to status lists.
+ *
+ * On entry, `out` holds the result of fc_credential_check, or is all zero if the signature was not
+ * checked. That result matters when a list's signing key is not known to belong to the issuer: the
+ * list then counts only if the same key also signed the credential.
+ *
+ * May return FC_E_NOMEM or the errors of the fc_standing_source. */
 FC_MUST_USE enum fc_err fc_standing_judge(struct fc_standing_lists *lists,
                                           const struct fc_document_fact *facts, uint32_t count,
                                           struct fc_credential *out);

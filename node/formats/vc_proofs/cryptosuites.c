@@ -46,8 +46,9 @@ static const struct fc_json_view *find_proof(const struct fc_proofs *verifier,
     return NULL;
 }
 
-/* The document with only the previous proofs that this one names, which it also signs (DI, 4.5,
- * "Verify Proof Sets and Chains"). */
+/* Sets `*document` to the document as `proof` signed it. All proofs are removed, except those that
+ * this proof names in "previousProof" (DI, 4.5, "Verify Proof Sets and Chains"). Returns
+ * FC_E_MISSING if one of those cannot be found. */
 static enum fc_err strip_proofs(struct fc_proofs *verifier, const struct fc_json_view *proof,
                                 const struct fc_json_view **document)
 {
@@ -107,41 +108,47 @@ static enum fc_err check_equal(const struct fc_json_view *a, const struct fc_jso
     return err;
 }
 
-/* The document's context must begin with the proof's, which then replaces it, because others may
- * have extended it since ("Data Integrity EdDSA Cryptosuites", 3.3.2; likewise for ECDSA). */
+/* If the proof has an @context, substitutes it for that of the document, which others may have
+ * extended since it was signed. The document's list of contexts must begin with the proof's list;
+ * otherwise the result is FC_E_DENIED ("Data Integrity EdDSA Cryptosuites", 3.3.2; likewise for
+ * ECDSA). */
 static enum fc_err apply_proof_context(struct fc_proofs *verifier, const struct fc_json_view *proof,
                                        const struct fc_json_view **document)
 {
-    const struct fc_json_view *wanted = fc_json_view_get(proof, "@context");
-    const struct fc_json_view *actual = fc_json_view_get(*document, "@context");
-    if (!wanted)
+    const struct fc_json_view *proof_context = fc_json_view_get(proof, "@context");
+    const struct fc_json_view *document_context = fc_json_view_get(*document, "@context");
+    if (!proof_context)
         return FC_OK;
-    if (!actual)
+    if (!document_context)
         return FC_E_DENIED;
-    bool is_array = wanted->kind == FC_JSON_ARRAY;
-    const struct fc_json_view *at = actual->kind == FC_JSON_ARRAY ? actual->first : actual;
-    for (const struct fc_json_view *item = is_array ? wanted->first : wanted; item;
-         item = item->next) {
-        enum fc_err err = at ? check_equal(item, at) : FC_E_DENIED;
+    /* Walk both contexts in step. Each may be an array or a single value. */
+    bool is_array = proof_context->kind == FC_JSON_ARRAY;
+    const struct fc_json_view *document_item =
+        document_context->kind == FC_JSON_ARRAY ? document_context->first : document_context;
+    for (const struct fc_json_view *proof_item = is_array ? proof_context->first : proof_context;
+         proof_item; proof_item = proof_item->next) {
+        enum fc_err err = document_item ? check_equal(proof_item, document_item) : FC_E_DENIED;
         if (err != FC_OK)
             return err;
-        at = actual->kind == FC_JSON_ARRAY ? at->next : NULL;
+        document_item = document_context->kind == FC_JSON_ARRAY ? document_item->next : NULL;
         if (!is_array)
             break;
     }
-    *document = fc_json_edit_with(&verifier->arena, *document, "@context", wanted);
+    *document = fc_json_edit_with(&verifier->arena, *document, "@context", proof_context);
     if (*document)
         return FC_OK;
     return fc_arena_error(&verifier->arena);
 }
 
-/* Appends the hash of a value's canonical form. The hash function used in canonicalisation also
- * depends on the key ("Data Integrity ECDSA Cryptosuites", 3.2). With `cover_all`, every part of
- * the value must be defined by its contexts. */
+/* Appends the hash of a value's canonical form. `sha384` selects both this hash and the one used
+ * within RDF canonicalisation ("Data Integrity ECDSA Cryptosuites", 3.2). With `cover_all`, every
+ * part of the value must be defined by its contexts. */
 static enum fc_err append_value_hash(struct fc_proofs *verifier, const struct fc_suite *suite,
                                      const struct fc_json_view *value, bool cover_all, bool sha384,
                                      struct fc_buf *out)
 {
+    /* With a pinned key, every node must reach the same verdict, so the operator's own contexts are
+     * not used. */
     const struct fc_graph_options options = {.hash = sha384 ? FC_CANON_SHA384 : FC_CANON_SHA256,
                                              .reject_undefined = cover_all,
                                              .built_in_contexts = verifier->resolver &&
@@ -158,8 +165,8 @@ static enum fc_err append_value_hash(struct fc_proofs *verifier, const struct fc
     return err;
 }
 
-/* The proof without its value, which is also signed. RDF-based suites give it the document's
- * context, ignoring its own. */
+/* Builds the "proof options", which are signed along with the document. They are a copy of the
+ * proof without its signature. RDF-based suites replace the copy's context with the document's. */
 static enum fc_err read_options(struct fc_proofs *verifier, const struct fc_suite *suite,
                                 const struct fc_json_view *proof,
                                 const struct fc_json_view **options)
@@ -176,9 +183,9 @@ static enum fc_err read_options(struct fc_proofs *verifier, const struct fc_suit
     return fc_arena_error(&verifier->arena);
 }
 
-/* Canonicalising a large document as RDF is slow, so its hash is cached for all of its proofs. That
- * does not apply where the input depends on the proof: through its previous proofs, or in a JSON
- * suite through its context. */
+/* Appends the document's hash. Canonicalising a large document as RDF is slow, so the hash is
+ * cached for the other proofs. The cache is bypassed where `document` differs from proof to proof:
+ * if it includes previous proofs, or if a JSON suite may have replaced its context. */
 static enum fc_err append_document_hash(struct fc_proofs *verifier, const struct fc_suite *suite,
                                         const struct fc_json_view *proof,
                                         const struct fc_json_view *document, bool sha384,

@@ -30,6 +30,8 @@ static bool check_header(const struct fc_json_view *header, struct detached *jws
     bool is_unencoded = b64 && b64->kind == FC_JSON_BOOL && !b64->truth;
     fc_verdict_copy(verdict->algorithm, sizeof verdict->algorithm, name);
     jws->alg = fc_jose_alg(name);
+    /* RFC 7797 marks an unencoded payload with "b64": false and "crit": ["b64"]. No other extension
+     * is supported. */
     if (!is_unencoded || fc_json_view_count(extensions) != 1 || !extension ||
         strcmp(extension, "b64") != 0)
         fc_verdict(verdict, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_EXTENSIONS, NULL, NULL);
@@ -64,6 +66,7 @@ static enum fc_err split_jws(struct fc_span text, struct fc_arena *arena, struct
     return FC_E_FORMAT;
 }
 
+/* Verifies the signature over "header.payload", and sets the verdict. */
 static enum fc_err try_payload(const struct detached *jws, const struct fc_did_key *key,
                                struct fc_span payload, struct fc_credential *verdict)
 {
@@ -118,7 +121,8 @@ static enum fc_err try_payloads(struct fc_proofs *verifier, const struct fc_suit
     } else if (err == FC_OK) {
         err = try_payload(jws, key, fc_buf_span(&hashes), verdict);
     }
-    /* If that could not be tried or did not match, try the document's hash, which ends `hashes`. */
+    /* If the standard payload could not be built, or the signature did not match it, try the
+     * document's hash alone. In both cases that hash is at the end of `hashes`. */
     if (err == FC_OK && (document_only || verdict->code == FC_CREDENTIAL_BYTES_DIFFER)) {
         fc_hex(hashes.data + hashes.len - HASH_BYTES, HASH_BYTES, digits);
         err = try_payload(jws, key, fc_span_str(digits), verdict);
@@ -140,8 +144,8 @@ enum fc_err fc_proofs_check_jws(struct fc_proofs *verifier, const struct fc_suit
     struct detached jws = {.alg = 0};
     struct fc_arena arena = {0};
     const struct fc_json_view *header = NULL;
-    bool text = value && value->kind == FC_JSON_TEXT;
-    enum fc_err err = text ? split_jws(value->text, &arena, &jws, &header) : FC_E_FORMAT;
+    bool is_text = value && value->kind == FC_JSON_TEXT;
+    enum fc_err err = is_text ? split_jws(value->text, &arena, &jws, &header) : FC_E_FORMAT;
     if (err == FC_E_FORMAT) {
         fc_verdict(verdict, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_PROOF_MEMBER, "jws", NULL);
         err = FC_OK;

@@ -12,22 +12,30 @@ struct fc_proofs {
     struct fc_arena arena;
     const struct fc_json_view *document;
     const struct fc_json_view *proofs[FC_PROOFS_MAX];
-    size_t count;
-    bool presentation;
-    bool copy_failed;            /* a string could not be copied: later verdicts are void */
-    struct fc_buf hashes[2];     /* cached document hashes: SHA-256, SHA-384; empty until needed */
-    struct fc_buf gap;           /* the context or part that prevents verification */
-    struct fc_buf approximation; /* the first approximated context that was used */
-    struct fc_error limit;       /* with FC_E_BOUND: which one was reached */
+    size_t count;      /* of `proofs` */
+    bool presentation; /* the document is a presentation, not a credential */
+    /* The arena ran out of memory while a string was copied, so the verdicts cannot be relied
+     * on. */
+    bool copy_failed;
+    struct fc_buf hashes[2]; /* cached document hashes: SHA-256, SHA-384; empty until needed */
+    /* After a failure, the URL of the unusable JSON-LD context, or the name of the part of the
+     * document that no context defines. */
+    struct fc_buf gap;
+    /* For some contexts, the node has only an approximation of the real text. This is the URL of
+     * the first such context that was used, or empty. */
+    struct fc_buf approximation;
+    struct fc_error limit;            /* after FC_E_BOUND, says which limit was reached */
     struct fc_credential_asked asked; /* the domain and challenge that are required */
-    const struct fc_credential_resolver *resolver;
+    const struct fc_credential_resolver *resolver; /* looks up DID documents; may be NULL */
 };
 
 enum fc_suite_kind { FC_SUITE_EDDSA, FC_SUITE_ECDSA, FC_SUITE_JWS };
 
 /* A cryptosuite, which defines what a proof signs and how. */
 struct fc_suite {
-    const char *type, *name; /* name: the cryptosuite; NULL: implied by the type */
+    /* The proof's "type" and "cryptosuite". `name` is NULL for the older types, which imply their
+     * suite. */
+    const char *type, *name;
     enum fc_suite_kind kind;
     bool signs_rdf; /* signs canonical RDF; else canonical JSON */
 };
@@ -35,11 +43,17 @@ struct fc_suite {
 /* Looks up the suite by the proof's type and cryptosuite; NULL if it is unsupported. */
 const struct fc_suite *fc_suite_of(const struct fc_json_view *proof);
 
-/* Appends what a proof signs: the hashes (SHA-384 or SHA-256) of its options and of the document.
- * Returns FC_E_FORMAT if there is no canonical form, FC_E_DENIED if the proof's context does not
- * match the document's, and FC_E_MISSING if a previous proof is missing. With FC_E_UNKNOWN,
- * FC_E_CORRUPT and FC_E_GAP, `verifier->gap` names a context or a part (see graph.h). May also
- * return FC_E_BOUND, FC_E_NOMEM or FC_E_IO. */
+/* Appends the bytes that a proof signs: the hash of its options, and then the hash of the document.
+ * The options are the proof without its signature. The hash function is SHA-256 unless `sha384` is
+ * set.
+ *
+ * Errors:
+ * - FC_E_FORMAT: there is no canonical form.
+ * - FC_E_DENIED: the proof's context does not match the document's.
+ * - FC_E_MISSING: a proof that "previousProof" names is missing.
+ * - FC_E_UNKNOWN, FC_E_CORRUPT: the context in `verifier->gap` is unavailable or invalid.
+ * - FC_E_GAP: no context defines the part in `verifier->gap`.
+ * - FC_E_BOUND, FC_E_NOMEM, FC_E_IO. */
 FC_MUST_USE enum fc_err fc_suite_signed_bytes(struct fc_proofs *verifier,
                                               const struct fc_suite *suite,
                                               const struct fc_json_view *proof, bool sha384,
