@@ -49,9 +49,9 @@ static uint16_t next_incarnation(const struct fc_ledger *ledger, const struct fc
                       1);
 }
 
-/* Sets the certificate's number and quotas and, for an existing member, how its feed continues:
- * with which key, in which incarnation, and from which floor, the sequence number after which that
- * incarnation starts. */
+/* Sets the certificate's number, validity and quotas. For an existing member, also sets the key,
+ * incarnation and floor with which the feed continues. The floor is the sequence number after which
+ * an incarnation starts. */
 static void apply_terms(struct fc_certificate *certificate, const struct fc_ledger *ledger,
                         const struct fc_held *charter, const struct fc_admission *terms)
 {
@@ -130,13 +130,16 @@ static void drop_bad_endpoints(struct fc_cli *cli, struct fc_certificate *certif
     certificate->endpoint_count = kept;
 }
 
-/* Governors who sign on different nodes, at different times, must produce the same certificate. It
- * therefore starts at a time that they all know, if that is recent and the period is the default.
- */
+/* Moves the start of the certificate's validity from now to `start_ms`. Governors who sign on
+ * different nodes at different times must produce identical certificates, and `start_ms` is a time
+ * that they all know.
+ *
+ * The start is left alone if the number of days is not the default, or if `start_ms` is more than a
+ * day ahead or more than 60 days ago. */
 static void use_common_start(struct fc_certificate *certificate, const struct fc_admission *terms,
                              uint64_t start_ms)
 {
-    const uint64_t now_ms = certificate->not_before_ms;
+    const uint64_t now_ms = certificate->not_before_ms; /* as set by apply_charter() */
     const bool is_in_future = start_ms > now_ms + day_ms;
     const bool is_long_ago = start_ms + 2 * FC_EXPIRY_SOON_DAYS * day_ms < now_ms;
     if (terms->days != FC_ADMISSION_DAYS || is_in_future || is_long_ago)
@@ -145,8 +148,10 @@ static void use_common_start(struct fc_certificate *certificate, const struct fc
     certificate->not_after_ms = start_ms + terms->days * day_ms;
 }
 
-/* When the renewal was first offered: the start of the certificate's last 30 days. If that is long
- * ago, the start of today (UTC), so that the certificate that is shown is still there to sign. */
+/* Returns the start time that all governors use for a renewal. Normally that is when the renewal
+ * became due, 30 days before the current certificate expires. If that is too long ago for
+ * use_common_start(), it is the start of today (UTC), so that the certificate does not change
+ * between being shown and being signed. */
 static uint64_t renewal_start(const struct fc_certificate *current)
 {
     const uint64_t notice_ms = FC_EXPIRY_SOON_DAYS * day_ms;
@@ -189,6 +194,8 @@ enum fc_exit fc_admission_certificate(struct fc_cli *cli, const char *from,
     if (!request)
         return fc_cli_fail(cli, FC_E_NOMEM, "%s", from);
 
+    /* `request->wanted` is the certificate that the applicant asks for. It is completed in
+     * place. */
     enum fc_err err = fc_application_parse(application, request);
     if (err == FC_OK && (!fc_record_signed_by(application, &request->wanted.feed_key) ||
                          !fc_record_signed_by(application, &request->wanted.recovery_key)))
@@ -198,6 +205,7 @@ enum fc_exit fc_admission_certificate(struct fc_cli *cli, const char *from,
     if (err == FC_OK && first && !fc_hash_eq(&request->wanted.federation, &first->record.hash))
         err = FC_E_FEDERATION;
 
+    /* fc_governance_unread() prints why the application was refused. */
     enum fc_exit status = err == FC_OK ? FC_EXIT_OK : fc_governance_unread(cli, err, from);
     if (status == FC_EXIT_OK)
         status = check_owner(cli, from, ledger, &request->wanted);
@@ -246,6 +254,7 @@ enum fc_exit fc_admission_first(struct fc_cli *cli, const struct fc_record *appl
 void fc_admission_read_version(const struct fc_option *option, const char *arg,
                                struct argp_state *state)
 {
+    /* `option->place` is the offset of the fc_version within the command's input struct. */
     if (fc_governance_version(arg, (void *)((char *)state->input + option->place)) != FC_OK)
         argp_error(state, "invalid --%s %s: expected a version such as 1.57", option->name, arg);
 }

@@ -11,6 +11,8 @@ enum { FC_ADMISSION_DAYS = 1095, FC_ADMISSION_DAYS_MAX = 36500 };
 /* The terms to grant. A quota of FC_ADMISSION_AS_BEFORE is taken from the previous certificate or,
  * without one, from the charter. */
 struct fc_admission {
+    /* The quotas for entries, document bytes, operations per delta and nodes, and the certificate's
+     * validity in days. */
     uint64_t entries, bytes, ops, nodes, days;
     /* Restart the feed after this version (store/core/ledger/feed_restart.h); 0 continues it. */
     fc_version restart_after;
@@ -20,7 +22,8 @@ struct fc_admission {
     {FC_ADMISSION_AS_BEFORE, FC_ADMISSION_AS_BEFORE, FC_ADMISSION_AS_BEFORE,                       \
      FC_ADMISSION_AS_BEFORE, FC_ADMISSION_DAYS,      0}
 
-/* Rows for the options of a command whose `struct input` has these as `terms`. */
+/* Rows for a command's table of options. The command's `struct input` must have a struct
+ * fc_admission named `terms`, which receives the values. */
 /* clang-format off */
 #define FC_ADMISSION_OPTIONS \
     {"days", 0, "N", "Validity of the certificate in days (default: 1095)", \
@@ -41,9 +44,10 @@ struct fc_admission {
 void fc_admission_read_version(const struct fc_option *option, const char *arg,
                                struct argp_state *state);
 
-/* Appends the unsigned certificate for an application. Rejects the application, printing the reason
- * after `from`, if the keys it names did not sign it, it is for another federation, or its recovery
- * key is not the participant's. */
+/* Appends the unsigned certificate for an application to `out`. The application is refused if it is
+ * not signed by the keys that it names, is for another federation, or has a different recovery key
+ * from the existing participant. The reason is printed, with `from` as the name of the
+ * application's source. */
 enum fc_exit fc_admission_certificate(struct fc_cli *cli, const char *from,
                                       const struct fc_record *application,
                                       const struct fc_ledger *ledger,

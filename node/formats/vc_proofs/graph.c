@@ -44,7 +44,8 @@ static enum fc_err refuse_diagnostic(void *ctx, const struct fc_ld_odd *odd)
     return fail_with_name(ctx, odd->name, is_undefined_part ? FC_E_GAP : FC_E_FORMAT);
 }
 
-/* The first term that makes a statement invalid, usually a relative reference. */
+/* Returns the term to blame for an invalid statement: its first invalid IRI, which is usually a
+ * relative reference, or else its predicate. */
 static struct fc_span invalid_term(const struct fc_ld_statement *statement)
 {
     for (size_t i = 0; i < FC_LD_TERMS; i++)
@@ -63,6 +64,7 @@ static enum fc_err add_statement(void *ctx, const struct fc_ld_statement *statem
     if (!fc_ld_well_formed(statement, false))
         return reader->reject_undefined ? fail_with_name(reader, invalid_term(statement), FC_E_GAP)
                                         : FC_OK;
+    /* An empty graph name means the default graph, whose id stays FC_RDF_NONE. */
     for (size_t i = 0; i < FC_LD_TERMS && err == FC_OK; i++)
         if (i != FC_LD_GRAPH || statement->parts[i]->term.text.len > 0)
             err = fc_rdf_intern(reader->rdf, &statement->parts[i]->term, &ids[i]);

@@ -5,8 +5,9 @@
 #include "node/formats/vc_proofs/proofs.h"
 #include "store/util/url.h"
 
-/* Succeeds, with the validity period, if the issuer signed the credential with one of its listed
- * keys. The document must be a single signed object (`tokens`), with no others nested in it. */
+/* Returns FC_OK and the validity period if the issuer signed the credential with one of the keys
+ * that the governors list for it. Otherwise returns FC_E_SIGNATURE. `verdict.tokens` counts the
+ * signed objects in the document, and must be 1: nested credentials are not accepted. */
 static enum fc_err verify_with_listed_keys(struct fc_span credential,
                                            const struct fc_issuer *issuer, uint64_t *from_ms,
                                            uint64_t *until_ms)
@@ -28,8 +29,9 @@ static enum fc_err verify_with_listed_keys(struct fc_span credential,
     return FC_E_SIGNATURE;
 }
 
-/* Whether a participant whose certificate names the DID or URL `certified` controls the issuer
- * `id`. Besides a DID, that may be a URL below the certified one. */
+/* Whether a participant controls the issuer `id`. `certified` is the DID or URL in the
+ * participant's certificate. The issuer must be either a DID that `certified` controls, or a URL
+ * below `certified`. */
 static bool speaks_for(struct fc_span certified, const char *id)
 {
     const struct fc_span wanted = fc_span_str(id);
@@ -37,6 +39,8 @@ static bool speaks_for(struct fc_span certified, const char *id)
         return true;
     if (!fc_url_is_web(certified) || !fc_span_begins(wanted, certified))
         return false;
+    /* The prefix must end at a boundary, so that https://a.org does not match
+     * https://a.org.example. */
     return fc_span_ends(certified, "/") || id[certified.len] == '/' || id[certified.len] == '#';
 }
 

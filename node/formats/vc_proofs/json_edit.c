@@ -32,6 +32,8 @@ static bool append_child(struct fc_json_view *list, struct fc_json_view **last,
     return true;
 }
 
+/* Copies an object without the member `name`. Sets `*last` to the copy's last member, for
+ * append_child(). */
 static struct fc_json_view *copy_other_members(struct fc_arena *arena,
                                                const struct fc_json_view *object,
                                                struct fc_span name, struct fc_json_view **last)

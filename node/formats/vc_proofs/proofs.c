@@ -34,6 +34,8 @@ static const char *copy_text(struct fc_proofs *verifier, const struct fc_json_vi
     return text;
 }
 
+/* Returns the id of the "issuer" or "holder", which is either a string or an object with an id.
+ * Returns NULL if there is none. */
 static const char *party_id(struct fc_proofs *verifier, const char *name)
 {
     const struct fc_json_view *value = fc_json_view_get(verifier->document, name);
@@ -55,10 +57,11 @@ static void refuse_member(struct fc_credential *verdict, const char *member)
 
 /* -- proof options (DI, 2.1 and 4.4) ----------------------------------------------------------- */
 
-/* Data Integrity requires a time zone offset; the time parser and the older proof types do not. */
+/* Parses a proof's time. Data Integrity requires a time zone, which fc_time_read does not enforce.
+ * `is_legacy` selects the rule of the older proof types, where the zone is optional. */
 static bool read_timestamp(const char *text, bool is_legacy, uint64_t *ms)
 {
-    enum { SHORTEST = 20, OFFSET = 6 };
+    enum { SHORTEST = 20, OFFSET = 6 }; /* the lengths of "2026-03-01T12:00:00Z" and "+01:00" */
     size_t len = text ? strlen(text) : 0;
     if (is_legacy)
         return text && fc_time_read(text, ms);
@@ -68,11 +71,13 @@ static bool read_timestamp(const char *text, bool is_legacy, uint64_t *ms)
            fc_time_read(text, ms);
 }
 
-static bool times_ok(struct fc_proofs *verifier, const struct fc_json_view *proof,
-                     struct fc_credential *verdict)
+/* Checks the syntax of "created" and "expires", and limits the verdict's validity period to the
+ * expiry. If a time is invalid, sets the verdict and returns false. */
+static bool check_times(struct fc_proofs *verifier, const struct fc_json_view *proof,
+                        struct fc_credential *verdict)
 {
     uint64_t ms = 0;
-    bool is_legacy = !fc_suite_of(proof)->name;
+    bool is_legacy = !fc_suite_of(proof)->name; /* the older types have no cryptosuite name */
     if (fc_json_view_get(proof, "created") &&
         !read_timestamp(text_of(verifier, proof, "created"), is_legacy, &ms)) {
         refuse_member(verdict, "created");
@@ -99,9 +104,10 @@ static bool matches_request(const struct fc_json_view *value, const char *wanted
     return value && fc_json_view_is(value, wanted);
 }
 
-/* Any proof may be an assertion, but only a presentation's may be an authentication. */
-static bool purpose_ok(const struct fc_proofs *verifier, const struct fc_json_view *proof,
-                       enum fc_did_use *use)
+/* Sets `*use` from "proofPurpose", and returns whether that purpose is allowed. Any proof may be an
+ * assertion, but only a presentation's may be an authentication. */
+static bool read_purpose(const struct fc_proofs *verifier, const struct fc_json_view *proof,
+                         enum fc_did_use *use)
 {
     const struct fc_json_view *purpose = fc_json_view_get(proof, "proofPurpose");
     bool is_authentication = purpose && fc_json_view_is(purpose, "authentication");
@@ -113,13 +119,13 @@ static bool purpose_ok(const struct fc_proofs *verifier, const struct fc_json_vi
 
 /* Checks the proof's times, purpose, domain and challenge. If one is wrong, sets the verdict and
  * returns false. */
-static bool options_ok(struct fc_proofs *verifier, const struct fc_json_view *proof,
-                       enum fc_did_use *use, struct fc_credential *verdict)
+static bool check_options(struct fc_proofs *verifier, const struct fc_json_view *proof,
+                          enum fc_did_use *use, struct fc_credential *verdict)
 {
-    if (!times_ok(verifier, proof, verdict))
+    if (!check_times(verifier, proof, verdict))
         return false;
     const char *wrong = NULL;
-    if (!purpose_ok(verifier, proof, use))
+    if (!read_purpose(verifier, proof, use))
         wrong = "proofPurpose";
     else if (!matches_request(fc_json_view_get(proof, "domain"), verifier->asked.domain))
         wrong = "domain";
@@ -207,6 +213,7 @@ static enum fc_err verify_with_signer_key(struct fc_proofs *verifier,
     const struct fc_suite *suite = fc_suite_of(proof);
     struct fc_did_key key = {0};
     enum fc_err err = fc_signer_key(verifier->resolver, signer, verdict, &key);
+    /* If `key.key` is NULL, no usable key was found, and the verdict already says why. */
     if (err == FC_OK && key.key && suite->kind == FC_SUITE_JWS)
         err = error_to_verdict(verifier, fc_proofs_check_jws(verifier, suite, proof, &key, verdict),
                                verdict);
@@ -224,7 +231,7 @@ static void refuse_unknown_suite(struct fc_proofs *verifier, const struct fc_jso
 {
     const char *type = text_of(verifier, proof, "type"),
                *suite = text_of(verifier, proof, "cryptosuite");
-    char shown[61]; /* sanitised: this is untrusted input */
+    char shown[61]; /* kept short, because the name is untrusted input */
     fc_verdict_copy(shown, sizeof shown, suite ? suite : type);
     if (shown[0])
         fc_verdict(verdict, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_PROOF_KIND, shown, NULL);
@@ -232,6 +239,8 @@ static void refuse_unknown_suite(struct fc_proofs *verifier, const struct fc_jso
         refuse_member(verdict, "type");
 }
 
+/* Verifies one proof and sets `verdict`. Sets `*signer` to the DID in the proof's
+ * "verificationMethod", or to NULL if there is none. */
 static enum fc_err verify_proof(struct fc_proofs *verifier, const struct fc_json_view *proof,
                                 const char **signer, struct fc_credential *verdict)
 {
@@ -249,7 +258,7 @@ static enum fc_err verify_proof(struct fc_proofs *verifier, const struct fc_json
         refuse_unknown_suite(verifier, proof, verdict);
     else if (!key_owner.did)
         refuse_member(verdict, "verificationMethod");
-    else if (!options_ok(verifier, proof, &key_owner.use, verdict))
+    else if (!check_options(verifier, proof, &key_owner.use, verdict))
         return FC_OK;
     else if (strncmp(key_owner.did, "did:", 4) != 0)
         fc_verdict(verdict, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_DID_MISSING, key_owner.did,
@@ -259,8 +268,9 @@ static enum fc_err verify_proof(struct fc_proofs *verifier, const struct fc_json
     return FC_OK;
 }
 
-/* Valid proofs are not enough: one must be the issuer's, except in a presentation without a
- * holder. */
+/* Turns a verdict of "verified" into "wrong" unless one of the proofs is the issuer's
+ * (`by_issuer`). In a presentation, `issuer` is the holder, and the rule does not apply if there is
+ * none. `signer` is only for the message. */
 static void require_issuer_proof(const struct fc_proofs *verifier, const char *issuer,
                                  bool by_issuer, const char *signer, struct fc_credential *out)
 {
@@ -281,7 +291,7 @@ static enum fc_err verify_all(struct fc_proofs *verifier, struct fc_credential *
     bool any_by_issuer = false;
     for (size_t i = 0; i < verifier->count; i++) {
         struct fc_credential verdict = {0};
-        uint64_t until_ms = out->valid_until_ms;
+        uint64_t earlier_until_ms = out->valid_until_ms;
         const char *signer;
         fc_verdict_copy(verdict.issuer, sizeof verdict.issuer, issuer);
         enum fc_err err = verify_proof(verifier, verifier->proofs[i], &signer, &verdict);
@@ -295,7 +305,9 @@ static enum fc_err verify_all(struct fc_proofs *verifier, struct fc_credential *
             *out = verdict;
             decisive_signer = signer;
         }
-        fc_verdict_narrow(out, 0, until_ms);
+        /* Whichever verdict was kept, limit its validity to the expiry of both the earlier proofs
+         * and this one. */
+        fc_verdict_narrow(out, 0, earlier_until_ms);
         fc_verdict_narrow(out, 0, proof_until_ms);
         any_by_issuer = any_by_issuer || by_issuer;
     }
@@ -334,6 +346,7 @@ enum fc_err fc_proofs_check(struct fc_span document, const struct fc_credential_
         verifier.asked = *asked;
 
     enum fc_err err = fc_json_view_read(&verifier.arena, document, NULL, &verifier.document, NULL);
+    /* The parser has two limits. If it was not the arena's memory, it was the depth. */
     if (err == FC_E_BOUND && !verifier.arena.over_limit)
         fc_rdf_say(&verifier.limit, 0, 0, "it is nested deeper than the limit of %d levels",
                    FC_JSON_VIEW_DEPTH_MAX);

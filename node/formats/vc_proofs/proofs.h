@@ -12,9 +12,13 @@
 enum { FC_PROOFS_MAX = 8 }; /* per document */
 
 /* Verifies every proof of a credential or presentation, but not those of nested credentials. One
- * proof must be from the issuer or holder, and others may endorse it; the worst verdict wins. The
- * validity period in `out` is that of the proofs only. `asked` and `resolver` may be NULL. Returns
- * FC_OK with a verdict for any document, FC_E_NOMEM, or the resolver's errors. */
+ * proof must be from the issuer or holder, and other parties may add theirs. `out` receives the
+ * worst verdict. Its validity period is that of the proofs only.
+ *
+ * `asked` has the domain and challenge that the proofs must contain, and `resolver` looks up DID
+ * documents. Either may be NULL.
+ *
+ * Returns FC_OK whatever the verdict is. The errors are FC_E_NOMEM and those of the resolver. */
 FC_MUST_USE enum fc_err fc_proofs_check(struct fc_span document,
                                         const struct fc_credential_asked *asked,
                                         const struct fc_credential_resolver *resolver,

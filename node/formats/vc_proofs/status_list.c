@@ -8,8 +8,8 @@
 #include "store/model/document/text.h"
 #include "store/util/json/base64.h"
 
-/* There is no minimum: the standard's 16 KiB protect the holders' privacy, which ignoring a shorter
- * list would not restore. */
+/* The limit on a decompressed list. The standard's minimum of 16 KiB is not enforced: it protects
+ * the holders' privacy, which ignoring a shorter list would not restore. */
 enum { BITS_BYTES_MAX = 4 * 1024 * 1024 }; /* 33 million credentials */
 
 void fc_status_list_finish(struct fc_status_list *list)
@@ -23,8 +23,8 @@ void fc_status_list_finish(struct fc_status_list *list)
 struct parsed_list {
     struct fc_vc_token token;
     struct fc_arena arena;
-    const struct fc_json_view *root;
-    const struct fc_json_view *statement;
+    const struct fc_json_view *root;      /* the document, if it is JSON */
+    const struct fc_json_view *statement; /* the credential: `root`, or the content of `token` */
 };
 
 static enum fc_err open_list(struct fc_span document, struct parsed_list *parsed)
@@ -89,7 +89,8 @@ enum fc_err fc_status_list_decode(const char *text, struct fc_buf *bits)
     return err == FC_OK && bits->len > 0 ? FC_OK : FC_E_FORMAT;
 }
 
-/* Sets the gap if the bits are invalid. May return FC_E_NOMEM. */
+/* Decodes `text` into `list->bits`. If it is malformed, marks the list as invalid in `list->gap`.
+ * The only error is FC_E_NOMEM. */
 static enum fc_err read_bits(const char *text, struct fc_status_list *list)
 {
     const enum fc_err err = fc_status_list_decode(text, &list->bits);
@@ -108,8 +109,9 @@ struct search {
     struct fc_status_list *best;
 };
 
-/* A verdict has only the start of a long DID, such as a did:jwk with an RSA key. Such a DID
- * contains its key, which is compared instead of the rest. May return FC_E_NOMEM. */
+/* Sets `*is_issuer` to whether the verdict's issuer is `issuer`. The verdict holds only a truncated
+ * copy of a long DID, such as a did:jwk with an RSA key. Such a DID contains its key, so if the
+ * truncated part matches, that key is compared with the signing key. May return FC_E_NOMEM. */
 static enum fc_err check_issuer(const struct fc_credential *verdict, const char *issuer,
                                 bool *is_issuer)
 {
@@ -163,8 +165,8 @@ static bool is_better(const struct fc_status_list *list, const struct fc_status_
     return list->revocation && !other->revocation;
 }
 
-/* Two versions of a list of which neither is known to be newer. Anyone can republish an old one, so
- * a bit counts if it is set in either. */
+/* Whether `a` and `b` are valid versions of a list, of which neither is known to be newer. Anyone
+ * can republish an old version, so the caller counts a bit as set if it is set in either. */
 static bool is_tie(const struct fc_status_list *a, const struct fc_status_list *b)
 {
     return !a->gap && !b->gap && a->vouched == b->vouched && a->since_ms == b->since_ms &&
@@ -181,8 +183,9 @@ static enum fc_err merge_bits(struct fc_buf *bits, struct fc_span more)
     return fc_buf_check(bits);
 }
 
-/* Every entry under the URL is examined; each participant has at most one. Only lists that the
- * issuer signed are decompressed. */
+/* Compares one entry under the list's URL with the best so far; each participant can publish one
+ * such entry. A better list replaces the best, and one that ties is merged into it. Only valid
+ * lists that win or tie are decompressed. */
 static enum fc_err consider_list(void *ctx, struct fc_span document)
 {
     struct search *search = ctx;
@@ -200,6 +203,7 @@ static enum fc_err consider_list(void *ctx, struct fc_span document)
         err = read_bits(encoded, &list);
     close_list(&parsed);
 
+    /* Compare again, because decompressing may have shown the list to be invalid. */
     if (err == FC_OK && is_better(&list, best)) {
         fc_status_list_finish(best);
         *best = list;

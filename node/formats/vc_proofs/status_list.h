@@ -11,7 +11,7 @@ struct fc_status_list {
     struct fc_buf bits;
     bool revocation, suspension; /* its purposes */
     bool vouched;                /* the signing key is known to belong to the issuer */
-    struct fc_hash key;          /* the signing key */
+    struct fc_hash key;          /* the hash of the signing key */
     uint64_t since_ms;           /* the start of its validity */
 };
 
@@ -38,8 +38,9 @@ FC_MUST_USE enum fc_err fc_status_list_find(const struct fc_standing_source *sou
                                             const char *address, const char *issuer,
                                             struct fc_status_list *list);
 
-/* Reads one bit, counting from each byte's most significant. Returns false if the list has another
- * purpose, or the index is out of range. */
+/* Sets `*set` to the bit at `index`, counting from each byte's most significant bit. `suspension`
+ * says whether the caller asks about suspension or about revocation. Returns false if the list is
+ * not for that purpose, or the index is out of range. */
 bool fc_status_list_bit(const struct fc_status_list *list, bool suspension, uint64_t index,
                         bool *set);
 
