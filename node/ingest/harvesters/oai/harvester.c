@@ -11,7 +11,9 @@
 #include "node/ingest/harvesters/oai/request.h"
 #include "store/util/url.h"
 
-/* Dataverse, OJS and most others; Invenio; DSpace 7 and later, and earlier; EPrints. */
+/* The usual places of the endpoint, relative to a site's URL. In this order, they are those of
+ * Dataverse, OJS and most others; of Invenio; of DSpace 7 and later; of earlier DSpace; and of
+ * EPrints. */
 static const char *const conventional_paths[] = {"oai?verb=Identify",
                                                  "?verb=Identify",
                                                  "oai2d?verb=Identify",
@@ -27,19 +29,19 @@ static bool recognises(const struct fc_source_page *page)
 
 /* Having this callback makes the crawl keep the fragments of URLs, which hold the harvest's
  * state. */
-static enum fc_err request_body(const char *url, struct fc_buf *body)
+static enum fc_err build_empty_post_body(const char *url, struct fc_buf *body)
 {
     (void)url, (void)body; /* every request is a GET */
     return FC_OK;
 }
 
-static enum fc_source_page_impact impact_of_loss(const char *url)
+static enum fc_source_page_impact missing_page_impact(const char *url)
 {
     (void)url;
     return FC_SOURCE_PAGE_REQUIRED; /* a missing page breaks the token chain */
 }
 
-static enum fc_err report_next(const struct fc_source_page *page, struct fc_error *error)
+static enum fc_err report_next_urls(const struct fc_source_page *page, struct fc_error *error)
 {
     struct fc_oai_step step;
     enum fc_err err = fc_oai_step(page, &step, error);
@@ -50,9 +52,9 @@ static enum fc_err report_next(const struct fc_source_page *page, struct fc_erro
     return err;
 }
 
-/* Only the pages of a repository that reports deletions, whose URLs have "#history", can be reused
- * without asking again. */
-static bool is_final(const struct fc_source_page *page)
+/* Returns whether a stored page can be reused without requesting it again. That requires a
+ * repository that reports deletions, which request.h marks with "#history" in the page's URL. */
+static bool is_immutable(const struct fc_source_page *page)
 {
     struct fc_oai_step step;
     return strstr(page->url, "#history") && fc_oai_step(page, &step, NULL) == FC_OK && step.final;
@@ -77,25 +79,27 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
                              struct fc_error *error)
 {
     if (page->link_sink)
-        return report_next(page, error);
+        return report_next_urls(page, error);
     struct fc_oai_step step = {.use_records = true};
     struct reader reader = {catalogue, &step.request, 0};
     struct fc_oai_response response = {.ctx = &reader, .record = store_record};
     struct fc_error parse_error = {0};
     enum fc_err err = catalogue->rdf ? FC_OK : fc_rdf_create(&catalogue->rdf);
     fc_oai_request_read(page->url, &step.request);
-    const bool continued = fc_oai_parameter(page->url, "resumptionToken").len > 0;
+    const bool has_token = fc_oai_parameter(page->url, "resumptionToken").len > 0;
 
-    /* Plan the step again to learn whether the page's records count. That extra parse is skipped
-     * for the common page that just continues a list in a settled format, whose records always
-     * count. */
+    /* Some pages' records must be ignored, such as those in a metadata format that was tried and
+     * rejected. fc_oai_step tells which, but parses the page once more. It is skipped for the
+     * common case, whose records are always used: a later page of ListRecords, with no fallback
+     * formats left to try. */
     if (err == FC_OK &&
-        (!continued || step.request.is_source_url || step.request.fallback_formats[0] ||
+        (!has_token || step.request.is_source_url || step.request.fallback_formats[0] ||
          !fc_oai_request_is(&step.request, "ListRecords")))
         err = fc_oai_step(page, &step, error);
     if (err != FC_OK)
         return err;
 
+    /* `odds` collects the diagnostics of the import. */
     catalogue->odds.file = page->url;
     if (step.set_unlisted) {
         (void)fc_rdf_diagnostics_add(
@@ -106,11 +110,12 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
         return FC_OK;
 
     err = fc_oai_response_read(page->body, &response, &catalogue->odds, &parse_error);
-    /* Take the total only from the complete list, not from a list of changes (`from`). Ignore
-     * badArgument too, as that request was repeated in another form. */
+    /* The inventory records how many records the repository has announced. Only the complete list
+     * gives that total, so a list of changes, which has `from`, is ignored. So is a response with
+     * the error badArgument, because that request was repeated in another form. */
     if (step.request.from[0] || strcmp(response.error, "badArgument") == 0)
         return err;
-    catalogue->inventory.interrupted |= response.error[0] && continued;
+    catalogue->inventory.interrupted |= response.error[0] && has_token;
     if (response.total > 0)
         fc_inventory_report_total(&catalogue->inventory, response.total);
     return err;
@@ -151,6 +156,7 @@ static bool is_gone(const struct fc_source_page *page)
     return valid && (deleted || strcmp(response.error, "idDoesNotExist") == 0);
 }
 
+/* Whether a response to GetRecord contains a record that is not deleted. */
 static bool is_live(const struct fc_source_page *page)
 {
     bool deleted = true;
@@ -163,6 +169,7 @@ static bool is_live(const struct fc_source_page *page)
     return valid && !deleted && strcmp(response.verb, "GetRecord") == 0;
 }
 
+/* Whether the URL selects only some records, by set or by date. */
 static bool is_filtered(const char *url)
 {
     struct fc_oai_request request;
@@ -178,9 +185,9 @@ const struct fc_harvester fc_oai_harvester = {.name = "oai-pmh",
                                               .keeps_pages = true,
                                               .reads_errors = true,
                                               .timestamp_prefix = "responseDate>",
-                                              .is_immutable = is_final,
-                                              .build_post_body = request_body,
-                                              .missing_page_impact = impact_of_loss,
+                                              .is_immutable = is_immutable,
+                                              .build_post_body = build_empty_post_body,
+                                              .missing_page_impact = missing_page_impact,
                                               .record_url = record_url,
                                               .is_gone = is_gone,
                                               .is_live = is_live,

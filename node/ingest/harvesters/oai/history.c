@@ -1,3 +1,7 @@
+/* A harvest reads the repository's complete list of records, and then its lists of changes, so a
+ * record can appear several times. Each appearance is a "version". Until all pages are read, the
+ * catalogue's RDF graph serves only as storage for these versions (crawl/newest.h). That graph is
+ * called the history. */
 #include "node/ingest/harvesters/oai/history.h"
 
 #include <inttypes.h>
@@ -11,11 +15,14 @@
 #include "node/ingest/harvesters/oai/request.h"
 #include "store/util/text.h"
 
-/* A version is stored as text: a letter from each of these two enums, the record's URL, a newline,
- * and the content. The content is the metadata if LIVE, nothing if DELETED, and the problem if
- * UNUSABLE. Metadata that is too large for one term is LIVE_IN_PIECES, and the content lists the
- * term ids of the pieces, each after a space. */
+/* A version is stored as text that consists of a status letter, a list letter, the record's URL, a
+ * newline and the content. The status letter determines the content. For LIVE it is the metadata,
+ * for DELETED it is empty, and for UNUSABLE it describes the problem.
+ *
+ * LIVE_IN_PIECES is for metadata that exceeds the size limit of an RDF term. The pieces are stored
+ * as separate terms, and the content lists their ids, each after a space. */
 enum { LIVE = 'l', LIVE_IN_PIECES = 'p', DELETED = 'd', UNUSABLE = 'u' };
+/* The list letter says which kind of list the version came from. */
 enum { COMPLETE_LIST = 'c', LIST_OF_CHANGES = 'n' };
 
 static enum fc_err put_pieces(struct fc_rdf *rdf, struct fc_span content, struct fc_buf *version)
@@ -71,11 +78,12 @@ enum fc_err fc_oai_history_add(struct fc_catalogue *catalogue, const struct fc_o
                                const struct fc_oai_record *record, uint64_t number)
 {
     struct fc_buf key = {0};
-    char place[FC_OAI_TEXT_BYTES];
+    char fallback_id[FC_OAI_TEXT_BYTES];
     struct fc_span token = fc_oai_parameter(request->url, "resumptionToken");
-    fc_rdf_format(place, sizeof place, "record-%" PRIu64 "-of-page-%.*s", number, (int)token.len,
-                  (const char *)token.data);
-    fc_oai_key(&key, request->url, record->id[0] ? record->id : place);
+    /* A record without an identifier is named after its position. */
+    fc_rdf_format(fallback_id, sizeof fallback_id, "record-%" PRIu64 "-of-page-%.*s", number,
+                  (int)token.len, (const char *)token.data);
+    fc_oai_key(&key, request->url, record->id[0] ? record->id : fallback_id);
     enum fc_err err = fc_buf_check(&key);
     if (err == FC_OK)
         err = put_version(catalogue->rdf, request, (const char *)key.data, record);
@@ -86,7 +94,7 @@ enum fc_err fc_oai_history_add(struct fc_catalogue *catalogue, const struct fc_o
         err = put_version(catalogue->rdf, request, (const char *)key.data, &unusable);
     }
     if (err == FC_E_FORMAT) {
-        fc_oai_record_skip(catalogue, place, "its identifier cannot be a key");
+        fc_oai_record_skip(catalogue, fallback_id, "its identifier cannot be a key");
         err = FC_OK;
     }
     fc_buf_finish(&key);
@@ -98,6 +106,7 @@ struct conversion {
     const struct fc_rdf *history;
 };
 
+/* Joins the pieces whose term ids are listed in `ids`, and converts the resulting metadata. */
 static enum fc_err add_pieces(const struct conversion *conversion, const char *key, const char *url,
                               const char *ids)
 {
@@ -133,39 +142,42 @@ static enum fc_err add_newest(void *ctx, const char *key, struct fc_span version
     if (text[0] == DELETED) {
         fc_inventory_report_deletion(&catalogue->inventory, key);
     } else {
+        /* The version is UNUSABLE. `odds.file` is the place that the diagnostic will name. */
         catalogue->odds.file = "ListRecords";
         fc_oai_record_skip(catalogue, key, text + len + 1);
     }
     return FC_OK;
 }
 
-/* Adjusts the announced total, and sets `complete_only` if the history has gaps and must be
- * downloaded again.
+/* Compares the history with the number of records that the repository announced. `total_min` and
+ * `total_max` are the lowest and highest number that any page gave. They refer to the complete
+ * list, so records that first appeared in a list of changes are added to them.
  *
- * The total is that of the complete list, so records that came later are added to it. A list that
- * repeats records and falls short of its total has shifted while it was read: no list of changes
- * will bring the records that it skipped. */
+ * Also sets `complete_only`, which makes the harvest download everything again, if the history has
+ * gaps. Repeated records or a changing total show that the list shifted while it was read. If it
+ * then has fewer records than announced, some were skipped, and no list of changes will bring
+ * them. */
 static void check_total(struct fc_inventory *inventory, const struct fc_rdf *history)
 {
     size_t count;
-    uint64_t listed = 0, later = 0, repeated = 0;
+    uint64_t listed = 0, added_later = 0, repeated = 0;
     const struct fc_rdf_triple *triples = fc_rdf_all(history, &count);
     /* Each triple is a version; a record's versions are adjacent, oldest first. */
     for (size_t i = 0; i < count; i++) {
         bool first = i == 0 || triples[i].s != triples[i - 1].s;
-        bool complete = fc_rdf_term(history, triples[i].o).text.data[1] == COMPLETE_LIST;
-        if (first && complete)
+        bool in_complete_list = fc_rdf_term(history, triples[i].o).text.data[1] == COMPLETE_LIST;
+        if (first && in_complete_list)
             listed++;
         else if (first)
-            later++;
-        else if (complete)
+            added_later++;
+        else if (in_complete_list)
             repeated++;
     }
     if (inventory->has_total) {
         inventory->complete_only = listed < inventory->total_max &&
                                    (repeated > 0 || inventory->total_min < inventory->total_max);
-        inventory->total_min += later;
-        inventory->total_max += later;
+        inventory->total_min += added_later;
+        inventory->total_max += added_later;
     } else {
         inventory->complete_only = inventory->interrupted;
     }

@@ -19,14 +19,16 @@
 
 enum { DAY_MS = 24 * 60 * 60 * 1000 };
 
-/* A ListSets request carries this in place of its fallback formats if the set had no records. */
-static const char empty_set[] = "empty";
+/* The URL of a ListSets request must remember whether the selected set had any records. The field
+ * `fallback_formats` is otherwise unused in such a request, and holds this marker if the set had
+ * none. */
+static const char empty_set_marker[] = "empty";
 
 struct planner {
     struct fc_oai_step *step;
     struct fc_oai_request next; /* the state for the next request */
-    struct fc_catalogue sample; /* records, while the format is on trial */
-    uint64_t live_records;
+    struct fc_catalogue sample; /* the page's converted records, while the format is on trial */
+    uint64_t live_records;      /* how many of those records are not deleted */
     struct fc_error *error;
 };
 
@@ -62,14 +64,15 @@ static enum fc_err request_next(struct planner *planner, const char *verb, const
 
 /* -- formats ----------------------------------------------------------------------------------- */
 
+/* Moves the first fallback format into `format`, and restarts the list with it. */
 static enum fc_err try_next_format(struct planner *planner)
 {
-    char *spares = planner->next.fallback_formats;
-    size_t len = strcspn(spares, ";");
-    fc_rdf_format(planner->next.format, sizeof planner->next.format, "%.*s", (int)len, spares);
-    if (spares[len] == ';')
+    char *fallbacks = planner->next.fallback_formats;
+    size_t len = strcspn(fallbacks, ";");
+    fc_rdf_format(planner->next.format, sizeof planner->next.format, "%.*s", (int)len, fallbacks);
+    if (fallbacks[len] == ';')
         len++;
-    memmove(spares, spares + len, strlen(spares + len) + 1);
+    memmove(fallbacks, fallbacks + len, strlen(fallbacks + len) + 1);
     planner->next.next_from[0] = 0;
     return request_next(planner, "ListRecords", "");
 }
@@ -81,6 +84,8 @@ static enum fc_err choose_format(struct planner *planner)
     for (size_t i = 0; i <= FC_OAI_DUBLIN_CORE; i++) {
         const char *prefix = i < FC_OAI_DUBLIN_CORE ? planner->step->response.formats[i] : "oai_dc";
         size_t len = strlen(planner->next.fallback_formats);
+        /* A prefix is added only if there is also space for the ";" before it and for the final
+         * ";oai_dc". */
         if (prefix[0] &&
             len + strlen(prefix) + sizeof ";;oai_dc" <= sizeof planner->next.fallback_formats) {
             fc_rdf_format(planner->next.fallback_formats + len,
@@ -101,25 +106,28 @@ static enum fc_err add_to_sample(void *ctx, const struct fc_oai_record *record)
     return fc_oai_record_add(&planner->sample, "urn:fedcat:sample", "", record->metadata);
 }
 
-/* Sets `*useless` if the next format should be tried, and ends the trial if this one gives
- * datasets. A format is useless if its records have no dataset, as with EPrints' RDF, or if the
- * server refuses its first page. RDF formats are exempt from the second rule: they name their own
- * datasets, so a temporary error would change all keys. */
-static enum fc_err assess_format(struct planner *planner, bool *useless)
+/* Evaluates the format that is on trial. If the sample has a dataset, the format is accepted, and
+ * the fallback formats are dropped. `*should_fall_back` is set in two cases:
+ *
+ * The page has live records, but they describe no dataset. That happens with EPrints' RDF.
+ *
+ * The server refuses the first page, and the format is not RDF. RDF records name their own
+ * datasets, so leaving such a format after a temporary error would change all keys. */
+static enum fc_err assess_format(struct planner *planner, bool *should_fall_back)
 {
     const struct fc_oai_step *step = planner->step;
     /* The RDF formats come first in enum fc_oai_format. */
     bool rdf = fc_oai_format_of(step->request.format, "") <= FC_OAI_RDF;
     if (planner->live_records == 0) {
-        *useless =
+        *should_fall_back =
             !rdf && step->response.records == 0 &&
             fc_oai_parameter(step->request.url, "resumptionToken").len == 0 &&
             (has_error(step, "cannotDisseminateFormat") || has_error(step, "noRecordsMatch"));
         return FC_OK;
     }
     enum fc_err err = fc_catalogue_close(&planner->sample);
-    *useless = err == FC_OK && fc_dcat_count(planner->sample.rdf) == 0;
-    if (!*useless)
+    *should_fall_back = err == FC_OK && fc_dcat_count(planner->sample.rdf) == 0;
+    if (!*should_fall_back)
         planner->next.fallback_formats[0] = 0;
     return err;
 }
@@ -128,13 +136,13 @@ static enum fc_err assess_format(struct planner *planner, bool *useless)
 
 /* Requests the list of sets unless a record has confirmed the selected one, because servers answer
  * an unknown set like an empty one, or ignore it. */
-static void verify_set(struct planner *planner)
+static void request_sets_if_unconfirmed(struct planner *planner)
 {
     struct fc_oai_step *step = planner->step;
     struct fc_oai_request request = {.url = step->request.url};
     memcpy(request.selection, step->request.selection, sizeof request.selection);
     if (step->response.records == 0)
-        memcpy(request.fallback_formats, empty_set, sizeof empty_set);
+        memcpy(request.fallback_formats, empty_set_marker, sizeof empty_set_marker);
     if (step->set[0] && !step->response.has_set)
         (void)fc_oai_request_url(&request, "ListSets", "", step->sets_url);
 }
@@ -144,11 +152,13 @@ static void verify_set(struct planner *planner)
 static enum fc_err follow_sets(struct planner *planner)
 {
     struct fc_oai_step *step = planner->step;
+    /* The search ends if the set was found, or if an error leaves the question open. The error
+     * noSetHierarchy is a definite answer: the repository has no sets. */
     if (step->response.has_set || (step->response.error[0] && !has_error(step, "noSetHierarchy")))
         return FC_OK;
     if (step->response.token[0])
         return request_next(planner, "ListSets", step->response.token);
-    if (strcmp(step->request.fallback_formats, empty_set) != 0) {
+    if (strcmp(step->request.fallback_formats, empty_set_marker) != 0) {
         step->set_unlisted = true;
         return FC_OK;
     }
@@ -159,9 +169,10 @@ static enum fc_err follow_sets(struct planner *planner)
 
 /* -- records ----------------------------------------------------------------------------------- */
 
-/* Repeats a refused request in the form that some servers want: a token with all the other
- * arguments, or a day with a time. Each form is tried once. */
-static enum fc_err rephrase(struct planner *planner, struct fc_span token)
+/* Repeats a request that was refused with badArgument. Some servers want all the other arguments
+ * beside a resumption token, and some want a time of day in `from`. Each workaround is tried
+ * once. */
+static enum fc_err retry_with_workaround(struct planner *planner, struct fc_span token)
 {
     struct fc_buf decoded = {0};
     if (token.len > 0 && !planner->next.repeats_arguments)
@@ -214,6 +225,8 @@ static enum fc_err follow_list(struct planner *planner, bool continued)
     if (!planner->next.next_from[0])
         day_before(response->date, planner->next.next_from);
     step->use_records = true;
+    /* An empty first page is never final. The chain of lists ends there, so the next harvest must
+     * request that page again to see new changes. */
     step->final = has_later_list(&planner->next) && (continued || response->records > 0);
     if (!ended) {
         enum fc_err err = request_next(planner, "ListRecords", response->token);
@@ -223,7 +236,8 @@ static enum fc_err follow_list(struct planner *planner, bool continued)
         return err;
     }
 
-    /* The chain ends without a history, or with an empty list. */
+    /* This list has ended. A list of changes follows only if a history is kept, its start day is
+     * known, and this list was not empty. */
     if (!planner->next.history || !planner->next.next_from[0] ||
         (!continued && response->records == 0))
         return FC_OK;
@@ -232,13 +246,18 @@ static enum fc_err follow_list(struct planner *planner, bool continued)
     return request_next(planner, "ListRecords", "");
 }
 
+/* Handles a response to ListRecords. */
 static enum fc_err follow_records(struct planner *planner)
 {
     struct fc_oai_step *step = planner->step;
     struct fc_span token = fc_oai_parameter(step->request.url, "resumptionToken");
-    bool useless = false;
-    enum fc_err err = step->request.fallback_formats[0] ? assess_format(planner, &useless) : FC_OK;
-    if (err != FC_OK || useless) {
+    bool should_fall_back = false;
+    enum fc_err err =
+        step->request.fallback_formats[0] ? assess_format(planner, &should_fall_back) : FC_OK;
+    if (err != FC_OK || should_fall_back) {
+        /* If the page's records showed the format to be useless, a history keeps the page, so that
+         * later harvests make the same choice. A mere refusal may be temporary, and is requested
+         * again. */
         step->final = step->request.history && planner->live_records > 0;
         if (err != FC_OK)
             return err;
@@ -246,15 +265,18 @@ static enum fc_err follow_records(struct planner *planner)
     }
 
     if (has_error(step, "badArgument")) {
+        /* A refused token is a link in the middle of a list, so this page is final if the list's
+         * other pages are. */
         step->final = token.len > 0 && has_later_list(&step->request);
-        return rephrase(planner, token);
+        return retry_with_workaround(planner, token);
     }
     if (step->response.error[0] && !has_error(step, "noRecordsMatch"))
         return report_error(planner);
     if (!step->response.error[0] && strcmp(step->response.verb, "ListRecords") != 0)
         return refuse(planner, "the response has neither a list of records nor an error");
+    /* The set is checked once, at the first page of the complete list. */
     if (token.len == 0 && !step->request.from[0])
-        verify_set(planner);
+        request_sets_if_unconfirmed(planner);
     return follow_list(planner, token.len > 0);
 }
 
@@ -264,9 +286,11 @@ static enum fc_err plan_next_request(struct planner *planner)
 {
     struct fc_oai_step *step = planner->step;
     const struct fc_oai_request *request = &step->request;
+    /* The operator's URL has no verb, yet it returned records. So it points to a response that was
+     * saved as a file. */
     if (request->is_source_url && step->response.records > 0 &&
         fc_oai_parameter(request->url, "verb").len == 0) {
-        return follow_list(planner, false); /* a saved response */
+        return follow_list(planner, false);
     }
     if (request->is_source_url && strcmp(step->response.verb, "Identify") != 0)
         return request_next(planner, "Identify", "");

@@ -1,8 +1,10 @@
-/* The order of OAI-PMH requests: Identify, ListMetadataFormats, then ListRecords page by page.
+/* Decides the order of OAI-PMH requests: Identify, ListMetadataFormats, then ListRecords page by
+ * page.
  *
- * If deletions are reported persistently, the pages form a history: they are kept, and the last
- * page of a list leads to the changes since the day before that list began, since records may reach
- * the repository's index late. Otherwise the whole list is requested each time. */
+ * Some repositories report deletions persistently. Their complete list is read only once, and is
+ * followed by lists of changes. All these pages are stored, and are called the history. Each list
+ * of changes starts one day before the previous list was read, since records may reach the
+ * repository's index late. For other repositories, every harvest requests the complete list. */
 #ifndef FC_NODE_INGEST_HARVESTERS_OAI_PAGING_H
 #define FC_NODE_INGEST_HARVESTERS_OAI_PAGING_H
 
@@ -15,8 +17,8 @@ struct fc_oai_step { /* a response, and what follows from it */
     char set[FC_OAI_SELECTION_BYTES];  /* the selected set, decoded; "": none */
     char next_url[FC_FETCH_URL_BYTES]; /* "": none */
     char sets_url[FC_FETCH_URL_BYTES]; /* a ListSets request to verify the set; "": none */
-    bool use_records;                  /* its records belong to the catalogue */
-    bool final;                        /* it need not be requested again */
+    bool use_records;                  /* the page's records belong in the catalogue */
+    bool final;                        /* later harvests can use the stored page */
     bool set_unlisted;                 /* the set has records, but ListSets lacks it */
 };
 

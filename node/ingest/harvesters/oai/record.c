@@ -38,6 +38,8 @@ void fc_oai_record_skip(struct fc_catalogue *catalogue, const char *key, const c
 {
     char text[300];
     fc_rdf_format(text, sizeof text, "the record is skipped: %s", why);
+    /* `odds` collects the import's diagnostics. Listing the record in the inventory, even without
+     * an entry, prevents the deletion of entries that were made from it earlier. */
     (void)fc_rdf_diagnostics_add(&catalogue->odds, FC_RDF_DIAGNOSTIC_PLACE, fc_span_str(key),
                                  fc_span_str(text));
     fc_inventory_record(&catalogue->inventory, key, NULL);
@@ -45,7 +47,8 @@ void fc_oai_record_skip(struct fc_catalogue *catalogue, const char *key, const c
 
 /* -- RDF --------------------------------------------------------------------------------------- */
 
-/* Lists a record's entries in the inventory. */
+/* Tells the inventory, which tracks what the source still has, which entries the record `key`
+ * describes. `rdf` is the record's sorted graph. A record without entries is listed too. */
 static void list_entries(struct fc_inventory *inventory, const char *key, const struct fc_rdf *rdf)
 {
     size_t count, before = inventory->records.count;
@@ -64,13 +67,14 @@ static void list_entries(struct fc_inventory *inventory, const char *key, const 
 static enum fc_err add_rdf(struct fc_catalogue *catalogue, const char *key, struct fc_span metadata,
                            struct fc_error *error)
 {
-    struct fc_catalogue alone = {.contexts = catalogue->contexts};
-    enum fc_err err = fc_catalogue_add(&alone, key, FC_RDF_XML, metadata, NULL, error);
+    struct fc_catalogue scratch = {.contexts = catalogue->contexts};
+    enum fc_err err = fc_catalogue_add(&scratch, key, FC_RDF_XML, metadata, NULL, error);
     if (err == FC_OK) {
-        fc_rdf_sort(alone.rdf);
-        list_entries(&catalogue->inventory, key, alone.rdf);
+        fc_rdf_sort(scratch.rdf);
+        list_entries(&catalogue->inventory, key, scratch.rdf);
     }
-    fc_catalogue_finish(&alone);
+    fc_catalogue_finish(&scratch);
+    /* A record that exceeds a limit by itself counts as unreadable, so that the harvest goes on. */
     if (err != FC_OK)
         return err == FC_E_BOUND ? FC_E_FORMAT : err;
     return fc_catalogue_add(catalogue, key, FC_RDF_XML, metadata, NULL, error);
@@ -111,7 +115,8 @@ enum fc_err fc_oai_record_add(struct fc_catalogue *catalogue, const char *key, c
         err = fc_rdf_intern_iri(catalogue->rdf, key, &id);
     if (err != FC_OK)
         return err;
-    /* Diagnostics borrow the name, so use the graph's copy of the key. */
+    /* The diagnostics (`odds`) keep a pointer to the file name. So they get the graph's copy of the
+     * key, which outlives this call. */
     key = (const char *)fc_rdf_term(catalogue->rdf, id).text.data;
     catalogue->odds.file = key;
     err = convert(catalogue, key, url, metadata, &error);

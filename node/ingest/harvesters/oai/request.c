@@ -8,6 +8,7 @@
 
 struct fc_span fc_oai_parameter(const char *url, const char *name)
 {
+    /* A selection is a bare list of parameters, and begins with "&". */
     struct fc_span query = url[0] == '&' ? fc_span_str(url) : fc_url_query(url);
     for (struct fc_url_parameter parameter; fc_url_next_parameter(&query, &parameter);)
         if (parameter.value.data && fc_ascii_eq(parameter.name, name))

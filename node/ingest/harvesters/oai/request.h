@@ -1,10 +1,10 @@
-/* OAI-PMH requests. The crawler knows a page only by its URL, so what later requests need is kept
- * in the fragment, which is not sent:
+/* Builds and parses the URLs of OAI-PMH requests. The crawler knows a page only by its URL. So the
+ * state of the harvest is kept in the URL's fragment, which is not sent to the server:
  *
- * #history|whole,FORMAT,NEXT_FROM,FROM[,SELECTION,QUIRKS,FALLBACK_FORMATS]
+ * #MODE,FORMAT,NEXT_FROM,FROM[,SELECTION,QUIRKS,FALLBACK_FORMATS]
  *
- * QUIRKS has "r" if the server wants its arguments repeated, and "s" if it wants a time in
- * seconds. */
+ * The fields are those of struct fc_oai_request. MODE is "history" if `history` is set, and
+ * otherwise "whole". QUIRKS has "r" for `repeats_arguments`, and "s" for `needs_time`. */
 #ifndef FC_NODE_INGEST_HARVESTERS_OAI_REQUEST_H
 #define FC_NODE_INGEST_HARVESTERS_OAI_REQUEST_H
 
@@ -14,10 +14,12 @@
 enum { FC_OAI_DAY_BYTES = 11, FC_OAI_SELECTION_BYTES = 1024 };
 
 struct fc_oai_request {
-    const char *url;    /* borrowed; its other parameters belong to the base URL */
-    bool is_source_url; /* it is the operator's URL, which has no state */
+    /* The URL is borrowed. Any parameters in it that OAI-PMH does not define are copied to later
+     * requests. */
+    const char *url;
+    bool is_source_url; /* `url` is the one that the operator gave, without a state */
     bool history;       /* the repository keeps deletions, so only changes are requested */
-    char format[FC_OAI_TEXT_BYTES];
+    char format[FC_OAI_TEXT_BYTES]; /* the metadataPrefix, or "" until one is chosen */
     /* `from` is the day from which this list has changes, such as 2026-12-24, or "" for the
      * complete list. `next_from` is that day for the list that will follow, or "" until the first
      * page has arrived. */
@@ -35,9 +37,12 @@ void fc_oai_request_read(const char *url, struct fc_oai_request *request);
 struct fc_span fc_oai_parameter(const char *url, const char *name);
 bool fc_oai_request_is(const struct fc_oai_request *request, const char *verb);
 
-/* These write a URL; false if it is too long. `token` is "" for the start of a list. */
+/* Writes the URL of a request, including the fragment. `token` is the resumption token, or "" for
+ * the start of a list. Returns false if the URL is too long. */
 bool fc_oai_request_url(const struct fc_oai_request *request, const char *verb, const char *token,
                         char out[FC_FETCH_URL_BYTES]);
+/* Writes the GetRecord URL for the record `id` of the repository at `url`. Returns false if it is
+ * too long. */
 bool fc_oai_record_url(const char *url, const char *format, const char *id,
                        char out[FC_FETCH_URL_BYTES]);
 

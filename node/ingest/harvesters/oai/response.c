@@ -19,8 +19,8 @@
 
 struct declaration { /* a namespace declared by an enclosing element */
     unsigned depth;
-    char *text; /* xmlns:dc="..." with a leading space */
-    size_t name_len;
+    char *text;      /* xmlns:dc="..." with a leading space */
+    size_t name_len; /* the length of the attribute's name, such as xmlns:dc */
 };
 
 /* `depth` is 1 in the root element, 2 in the verb's, 3 in an item such as a record, and 4 in its
@@ -28,21 +28,22 @@ struct declaration { /* a namespace declared by an enclosing element */
 struct parser {
     struct fc_oai_response *response;
     unsigned depth;
-    struct declaration *declared;
+    struct declaration *declared; /* a stack, outermost first */
     size_t declared_count, declared_cap;
     struct fc_buf text; /* of the current element */
     struct fc_error *error;
-    uint64_t delivered; /* records that an earlier attempt passed on */
+    uint64_t already_delivered; /* records that an earlier attempt passed on */
     char prefix[FC_OAI_TEXT_BYTES], namespace_iri[FC_OAI_TEXT_BYTES]; /* the current format */
     char spec[FC_OAI_TOKEN_BYTES], name[FC_OAI_TOKEN_BYTES];          /* the current set */
-    /* The current record. */
+    /* The remaining members describe the current record. `malformed` says why its XML could not be
+     * repaired, or is "". */
     char malformed[FC_OAI_TEXT_BYTES];
     /* Whether its header or its metadata element is open, and whether it is deleted. */
     bool in_header, metadata, deleted;
     bool in_fallback_id; /* in the element that stands in for a missing identifier */
     char id[FC_OAI_TOKEN_BYTES];
     struct fc_buf document;
-    unsigned roots;               /* elements in its metadata */
+    unsigned root_count;          /* elements in its metadata */
     unsigned document_depth;      /* depth of its root while that is open, else 0 */
     const uint8_t *document_rest; /* just after the root's start tag */
 };
@@ -79,7 +80,8 @@ static void pop_namespaces(struct parser *parser)
         free(parser->declared[--parser->declared_count].text);
 }
 
-/* Whether an inner declaration shadows this one. */
+/* Whether the declaration at `index` is overridden by one of `attributes`, or by a declaration
+ * further up the stack. */
 static bool is_shadowed(const struct parser *parser, size_t index, const char **attributes)
 {
     const struct declaration *declaration = &parser->declared[index];
@@ -102,7 +104,7 @@ static enum fc_err begin_document(struct parser *parser, const char **attributes
     size_t end = tag.len > 0 ? tag.len - 1 : 0;
     if (end > 0 && tag.data[end - 1] == '/')
         end--;
-    parser->roots++;
+    parser->root_count++;
     fc_buf_append(&parser->document, tag.data, end);
     for (size_t i = 0; i < parser->declared_count; i++)
         if (!is_shadowed(parser, i, attributes))
@@ -114,6 +116,8 @@ static enum fc_err begin_document(struct parser *parser, const char **attributes
     return fc_buf_check(&parser->document);
 }
 
+/* Copies everything from after the root's start tag to the end of its end tag, `tag`. An empty
+ * element such as <a/> has no end tag, and is already complete. */
 static enum fc_err end_document(struct parser *parser, struct fc_span tag)
 {
     const uint8_t *end = tag.data + tag.len;
@@ -147,7 +151,7 @@ static enum fc_err on_start(void *ctx, const char *name, const char **attributes
     if (parser->depth == 3 && strcmp(local_name, "record") == 0) {
         parser->id[0] = 0;
         parser->deleted = false;
-        parser->roots = 0;
+        parser->root_count = 0;
         /* This attribute is ours: fc_oai_salvage sets it on a record that it could not repair. */
         const char *malformed = fc_xml_attribute_of(attributes, "malformed", "");
         copy_trimmed(parser->malformed, sizeof parser->malformed, fc_span_str(malformed));
@@ -212,6 +216,7 @@ static void store_text(struct parser *parser, const char *local_name)
         if ((texts[i].depth == 0 || texts[i].depth == parser->depth) &&
             strcmp(local_name, texts[i].local_name) == 0)
             copy_trimmed(texts[i].out, texts[i].size, fc_buf_span(&parser->text));
+    /* Sets form a hierarchy: "a:b" is a subset of "a". */
     if (response->wanted_set && strcmp(local_name, "setSpec") == 0) {
         size_t len = strlen(response->wanted_set);
         response->has_set |= strncmp(parser->spec, response->wanted_set, len) == 0 &&
@@ -236,9 +241,9 @@ static enum fc_err end_record(struct parser *parser)
     struct fc_oai_response *response = parser->response;
     struct fc_oai_record record = {.id = parser->id, .deleted = parser->deleted};
     response->records++;
-    if (response->records <= parser->delivered || !response->record)
+    if (response->records <= parser->already_delivered || !response->record)
         return FC_OK;
-    if (parser->roots > 1 && wrap_document(parser) != FC_OK)
+    if (parser->root_count > 1 && wrap_document(parser) != FC_OK)
         return FC_E_NOMEM;
     if (!parser->id[0])
         record.problem = "it has no usable identifier";
@@ -318,7 +323,8 @@ bool fc_oai_is_response(struct fc_span bytes)
 static enum fc_err parse(struct fc_span bytes, struct fc_oai_response *response,
                          struct fc_rdf_diagnostics *diagnostics, struct fc_error *error)
 {
-    struct parser parser = {.response = response, .error = error, .delivered = response->records};
+    struct parser parser = {
+        .response = response, .error = error, .already_delivered = response->records};
     const struct fc_xml_events events = {&parser, on_start, on_end, on_text};
     response->records = 0;
     enum fc_err err = fc_xml_events_read(bytes, &events, diagnostics, error);

@@ -33,12 +33,14 @@ struct fc_oai_response {          /* absent values are empty strings */
     char date[FC_OAI_TEXT_BYTES];
     char error[FC_OAI_TEXT_BYTES], reason[FC_OAI_TEXT_BYTES]; /* error code and message */
     char deletion_support[FC_OAI_TEXT_BYTES]; /* Identify's deletedRecord, such as "persistent" */
-    char formats[FC_OAI_FORMATS][FC_OAI_TEXT_BYTES]; /* the first prefix of each kind */
-    char token[FC_OAI_TOKEN_BYTES];                  /* resumption token */
+    /* For each format, the first metadataPrefix that ListMetadataFormats offers. */
+    char formats[FC_OAI_FORMATS][FC_OAI_TEXT_BYTES];
+    char token[FC_OAI_TOKEN_BYTES]; /* resumption token */
     /* The records in this response, and completeListSize (0 if it is unknown). */
     uint64_t records, total;
     bool has_set; /* a header or the list of sets names `wanted_set` or a set below it */
-    /* Optional input. */
+    /* The caller may set the remaining members before parsing. The callbacks receive each record
+     * and each set of a list. */
     const char *wanted_set;
     void *ctx;
     enum fc_err (*record)(void *ctx, const struct fc_oai_record *record);
