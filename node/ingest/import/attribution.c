@@ -31,14 +31,14 @@ struct group {                 /* the entries with one value of a trait */
 
 /* An entry that the catalogue no longer lists. */
 struct missing_entry {
-    uint32_t groups[TRAITS];    /* its group number for each trait; 0: it lacks the trait */
-    bool harvested, attributed; /* a source owns it; it is this catalogue's */
+    uint32_t groups[TRAITS]; /* its group number for each trait; 0: it lacks the trait */
+    bool owned_by_source, attributed;
 };
 
 struct attribution {
     const struct fc_rdf *catalogue;
-    const struct fc_harvest_names *gone;
-    struct fc_harvest_keys hashes;         /* in the order of `gone`, which is that of the feed */
+    const struct fc_harvest_names *gone; /* the keys of the missing entries, in the feed's order */
+    struct fc_harvest_keys hashes;       /* the hashes of those keys, in the same order */
     struct missing_entry *missing_entries; /* in the same order */
     size_t next_gone; /* the index in `gone` that the scan of the feed will meet next */
     struct fc_hash_map group_numbers; /* of the groups, by a digest of their values */
@@ -83,7 +83,8 @@ static bool is_generic_iri(const char *iri)
            fc_ascii_begins(fc_span_str(iri), "doi:");
 }
 
-/* An IRI or literal, or the name of a blank node; "" if there is none. */
+/* Returns the text of a property's value, or "" if there is none. For a blank node, returns its
+ * foaf:name. */
 static const char *value_of(const struct fc_rdf *rdf, fc_rdf_id node, const char *property)
 {
     fc_rdf_id value = fc_rdf_object(rdf, node, property);
@@ -116,7 +117,8 @@ static void find_entry_groups(struct attribution *attribution, const struct fc_r
         folder.len--;
     while (folder.len > host.len && folder.data[folder.len] != '/')
         folder.len--;
-    if (fragment) /* the document in which it is defined */
+    /* For an IRI with a fragment, everything before the "#" serves as the folder. */
+    if (fragment)
         folder.len = (size_t)(fragment - (const char *)host.data);
 
     groups[HOST] = find_or_add_group(attribution, HOST, host);
@@ -128,6 +130,7 @@ static void count_present(struct attribution *attribution, fc_rdf_id entry)
     uint32_t groups[TRAITS] = {0};
     find_entry_groups(attribution, attribution->catalogue, entry, groups);
     attribution->entries++;
+    /* The catalogue does not know feed versions, so VERSION is left to count_version. */
     for (int trait = HOST; trait < TRAITS; trait++)
         if (groups[trait] != 0)
             group_at(attribution, groups[trait])->present++;
@@ -141,8 +144,8 @@ static void count_present(struct attribution *attribution, fc_rdf_id entry)
         attribution->publishers++;
 }
 
-/* Visits an entry of the feed. A missing one gets its version group, and a present one is counted
- * in its own. */
+/* Called for each entry of the feed. If the entry is missing from the catalogue, its version group
+ * is stored for later. If it is present, it is counted in its version group. */
 static enum fc_err count_version(void *ctx, const struct fc_message_entry *message)
 {
     struct attribution *attribution = ctx;
@@ -159,15 +162,18 @@ static enum fc_err count_version(void *ctx, const struct fc_message_entry *messa
     return attribution->err;
 }
 
-static enum fc_err count_missing(void *ctx, size_t index, enum fc_err code, struct fc_span content)
+/* Receives the stored document of the missing entry at `index`, and counts the entry in each of its
+ * groups. */
+static enum fc_err count_missing(void *ctx, size_t index, enum fc_err lookup_err,
+                                 struct fc_span content)
 {
     struct attribution *attribution = ctx;
     struct missing_entry *missing_entry = &attribution->missing_entries[index];
     fc_rdf_id entry;
-    if (missing_entry->harvested)
+    if (missing_entry->owned_by_source)
         return FC_OK;
-    enum fc_err err = fc_imported_read(attribution->document, attribution->gone->list[index], code,
-                                       content, &entry);
+    enum fc_err err = fc_imported_read(attribution->document, attribution->gone->list[index],
+                                       lookup_err, content, &entry);
     if (err != FC_OK)
         return err;
     find_entry_groups(attribution, attribution->document, entry, missing_entry->groups);
@@ -176,6 +182,8 @@ static enum fc_err count_missing(void *ctx, size_t index, enum fc_err code, stru
     return attribution->err;
 }
 
+/* Fills in the counts of all groups: first from the catalogue's entries, then from the feed's list
+ * of entries, and last from the documents of the missing entries. */
 static enum fc_err count_all(struct attribution *attribution, const struct fc_publisher *publisher)
 {
     struct fc_feed_sources sources;
@@ -190,7 +198,8 @@ static enum fc_err count_all(struct attribution *attribution, const struct fc_pu
     enum fc_err err = fc_feed_sources_read(publisher->home, &publisher->feed_key, true, &sources);
     for (size_t i = 0; i < attribution->gone->count && err == FC_OK; i++) {
         const struct fc_hash hash = fc_key_hash(fc_span_str(attribution->gone->list[i]));
-        attribution->missing_entries[i].harvested = fc_feed_sources_owner(&sources, &hash) != NULL;
+        attribution->missing_entries[i].owned_by_source =
+            fc_feed_sources_owner(&sources, &hash) != NULL;
         err = fc_harvest_keys_add(&attribution->hashes, &hash);
     }
     fc_feed_sources_finish(&sources);
@@ -253,9 +262,9 @@ static void attribute_missing_entries(struct attribution *attribution)
     for (struct missing_entry *missing_entry = attribution->missing_entries; missing_entry < end;
          missing_entry++) {
         struct group *host = group_at(attribution, missing_entry->groups[HOST]);
-        missing_entry->attributed =
-            !missing_entry->harvested && (overlaps_catalogue(attribution, missing_entry, VERSION) ||
-                                          shares_place(attribution, missing_entry));
+        missing_entry->attributed = !missing_entry->owned_by_source &&
+                                    (overlaps_catalogue(attribution, missing_entry, VERSION) ||
+                                     shares_place(attribution, missing_entry));
         if (!missing_entry->attributed && missing_entry->groups[HOST] && host->present == 0)
             host->foreign = group_at(attribution, missing_entry->groups[VERSION])->foreign = true;
     }
@@ -273,7 +282,7 @@ enum fc_err fc_attribution_divide(const struct fc_publisher *publisher,
                                   struct fc_harvest_names *kept)
 {
     struct attribution attribution = {.catalogue = catalogue, .gone = gone};
-    struct fc_harvest_names own = {0};
+    struct fc_harvest_names attributed_keys = {0};
     attribution.missing_entries = calloc(gone->count, sizeof *attribution.missing_entries);
     fc_buf_append(&attribution.groups, &(struct group){0}, sizeof(struct group)); /* number 0 */
     enum fc_err err = FC_E_NOMEM;
@@ -285,10 +294,11 @@ enum fc_err fc_attribution_divide(const struct fc_publisher *publisher,
         attribute_missing_entries(&attribution);
 
     for (size_t i = 0; i < gone->count && err == FC_OK; i++)
-        err = fc_harvest_names_add(attribution.missing_entries[i].attributed ? &own : kept,
+        err = fc_harvest_names_add(attribution.missing_entries[i].attributed ? &attributed_keys
+                                                                             : kept,
                                    fc_span_str(gone->list[i]));
     fc_harvest_names_finish(gone);
-    *gone = own;
+    *gone = attributed_keys;
     fc_rdf_destroy(attribution.document);
     fc_hash_map_finish(&attribution.group_numbers);
     fc_buf_finish(&attribution.groups);

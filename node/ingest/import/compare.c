@@ -18,7 +18,7 @@ struct fc_feed_comparison {
     struct fc_compare_plan plan;
     struct item items[BATCH_ITEMS];
     size_t count;
-    struct fc_buf texts;
+    struct fc_buf texts;                     /* each item's key, a NUL, and its document */
     struct fc_hash lookup_keys[BATCH_ITEMS]; /* keys that the feed may have */
     size_t lookup_items[BATCH_ITEMS];        /* the index in `items` for each of them */
     size_t lookup_count;
@@ -78,7 +78,8 @@ static enum fc_err await_connection(const struct fc_feed_comparison *compare)
     return compare->plan.before_lookup(compare->plan.ctx);
 }
 
-/* Repeats a failed look-up on its own, to get the node's error message. */
+/* Repeats a failed look-up on its own, to get the node's error message. It is no failure if the key
+ * is missing or its content is withheld. */
 static enum fc_err retry_lookup(struct fc_feed_comparison *compare, struct item *item)
 {
     const struct fc_publisher *publisher = compare->plan.publisher;

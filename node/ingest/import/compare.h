@@ -9,7 +9,8 @@
 struct fc_compared { /* strings are borrowed for the call */
     const char *key;
     struct fc_span document;
-    void *attachment;       /* as passed in; the callback must free it */
+    /* The caller's own data, as given to fc_compare_add. The callback must free it. */
+    void *attachment;
     enum fc_err lookup_err; /* FC_OK, or FC_E_MISSING or FC_E_WITHHELD if the key has no content */
     bool same;              /* the stored bytes are identical */
 };
@@ -21,6 +22,7 @@ struct fc_compare_plan {
     /* Called before each query to the node, to wait until nothing else uses the connection. May be
      * NULL. */
     enum fc_err (*before_lookup)(void *ctx);
+    /* Receives each document with the result of its comparison. */
     enum fc_err (*each)(void *ctx, const struct fc_compared *compared);
     /* Frees the attachments of dropped items. May be NULL. */
     void (*free_attachment)(void *attachment);
@@ -31,8 +33,9 @@ FC_MUST_USE enum fc_err fc_compare_create(const struct fc_compare_plan *plan,
                                           struct fc_feed_comparison **compare);
 void fc_compare_destroy(struct fc_feed_comparison *compare); /* NULL is fine */
 
-/* Copies the strings and takes ownership of `attachment`, even on error. FC_E_NOMEM, or errors from
- * the node or `each`, possibly for an earlier document. */
+/* Queues a document, and processes the batch if it is full. Copies the strings and takes ownership
+ * of `attachment`, even on error. Returns FC_E_NOMEM, or an error from the node or from `each`,
+ * which may concern an earlier document. */
 FC_MUST_USE enum fc_err fc_compare_add(struct fc_feed_comparison *compare, const char *key,
                                        struct fc_span document, void *attachment);
 

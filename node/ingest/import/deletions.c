@@ -10,6 +10,7 @@ bool fc_harvest_may_delete(const struct fc_harvest *harvest, const struct fc_har
     uint64_t gone = counts->gone, held = counts->held;
     if (harvest->keep || gone == 0) /* nothing will be deleted */
         return true;
+    /* The user has given a limit, as a percentage or as a number of entries. */
     if (harvest->limited)
         return harvest->percent ? gone * 100 <= held * harvest->deletes_max
                                 : gone <= harvest->deletes_max;

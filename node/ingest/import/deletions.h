@@ -4,8 +4,9 @@
 
 #include "node/ingest/import/import.h"
 
-/* Whether `gone` of `held` entries may be deleted. An empty or truncated catalogue deletes nothing
- * unless the user allows it. */
+/* Returns whether the deletions are within the limit. The feed had `counts->held` entries of this
+ * catalogue, and `counts->gone` of them would be deleted. An empty or truncated catalogue deletes
+ * nothing unless the user allows it. */
 bool fc_harvest_may_delete(const struct fc_harvest *harvest,
                            const struct fc_harvest_counts *counts);
 
@@ -17,8 +18,8 @@ struct fc_span fc_harvest_host_of(const char *iri);
 FC_MUST_USE enum fc_err fc_harvest_delete(struct fc_publisher *publisher,
                                           const struct fc_harvest_names *keys, uint64_t *deleted);
 
-/* For a dry run: only warns of the labels that the deletions would end. Returns the number of
- * keys. */
+/* Deletes nothing, but warns of the labels that deleting these entries would invalidate. This is
+ * for a dry run. Returns the number of keys. */
 uint64_t fc_harvest_preview_deletion(struct fc_publisher *publisher,
                                      const struct fc_harvest_names *keys);
 

@@ -27,7 +27,9 @@ static bool share_trait(const struct fc_dcat_traits *a, const struct fc_dcat_tra
     return a->hashes[trait] != 0 && a->hashes[trait] == b->hashes[trait];
 }
 
-/* The identifiers are equal, but that says nothing: they may be as plain as "budget". */
+/* Whether two datasets with the same identifier are the same dataset. The identifier alone proves
+ * nothing, since it may be as plain as "budget". A hash of 0 means that the dataset lacks the
+ * trait. */
 static bool is_same_dataset(const struct fc_dcat_traits *a, const struct fc_dcat_traits *b)
 {
     if (share_trait(a, b, FC_TRAIT_PAGE) || share_trait(a, b, FC_TRAIT_FIRST_FILE) ||
@@ -45,6 +47,7 @@ static struct fc_span portal_of(const struct fc_rdf *rdf, fc_rdf_id dataset)
     const char *url =
         original == FC_RDF_NONE ? "" : (const char *)fc_rdf_term(rdf, original).text.data;
     const char *host = strstr(url, "://");
+    /* The host "dkan" is a placeholder, and names no portal. */
     if (!host || strncmp(host, "://dkan/", 8) == 0)
         return fc_span_str("");
     return fc_span(host + 3, strcspn(host + 3, ":/?#"));
@@ -79,12 +82,14 @@ static enum fc_err feed_has_record(struct matcher *matcher, const char *key, fc_
     if (err == FC_OK)
         *found = came_from(matcher, entry, record);
     fc_buf_finish(&document);
-    /* A takedown has erased the evidence, and a new key would publish the record again. */
+    /* If a takedown has withheld the document, its origin cannot be checked. Assume that it is this
+     * record, because a new key would publish the record again. */
     *found = *found || err == FC_E_WITHHELD;
     return err == FC_E_MISSING || err == FC_E_WITHHELD || err == FC_E_DENIED ? FC_OK : err;
 }
 
-/* Sets `*name` to the record's earlier key, if it keeps that. */
+/* Sets `*name` to the legacy key if the feed has the record under that key. Otherwise leaves
+ * `*name` unchanged. */
 static enum fc_err choose_name(struct matcher *matcher, struct fc_catalogue *catalogue,
                                fc_rdf_id record, fc_rdf_id *name)
 {

@@ -1,6 +1,8 @@
-/* Keeps the keys of entries that were imported from a DKAN portal without its real address, as all
- * were up to release 0.4. Such keys are the same for every portal
- * (node/formats/convert/data_json.h), so an entry is kept only for the portal that it came from. */
+/* Preserves the legacy keys of entries from DKAN, a data portal software. A key now includes the
+ * portal's real address. An import that did not know that address, like every import up to release
+ * 0.4, used a default prefix instead (node/formats/convert/data_json.h). Such legacy keys can
+ * collide between portals, so a record gets one only if the entry under that key came from the same
+ * portal. */
 #ifndef FC_NODE_INGEST_IMPORT_DKAN_KEYS_H
 #define FC_NODE_INGEST_IMPORT_DKAN_KEYS_H
 
@@ -8,14 +10,15 @@
 #include "node/ingest/import/harvest_keys.h"
 #include "node/ingest/publish/publisher.h"
 
-/* What is known about whose entries the feed has. The lists are sorted; NULL: empty. */
+/* The keys of the feed whose origin is known: those that this source has published, in public or as
+ * restricted offers, and those of other sources. The lists are sorted, and NULL counts as empty. */
 struct fc_key_owners {
     const struct fc_harvest_keys *own_public, *own_restricted, *others;
 };
 
-/* Renames each record of a closed catalogue that the feed has under such a key, public or
- * restricted. Call it before any key is used. Returns the errors of the node; FC_E_NOMEM,
- * FC_E_BOUND. */
+/* Renames each record to its legacy key if the feed has it under that key, in public or as a
+ * restricted offer. Call it after fc_catalogue_close, and before any key is used. Returns the
+ * errors of the node, FC_E_NOMEM or FC_E_BOUND. */
 FC_MUST_USE enum fc_err fc_dkan_keys_keep(const struct fc_publisher *publisher,
                                           const struct fc_key_owners *owners,
                                           struct fc_catalogue *catalogue);

@@ -2,9 +2,9 @@
  * this hash". Any change to the entry gives it a new version, which invalidates the row.
  *
  * An import first scans the feed into `in_feed`, and adopts the stored rows whose version still
- * matches. While it publishes, the hashes of new documents go to `put`, and the sending thread adds
- * their versions to `versions`. Saving joins those two lists, and merges the result with
- * `in_feed`. */
+ * matches. While it publishes, the hashes of new documents go to `publishing`, and the sending
+ * thread adds their versions to `versions`. Saving joins those two lists, and merges the result
+ * with `in_feed`. */
 #include "node/ingest/import/import_cache.h"
 
 #include <errno.h>
@@ -40,7 +40,7 @@ struct fc_harvest_memory {
     struct fc_hash header;       /* identifies the feed and the document format */
     struct fc_spill_text stored; /* the file, until the feed has been scanned */
     struct rows in_feed;         /* one per entry, sorted by key */
-    struct rows put;             /* the documents being published, without their versions */
+    struct rows publishing;      /* the documents being published, without their versions */
     struct rows versions;        /* the versions in which they were signed */
     bool dirty;                  /* there are changes to save */
 };
@@ -125,36 +125,38 @@ void fc_harvest_memory_close(struct fc_harvest_memory *cache)
         return;
     fc_spill_text_finish(&cache->stored);
     free_rows(&cache->in_feed);
-    free_rows(&cache->put);
+    free_rows(&cache->publishing);
     free_rows(&cache->versions);
     free(cache->folder);
     free(cache->path);
     free(cache);
 }
 
+/* Whether the row has both a version and a hash of statements. */
 static bool is_known(const struct row *row)
 {
     static const struct short_hash unknown;
     return row && row->version != 0 && memcmp(&row->statements, &unknown, sizeof unknown) != 0;
 }
 
-/* Merges both sorted lists; new rows replace old ones. */
+/* Writes the file by merging `in_feed` and `publishing`, which are both sorted. For a key in both,
+ * the row in `publishing` is the new one, and wins. */
 static bool write_rows(const struct fc_harvest_memory *cache, FILE *out)
 {
-    const struct rows *in_feed = &cache->in_feed, *put = &cache->put;
+    const struct rows *in_feed = &cache->in_feed, *publishing = &cache->publishing;
     bool ok = fwrite(&cache->header, sizeof cache->header, 1, out) == 1;
-    for (size_t i = 0, j = 0; ok && (i < in_feed->count || j < put->count);) {
+    for (size_t i = 0, j = 0; ok && (i < in_feed->count || j < publishing->count);) {
         int order;
         if (i == in_feed->count)
             order = 1;
-        else if (j == put->count)
+        else if (j == publishing->count)
             order = -1;
         else
-            order = by_key(&in_feed->list[i], &put->list[j]);
+            order = by_key(&in_feed->list[i], &publishing->list[j]);
 
         /* A new row without a version was never signed, so it does not replace the old one. */
-        bool stays = order < 0 || (order == 0 && put->list[j].version == 0);
-        const struct row *row = stays ? &in_feed->list[i] : &put->list[j];
+        bool keeps_old_row = order < 0 || (order == 0 && publishing->list[j].version == 0);
+        const struct row *row = keeps_old_row ? &in_feed->list[i] : &publishing->list[j];
         ok = !is_known(row) || fwrite(row, sizeof *row, 1, out) == 1;
         if (order <= 0)
             i++;
@@ -166,13 +168,13 @@ static bool write_rows(const struct fc_harvest_memory *cache, FILE *out)
 
 static void assign_versions(struct fc_harvest_memory *cache)
 {
-    struct rows *put = &cache->put, *versions = &cache->versions;
-    sort_rows(put);
+    struct rows *publishing = &cache->publishing, *versions = &cache->versions;
+    sort_rows(publishing);
     sort_rows(versions);
-    for (size_t i = 0, j = 0; i < put->count && j < versions->count;) {
-        int order = by_key(&put->list[i], &versions->list[j]);
+    for (size_t i = 0, j = 0; i < publishing->count && j < versions->count;) {
+        int order = by_key(&publishing->list[i], &versions->list[j]);
         if (order == 0)
-            put->list[i].version = versions->list[j].version;
+            publishing->list[i].version = versions->list[j].version;
         if (order <= 0)
             i++;
         if (order >= 0)
@@ -255,7 +257,7 @@ enum fc_err fc_harvest_memory_put(struct fc_harvest_memory *cache, const struct 
 {
     const struct row row = {
         .key = shorten(key_hash), .statements = shorten(&source->statements), .work = source->work};
-    return add_row(&cache->put, &row);
+    return add_row(&cache->publishing, &row);
 }
 
 enum fc_err fc_harvest_memory_note_version(struct fc_harvest_memory *cache,

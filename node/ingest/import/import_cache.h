@@ -19,13 +19,16 @@ FC_MUST_USE enum fc_err fc_harvest_memory_open(const struct fc_home *home,
                                                struct fc_harvest_memory **cache);
 void fc_harvest_memory_close(struct fc_harvest_memory *cache); /* NULL is fine */
 
-/* Scans the feed: call this for every entry, and then fc_harvest_memory_seen once. Fails only with
- * FC_E_NOMEM. */
+/* Tells the cache about an entry that the feed has now. Call this for every entry before using the
+ * cache. Fails only with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_harvest_memory_see(void *cache, const struct fc_message_entry *entry);
+/* Ends that scan of the feed. The cache keeps what it knows only about entries that have not
+ * changed since it was saved. */
 void fc_harvest_memory_seen(struct fc_harvest_memory *cache);
 
-/* Whether the feed has exactly the document that the statements of `source` produce. If so, sets
- * `source->work`, the cost of building that document, from the cache. Thread-safe. */
+/* Returns whether the feed's entry was built from the same RDF statements, whose hash is
+ * `source->statements`. If so, sets `source->work`, the cost of building that document, from the
+ * cache. Thread-safe. */
 bool fc_harvest_memory_is_current(const struct fc_harvest_memory *cache,
                                   const struct fc_hash *key_hash, struct fc_dcat_source *source);
 
@@ -40,8 +43,8 @@ FC_MUST_USE enum fc_err fc_harvest_memory_put(struct fc_harvest_memory *cache,
                                               const struct fc_hash *key_hash,
                                               const struct fc_dcat_source *source);
 
-/* Records the version in which it was published. One other thread may call this. Fails only with
- * FC_E_NOMEM. */
+/* Records the feed version in which a document was published. The sending thread may call this
+ * while the importing thread uses the cache. Fails only with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_harvest_memory_note_version(struct fc_harvest_memory *cache,
                                                        const struct fc_hash *key_hash,
                                                        fc_version version);
@@ -49,8 +52,9 @@ FC_MUST_USE enum fc_err fc_harvest_memory_note_version(struct fc_harvest_memory 
 /* Saves the cache if it has changed. A failure only makes the next import slower. */
 void fc_harvest_memory_save(struct fc_harvest_memory *cache);
 
-/* Returns a digest of the statements that the feed's entries with these keys were built from, or 0
- * if that is not known for all of them, or if one belongs to `others`. */
+/* Returns a digest of the statements from which the entries in `keys` were built. Returns 0 if the
+ * cache does not know all of these entries, or if one is also in `others`, the keys of other
+ * sources. */
 uint64_t fc_harvest_memory_digest(const struct fc_publisher *publisher,
                                   const struct fc_harvest_keys *keys,
                                   const struct fc_harvest_keys *others);

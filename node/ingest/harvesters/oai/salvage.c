@@ -28,7 +28,8 @@ static bool is_tag(const uint8_t *at, const uint8_t *end, const char *name)
     return fc_span_eq(between(local_name, stop), fc_span_str(name));
 }
 
-/* The first such tag; `end` if there is none. NULL asks for any tag. */
+/* Returns the first tag that matches `name` as in is_tag, or `end` if there is none. A NULL `name`
+ * matches any tag. */
 static const uint8_t *find_tag(const uint8_t *at, const uint8_t *end, const char *name)
 {
     for (; at < end; at++)
@@ -52,7 +53,8 @@ static const uint8_t *after_last(const uint8_t *at, const uint8_t *end, const ch
     return after;
 }
 
-/* MARC has "record" elements too, but they do not start with a header. */
+/* Returns the start of the next OAI-PMH record, or `end`. Metadata in the MARC format has "record"
+ * elements too, but they do not start with a header. */
 static const uint8_t *find_record(const uint8_t *at, const uint8_t *end)
 {
     for (at = find_tag(at, end, "record"); at < end; at = find_tag(at + 1, end, "record")) {

@@ -5,9 +5,10 @@
 
 #include "store/util/bytes.h"
 
-/* Appends the root element without XML declarations inside records. A record that is still
- * malformed is reduced to its header, with the reason in the attribute "malformed". Returns
- * FC_E_FORMAT if the response is truncated, or FC_E_NOMEM. */
+/* Appends a repaired copy of the response to `out`. Text outside the root element is dropped, and
+ * so are XML declarations inside records. A record that is still malformed is reduced to its
+ * header, with the reason in the attribute "malformed". Returns FC_E_FORMAT if the response is
+ * truncated, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_oai_salvage(struct fc_span bytes, struct fc_buf *out);
 
 #endif

@@ -35,7 +35,8 @@ static enum fc_err add_set(void *ctx, const char *spec, const char *name)
     return FC_OK;
 }
 
-/* Replaces `response`, whose token is that of the page before. */
+/* Fetches the next page of sets, and returns whether that succeeded. On entry, `response` has the
+ * previous page's resumption token. It is then overwritten with the new page. */
 static bool fetch_page(const struct fc_crawl_setup *source, struct fc_fetch *fetch,
                        struct fc_oai_sets *sets, struct fc_oai_response *response)
 {

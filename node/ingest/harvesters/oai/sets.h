@@ -14,8 +14,8 @@ struct fc_oai_sets { /* all zero is empty */
     bool more; /* the list is cut short */
 };
 
-/* Uses the kind, URL, credential and address rule of `source`. Other kinds of sources, and
- * repositories that do not answer, have no sets. */
+/* Downloads the repository's list of sets, with the URL, credential and address restriction of
+ * `source`. The list stays empty if the source is not an OAI-PMH repository, or does not answer. */
 void fc_oai_sets_fetch(const struct fc_crawl_setup *source, struct fc_oai_sets *sets);
 void fc_oai_sets_finish(struct fc_oai_sets *sets);
 
