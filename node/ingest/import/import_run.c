@@ -38,7 +38,8 @@ static void report_failure(struct fc_harvesting *run, const char *name, const ch
     run->harvest->fault(run->harvest->ctx, name, text);
 }
 
-/* Reports errors in order: those of earlier documents come first. */
+/* Reports a failure. The queued documents are processed first, so that failures appear in the
+ * catalogue's order. */
 static void report_in_order(void *ctx, const char *name, const char *text)
 {
     struct fc_harvesting *run = ctx;
@@ -60,8 +61,8 @@ static void on_rejected(void *ctx, const char *iri, const char *text)
     if (fc_part_is(fc_span_str(iri)))
         return;
     enum fc_err err = fc_held_content(publisher, &key_hash, &existing);
-    bool known = err != FC_E_MISSING && err != FC_E_WITHHELD;
-    if (known)
+    bool was_in_feed = err != FC_E_MISSING && err != FC_E_WITHHELD;
+    if (was_in_feed)
         run->counts->changed--;
     else
         run->counts->fresh--;
@@ -70,10 +71,10 @@ static void on_rejected(void *ctx, const char *iri, const char *text)
 
 /* Data attached to a document that was prepared ahead. */
 struct prepared {
-    struct fc_dcat_source source;
-    bool done;                   /* read_document has run */
-    struct fc_document metadata; /* its metadata, once parsed */
-    char *problem;               /* why it cannot be read */
+    struct fc_dcat_source source; /* the hash of its statements, for the import cache */
+    bool done;                    /* read_document has run */
+    struct fc_document metadata;  /* its metadata, once parsed */
+    char *problem;                /* why it cannot be read */
     enum fc_err err;
 };
 
@@ -85,7 +86,8 @@ static void free_prepared(void *attachment)
     free(prepared);
 }
 
-/* Of a larger catalogue, only a sample is parsed for the sake of warnings. */
+/* Parsing a document just to find warnings is costly. If a catalogue has more than CHECKED_ENTRIES
+ * entries, that is done only for a sample. */
 enum { CHECKED_ENTRIES = 10000, SAMPLE_ONE_IN = 32 };
 
 /* Finds the document's key, media type and warnings. If `source.plain` is set, the key is certain
@@ -122,6 +124,7 @@ static void *read_ahead(void *ctx, const char *iri, struct fc_span document,
     if (!prepared)
         return NULL;
     prepared->source = *source;
+    /* Without a cache, the feed was not fully scanned, so it is unknown whether the key is new. */
     if (run->memory && !fc_harvest_keys_have(&run->there, &key_hash))
         read_document(run, prepared, iri, document);
     return prepared;
@@ -160,6 +163,7 @@ static enum fc_err publish_document(struct fc_harvesting *run, const struct fc_c
     } else {
         err = fc_batch_add_read(run->batch, iri, compared->document, &prepared->metadata);
     }
+    /* Only a document that went through read_ahead has an attachment, and thus a valid `source`. */
     if (err == FC_OK && run->memory && compared->attachment)
         err = fc_harvest_memory_put(run->memory, &key_hash, &prepared->source);
     if (err != FC_OK)
@@ -197,7 +201,8 @@ static enum fc_err on_compared(void *ctx, const struct fc_compared *compared)
     return err;
 }
 
-/* Documents are sent while the next ones are built, over the single connection to the node. */
+/* Waits for the sending thread before a look-up, because both use the single connection to the
+ * node. */
 static enum fc_err await_sent(void *ctx)
 {
     const struct fc_harvesting *run = ctx;
@@ -217,9 +222,11 @@ static enum fc_err send_delta(void *ctx, const struct fc_op *ops, uint32_t op_co
     return err;
 }
 
-/* Whether this catalogue may publish the document. If not, counts or reports it. A part goes with
- * its dataset, whose key is `main_key`; that is empty for other entries. */
-static bool is_ours(struct fc_harvesting *run, const char *iri)
+/* Returns whether this catalogue may publish the document. A key of another catalogue is counted in
+ * `elsewhere`, and a key without the required prefix is reported as a failure. For a part,
+ * `main_key` is the key of its dataset, which decides who owns it. For other entries, `main_key` is
+ * empty. */
+static bool admit_document(struct fc_harvesting *run, const char *iri)
 {
     struct fc_span key = fc_span_str(iri), main_key = fc_part_whole(key);
     struct fc_hash main_hash = fc_key_hash(main_key.len > 0 ? main_key : key);
@@ -235,14 +242,15 @@ static bool is_ours(struct fc_harvesting *run, const char *iri)
     return false;
 }
 
-/* Starts an entry of the catalogue; returns whether to publish it. */
+/* Reports progress, and returns whether the entry may be published. If so, adds its key to
+ * `run->given`, the keys that the catalogue has now. */
 static bool begin_entry(struct fc_harvesting *run, const char *iri)
 {
     struct fc_hash key_hash = fc_key_hash(fc_span_str(iri));
     if (!fc_part_is(fc_span_str(iri)))
         run->done++;
     fc_report_step(&run->harvest->publisher->reporter, run->done, run->total);
-    bool ours = run->err == FC_OK && is_ours(run, iri);
+    bool ours = run->err == FC_OK && admit_document(run, iri);
     if (ours && run->err == FC_OK)
         run->err = fc_harvest_keys_add(&run->given, &key_hash);
     return ours && run->err == FC_OK;

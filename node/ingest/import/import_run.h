@@ -1,5 +1,5 @@
-/* State of a running harvest, and publication of its entries. Deletions are in
- * node/ingest/import/import.c. */
+/* The state of a running import of a catalogue, and the step that publishes its entries. Deletions
+ * are in node/ingest/import/import.c. */
 #ifndef FC_NODE_INGEST_IMPORT_IMPORT_RUN_H
 #define FC_NODE_INGEST_IMPORT_IMPORT_RUN_H
 
@@ -9,26 +9,32 @@
 #include "node/ingest/publish/batch.h"
 
 struct fc_harvesting {
-    const struct fc_harvest *harvest;
-    const struct fc_rdf *rdf;
+    const struct fc_harvest *harvest; /* the import's options */
+    const struct fc_rdf *rdf;         /* the catalogue */
     struct fc_harvest_counts *counts;
-    uint8_t *listed;                  /* bitmap of the terms that the catalogue lists */
-    struct fc_harvest_names gone;     /* entries of the feed that the catalogue no longer has */
-    struct fc_harvest_names parts;    /* existing parts of datasets */
-    struct fc_harvest_keys given;     /* entries and parts that the catalogue has now */
-    struct fc_harvest_keys there;     /* all keys in the feed, unless only some were scanned */
-    struct fc_harvest_memory *memory; /* the import cache; NULL if only some keys were scanned */
+    /* A bitmap by term id in `rdf`, which marks the entries that the catalogue lists. */
+    uint8_t *listed;
+    struct fc_harvest_names gone; /* entries of the feed that the catalogue no longer has */
+    /* The keys of the parts that the feed has. A part is an extra entry that holds a piece of a
+     * large dataset. */
+    struct fc_harvest_names parts;
+    struct fc_harvest_keys given; /* entries and parts that the catalogue has now */
+    /* The keys that the feed had before the import. The list is incomplete if `harvest->part` is
+     * set, which says that `rdf` is only an excerpt of the catalogue. */
+    struct fc_harvest_keys there;
+    struct fc_harvest_memory *memory; /* the import cache, or NULL for such an excerpt */
     /* Used while documents are published: */
     struct fc_batch *batch;
     struct fc_feed_comparison *compare;
-    enum fc_err err; /* from a callback that could not return it */
-    uint64_t done, total;
+    enum fc_err err;      /* from a callback that could not return it */
+    uint64_t done, total; /* entries, for the progress report */
 };
 
-/* Whether a key has this catalogue's prefix, if there is one. */
+/* Whether the key begins with `harvest->prefix`. Always true if there is no prefix. */
 bool fc_harvesting_has(const struct fc_harvest *harvest, struct fc_span key);
 
-/* Records that this catalogue published the key. May fail with FC_E_NOMEM. */
+/* Adds the key to `harvest->now`, if the caller has asked for that list of this catalogue's
+ * published keys. May fail with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_harvesting_note(const struct fc_harvesting *run,
                                            const struct fc_hash *key_hash);
 

@@ -44,7 +44,8 @@ static enum fc_err collect_other_audience(void *ctx, const struct fc_message_ent
     return fc_harvest_keys_add(&((struct run *)ctx)->other_audience, &entry->entry.key_hash);
 }
 
-/* The entries of all other audiences. */
+/* Calls `each` for the entries of all other audiences: those of other groups and, if the import is
+ * for a group, the public ones. */
 static enum fc_err visit_other_audiences(const struct fc_publisher *publisher,
                                          enum fc_err (*each)(void *ctx,
                                                              const struct fc_message_entry *entry),
@@ -115,6 +116,8 @@ static enum fc_err list_entry(void *ctx, const struct fc_message_entry *entry)
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
+/* Gives the sheet reader the document of every entry whose key begins with `prefix`, whatever its
+ * audience. */
 static enum fc_err list_entries(void *ctx, const char *prefix,
                                 enum fc_err (*each)(void *arg, const char *key,
                                                     struct fc_span document),
@@ -147,7 +150,8 @@ static void preview(const struct run *run, const char *change, const struct fc_s
         run->import->preview(run->import->ctx, change, offer);
 }
 
-/* An export cannot have an entry that is newer than it, so that entry is not missing from it. */
+/* Warns about an entry that changed after the sheet was exported from the feed. Its absence from
+ * the sheet need not mean that the user wants it deleted. */
 static void report_newer(struct run *run, const char *key)
 {
     char message[FC_KEY_BYTES_MAX + 128];
@@ -202,6 +206,7 @@ static void on_refused(void *ctx, const char *key, const char *text)
     fc_buf_finish(&existing);
 }
 
+/* Counts an offer, and adds it to the batch. Only a new or changed offer comes with a document. */
 static enum fc_err put_offer(void *ctx, const struct fc_sheet_offer *offer)
 {
     struct run *run = ctx;
@@ -297,6 +302,8 @@ static enum fc_err read_files(struct run *run)
         err = run->in_audience.count == 0 ? FC_OK
                                           : fc_held_entries(run->publisher, collect_gone, run);
     counts->gone = run->result->gone.count;
+    /* `held` is how many of these entries the feed had before. A deletion limit in per cent refers
+     * to it. */
     counts->held = counts->gone + counts->changed + counts->unchanged + run->result->skipped;
     return err;
 }
@@ -340,6 +347,8 @@ static void check_files(const struct fc_sheet_import *import, struct fc_sheet_re
     } else if (!invalid && run.plan->limited && !fc_harvest_may_delete(run.plan, &result->counts)) {
         result->end = FC_SHEET_TOO_MANY_GONE;
     } else {
+        /* The second pass counts everything again. If the files are invalid, it only reports their
+         * problems. */
         fc_harvest_names_finish(&result->gone);
         *result = (struct fc_sheet_result){.invalid = invalid};
     }

@@ -17,7 +17,8 @@ struct fc_sheet_import {
     const struct fc_sheet_file *files;
     size_t count;
     void *ctx;
-    /* `number` counts the errors, the warnings and the notes separately, from 1. */
+    /* Receives each problem in a file. `number` counts the errors, the warnings and the notes
+     * separately, from 1. */
     void (*problem)(void *ctx, const char *path, const struct fc_sheet_problem *problem,
                     uint64_t number);
     /* The node did not accept an offer, which counts as an error. */
@@ -26,8 +27,9 @@ struct fc_sheet_import {
     void (*preview)(void *ctx, const char *change, const struct fc_sheet_offer *offer);
 };
 
+/* How an import ended. An offer's audience is either the public or one group. */
 enum fc_sheet_end {
-    FC_SHEET_READ,
+    FC_SHEET_READ,       /* all files were read */
     FC_SHEET_UNREADABLE, /* a file cannot be read; its problems say why */
     /* Nothing was changed, because the files have a restricted offer and no audience was given. */
     FC_SHEET_NEEDS_AUDIENCE,
@@ -37,13 +39,16 @@ enum fc_sheet_end {
 struct fc_sheet_result {
     enum fc_sheet_end end;
     bool invalid; /* the files were refused, and read only for their problems */
-    bool dry;     /* nothing was signed, for that reason or in a dry run */
+    bool dry;     /* nothing was signed, because of `invalid` or a dry run */
     struct fc_harvest_counts counts;
     uint64_t skipped;
-    uint64_t moved;                        /* offers that had another audience */
-    uint64_t problem_counts[3];            /* errors, warnings, notes */
-    struct fc_harvest_names gone;          /* the first `counts.deleted` were deleted; finish it */
-    char restricted[FC_KEY_BYTES_MAX + 1]; /* that offer's key, for FC_SHEET_NEEDS_AUDIENCE */
+    uint64_t moved;             /* offers that had another audience */
+    uint64_t problem_counts[3]; /* errors, warnings, notes */
+    /* The keys of entries that a sheet created and these files lack. The first `counts.deleted` of
+     * them were deleted. The caller finishes the list. */
+    struct fc_harvest_names gone;
+    /* For FC_SHEET_NEEDS_AUDIENCE, the key of the restricted offer. */
+    char restricted[FC_KEY_BYTES_MAX + 1];
 };
 
 /* Entries that a sheet created and these files lack are deleted only if a limit is given and no

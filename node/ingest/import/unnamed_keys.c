@@ -1,8 +1,8 @@
 /* An entry without an IRI gets one that is generated from its identifier, landing page or content,
  * so an edit can change it. That would look like a deletion and a new entry. So if a generated key
- * of the feed was not generated again, the feed's entries (`before`) are paired with the
- * catalogue's (`now`) by their traits: hashes of properties such as the title. Each paired entry is
- * renamed to its partner's key. */
+ * of the feed was not generated again, the feed's entries (`feed_traits`) are paired with the
+ * catalogue's (`catalogue_traits`) by their traits: hashes of properties such as the title. Each
+ * paired entry is renamed to its partner's key. */
 #include "node/ingest/import/unnamed_keys.h"
 
 #include <stdlib.h>
@@ -21,16 +21,16 @@ struct key {
 
 struct matcher {
     const struct fc_harvest *harvest;
-    struct fc_rdf *rdf;
-    struct fc_dcat_generated generated;
-    struct key *keys; /* of the feed's entries, in the order of `before` */
+    struct fc_rdf *rdf;                 /* the catalogue */
+    struct fc_dcat_generated generated; /* the range of term ids in `rdf` that are generated IRIs */
+    struct key *keys;                   /* of the feed's entries, in the order of `feed_traits` */
     size_t key_count, key_cap;
     struct fc_harvest_keys hashes; /* the hashes of `keys` */
     struct fc_harvest_keys taken;  /* all generated keys in the feed, whoever published them */
     bool any_gone;                 /* one of `keys` was not generated this time */
-    struct fc_rdf *document;
+    struct fc_rdf *document;       /* scratch graph for one entry of the feed */
     /* traits of the feed's entries, and of the catalogue's */
-    struct fc_dcat_traits_list before, now;
+    struct fc_dcat_traits_list feed_traits, catalogue_traits;
 };
 
 static bool is_generated(const struct matcher *matcher, fc_rdf_id id)
@@ -39,6 +39,8 @@ static bool is_generated(const struct matcher *matcher, fc_rdf_id id)
            id - matcher->generated.first < matcher->generated.count;
 }
 
+/* Called for each entry of the feed. Adds its key to `keys` if the key is a generated IRI that
+ * belongs to this catalogue. */
 static enum fc_err collect_generated_key(void *ctx, const struct fc_message_entry *entry)
 {
     struct matcher *matcher = ctx;
@@ -54,6 +56,8 @@ static enum fc_err collect_generated_key(void *ctx, const struct fc_message_entr
     enum fc_err err = fc_harvest_keys_add(&matcher->taken, hash);
     if (err != FC_OK)
         return err;
+    /* The key must have the import's prefix. If the keys that this catalogue published are known
+     * (`mine`), it must also be among them. */
     bool is_ours = fc_harvesting_has(harvest, entry->entry.key) &&
                    (!harvest->mine || fc_harvest_keys_have(harvest->mine, hash));
     bool is_explicit_iri =
@@ -99,21 +103,24 @@ static enum fc_err read_entry(void *ctx, size_t index, enum fc_err lookup_err,
     enum fc_err err =
         fc_imported_read(matcher->document, matcher->keys[index].text, lookup_err, content, &id);
     if (err == FC_OK)
-        matcher->before.list[index] = fc_dcat_traits_of(matcher->document, id);
+        matcher->feed_traits.list[index] = fc_dcat_traits_of(matcher->document, id);
     return err;
 }
 
+/* Computes the traits of the catalogue's entries. Those of the feed's entries are only allocated;
+ * read_entry fills them in. */
 static enum fc_err prepare_traits(struct matcher *matcher)
 {
-    struct fc_dcat_traits_list *before = &matcher->before, *now = &matcher->now;
-    before->count = matcher->key_count;
-    before->list = calloc(before->count, sizeof *before->list);
-    now->count = matcher->generated.count;
-    now->list = calloc(now->count, sizeof *now->list);
-    if (!before->list || !now->list)
+    struct fc_dcat_traits_list *feed_traits = &matcher->feed_traits,
+                               *catalogue_traits = &matcher->catalogue_traits;
+    feed_traits->count = matcher->key_count;
+    feed_traits->list = calloc(feed_traits->count, sizeof *feed_traits->list);
+    catalogue_traits->count = matcher->generated.count;
+    catalogue_traits->list = calloc(catalogue_traits->count, sizeof *catalogue_traits->list);
+    if (!feed_traits->list || !catalogue_traits->list)
         return FC_E_NOMEM;
     for (uint32_t i = 0; i < matcher->generated.count; i++)
-        now->list[i] = fc_dcat_traits_of(matcher->rdf, matcher->generated.first + i);
+        catalogue_traits->list[i] = fc_dcat_traits_of(matcher->rdf, matcher->generated.first + i);
     return fc_rdf_create(&matcher->document);
 }
 
@@ -130,7 +137,7 @@ static enum fc_err read_traits(struct matcher *matcher)
 
 /* A new entry whose generated IRI is now another entry's key needs an unused one. This hashes the
  * IRI repeatedly until it finds one. */
-static enum fc_err find_unused(struct matcher *matcher, fc_rdf_id id, fc_rdf_id *name)
+static enum fc_err generate_unused_iri(struct matcher *matcher, fc_rdf_id id, fc_rdf_id *name)
 {
     struct key key;
     struct fc_hash hash = fc_key_hash(fc_rdf_term(matcher->rdf, id).text);
@@ -142,6 +149,7 @@ static enum fc_err find_unused(struct matcher *matcher, fc_rdf_id id, fc_rdf_id 
     return fc_rdf_intern_iri(matcher->rdf, key.text, name);
 }
 
+/* Sets `names[id]` to the new IRI of each term that must be renamed. */
 static enum fc_err choose_names(struct matcher *matcher, fc_rdf_id *names)
 {
     enum fc_err err = FC_OK;
@@ -149,12 +157,12 @@ static enum fc_err choose_names(struct matcher *matcher, fc_rdf_id *names)
     fc_harvest_keys_sort(&matcher->taken);
     for (uint32_t i = 0; i < matcher->generated.count && err == FC_OK; i++) {
         fc_rdf_id id = matcher->generated.first + i;
-        size_t partner = matcher->now.list[i].partner;
+        size_t partner = matcher->catalogue_traits.list[i].partner;
         struct fc_hash hash = fc_key_hash(fc_rdf_term(matcher->rdf, id).text);
         if (partner != FC_TRAITS_UNPAIRED)
             err = fc_rdf_intern_iri(matcher->rdf, matcher->keys[partner].text, &names[id]);
         else if (fc_harvest_keys_have(&matcher->hashes, &hash))
-            err = find_unused(matcher, id, &names[id]);
+            err = generate_unused_iri(matcher, id, &names[id]);
     }
     return err;
 }
@@ -177,8 +185,8 @@ static enum fc_err rename_entries(struct matcher *matcher)
 static void matcher_finish(struct matcher *matcher)
 {
     fc_rdf_destroy(matcher->document);
-    free(matcher->before.list);
-    free(matcher->now.list);
+    free(matcher->feed_traits.list);
+    free(matcher->catalogue_traits.list);
     free(matcher->keys);
     free(matcher->hashes.list);
     free(matcher->taken.list);
@@ -198,7 +206,7 @@ enum fc_err fc_unnamed_keys_keep(const struct fc_harvest *harvest, struct fc_cat
     if (err == FC_OK && matcher.any_gone) {
         err = read_traits(&matcher);
         if (err == FC_OK)
-            err = fc_dcat_traits_pair(matcher.before, matcher.now, is_complete);
+            err = fc_dcat_traits_pair(matcher.feed_traits, matcher.catalogue_traits, is_complete);
         if (err == FC_OK)
             err = rename_entries(&matcher);
     }
@@ -235,10 +243,10 @@ enum fc_err fc_unnamed_find_restricted(const struct fc_harvest *harvest,
         if (err == FC_OK)
             err = read_restricted(&matcher);
         if (err == FC_OK)
-            err = fc_dcat_traits_pair(matcher.before, matcher.now, true);
+            err = fc_dcat_traits_pair(matcher.feed_traits, matcher.catalogue_traits, true);
     }
-    for (size_t i = 0; i < matcher.before.count && err == FC_OK; i++)
-        if (matcher.before.list[i].partner != FC_TRAITS_UNPAIRED)
+    for (size_t i = 0; i < matcher.feed_traits.count && err == FC_OK; i++)
+        if (matcher.feed_traits.list[i].partner != FC_TRAITS_UNPAIRED)
             memcpy(key, matcher.keys[i].text, sizeof matcher.keys[i].text);
     matcher_finish(&matcher);
     return err;

@@ -1,4 +1,5 @@
-/* Keeps the published keys of entries that have no IRI of their own. */
+/* Keeps the keys of entries without an IRI stable between imports. The key of such an entry is an
+ * IRI that is generated from its content, so an edit could otherwise change it. */
 #ifndef FC_NODE_INGEST_IMPORT_UNNAMED_KEYS_H
 #define FC_NODE_INGEST_IMPORT_UNNAMED_KEYS_H
 
@@ -18,9 +19,10 @@ FC_MUST_USE enum fc_err fc_unnamed_find_restricted(const struct fc_harvest *harv
                                                    struct fc_catalogue *catalogue,
                                                    char key[FC_DCAT_UNNAMED_BYTES]);
 
-/* Replaces `document` with the statements of an imported entry, given the result and content of its
- * look-up. An entry that is missing, withheld or unreadable has only its key. Returns any other
- * `lookup_err`, or FC_E_NOMEM. */
+/* Parses the feed's entry with this key into the graph `document`, which is emptied first.
+ * `lookup_err` and `content` are what the node returned for the entry. `*entry` is set to the key's
+ * term in the graph. If the entry is missing, withheld or unreadable, the graph has no statements.
+ * Returns any other `lookup_err`, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_imported_read(struct fc_rdf *document, const char *key,
                                          enum fc_err lookup_err, struct fc_span content,
                                          fc_rdf_id *entry);

@@ -10,6 +10,7 @@
 
 enum {
     DEFERRED_WARNINGS = 10000, /* further warnings count even if their entries are linked */
+    /* Only this many bytes of a digest are kept in `links`. */
     DIGEST_BYTES = 8,
     READ_FEED_BYTES = 4 * 1024 * 1024, /* a larger feed's earlier offers are not read for links */
 };
@@ -28,13 +29,16 @@ static void copy_as_one_line(char out[FC_WARNING_BYTES], const char *text)
     out[len] = '\0';
 }
 
+/* Warnings are of one kind if they are equal up to the first quotation mark, where the offending
+ * value begins. */
 static bool same_kind(const char *a, const char *b)
 {
     size_t len = strcspn(a, "\"");
     return strcspn(b, "\"") == len && memcmp(a, b, len) == 0;
 }
 
-/* Warnings that are equal up to a quotation mark are of one kind. */
+/* Counts a warning under its kind. `document` is the document's serial number, by which each
+ * document is counted only once for a kind. */
 static void count_warning(struct fc_document_warnings *warnings, uint64_t document,
                           const char *place, const char *warning)
 {
@@ -80,6 +84,7 @@ static void add_links(struct fc_document_warnings *warnings, struct fc_desc_stri
     }
 }
 
+/* Stores a warning until the report. Returns false if there is no space for it. */
 static bool defer_warning(struct fc_document_warnings *warnings, const char *place,
                           const char *text, const struct fc_document *document)
 {
@@ -107,6 +112,7 @@ void fc_document_warnings_add(struct fc_document_warnings *warnings, const char 
             count_warning(warnings, warnings->documents, place, texts.items[i]);
 }
 
+/* A deferred warning is void if some offer links to its entry. */
 static bool is_void(const struct fc_document_warnings *warnings,
                     const struct fc_deferred_warning *deferred)
 {

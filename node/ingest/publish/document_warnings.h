@@ -16,7 +16,8 @@ struct fc_document_warnings { /* all zero is empty */
         uint64_t documents, last_document; /* how many have it, and the number of the last one */
     } kinds[FC_WARNING_KINDS + 2];
     size_t kind_count;
-    uint64_t documents, others; /* others: warnings of further kinds */
+    /* How many documents were added, and how many warnings found no free item in `kinds`. */
+    uint64_t documents, others;
     /* An entry that an offer links to needs no title or type of its own. So these warnings wait
      * until the end, and count only if no offer has linked their entries. */
     struct fc_deferred_warning *deferred;
@@ -24,6 +25,7 @@ struct fc_document_warnings { /* all zero is empty */
     struct fc_hash_map links; /* digests of the IRIs that offers link */
 };
 
+/* Counts the warnings of a parsed document. `place` says where it was read, such as a file name. */
 void fc_document_warnings_add(struct fc_document_warnings *warnings, const char *place,
                               const struct fc_document *document);
 

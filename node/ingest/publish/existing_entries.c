@@ -24,6 +24,7 @@ static enum fc_err list_offer(void *ctx, const struct fc_own_offer *offer)
 {
     struct listing *listing = ctx;
     listing->answered = true;
+    /* Skip the group's offers if `outside` is set, and all other offers if it is not. */
     if (is_in_group(offer, listing->group) == listing->outside)
         return FC_OK;
     return listing->each(listing->ctx, &offer->entry);

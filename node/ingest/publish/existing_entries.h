@@ -21,8 +21,8 @@ FC_MUST_USE enum fc_err fc_held_content(const struct fc_publisher *publisher,
 FC_MUST_USE enum fc_err fc_held_contents(const struct fc_publisher *publisher,
                                          const struct fc_client_wanted *wanted);
 
-/* The publisher's restricted offers that are not for its audience. A node that cannot open them
- * lists none. */
+/* Calls `each` for the publisher's restricted offers that are not for its audience. A node that
+ * cannot decrypt them lists none. */
 FC_MUST_USE enum fc_err fc_held_for_others(
     const struct fc_publisher *publisher,
     enum fc_err (*each)(void *ctx, const struct fc_message_entry *entry), void *ctx);
@@ -30,7 +30,7 @@ FC_MUST_USE enum fc_err fc_held_for_others(
 /* Whether the node can open a restricted offer of the publisher under this key. */
 bool fc_held_is_restricted(const struct fc_publisher *publisher, const struct fc_hash *key_hash);
 
-/* The document under a real key, whether it is public or in any group. */
+/* Appends an entry's document to `out`, whether the entry is public or in any group. */
 FC_MUST_USE enum fc_err fc_held_content_anywhere(const struct fc_publisher *publisher,
                                                  const struct fc_hash *key_hash,
                                                  struct fc_buf *out);
