@@ -24,6 +24,7 @@ static enum fc_err list_takedown(void *ctx, const struct fc_hash *participant,
                                  const struct fc_entry *entry)
 {
     struct fc_sparql_item item = {.participant = *participant, .key_hash = entry->key_hash};
+    /* A part is listed under the key of its main entry. */
     if (fc_part_is(entry->key))
         item.key_hash = fc_key_hash(fc_part_whole(entry->key));
     memcpy(item.stamp, entry->key_hash.b, sizeof item.stamp);
@@ -45,7 +46,8 @@ enum fc_err fc_sparql_takedowns(struct fc_replica *replica, struct fc_buf *items
     return err;
 }
 
-/* The takedowns of an entry's parts. The item's stamp is all zero, so it sorts before them. */
+/* Returns the slice of `takedowns` that has the same participant and key hash as `item`. The caller
+ * must leave the item's stamp zero, so that the item sorts just before that slice. */
 static struct fc_span takedowns_of(struct fc_span takedowns, const struct fc_sparql_item *item)
 {
     const size_t size = sizeof *item, count = takedowns.len / size;
@@ -83,7 +85,7 @@ struct listing {
     struct fc_span takedowns;
     unsigned shard;
     struct fc_hash participant;
-    struct fc_span name;
+    struct fc_span name; /* the name of that participant */
     struct fc_buf *items;
 };
 
@@ -101,6 +103,7 @@ static enum fc_err list_entry(void *ctx, const struct fc_entry *entry)
 }
 
 static enum fc_err list_feed(void *ctx, const struct fc_feed *feed)
+/* Lists one feed's entries in the shard. A feed is ordered by key hash, so they are adjacent. */
 {
     struct listing *listing = ctx;
     struct fc_hash before; /* the last hash of the previous shard */
@@ -137,7 +140,8 @@ struct rendering {
     struct fc_sparql_rendered *out;
 };
 
-/* Finds an entry's parts, and the contexts that its publisher has published. */
+/* Reads another entry that the rendering needs: a part of the dataset, or a JSON-LD context of its
+ * publisher. Marks the result as provisional if that entry's content has not arrived yet. */
 static enum fc_err find_document(void *ctx, const struct fc_hash *publisher, struct fc_span key,
                                  struct fc_buf *content)
 {
@@ -154,7 +158,8 @@ static enum fc_err find_document(void *ctx, const struct fc_hash *publisher, str
 
 #define PARTICIPANT "urn:fedcat:participant:"
 
-/* Only the node describes graphs and participants' ids, so no entry can forge its origin. */
+/* Returns false for a triple whose subject is a graph's name or a participant's URN. Only
+ * add_origin may make such statements, so that no entry can forge its origin. */
 static bool is_allowed(void *ctx, const struct fc_rdf_triple *triple)
 {
     const struct rendering *rendering = ctx;
@@ -166,6 +171,7 @@ static bool is_allowed(void *ctx, const struct fc_rdf_triple *triple)
     return allowed;
 }
 
+/* Adds triples that state which entry the graph describes, and which participant published it. */
 static enum fc_err add_origin(const struct rendering *rendering, const struct fc_dcat_entry *entry)
 {
     char agent[sizeof PARTICIPANT + 64];
@@ -193,10 +199,12 @@ static void put_term(const struct rendering *rendering, fc_rdf_id id)
     fc_buf_text(&rendering->out->triples, " ");
 }
 
+/* Maps the entry to DCAT, normalises the result, adds its origin, and writes it as N-Triples. */
 static enum fc_err render_triples(struct rendering *rendering, const struct fc_dcat_entry *entry,
-                                  const char *folder)
+                                  const char *contexts_folder)
 {
-    const struct fc_contexts contexts = {folder, find_document, rendering, entry->participant};
+    const struct fc_contexts contexts = {contexts_folder, find_document, rendering,
+                                         entry->participant};
     struct fc_dcat_conformed conformed = {0};
     struct fc_sparql_rendered *out = rendering->out;
     enum fc_err err = fc_rdf_create(&rendering->rdf);

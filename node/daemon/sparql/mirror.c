@@ -9,7 +9,7 @@
 struct fc_sparql_mirror {
     struct fc_sparql_setup setup;
     struct fc_thread thread;
-    atomic_bool done; /* joining it would not wait */
+    atomic_bool done; /* the worker has returned, so joining its thread will not block */
 };
 
 enum fc_err fc_sparql_mirror_create(const struct fc_home *home, const struct fc_log *log,
@@ -71,6 +71,8 @@ void fc_sparql_mirror_run(struct fc_sparql_mirror *mirror, const struct fc_confi
     setup->privacy = *privacy;
     setup->privacy.setting = config->http.privacy;
     pthread_mutex_unlock(&setup->mutex);
+    /* If the settings have changed, ask the worker to stop. A later turn finds that it is done,
+     * joins it, and starts a new one. */
     if (mirror->thread.started && (!fc_config_sparql_equal(&setup->config, &config->sparql) ||
                                    strcmp(setup->contexts, config->contexts) != 0))
         setup->stop = true;

@@ -1,5 +1,6 @@
-/* Triple store mirror: the event loop's side, which starts and stops the worker
- * as the configuration says. */
+/* The mirror copies the catalogue into an external triple store ("the store"). This is its
+ * interface to the event loop, which starts and stops the worker thread as the configuration
+ * says. */
 #ifndef FC_NODE_DAEMON_SPARQL_MIRROR_H
 #define FC_NODE_DAEMON_SPARQL_MIRROR_H
 
@@ -16,7 +17,9 @@ FC_MUST_USE enum fc_err fc_sparql_mirror_create(const struct fc_home *home,
                                                 struct fc_sparql_mirror **mirror);
 void fc_sparql_mirror_destroy(struct fc_sparql_mirror *mirror); /* NULL is fine */
 
-/* Call it on every turn, between a reload and the next commit. It never waits for the store. */
+/* Passes the privacy state to the worker, and starts or restarts the worker if necessary. Call it
+ * on every turn of the event loop, after any reload of the configuration and before the next commit
+ * to the replica. It never waits for the triple store. */
 void fc_sparql_mirror_run(struct fc_sparql_mirror *mirror, const struct fc_config *config,
                           const struct fc_privacy_state *privacy);
 

@@ -11,8 +11,10 @@
 
 #include "store/util/append.h"
 
-/* Virtuoso compiles an update, in a time that grows faster than its size. */
+/* Batches are kept small because Virtuoso, a common triple store, compiles each update in a time
+ * that grows faster than the update's size. */
 enum { BATCH_GRAPHS = 50, BATCH_TRIPLES = 500, BATCH_BYTES = 512 * 1024 };
+/* An item's id is all that precedes its stamp: the participant and the key hash. */
 enum { ITEMS_PER_LITERAL = 64, ID_BYTES = offsetof(struct fc_sparql_item, stamp) };
 enum { ITEM_DIGITS = 2 * sizeof(struct fc_sparql_item) };
 static const char marker[] = "entry=";
@@ -20,7 +22,9 @@ static const char marker[] = "entry=";
 /* A graph that the replica wants, that the store's manifest lists, or both. */
 struct row {
     struct fc_sparql_item item; /* with the wanted stamp */
-    bool wanted, current;       /* current: the store is known to have what is wanted */
+    /* `wanted`: the graph should exist. `current`: the store is known to be right about this graph,
+     * which for an unwanted graph means that it has been dropped. */
+    bool wanted, current;
 };
 
 struct batch {
@@ -68,6 +72,9 @@ static enum fc_err read_manifest(const struct fc_sparql_shard_job *job, struct f
     return fc_buf_check(items);
 }
 
+/* Replaces the shard's manifest. Each of its triples lists up to ITEMS_PER_LITERAL items:
+ *
+ * <MANIFEST> <urn:fedcat:sync> "entry=HEX entry=HEX " . */
 static enum fc_err write_manifest(const struct fc_sparql_shard_job *job, const struct row *rows,
                                   size_t count)
 {
@@ -98,7 +105,8 @@ static enum fc_err write_manifest(const struct fc_sparql_shard_job *job, const s
     return err;
 }
 
-/* Merges both sorted lists into `rows`, and returns their number. */
+/* Merges two sorted arrays of items, the replica's (`wanted`) and the manifest's (`stored`), into
+ * one row per graph. Returns the number of rows. */
 static size_t merge_items(struct fc_span wanted, struct fc_span stored, struct row *rows)
 {
     const size_t size = sizeof(struct fc_sparql_item);
@@ -131,6 +139,8 @@ static size_t merge_items(struct fc_span wanted, struct fc_span stored, struct r
 
 static void mark_written(struct fc_sparql_shard_job *job, struct batch *batch, size_t i)
 {
+    /* A provisional graph is incomplete or does not match its stamp, so it must be sent again
+     * later. */
     batch->rows[i]->current = !batch->rendered[i].provisional;
     job->written++;
 }

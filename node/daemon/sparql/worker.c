@@ -30,9 +30,10 @@ enum {
 
 struct shard {
     struct fc_hash digest; /* of the items that the store has; zero if unknown */
+    /* How many of the shard's graphs are up to date, and how many the store has refused. */
     uint64_t graphs, refused;
     uint64_t takedowns; /* a checksum of the shard's takedowns, to notice changes */
-    bool unfinished;    /* some graphs were refused or provisional */
+    bool unfinished;    /* some graphs were refused or incomplete, and must be sent again */
     /* `hinted`: it has probably changed. `queued`: a scan has yet to check it. */
     bool hinted, queued;
 };
@@ -48,21 +49,27 @@ struct worker {
      * was emptied or restored, or has another writer. Empty: none was written yet. */
     char position[64];
     uint64_t positions; /* how many were written */
-    /* Stored with the position: '1' for each shard that may have a manifest. The others need no
-     * request. */
+    /* One digit per shard, stored with the position. '1' means that the store may hold graphs of
+     * that shard. A shard with '0' is known to be empty there, without a request. */
     char used_shards[FC_SPARQL_SHARDS + 1];
     bool position_checked, graphs_changed; /* in this slice */
-    const char *refusal;                   /* why no entries may be sent; or NULL */
-    bool rules_unknown; /* the refusal is only because the node does not know the rules yet */
+    /* Why the node's privacy forbids sending any entries, or NULL if they may be sent. */
+    const char *withhold_reason;
+    /* Entries are withheld only because the node has not learnt yet whether the federation is
+     * private. The store is left untouched meanwhile. */
+    bool privacy_unknown;
     struct fc_arrival_mark arrivals; /* the end of the arrival log when it was last read */
     struct fc_buf takedowns;         /* see fc_sparql_takedowns */
     uint64_t takedowns_commit;       /* the commit at which `takedowns` was read */
     /* The commit that the last scan began with, and the time that the scan has taken. */
     uint64_t scanned_commit, scan_cost_us;
+    /* When to start the next scan, read the position, resend unfinished shards, resume after an
+     * error, and save the status. */
     uint64_t next_scan_ms, next_probe_ms, next_retry_ms, resume_ms, next_report_ms;
+    /* The current waits before resending unfinished shards, and after an error. */
     uint64_t retry_wait_ms, backoff_ms;
-    struct fc_sparql_status status, reported;
-    struct fc_sparql_status before; /* the status when work on the current shard began */
+    struct fc_sparql_status status, reported; /* the current status, and the last that was saved */
+    struct fc_sparql_status before;           /* the status when work on the current shard began */
 };
 
 static uint64_t now_ms(void)
@@ -117,8 +124,8 @@ static enum fc_err read_takedowns(struct worker *worker, struct fc_replica *repl
     return FC_OK;
 }
 
-/* Begins a snapshot. Its own ledger decides about privacy: an entry may have arrived in the same
- * commit as the rule, which the event loop reports only afterwards. */
+/* Begins a snapshot of the replica, and updates the worker's state from it: the takedowns, whether
+ * entries must be withheld, and the default prefix for graph names. */
 static enum fc_err begin_read(struct worker *worker, struct fc_replica **replica)
 {
     enum fc_err err = fc_reader_begin(worker->reader, replica);
@@ -130,6 +137,9 @@ static enum fc_err begin_read(struct worker *worker, struct fc_replica **replica
         return err;
     }
 
+    /* Work out from the snapshot's own ledger whether the governors have made the federation
+     * private. An entry may have arrived in the same commit as that rule, and the event loop
+     * reports the rule only afterwards. */
     pthread_mutex_lock(&worker->setup->mutex);
     struct fc_privacy_state state = worker->setup->privacy;
     pthread_mutex_unlock(&worker->setup->mutex);
@@ -138,17 +148,20 @@ static enum fc_err begin_read(struct worker *worker, struct fc_replica **replica
     const struct fc_privacy_memory memory = fc_privacy_state_memory(&state, ledger);
     state.rule_on = fc_privacy_rule(ledger, &federation, &memory).on;
 
-    const char *refusal =
+    const char *withhold_reason =
         fc_privacy_state_push_refusal(&state, worker->setup->config.allow_private);
-    if (refusal != worker->refusal) { /* the texts are static, so their addresses identify them */
-        fc_log_say(worker->setup->log, refusal ? FC_LOG_WARNING : FC_LOG_INFO, "sparql: %s%s",
-                   refusal ? "withholding all entries without sparql.allow_private: "
-                           : "sending entries",
-                   refusal ? refusal : "");
+    if (withhold_reason !=
+        worker->withhold_reason) { /* the texts are static, so their addresses identify them */
+        fc_log_say(worker->setup->log, withhold_reason ? FC_LOG_WARNING : FC_LOG_INFO,
+                   "sparql: %s%s",
+                   withhold_reason ? "withholding all entries without sparql.allow_private: "
+                                   : "sending entries",
+                   withhold_reason ? withhold_reason : "");
         queue_all(worker);
     }
-    worker->refusal = refusal;
-    worker->rules_unknown = refusal && state.setting == FC_PRIVACY_BY_RULE && !state.rule_on;
+    worker->withhold_reason = withhold_reason;
+    worker->privacy_unknown =
+        withhold_reason && state.setting == FC_PRIVACY_BY_RULE && !state.rule_on;
 
     if (!worker->prefix[0]) {
         char id[17];
@@ -163,8 +176,8 @@ static enum fc_err begin_read(struct worker *worker, struct fc_replica **replica
 struct hinting {
     struct worker *worker;
     struct fc_replica *replica;
-    /* The index of the last arrival before this search, and the heads left to read in the current
-     * feed. */
+    /* `index` is the position in the arrival log up to which hints were collected last time.
+     * `heads` is the number of deltas that are still to be read in the current feed. */
     uint64_t index, heads;
 };
 
@@ -199,6 +212,8 @@ static enum fc_err hint_arrival(void *ctx, const struct fc_arrival *arrival)
     return FC_OK;
 }
 
+/* Collects hints from the new arrivals, and starts a scan if one is due and the replica has
+ * changed. */
 static enum fc_err find_changes(struct worker *worker)
 {
     struct hinting hinting = {.worker = worker, .index = worker->arrivals.index};
@@ -305,7 +320,7 @@ static enum fc_err render(void *ctx, const struct fc_sparql_item *item,
     enum fc_err err = begin_read(worker, &replica);
     if (err != FC_OK)
         return err;
-    if (worker->refusal)
+    if (worker->withhold_reason)
         out->provisional = true;
     else
         err = fc_sparql_render(replica, fc_buf_span(&worker->takedowns), worker->prefix,
@@ -394,7 +409,7 @@ static enum fc_err check_shard(struct worker *worker)
     if (err != FC_OK)
         return err;
     /* While entries are withheld, the list stays empty, so the shard's graphs are dropped. */
-    if (!worker->refusal)
+    if (!worker->withhold_reason)
         err = fc_sparql_list(replica, fc_buf_span(&worker->takedowns), worker->current, &wanted);
     fc_reader_end(worker->reader);
 
@@ -402,7 +417,7 @@ static enum fc_err check_shard(struct worker *worker)
     if (shard->queued)
         worker->scan_cost_us += fc_clock_mono_us() - start_us;
     shard->hinted = shard->queued = false;
-    if (err == FC_OK && !worker->rules_unknown && !fc_hash_eq(&digest, &shard->digest)) {
+    if (err == FC_OK && !worker->privacy_unknown && !fc_hash_eq(&digest, &shard->digest)) {
         err = sync_shard(worker, fc_buf_span(&wanted));
         shard->digest = digest;
     }
@@ -451,7 +466,7 @@ static enum fc_err run_slice(struct worker *worker, bool *more)
         err = fc_reader_open(setup->readers, &worker->reader);
     if (err == FC_OK)
         err = find_changes(worker);
-    if (err != FC_OK || worker->rules_unknown)
+    if (err != FC_OK || worker->privacy_unknown)
         return err;
 
     if (!worker->endpoint.fetch)
@@ -466,6 +481,8 @@ static enum fc_err run_slice(struct worker *worker, bool *more)
         *more = now_ms() >= until_ms;
     }
 
+    /* Write a new position after changes, so that a restore of the store to an earlier state will
+     * be noticed. Check the old position first, since overwriting it could hide such a restore. */
     if (err == FC_OK && worker->graphs_changed)
         err = check_position(worker);
     if (err == FC_OK && worker->graphs_changed)
@@ -522,7 +539,7 @@ static void save_status(struct worker *worker)
     if (worker->graphs_changed && queued && status->percent == 100)
         status->percent = 99; /* a scan is finding changes */
     snprintf(status->withheld, sizeof status->withheld, "%s",
-             worker->refusal ? worker->refusal : "");
+             worker->withhold_reason ? worker->withhold_reason : "");
     memcpy(status->prefix, worker->prefix, sizeof status->prefix);
 
     if (now_ms() < worker->next_report_ms || fc_sparql_status_equal(status, &worker->reported))

@@ -72,7 +72,8 @@ static void warn_behind(void *ctx, const struct fc_feed_behind *feed)
     alerts->behind = true;
 }
 
-/* Only a repair or a restore puts a feed behind its key, so this ends once no feed is behind. */
+/* Warns about feeds that are behind their keys. Only a repair or a restore of the store can cause
+ * that, so the checks stop for good once no feed is behind. */
 static void check_own_feeds(struct fc_alerts *alerts, uint64_t now_us)
 {
     const struct fc_service *service = alerts->service;
@@ -87,6 +88,8 @@ static void check_own_feeds(struct fc_alerts *alerts, uint64_t now_us)
         err == FC_OK && !alerts->behind ? UINT64_MAX : now_us + BEHIND_RECHECK_US;
 }
 
+/* Fills `*hub` with the configured hub number `index`, and returns whether it is unusable because
+ * the governors have revoked it. */
 static bool is_revoked_hub(const struct fc_service *service, size_t index, struct fc_named_hub *hub)
 {
     fc_core_hub_at(service->core, index, hub);
@@ -169,6 +172,7 @@ static void report_node(struct fc_alerts *alerts, const struct fc_node *node,
         return;
 
     service->new_nodes++;
+    /* The struct fc_error serves only as a text buffer. */
     struct fc_error detail;
     fc_error_set(&detail, FC_OK, "node %s of %.*s", fc_hex_of(&node->key),
                  (int)certificate->name.len, (const char *)certificate->name.data);
