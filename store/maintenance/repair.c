@@ -1,5 +1,6 @@
-/* Verification findings and their repairs, which are deferred until the affected table is no longer
- * being read. */
+/* Helpers for the check of a store (fc_replica_verify). They report damage, queue and apply the
+ * repairs of single rows, and track which feed generations are in use. Repairs are queued because
+ * the affected table is still being scanned when the damage is found. */
 #include <assert.h>
 #include <string.h>
 
@@ -49,8 +50,9 @@ enum fc_err fc_verify_fix(struct fc_verify *verify, enum fc_fix_kind kind, enum 
     return fc_buf_check(&verify->fixes);
 }
 
-/* Lists an entry's content as missing, so that it is fetched again. `key` is the generation (4
- * bytes) and H(key). With `rewrite_entry`, the entry's own state is changed too. */
+/* Lists an entry's content as missing, so that it is fetched again. `row` is the entry's feed.
+ * `key` is the entry's key in table ENTRY: the feed's generation (4 bytes), then the hash of the
+ * entry's own key. With `rewrite_entry`, the entry's state is set to missing too. */
 static enum fc_err mark_content_missing(struct fc_verify *verify, const struct fc_replica_row *row,
                                         struct fc_span key, bool rewrite_entry)
 {
@@ -80,6 +82,7 @@ static enum fc_err apply_fix(struct fc_verify *verify, const struct fc_replica_r
     struct fc_span key = fc_span(fix->key, fix->key_len);
     enum fc_table table = (enum fc_table)fix->table;
     enum fc_err err = FC_OK;
+    /* A repair can remove content, so count it as a reason for the next scrub (scrub.h). */
     verify->replica->removals.count++;
     switch ((enum fc_fix_kind)fix->kind) {
     case FC_FIX_DELETE:
@@ -95,6 +98,8 @@ static enum fc_err apply_fix(struct fc_verify *verify, const struct fc_replica_r
     return FC_OK;
 }
 
+/* Applies the queued repairs and empties the queue. `row` is the feed to which any repairs of
+ * entries belong. */
 enum fc_err fc_verify_apply_fixes(struct fc_verify *verify, const struct fc_replica_row *row)
 {
     enum fc_err err = FC_OK;
@@ -116,6 +121,7 @@ static size_t generation_position(const struct fc_verify *verify, uint32_t gener
     return fc_lower_bound(i, verify->generation_count, verify->generations[i] < generation);
 }
 
+/* Returns how many feeds use this generation. */
 size_t fc_verify_generation_count(const struct fc_verify *verify, uint32_t generation)
 {
     size_t first = generation_position(verify, generation), at = first;

@@ -15,14 +15,20 @@ enum {
     RESERVE_BYTES = 64 * 1024 * 1024, /* map space reserved for a transaction */
 };
 
-/* A pass purges dropped rows, refreshes the index's word prefixes, copies the store to a new file,
- * and frees the old file. */
+/* The stages of a pass, in order:
+ * - PURGE deletes the rows that removed entries have left in the tables.
+ * - PREFIXES rewrites the search index's word prefixes, which may still stem from purged documents.
+ *   It takes one chunk, a range of document numbers, at a time.
+ * - COPY copies all rows to a new file, and switches to that file.
+ * - RELEASE frees the old file piece by piece. */
 enum stage { STAGE_PURGE, STAGE_PREFIXES, STAGE_COPY, STAGE_RELEASE, STAGE_DONE };
 
 struct fc_scrub {
     struct fc_replica *replica;
     enum stage stage;
-    uint64_t covered; /* removals that had left all tables at the end of the purge */
+    /* The replica's count of removals at the end of the purge. The pass erases these removals, but
+     * not necessarily later ones. */
+    uint64_t covered;
     uint32_t entries; /* how many entries this step may process */
     uint32_t chunk;   /* the next chunk of documents whose prefixes are refreshed */
     bool more;        /* rows remain to be purged */
@@ -102,20 +108,21 @@ static enum fc_err purge(struct fc_scrub *scrub)
     return err;
 }
 
-static enum fc_err purge_chunk(struct fc_scrub *scrub)
+static enum fc_err refresh_prefix_chunk(struct fc_scrub *scrub)
 {
     return fc_word_prefixes_refresh(scrub->replica->index, scrub->chunk);
 }
 
-static enum fc_err purge_prefixes(struct fc_scrub *scrub)
+static enum fc_err refresh_prefixes(struct fc_scrub *scrub)
 {
     const struct fc_index *index = scrub->replica->index;
     if (index_is_unfinished(scrub->replica)) {
         scrub->stage = STAGE_PURGE;
         return FC_OK;
     }
+    /* The last chunk is the one that contains the next unused document number. */
     if (index && scrub->chunk <= index->next_doc >> FC_DOCS_CHUNK_BITS) {
-        enum fc_err err = run_transaction(scrub, purge_chunk);
+        enum fc_err err = run_transaction(scrub, refresh_prefix_chunk);
         scrub->chunk++;
         return err;
     }
@@ -123,20 +130,26 @@ static enum fc_err purge_prefixes(struct fc_scrub *scrub)
     return fc_rewrite_create(scrub->replica->kv, &scrub->rewrite);
 }
 
-static enum fc_err write_mark(struct fc_scrub *scrub)
+static enum fc_err write_marker(struct fc_scrub *scrub)
 {
     return fc_removals_mark(scrub->replica);
 }
 
-/* What was removed during the pass may be in the new file, and needs another. */
+/* Records that the store needs no scrub, by writing a marker row (removals.h). If anything was
+ * removed during the pass, it may be in the new file, so no marker is written and another pass is
+ * needed. */
 static enum fc_err record_pass(struct fc_scrub *scrub)
 {
     struct fc_removals *removals = &scrub->replica->removals;
     if (removals->count != scrub->covered)
         return FC_OK;
-    removals->marked = false; /* or this commit could take the row for an outdated one */
-    enum fc_err err = run_transaction(scrub, write_mark);
-    removals->marked = true; /* after an error it may exist, and is then deleted */
+    /* While `marked` is set, every commit deletes the marker if `count` differs from `scrubbed`.
+     * Clear the flag, so that the commit that writes the marker does not delete it again. */
+    removals->marked = false;
+    enum fc_err err = run_transaction(scrub, write_marker);
+    /* Set the flag even after an error. The marker may have been written, and the next commit then
+     * deletes it if it is wrong. */
+    removals->marked = true;
     if (err == FC_OK)
         removals->scrubbed = scrub->covered;
     return err;
@@ -175,7 +188,7 @@ enum fc_err fc_scrub_step(struct fc_scrub *scrub, size_t bytes, bool long_reader
         err = purge(scrub);
         break;
     case STAGE_PREFIXES:
-        err = purge_prefixes(scrub);
+        err = refresh_prefixes(scrub);
         break;
     case STAGE_COPY:
         err = copy_and_switch(scrub, bytes, long_reader, &waiting);
@@ -198,7 +211,9 @@ enum fc_err fc_scrub_run(struct fc_replica *replica)
 {
     struct fc_scrub *scrub = NULL;
     enum fc_scrub_state state = FC_SCRUB_WORKING;
-    fc_load_drop_restored(replica); /* their rows may hold what was deleted since */
+    /* Abandon the unfinished full syncs of an earlier run. Their rows may hold content that has
+     * been deleted since. */
+    fc_load_drop_restored(replica);
     enum fc_err err = fc_kv_check(replica->kv);
     if (err == FC_OK)
         err = fc_scrub_create(replica, &scrub);

@@ -36,7 +36,8 @@ enum fc_err fc_lmdb_recovery_mark(const struct fc_lmdb_recovery *recovery)
     return set_mark(recovery, FC_JOURNAL_NEEDED);
 }
 
-/* Opens the data file, and reads its mark, its newest commit and the journal. */
+/* Opens the data file, and reads its mark, its newest commit and the journal. A commit's `head` is
+ * the contents of its LMDB meta page, from which all its other pages are reached. */
 static enum fc_err read_files(struct fc_lmdb_recovery *recovery, struct fc_journal_state *newest)
 {
     char *path = fc_path_join(recovery->dir, FC_LMDB_DATA);
@@ -55,13 +56,15 @@ static enum fc_err read_files(struct fc_lmdb_recovery *recovery, struct fc_journ
     return fc_lmdb_errno(fc_journal_read(recovery->dir, &recovery->journal));
 }
 
-/* Whether the journal's latest record reaches the data file's newest commit. */
+/* Whether commit number `newest` lies between the journal's base and its last record. `last` is 0
+ * if the journal has no records. */
 static bool journal_covers(const struct fc_journal_left *journal, uint64_t newest)
 {
     return journal->last > 0 && newest >= journal->base.number && newest <= journal->last;
 }
 
-/* Version 0.2 set no mark, so an unmarked file needs a journal that covers it. If the file is ahead
+/* Whether the data file depends on the journal. Normally its mark says so. Version 0.2 set no mark,
+ * so an unmarked file is also taken to depend on a journal that covers it. If such a file is ahead
  * of the journal, it ended with a commit that the store synced itself. If it is behind the base,
  * the journal belongs to another file. */
 static bool needs_journal(const struct fc_lmdb_recovery *recovery, uint64_t newest)
@@ -70,13 +73,15 @@ static bool needs_journal(const struct fc_lmdb_recovery *recovery, uint64_t newe
            (recovery->mark == FC_JOURNAL_NONE && journal_covers(&recovery->journal, newest));
 }
 
-/* Restores the header of the journal's base, the commit from which its intact records are then
- * replayed. */
+/* Makes the journal's base the data file's last commit again. The records to replay are the
+ * `intact` ones, which follow the base without a gap. */
 static enum fc_err roll_back_to_base(struct fc_lmdb_recovery *recovery)
 {
     enum fc_err err = fc_lmdb_recovery_mark(recovery);
     recovery->mark = FC_JOURNAL_NEEDED;
     recovery->replay_count = recovery->journal.intact;
+    /* If a replay follows, the mark will be lifted for a moment. The last argument keeps older
+     * releases from opening the file even then. */
     if (!err)
         err = fc_lmdb_pages_return(recovery->fd, recovery->journal.base.head,
                                    recovery->replay_count > 0);
@@ -100,6 +105,8 @@ static enum fc_err choose_commit(const struct fc_lmdb_recovery *recovery,
     *to_base = journal_covers(journal, newest->number);
     enum fc_err err = fc_lmdb_pages_check_head(
         recovery->fd, *to_base ? journal->base.head : newest->head, FC_LMDB_PAGES_ALL);
+    /* The other candidate is tried only if the journal has a base, and that is not ahead of the
+     * file. */
     if (err != FC_E_CORRUPT || journal->last == 0 || journal->base.number > newest->number)
         return err;
 
@@ -122,6 +129,8 @@ static void report_lost_changes(const struct fc_journal_left *journal,
     }
 }
 
+/* Handles a damaged journal: keeps as many commits as possible, and reports the loss in `damage`.
+ * The file FC_LMDB_REPAIR records that a repair is under way. */
 static enum fc_err repair(struct fc_lmdb_recovery *recovery, const struct fc_journal_state *newest,
                           struct fc_lmdb_damage *damage)
 {
@@ -133,6 +142,8 @@ static enum fc_err repair(struct fc_lmdb_recovery *recovery, const struct fc_jou
     if (err)
         return err;
 
+    /* The count is exact only if the journal is up to date, and holds no batch of deferred commits,
+     * which share one commit number. */
     damage->counted = journal_covers(journal, newest->number) && !journal->batched;
     damage->kept = to_base ? journal->base.number + journal->intact : newest->number;
     damage->lost = (journal->last > newest->number ? journal->last : newest->number) - damage->kept;
@@ -172,6 +183,7 @@ enum fc_err fc_lmdb_recovery_begin(struct fc_lmdb_recovery *recovery, const char
     if (damage->shared)
         return FC_E_LOCKED;
 
+    /* `journal->count` is 0 if any record between the base and the last one is missing. */
     bool usable = needed && journal_covers(journal, newest.number) && journal->count > 0;
     if (usable) /* an older program may have written over the base of an unmarked file */
         err = fc_lmdb_pages_check_head(recovery->fd, journal->base.head, FC_LMDB_PAGES_HEAD);
@@ -195,6 +207,8 @@ enum fc_err fc_lmdb_recovery_end(struct fc_lmdb_recovery *recovery)
     bool marked = recovery->mark != FC_JOURNAL_NONE;
     /* Sync even without a replay: the last process may have ended just after an unsynced commit. */
     enum fc_err err = marked || recovery->journal.last > 0 ? sync_data(recovery) : FC_OK;
+    /* The mark IDLE says that the data file is complete, so that a crash during the journal's
+     * removal does not look like damage. */
     if (!err && marked)
         err = set_mark(recovery, FC_JOURNAL_IDLE);
     if (!err)

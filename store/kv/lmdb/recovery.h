@@ -1,6 +1,13 @@
-/* Crash recovery: decides from the data file's mark and the journal which commit a store returns
- * to and which records are replayed, and repairs a store whose journal is damaged. The replay needs
- * the library, so it is in store/kv/lmdb/env.c. Every step may be interrupted. */
+/* Crash recovery for a store with a write-ahead journal (journal.h).
+ *
+ * After a crash, the newest commits in LMDB's data file may be only partly written. The journal
+ * names a "base", an earlier commit that is known to be complete, and has a record for each commit
+ * since. A "mark" in the data file's first page says whether the file depends on the journal. If it
+ * does, recovery rolls the file back to the base, and the records are replayed.
+ *
+ * The caller (env.c) calls fc_lmdb_recovery_begin, replays the records with LMDB, calls
+ * fc_lmdb_recovery_end if all went well, and always calls fc_lmdb_recovery_finish. Every step may
+ * be interrupted by another crash. */
 #ifndef FC_STORE_KV_LMDB_RECOVERY_H
 #define FC_STORE_KV_LMDB_RECOVERY_H
 
@@ -51,6 +58,7 @@ FC_MUST_USE enum fc_err fc_lmdb_recovery_mark(const struct fc_lmdb_recovery *rec
 
 /* Syncs the data file, then removes the journal and the mark. */
 FC_MUST_USE enum fc_err fc_lmdb_recovery_end(struct fc_lmdb_recovery *recovery);
+/* Closes the data file and frees the parsed journal. */
 void fc_lmdb_recovery_finish(struct fc_lmdb_recovery *recovery);
 
 #endif

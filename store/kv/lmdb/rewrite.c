@@ -92,12 +92,14 @@ void fc_rewrite_destroy(struct fc_rewrite *rewrite)
 
 /* One transaction of the spare store. The rewrite advances only once it is committed. */
 struct batch {
-    struct fc_txn *from, *to;
-    struct fc_span changed; /* still to be copied */
+    struct fc_txn *from, *to; /* `from` reads the old store, and `to` writes the spare */
+    struct fc_span changed;   /* still to be copied */
     struct position position;
     size_t bytes; /* the remaining budget for rows after `position` */
 };
 
+/* Brings the rows in `batch->changed` up to date in the spare store, until about BATCH_BYTES are
+ * copied. A row that no longer exists is deleted there, if the spare has it. */
 static enum fc_err copy_changed(struct batch *batch)
 {
     enum fc_err err = FC_OK;
@@ -176,8 +178,9 @@ static enum fc_err run_batch(const struct fc_rewrite *rewrite, struct batch *bat
     return err;
 }
 
-/* Fails with FC_E_FULL before the copy leaves the store itself without disk space. A small store
- * needs less. */
+/* Returns FC_E_FULL unless the disk has space for the next `bytes` of the copy, and a reserve for
+ * the store's own commits. Each of the two amounts is limited to half the store's size, so that a
+ * small store needs less. */
 static enum fc_err check_disk(const struct fc_rewrite *rewrite, uint64_t bytes)
 {
     struct fc_kv_stat stat;
@@ -198,6 +201,8 @@ enum fc_err fc_rewrite_copy(struct fc_rewrite *rewrite, size_t bytes, bool *more
     if (!err)
         err = check_disk(rewrite, bytes);
 
+    /* Run batches until all changed rows are copied. The last batch then goes on to copy new
+     * rows. */
     for (bool again = true; !err && again;) {
         struct batch batch = {.changed = changed, .position = rewrite->position, .bytes = bytes};
         err = run_batch(rewrite, &batch);

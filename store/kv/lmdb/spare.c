@@ -24,6 +24,8 @@ static int remove_at(int dir, const char *name, int flags)
 
 enum fc_err fc_lmdb_spare_remove(const char *dir)
 {
+    /* Every file that the spare store can have. files.c creates "room.probe" to test for free disk
+     * space. */
     static const char *const names[] = {FC_LMDB_DATA, FC_LMDB_DRAFT, FC_LMDB_LOCKS, FC_LMDB_OWNER,
                                         "room.probe"};
     int parent = open_directory(dir);

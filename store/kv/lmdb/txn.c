@@ -1,9 +1,13 @@
-/* Transactions, and reading and writing single rows.
+/* Transactions of the LMDB backend, and reading and writing single rows.
  *
- * A write transaction is either direct, on an LMDB write transaction, or deferring: it then reads
- * from an LMDB read transaction and writes to the overlay (deferred.h). If there is a journal, both
- * kinds also encode their changes for it. A deferring transaction that grows too large becomes a
- * direct one, by repeating those changes. */
+ * A write transaction is of one of two kinds. A direct one wraps an LMDB write transaction. A
+ * deferring one wraps only an LMDB read transaction, and writes its rows to the in-memory overlay,
+ * which is flushed to the data file later (deferred.h).
+ *
+ * If the store has a write-ahead journal, both kinds also encode their writes into the buffer
+ * `lmdb->changes`, which the commit passes to the journal. A deferring transaction that grows too
+ * large becomes a direct one, by repeating the writes from that buffer. `txn->changes`, by
+ * contrast, only counts the writes. */
 #include <assert.h>
 #include <errno.h>
 #include <stdlib.h>
@@ -19,8 +23,11 @@ enum fc_err fc_lmdb_prepare(struct lmdb *lmdb, bool write)
     enum fc_err err = FC_OK;
     if (write && lmdb->writer)
         return FC_E_LOCKED;
+    /* Reopening the store and growing its map are possible only while `open`, the number of open
+     * transactions, is 0. */
     if (fc_lmdb_is_unusable(lmdb))
         err = lmdb->open ? FC_E_IO : fc_lmdb_reopen(lmdb);
+    /* A direct write must come after all deferred commits in the file. */
     if (!err && write && !fc_lmdb_can_defer(lmdb))
         err = fc_lmdb_flush_or_replay(lmdb);
     if (err || !write)
@@ -97,6 +104,7 @@ enum fc_err fc_lmdb_begin(struct fc_kv *kv, bool write, struct fc_txn **txn)
 static void free_txn(struct lmdb_txn *txn)
 {
     struct lmdb *lmdb = txn->lmdb;
+    /* Withdraw the request for read-ahead that count_change made. */
     if (txn->changes >= SCAN_CHANGES)
         fc_lmdb_advice_pass(&lmdb->advice, false);
     lmdb->open--;
@@ -174,6 +182,8 @@ static enum fc_err try_deferred_commit(struct lmdb_txn *txn)
     return FC_OK;
 }
 
+/* Commits a direct transaction. If the journal takes its changes, LMDB can skip its own sync. Each
+ * such commit uses up one of the direct commits that must precede deferring. */
 static int commit_journaled(const struct lmdb_txn *txn)
 {
     struct lmdb *lmdb = txn->lmdb;
@@ -225,7 +235,7 @@ enum fc_err fc_lmdb_get(struct fc_txn *base, enum fc_table table, struct fc_span
         return FC_E_CLOSED;
     if (txn->view.overlay) {
         struct fc_overlay_row row = fc_overlay_get(txn->view, table, key);
-        if (row.node) {
+        if (row.node) { /* the overlay has this key */
             *value = row.value;
             return row.deleted ? FC_E_MISSING : FC_OK;
         }
@@ -242,6 +252,7 @@ enum fc_err fc_lmdb_get(struct fc_txn *base, enum fc_table table, struct fc_span
 void fc_lmdb_prefetch_rows(struct fc_txn *base, enum fc_table table, const struct fc_kv_keys *keys)
 {
     const struct lmdb_txn *txn = (const struct lmdb_txn *)base;
+    /* The map's address is known only for a large store, so a small one is not prefetched. */
     struct fc_lmdb_map map = {.data = fc_lmdb_advice_get_map(&txn->lmdb->advice)};
     MDB_val row, name = val(fc_span_str(table_names[table]));
     if (!map.data || mdb_get(txn->txn, txn->lmdb->names, &name, &row))
@@ -251,6 +262,7 @@ void fc_lmdb_prefetch_rows(struct fc_txn *base, enum fc_table table, const struc
     fc_lmdb_prefetch(&map, span(row), keys);
 }
 
+/* Counts a write, and asks for read-ahead once the transaction has made SCAN_CHANGES of them. */
 static void count_change(struct lmdb_txn *txn)
 {
     if (++txn->changes == SCAN_CHANGES)
@@ -280,6 +292,8 @@ static enum fc_err write_direct(struct lmdb_txn *txn, enum fc_table table,
     return fail_txn(txn, rc);
 }
 
+/* Writes a row of a deferring transaction. The old row is looked up first, to keep the table's row
+ * count right and to report the deletion of a missing row. */
 static enum fc_err write_overlay(struct lmdb_txn *txn, enum fc_table table,
                                  const struct fc_overlay_row *row)
 {
@@ -317,6 +331,8 @@ static enum fc_err write_row(struct lmdb_txn *txn, enum fc_table table, struct f
         return err;
     record_change(txn,
                   &(struct fc_journal_change){(uint8_t)table, row.deleted, row.key, row.value});
+    /* A deferring transaction cannot do without the encoded changes, whereas a direct one can
+     * bypass the journal. */
     if (txn->defers && changes->failed)
         return fail_txn(txn, ENOMEM);
     return FC_OK;
@@ -361,12 +377,16 @@ enum fc_err fc_lmdb_clear(struct fc_txn *base, enum fc_table table)
     return fail_txn(txn, rc);
 }
 
+/* Sets a savepoint, and returns whether it could. That is possible only before the first write and
+ * without open cursors, so no state needs saving. */
 bool fc_lmdb_mark(struct fc_txn *base)
 {
     const struct lmdb_txn *txn = (const struct lmdb_txn *)base;
     return txn->changes == 0 && LIST_EMPTY(&txn->cursors);
 }
 
+/* Ends the savepoint. With `undo`, rolls back to it by discarding all of the transaction's
+ * writes. */
 enum fc_err fc_lmdb_unmark(struct fc_txn *base, bool undo)
 {
     struct lmdb_txn *txn = (struct lmdb_txn *)base;

@@ -53,6 +53,8 @@ struct scan {
 static void hull_add(struct hull *hull, struct fc_bbox box)
 {
     const bool crosses = box.west > box.east; /* the antimeridian */
+    /* A box across the antimeridian covers `west` to 180, and -180 to `east`. Either half can reach
+     * past Greenwich. */
     const bool spans_greenwich =
         crosses ? box.west < 0 || box.east > 0 : box.west < 0 && box.east > 0;
     const struct fc_bbox plain = {crosses ? -180 : box.west, box.south, crosses ? 180 : box.east,
@@ -324,6 +326,8 @@ static void scan_wkt(struct scan *scan, struct fc_span text)
     static const char *const types[] = {"POINT", "LINESTRING",         "POLYGON", "MULTI",
                                         "BOX",   "GEOMETRYCOLLECTION", "ENVELOPE"};
     bool is_known_type = false;
+    /* The geometry may follow a reference system, as in "<http://.../4326> POINT(...)" or
+     * "SRID=4326;POINT(...)". The second form always has the longitude first. */
     if (text.data[0] == '<') {
         scan->axes = axes_of_crs(prefix_before(text, ">"));
         scan->invalid = !skip_past(&text, ">");
@@ -341,6 +345,7 @@ static void scan_wkt(struct scan *scan, struct fc_span text)
     scan->is_multipoint = fc_ascii_begins(text, "MULTIPOINT");
     scan->invalid |= !is_known_type || !skip_past(&text, "(");
     if (!is_envelope) {
+        /* Letters and "(" are allowed because collections nest other geometries. */
         add_positions(scan, text, "a(");
         return;
     }
@@ -396,6 +401,7 @@ static void scan_geojson(struct scan *scan, struct fc_span text)
 static void scan_gml(struct scan *scan, struct fc_span text)
 {
     struct fc_span rest = text;
+    /* The values of both attributes begin with a quotation mark, which is skipped. */
     if (skip_past(&rest, "srsName=") && rest.len > 0)
         scan->axes = axes_of_crs(prefix_before(skip(rest, 1), "\"'"));
     rest = text;
