@@ -56,6 +56,7 @@ static const char *reason_of(const struct fc_bootstrap_info *peer)
 static const struct problem *diagnose(const struct fc_bootstrapper *boot, uint64_t now_us)
 {
     const struct fc_core *core = boot->service->core;
+    /* The node has an operator's id once its own ledger shows that it was admitted. */
     bool admitted = !fc_hash_is_zero(&boot->service->operator_id), failed = false, pending = false;
     struct fc_core_status status;
     fc_core_get_status(core, &status);
@@ -64,7 +65,8 @@ static const struct problem *diagnose(const struct fc_bootstrapper *boot, uint64
         return &operator_left;
     if (fc_revocation_of_node(fc_replica_ledger(boot->service->replica), &boot->service->node_key))
         return &operator_revoked;
-    /* `open` counts the connected peers. */
+    /* `status.open` counts the connected peers. `isolated_us` is the time since which there have
+     * been none, and is 0 until the bootstrapper has noticed that. */
     if (status.open > 0 || boot->isolated_us == 0)
         return NULL;
     if (fc_bootstrapper_is_empty(boot))

@@ -23,6 +23,7 @@ const struct fc_bootfile *fc_bootstrapper_source(const struct fc_bootstrapper *b
     return index == boot->seed_count + 1 ? &boot->file : NULL;
 }
 
+/* Gives the core a new list with the peers of all sources. */
 static enum fc_err update_list(struct fc_bootstrapper *boot)
 {
     const struct fc_bootfile *source;
@@ -59,7 +60,8 @@ static void free_seeds(struct fc_bootstrapper *boot)
     free(boot->seeds);
 }
 
-/* A seed that stays keeps its peers until it answers again. */
+/* Rebuilds `boot->seeds` with one poller for each distinct seed in fedcat.yaml and bootstrap.json.
+ * An existing poller is moved over, so that it keeps its peers until the seed answers again. */
 static enum fc_err update_seeds(struct fc_bootstrapper *boot)
 {
     uint32_t configured_count = boot->configured.seed_count,
@@ -98,7 +100,9 @@ static void refresh_stale_lists(struct fc_bootstrapper *boot)
         boot->list_stale = update_list(boot) != FC_OK;
 }
 
-/* The ctime also changes when root, after running `join`, hands the file to the node's user. */
+/* Returns whether bootstrap.json has changed since the last call, and remembers its status. It
+ * compares the ctime rather than the mtime, to notice also when root has run `fedcat join` and
+ * hands the file to the node's user. */
 static bool file_changed(struct fc_bootstrapper *boot)
 {
     struct stat now, old = boot->file_stat;

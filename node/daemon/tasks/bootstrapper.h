@@ -13,16 +13,17 @@
 struct fc_bootstrapper { /* set `service` and `log`, and leave the rest zero */
     const struct fc_service *service;
     const struct fc_log *log;
+    /* the peers and seeds from fedcat.yaml, and from bootstrap.json */
     struct fc_bootfile configured, file;
-    struct stat file_stat; /* when it was last read */
+    struct stat file_stat; /* the status of bootstrap.json when it was last read */
     struct fc_seed_poller *seeds;
     uint32_t seed_count;
-    bool seeds_stale, list_stale; /* a source has changed */
-    uint64_t next_us;
+    bool seeds_stale, list_stale; /* `seeds`, or the core's list, must be rebuilt */
+    uint64_t next_us;             /* when the next run is due */
     /* For bootstrap_report.c: */
-    uint64_t isolated_us; /* since when the node has had no peers; 0: it has some */
-    uint64_t logged_us;   /* when a problem was last logged; 0: not since it had peers */
-    uint64_t logged_states;
+    uint64_t isolated_us;   /* since when the node has had no peers; 0: it has some */
+    uint64_t logged_us;     /* when a problem was last logged; 0: not since it had peers */
+    uint64_t logged_states; /* a checksum of the peers' states at that time */
 };
 
 /* Reads bootstrap.json, if there is one, and gives the core its first list. Errors: those of
@@ -39,8 +40,9 @@ void fc_bootstrapper_run(struct fc_bootstrapper *boot, uint64_t now_us);
 /* Whether there is neither a peer to dial nor a seed to ask. */
 bool fc_bootstrapper_is_empty(const struct fc_bootstrapper *boot);
 
-/* Whether another node runs or has run, as far as this one can tell. Nodes that were only admitted
- * do not count: a founder must stay ready for its first member to join through it. */
+/* Returns whether another node runs or has run, as far as this one can tell. Nodes that were
+ * admitted but have never announced themselves do not count. Otherwise the federation's first node
+ * would wait for a peer that can only join through it. */
 bool fc_bootstrapper_expects_peers(const struct fc_bootstrapper *boot);
 
 /* Returns source number `index` and sets its name, or returns NULL after the last. The order is

@@ -9,20 +9,23 @@
 #include "node/os/clock.h"
 
 enum {
-    BATCH_US = 10 * 1000,          /* target time per batch, excluding its commit */
-    SHORT_BATCH_US = 3000,         /* including the commit, when a writer may be waiting */
-    BEHIND_US = 60 * 1000 * 1000,  /* a backlog this old ends the use of short batches */
-    BULK_US = 10 * 1000 * 1000,    /* pause between batches during bulk writes */
-    PAUSE_FACTOR = 9,              /* pause, in batch times: uses at most 10% of a core */
-    COALESCE_US = 1000 * 1000,     /* between checks, to batch single changes */
-    RECHECK_US = 10 * 1000 * 1000, /* between batches if nothing arrives */
-    WAIT_US = 500 * 1000,          /* before asking again whether the load allows a batch */
-    RESERVE_BYTES = 16 * 1024 * 1024,
+    BATCH_US = 10 * 1000,             /* target time per batch, excluding its commit */
+    SHORT_BATCH_US = 3000,            /* including the commit, when a writer may be waiting */
+    BEHIND_US = 60 * 1000 * 1000,     /* a backlog this old ends the use of short batches */
+    BULK_US = 10 * 1000 * 1000,       /* pause between batches during bulk writes */
+    PAUSE_FACTOR = 9,                 /* pause, in batch times: uses at most 10% of a core */
+    COALESCE_US = 1000 * 1000,        /* between checks, to batch single changes */
+    RECHECK_US = 10 * 1000 * 1000,    /* between batches if nothing arrives */
+    WAIT_US = 500 * 1000,             /* before asking again whether the load allows a batch */
+    RESERVE_BYTES = 16 * 1024 * 1024, /* space to reserve in the store for one batch */
+    /* The smallest, initial and largest number of entries in a batch. */
     ENTRIES_MIN = 16,
     ENTRIES_FIRST = 64,
     ENTRIES_MAX = 4096,
 };
 
+/* Whether a backlog remains or records have arrived. The arrival mark is the end of the replica's
+ * list of arrived records; its epoch changes when that list is renumbered. */
 static bool has_work(const struct fc_changelog_writer *writer)
 {
     struct fc_arrival_mark mark = fc_replica_arrival_mark(writer->replica);

@@ -8,16 +8,18 @@
 
 struct fc_changelog_writer {
     struct fc_replica *replica;
-    struct fc_interop *interop; /* is told when a batch runs; may be NULL */
-    struct fc_changelog_position position;
-    struct fc_arrival_mark seen; /* arrivals up to here are fully logged */
-    uint64_t next_us;            /* earliest time of the next batch */
-    uint64_t recheck_us;         /* when to check again even if nothing arrived */
-    uint64_t ended_us;           /* when the last batch ended */
-    uint64_t behind_us;          /* since when there has been a backlog */
-    uint32_t entries;            /* size of the next batch on an idle node */
-    uint32_t entries_busy;       /* the same, while others are writing */
-    bool more;                   /* a backlog remains */
+    struct fc_interop *interop; /* the HTTP side, which is told while a batch runs; may be NULL */
+    struct fc_changelog_position position; /* where the next batch continues */
+    /* A position in the replica's list of arrived records. The changes of all records up to it are
+     * in the change log. */
+    struct fc_arrival_mark seen;
+    uint64_t next_us;      /* earliest time of the next batch */
+    uint64_t recheck_us;   /* when to check again even if nothing arrived */
+    uint64_t ended_us;     /* when the last batch ended */
+    uint64_t behind_us;    /* since when there has been a backlog */
+    uint32_t entries;      /* size of the next batch on an idle node */
+    uint32_t entries_busy; /* the same, while others are writing */
+    bool more;             /* a backlog remains */
 };
 
 /* When the next batch is due. */
@@ -30,7 +32,8 @@ enum fc_changelog_load {
     FC_CHANGELOG_LOAD_WRITES,
     /* Bulk writes. They have priority, and the log catches up later. */
     FC_CHANGELOG_LOAD_BULK,
-    /* A read of the whole store, which pins every changed page. The writer pauses. */
+    /* A long read of the whole store is running. The writer pauses, because the pages that it would
+     * replace cannot be reused until that read ends. */
     FC_CHANGELOG_LOAD_LONG_READ,
 };
 

@@ -47,7 +47,8 @@ static void reap(struct fc_erasure_schedule *schedule, uint64_t within_ms, uint6
     }
 }
 
-/* Earlier releases set stores aside without saying that they would be deleted. */
+/* When fedcat replaces a store, it sets the old one aside in the home. This warns that such stores
+ * will be deleted, because earlier releases set them aside without saying so. */
 static void announce_set_aside(const struct fc_erasure_schedule *schedule)
 {
     struct fc_directory files;

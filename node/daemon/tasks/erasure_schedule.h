@@ -15,10 +15,13 @@ struct fc_erasure_schedule { /* set `home` and `log`; the rest starts as zero */
     uint64_t check_us;   /* when to look again */
     uint64_t retry_us;   /* no pass starts before this */
     uint64_t backoff_ms; /* 0: the last pass was complete */
-    bool announced;      /* the set-aside stores were logged */
+    /* Whether the warning about previous stores in the home, which a pass will delete, has been
+     * logged. */
+    bool announced;
 };
 
-/* Call it on every turn of the event loop; it never waits for the child. */
+/* Call it on every turn of the event loop; it never waits for the child. `within_ms` is the setting
+ * erase_within: the time within which deleted text must be gone from the disk. */
 void fc_erasure_schedule_run(struct fc_erasure_schedule *schedule, uint64_t within_ms,
                              uint64_t now_us);
 

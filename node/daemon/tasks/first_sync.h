@@ -17,8 +17,8 @@ struct fc_first_sync {
     const struct fc_log *log;
     bool begun;        /* peers have announced entries to the empty node */
     bool decided;      /* whether to defer the index has been decided */
-    uint64_t until_us; /* the index waits until then; 0: it does not */
-    uint64_t bytes_in; /* received from peers when that was set */
+    uint64_t until_us; /* indexing is put off until this time; 0 if it is not put off */
+    uint64_t bytes_in; /* the total received from peers when `until_us` was set */
 };
 
 /* Call after each batch of events, with no transaction open. */

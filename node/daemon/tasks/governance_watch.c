@@ -18,7 +18,9 @@
 
 enum {
     RUN_US = 250 * 1000,
-    REPORT_US = 60 * 1000 * 1000, /* checkpoints and time change findings too */
+    /* The findings are checked at least this often, because they also depend on checkpoints and on
+     * the time. */
+    REPORT_US = 60 * 1000 * 1000,
     WRITE_BYTES = 16 * 1024 * 1024,
 };
 
@@ -46,17 +48,20 @@ static enum fc_err settle_charters(const struct fc_governance_watch *watch, uint
     return err;
 }
 
-/* Marks a newly imposed feed key (`since_ms` is 0) as adopted if this home has it. After
- * conflicting recoveries the owner itself applies with a new key. The governors' certificate then
- * looks like an imposition, but that key's heads must not be treated as someone else's here. */
-static enum fc_err adopt_own_key(void *ctx, const struct fc_imposition *mark)
+/* Recognises an imposed feed key that is really the participant's own. After conflicting
+ * recoveries, a participant applies with a new key, and the governors' certificate for it looks
+ * like an imposition. If this home holds that key, the certificate is marked as "adopted", so that
+ * the key's heads are not treated as someone else's.
+ *
+ * Only new impositions are considered. They have not been stored yet, so their `since_ms` is 0. */
+static enum fc_err adopt_own_key(void *ctx, const struct fc_imposition *imposition)
 {
     const struct fc_home *home = ctx;
     struct fc_key_set keys = {0};
-    if (mark->since_ms == 0 && mark->what == FC_IMPOSED_FEED_KEY &&
+    if (imposition->since_ms == 0 && imposition->what == FC_IMPOSED_FEED_KEY &&
         fc_key_set_load(home, FC_KEY_FEED, &keys) == FC_OK &&
-        fc_key_set_find(&keys, &mark->certificate->certificate.feed_key))
-        (void)!fc_mark_set(home, FC_MARK_ADOPTED, mark->certificate->record.hash.b);
+        fc_key_set_find(&keys, &imposition->certificate->certificate.feed_key))
+        (void)!fc_mark_set(home, FC_MARK_ADOPTED, imposition->certificate->record.hash.b);
     free(keys.list);
     return FC_OK;
 }
@@ -118,9 +123,13 @@ static void log_findings(struct fc_governance_watch *watch, uint64_t now_ms)
               sizeof(struct fc_hash), fc_compare_hashes);
 }
 
+/* Records new impositions and the operator, and pins the charters that are due. It does so only
+ * while the node is in sync, and pins only while the node's clock agrees with its peers'. */
 static enum fc_err record_changes(struct fc_governance_watch *watch, uint64_t now_ms)
 {
     const struct fc_service *service = watch->service;
+    /* The check below updates its argument. Use a copy, so that a change is found again if it
+     * cannot be recorded now. */
     struct fc_ledger_id seen = watch->remembered;
     const bool changed = fc_feed_owners_ledger_changed(fc_replica_ledger(service->replica), &seen);
     const bool settling_due =

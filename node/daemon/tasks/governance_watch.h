@@ -15,8 +15,10 @@ struct fc_governance_watch { /* set the first two members; the rest starts as ze
     const struct fc_log *log;
     /* The ledger when its changes were last recorded, and when its findings were last logged. */
     struct fc_ledger_id remembered, reported;
+    /* When the next run is due, and when the findings are next checked even if the ledger is
+     * unchanged. */
     uint64_t next_us, report_us;
-    struct fc_buf logged; /* hashes of the findings' texts, ascending */
+    struct fc_buf logged; /* the sorted hashes of the findings that have already been logged */
 };
 
 void fc_governance_watch_finish(struct fc_governance_watch *watch);

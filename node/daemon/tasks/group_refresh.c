@@ -23,15 +23,17 @@ void fc_group_keeper_finish(struct fc_group_keeper *keeper)
     fc_group_checks_finish(&keeper->refused);
 }
 
-/* Returns an error of the store; `*code` is the request's own result. */
+/* Signs a write in the participant's name that has no entries, only the action on its groups or
+ * reading key that `audience` describes. Returns an error of the store, and sets `*request_err` to
+ * the request's own result. */
 static enum fc_err send_request(const struct fc_group_keeper *keeper,
                                 const struct fc_hash *participant,
                                 const struct fc_audience *audience, uint64_t now_ms,
-                                enum fc_err *code)
+                                enum fc_err *request_err)
 {
     const struct fc_write write = {
         .asker = FC_ASKER_OWNER, .participant = *participant, .audience = *audience};
-    return fc_write_run(keeper->service, &write, now_ms, code);
+    return fc_write_run(keeper->service, &write, now_ms, request_err);
 }
 
 static fc_version version_of(struct fc_replica *replica, const struct fc_hash *participant)
@@ -66,22 +68,23 @@ static enum fc_err refresh_provider(struct fc_group_keeper *keeper, struct fc_gr
         return FC_OK;
     }
 
-    enum fc_err code = FC_OK,
-                err = send_request(keeper, &check->participant, &refresh, now_ms, &code);
+    enum fc_err request_err = FC_OK,
+                err = send_request(keeper, &check->participant, &refresh, now_ms, &request_err);
     const char *id = fc_hex_of(&check->participant);
     const struct fc_name_suffix name =
         fc_name_suffix(fc_record_name(fc_replica_ledger(replica), &check->participant));
-    keeper->awaits_document = keeper->awaits_document || code == FC_E_AGAIN;
+    /* FC_E_AGAIN means that a document that the refresh needs has not arrived yet. */
+    keeper->awaits_document = keeper->awaits_document || request_err == FC_E_AGAIN;
     if (err == FC_OK && version_of(replica, &check->participant) != check->version) {
         ++*deltas;
         fc_log_say(keeper->log, FC_LOG_INFO, "updated the groups of participant %.12s%s", id,
                    name.text);
-    } else if (err == FC_OK && code != FC_OK && code != FC_E_AGAIN) {
-        bool is_expected = code == FC_E_NO_KEY || code == FC_E_PASSPHRASE;
+    } else if (err == FC_OK && request_err != FC_OK && request_err != FC_E_AGAIN) {
+        bool is_expected = request_err == FC_E_NO_KEY || request_err == FC_E_PASSPHRASE;
         fc_group_checks_add(&keeper->refused, &attempt);
         fc_log_say(keeper->log, is_expected ? FC_LOG_DEBUG : FC_LOG_WARNING,
                    "cannot update the groups of participant %.12s%s: %s", id, name.text,
-                   fc_err_text(code));
+                   fc_err_text(request_err));
     }
     return err;
 }
@@ -120,13 +123,13 @@ static enum fc_err make_reading_key(const struct fc_group_keeper *keeper,
 {
     const struct fc_home *home = keeper->service->home;
     struct fc_audience audience = {.action = FC_GROUP_READING_KEY};
-    enum fc_err code = fc_reading_key_create(home, participant, &audience.reading_key);
-    bool is_saved = code == FC_OK;
+    enum fc_err request_err = fc_reading_key_create(home, participant, &audience.reading_key);
+    bool is_saved = request_err == FC_OK;
     enum fc_err err = FC_OK;
     if (is_saved)
-        err = send_request(keeper, participant, &audience, now_ms, &code);
+        err = send_request(keeper, participant, &audience, now_ms, &request_err);
     const char *id = fc_hex_of(participant);
-    if (err == FC_OK && code == FC_OK) {
+    if (err == FC_OK && request_err == FC_OK) {
         const struct fc_ledger *ledger = fc_replica_ledger(keeper->service->replica);
         fc_log_say(keeper->log, FC_LOG_INFO, "made a reading key for participant %.12s%s", id,
                    fc_name_suffix(fc_record_name(ledger, participant)).text);
@@ -134,7 +137,7 @@ static enum fc_err make_reading_key(const struct fc_group_keeper *keeper,
         if (is_saved)
             (void)!fc_reading_key_remove(home, participant, &audience.reading_key);
         fc_log_say(keeper->log, FC_LOG_DEBUG, "no reading key for participant %.12s: %s", id,
-                   fc_err_text(code));
+                   fc_err_text(request_err));
     }
     return err;
 }
@@ -166,7 +169,9 @@ static enum fc_err make_missing_reading_keys(struct fc_group_keeper *keeper, uin
     return err;
 }
 
-/* The roster takes a scan of all feeds, so it is read only on a node that signs for a provider. */
+/* Refreshes the groups of each provider whose reading key is here, and counts the signed deltas in
+ * `*deltas`. The roster's fingerprint takes a scan of all feeds, so it is computed only when the
+ * first such provider is found. */
 static enum fc_err refresh_providers(struct fc_group_keeper *keeper, uint64_t now_ms,
                                      unsigned *deltas)
 {
@@ -216,7 +221,8 @@ enum fc_err fc_group_keeper_run(struct fc_group_keeper *keeper, uint64_t changes
         err = make_missing_reading_keys(keeper, now_ms);
     if (err == FC_OK)
         err = refresh_providers(keeper, now_ms, &deltas);
-    if (deltas > 0) /* the next run continues where this one stops */
+    /* Providers may be left over. Forgetting the change count makes the next run check again. */
+    if (deltas > 0)
         keeper->changes = 0;
     return err;
 }

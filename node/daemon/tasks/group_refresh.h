@@ -17,12 +17,14 @@
 struct fc_group_keeper {
     struct fc_service *service;
     const struct fc_log *log;
-    /* the feeds known to be up to date, by roster and version; filled by the service */
+    /* The providers whose groups are known to be up to date, each with the roster and the feed
+     * version for which that holds. The service adds to this cache. */
     struct fc_group_checks checks;
     struct fc_group_checks refused;  /* attempts that failed; cleared now and then */
     struct fc_holder_list providers; /* the feeds that have groups */
-    /* The caller's change count at the last check, and when the groups were last checked, `refused`
-     * was cleared, and the grants were read. */
+    /* `changes` is the argument of that name at the last check of the groups, and `checked_ms` is
+     * the time of that check. `cleared_ms` is when `refused` was last cleared, and `grants_read_ms`
+     * is when the users' grants were last read. */
     uint64_t changes, checked_ms, cleared_ms, grants_read_ms;
     bool has_providers;   /* some feed had groups at the last check */
     bool awaits_document; /* the last check had to wait for a document */
@@ -30,9 +32,9 @@ struct fc_group_keeper {
 
 void fc_group_keeper_finish(struct fc_group_keeper *keeper);
 
-/* Call it about once a second. It checks the groups when `changes` has grown, and while any feed
- * has groups, also every few seconds or every `pause_ms`, whichever is longer. Errors of the store.
- */
+/* Call it about once a second. `changes` is the caller's count of changes to the replica, and the
+ * groups are checked whenever it has grown. While any feed has groups, they are also checked every
+ * five seconds or every `pause_ms`, whichever is longer. Returns the store's errors. */
 FC_MUST_USE enum fc_err fc_group_keeper_run(struct fc_group_keeper *keeper, uint64_t changes,
                                             uint64_t pause_ms, uint64_t now_ms);
 

@@ -53,6 +53,8 @@ struct fc_harvests {
 
 /* -- processes --------------------------------------------------------------------------------- */
 
+/* Logs a warning if access to the source is unconfirmed. Otherwise logs what the last harvest held
+ * back from publication, if anything. */
 static void warn_of_access(const struct fc_harvests *harvests, const struct fc_source *source)
 {
     char text[FC_SOURCE_TEXT_BYTES];
@@ -156,7 +158,9 @@ static void start_harvest(struct fc_harvests *harvests, const struct due *source
     }
 }
 
-/* A harvest dated in the future (the clock was ahead) must not delay the next one. */
+/* A paused source is not due, unless it was paused by a restore and needs a harvest in order to
+ * resume. If the last harvest is dated in the future, the clock was ahead, so `next_ms` is
+ * ignored. */
 static bool is_due(const struct fc_source *source)
 {
     uint64_t now_ms = fc_clock_wall_ms();
@@ -205,6 +209,7 @@ static void list_due(struct fc_harvests *harvests)
 static bool run_due(struct fc_harvests *harvests)
 {
     bool waiting = false;
+    /* A node that was restored from a backup harvests nothing until it has caught up. */
     if (harvests->catching_up || fc_restored_pending(harvests->home))
         return false;
     list_due(harvests);

@@ -21,7 +21,7 @@ void fc_harvests_destroy(struct fc_harvests *harvests);
 
 enum {
     FC_HARVESTS_QUICK_MAX = 3, /* running harvests that are younger than FC_HARVEST_SLOW_MS */
-    FC_HARVESTS_MAX = 10,      /* with the slow ones */
+    FC_HARVESTS_MAX = 10,      /* all running harvests, including the slow ones */
     FC_HARVEST_SLOW_MS = 20 * 1000,
 };
 
