@@ -56,6 +56,8 @@ const struct fc_code *fc_code_find_exact(enum fc_code_list list, struct fc_span 
     return fc_code_key_make(text, &key) ? find_key(list, &key) : NULL;
 }
 
+/* Extends the phrase byte by byte, and looks it up wherever a phrase may end. The last match is the
+ * longest. */
 const struct fc_code_row *fc_code_next_phrase(enum fc_code_list list, const struct fc_code_key *key,
                                               size_t *pos)
 {
@@ -173,6 +175,8 @@ static const struct fc_code *find_cc_license(const struct parsed_name *parsed)
 static const struct fc_code *license_of(const struct parsed_name *parsed)
 {
     const struct fc_code *code = parsed->code;
+    /* Elements such as "NonCommercial" build or modify a Creative Commons licence. Any other
+     * licence must have the named restrictions already. */
     if (!code || strncmp(code->code, "CC-BY", 5) == 0)
         code = find_cc_license(parsed);
     else if (parsed->elements & (NC | ND | SA) & ~elements_of(code->code))
@@ -227,6 +231,8 @@ static struct fc_span without_parameters(enum fc_code_list list, struct fc_span 
 {
     bool is_url = fc_ascii_begins(text, "http") && !memchr(text.data, ' ', text.len);
     const uint8_t *end = NULL;
+    /* A ";" starts parameters only if a "=" follows, as in "text/csv; charset=utf-8" but not in
+     * "CSV; JSON". */
     if (list == FC_CODES_FORMAT) {
         end = memchr(text.data, ';', text.len);
         end = end && memchr(end, '=', text.len - (size_t)(end - text.data)) ? end : NULL;

@@ -34,13 +34,14 @@ struct fc_code {
  * every value. */
 const struct fc_code *fc_code_find(enum fc_code_list list, struct fc_span text);
 
-/* Whether `code` is a version of the family `broader`. */
+/* Whether `broader` is the family of `code`, as "CC-BY" is that of "CC-BY-4.0". */
 bool fc_code_narrows(const struct fc_code *code, const struct fc_code *broader);
 
 /* Returns the code of the code's family, or NULL if it has none. */
 const struct fc_code *fc_code_broader(enum fc_code_list list, const struct fc_code *code);
 
-/* The scheme that a code of FC_CODES_SCHEME is an edition of, else the code itself. */
+/* Returns the certification scheme without its edition: "iso-27001" for "iso-27001:2022". A code
+ * that has no edition is returned as it is. */
 const struct fc_code *fc_code_without_edition(const struct fc_code *scheme);
 
 /* Iterates over all codes of a list, in the order of its file. `*position` starts at 0. */

@@ -64,6 +64,7 @@ static void add_phrase(struct compiler *compiler, struct fc_span text, bool opti
     if (!fc_code_key_make(text, &key) || compiler->keys.failed)
         return;
     struct fc_code_slot *slot = slot_for(compiler, &key);
+    /* The hash table is kept at most half full. */
     if (compiler->slots_used > FC_CODE_SLOTS / 2 ||
         (slot->key && slot->row != compiler->row && !optional)) {
         report_error(compiler, text,
@@ -88,6 +89,7 @@ static void add_row(struct compiler *compiler, enum fc_code_role role,
         char text[2 * LINE_BYTES];
         bool relative = i == IRI && columns[i][0] && !strchr(columns[i], ':');
         (void)snprintf(text, sizeof text, "%s%s", relative ? compiler->base : "", columns[i]);
+        /* An empty column is written as NULL; its "%s" then prints nothing. */
         (void)fprintf(compiler->out, text[0] ? "\"%s\", " : "NULL%s, ", text);
         compiler->hash = fc_fnv(compiler->hash, fc_span(text, strlen(text) + 1));
         /* The code must be unique, but another row may already have the name or the IRI. */
@@ -138,6 +140,7 @@ static void read_line(struct compiler *compiler, char *line)
     }
 
     if (line[0] == '+') {
+        /* The "+" need not be removed, because a key ignores punctuation. */
         const char *code = next_field(&line, "=");
         if (!select_row(compiler, code))
             report_error(compiler, fc_span_str(code), "no earlier row has this code");
@@ -218,6 +221,8 @@ static void write_table(const struct compiler *compiler)
         (void)fprintf(compiler->out, "{%" PRIu32 ", %d, %d},\n", slot->key, slot->row, slot->list);
     }
     (void)fputs("};\nstatic const char keys[] = {\n", compiler->out);
+    /* Write the bytes as octal character constants. Each key's NUL is written as 0 and ends the
+     * line. */
     for (size_t i = 0; i < compiler->keys.len; i++)
         (void)fprintf(compiler->out, compiler->keys.data[i] ? "'\\%o'," : "%o,\n",
                       compiler->keys.data[i]);

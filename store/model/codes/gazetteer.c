@@ -52,6 +52,8 @@ enum {
 /* The lengths of NUTS codes ("DE2", "DE21") and of the key of a German state ("09"). */
 enum { NUTS_1_LEN = 3, NUTS_2_LEN = 4, STATE_KEY_LEN = 2 };
 
+/* Returns the row of `regions` with this code, or NULL. Element 0 of a row is the code, and element
+ * 1 the name. */
 static const char *const *find_region(const char *code)
 {
     return bsearch(code, regions, REGIONS, sizeof regions[0], compare_region);
@@ -125,6 +127,8 @@ static struct fc_gazetteer_place find_geoname(const char *path)
 struct fc_gazetteer_place fc_gazetteer_find(const char *iri)
 {
     static const char geonames[] = "geonames.org/";
+    /* The registers of places that are recognised by a part of their IRIs. The first match counts.
+     * The IRI's last segment is the place's code, such as "DE21" or "DEU_BER". */
     static const struct {
         const char *iri_part, *country;
         /* If `country` is NULL, this many letters at the start of the last segment name it. */
@@ -214,6 +218,7 @@ void fc_gazetteer_each_match(struct fc_span text,
         return;
     }
 
+    /* The text is a name or a NUTS code. Names are compared only by their hashes. */
     const uint64_t hash = hash_of_name(text);
     pthread_once(&hashed, hash_names);
     for (size_t i = 0; i < CITIES; i++) {

@@ -7,7 +7,9 @@
 
 /* The licences that a text names, by name or by URL. Initialise it with zeros. */
 struct fc_license_mentions {
-    const struct fc_code *codes[8]; /* if there are more, a closed one replaces the last */
+    /* If a text names more licences than fit, each further one that is not open replaces the last
+     * element, so that the result cannot look more open than it is. */
+    const struct fc_code *codes[8];
     unsigned count;
     /* Not NULL if the text also restricts the use in words: "all rights reserved". */
     const struct fc_code *restriction;

@@ -61,6 +61,8 @@ static bool append_folded(struct fc_code_key *key, struct fc_span text, size_t *
 bool fc_code_key_make(struct fc_span text, struct fc_code_key *key)
 {
     key->len = 0;
+    /* Each round consumes a URL's prefix, a word or a separator. A word is copied directly for as
+     * long as it is ASCII, and append_folded handles the rest. */
     for (size_t pos = 0; pos < text.len;) {
         size_t start = pos, skipped = url_prefix_len(text, pos);
         pos += skipped;

@@ -1,4 +1,6 @@
-/* The phrase lookups of codes.c that license_mentions.c builds on. All results are static. */
+/* The phrase lookups of codes.c that license_mentions.c builds on. A phrase is a known sequence of
+ * words in a code list, such as "Creative Commons" or "4.0". A key is a text that has been
+ * normalised for lookup (table.h). All results are static. */
 #ifndef FC_STORE_MODEL_CODES_PHRASES_H
 #define FC_STORE_MODEL_CODES_PHRASES_H
 
@@ -13,8 +15,9 @@ const struct fc_code *fc_code_find_exact(enum fc_code_list list, struct fc_span 
 const struct fc_code_row *fc_code_next_phrase(enum fc_code_list list, const struct fc_code_key *key,
                                               size_t *pos);
 
-/* Reads phrases from the start of the key for as long as they agree, and returns the licence that
- * they name, or NULL. Sets `*end` to the end of the last phrase that is not a filler. */
+/* Reads phrases from the start of the key until one is unknown or contradicts the earlier ones.
+ * Returns the licence that they name together, or NULL. Sets `*end` to the offset in the key after
+ * the last phrase, not counting filler words such as "licence". */
 const struct fc_code *fc_code_read_license_name(const struct fc_code_key *key, size_t *end);
 
 #endif

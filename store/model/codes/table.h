@@ -1,11 +1,14 @@
-/* The layout of the compiled code lists, shared by their compiler and by the lookup: a hash table
- * from phrases to rows. */
+/* The layout of the compiled code lists. compile.c generates three arrays, which codes.c includes.
+ * `rows` has the items of all lists. `keys` has the phrases, which are the known ways to write each
+ * item, normalised and NUL-terminated. `slots` is a hash table that leads from a phrase to its
+ * row. */
 #ifndef FC_STORE_MODEL_CODES_TABLE_H
 #define FC_STORE_MODEL_CODES_TABLE_H
 
 #include "store/model/codes/codes.h"
 #include "store/util/quick_hash.h"
 
+/* What a phrase contributes to the name in which it occurs. */
 enum fc_code_role {
     FC_CODE_VALUE,   /* names a code */
     FC_CODE_FILLER,  /* has no meaning: "licence", an authority's namespace */
@@ -21,7 +24,7 @@ struct fc_code_row {
 
 struct fc_code_slot {
     uint32_t key; /* the offset of its key in `keys`, or 0 if the slot is empty */
-    uint16_t row;
+    uint16_t row; /* an index into `rows` */
     uint8_t list; /* enum fc_code_list */
 };
 

@@ -2,8 +2,8 @@
  * publishers, creators and contacts. If the entry is about a company rather than an offer, it also
  * reads that company's address and registration numbers.
  *
- * An agent may be a described node, or just an IRI or a name. Throughout, `describer->main` is the
- * node that the entry is about, and `describer->about` is the description being built. */
+ * A node is a node of the document's RDF graph, and an object is a value of one of its properties.
+ * An agent may be a described node, or just an IRI or a name. */
 #include "store/model/description/describer.h"
 #include "store/model/document/contact.h"
 #include "store/model/document/country.h"
@@ -33,6 +33,7 @@ static const char *country_of(struct fc_describer *describer, struct fc_desc_obj
         country = country_named(fc_desc_first_scalar(describer, inner, FC_PROP_TITLE));
     if (!country)
         country = country_named(fc_desc_scalar(describer, object));
+    /* A text that names no country counts as unused, which leaves it to the full-text search. */
     object->is_used = country != NULL;
     return country;
 }
@@ -62,6 +63,8 @@ const char *fc_desc_country_of(struct fc_describer *describer, struct fc_desc_ob
     return country_of(describer, object, ADDRESS_LEVELS);
 }
 
+/* Whether the text names Europe as a whole. The general lookup of countries takes that for the EU,
+ * whereas the stricter one for hosting sites rejects it. */
 static bool is_europe(const char *text)
 {
     if (!text)
@@ -148,8 +151,9 @@ static struct fc_desc_texts organisation_of(struct fc_describer *describer,
     return fc_desc_texts_of(describer, &names);
 }
 
-/* Authors and contacts go by their own names; providers and publishers go by their
- * organisation's. */
+/* Fills in an agent from the node that describes it. `role` is the property by which the entry
+ * refers to the agent. Authors and contacts go by their own names; providers and publishers go by
+ * their organisation's. */
 static void read_agent_node(struct fc_describer *describer, const struct fc_desc_node *node,
                             enum fc_property role, struct fc_desc_agent *agent)
 {
@@ -226,6 +230,7 @@ static struct fc_desc_agent read_agent(struct fc_describer *describer,
             agent.phone = normalise_contact(describer, text, fc_contact_phone);
         agent.url = !node && fc_desc_is_web_url(text) ? text : agent.url;
     }
+    /* A literal that is neither an IRI nor an address is the agent's name. */
     if (!is_identified(&agent) && object->text) {
         struct fc_desc_list names = {0};
         fc_desc_add_texts(describer, &names, (struct fc_desc_objects){object, 1});
@@ -350,7 +355,9 @@ static bool are_different_parties(const struct fc_desc_agent *a, const struct fc
     return !same_name;
 }
 
-/* Merges the agents into one provider, unless their IRIs or names tell them apart. */
+/* Sets the description's single `provider` by merging the agents, of which there must be at least
+ * one. If their IRIs or names show them to be different parties, sets `several_providers`
+ * instead. */
 static void choose_provider(struct fc_describer *describer, struct fc_desc_agents agents)
 {
     struct fc_description *about = describer->about;
@@ -422,7 +429,8 @@ static void use_provider_as_contact(struct fc_describer *describer)
     }
 }
 
-/* Whether the node's statements were copied from another entry. */
+/* Whether the node's statements were copied from another entry that this one links to. Such values
+ * have FC_STMT_GRAFTED in place of their issuers. */
 static bool is_from_linked_entry(const struct fc_stmt_node *node)
 {
     return node && node->properties && node->properties->values->issuers == FC_STMT_GRAFTED;
