@@ -101,6 +101,7 @@ enum fc_err fc_attestations_unpack(struct fc_span bytes, struct fc_arena *arena,
     struct fc_unpack in;
     uint32_t count = 0;
     *out = (struct fc_attestations){0};
+    /* Count the attestations first, so that they can be allocated as one array. */
     fc_unpack_init(&in, bytes);
     while (in.pos < in.len && in.err == FC_OK) {
         (void)fc_unpack_any(&in);

@@ -54,8 +54,10 @@ const char *fc_attestation_kind_name(enum fc_attestation_kind kind);
 struct fc_attestation {
     enum fc_attestation_kind kind;
     enum fc_attestation_problem problem;
-    const char *detail; /* the unlisted entry or the status list that `problem` is about */
-    const struct fc_code *scheme; /* NULL only with a problem */
+    /* Names what `problem` is about, if it concerns a status list (an issuer's list of revoked
+     * credentials) or an unlisted entry. */
+    const char *detail;
+    const struct fc_code *scheme; /* the certification scheme; NULL only if there is a problem */
     const char *issuer;           /* its DID or participant id */
     const char *issuer_name;      /* as the governors give it */
     uint64_t from_ms, until_ms;   /* validity, excluding `until_ms`; 0 means no bound */

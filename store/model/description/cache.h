@@ -1,6 +1,6 @@
-/* Caches the meanings of names and the codes of values, which repeat throughout a catalogue. A
- * cache belongs to one thread. It never changes a result, and every function accepts NULL for it.
- */
+/* Caches three lookups that describing a document makes again and again: the meaning of an RDF
+ * property's name, the meaning of a class's name, and the code (codes.h) that a text names. A cache
+ * belongs to one thread. It never changes a result, and every function accepts NULL for it. */
 #ifndef FC_STORE_MODEL_DESCRIPTION_CACHE_H
 #define FC_STORE_MODEL_DESCRIPTION_CACHE_H
 

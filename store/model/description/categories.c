@@ -4,6 +4,8 @@
 #include "store/model/document/text.h"
 #include "store/model/vocabulary/tables.h"
 
+/* Appends the service category that the text names, if any. An unknown IRI is also tried by its
+ * last segment. */
 static void add_category(struct fc_describer *describer, struct fc_desc_list *categories,
                          const char *text)
 {
@@ -47,7 +49,9 @@ void fc_describe_categories(struct fc_describer *describer)
         struct fc_desc_value value;
         if (fc_desc_value(describer, &stated.items[i], FC_DESC_NO_CODES, &value))
             add_value(describer, &categories, &value);
-        stated.items[i].is_used = false; /* its own words are searched too */
+        /* Count the text as unused, so that the full-text search also indexes the document's own
+         * wording. */
+        stated.items[i].is_used = false;
     }
 
     for (uint32_t i = 0; i < about->themes.count; i++)
@@ -55,6 +59,8 @@ void fc_describe_categories(struct fc_describer *describer)
     about->categories = fc_desc_values_of(describer, &categories);
 }
 
+/* Returns the node's status if it says that the offer is no longer current, such as "withdrawn".
+ * Otherwise returns NULL. Documents of Ocean Protocol state this in their own way. */
 const struct fc_code *fc_desc_lifecycle(struct fc_describer *describer,
                                         const struct fc_desc_node *node)
 {

@@ -30,7 +30,8 @@ static struct fc_desc_value value_named(struct fc_describer *describer, const ch
     return (struct fc_desc_value){.labels = {label, 1}};
 }
 
-/* A certificate's IRI counts only if it has no name, which could contradict it. */
+/* Returns the scheme that one of a certificate's labels names, or NULL. The IRI is consulted only
+ * if there are no labels, because a label could contradict it. */
 static const struct fc_code *scheme_of(struct fc_describer *describer,
                                        const struct fc_desc_value *name)
 {
@@ -43,6 +44,8 @@ static const struct fc_code *scheme_of(struct fc_describer *describer,
     return scheme ? scheme : find_scheme(describer, fc_span_str(fc_iri_local(name->iri)));
 }
 
+/* Converts the certificate's dates to day numbers, and appends it. A date such as "2024" stands for
+ * its first day as a start, and for its last day as an end. A missing date leaves that end open. */
 static void append_certificate(struct fc_describer *describer, struct claims *claims,
                                struct fc_desc_certificate certificate)
 {
@@ -152,6 +155,8 @@ static void read_dates(struct fc_describer *describer, const struct fc_desc_node
         out->valid_until = fc_desc_read_date(describer, period, FC_PROP_END, true);
 }
 
+/* Adds the certificate that is the value of a property for certifications. The value is a name, an
+ * IRI, or a node with details. */
 static void add_stated(struct fc_describer *describer, struct claims *claims,
                        struct fc_desc_object *object)
 {
@@ -273,6 +278,7 @@ void fc_describe_certificates(struct fc_describer *describer)
     objects = fc_desc_objects_of(describer, describer->main, FC_PROP_CHARACTERISTIC);
     for (uint32_t i = 0; i < objects.count; i++)
         add_characteristic(describer, &claims, fc_desc_node_of(describer, &objects.items[i]));
+    /* FC_PROP_CERTIFIED_FLAG stands for G-Cloud's yes-or-no questions. */
     if (fc_desc_has(describer->main, FC_PROP_CERTIFIED_FLAG))
         add_gcloud_answers(describer, &claims);
 

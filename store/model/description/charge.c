@@ -198,7 +198,9 @@ static const char *quantity_of(struct fc_describer *describer, const struct fc_d
     return fc_desc_printf(describer, "%.*s %.*s", UNIT_BYTES, count, UNIT_BYTES, unit);
 }
 
-/* The unit and the period as one text, which several properties may state between them. */
+/* Returns the unit and the period as one text, such as "GB/month", or NULL if the node states
+ * neither. They come from four properties: a unit, a reference quantity (which may be "100 GB" or
+ * "1 month"), a billing period, and a number of such periods. */
 static const char *written_unit_of(struct fc_describer *describer, const struct fc_desc_node *node)
 {
     const char *unit = quantity_of(describer, node, FC_PROP_PRICE_UNIT);
@@ -269,6 +271,7 @@ static bool is_on_request(const struct fc_code *term)
     return term && strcmp(term->code, "on-request") == 0;
 }
 
+/* Reads the price that the node itself states. The result's amount may be missing. */
 struct fc_desc_charge fc_desc_read_charge(struct fc_describer *describer,
                                           const struct fc_desc_node *node)
 {
@@ -291,6 +294,8 @@ struct fc_desc_charge fc_desc_read_charge(struct fc_describer *describer,
     return charge;
 }
 
+/* Fills in the currency, unit and type that `charge` lacks. A one-off charge does not inherit a
+ * unit. */
 void fc_desc_charge_inherit(struct fc_desc_charge *charge, const struct fc_desc_charge *from)
 {
     if (!charge->currency)
@@ -308,6 +313,8 @@ static bool read_number(const char *text, double *value)
     char copy[32];
     const char *comma = strchr(text, ',');
     const size_t len = strlen(text);
+    /* A comma before exactly three digits could separate thousands ("2,400"), unless the number
+     * starts with a zero ("0,025"). */
     if (comma && len < sizeof copy && (strlen(comma + 1) != 3 || text[0] == '0')) {
         memcpy(copy, text, len + 1);
         copy[comma - text] = '.';

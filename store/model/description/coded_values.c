@@ -51,7 +51,8 @@ static void read_value_node(struct fc_describer *describer, const struct fc_desc
         out->labels = fc_desc_descriptions(describer, node);
 }
 
-/* The code of a frequency that is a duration of OWL-Time, as in Spain's NTI-RISP. */
+/* Returns the code of a frequency that is given as an OWL-Time duration, as in Spain's NTI-RISP
+ * profile. The duration is looked up in its ISO 8601 form: three months become "P3M". */
 static const struct fc_code *duration_code(struct fc_describer *describer,
                                            const struct fc_desc_node *node)
 {
@@ -107,6 +108,8 @@ static const struct fc_code *code_of_label(struct fc_describer *describer, int l
     return word ? find_code(describer, list, strchr(word + 1, ' ')) : NULL;
 }
 
+/* Reads the value that `object`, the object of an RDF statement, stands for. `node` is the node
+ * that describes it, or NULL. */
 static struct fc_desc_value read_value(struct fc_describer *describer,
                                        struct fc_desc_object *object,
                                        const struct fc_desc_node *node, int list)
@@ -135,14 +138,16 @@ static struct fc_desc_value read_value(struct fc_describer *describer,
     return value;
 }
 
+/* Like read_value, but caches the result in the node, which many statements may refer to. Returns
+ * false if the value has no code, IRI or label. */
 bool fc_desc_value(struct fc_describer *describer, struct fc_desc_object *object, int list,
                    struct fc_desc_value *out)
 {
     struct fc_desc_node *node = object->node ? object->node : fc_desc_node_of(describer, object);
     if (node && node->cached_value && node->cached_value_list == list) {
         *out = *node->cached_value;
-        /* Such a value may be compared by its label, so even a cached one is charged for that
-         * text. */
+        /* The budget limits the work for one document. A value without an IRI may later be compared
+         * by its label, so even a cached one is charged for that text. */
         if (out->labels.count > 0 && !out->iri)
             describer->budget -=
                 (int64_t)strlen(out->labels.items[0].text) / FC_DESC_BYTES_PER_COST;
@@ -181,16 +186,18 @@ static bool add_parts(struct fc_describer *describer, struct fc_desc_list *value
     return true;
 }
 
+/* Appends the value of each object. A text that lists several formats or languages is split into
+ * them. */
 void fc_desc_add_values(struct fc_describer *describer, struct fc_desc_list *values,
                         struct fc_desc_objects objects, int list)
 {
-    bool may_be_list = list == FC_CODES_FORMAT || list == FC_CODES_LANGUAGE;
+    bool may_name_several = list == FC_CODES_FORMAT || list == FC_CODES_LANGUAGE;
     for (uint32_t i = 0; i < objects.count; i++) {
         struct fc_desc_value value;
-        const char *text = may_be_list ? fc_desc_text(describer, &objects.items[i]) : NULL;
+        const char *text = may_name_several ? fc_desc_text(describer, &objects.items[i]) : NULL;
         if (!fc_desc_value(describer, &objects.items[i], list, &value))
             continue;
-        if (may_be_list && !value.code && value.labels.count > 0)
+        if (may_name_several && !value.code && value.labels.count > 0)
             text = value.labels.items[0].text;
         if (!(text && add_parts(describer, values, text, list)))
             fc_desc_append(describer, values, &value, sizeof value);
