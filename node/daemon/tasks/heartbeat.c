@@ -31,12 +31,16 @@ static enum fc_err sign_heartbeat(const struct fc_heartbeats *heartbeats,
     return err;
 }
 
-/* Whether peers may lack part of the feed until it has a new head. There are two cases. If nothing
- * has been signed since the feed key was replaced, they lack all of it. Or the last head names a
- * renewed certificate that stopped counting when the charter changed, while `certificate` still
- * counts: nodes of the first release reject such a head. */
-static bool is_outdated(const struct fc_ledger *ledger, const struct fc_held *certificate,
-                        const struct fc_feed *feed)
+/* Returns whether peers may lack part of the feed until it gets a new head. `certificate` is the
+ * owner's current certificate. There are two cases:
+ *
+ * 1. Nothing has been signed since the feed key was replaced. Peers then lack the whole feed.
+ *
+ * 2. The last head names a certificate (`feed->certificate`) that is no longer in force, although
+ * the current one is. This happens when a change of charter drops a renewal. Nodes that run
+ * fedcat's first release reject such a head. */
+static bool needs_new_head(const struct fc_ledger *ledger, const struct fc_held *certificate,
+                           const struct fc_feed *feed)
 {
     return fc_version_incarnation(feed->version) < certificate->certificate.incarnation ||
            (fc_ledger_in_force(ledger, &certificate->record.hash) &&
@@ -54,7 +58,7 @@ static bool is_due(struct fc_replica *replica, const struct fc_participant *owne
     enum fc_err err = fc_replica_feed_kept(replica, &owner->id, &feed);
     if (err != FC_OK)
         return err == FC_E_MISSING; /* a feed without any head gets its first */
-    return is_outdated(fc_replica_ledger(replica), owner->certificate, &feed) ||
+    return needs_new_head(fc_replica_ledger(replica), owner->certificate, &feed) ||
            now_ms >= feed.time_ms + heartbeat_ms;
 }
 

@@ -56,11 +56,14 @@ void fc_label_reminder_run(struct fc_label_reminder *reminder, const struct fc_s
     struct fc_label_survey *survey = reminder->survey;
     if (err == FC_OK)
         err = fc_label_alerts_collect(&survey->alerts, &survey->scan, service->replica, now_ms);
-    if (err == FC_OK && survey->scan.count > 0) /* the next run continues the scan */
+    /* `scan.count` is the number of participants that are left. The next run continues with
+     * them. */
+    if (err == FC_OK && survey->scan.count > 0)
         return;
 
     const bool has_alerts = err == FC_OK && survey->alerts.count > 0;
-    /* Sooner while there are some, so that the condition ends soon after a renewal. */
+    /* Check again sooner while there are alerts, so that the condition ends soon after a
+     * renewal. */
     reminder->next_ms = now_ms + (has_alerts ? 5 * MINUTE_MS : HOUR_MS);
     if (err != FC_OK)
         fc_log_say(log, FC_LOG_WARNING, "cannot check which labels end: %s", fc_err_text(err));

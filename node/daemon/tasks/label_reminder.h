@@ -1,5 +1,6 @@
-/* Logs once a day which labels and register rows of the local participants need renewal, and
- * keeps that condition up to date. */
+/* Checks which attestations (labels and register rows) of this node's participants need renewal.
+ * While any do, it raises FC_CONDITION_LABELS_ENDING and logs them once a day. Such a check, a
+ * "survey", reads the participants' offers in slices, so as not to block the event loop. */
 #ifndef FC_NODE_DAEMON_TASKS_LABEL_REMINDER_H
 #define FC_NODE_DAEMON_TASKS_LABEL_REMINDER_H
 
@@ -7,6 +8,7 @@
 #include "node/state/config/log.h"
 
 struct fc_label_reminder { /* all zero: due at once */
+    /* when the next survey is due, and when the last result was logged */
     uint64_t next_ms, logged_ms;
     struct fc_label_survey *survey; /* NULL: none is under way */
 };

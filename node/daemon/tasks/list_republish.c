@@ -9,7 +9,8 @@
 static const uint64_t SECOND_US = 1000ULL * 1000;
 enum { RETRY_SECONDS = 3600 }; /* after a refusal, or if the entry was taken down or deleted */
 
-/* The key is the same for every version of a list, so a newer one replaces the entry. */
+/* Publishes the list in the operator's feed. The entry's key is derived from the list's issuer and
+ * id, so a newer version of the list replaces the entry. */
 static enum fc_err publish(struct fc_service *service, struct fc_span list, enum fc_err *refusal)
 {
     struct fc_document document;
@@ -34,8 +35,9 @@ enum fc_err fc_list_republisher_run(struct fc_list_republisher *republisher,
     enum fc_err refusal;
     if (list.len == 0 || now_us < republisher->check_us)
         return FC_OK;
-    /* A gap since the last check means that a feed carried the list meanwhile, so the wait starts
-     * again. */
+    /* While a list has no carrier, this point is reached about twice a second. A longer gap means
+     * that the caller passed no list meanwhile, because some feed carried it. The wait for this
+     * node's turn then starts again, as it does for a different list. */
     const bool was_uncarried = now_us < republisher->check_us + (2 * SECOND_US);
     const struct fc_hash hash = fc_sha256(list);
     republisher->check_us = now_us + (SECOND_US / 2);

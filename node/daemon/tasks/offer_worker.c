@@ -9,12 +9,16 @@
 
 enum {
     BATCH_US = 40 * 1000, /* computing time per batch, and so the longest that a revocation waits */
-    PAUSE_US = 10 * 1000, /* when all is done, so that single changes share a commit */
-    QUIET_PAUSE_US = 200 * 1000, /* the same while the changes concern no link or evidence */
-    HEAD_START_US = 5 * 1000,    /* for a new change to reach peers, before a batch takes a core */
-    WRITING_US = 1000 * 1000,    /* how long after an arrival more are expected */
-    /* between batches while `mark` stays the same: it misses some changes, such as pinning a
-     * charter */
+    /* The pause once all work is done, so that several single changes share a commit. */
+    PAUSE_US = 10 * 1000,
+    /* A longer pause, used while the changes concern no link or evidence. */
+    QUIET_PAUSE_US = 200 * 1000,
+    /* A batch waits this long after a new change, so that the change is sent to peers before the
+     * batch occupies a CPU. */
+    HEAD_START_US = 5 * 1000,
+    WRITING_US = 1000 * 1000, /* how long after an arrival more are expected */
+    /* A batch runs this often even if the change counters stay the same, because they miss some
+     * changes, such as pinning a charter. */
     RECHECK_US = 10 * 1000 * 1000,
     START_US = 500 * 1000, /* for a node that has just started to catch up first */
     RETRY_US = 1000 * 1000,
@@ -32,9 +36,9 @@ struct fc_offer_worker {
     bool has_index, has_changes;
     uint64_t next_us;              /* earliest time of the next batch */
     uint64_t recheck_us;           /* when to run one even without changes */
-    uint64_t arrivals, arrival_us; /* the last arrival, and when it was noticed */
+    uint64_t arrivals, arrival_us; /* the count of accepted records, and when it last changed */
     enum fc_err failure;           /* the last that was logged */
-    struct fc_buf uncarried_list;
+    struct fc_buf uncarried_list;  /* see fc_offer_worker_uncarried_list */
     /* Batches are numbered from 1. `settled` is the last one that left no work due. */
     uint64_t batches_begun, settled;
     /* For fc_offer_worker_settle: the current request, the batch that must settle, and when to stop
@@ -95,7 +99,8 @@ uint64_t fc_offer_worker_due_us(const struct fc_offer_worker *worker)
 static void handle_failure(struct fc_offer_worker *worker, enum fc_err err, uint64_t now_us)
 {
     worker->has_changes = true;
-    /* After FC_E_MAP_FULL the map has grown, so retry at once. */
+    /* FC_E_MAP_FULL means that the store's memory map was too small. It has been enlarged since, so
+     * retry at once. */
     worker->next_us = now_us + (err == FC_E_MAP_FULL ? 0 : RETRY_US);
     if (err == FC_E_AGAIN || err == FC_E_MAP_FULL || err == worker->failure)
         return;
@@ -151,6 +156,7 @@ void fc_offer_worker_run(struct fc_offer_worker *worker, uint64_t now_us)
     if (worker->thread.busy)
         return;
 
+    /* Read the change counters. That fails while the search index is not ready. */
     worker->has_index = fc_offer_mark(worker->replica, &mark);
     if (mark.arrivals != worker->arrivals) {
         worker->arrivals = mark.arrivals;

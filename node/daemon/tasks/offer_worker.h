@@ -25,15 +25,18 @@ uint64_t fc_offer_worker_due_us(const struct fc_offer_worker *worker);
 /* Stores a finished batch and starts the next if one is due. A failure is logged and retried. */
 void fc_offer_worker_run(struct fc_offer_worker *worker, uint64_t now_us);
 
-/* Lets an erasure wait until offers hold no more copies of removed text (`drop_copies` in
- * scrubbing.h). Poll it with the same `request` number. It returns FC_E_AGAIN until all the work is
- * done that was due at the first such call, and then FC_OK. If others' changes keep the worker busy
- * for a minute, the rest is done in this call, so that nobody can put an erasure off. It may also
- * return a store error. `worker` is a struct fc_offer_worker. */
+/* Offers hold copies of text from the entries that they link to. An erasure polls this function to
+ * wait until the copies of removed text are gone (`drop_copies` in scrubbing.h). `worker` is a
+ * struct fc_offer_worker, and `request` is a number that identifies the erasure request.
+ *
+ * Returns FC_E_AGAIN until the work is done that was due at the first call with that number, and
+ * then FC_OK. May also return a store error. If new changes keep the worker busy for a minute, the
+ * call does the remaining work itself, so that no publisher can put an erasure off. */
 FC_MUST_USE enum fc_err fc_offer_worker_settle(void *worker, uint64_t request);
 
-/* Returns a status list that no feed carries any more, or an empty span. It is valid until the next
- * run. */
+/* Returns an issuer's status list that this node knows but that is no longer an entry of any feed,
+ * so that the caller can publish it again (list_republish.h). Returns an empty span if there is
+ * none. The span is valid until the next fc_offer_worker_run. */
 struct fc_span fc_offer_worker_uncarried_list(const struct fc_offer_worker *worker);
 
 #endif

@@ -37,9 +37,9 @@ void fc_privacy_watch_init(struct fc_privacy_watch *watch, const struct fc_servi
     *watch = (struct fc_privacy_watch){.service = service, .log = log};
     watch->shared.node_key = service->node_key;
     const bool has_state_file = fc_privacy_state_load(service->home, state);
-    /* The saved state names its store by the epoch of the arrival log. With another epoch, the
-     * store may have been replaced. A new or restored store is treated as private until it has
-     * synced. */
+    /* The epoch is a number that identifies the store's log of arrived records, and the saved state
+     * uses it to recognise its store. If it differs, the store may have been replaced. A new or
+     * restored store is treated as private until it has synced. */
     if (!has_state_file || state->epoch != epoch) {
         state->awaiting_sync = state->awaiting_sync || fc_restored_pending(service->home) ||
                                is_new_store(service, has_state_file);
@@ -50,18 +50,21 @@ void fc_privacy_watch_init(struct fc_privacy_watch *watch, const struct fc_servi
 }
 
 /* Whether the node has caught up far enough to know the governors' privacy rule. */
-static bool has_the_rules(const struct fc_service *service)
+static bool knows_privacy_rule(const struct fc_service *service)
 {
     struct fc_core_status status;
     if (fc_health_is_in_sync(service))
         return true;
     fc_core_get_status(service->core, &status);
-    /* `restore --caught-up` vouches for the restored store, not for one that peers are filling. */
+    /* Without a sync, the operator's word is enough: `fedcat restore --caught-up` declares the
+     * restored store complete. That counts only while no peer is connected (`open`) and may still
+     * be filling the store. */
     return status.open == 0 && fc_restored_accepted(service->home) && has_feeds(service);
 }
 
-/* Remembers the settled charter under which the federation is public, so that governors whom it has
- * retired cannot make this node private. */
+/* Remembers the latest settled charter under which this node has seen the federation public. A
+ * privacy rule that turns up later under an older charter is then ignored, so retired governors
+ * cannot make this node private. Charter 1 has no older one, so it is not remembered. */
 static void remember_public_charter(const struct fc_service *service,
                                     struct fc_privacy_state *state)
 {
@@ -101,13 +104,16 @@ void fc_privacy_watch_run(struct fc_privacy_watch *watch, enum fc_config_privacy
     const struct fc_hash federation = fc_replica_federation(service->replica);
     const struct fc_privacy_state before = watch->state;
     const struct fc_ledger *ledger = fc_replica_ledger(service->replica);
+    /* Decide from the ledger and from what this node remembers, because the store may have lost a
+     * rule that turned privacy on. `rule.last` is the latest such rule, and `rule.by_memory` says
+     * that it is no longer in the ledger. */
     const struct fc_privacy_memory memory = fc_privacy_state_memory(&before, ledger);
     const struct fc_privacy_rule rule = fc_privacy_rule(ledger, &federation, &memory);
 
     struct fc_privacy_state *state = &watch->state;
     state->last_on = rule.last;
     state->rule_on = rule.on;
-    state->awaiting_sync = before.awaiting_sync && !has_the_rules(service);
+    state->awaiting_sync = before.awaiting_sync && !knows_privacy_rule(service);
     state->setting = setting;
     remember_public_charter(service, state);
 

@@ -1,5 +1,7 @@
-/* Follows whether the node is private: remembers the governors' rule, decides when a new store has
- * heard enough to be public, and logs each change. */
+/* Tracks whether reading this node needs a sign-in. The governors make a federation private by
+ * signing a rule (store/core/rules/privacy.h). A new or restored store may not have received that
+ * rule yet, so the node treats itself as private until it has synced. This module keeps that state
+ * in privacy.json, and logs each change. */
 #ifndef FC_NODE_DAEMON_TASKS_PRIVACY_WATCH_H
 #define FC_NODE_DAEMON_TASKS_PRIVACY_WATCH_H
 
@@ -10,14 +12,15 @@
 struct fc_privacy_watch {
     const struct fc_service *service;
     const struct fc_log *log;
-    struct fc_privacy_shared shared;
-    struct fc_privacy_state state;
-    const char *logged; /* the last fc_privacy_state_text that was logged */
-    bool unsaved;
-    uint64_t retry_us; /* when to try saving again */
+    struct fc_privacy_shared shared; /* what the HTTP threads need to know of `state` */
+    struct fc_privacy_state state;   /* the contents of privacy.json */
+    const char *logged;              /* the last fc_privacy_state_text that was logged */
+    bool unsaved;                    /* `state` has changed since it was written */
+    uint64_t retry_us;               /* when to try saving again */
 };
 
-/* Call it before the HTTP server starts, with service->expects_peers set. */
+/* Call it before the HTTP server starts, with service->expects_peers set. `setting` is http.private
+ * in the configuration. */
 void fc_privacy_watch_init(struct fc_privacy_watch *watch, const struct fc_service *service,
                            const struct fc_log *log, enum fc_config_privacy setting);
 

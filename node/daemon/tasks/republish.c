@@ -14,7 +14,9 @@ uint32_t fc_republish_delay_seconds(const struct fc_service *service)
         if (fc_key_eq(&node.key, &service->node_key))
             break;
     }
-    if (turn == TURNS) /* the remaining nodes spread out by their keys */
+    /* Only the first TURNS nodes have a turn of their own. The others follow, spread over about a
+     * thousand turns by the first byte of their key. */
+    if (turn == TURNS)
         turn += 4U * service->node_key.b[0];
     return turn * SECONDS_PER_TURN;
 }

@@ -1,4 +1,6 @@
-/* Publishing, in the operator's feed, something that every node needs and no feed carries. */
+/* Some data that every node needs, such as the federation's rules, spreads as an entry of any
+ * member's feed. If no feed has that entry any more, a node uses these functions to publish its own
+ * copy in its operator's feed. */
 #ifndef FC_NODE_DAEMON_TASKS_REPUBLISH_H
 #define FC_NODE_DAEMON_TASKS_REPUBLISH_H
 

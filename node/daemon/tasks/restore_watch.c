@@ -31,8 +31,8 @@ void fc_restore_watch_init(struct fc_restore_watch *watch, const struct fc_servi
 }
 
 /* Resumes serving once the node has caught up with a majority, or the operator has accepted the
- * restore. Serving can be undone, unlike a new feed key, so after a timeout one current peer is
- * enough. */
+ * restore with `fedcat restore --caught-up`. After a timeout, one peer's confirmation is enough,
+ * because serving too early can be undone, unlike replacing a feed key. */
 static void check_sync(struct fc_restore_watch *watch, uint64_t now_us)
 {
     const struct fc_service *service = watch->service;
@@ -46,12 +46,14 @@ static void check_sync(struct fc_restore_watch *watch, uint64_t now_us)
         fc_survey_result(nodes, fc_core_survey(service->core, false, nodes));
     if (result == FC_SURVEY_NOTHING || status.loading > 0 || status.feeds_waiting > 0)
         watch->serve_at_us = now_us + MAJORITY_TIMEOUT_US;
-    bool is_current =
+    /* A majority counts only if no full sync is running and all connected peers (`open`) are in
+     * sync. */
+    bool has_caught_up =
         now_us >= watch->serve_at_us ||
         (result >= FC_SURVEY_MAJORITY && status.loading == 0 && status.in_sync_with == status.open);
-    if (is_current && fc_restored_clear(service->home) != FC_OK)
+    if (has_caught_up && fc_restored_clear(service->home) != FC_OK)
         return;
-    if (!is_current && fc_restored_pending(service->home))
+    if (!has_caught_up && fc_restored_pending(service->home))
         return; /* the operator has not accepted it either */
     watch->pending = false;
     fc_core_withhold(service->core, 0); /* 0: withhold nothing */
@@ -60,6 +62,9 @@ static void check_sync(struct fc_restore_watch *watch, uint64_t now_us)
                                                    : "caught up after the restore");
 }
 
+/* Warns if a newer certificate has replaced the local feed key `name`. Either the governors imposed
+ * the new key, or its owner used the recovery key. The certificate's `floor` is the number of the
+ * old key's last version that stays valid. */
 static void warn_if_key_replaced(const struct fc_restore_watch *watch, const char *name)
 {
     const struct fc_certificate *replacement = NULL;
@@ -107,6 +112,8 @@ static void check_keys(struct fc_restore_watch *watch)
         for (size_t i = 0; i < count; i++)
             warn_if_key_replaced(watch, names[i]);
     }
+    /* If the keys could not be listed, leave `watch->seen` as it was, so that the next run tries
+     * again. */
     if (incarnations == watch->incarnations)
         watch->seen = seen;
     fc_home_names_free(names, count);

@@ -10,10 +10,10 @@
 struct fc_restore_watch {
     const struct fc_service *service;
     const struct fc_log *log;
-    bool pending; /* the node was restored and has not caught up yet */
-    uint64_t next_us;
-    uint64_t serve_at_us; /* when to serve even if most nodes stay silent */
-    uint64_t keys_next_us;
+    bool pending;             /* the node was restored and has not caught up yet */
+    uint64_t next_us;         /* when to check next whether it has caught up */
+    uint64_t serve_at_us;     /* when to serve even if most nodes stay silent */
+    uint64_t keys_next_us;    /* when to check next for replaced feed keys */
     uint64_t incarnations;    /* fc_restore_watch_recoveries when the keys were last checked */
     struct fc_ledger_id seen; /* the ledger's state at that check */
 };

@@ -14,7 +14,7 @@ struct run {
     uint64_t now_ms;
 };
 
-/* Returns a store error. */
+/* Saves this node's own copy of a piece. Returns only the store's errors; a refusal is ignored. */
 static enum fc_err store_piece(const struct run *run, struct fc_span piece)
 {
     struct fc_buf arguments = {0};

@@ -16,12 +16,13 @@ struct fc_rules_carrier {
     bool carrying;       /* this node published a piece in this round, and need not wait again */
     bool unsettled;      /* this round found something to do */
     uint64_t round_mark; /* `changes` at the start of this round */
-    uint64_t idle_mark;  /* the same of the last round that found nothing to do */
-    bool warned;
+    uint64_t idle_mark;  /* `round_mark` of the last round if it found nothing to do, else 0 */
+    bool warned;         /* a failure to publish has been logged */
 };
 
-/* Call it about once a second, with `may_publish` set once the node has caught up. A new round
- * starts when `changes` has grown. Returns the store's errors. */
+/* Call it about once a second, with `may_publish` set once the node has caught up. `changes` is the
+ * caller's count of changes to the replica. After a round that found nothing to do, the next one
+ * starts only when that count has grown. Returns the store's errors. */
 FC_MUST_USE enum fc_err fc_rules_carrier_run(struct fc_rules_carrier *carrier,
                                              struct fc_service *service, const struct fc_log *log,
                                              bool may_publish, uint64_t changes, uint64_t now_ms);

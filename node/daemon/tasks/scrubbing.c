@@ -3,11 +3,13 @@
 #include "node/os/clock.h"
 
 enum {
-    STEP_BYTES = 2 * 1024 * 1024, /* publishers wait for one step */
-    PAUSE_US = 4 * 1000,          /* a command sends several requests in a row */
+    STEP_BYTES = 2 * 1024 * 1024, /* work per step; small, because publishers wait for each step */
+    PAUSE_US = 4 * 1000,          /* between steps, so that a command can send several requests */
     CHECK_POLL_US = 10 * 1000,
     WAIT_US = 200 * 1000,
-    CHECK_RESERVE_BYTES = 512 * 1024 * 1024, /* the map cannot grow during the check */
+    /* The store's memory map cannot grow during the page check, so this much is reserved
+     * beforehand. */
+    CHECK_RESERVE_BYTES = 512 * 1024 * 1024,
 };
 
 /* LMDB trusts the pages that it reads, so damage must be found before the pass meets it. */
@@ -68,6 +70,8 @@ static enum fc_err start_pass(struct fc_scrubbing *scrubbing)
     return FC_OK;
 }
 
+/* Waits for the page check, returns its result once, and after that does one step per call. Raises
+ * `*pause_us` if there is nothing to do but wait. */
 static enum fc_err step_pass(struct fc_scrubbing *scrubbing, bool long_reader, uint64_t *pause_us)
 {
     enum fc_scrub_state state;
@@ -139,7 +143,7 @@ void fc_scrubbing_run(struct fc_scrubbing *scrubbing, uint64_t now_us, bool long
     } else if (!fc_scrub_needed(scrubbing->replica)) {
         scrubbing->started++; /* nothing was removed, so the pass succeeds without any work */
         end_pass(scrubbing, FC_OK);
-    } else if (long_reader) { /* it pins every page that the purge would change */
+    } else if (long_reader) { /* no page can be freed while that reader runs */
         pause_us = WAIT_US;
     } else {
         scrubbing->started++;

@@ -21,12 +21,12 @@ struct fc_scrubbing { /* set the first two members, and zero the others */
     /* Passes are numbered from 1, and a ticket is the number of a pass. These are the last that was
      * requested, started and finished. */
     uint64_t wanted, started, finished;
-    uint64_t succeeded;    /* the last pass that succeeded */
-    enum fc_err failure;   /* the error of the last pass that failed */
-    struct fc_scrub *pass; /* NULL: none is running */
-    uint64_t started_us, next_us;
-    bool checking; /* `check_result` has not been read yet */
-    struct fc_background_call check;
+    uint64_t succeeded;              /* the last pass that succeeded */
+    enum fc_err failure;             /* the error of the last pass that failed */
+    struct fc_scrub *pass;           /* NULL: none is running */
+    uint64_t started_us, next_us;    /* when that pass began, and when its next step is due */
+    bool checking;                   /* `check_result` has not been read yet */
+    struct fc_background_call check; /* the check of the store's pages, on another thread */
     enum fc_err check_result;
 };
 
@@ -41,7 +41,8 @@ uint64_t fc_scrubbing_request(struct fc_scrubbing *scrubbing);
  * and it is not repeated without a new request. */
 FC_MUST_USE enum fc_err fc_scrubbing_result(const struct fc_scrubbing *scrubbing, uint64_t ticket);
 
-/* The store refused a write: fails all open requests, and frees the disk space of their copy. */
+/* Call this when the store has refused a write. It fails all open requests with `err`, and frees
+ * the disk space of the partly written new file. */
 void fc_scrubbing_fail(struct fc_scrubbing *scrubbing, enum fc_err err);
 
 /* When the next step is due; UINT64_MAX: there is nothing to do. */
