@@ -49,6 +49,8 @@ static bool add_entry(struct fc_describer *describer, struct fc_desc_list *texts
     return true;
 }
 
+/* Returns the texts of the facts for all of the document's credentials. If a supported entry may
+ * have been left out, the last text is FC_STATUS_INCOMPLETE. */
 struct fc_desc_strings fc_summary_statuses(struct fc_describer *describer)
 {
     struct fc_desc_list texts = {0};
@@ -65,8 +67,8 @@ struct fc_desc_strings fc_summary_statuses(struct fc_describer *describer)
             if (!fits || !add_entry(describer, &texts, entries.items[k].node, issuer))
                 complete = false;
         }
-        /* Without budget, entries may have been missed. With several issuers, they are ambiguous.
-         */
+        /* Once the work budget for the document is used up, lookups return nothing, so entries may
+         * have been missed. If the credential has several issuers, its entries are ambiguous. */
         if (complete && (describer->budget <= 0 ||
                          fc_desc_objects_of(describer, credential, FC_PROP_ISSUER).count > 1))
             complete = false;

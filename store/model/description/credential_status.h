@@ -1,5 +1,6 @@
-/* Limits of the facts about a document's credentialStatus entries
- * (store/model/description/credential_status.c). */
+/* A verifiable credential's credentialStatus entries say where to look up whether it has been
+ * revoked. credential_status.c turns each into a "fact", a pair of field and text in the document's
+ * summary. This header has the limits for those facts. */
 #ifndef FC_STORE_MODEL_DESCRIPTION_CREDENTIAL_STATUS_H
 #define FC_STORE_MODEL_DESCRIPTION_CREDENTIAL_STATUS_H
 

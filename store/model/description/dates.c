@@ -92,6 +92,9 @@ static void warn_no_date(struct fc_describer *describer, const char *text)
                                       fc_summary_text(describer, text, DATE_BYTES)));
 }
 
+/* Returns the earliest date that the node has for the property, or with `latest` the latest. A
+ * property stands for several synonyms, and only the most preferred synonym that has a date counts.
+ * Warns of values that are not dates. */
 const char *fc_desc_read_date(struct fc_describer *describer, const struct fc_desc_node *node,
                               enum fc_property property, bool latest)
 {
@@ -139,6 +142,8 @@ static struct fc_desc_period period_of_node(struct fc_describer *describer,
     return (struct fc_desc_period){start, fc_desc_read_date(describer, node, FC_PROP_END, true)};
 }
 
+/* Reads a period that is given either as a node with a start and an end, or as a text. A text that
+ * is no period is marked as unused, which leaves it to the full-text search. */
 static struct fc_desc_period period_of(struct fc_describer *describer,
                                        struct fc_desc_object *object)
 {
@@ -180,7 +185,8 @@ static void describe_periods(struct fc_describer *describer, struct fc_desc_peri
     describer->about->period_count = periods.count;
 }
 
-/* The credential's date is preferred to the subject's. */
+/* Returns the start or end of validity from the verifiable credential around the subject, else from
+ * the subject itself, else `fallback`. */
 static const char *read_validity_date(struct fc_describer *describer, enum fc_property property,
                                       const char *fallback)
 {

@@ -1,5 +1,9 @@
-/* Builds the description from the statements. fc_describe runs all the steps; those for titles,
- * keywords, coded values and the language are in this file. */
+/* Builds an entry's description (description.h) from its RDF statements. fc_describe runs all the
+ * steps; those for titles, keywords, coded values and the language are in this file.
+ *
+ * The main subject is the RDF node that the entry is about. An object is a value of one of a node's
+ * properties. Reading an object's text sets its `is_used`, by which later steps see what is left
+ * over. */
 
 #include "store/model/description/describer.h"
 #include "store/model/document/text.h"
@@ -23,6 +27,8 @@ static void split_keywords(struct fc_describer *describer, struct fc_desc_list *
     }
 }
 
+/* Adds the main subject's keywords. A keyword that is a node contributes its labels.
+ * FC_PROP_KEYWORD_LIST is split at commas, but only if it has a single value. */
 static void add_keywords(struct fc_describer *describer, struct fc_desc_list *keywords,
                          enum fc_property property)
 {
@@ -95,6 +101,8 @@ static void describe_texts(struct fc_describer *describer)
     about->keywords = fc_desc_texts_of(describer, &keywords);
 }
 
+/* Returns the values of a property of the main subject as strings. Each is an expanded IRI, else a
+ * text or id, else the URL that its node states. */
 static struct fc_desc_strings read_scalars(struct fc_describer *describer,
                                            enum fc_property property)
 {
@@ -233,6 +241,8 @@ static void describe_values(struct fc_describer *describer)
     about->audiences = fc_desc_read_values(describer, node, FC_PROP_AUDIENCE, FC_DESC_NO_CODES);
     about->data_protection =
         fc_desc_read_values(describer, node, FC_PROP_DATA_PROTECTION, FC_DESC_NO_CODES);
+    /* Look for a statement about personal data on the subject, or else on its parts, up to three
+     * links away. */
     const struct fc_desc_search search = {.via = FC_PROPS(FC_PROP_PART),
                                           .read = find_personal_data,
                                           .ctx = &about->personal_data,
@@ -278,9 +288,9 @@ static unsigned original_language_score(const char *code)
     return strlen(code) == 2 && strstr(official, code) ? 3 : 2;
 }
 
-/* Guesses the document's language. Among the declared languages, one that a title has wins; then
- * the first, if they are ordered, or else the likeliest. If none is declared, it is the language of
- * the texts. */
+/* Guesses the document's language. If the document declares languages, those in which it has a
+ * title are preferred. Among these, the first wins if the declaration is ordered, and otherwise the
+ * likeliest original. If none is declared, the language tag of a title or description is used. */
 static const char *guess_language(struct fc_describer *describer)
 {
     const struct fc_description *about = describer->about;

@@ -1,8 +1,11 @@
 /* The interface between the files that build a description (description.h).
  *
- * First each node of the document's statements is mapped to a struct fc_desc_node, in which
- * synonyms such as dct:title and schema:name have one meaning (enum fc_property). Then the
- * fc_describe_* steps each fill in a part of the description, using the readers below.
+ * The terms are RDF's. A document is a graph of nodes, and a statement gives a node a property with
+ * a value, its "object". The main subject is the node that the entry is about.
+ *
+ * First each node is mapped to a struct fc_desc_node, in which synonyms such as dct:title and
+ * schema:name have one meaning (enum fc_property). Then the fc_describe_* steps each fill in a part
+ * of the description, using the readers below.
  *
  * All results live in the document's arena. Nothing returns an error: running out of memory sets
  * `failed` and gives NULL or a shorter list. Readers accept a NULL node, and return NULL or an
@@ -37,8 +40,8 @@ struct fc_desc_objects {
 enum { FC_DESC_FINGERPRINT_LEVELS = 4, FC_DESC_PROPERTY_WORDS = (FC_PROP_COUNT + 63) / 64 };
 
 struct fc_desc_node {
-    const struct fc_stmt_node *source;
-    struct fc_desc_objects objects; /* by property, then by rank, then in canonical order */
+    const struct fc_stmt_node *source; /* the node as parsed, with its original property names */
+    struct fc_desc_objects objects;    /* by property, then by rank, then in canonical order */
     uint64_t properties[FC_DESC_PROPERTY_WORDS]; /* a bit for each enum fc_property that it has */
     /* Hashes of its statements to each depth, by which blank nodes are sorted; 0 until computed. */
     uint64_t fingerprints[FC_DESC_FINGERPRINT_LEVELS];
@@ -49,7 +52,9 @@ struct fc_desc_node {
     bool is_hidden;      /* its texts are not searched */
     bool is_listed;      /* it has been added to the distributions */
 
-    /* A language map or an NGSI-LD wrapper is replaced by its values where it is first used. */
+    /* Some nodes only wrap values: a language map such as {"en": "Water", "de": "Wasser"}, or
+     * NGSI-LD's {"type": "Property", "value": 5}. The first reference to such a node is replaced by
+     * those values. */
     bool is_language_map;
     const struct fc_stmt_value *wrapped;    /* a wrapper's values; else NULL */
     const struct fc_stmt_value *inlined_at; /* the reference that was replaced; else NULL */
@@ -72,7 +77,7 @@ struct fc_describer {
     const struct fc_statements *statements;
     const struct fc_document_extras *extras; /* may be NULL */
     struct fc_description *about;            /* the result */
-    struct fc_desc_node *nodes;              /* by their numbers */
+    struct fc_desc_node *nodes;              /* indexed by the `number` of the parsed node */
     /* The subject that the entry is about, and the credential that states it. Either may be
      * NULL. */
     struct fc_desc_node *main, *credential;
@@ -339,7 +344,8 @@ char *fc_summary_text(struct fc_describer *describer, const char *text, size_t b
 const char *fc_summary_label(const struct fc_describer *describer,
                              const struct fc_desc_value *value);
 
-/* These fill in the members that the index needs, and the remaining ones. */
+/* The first function fills in the members of `out` that the search index needs. The second fills in
+ * the others. */
 void fc_summary_fill_indexed(struct fc_describer *describer, struct fc_document *out);
 void fc_summary_fill_rest(struct fc_describer *describer, struct fc_document *out);
 

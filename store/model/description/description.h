@@ -28,8 +28,9 @@ struct fc_desc_agents {
 };
 
 struct fc_desc_distribution { /* a file, or a service that gives access to the data */
-    bool service;
-    /* Its index before sorting by rank. Ids are derived from it, so it must not change. */
+    bool service;             /* it is a service, not a file */
+    /* Its position before the distributions were sorted for display. Ids are derived from it, so it
+     * must not change. */
     uint32_t number;
     const char *iri;
     struct fc_desc_texts titles, descriptions;
@@ -91,9 +92,9 @@ struct fc_description {
     struct fc_desc_values rights; /* other statements about rights */
     struct fc_desc_strings terms; /* terms and conditions: URLs or text */
     struct fc_desc_policies policies;
-    struct fc_desc_strings conditions; /* the rules of all policies: "prohibition sell" */
-    const char *offer_id;              /* of the first policy */
-    struct fc_desc_plans plans;
+    struct fc_desc_strings conditions;        /* the rules of all policies: "prohibition sell" */
+    const char *offer_id;                     /* of the first policy */
+    struct fc_desc_plans plans;               /* price plans */
     const struct fc_desc_charge *main_charge; /* the one in `price`; may be NULL */
     struct fc_desc_price price;
     enum fc_desc_flag free, personal_data;
@@ -104,6 +105,7 @@ struct fc_description {
     struct fc_desc_certificates certificates; /* the certifications in detail */
     struct fc_desc_values categories;         /* of a service; each has a code */
     struct fc_desc_jurisdictions jurisdictions;
+    /* the terms for leaving the service, by kind */
     struct fc_desc_strings exit_terms[FC_EXIT_TERMS];
     const struct fc_code *lifecycle; /* NULL unless it calls itself withdrawn or the like */
 
@@ -144,9 +146,12 @@ struct fc_description {
     struct fc_desc_strings warnings;  /* for the publisher: misspelt properties and the like */
 };
 
-/* How well a text in `language` suits a reader; lower is better. `reader` lists language tags, the
- * preferred one first: "fr-CH,de". English follows them, then the document's `own` language, then
- * untagged texts. Without a reader, English comes after those two. Any argument may be NULL. */
+/* Returns how well a text in `language` suits a reader; lower is better. `reader` lists the
+ * reader's language tags, the preferred one first: "fr-CH,de". `own` is the document's language.
+ * Any argument may be NULL.
+ *
+ * The order is: the reader's languages, English, the document's language, untagged texts, all
+ * others. If `reader` names no language, English comes after the untagged texts instead. */
 unsigned fc_desc_language_rank(const char *language, const char *reader, const char *own);
 
 /* The first text of the best rank. Returns NULL if there are no texts. */

@@ -15,6 +15,9 @@ static bool same_language(const char *a, const char *b)
     return len > 0 && strcspn(b, "-,") == len && strncasecmp(a, b, len) == 0;
 }
 
+/* Returns how well a text in `language` suits a reader; lower is better. `reader` lists the
+ * reader's language tags, as in "fr-CH,de". `own` is the document's language, which an untagged
+ * text is taken to have. */
 unsigned fc_desc_language_rank(const char *language, const char *reader, const char *own)
 {
     const char *effective = language ? language : own;
