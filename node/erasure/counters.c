@@ -18,58 +18,61 @@ static const char not_stored[] =
     "holds the last signed version, which the store lacks; run the node until it has caught up, or "
     "replace the key with fedcat recover";
 
-/* The verdict on a counter's last delta. */
-struct verdict {
+/* What has become of a counter's last delta. */
+struct delta_state {
     bool stored;     /* the store has this version or a later one */
     bool superseded; /* it can never be applied: the key was replaced or its owner revoked */
 };
 
 static enum fc_err check_last_delta(struct fc_erasure_pass *pass,
-                                    const struct fc_counter_state *last, struct verdict *verdict)
+                                    const struct fc_counter_state *last, struct delta_state *state)
 {
     struct fc_message_participant owner;
     struct fc_certificate certificate;
     /* A serial of 0 means that the key has signed nothing yet. */
-    *verdict = (struct verdict){.stored = last->serial == 0};
-    if (verdict->stored)
+    *state = (struct delta_state){.stored = last->serial == 0};
+    if (state->stored)
         return FC_OK;
     enum fc_err err = fc_client_participant(pass->client, &last->participant, &owner);
     if (err != FC_OK)
+        /* If the node does not know the participant, the delta is neither stored nor superseded. */
         return err == FC_E_MISSING || err == FC_E_UNKNOWN ? FC_OK : err;
-    verdict->stored = owner.feed.version >= last->version;
-    verdict->superseded =
+    state->stored = owner.feed.version >= last->version;
+    state->superseded =
         owner.revoked != 0 || (fc_message_certificate(&owner, &certificate) == FC_OK &&
                                certificate.incarnation > fc_version_incarnation(last->version));
     return FC_OK;
 }
 
-/* The counter is not locked while the node is asked, because the node may be waiting for it. If the
- * key signs in between, the delta that was checked is an earlier one and is erased as such. */
+/* Makes one attempt to erase a counter's documents. The counter is not locked while the node is
+ * asked about the last delta, because the node may be waiting for that lock. The key may therefore
+ * sign a new delta in between. That is safe: the hash below then no longer matches the last delta,
+ * so only the earlier ones are erased. */
 static enum fc_err erase_once(struct fc_erasure_pass *pass, const char *key_path,
-                              struct fc_counter_erasure *result, struct verdict *verdict)
+                              struct fc_counter_erasure *result, struct delta_state *state)
 {
     struct fc_counter_state last;
     enum fc_err err = fc_counter_read_last(key_path, &last);
     if (err == FC_OK)
-        err = check_last_delta(pass, &last, verdict);
+        err = check_last_delta(pass, &last, state);
     if (err != FC_OK)
         return err;
     /* Passing the last delta's hash allows its documents to be erased too. */
-    return fc_counter_erase(
-        key_path, verdict->stored || verdict->superseded ? &last.head_hash : NULL, result);
+    return fc_counter_erase(key_path, state->stored || state->superseded ? &last.head_hash : NULL,
+                            result);
 }
 
 static void erase_counter(struct fc_erasure_pass *pass, const char *path, const char *key_path)
 {
     struct fc_counter_erasure result = {0};
-    struct verdict verdict = {0};
-    enum fc_err err = erase_once(pass, key_path, &result, &verdict);
+    struct delta_state state = {0};
+    enum fc_err err = erase_once(pass, key_path, &result, &state);
     for (int i = 1; i < ATTEMPTS && err == FC_E_LOCKED; i++) {
         usleep(PAUSE_US);
-        err = erase_once(pass, key_path, &result, &verdict);
+        err = erase_once(pass, key_path, &result, &state);
     }
 
-    bool behind = err == FC_OK && !verdict.stored && !verdict.superseded;
+    bool behind = err == FC_OK && !state.stored && !state.superseded;
     pass->feed_behind = pass->feed_behind || behind;
     if (err == FC_E_COUNTER && strstr(path, ".key.retired-"))
         fc_erasure_remove(pass, path, "deleted the damaged counter of a retired key");
@@ -89,8 +92,8 @@ static void erase_counter(struct fc_erasure_pass *pass, const char *path, const 
 static void visit_counter(struct fc_erasure_pass *pass, const char *path, const char *name)
 {
     const char *suffix = strrchr(name, '.');
-    bool first = suffix && strcmp(suffix, ".count0") == 0;
-    if (!first && !(suffix && strcmp(suffix, ".count1") == 0))
+    bool is_count0 = suffix && strcmp(suffix, ".count0") == 0;
+    if (!is_count0 && !(suffix && strcmp(suffix, ".count1") == 0))
         return;
     char *key_path = fc_home_path(&pass->cli->home, path);
     if (!key_path) {
@@ -101,7 +104,7 @@ static void visit_counter(struct fc_erasure_pass *pass, const char *path, const 
     /* One call erases both files, so KEY.count1 is handled here only if KEY.count0 is missing. */
     size_t len = strlen(key_path);
     key_path[len - 1] = '0';
-    if (first || access(key_path, F_OK) != 0) {
+    if (is_count0 || access(key_path, F_OK) != 0) {
         key_path[len - strlen(suffix)] = 0;
         erase_counter(pass, path, key_path);
     }

@@ -20,6 +20,8 @@ static bool is_older(const struct fc_erasure_pass *pass, const char *path, uint6
     return older;
 }
 
+/* Deletes a file of a folder whose files are named by hashes, if it has expired or is an abandoned
+ * temporary file. */
 static void visit_pending(struct fc_erasure_pass *pass, const char *path, const char *name)
 {
     enum { HASH_DIGITS = 64 };

@@ -1,4 +1,5 @@
-/* Deletes the stores that fedcat set aside, and reports copies that the operator made. */
+/* When fedcat replaces a store, it renames the old directory instead of deleting it: the store is
+ * "set aside". This step deletes such stores. Copies that the operator made are only reported. */
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>

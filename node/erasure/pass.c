@@ -41,10 +41,12 @@ enum fc_err fc_erasure_pass_init(struct fc_erasure_pass *pass, struct fc_cli *cl
     return err;
 }
 
-/* Returns the time after which a store must have been set aside for a scheduled pass to keep it.
- * The grace period is half of the time allowed for erasure. It runs from the start of the schedule
- * (`since_ms`) at the earliest, because the release that set the store aside may have given no
- * warning; until it has passed once, the result is 0, which keeps them all. */
+/* Returns `keep_after_ms` for a scheduled pass. A store that was set aside is kept for a grace
+ * period of half the time allowed for erasure.
+ *
+ * An earlier release may have set a store aside without warning that it would be deleted. So until
+ * the schedule itself, which began at `since_ms`, is one grace period old, this returns 0, which
+ * keeps all such stores. */
 static uint64_t grace_from_ms(const struct fc_erasure_pass *pass, const struct fc_erasure *erasure)
 {
     uint64_t grace_ms = fc_erasure_within_ms(&pass->cli->home) / 2;

@@ -20,9 +20,11 @@ struct fc_erasure_pass {
     struct fc_client *client; /* borrowed */
     int lock_fd;              /* of HOME/erasure.lock, or -1 */
     uint64_t now_ms;          /* when the pass began */
-    uint64_t keep_after_ms;   /* stores set aside after this time wait for a later pass */
-    bool feed_behind;         /* a key here has signed a version that the store lacks */
-    bool out_of_memory;       /* the report is incomplete */
+    /* A store that was replaced is set aside in the home under another name. Those set aside after
+     * this time are left for a later pass. */
+    uint64_t keep_after_ms;
+    bool feed_behind;              /* a key here has signed a version that the store lacks */
+    bool out_of_memory;            /* the report is incomplete */
     struct fc_erasure_item *items; /* the report, which the pass owns */
     size_t count, cap;
 };

@@ -1,5 +1,6 @@
-/* Measures the free disk space for the core, which keeps other members' feeds out of the reserve
- * (net/session/disk_space.h), and saves the list of the feeds that wait. */
+/* A node keeps a reserve of disk space that other members' feeds must not use. A feed that does not
+ * fit waits until there is space (net/session/disk_space.h). The core enforces that. This module
+ * measures the free space for it, and saves its list of waiting feeds in a file. */
 #ifndef FC_NODE_DAEMON_TASKS_SPACE_WATCH_H
 #define FC_NODE_DAEMON_TASKS_SPACE_WATCH_H
 
@@ -17,12 +18,14 @@ uint64_t fc_space_watch_reserve_bytes(uint64_t disk_bytes);
 struct fc_space_watch {
     const struct fc_service *service;
     const struct fc_log *log;
-    uint64_t next_us;
-    uint64_t saved_changes;      /* of the core's list, when the file was written */
-    uint64_t retry_us;           /* after it could not be written */
-    size_t logged_count;         /* of the feeds that waited at the last call */
-    struct fc_key_set feed_keys; /* read when the core first asks whose feeds are own */
-    uint64_t feed_keys_us;
+    uint64_t next_us;       /* when the next measurement is due */
+    uint64_t saved_changes; /* the list's change counter when the file was written */
+    uint64_t retry_us;      /* when to try again after a failed write */
+    size_t logged_count;    /* the number of waiting feeds at the last call */
+    /* A cache of the feed keys in this home, by which the core tells this node's own feeds from
+     * others'. */
+    struct fc_key_set feed_keys;
+    uint64_t feed_keys_us; /* when those keys were read */
 };
 
 /* Gives the core the feeds that waited when the node stopped. */
@@ -30,10 +33,12 @@ void fc_space_watch_init(struct fc_space_watch *watch, const struct fc_service *
                          const struct fc_log *log);
 void fc_space_watch_finish(struct fc_space_watch *watch);
 
-/* Call before each batch. It measures once a second, and every time when space is short. */
+/* Call it before the loop handles a batch of events. It measures once a second, and at every call
+ * when space is short. */
 void fc_space_watch_measure(struct fc_space_watch *watch, uint64_t now_us);
 
-/* Call after each batch, before anything is encrypted. */
+/* Saves the list of waiting feeds if it has changed, and logs when waiting begins or ends. Call it
+ * after each batch of events, before any restricted offer is encrypted. */
 void fc_space_watch_save(struct fc_space_watch *watch, uint64_t now_us);
 
 #endif

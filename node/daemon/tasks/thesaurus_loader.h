@@ -10,10 +10,10 @@
 
 /* It is safe to finish a zeroed loader. */
 struct fc_thesaurus_loader {
-    struct fc_thesaurus_slot *slot;
-    struct fc_hash stamp;           /* of the files in use */
+    struct fc_thesaurus_slot *slot; /* holds the thesaurus that searches use */
+    struct fc_hash stamp;           /* the fingerprint of the files in use */
     struct fc_thesaurus_files next; /* those that are being loaded */
-    enum fc_err err;                /* of loading them */
+    enum fc_err err;                /* the result of loading them */
     struct fc_background_call loading;
 };
 
@@ -32,7 +32,8 @@ bool fc_thesaurus_loader_busy(const struct fc_thesaurus_loader *loader);
 FC_MUST_USE enum fc_err fc_thesaurus_loader_apply(struct fc_thesaurus_loader *loader,
                                                   struct fc_error *error);
 
-/* Keeps the new thesaurus and logs it, or returns to the previous one. */
+/* Completes a reload after fc_thesaurus_loader_apply. With `keep`, the new thesaurus stays in use
+ * and is logged. Otherwise the previous one is put back. */
 void fc_thesaurus_loader_end(struct fc_thesaurus_loader *loader, bool keep,
                              const struct fc_log *log);
 

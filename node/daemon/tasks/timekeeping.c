@@ -53,8 +53,10 @@ static void log_held_feed(const struct fc_timekeeping *watch, const struct fc_he
                fc_date_text(held->until_ms, until), fc_version_text(held->version, version));
 }
 
-/* A node accepts no head that is dated ahead of its clock. So it can hold one only if the clock was
- * set back, now or before the start. */
+/* Looks for stored heads that are dated in the future, which other nodes hold back, and logs them.
+ * This node accepts no such head either, so it can have one only if its clock was set back, now or
+ * before the start. Once a scan has found none, scanning therefore stops until the clock goes
+ * back. */
 static void check_held_feeds(struct fc_timekeeping *watch, uint64_t now_us, uint64_t wall_ms)
 {
     struct fc_replica *replica = watch->service->replica;

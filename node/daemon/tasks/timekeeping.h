@@ -12,11 +12,12 @@ struct fc_timekeeping {
     struct fc_service *service; /* this module updates its clock state */
     const struct fc_log *log;
     uint64_t checkpoint_ms; /* this node's checkpoint interval, assumed for peers too */
-    /* When the clock and the held-back feeds are next checked, and the end of the hold that was
-     * last seen. */
+    /* `next_us` is when the clock is next checked, and `held_next_us` when the feeds are.
+     * `held_until_ms` is the time until which feeds were found to be held back at the last
+     * check. */
     uint64_t next_us, held_next_us, held_until_ms;
-    uint64_t last_wall_ms;
-    bool none_held; /* no feed was dated ahead, and the clock has not gone back since */
+    uint64_t last_wall_ms; /* the wall clock at the last call, to notice when it is set back */
+    bool none_held;        /* no feed was dated ahead, and the clock has not gone back since */
 };
 
 /* Call in every turn of the loop. It works once a second, or after `next_us` was set to 0. */

@@ -9,11 +9,12 @@ struct fc_tls_watch { /* set `log`, and zero the rest */
     const struct fc_log *log;
     uint64_t next_us;
     struct fc_hash last_seen; /* the files' hash at the last poll; zero if they were unreadable */
-    bool has_warned;          /* of files with that hash */
+    bool has_warned;          /* a problem with the files of that hash has been logged */
 };
 
-/* Returns true if the files hold another certificate than `served`, and its key. The caller then
- * serves them, and calls one of the functions below. */
+/* Polls the certificate and key files. Returns true if they differ from `served`, the pair in use,
+ * and form a valid pair. The caller then makes the server load them, and reports the outcome with
+ * one of the functions below. */
 bool fc_tls_watch_run(struct fc_tls_watch *watch, const struct fc_config_http *config,
                       const struct fc_tls_files *served, uint64_t now_us);
 

@@ -27,7 +27,7 @@ struct fc_judging {
     uint64_t recheck_us; /* when to check again even without changes */
     struct fc_batch_thread thread;
     /* These belong to the thread while it is busy. */
-    struct fc_entry_validator assessor;
+    struct fc_entry_validator entry_validator;
     struct fc_verdict_batch batch;
     struct fc_error error;
 };
@@ -35,9 +35,9 @@ struct fc_judging {
 static enum fc_err validate_batch(void *ctx)
 {
     struct fc_judging *validator = ctx;
-    validator->assessor.reader = validator->thread.reader;
+    validator->entry_validator.reader = validator->thread.reader;
     validator->error.text[0] = '\0';
-    return fc_verdict_batch_validate(&validator->batch, &validator->assessor,
+    return fc_verdict_batch_validate(&validator->batch, &validator->entry_validator,
                                      fc_batch_thread_should_stop, &validator->thread,
                                      &validator->error);
 }
@@ -47,7 +47,7 @@ static void stop_thread(struct fc_judging *validator)
     if (!validator->thread.reader)
         return;
     fc_batch_thread_stop(&validator->thread);
-    fc_entry_validator_finish(&validator->assessor);
+    fc_entry_validator_finish(&validator->entry_validator);
     fc_verdict_batch_finish(&validator->batch);
     fc_batch_thread_finish(&validator->thread);
 }
@@ -86,10 +86,13 @@ uint64_t fc_judging_due_us(const struct fc_judging *validator)
     return validator->has_changes ? validator->next_us : validator->recheck_us;
 }
 
-/* FC_E_AGAIN: the rules are still arriving. FC_E_MISSING: they were withdrawn meanwhile. */
+/* Schedules a retry, and logs a lasting failure once. Three errors are transient: the rules are
+ * still arriving (FC_E_AGAIN), they were withdrawn meanwhile (FC_E_MISSING), or the store's memory
+ * map was too small (FC_E_MAP_FULL). */
 static void handle_failure(struct fc_judging *validator, enum fc_err err, uint64_t now_us)
 {
     bool is_transient = err == FC_E_AGAIN || err == FC_E_MISSING || err == FC_E_MAP_FULL;
+    /* `has_changes` selects which of the two times applies: see the function above. */
     validator->has_changes = is_transient;
     validator->next_us = now_us + RETRY_US;
     validator->recheck_us = now_us + RETRY_FAILED_US;

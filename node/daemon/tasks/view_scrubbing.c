@@ -26,6 +26,7 @@ enum fc_err fc_view_scrubbing_answer(void *ctx, uint64_t *ticket)
     enum fc_err err = fc_scrubbing_result(scrubbing->store, *ticket);
     if (err != FC_OK || *ticket <= scrubbing->succeeded)
         return err;
+    /* The main store is done. Report the failure of the views' pass, or else request that pass. */
     if (*ticket <= scrubbing->finished)
         return scrubbing->failure;
     if (*ticket > scrubbing->wanted)
@@ -40,7 +41,9 @@ uint64_t fc_view_scrubbing_due_us(const struct fc_view_scrubbing *scrubbing)
     return scrubbing->view ? fc_scrubbing_due_us(&scrubbing->pass) : scrubbing->next_us;
 }
 
-/* Like begin_view and step_view, this returns FC_E_AGAIN while the pass continues. */
+/* Starts a pass: refreshes the list of views and records the current round. Like begin_view and
+ * step_view, it returns FC_E_AGAIN to say that the pass continues. Any other result of these three
+ * functions ends the pass. */
 static enum fc_err begin_pass(struct fc_view_scrubbing *scrubbing)
 {
     struct fc_private_views *views = scrubbing->views;
@@ -67,6 +70,7 @@ static enum fc_err begin_view(struct fc_view_scrubbing *scrubbing, uint64_t now_
     struct fc_private_view *view = views->list[at];
     if (now_us < view->retry_us) /* the view's last update failed, and so does this pass */
         return view->failure;
+    /* Wait while the view is about to be removed or rebuilt, or has not caught up yet. */
     if (view->gone || view->damaged || !view->ready || view->followed_round < scrubbing->round) {
         scrubbing->next_us = now_us + WAIT_US;
         return FC_E_AGAIN;
@@ -78,7 +82,8 @@ static enum fc_err begin_view(struct fc_view_scrubbing *scrubbing, uint64_t now_
         return FC_E_AGAIN;
     }
     fc_derived_attach(view->replica, scrubbing->store->replica);
-    /* offers hold copies of the entries that they link to */
+    /* Offers hold copies of the entries that they link to. Update them first, so that no copy of
+     * deleted text survives. */
     err = fc_offers_catch_up(view->replica, &fc_issuer_checks);
     if (err != FC_OK) {
         fc_view_pool_release(views, view);
@@ -92,7 +97,9 @@ static enum fc_err begin_view(struct fc_view_scrubbing *scrubbing, uint64_t now_
     return FC_E_AGAIN;
 }
 
-/* A damaged view is deleted and built again, and then has its turn once more. */
+/* Runs one step on the current view, and releases the view when it is done. `last` advances only on
+ * success. So a view that turns out to be damaged is visited again, once it has been deleted and
+ * rebuilt. */
 static enum fc_err step_view(struct fc_view_scrubbing *scrubbing, uint64_t now_us)
 {
     struct fc_private_view *view = scrubbing->view;

@@ -10,25 +10,29 @@
 #include "node/daemon/tasks/scrubbing.h"
 #include "node/state/restricted/private_views.h"
 
-struct fc_view_scrubbing { /* set the first two members, and zero the others */
-    struct fc_scrubbing *store;
+struct fc_view_scrubbing {      /* set the first two members, and zero the others */
+    struct fc_scrubbing *store; /* scrubs the main store */
     struct fc_private_views *views;
-    /* The store's tickets for which a pass over the views was last wanted, started, finished and
-     * successful. */
+    /* A ticket is the number of a pass over the main store, and the pass over the views that
+     * follows it has the same number. These are the last passes over the views that were requested,
+     * started, finished and successful. */
     uint64_t wanted, started, finished, succeeded;
     enum fc_err failure; /* of the last pass that failed */
-    /* The feed watch numbers the states of the main store in rounds. `round` is the one in which
-     * this pass began, which each view must have reached before it is scrubbed. */
+    /* The views follow the main store in numbered rounds of updates (`views->watch`). `round` is
+     * the round in which this pass began; a view that has reached it has applied all earlier
+     * deletions. `next_us` is when to check again on a view that has not. */
     uint64_t round, next_us;
-    char last[FC_READING_KEY_NAME_BYTES]; /* the view that was done last */
+    char last[FC_READING_KEY_NAME_BYTES]; /* the name of the last view that was scrubbed */
     struct fc_private_view *view;         /* that is being scrubbed, or NULL */
-    struct fc_scrubbing pass;
+    struct fc_scrubbing pass;             /* the scrubbing of that view */
 };
 
 void fc_view_scrubbing_finish(struct fc_view_scrubbing *scrubbing);
 
-/* `scrub` in struct fc_service: as fc_scrubbing_result, but done only when the views are. A ticket
- * of 0 makes a new request. */
+/* Requests or polls an erasure; this is the `scrub` callback of struct fc_service. If `*ticket` is
+ * 0, it makes a new request and stores its ticket there. The results are those of
+ * fc_scrubbing_result, but FC_OK comes only when the views are scrubbed too. `scrubbing` is a
+ * struct fc_view_scrubbing. */
 FC_MUST_USE enum fc_err fc_view_scrubbing_answer(void *scrubbing, uint64_t *ticket);
 
 /* When the next step is due; UINT64_MAX if there is nothing to do. */
