@@ -12,14 +12,16 @@
 
 struct fc_collation {
     UCollator *collator;
-    char order[FC_COLLATION_ORDER_BYTES];
+    char name[FC_COLLATION_ORDER_BYTES];
 };
 
-/* Copies only the primary subtag, in lower case, because others could carry ICU collation
+/* Copies a tag's primary subtag in lower case, and replaces a three-letter code with the two-letter
+ * one if there is one. The other subtags are dropped, because they could carry ICU collation
  * options. */
-static void primary_language(const char *tag, char out[4])
+static void copy_primary_language(const char *tag, char out[4])
 {
     char code[4] = "";
+    /* Setting bit 0x20 turns an ASCII letter into lower case. */
     for (size_t i = 0; i < 3 && ((tag[i] | 0x20) >= 'a' && (tag[i] | 0x20) <= 'z'); i++)
         code[i] = (char)(tag[i] | 0x20);
     const char *alpha2 = code[2] ? fc_iso639_alpha2(code) : NULL;
@@ -37,12 +39,13 @@ enum fc_err fc_collation_create(const char *language, struct fc_collation **out)
     *out = collation;
     if (!collation)
         return FC_E_NOMEM;
-    primary_language(language, code);
+    copy_primary_language(language, code);
     collation->collator = ucol_open(code[0] ? code : "root", &status);
     if (U_SUCCESS(status)) {
+        /* At secondary strength, ICU compares letters and accents, but not case. */
         ucol_setStrength(collation->collator, UCOL_SECONDARY);
-        const char *order = ucol_getLocaleByType(collation->collator, ULOC_ACTUAL_LOCALE, &status);
-        strncpy(collation->order, order ? order : "", sizeof collation->order - 1);
+        const char *name = ucol_getLocaleByType(collation->collator, ULOC_ACTUAL_LOCALE, &status);
+        strncpy(collation->name, name ? name : "", sizeof collation->name - 1);
     }
     if (U_SUCCESS(status))
         return FC_OK;
@@ -60,7 +63,7 @@ void fc_collation_destroy(struct fc_collation *collation)
 
 const char *fc_collation_order(const struct fc_collation *collation)
 {
-    return collation->order;
+    return collation->name;
 }
 
 enum fc_err fc_collation_key(const struct fc_collation *collation, struct fc_span text,

@@ -6,19 +6,20 @@
 #include "store/util/bytes.h"
 
 enum {
-    FC_COLLATED_BYTES_MAX = 255, /* of a text; the rest is ignored */
-    FC_COLLATION_ORDER_BYTES = 16,
+    FC_COLLATED_BYTES_MAX = 255,   /* how much of a text is compared; the rest is ignored */
+    FC_COLLATION_ORDER_BYTES = 16, /* the size of a collation's name, including its NUL */
 };
 
 struct fc_collation; /* not thread-safe */
 
-/* `language` is a tag. An invalid one, or one without its own rules, gets the root collation. The
- * caller destroys the result. Fails with FC_E_NOMEM. */
+/* Creates the collation for a language tag, such as "de" or "sv-SE". An invalid tag, or a language
+ * without rules of its own, gets CLDR's default rules, the "root" collation. The caller destroys
+ * the result. Fails with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_collation_create(const char *language, struct fc_collation **collation);
 void fc_collation_destroy(struct fc_collation *collation); /* NULL is fine */
 
-/* Returns the collation's name, which is valid until it is destroyed. Languages with the same name
- * sort alike. */
+/* Returns the name of the rules in use, which is valid until the collation is destroyed. Two
+ * languages whose collations have the same name sort alike. */
 const char *fc_collation_order(const struct fc_collation *collation);
 
 /* Appends a sort key: bytes that compare like the texts. Fails with FC_E_NOMEM. */

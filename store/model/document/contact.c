@@ -39,9 +39,10 @@ static size_t prefix_len(const char *text, const char *symbols)
     return len;
 }
 
-/* Ends the value at `len`. Returns whether it really ends there: at a separator, or at the end of a
- * text that was not truncated. */
-static bool cut_at(char *value, size_t len, bool is_complete)
+/* Terminates `value` after `len` bytes. Returns true if the address or number really ends there,
+ * because a separator follows or the text ends. The end of the text counts only if `is_complete` is
+ * set, which means that decode did not truncate it. */
+static bool terminate_value(char *value, size_t len, bool is_complete)
 {
     bool separated = value[len] ? strchr("?#&,;%\r\n", value[len]) != NULL : is_complete;
     value[len] = '\0';
@@ -54,7 +55,7 @@ const char *fc_contact_email(const char *text, char out[FC_CONTACT_BYTES])
     size_t local_len = prefix_len(out, ".-_+'=&!$*~^`{|}");
     size_t domain_len = out[local_len] == '@' ? prefix_len(out + local_len + 1, ".-_") : 0;
     size_t len = local_len + 1 + domain_len;
-    bool found = local_len > 0 && domain_len > 0 && cut_at(out, len, is_complete);
+    bool found = local_len > 0 && domain_len > 0 && terminate_value(out, len, is_complete);
     return found && fc_utf8_valid(fc_span(out, len)) ? out : NULL;
 }
 
@@ -63,5 +64,5 @@ const char *fc_contact_phone(const char *text, char out[FC_CONTACT_BYTES])
     enum { BYTES_MIN = 4 };
     bool is_complete = decode(text, "tel:", out);
     size_t len = strspn(out, "+0123456789 ()-./");
-    return len >= BYTES_MIN && cut_at(out, len, is_complete) ? out : NULL;
+    return len >= BYTES_MIN && terminate_value(out, len, is_complete) ? out : NULL;
 }

@@ -40,8 +40,8 @@ const char *fc_country_names(size_t number)
     return number < COUNTRIES ? countries[number].names : NULL;
 }
 
-/* A hash table of all names, and the countries by their two letters. Both are filled on first use
- * and constant afterwards. */
+/* There are two indexes of `countries`: `slots` is a hash table of all names, and `by_letters` is
+ * indexed by the two letters of a code. Both are built on first use and are constant afterwards. */
 enum { SLOTS = 16384 };
 static pthread_once_t once = PTHREAD_ONCE_INIT;
 
@@ -52,8 +52,9 @@ static struct slot {
 
 static const char *by_letters[26][26];
 
-/* The slot that has this name, given with its closing bar, else the free one for it. */
-static struct slot *slot_of(const char *name, size_t len)
+/* Returns the slot that has this name, or else the free slot where it belongs. `name` and `len`
+ * include the "|" after the name, so that the start of a longer name does not match. */
+static struct slot *find_slot(const char *name, size_t len)
 {
     size_t at = fc_quick_hash(0, fc_span(name, len)) % SLOTS;
     while (slots[at].offset &&
@@ -62,13 +63,13 @@ static struct slot *slot_of(const char *name, size_t len)
     return &slots[at];
 }
 
-static void fill_slots(void)
+static void build_indexes(void)
 {
     for (size_t i = 0; i < COUNTRIES; i++) {
         const char *names = countries[i].names, *alpha2 = countries[i].alpha2, *bar;
         by_letters[alpha2[0] - 'A'][alpha2[1] - 'A'] = alpha2;
         for (const char *name = names + 1; (bar = strchr(name, '|')); name = bar + 1) {
-            struct slot *slot = slot_of(name, (size_t)(bar - name) + 1);
+            struct slot *slot = find_slot(name, (size_t)(bar - name) + 1);
             if (!slot->offset)
                 *slot = (struct slot){(uint16_t)i, (uint16_t)(name - names)};
         }
@@ -80,7 +81,7 @@ static const char *by_alpha2(struct fc_span text)
 {
     if (text.len != 2 || !fc_ascii_upper(text.data[0]) || !fc_ascii_upper(text.data[1]))
         return NULL;
-    pthread_once(&once, fill_slots);
+    pthread_once(&once, build_indexes);
     return by_letters[text.data[0] - 'A'][text.data[1] - 'A'];
 }
 
@@ -98,13 +99,15 @@ static const char *by_code(const char *code)
 
 const char *fc_country_named(struct fc_span text)
 {
+    /* Put the name in the table's form: folded, and between bars. A text of fewer than three bytes
+     * is never taken for a name. */
     char name[NAME_BYTES_MAX + 3] = "|";
     size_t len = fc_fold(text, name + 1, NAME_BYTES_MAX);
     if (len < 3 || memchr(name + 1, '|', len))
         return NULL;
     name[len + 1] = '|';
-    pthread_once(&once, fill_slots);
-    const struct slot *slot = slot_of(name + 1, len + 1);
+    pthread_once(&once, build_indexes);
+    const struct slot *slot = find_slot(name + 1, len + 1);
     return slot->offset ? countries[slot->country].alpha2 : NULL;
 }
 
@@ -118,6 +121,7 @@ const char *fc_country_find(struct fc_span text)
     char copy[256], code[4];
     if (by_alpha2(text))
         return by_alpha2(text);
+
     while (text.len > 0 && is_blank(text.data[0]))
         text = fc_span(text.data + 1, text.len - 1);
     while (text.len > 0 && is_blank(text.data[text.len - 1]))
@@ -126,9 +130,12 @@ const char *fc_country_find(struct fc_span text)
         return NULL;
     memcpy(copy, text.data, text.len);
     copy[text.len] = '\0';
-    const char *coded = fc_country_code(copy, code) ? by_code(code) : NULL;
-    if (coded)
-        return coded; /* otherwise it may still be a name, like the Estonian "Tai" */
+
+    /* fc_country_code extracts what looks like a code, such as "DE" from "DE-BY". If no country has
+     * that code, the text may still be a name, like the Estonian "Tai". */
+    const char *alpha2 = fc_country_code(copy, code) ? by_code(code) : NULL;
+    if (alpha2)
+        return alpha2;
     return fc_country_named(fc_span_str(fc_iri_ok(copy) ? fc_iri_local(copy) : copy));
 }
 

@@ -12,15 +12,16 @@ const char *fc_country_find(struct fc_span text);
 /* Like fc_country_find, but accepts only names. */
 const char *fc_country_named(struct fc_span text);
 
-/* Like fc_country_find, but does not mistake a provider's site code, such as "BHS" or "eu-west-2",
- * for a country. It also recognises "EEA", and returns NULL for "Europe". */
+/* Like fc_country_find, for a text that says where a provider's site, such as a data centre, is. It
+ * does not mistake a site code, such as "BHS" or "eu-west-2", for a country. It also recognises
+ * "EEA", and returns NULL for "Europe". */
 const char *fc_country_of_site(struct fc_span text);
 
-/* Returns NULL for an unknown code. */
+/* Converts a two-letter code to the three-letter one. Returns NULL for an unknown code. */
 const char *fc_country_alpha3(const char *alpha2);
 
-/* Returns all folded names of the country at index `number`, as "|name|name|", or NULL after the
- * last country. */
+/* Returns all names of the country at index `number`, as "|name|name|". They are in lower case and
+ * without accents. Returns NULL after the last country. */
 const char *fc_country_names(size_t number);
 
 #endif

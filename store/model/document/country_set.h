@@ -1,10 +1,12 @@
-/* Sets of countries. Besides ISO 3166-1 alpha-2 codes, "EU" and "EEA" stand for their members. */
+/* Sets of countries. The functions take ISO 3166-1 alpha-2 codes. They also take the codes of two
+ * groups, "EU" and "EEA", which stand for all their member states. */
 #ifndef FC_STORE_MODEL_DOCUMENT_COUNTRY_SET_H
 #define FC_STORE_MODEL_DOCUMENT_COUNTRY_SET_H
 
 #include "store/util/bytes.h"
 
-/* Initialise it with zeros. "DE" is bit 'E' - 'A' of second_letters['D' - 'A']. */
+/* A bitmap with one bit for each pair of letters. A code's first letter selects the array element,
+ * and its second letter selects the bit. A struct of all zeros is the empty set. */
 struct fc_country_set {
     uint32_t second_letters['Z' - 'A' + 1];
 };
@@ -18,8 +20,9 @@ bool fc_country_set_read(struct fc_country_set *set, struct fc_span list);
 /* For "EU" or "EEA", returns whether the set has all the members. */
 bool fc_country_set_has(const struct fc_country_set *set, const char *code);
 
-/* Iterates over the codes that a code stands for: itself and, for a group, the members. `index`
- * counts from 0; NULL after the last. */
+/* Lists the codes that `code` covers, one per call. Index 0 gives `code` itself. For a group, the
+ * following indexes give its members, and for "EEA" finally "EU". Returns NULL after the last
+ * code. */
 const char *fc_country_part(const char *code, size_t index);
 
 /* Whether `code` is `group`, or lies wholly inside it. */

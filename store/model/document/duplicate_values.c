@@ -1,4 +1,5 @@
-/* Removes repeated values from each property, keeping the first. */
+/* Removes repeated values from each property of a document's nodes, keeping the first. A value is
+ * repeated if, for example, two credentials in the document make the same statement. */
 #include <string.h>
 
 #include "store/model/document/statements.h"
@@ -12,6 +13,7 @@ static bool same_text(const char *a, const char *b)
     return a == b || (a && b && a[0] == b[0] && strcmp(a, b) == 0);
 }
 
+/* Two lists are never equal, as in RDF. */
 static bool are_equal(const struct fc_stmt_value *a, const struct fc_stmt_value *b)
 {
     return a->kind == b->kind && a->kind != FC_STMT_LIST && a->node == b->node &&
@@ -19,8 +21,9 @@ static bool are_equal(const struct fc_stmt_value *a, const struct fc_stmt_value 
            same_text(a->datatype, b->datatype);
 }
 
-/* Returns an equal value from the table, or else inserts this one and returns NULL. A literal's key
- * is its text, language and datatype, each with its NUL. */
+/* Returns an equal value from the table `seen`, or else inserts this one and returns NULL. A node's
+ * key is its number. A literal's key is its text, language and datatype, each with its NUL. A list
+ * has no key, and is never inserted. */
 static struct fc_stmt_value *find_or_insert(struct fc_stmt_builder *builder,
                                             struct fc_stmt_table *seen, struct fc_stmt_value *value)
 {
@@ -46,32 +49,34 @@ static struct fc_stmt_value *find_or_insert(struct fc_stmt_builder *builder,
     return equal;
 }
 
+/* Values are const only for the readers of the finished statements. The builder owns them. */
 static struct fc_stmt_value *writable(const struct fc_stmt_value *value)
 {
     return (struct fc_stmt_value *)(uintptr_t)value;
 }
 
-/* Unlinks each value that equals an earlier one, which inherits its issuers. `last` is the last
- * value kept so far, and `count` is how many were kept. */
+/* Unlinks each value that equals an earlier one in the list. A value's `issuers` is a bit mask of
+ * the credential issuers that state it, so the duplicate's bits are added to the value that
+ * stays. */
 static void remove_duplicates(struct fc_stmt_builder *builder, const struct fc_stmt_value *first)
 {
     struct fc_stmt_table seen = {0};
-    struct fc_stmt_value *last = writable(first);
-    for (size_t count = 1; last->next;) {
-        struct fc_stmt_value *value = writable(last->next), *equal = NULL;
+    struct fc_stmt_value *last_kept = writable(first);
+    for (size_t kept_count = 1; last_kept->next;) {
+        struct fc_stmt_value *value = writable(last_kept->next), *equal = NULL;
         const struct fc_stmt_value *other = first;
-        for (size_t i = 0; i < count && i < LINEAR_SEARCH_VALUES && !equal;
+        for (size_t i = 0; i < kept_count && i < LINEAR_SEARCH_VALUES && !equal;
              i++, other = other->next)
             if (are_equal(other, value))
                 equal = writable(other);
-        if (!equal && count >= LINEAR_SEARCH_VALUES)
+        if (!equal && kept_count >= LINEAR_SEARCH_VALUES)
             equal = find_or_insert(builder, &seen, value);
         if (equal) {
             equal->issuers |= value->issuers;
-            last->next = value->next;
+            last_kept->next = value->next;
         } else {
-            last = value;
-            count++;
+            last_kept = value;
+            kept_count++;
         }
     }
 }

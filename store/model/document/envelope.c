@@ -20,20 +20,20 @@
 #include "store/util/text/yaml.h"
 
 enum {
-    CATALOGUE_LEVELS = 6, /* of catalogues in catalogues */
-    /* The limit on JWTs is enforced as a budget. A JWT spends two units, for its header and
-     * payload. The outer JSON, a JWT's disclosures and a subject that is only an id spend one
+    CATALOGUE_LEVELS = 6, /* how deeply catalogues may be nested in catalogues */
+    /* The limit on JWTs is enforced as a budget. A JWT costs two units, for its header and its
+     * payload. The outer JSON, a JWT's disclosures and a subject that is only an id cost one unit
      * each. */
-    PART_BUDGET = 2 * FC_ENVELOPE_TOKENS_MAX + 1,
-    PARTS_FOR_TOKEN = 5, /* must be left for another JWT to be opened */
+    BUDGET_UNITS = 2 * FC_ENVELOPE_TOKENS_MAX + 1,
+    UNITS_TO_OPEN_JWT = 5, /* another JWT is opened only if this many units are left */
 };
 
 struct opener {
     struct fc_envelope *envelope;
     struct fc_arena *arena;
     struct fc_error *error;
-    bool strict;
-    size_t budget_spent; /* spent of PART_BUDGET */
+    bool strict;         /* reject duplicate member names and U+0000 */
+    size_t budget_spent; /* how many of BUDGET_UNITS are used up */
     enum fc_err err;     /* the first failure */
 };
 
@@ -100,15 +100,18 @@ static const struct fc_json_view *parse_jwt_part(struct opener *opener, struct f
     return root;
 }
 
-static void add_claim(struct opener *opener, const struct fc_json_view *verifiable,
-                      const char *name, const struct fc_json_view *value)
+/* Adds a member, unless `value` is NULL or the verifiable already has a member of that name. */
+static void add_if_absent(struct opener *opener, const struct fc_json_view *verifiable,
+                          const char *name, const struct fc_json_view *value)
 {
     if (fc_member_add(opener->arena, verifiable, name, value) != FC_OK)
         fail(opener, FC_E_NOMEM, "out of memory");
 }
 
-static void add_time_claim(struct opener *opener, const struct fc_json_view *verifiable,
-                           const char *name, const struct fc_json_view *seconds)
+/* Like add_if_absent, but converts a JWT's Unix time to the date and time that a credential
+ * uses. */
+static void add_time_if_absent(struct opener *opener, const struct fc_json_view *verifiable,
+                               const char *name, const struct fc_json_view *seconds)
 {
     enum { INT64_DIGITS = 19 };
     if (!seconds || seconds->kind != FC_JSON_INT || seconds->text.len > INT64_DIGITS)
@@ -120,7 +123,7 @@ static void add_time_claim(struct opener *opener, const struct fc_json_view *ver
     }
     fc_time_text(strtoll((const char *)seconds->text.data, NULL, 10), text);
     const struct fc_json_view value = {.kind = FC_JSON_TEXT, .text = fc_span_str(text)};
-    add_claim(opener, verifiable, name, text[0] ? &value : NULL);
+    add_if_absent(opener, verifiable, name, text[0] ? &value : NULL);
 }
 
 /* Fills in from the JWT's claims what the credential leaves out (VC 1.1 section 6.3.1, RFC
@@ -129,13 +132,13 @@ static void merge_claims(struct opener *opener, const struct fc_json_view *verif
                          const struct fc_json_view *header, const struct fc_json_view *payload)
 {
     if (!fc_member_id(verifiable))
-        add_claim(opener, verifiable, "id", fc_json_view_get(payload, "jti"));
-    add_claim(opener, verifiable, "issuer", fc_json_view_get(payload, "iss"));
-    add_claim(opener, verifiable, "issuer", fc_json_view_get(header, "iss"));
+        add_if_absent(opener, verifiable, "id", fc_json_view_get(payload, "jti"));
+    add_if_absent(opener, verifiable, "issuer", fc_json_view_get(payload, "iss"));
+    add_if_absent(opener, verifiable, "issuer", fc_json_view_get(header, "iss"));
     if (!fc_member_named(verifiable, "issuanceDate"))
-        add_time_claim(opener, verifiable, "validFrom", fc_json_view_get(payload, "nbf"));
+        add_time_if_absent(opener, verifiable, "validFrom", fc_json_view_get(payload, "nbf"));
     if (!fc_member_named(verifiable, "expirationDate"))
-        add_time_claim(opener, verifiable, "validUntil", fc_json_view_get(payload, "exp"));
+        add_time_if_absent(opener, verifiable, "validUntil", fc_json_view_get(payload, "exp"));
 }
 
 /* Inserts the claims that an SD-JWT discloses (sd_jwt.h) into its payload. Invalid disclosures
@@ -157,6 +160,8 @@ static void disclose(struct opener *opener, const struct fc_json_view *payload, 
 static void open_verifiable(struct opener *opener, const struct fc_json_view *value,
                             unsigned depth);
 
+/* Decodes a JWT, lists the verifiable in it as a JSON-LD document, and unwraps that further.
+ * `depth` counts the wrappers opened so far. */
 static void open_jwt(struct opener *opener, struct fc_span token, unsigned depth)
 {
     struct fc_jwt jwt;
@@ -164,7 +169,7 @@ static void open_jwt(struct opener *opener, struct fc_span token, unsigned depth
         fail(opener, FC_E_JSON, "an enveloped credential is not a compact JWT");
         return;
     }
-    if (opener->budget_spent + PARTS_FOR_TOKEN > PART_BUDGET) {
+    if (opener->budget_spent + UNITS_TO_OPEN_JWT > BUDGET_UNITS) {
         fail(opener, FC_E_BOUND, "more than %d JWTs in one document", FC_ENVELOPE_TOKENS_MAX);
         return;
     }
@@ -255,7 +260,8 @@ static void add_plain_node(struct opener *opener, const struct fc_json_view *nod
         const struct fc_json_view *list = fc_member_named(node, listed[i]);
         for (const struct fc_json_view *item = fc_json_view_first(list); item;
              item = fc_json_view_after(list, item)) {
-            /* Only items with one of DCAT's classes count. */
+            /* Only items with one of DCAT's classes count. The table of key ranks records which
+             * those are. */
             const struct fc_key_rank *rank = fc_key_rank_of(item);
             if (rank && rank->dcat)
                 add_plain_node(opener, item, depth + 1);
@@ -290,7 +296,7 @@ static void open_root(struct opener *opener, const struct fc_json_view *root)
     const struct fc_json_view *claims = fc_member_named(root, "claims");
     const struct fc_json_view *graph = fc_json_view_get(root, "@graph");
     const char *id = fc_member_id(root);
-    if (token) { /* the rest is an unsigned copy */
+    if (token) { /* the other members are only an unsigned copy of the JWT */
         opener->envelope->jwt = true;
         open_jwt(opener, fc_span_str(token), 0);
         return;

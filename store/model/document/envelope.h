@@ -1,6 +1,12 @@
-/* A document's envelope: the JWTs, presentations and credentials around its subjects. It is read
- * from the JSON as written, because an entry's key follows from it and must not depend on which
- * contexts a node knows. */
+/* Finds the subjects of a document, which are the things that it describes, and the envelope around
+ * them.
+ *
+ * In the W3C's Verifiable Credentials, a subject is wrapped in a credential, and credentials may be
+ * wrapped in a presentation. Either wrapper may be encoded as a JWT. The envelope is all of these
+ * layers together. Plain JSON-LD has subjects but no wrappers.
+ *
+ * The envelope is read from the JSON as written, without JSON-LD processing. An entry's key is
+ * derived from it, and must not depend on which contexts a node knows. */
 #ifndef FC_STORE_MODEL_DOCUMENT_ENVELOPE_H
 #define FC_STORE_MODEL_DOCUMENT_ENVELOPE_H
 
@@ -26,24 +32,30 @@ struct fc_envelope_parts {
 };
 
 struct fc_envelope {
-    const struct fc_json_view *root;         /* the document, or the payload if that is a JWT */
+    /* the parsed document; if the document is a JWT, its payload */
+    const struct fc_json_view *root;
     const struct fc_json_view *presentation; /* the outermost one; may be NULL */
     struct fc_envelope_parts texts;          /* the JSON-LD documents: the root, and one per JWT */
     struct fc_envelope_parts credentials, subjects;
     bool bare_jwt;  /* the whole document is a JWT */
     bool jwt;       /* it contains a JWT as a string */
     bool enveloped; /* it contains a JWT in a data: URL */
-    bool selective; /* one of its JWTs is an SD-JWT */
+    bool selective; /* one of its JWTs uses selective disclosure (sd_jwt.h) */
 };
 
 /* Parses a document and decodes its JWTs, without checking signatures. The result lives in the
- * arena, but a token may point into `document`. `strict` and the errors are as for
- * fc_statements_read. `error` must be cleared or NULL. */
+ * arena, but a token may point into `document`. If `strict` is set, duplicate member names and
+ * U+0000 are rejected.
+ *
+ * Fails with FC_E_JSON, FC_E_BOUND or FC_E_NOMEM. Details go to `error`, which must be cleared or
+ * NULL. */
 FC_MUST_USE enum fc_err fc_envelope_open(struct fc_span document, bool strict,
                                          struct fc_arena *arena, struct fc_envelope *envelope,
                                          struct fc_error *error);
 
-/* Sets the media type, proof, `did`, key and `id_bytes` (identity.c). Fails with FC_E_NOMEM. */
+/* Fills in the members of `out` that follow from the envelope alone: the entry's key and how it was
+ * derived, the media type, the kind of proof, and whether the document is a DID document or a TM
+ * Forum offering. The rules are in identity.c. Fails with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_envelope_identify(const struct fc_envelope *envelope,
                                              struct fc_arena *arena, struct fc_statements *out);
 

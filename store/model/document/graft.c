@@ -26,7 +26,7 @@ struct packer {
 };
 
 /* Returns the node's position in the output, and queues it if it is new. */
-static uint32_t position_of(struct packer *packer, const struct fc_stmt_node *node)
+static uint32_t find_or_queue_node(struct packer *packer, const struct fc_stmt_node *node)
 {
     if (packer->positions[node->number] == 0) {
         packer->order[packer->count++] = node;
@@ -60,7 +60,7 @@ static void pack_values(struct packer *packer, const struct fc_stmt_value *first
         fc_pack_array(out, is_literal ? 4 : 2);
         fc_pack_uint(out, value->kind);
         if (value->kind == FC_STMT_NODE) {
-            fc_pack_uint(out, position_of(packer, value->node));
+            fc_pack_uint(out, find_or_queue_node(packer, value->node));
         } else if (value->kind == FC_STMT_LIST) {
             pack_values(packer, value->items);
         } else {
@@ -107,7 +107,8 @@ enum fc_err fc_graft_pack(const struct fc_statements *statements, const struct f
         .order = (const struct fc_stmt_node **)calloc(statements->node_count, sizeof(void *))};
     const bool has_memory = packer.positions && packer.order;
     if (has_memory)
-        (void)position_of(&packer, root);
+        (void)find_or_queue_node(&packer, root);
+    /* Packing a node queues the nodes that it refers to, so the count grows during the loop. */
     for (uint32_t i = 0; i < packer.count; i++) {
         pack_statements(&packer, packer.order[i]);
         fc_pack_array(out, 2);
@@ -134,8 +135,8 @@ struct packed_node {
 
 struct grafter {
     struct fc_stmt_builder builder;
-    struct fc_unpack in;
-    struct packed_node *nodes;
+    struct fc_unpack in;       /* reads the list of nodes, and later each node's statements */
+    struct packed_node *nodes; /* all `count` packed nodes; the first is the root */
     uint32_t count;
     struct fc_stmt_list queue; /* packed nodes whose statements are to be added */
 };
@@ -161,18 +162,20 @@ static struct fc_stmt_name unpack_name(struct fc_unpack *in)
         fc_unpack_fail(in, FC_E_FORMAT);
         return (struct fc_stmt_name){NULL, ""};
     }
-    const size_t local = (size_t)fc_unpack_uint(in, strlen(text) + 1);
-    if (local == 0)
+    const size_t offset_plus_one = (size_t)fc_unpack_uint(in, strlen(text) + 1);
+    if (offset_plus_one == 0)
         return (struct fc_stmt_name){NULL, text};
-    return (struct fc_stmt_name){text, text + local - 1};
+    return (struct fc_stmt_name){text, text + offset_plus_one - 1};
 }
 
 /* Returns the document's node for a packed one, creating it on first use. Its statements are queued
  * unless the document already describes it. */
-static struct fc_stmt_node *target_of(struct grafter *grafter, struct packed_node *node)
+static struct fc_stmt_node *find_or_add_target(struct grafter *grafter, struct packed_node *node)
 {
     if (node->target)
         return node->target;
+    /* A draft is a node with the builder's bookkeeping. With `false`, an id that is not an IRI
+     * makes a new node instead of matching one of the document's. */
     struct fc_stmt_draft *draft = fc_stmt_node(
         &grafter->builder, node->id ? fc_span_str(node->id) : (struct fc_span){0}, false);
     if (!draft)
@@ -198,8 +201,8 @@ static const struct fc_stmt_value *unpack_values(struct grafter *grafter, unsign
                                         .kind = (enum fc_stmt_kind)fc_unpack_uint(in, FC_STMT_LIST),
                                         .issuers = FC_STMT_GRAFTED};
         if (value->kind == FC_STMT_NODE) {
-            value->node =
-                target_of(grafter, &grafter->nodes[fc_unpack_uint(in, grafter->count - 1)]);
+            value->node = find_or_add_target(
+                grafter, &grafter->nodes[fc_unpack_uint(in, grafter->count - 1)]);
         } else if (value->kind == FC_STMT_LIST) {
             value->items = unpack_values(grafter, depth + 1);
         } else {
@@ -250,6 +253,8 @@ static void add_properties(struct grafter *grafter, struct fc_stmt_node *node)
     }
 }
 
+/* Splits the input into `grafter->nodes`, leaving their statements packed. The input does not state
+ * how many nodes it has, so a first pass counts them. */
 static void unpack_node_list(struct grafter *grafter)
 {
     struct fc_unpack *in = &grafter->in;
@@ -291,7 +296,9 @@ static void graft_nodes(struct grafter *grafter, const struct fc_stmt_node *anch
 enum fc_err fc_graft(struct fc_statements *statements, struct fc_arena *arena,
                      const struct fc_stmt_node *anchor, const char *iri, struct fc_span packed)
 {
-    /* Resume building the document. Its statements are const only for their readers. */
+    /* Resume building the document. Its statements are const only for their readers. The list of
+     * nodes is given no spare capacity, so the first append copies it. Text number 1 makes the
+     * builder treat new nodes as part of the document's outermost JSON. */
     struct grafter grafter = {
         .builder = {.arena = arena,
                     .tables = (struct fc_stmt_tables *)(uintptr_t)statements->tables,

@@ -1,5 +1,9 @@
-/* Copies statements from one document to another: a node with all that it leads to is packed into
- * bytes, and later grafted onto the node that stands for it in the other document. */
+/* Copies statements from one document's RDF graph into another's, so that an entry can be read
+ * together with an entry that it refers to.
+ *
+ * There are two steps. First a node of the source graph, the root, is packed into bytes with all
+ * the nodes that are reachable from it. Later those bytes are grafted onto the anchor, which is the
+ * node that stands for the same thing in the target graph. */
 #ifndef FC_STORE_MODEL_DOCUMENT_GRAFT_H
 #define FC_STORE_MODEL_DOCUMENT_GRAFT_H
 
@@ -11,10 +15,14 @@
 FC_MUST_USE enum fc_err fc_graft_pack(const struct fc_statements *statements,
                                       const struct fc_stmt_node *root, struct fc_buf *out);
 
-/* Adds packed statements to a document. `anchor` gets those of the root's properties that it lacks;
- * if it is NULL, the node with the id `iri` does. Any other node that the document already
- * describes stays as it is. Nodes keep their numbers, and `packed` is copied into the document's
- * arena. Fails with FC_E_FORMAT, FC_E_BOUND or FC_E_NOMEM. */
+/* Adds the output of fc_graft_pack to `statements`. The anchor is `anchor` or, if that is NULL, the
+ * node with the id `iri`, which is created if necessary.
+ *
+ * The anchor receives the root's types, and those of the root's properties that it does not have
+ * yet. Any other node that the document already describes stays as it is. Existing nodes keep their
+ * numbers. `packed` is copied into `arena`, which must be the document's.
+ *
+ * Fails with FC_E_FORMAT, FC_E_BOUND or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_graft(struct fc_statements *statements, struct fc_arena *arena,
                                  const struct fc_stmt_node *anchor, const char *iri,
                                  struct fc_span packed);

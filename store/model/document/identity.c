@@ -14,6 +14,7 @@
 #include "store/util/limits.h"
 #include "store/util/url.h"
 
+/* The searches for an id or a proof give up after this many credentials or subjects. */
 enum { CREDENTIALS_TRIED = 64, SUBJECTS_TRIED = 256 };
 
 struct chooser {
@@ -22,9 +23,10 @@ struct chooser {
     enum fc_err err;
 };
 
-/* Returns the subject that the key comes from: the first of those whose type has the lowest rank
- * (key_rank.h). Returns NULL if there is none. */
-static const struct fc_envelope_part *main_subject(const struct fc_envelope *envelope)
+/* Returns the primary subject, from which the key is taken, or NULL if the document has no
+ * subjects. Each type has a fixed rank (key_rank.h): a service has a lower rank than its provider,
+ * for example. The primary subject is the first one with the lowest rank. */
+static const struct fc_envelope_part *find_main_subject(const struct fc_envelope *envelope)
 {
     const struct fc_envelope_part *best = envelope->subjects.first;
     const struct fc_json_view *credential = NULL;
@@ -37,9 +39,10 @@ static const struct fc_envelope_part *main_subject(const struct fc_envelope *env
             credential = subject->credential;
             credential_rank = fc_key_rank_of(credential);
         }
-        /* The credential's type counts instead in two cases: a compliance credential names a
-         * service, but does not describe it; and before October 2022, Gaia-X put the type on the
-         * credential alone. */
+        /* In two cases the credential's type counts instead of the subject's. The subject may have
+         * no ranked type, because before October 2022, Gaia-X put the type on the credential alone.
+         * Or the credential may be a compliance credential, which names a service but does not
+         * describe it. */
         if (!rank || (credential_rank && credential_rank->rank == FC_KEY_RANK_COMPLIANCE))
             rank = credential_rank;
         const unsigned order = rank ? rank->rank : (unsigned)FC_KEY_RANK_OTHER;
@@ -63,7 +66,7 @@ static const char *concatenate(struct chooser *chooser, const char *head, const 
 }
 
 /* Returns the IRI of a prefix in an object's own inline context, or NULL. */
-static const char *prefix_in(const struct fc_json_view *object, struct fc_span prefix)
+static const char *find_prefix_iri(const struct fc_json_view *object, struct fc_span prefix)
 {
     const struct fc_json_view *list = fc_json_view_get(object, "@context");
     for (const struct fc_json_view *context = fc_json_view_first(list); context;
@@ -81,8 +84,8 @@ static const char *prefix_in(const struct fc_json_view *object, struct fc_span p
 
 /* Returns the id of `json` as an absolute IRI, or NULL. A prefix is expanded with the inline
  * context of `subject` (which may be NULL), of its credential, or of the root. */
-static const char *iri_of(struct chooser *chooser, const struct fc_envelope_part *subject,
-                          const struct fc_json_view *json)
+static const char *id_as_iri(struct chooser *chooser, const struct fc_envelope_part *subject,
+                             const struct fc_json_view *json)
 {
     const char *id = fc_json_view_is_object(json) ? fc_member_id(json) : fc_json_view_text(json);
     const char *colon = id ? strchr(id, ':') : NULL;
@@ -92,35 +95,40 @@ static const char *iri_of(struct chooser *chooser, const struct fc_envelope_part
         return id;
 
     const struct fc_span prefix = fc_span(id, (size_t)(colon - id));
-    const char *base = subject ? prefix_in(subject->json, prefix) : NULL;
+    const char *base = subject ? find_prefix_iri(subject->json, prefix) : NULL;
     if (!base && subject)
-        base = prefix_in(subject->credential, prefix);
+        base = find_prefix_iri(subject->credential, prefix);
     if (!base)
-        base = prefix_in(chooser->envelope->root, prefix);
+        base = find_prefix_iri(chooser->envelope->root, prefix);
     return base ? concatenate(chooser, base, colon + 1) : id;
 }
 
-/* The key is the credential's own id, else its subject's, else any other id. With several
- * credentials, the presentation's id comes first. */
-static const char *choose_key(struct chooser *chooser, const struct fc_envelope_part *main)
+/* Returns the first of these ids that is an IRI, or NULL:
+ * 1. the presentation's, if there are several credentials;
+ * 2. that of the primary subject's credential;
+ * 3. the primary subject's;
+ * 4. the presentation's;
+ * 5. that of any credential, and then of any subject;
+ * 6. that of the top-level object. */
+static const char *choose_key(struct chooser *chooser, const struct fc_envelope_part *primary)
 {
     const struct fc_envelope *envelope = chooser->envelope;
     const char *key =
-        envelope->credentials.count > 1 ? iri_of(chooser, NULL, envelope->presentation) : NULL;
-    if (!key && main)
-        key = iri_of(chooser, main, main->credential);
-    if (!key && main)
-        key = iri_of(chooser, main, main->json);
+        envelope->credentials.count > 1 ? id_as_iri(chooser, NULL, envelope->presentation) : NULL;
+    if (!key && primary)
+        key = id_as_iri(chooser, primary, primary->credential);
+    if (!key && primary)
+        key = id_as_iri(chooser, primary, primary->json);
     if (!key)
-        key = iri_of(chooser, NULL, envelope->presentation);
+        key = id_as_iri(chooser, NULL, envelope->presentation);
 
     const struct fc_envelope_part *part = envelope->credentials.first;
     for (size_t i = 0; !key && part && i < CREDENTIALS_TRIED; i++, part = part->next)
-        key = iri_of(chooser, NULL, part->json);
+        key = id_as_iri(chooser, NULL, part->json);
     part = envelope->subjects.first;
     for (size_t i = 0; !key && part && i < SUBJECTS_TRIED; i++, part = part->next)
-        key = iri_of(chooser, part, part->json);
-    return key ? key : iri_of(chooser, NULL, envelope->root);
+        key = id_as_iri(chooser, part, part->json);
+    return key ? key : id_as_iri(chooser, NULL, envelope->root);
 }
 
 /* Looser than fc_ascii_is_uuid. It decides entry keys, so it must stay as it is. */
@@ -131,7 +139,7 @@ static bool is_uuid(const char *text)
 }
 
 /* Returns a URL, URN, DID or DOI as an IRI, else NULL: other texts with a colon are local codes. */
-static const char *global_name(struct chooser *chooser, const char *text)
+static const char *as_global_iri(struct chooser *chooser, const char *text)
 {
     if (!text)
         return NULL;
@@ -144,15 +152,17 @@ static const char *global_name(struct chooser *chooser, const char *text)
     return is_global && fc_iri_ok(text) ? text : NULL;
 }
 
-static const char *global_name_in(struct chooser *chooser, const struct fc_json_view *list)
+/* Returns the first value in `list` that as_global_iri accepts. A value may be a string, or an
+ * object that has the string in one of the members below. */
+static const char *first_global_iri(struct chooser *chooser, const struct fc_json_view *list)
 {
     static const char *const members[] = {"@id", "@value", "url", "value"};
     const char *name = NULL;
     for (const struct fc_json_view *item = fc_json_view_first(list); item && !name;
          item = fc_json_view_after(list, item)) {
-        name = global_name(chooser, fc_json_view_text(item));
+        name = as_global_iri(chooser, fc_json_view_text(item));
         for (size_t i = 0; !name && i < sizeof members / sizeof members[0]; i++)
-            name = global_name(chooser, fc_json_view_text(fc_member_named(item, members[i])));
+            name = as_global_iri(chooser, fc_json_view_text(fc_member_named(item, members[i])));
     }
     return name;
 }
@@ -165,8 +175,9 @@ static bool has_any_member(const struct fc_json_view *object, const char *const 
     return false;
 }
 
-/* TM Forum's APIs (TMF620) may leave the class out. Prices and sold products have some of an
- * offering's members too. */
+/* Whether a subject is a ProductOffering of TM Forum's catalogue API (TMF620). Such an object need
+ * not state its class, so it is also recognised by its members or its URL. Prices and sold products
+ * have some of the same members, and are ruled out by `other_members`. */
 static bool is_product_offering(const struct fc_json_view *subject)
 {
     static const char *const offering_members[] = {
@@ -212,7 +223,7 @@ static void substitute_key(struct chooser *chooser, const struct fc_json_view *s
     const char *key = id && is_uuid(id) ? concatenate(chooser, "urn:uuid:", id) : NULL;
     const char *source = "UUID";
     for (size_t i = 0; !key && i < sizeof members / sizeof members[0]; i++) {
-        key = global_name_in(chooser, fc_member_named(subject, members[i].name));
+        key = first_global_iri(chooser, fc_member_named(subject, members[i].name));
         source = members[i].source;
     }
     if (!key && out->is_product_offering) {
@@ -223,14 +234,18 @@ static void substitute_key(struct chooser *chooser, const struct fc_json_view *s
     out->key_substitute = key ? source : NULL;
 }
 
-/* Some issuers make ids of the paths where they store credentials, and an id is signed, so nobody
- * can shorten it. Such an entry gets its subject's IRI and the id's hash as its key. */
-static void shorten_key(struct chooser *chooser, const struct fc_envelope_part *main,
+/* Replaces a key that is too long with the subject's IRI, followed by a hash of the long key. The
+ * key is left unchanged if there is no credential, or no subject IRI that is short enough.
+ *
+ * Some issuers use the path where they store a credential as its id. The id is signed, so the
+ * publisher cannot shorten it. */
+static void shorten_key(struct chooser *chooser, const struct fc_envelope_part *primary,
                         struct fc_statements *out)
 {
     enum { HASH_DIGITS = 16 };
     char suffix[1 + HASH_DIGITS + 1];
-    const char *subject = main && main->credential ? iri_of(chooser, main, main->json) : NULL;
+    const char *subject =
+        primary && primary->credential ? id_as_iri(chooser, primary, primary->json) : NULL;
     if (!subject || strlen(subject) + 1 + HASH_DIGITS > FC_KEY_BYTES_MAX)
         return;
     const struct fc_hash hash = fc_hash("fedcat.id.1", fc_span_str(out->key));
@@ -240,7 +255,7 @@ static void shorten_key(struct chooser *chooser, const struct fc_envelope_part *
     out->key = concatenate(chooser, subject, suffix);
 }
 
-static const char *proof_in(const struct fc_json_view *object)
+static const char *embedded_proof_kind(const struct fc_json_view *object)
 {
     const struct fc_json_view *proof = fc_json_view_first(fc_member_named(object, "proof"));
     if (!fc_json_view_is_object(proof))
@@ -248,35 +263,42 @@ static const char *proof_in(const struct fc_json_view *object)
     return fc_member_has_type(proof, "JsonWebSignature2020") ? "jws-2020" : "data-integrity";
 }
 
-static const char *proof_of(const struct fc_envelope *envelope, const struct fc_envelope_part *main)
+/* Names the way in which the document is signed. "enveloped" is a JWT in a data: URL within JSON,
+ * and "jwt" is any other JWT. Without JWTs, the first "proof" member found decides. It is sought in
+ * the primary subject's credential, and then in the presentation or, if there is none, in the other
+ * credentials. */
+static const char *proof_kind_of(const struct fc_envelope *envelope,
+                                 const struct fc_envelope_part *primary)
 {
     if (envelope->enveloped && !envelope->bare_jwt)
         return "enveloped";
     if (envelope->bare_jwt || envelope->jwt)
         return "jwt";
-    const char *proof = main ? proof_in(main->credential) : NULL;
+    const char *proof = primary ? embedded_proof_kind(primary->credential) : NULL;
     if (!proof)
-        proof = proof_in(envelope->presentation);
+        proof = embedded_proof_kind(envelope->presentation);
     const struct fc_envelope_part *part =
         envelope->presentation ? NULL : envelope->credentials.first;
     for (size_t i = 0; !proof && part && i < CREDENTIALS_TRIED; i++, part = part->next)
-        proof = proof_in(part->json);
+        proof = embedded_proof_kind(part->json);
     return proof ? proof : "none";
 }
 
-static bool names_did_context(const struct fc_json_view *value, unsigned levels)
+/* Whether an item of "@context" has the URL of the W3C's DID context. Objects are searched `levels`
+ * deep. */
+static bool mentions_did_context(const struct fc_json_view *value, unsigned levels)
 {
     if (value->kind == FC_JSON_TEXT)
         return strstr(fc_json_view_text(value), "ns/did/") != NULL;
     if (value->kind != FC_JSON_OBJECT || levels == 0)
         return false;
     for (const struct fc_json_view *member = value->first; member; member = member->next)
-        if (names_did_context(member, levels - 1))
+        if (mentions_did_context(member, levels - 1))
             return true;
     return false;
 }
 
-static bool is_did(const struct fc_json_view *root)
+static bool looks_like_did_document(const struct fc_json_view *root)
 {
     const char *id = fc_member_id(root);
     if (!id || strncmp(id, "did:", 4) != 0)
@@ -284,7 +306,7 @@ static bool is_did(const struct fc_json_view *root)
     const struct fc_json_view *list = fc_json_view_get(root, "@context");
     for (const struct fc_json_view *item = fc_json_view_first(list); item;
          item = fc_json_view_after(list, item)) {
-        if (names_did_context(item, 1))
+        if (mentions_did_context(item, 1))
             return true;
     }
     return fc_member_named(root, "verificationMethod") || fc_member_named(root, "assertionMethod");
@@ -327,17 +349,17 @@ enum fc_err fc_envelope_identify(const struct fc_envelope *envelope, struct fc_a
                                  struct fc_statements *out)
 {
     struct chooser chooser = {envelope, arena, FC_OK};
-    const struct fc_envelope_part *main = main_subject(envelope);
-    out->did = is_did(envelope->root);
+    const struct fc_envelope_part *primary = find_main_subject(envelope);
+    out->did = looks_like_did_document(envelope->root);
     out->media_type = media_type_of(envelope, out->did);
-    out->proof = proof_of(envelope, main);
-    out->key = choose_key(&chooser, main);
+    out->proof = proof_kind_of(envelope, primary);
+    out->key = choose_key(&chooser, primary);
 
-    const struct fc_json_view *subject = main ? main->json : envelope->root;
+    const struct fc_json_view *subject = primary ? primary->json : envelope->root;
     out->is_product_offering = is_product_offering(subject);
     if (!out->key && fc_json_view_is_object(subject))
         substitute_key(&chooser, subject, out);
     if (out->key && strlen(out->key) > FC_KEY_BYTES_MAX)
-        shorten_key(&chooser, main, out);
+        shorten_key(&chooser, primary, out);
     return chooser.err;
 }
