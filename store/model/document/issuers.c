@@ -21,7 +21,8 @@ uint32_t fc_stmt_issuers_of(const struct fc_stmt_node *node)
     return bits;
 }
 
-/* Unlinks the other values, and then any property that has none left. The casts remove const. */
+/* Unlinks the values that lack the issuer's bit, and then any property that has no values left. The
+ * casts remove const. */
 void fc_stmt_keep_issuer(const struct fc_stmt_node *node, uint32_t bit)
 {
     const struct fc_stmt_property **link = &((struct fc_stmt_node *)(uintptr_t)node)->properties;

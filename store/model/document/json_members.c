@@ -12,13 +12,15 @@ const struct fc_json_view *fc_member_named(const struct fc_json_view *object, co
         return NULL;
     for (const struct fc_json_view *member = object->first; member; member = member->next) {
         const char *key = (const char *)member->name.data;
-        /* Skip keys that do not end with the name. A letter is tested before the length, because a
-         * branch on the length is often mispredicted. */
+        /* Skip keys that do not end with the name. `start` is where the name would begin in the
+         * key, or 0 if the key is too short. A letter is tested before the length, because a branch
+         * on the length is often mispredicted. */
         const size_t start = (member->name.len > len ? member->name.len : len) - len;
         if (key[start] != name[0] || member->name.len < len || memcmp(key + start, name, len) != 0)
             continue;
         if (member->name.len == len)
             return member;
+        /* Accept a longer key only if all that precedes the name is a prefix or namespace. */
         if (!found && key[0] != '@' && fc_iri_local(key) == key + start)
             found = member;
     }
@@ -75,6 +77,6 @@ enum fc_err fc_member_add(struct fc_arena *arena, const struct fc_json_view *obj
         link = &((struct fc_json_view *)(uintptr_t)*link)->next;
     *link = member;
     owned->count++;
-    owned->source_len = 0; /* it no longer equals its text */
+    owned->source_len = 0; /* the object no longer matches the text that it was parsed from */
     return FC_OK;
 }

@@ -6,10 +6,15 @@
 
 #include "store/util/json/view_load.h"
 
-/* The member with this name, else the first that has it as its local name. */
+/* Returns the member with exactly this name. Failing that, returns the first member whose name is
+ * `name` after a prefix or namespace, such as "cred:issuer" for "issuer". Returns NULL if there is
+ * neither. */
 const struct fc_json_view *fc_member_named(const struct fc_json_view *object, const char *name);
-const char *fc_member_id(const struct fc_json_view *object);                   /* "@id" or "id" */
-const struct fc_json_view *fc_member_types(const struct fc_json_view *object); /* "@type", "type" */
+/* Returns the string in "@id" or "id", or NULL. */
+const char *fc_member_id(const struct fc_json_view *object);
+/* Returns the member "@type" or "type", or NULL. */
+const struct fc_json_view *fc_member_types(const struct fc_json_view *object);
+/* Whether one of the object's types, without its prefix or namespace, is `local`. */
 bool fc_member_has_type(const struct fc_json_view *object, const char *local);
 
 /* Appends a shallow copy of `value` to an object that the caller owns. `name` must outlive the

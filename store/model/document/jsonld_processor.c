@@ -7,13 +7,15 @@
 #include "store/util/append.h"
 
 struct thread_cache {
-    struct fc_ld *ld;     /* NULL while it is in use */
-    uint32_t fingerprint; /* of the operator's contexts that it knows */
+    struct fc_ld *ld; /* NULL while it is in use */
+    /* A hash of the contexts that the node's operator had installed when `ld` was created. If they
+     * change, `ld` is discarded, because it may have cached the old ones. */
+    uint32_t fingerprint;
 };
 
 static pthread_once_t once = PTHREAD_ONCE_INIT;
 static pthread_key_t key;
-static bool has_key; /* without one, nothing is cached */
+static bool has_key; /* false if creating `key` failed; nothing is cached then */
 
 static void destroy_cache(void *cache)
 {
@@ -47,8 +49,10 @@ static enum fc_err guess_gaia_x(struct fc_span url, struct fc_buf *text)
 
 static enum fc_err load_context(void *contexts, struct fc_span url, struct fc_buf *text)
 {
-    static const struct fc_contexts only_snapshot = {0};
-    enum fc_err err = fc_contexts_find(contexts ? contexts : &only_snapshot, url, text);
+    /* Even with an empty set, fc_contexts_find finds the built-in contexts and the process's
+     * snapshot of the operator's contexts. */
+    static const struct fc_contexts empty_set = {0};
+    enum fc_err err = fc_contexts_find(contexts ? contexts : &empty_set, url, text);
     if (err != FC_E_MISSING)
         return err;
     return guess_gaia_x(url, text);

@@ -6,8 +6,8 @@
 #include "store/rdf/contexts/contexts.h"
 #include "store/rdf/jsonld/lossless.h"
 
-/* A warning callback for struct fc_ld_options. It makes the processor lenient, and reports
- * nothing. */
+/* A warning callback for struct fc_ld_options that does nothing. A processor that has such a
+ * callback is lenient: it carries on after invalid JSON-LD. */
 FC_MUST_USE enum fc_err fc_processor_ignore_warning(void *ctx, const struct fc_ld_odd *warning);
 
 /* Creates a processor that also knows `contexts`, which may be NULL and must outlive it. The caller

@@ -9,7 +9,10 @@ const struct fc_stmt_node *fc_statements_find(const struct fc_statements *statem
 {
     if (!id || !statements->tables)
         return NULL;
-    /* Ids are in scope 0. A blank node label is looked up only in the outermost JSON text, 1. */
+    /* The table's keys are divided into scopes. Scope 0 has the ids that are valid in the whole
+     * document. A blank node label ("_:b0") is valid only in one JSON text, such as a JWT's
+     * payload, and each text has its own scope. Labels are looked up in the outermost text, which
+     * is scope 1. */
     const bool is_label = id[0] == '_' && id[1] == ':';
     const uint32_t scope = is_label ? 1 : 0;
     const struct fc_stmt_node *node =
@@ -17,6 +20,8 @@ const struct fc_stmt_node *fc_statements_find(const struct fc_statements *statem
     return node && (node->properties || node->type_count > 0) ? node : NULL;
 }
 
+/* Returns the IRI that the document defines for a prefix, or NULL. The first prefixes are kept in
+ * an array, and any further ones in a hash table. */
 static const char *namespace_of(const struct fc_stmt_tables *tables, struct fc_span prefix)
 {
     for (uint32_t i = 0; i < tables->first_prefix_count; i++)
@@ -36,6 +41,7 @@ const char *fc_statements_iri(const struct fc_statements *statements, struct fc_
         base = namespace_of(statements->tables, fc_span(text, (size_t)(colon - text)));
     if (!base || !fc_iri_ok(base))
         return text;
+    /* strlen(colon) is the length of the text after the colon, plus one for the NUL. */
     char *iri = fc_arena_alloc(arena, strlen(base) + strlen(colon));
     if (iri)
         memcpy(stpcpy(iri, base), colon + 1, strlen(colon));

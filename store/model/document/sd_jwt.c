@@ -21,6 +21,7 @@ struct disclosures {
     struct fc_hash hashes[DISCLOSURES_MAX];
     /* [salt, name, value] or [salt, value] each; NULL once it has been placed. */
     const struct fc_json_view *claims[DISCLOSURES_MAX];
+    /* How many disclosures there are, and how many of them have been placed in the payload. */
     size_t count, placed;
     bool has_name_clash; /* a name is duplicated or reserved */
     struct fc_buf bytes; /* scratch space */
@@ -90,6 +91,8 @@ static void place_members(struct disclosures *disclosures, const struct fc_json_
     const struct fc_json_view *hashes = fc_json_view_get(object, "_sd");
     for (const struct fc_json_view *hash = fc_json_view_first(hashes); hash;
          hash = fc_json_view_after(hashes, hash)) {
+        /* The disclosure is [salt, name, value], so `claim` is the name and `claim->next` the
+         * value. */
         const struct fc_json_view *claim = take_claim(disclosures, hash, 3);
         if (!claim)
             continue;

@@ -20,7 +20,8 @@
 #include "store/model/document/stmt_builder.h"
 #include "store/util/ascii.h"
 
-enum { USED_URLS, UNKNOWN_URLS }; /* scopes in the table of URLs */
+/* The builder's hash table `urls` holds two separate sets, which these numbers select. */
+enum { USED_URLS, UNKNOWN_URLS };
 
 enum {
     /* The builder may copy BASE + FACTOR * the document's size in IRIs and language tags. */
@@ -29,6 +30,7 @@ enum {
     NAMESPACE_BYTES = 512, /* a longer IRI is not taken for a namespace */
 };
 
+/* The input and output of one read, which all attempts share. */
 struct reading {
     struct fc_envelope envelope;
     size_t document_bytes;
@@ -36,7 +38,8 @@ struct reading {
     struct fc_statements *out;
 };
 
-/* The first few URLs are listed without checking for duplicates. */
+/* Adds a URL to the list of the contexts and namespaces that the document names. The first
+ * FC_STMT_FEW_TERMS are not checked for duplicates, so that most documents need no hash table. */
 static void record_url(struct fc_stmt_builder *builder, const struct fc_json_view *url)
 {
     if (builder->context_urls.count < FC_STMT_FEW_TERMS) {
@@ -77,6 +80,7 @@ static void record_prefix(struct fc_stmt_builder *builder, const struct fc_json_
     record_url(builder, term);
 }
 
+/* The processor calls this with the value of each "@context" in the document. */
 static enum fc_err on_context(void *ctx, const struct fc_json_view *list)
 {
     struct fc_stmt_builder *builder = ctx;
@@ -91,6 +95,7 @@ static enum fc_err on_context(void *ctx, const struct fc_json_view *list)
     return builder->err;
 }
 
+/* The processor calls this for a remote context that it cannot load. Each URL is listed once. */
 static enum fc_err on_unknown_context(void *ctx, struct fc_span url)
 {
     struct fc_stmt_builder *builder = ctx;
@@ -102,9 +107,10 @@ static enum fc_err on_unknown_context(void *ctx, struct fc_span url)
     return builder->err;
 }
 
-/* Whether a JSON text only surrounds JWTs: it is the plain JSON around them, or a JWT that is not
- * itself a credential. Its nodes are kept apart from theirs, so that what it states cannot pass for
- * what they have signed. */
+/* A document's JSON texts are the document itself and the payload of each JWT in it. Returns
+ * whether `text` only surrounds JWTs: it is the plain JSON around them, or a JWT that is not itself
+ * a credential. A wrapper's nodes are never merged with those of the credentials, so that its
+ * statements cannot pass for signed ones. */
 static bool is_wrapper(const struct fc_envelope *envelope, const struct fc_envelope_part *text)
 {
     const bool outermost = text == envelope->texts.first;
@@ -112,7 +118,9 @@ static bool is_wrapper(const struct fc_envelope *envelope, const struct fc_envel
                                          !fc_member_named(text->json, "credentialSubject"));
 }
 
-/* Makes one attempt to build the statements. It fills in the callbacks of `mode` itself. */
+/* Makes one attempt to build the statements. The processor runs in "lossless" mode, in which it
+ * keeps the members that no context defines. The caller sets only the flags of `mode`; the
+ * callbacks are filled in here. */
 static enum fc_err build(const struct reading *reading, struct fc_ld *ld,
                          struct fc_ld_lossless mode)
 {
@@ -186,8 +194,9 @@ static enum fc_err build_with_new_processor(const struct reading *reading,
     return err;
 }
 
-/* Makes the attempts described at the top. The caller's `contexts` may change and are never cached,
- * so the second attempt is also made if the trial met an unknown context that they may have. */
+/* Makes the attempts described at the top. The cached processor does not know the caller's
+ * `contexts`, because they may change. So the second attempt is also made if the trial met an
+ * unknown context, which `contexts` might supply. */
 static enum fc_err build_statements(const struct reading *reading,
                                     const struct fc_contexts *contexts)
 {
@@ -221,7 +230,8 @@ enum fc_err fc_statements_read(struct fc_span document, const struct fc_statemen
     return err;
 }
 
-/* The reader keeps its processor only after a successful trial. */
+/* Makes the first attempt if `trial` is set, and otherwise the second. The reader keeps its
+ * processor only after a successful trial, so the second attempt always has a new one. */
 static enum fc_err build_isolated(const struct reading *reading, struct fc_isolated_reader *reader,
                                   bool trial)
 {
@@ -232,6 +242,7 @@ static enum fc_err build_isolated(const struct reading *reading, struct fc_isola
         err = fc_ld_create(&options, &reader->cached);
     if (err == FC_OK)
         err = build(reading, reader->cached, (struct fc_ld_lossless){.trial = trial});
+    /* fc_ld_lossless_end returns false if the processor has cached too much to be used again. */
     if (err != FC_OK || !trial || !fc_ld_lossless_end(reader->cached))
         fc_isolated_reader_finish(reader);
     return err;

@@ -1,6 +1,9 @@
-/* A document's RDF statements, grouped by subject. This is the only reader of entries: it opens
- * JWTs, credentials and presentations, and passes their JSON to the JSON-LD processor. How a
- * document is spelled (aliases, @nest, maps, nested or flattened) does not show in the result.
+/* Reads a document into an RDF graph: a list of nodes, each with its types and properties. Here a
+ * "node" is always a node of that graph.
+ *
+ * All entries are read through this interface. It opens JWTs, verifiable credentials and
+ * presentations, and passes their JSON to the JSON-LD processor. How a document is spelled
+ * (aliases, @nest, maps, nested or flattened) does not show in the result.
  *
  * Unlike strict JSON-LD it drops nothing: a member that no context defines becomes a property
  * without an IRI, so plain JSON is read too. Named graphs are merged.
@@ -57,23 +60,28 @@ struct fc_stmt_node {  /* everything that the document states about one subject 
  * service that a top-level catalogue lists. */
 struct fc_stmt_subject {
     const struct fc_stmt_node *node;
-    const struct fc_stmt_node *credential; /* that states it; NULL outside credentials */
+    const struct fc_stmt_node *credential; /* the credential that it is a subject of, or NULL */
 };
 
-enum { FC_STMT_ISSUERS = 32 };     /* further issuers share the last bit */
-#define FC_STMT_GRAFTED UINT32_MAX /* the `issuers` of a value from another entry (graft.h) */
+/* A document may hold credentials from several issuers, so each value has a bit mask of the issuers
+ * that state it. This is the number of bits. Any further issuers share the last one. */
+enum { FC_STMT_ISSUERS = 32 };
+/* The mask of a value that was copied in from another entry (graft.h). */
+#define FC_STMT_GRAFTED UINT32_MAX
 
 struct fc_statements {
     const struct fc_stmt_node *const *nodes;
     const struct fc_stmt_subject *subjects;
-    /* The claims of a JWT (jti, iss, nbf, exp) are added to its credential where that has none. */
+    /* If a credential came in a JWT, its missing id, issuer and dates are filled in from the JWT's
+     * claims (jti, iss, nbf, exp). */
     const struct fc_stmt_node *const *credentials;
-    const char *const *issuers; /* of the credentials; "" stands for none */
+    /* the ids of the credentials' issuers; "" stands for a missing one */
+    const char *const *issuers;
     uint32_t node_count, subject_count, credential_count, issuer_count;
     const struct fc_stmt_node *root;         /* the only top-level node; else NULL */
     const struct fc_stmt_node *presentation; /* the outermost one; may be NULL */
 
-    /* What the statements do not say about the document. */
+    /* The next members describe the document's form rather than its graph. */
     const char *media_type;   /* application/ld+json, application/vc+jwt, ... */
     const char *proof;        /* "none", "jwt", "enveloped", "jws-2020" or "data-integrity" */
     bool did;                 /* it is a DID document */
@@ -86,8 +94,12 @@ struct fc_statements {
      * is taken from the JSON as written, so no context changes it. It may be longer than
      * FC_KEY_BYTES_MAX. */
     const char *key;
-    const char *key_substitute; /* what stood in for a missing id, such as "URL"; else NULL */
-    size_t id_bytes;            /* of an id that was too long and is hashed in `key`; else 0 */
+    /* If no id was usable as the key, this names what was used instead, such as "URL". Otherwise it
+     * is NULL. */
+    const char *key_substitute;
+    /* If the id was too long, so that `key` has its hash instead, this is the id's length.
+     * Otherwise it is 0. */
+    size_t id_bytes;
 
     const struct fc_stmt_tables *tables; /* for the lookups below */
 };
@@ -106,17 +118,18 @@ FC_MUST_USE enum fc_err fc_statements_read(struct fc_span document,
                                            struct fc_arena *arena, struct fc_statements *out,
                                            struct fc_error *error);
 
-/* The bit of a credential's issuer in `issuers` of the values; 0 for NULL. */
+/* Returns the bit that stands for a credential's issuer in the values' masks. Returns 0 if
+ * `credential` is NULL. */
 uint32_t fc_stmt_issuer_bit(const struct fc_stmt_node *credential);
 
-/* The issuers that state anything about a node, as such bits. */
+/* Returns the mask of all issuers that state a value of this node. */
 uint32_t fc_stmt_issuers_of(const struct fc_stmt_node *node);
 
 /* Removes from a node every value that this issuer does not state. Its types stay. */
 void fc_stmt_keep_issuer(const struct fc_stmt_node *node, uint32_t bit);
 
-/* The node with this id, if the document states anything about it; else NULL. For references that
- * are written as strings. Compact IRIs are not expanded. */
+/* Returns the node with this id, or NULL if the document states nothing about it. Use it to follow
+ * a reference that is written as a string. Compact IRIs are not expanded. */
 const struct fc_stmt_node *fc_statements_find(const struct fc_statements *statements,
                                               const char *id);
 

@@ -1,7 +1,10 @@
-/* Stemmer probes: words whose stems distinguish the releases of Snowball, which has no version
- * call. For each language: words that are known to change between 2.2, 3.0 and 3.1, and common
- * inflections. They are folded, as the stemmer gets them. Editing a list makes every node rebuild
- * its index. */
+/* Sample words for detecting that the Snowball stemming library has changed. The search index
+ * stores stems, so it must be rebuilt when they change, but Snowball cannot report its version. The
+ * stems of these words serve as its fingerprint instead.
+ *
+ * Each language's list has common inflections, and any words that are known to be stemmed
+ * differently by releases 2.2, 3.0 and 3.1. The words are in lower case and without accents, as the
+ * stemmer always receives them. Editing a list makes every node rebuild its index. */
 #ifndef FC_STORE_MODEL_DOCUMENT_STEM_PROBES_H
 #define FC_STORE_MODEL_DOCUMENT_STEM_PROBES_H
 

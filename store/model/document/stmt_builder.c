@@ -19,9 +19,9 @@ enum { LINEAR_SEARCH_ITEMS = 32 };
 /* A property under construction. */
 struct property {
     struct fc_stmt_property base; /* must be first */
-    struct fc_stmt_value *last;
-    struct fc_span name;
-    uint32_t hash;
+    struct fc_stmt_value *last;   /* the end of its list of values */
+    struct fc_span name;          /* the full name, as expanded */
+    uint32_t hash;                /* of `name` */
 };
 
 /* A linked list of values. */
@@ -133,7 +133,8 @@ static bool same_name(struct fc_stmt_name a, struct fc_stmt_name b)
     return !a.iri && !b.iri && strcmp(a.local, b.local) == 0;
 }
 
-/* Each node has two scopes in the builder's `names`. */
+/* One hash table, the builder's `names`, serves all nodes. Its keys are qualified by a number, the
+ * scope. Each node has one scope for its properties and one for its types. */
 static uint32_t property_scope(const struct fc_stmt_node *node)
 {
     return 2 * node->number;
@@ -160,7 +161,7 @@ static void add_type(struct fc_stmt_builder *builder, struct fc_stmt_draft *draf
             fc_stmt_put(builder, &builder->names, type_scope(node), fc_span(text, iri.len));
         if (!slot || slot->value)
             return;
-        slot->value = draft;
+        slot->value = draft; /* any pointer marks the type as seen */
     }
 
     struct fc_stmt_name *types =
@@ -171,7 +172,8 @@ static void add_type(struct fc_stmt_builder *builder, struct fc_stmt_draft *draf
     }
 }
 
-/* `is_new` skips the linear search, if the node is known not to have the property. */
+/* Returns the node's property with the same name as `from`, adding it if necessary. The caller sets
+ * `is_new` if it knows that the node lacks the property, which saves the linear search. */
 static struct property *find_or_add_property(struct fc_stmt_builder *builder,
                                              struct fc_stmt_draft *draft,
                                              const struct fc_ld_property *from, bool is_new)
@@ -295,6 +297,8 @@ static bool is_container(const struct fc_ld_item *item)
            item->properties.count == 0;
 }
 
+/* Converts the items of a property or list, and appends them to `values`. An item that only holds a
+ * @graph is replaced by the nodes of that graph. */
 static void add_items(struct fc_stmt_builder *builder, struct values *values,
                       const struct fc_ld_items *items)
 {
@@ -316,7 +320,8 @@ static void add_items(struct fc_stmt_builder *builder, struct values *values,
     }
 }
 
-/* rdf:type may be written as an ordinary property. Returns false for any other property. */
+/* rdf:type may be written as an ordinary property. In that case, this adds its values to the node's
+ * types and returns true. It does nothing for any other property. */
 static bool add_as_types(struct fc_stmt_builder *builder, struct fc_stmt_draft *draft,
                          const struct fc_ld_property *property)
 {
@@ -333,6 +338,8 @@ static bool add_as_types(struct fc_stmt_builder *builder, struct fc_stmt_draft *
     return true;
 }
 
+/* Adds a @reverse property of `object`: each of its items gets an ordinary property that points to
+ * `object`. */
 static void add_reverse(struct fc_stmt_builder *builder, const struct fc_stmt_draft *object,
                         const struct fc_ld_property *property)
 {
@@ -370,8 +377,8 @@ void fc_stmt_add_text(struct fc_stmt_builder *builder, const struct fc_ld_items 
 
 /* Finds or adds the node of the JSON object that begins at `at`. If the envelope lists that object
  * as a presentation, credential or subject, records which node it became, for subjects.c. */
-static struct fc_stmt_draft *node_at(struct fc_stmt_builder *builder, const uint8_t *at,
-                                     struct fc_span id, bool global)
+static struct fc_stmt_draft *find_or_add_node_at(struct fc_stmt_builder *builder, const uint8_t *at,
+                                                 struct fc_span id, bool global)
 {
     struct fc_stmt_draft *draft = fc_stmt_node(builder, id, global);
     if (!(builder->part_bits & fc_stmt_position_bit(at)))
@@ -431,6 +438,7 @@ static struct fc_span issuer_id(const struct fc_ld_item *credential)
 static uint32_t issuer_bit(struct fc_stmt_builder *builder, const struct fc_ld_item *credential)
 {
     const struct fc_span id = issuer_id(credential);
+    /* The search stops at the last bit, which all further issuers share. */
     uint32_t number = 0;
     while (number < builder->issuers.count && number < FC_STMT_ISSUERS - 1 &&
            !fc_span_eq(id, fc_span_str(builder->issuers.items[number])))
@@ -448,16 +456,19 @@ static uint32_t issuer_bit(struct fc_stmt_builder *builder, const struct fc_ld_i
     return 1U << number;
 }
 
+/* Adds an item's types and properties to its node, and recursively adds the nodes within it.
+ * Returns the node, or NULL after a failure. */
 static struct fc_stmt_draft *add_node(struct fc_stmt_builder *builder,
                                       const struct fc_ld_item *item)
 {
     /* `has_id` is false for the "id" of plain JSON, which merges nodes only if it is an IRI or a
      * blank node label. */
-    struct fc_stmt_draft *draft = node_at(builder, item->at, item->id, item->has_id);
+    struct fc_stmt_draft *draft = find_or_add_node_at(builder, item->at, item->id, item->has_id);
     const uint32_t outer_bit = builder->issuer_bit;
     if (!draft)
         return NULL;
-    /* A credential nested in another is attributed to the outer one's issuer. */
+    /* While a credential is being added, `builder->issuer_bit` tags each new value with its issuer.
+     * A credential nested in another is attributed to the outer one's issuer. */
     if (outer_bit == 0 && has_credential_subject(item)) {
         builder->issuer_bit = issuer_bit(builder, item);
         if (!draft->issuer_bit)

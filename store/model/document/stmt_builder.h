@@ -1,6 +1,13 @@
-/* The builder of a document's statements, shared by the files that implement statements.h. A
- * document has one or more JSON texts: itself, and the payload of each JWT. They are expanded and
- * added one by one. All memory comes from the document's arena. */
+/* The builder of a document's RDF graph, shared by the files that implement statements.h. All
+ * memory comes from the document's arena.
+ *
+ * A document has one or more JSON texts: the document itself, and the payload of each JWT in it.
+ * They are expanded as JSON-LD and added one by one. A text that only surrounds JWTs is called a
+ * wrapper. Its nodes are not merged with those in the JWTs, so that it cannot add to what they have
+ * signed.
+ *
+ * The envelope (envelope.h) lists the JSON objects that are the document's presentation,
+ * credentials and subjects. These objects are called its parts. */
 #ifndef FC_STORE_MODEL_DOCUMENT_STMT_BUILDER_H
 #define FC_STORE_MODEL_DOCUMENT_STMT_BUILDER_H
 
@@ -13,9 +20,12 @@ enum { FC_STMT_FEW_TERMS = 48 };
 
 /* The lookup tables that outlive the builder. */
 struct fc_stmt_tables {
-    /* Nodes by id, in scope 0. Blank node labels, and the ids in a wrapper, are local to their JSON
-     * text, and have its number as their scope. */
+    /* The nodes by id. Each key of a table is qualified by a number, its scope. Ids that are valid
+     * in the whole document have scope 0. Blank node labels, and the ids in a wrapper, are local to
+     * their JSON text, and have that text's number as their scope. */
     struct fc_stmt_table nodes;
+    /* The prefix definitions in the document's inline contexts, such as "ex":
+     * "https://example.org/". */
     const struct fc_json_view *first_prefixes[FC_STMT_FEW_TERMS];
     uint32_t first_prefix_count;
     struct fc_stmt_table prefixes; /* those that did not fit into `first_prefixes` */
@@ -30,28 +40,33 @@ struct fc_stmt_list { /* a growable array in an arena; all zero is empty */
 struct fc_stmt_draft {
     struct fc_stmt_node node;
     struct fc_stmt_property *last_property; /* the end of its list of properties */
-    uint32_t property_count, type_cap;
-    uint32_t issuer_bit;            /* if it is a credential */
-    bool is_subject, is_credential; /* it is already listed as one */
+    uint32_t property_count, type_cap;      /* `type_cap` is the capacity of `node.types` */
+    uint32_t issuer_bit; /* for a credential, its issuer's bit (statements.h); else 0 */
+    /* whether it has been put on the list of subjects or credentials */
+    bool is_subject, is_credential;
 };
 
 struct fc_stmt_builder {
     struct fc_arena *arena;
     struct fc_stmt_tables *tables;
-    struct fc_stmt_table names; /* the properties and types of nodes that have many */
-    /* Maps the envelope's objects, by their position in the text, to the nodes that they become.
-     * `part_bits` is a 64-bit Bloom filter of those positions. */
+    /* An index of the properties and types of those nodes that have too many for a linear
+     * search. */
+    struct fc_stmt_table names;
+    /* Records which node each part of the envelope becomes. The key is the address at which the
+     * part begins in the JSON text, and the value points to a struct fc_stmt_draft pointer. */
     struct fc_stmt_table parts;
+    /* A Bloom filter of the addresses in `parts`, which saves the lookup for most other objects. */
     uint64_t part_bits;
     struct fc_stmt_table urls; /* removes duplicates from the next two lists */
     struct fc_stmt_list context_urls, unknown_contexts;
+    /* The drafts of all nodes, the drafts of the top-level nodes, and the ids of the issuers. */
     struct fc_stmt_list nodes, top_nodes, issuers;
-    uint32_t issuer_bit; /* of the credential being added */
+    uint32_t issuer_bit; /* the issuer of the credential being added; 0 outside credentials */
     /* How much text may still be copied. It is limited because a short term can stand for a long
      * IRI. */
     size_t copy_bytes_left;
     uint32_t text_number; /* the number of the JSON text being added, from 1 */
-    bool in_wrapper;      /* that text holds JWTs, so its nodes are not merged with theirs */
+    bool in_wrapper;      /* that text is a wrapper */
     enum fc_err err;      /* the first failure; functions return NULL after one */
 };
 
@@ -71,19 +86,22 @@ void fc_stmt_append(struct fc_stmt_builder *builder, struct fc_stmt_list *list, 
 struct fc_stmt_slot *fc_stmt_put(struct fc_stmt_builder *builder, struct fc_stmt_table *table,
                                  uint32_t scope, struct fc_span text);
 
-/* Finds or adds the node with an id. An empty id makes a new blank node. An id that is neither an
- * IRI nor a blank node label also makes a new node, unless `global` is set. */
+/* Finds or adds the node with an id. Objects with the same IRI or blank node label share one node.
+ * Any other id, such as "42" in plain JSON, is shared only if `global` is set, and otherwise makes
+ * a new node each time. An empty id always makes a new blank node. */
 struct fc_stmt_draft *fc_stmt_node(struct fc_stmt_builder *builder, struct fc_span id, bool global);
 
 /* Adds the top-level items of an expanded JSON text. */
 void fc_stmt_add_text(struct fc_stmt_builder *builder, const struct fc_ld_items *items);
 
-/* Returns the key in `parts` for an object: the bytes of its pointer into the text. */
+/* Returns the key in `parts` for the JSON object that begins at the address `*at`. The key consists
+ * of the bytes of that pointer, and so borrows the variable that holds it. */
 static inline struct fc_span fc_stmt_position(const uint8_t *const *at)
 {
     return fc_span((const void *)at, sizeof *at);
 }
 
+/* Returns the bit in `part_bits` for the JSON object that begins at `at`. */
 static inline uint64_t fc_stmt_position_bit(const uint8_t *at)
 {
     return (uint64_t)1 << (uintptr_t)at % 64;
@@ -96,8 +114,8 @@ void fc_stmt_expect_parts(struct fc_stmt_builder *builder, const struct fc_envel
 void fc_stmt_list_subjects(struct fc_stmt_builder *builder, const struct fc_envelope *envelope,
                            struct fc_statements *out);
 
-/* Makes a statement that the document repeats count once, with all its issuers. Lists are never
- * equal, as in RDF. */
+/* Removes repeated values from each property. The value that stays gets the issuers of all its
+ * copies. Lists are never equal, as in RDF. */
 void fc_stmt_merge_duplicates(struct fc_stmt_builder *builder);
 
 #endif
