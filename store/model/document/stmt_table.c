@@ -6,9 +6,10 @@
 
 enum {
     SLOTS_FIRST = 8,
-    PROBES = 512, /* at half load, only crafted keys form a longer run */
+    PROBES = 512, /* the longest search; in a half-empty table, only crafted keys need more */
 };
 
+/* The factor is 2^32 divided by the golden ratio. It spreads consecutive scopes over the table. */
 static uint32_t hash_of(uint32_t scope, struct fc_span text)
 {
     return fc_json_view_hash(text) + scope * 0x9e3779b1U;
@@ -62,6 +63,8 @@ enum fc_err fc_stmt_table_put(struct fc_stmt_table *table, struct fc_arena *aren
 {
     const uint32_t hash = hash_of(scope, text);
     *slot = NULL;
+    /* Keep the table at most half full. This also allocates the first slots, as both numbers start
+     * at 0. */
     if (table->count == table->cap / 2) {
         const enum fc_err err = grow(table, arena);
         if (err != FC_OK)

@@ -1,7 +1,10 @@
-/* Lists a document's subjects and credentials as nodes. They come from two sources, in this order.
+/* Finds the nodes of a document's RDF graph that are its verifiable credentials and its subjects. A
+ * subject is a thing that the document describes: a credential's subject or, in plain JSON-LD, a
+ * top-level node or something that a catalogue lists. They come from two sources, in this order.
  *
- * The envelope (envelope.h) has found them in the JSON as written. To learn which nodes those JSON
- * objects become, their positions in the text are registered before the nodes are built.
+ * The envelope (envelope.h) has found them in the JSON as written, and calls those JSON objects its
+ * parts. To learn which nodes the parts become, their positions in the text are registered before
+ * the graph is built.
  *
  * The finished graph is then searched for others, which the envelope missed because the document
  * uses aliases, references or @included. */
@@ -24,8 +27,10 @@ struct lister {
     uint8_t *visited; /* by node number, in the current pass */
 };
 
-/* Reserves a pointer in `parts`, which the builder sets when it makes the object's node. */
-static void expect_part(struct fc_stmt_builder *builder, const struct fc_json_view *json)
+/* Asks the builder to record which node a JSON object becomes. This stores an empty pointer in the
+ * builder's table of parts, under the object's position in the text, and adds the position to that
+ * table's Bloom filter. The builder fills in the pointer when it reaches the object. */
+static void register_part(struct fc_stmt_builder *builder, const struct fc_json_view *json)
 {
     if (!fc_json_view_is_object(json))
         return;
@@ -41,22 +46,23 @@ static void expect_part(struct fc_stmt_builder *builder, const struct fc_json_vi
 
 void fc_stmt_expect_parts(struct fc_stmt_builder *builder, const struct fc_envelope *envelope)
 {
-    expect_part(builder, envelope->presentation);
+    register_part(builder, envelope->presentation);
     for (const struct fc_envelope_part *part = envelope->credentials.first; part; part = part->next)
-        expect_part(builder, part->json);
+        register_part(builder, part->json);
     for (const struct fc_envelope_part *part = envelope->subjects.first; part; part = part->next)
-        expect_part(builder, part->json);
+        register_part(builder, part->json);
 }
 
 /* Returns the node that an object of the envelope became, or NULL. */
-static struct fc_stmt_draft *node_at(const struct fc_stmt_builder *builder,
-                                     const struct fc_json_view *json)
+static struct fc_stmt_draft *node_of_json(const struct fc_stmt_builder *builder,
+                                          const struct fc_json_view *json)
 {
     struct fc_stmt_draft **node =
         json ? fc_stmt_table_get(&builder->parts, 0, fc_stmt_position(&json->at)) : NULL;
     return node ? *node : NULL;
 }
 
+/* A draft is a node with the builder's bookkeeping. Every node is the first member of its draft. */
 static struct fc_stmt_draft *draft_of(const struct fc_stmt_node *node)
 {
     return (struct fc_stmt_draft *)(uintptr_t)node;
@@ -94,23 +100,24 @@ static struct fc_stmt_draft *node_for_reference(struct lister *lister,
     return fc_stmt_node(lister->builder, fc_span_str(iri ? iri : id), true);
 }
 
-static void list_envelope(struct lister *lister, const struct fc_envelope *envelope)
+static void collect_from_envelope(struct lister *lister, const struct fc_envelope *envelope)
 {
-    const struct fc_stmt_draft *presentation = node_at(lister->builder, envelope->presentation);
+    const struct fc_stmt_draft *presentation =
+        node_of_json(lister->builder, envelope->presentation);
     lister->out->presentation = presentation ? &presentation->node : NULL;
     for (const struct fc_envelope_part *part = envelope->credentials.first; part; part = part->next)
-        add_credential(lister, node_at(lister->builder, part->json));
+        add_credential(lister, node_of_json(lister->builder, part->json));
     for (const struct fc_envelope_part *part = envelope->subjects.first; part; part = part->next) {
-        struct fc_stmt_draft *node = node_at(lister->builder, part->json);
+        struct fc_stmt_draft *node = node_of_json(lister->builder, part->json);
         if (!node)
             node = node_for_reference(lister, part);
         if (node)
-            add_subject(lister, node, node_at(lister->builder, part->credential));
+            add_subject(lister, node, node_of_json(lister->builder, part->credential));
     }
 }
 
 /* Whether the node has one of DCAT's classes, so that a catalogue can list it. */
-static bool can_be_listed(const struct fc_stmt_node *node)
+static bool has_dcat_class(const struct fc_stmt_node *node)
 {
     for (uint32_t i = 0; i < node->type_count && i < TYPES_CHECKED; i++) {
         const struct fc_key_rank *rank = fc_key_rank_of_type(node->types[i].local);
@@ -120,22 +127,25 @@ static bool can_be_listed(const struct fc_stmt_node *node)
     return false;
 }
 
-static bool first_visit(struct lister *lister, const struct fc_stmt_node *node)
+/* Marks the node as visited. Returns false if it was marked already. */
+static bool mark_if_unvisited(struct lister *lister, const struct fc_stmt_node *node)
 {
     const bool first = !lister->visited[node->number];
     lister->visited[node->number] = true;
     return first;
 }
 
-static void begin_pass(struct lister *lister)
+static void clear_visited(struct lister *lister)
 {
     memset(lister->visited, 0, lister->builder->nodes.count);
 }
 
-/* Lists a node of plain JSON-LD, and what it lists if it is a catalogue. */
-static void list_node(struct lister *lister, const struct fc_stmt_node *node, unsigned level)
+/* Adds a node of plain JSON-LD as a subject. If it is a catalogue, its datasets, services and
+ * catalogues are added too. */
+static void add_plain_subject(struct lister *lister, const struct fc_stmt_node *node,
+                              unsigned level)
 {
-    if (level > NESTING_LEVELS || !first_visit(lister, node))
+    if (level > NESTING_LEVELS || !mark_if_unvisited(lister, node))
         return;
     if (!draft_of(node)->is_subject)
         add_subject(lister, draft_of(node), NULL);
@@ -148,15 +158,16 @@ static void list_node(struct lister *lister, const struct fc_stmt_node *node, un
         if (!is_listing)
             continue;
         for (const struct fc_stmt_value *value = property->values; value; value = value->next)
-            if (value->node && can_be_listed(value->node))
-                list_node(lister, value->node, level + 1);
+            if (value->node && has_dcat_class(value->node))
+                add_plain_subject(lister, value->node, level + 1);
     }
 }
 
 /* Lists a credential with its subjects, or all the credentials of a presentation. */
-static void list_credentials(struct lister *lister, const struct fc_stmt_node *node, unsigned level)
+static void collect_credentials(struct lister *lister, const struct fc_stmt_node *node,
+                                unsigned level)
 {
-    if (level > NESTING_LEVELS || !first_visit(lister, node))
+    if (level > NESTING_LEVELS || !mark_if_unvisited(lister, node))
         return;
     const struct fc_stmt_value *presented = fc_stmt_values_named(node, "verifiableCredential");
     const struct fc_stmt_value *subjects = fc_stmt_values_named(node, "credentialSubject");
@@ -164,7 +175,9 @@ static void list_credentials(struct lister *lister, const struct fc_stmt_node *n
         lister->out->presentation = node;
     for (const struct fc_stmt_value *value = presented; value; value = value->next)
         if (value->node)
-            list_credentials(lister, value->node, level + 1);
+            collect_credentials(lister, value->node, level + 1);
+    /* Stop at a presentation, at a node that is not a credential, and at a credential that is
+     * already listed. */
     if (presented || !subjects || draft_of(node)->is_credential)
         return;
     add_credential(lister, draft_of(node));
@@ -173,8 +186,10 @@ static void list_credentials(struct lister *lister, const struct fc_stmt_node *n
             add_subject(lister, draft_of(value->node), draft_of(node));
 }
 
-/* In a flattened document, a credential's subject is also a top-level node. It is listed once, with
- * its credential; a credential is not listed as a subject. */
+/* Copies the subjects and credentials to the output. A subject that was found with a credential is
+ * always kept. One that was found without a credential is dropped if it is a duplicate, or is
+ * itself a credential or the presentation. Duplicates arise in a flattened document, where a
+ * credential's subject is also a top-level node. */
 static void write_results(struct lister *lister)
 {
     struct fc_stmt_subject *subjects =
@@ -182,9 +197,9 @@ static void write_results(struct lister *lister)
     if (!subjects)
         return;
 
-    /* Mark the nodes that have a credential, so that the second loop skips their pairs without
-     * one. */
-    begin_pass(lister);
+    /* Mark the subjects that have a credential, so that the second loop sees them as duplicates
+     * wherever they occur without one. */
+    clear_visited(lister);
     for (uint32_t i = 0; i < lister->subjects.count; i += 2) {
         const struct fc_stmt_node *node = lister->subjects.items[i];
         const bool has_credential = lister->subjects.items[i + 1] != NULL;
@@ -194,9 +209,9 @@ static void write_results(struct lister *lister)
     for (uint32_t i = 0; i < lister->subjects.count; i += 2) {
         const struct fc_stmt_subject subject = {lister->subjects.items[i],
                                                 lister->subjects.items[i + 1]};
-        const bool is_envelope =
+        const bool is_wrapper =
             draft_of(subject.node)->is_credential || subject.node == lister->out->presentation;
-        if (subject.credential || (!is_envelope && first_visit(lister, subject.node)))
+        if (subject.credential || (!is_wrapper && mark_if_unvisited(lister, subject.node)))
             subjects[lister->out->subject_count++] = subject;
     }
 
@@ -209,14 +224,14 @@ void fc_stmt_list_subjects(struct fc_stmt_builder *builder, const struct fc_enve
                            struct fc_statements *out)
 {
     struct lister lister = {.builder = builder, .out = out};
-    list_envelope(&lister, envelope);
+    collect_from_envelope(&lister, envelope);
     lister.visited = fc_stmt_alloc(builder, builder->nodes.count + 1);
     if (!lister.visited)
         return;
 
-    begin_pass(&lister);
+    clear_visited(&lister);
     for (uint32_t i = 0; i < builder->top_nodes.count; i++)
-        list_credentials(&lister, builder->top_nodes.items[i], 0);
+        collect_credentials(&lister, builder->top_nodes.items[i], 0);
 
     /* Top-level nodes are subjects only in a plain document, not where they surround credentials.
      * The last two tests are for the non-standard wrappers that envelope.c opens. */
@@ -224,8 +239,8 @@ void fc_stmt_list_subjects(struct fc_stmt_builder *builder, const struct fc_enve
                           !envelope->bare_jwt && !envelope->jwt && !envelope->enveloped &&
                           !fc_member_named(envelope->root, "selfDescriptionCredential") &&
                           !fc_json_view_is_array(fc_member_named(envelope->root, "claims"));
-    begin_pass(&lister);
+    clear_visited(&lister);
     for (uint32_t i = 0; is_plain && i < builder->top_nodes.count; i++)
-        list_node(&lister, builder->top_nodes.items[i], 0);
+        add_plain_subject(&lister, builder->top_nodes.items[i], 0);
     write_results(&lister);
 }

@@ -1,4 +1,9 @@
-/* The small vocabularies that DCAT uses for agents, contacts, concepts, places and times. */
+/* The small vocabularies that DCAT uses for agents, contacts, concepts, places and times.
+ *
+ * Each row gives a meaning (terms.h), and then the names that have this meaning, separated by
+ * spaces and in order of preference. The values of FC_PROP_OTHER are searched but not shown, and
+ * those of FC_PROP_IGNORED are not even searched. Namespaces are written without "http:" or
+ * "https:". */
 #include "store/model/vocabulary/tables.h"
 
 static const struct fc_vocabulary_row foaf_properties[] = {

@@ -1,4 +1,5 @@
-/* Build tool: writes the hash table of compiled.h as a C file. */
+/* A build tool that turns the vocabularies' tables into a C file. That file defines the two arrays
+ * of compiled.h: a hash table of all property and class names, and the list of namespaces. */
 #include <stdio.h>
 
 #include "store/model/vocabulary/compiled.h"
@@ -14,7 +15,9 @@ struct table {
     size_t count;
 };
 
-/* Writes a slot for each name in the rows. Returns false if the table gets too full. */
+/* Writes the initialiser of a struct fc_vocabulary_slot for each name in the rows. A row has one
+ * meaning and a list of synonyms, separated by spaces. Returns false if the hash table gets more
+ * than two thirds full. */
 static bool write_rows(struct table *table, const struct fc_vocabulary_row *row, size_t vocabulary,
                        bool is_class)
 {
@@ -31,6 +34,8 @@ static bool write_rows(struct table *table, const struct fc_vocabulary_row *row,
             table->taken[at] = true;
             fprintf(table->out, "    [%zu] = {\"%.*s\", %uU, %zu, %zu, %d, %u},\n", at, (int)len,
                     name, hash, len, vocabulary, row->meaning, position);
+            /* An earlier synonym is preferred to a later one. Those beyond the limit share the last
+             * position. */
             if (position + 1 < FC_VOCABULARY_RANKS)
                 position++;
             name += len;
@@ -39,6 +44,8 @@ static bool write_rows(struct table *table, const struct fc_vocabulary_row *row,
     return true;
 }
 
+/* Writes the initialiser of a struct fc_vocabulary_namespace for each of a vocabulary's namespaces,
+ * which are separated by spaces. A final "*" means that anything may follow, such as a version. */
 static void write_namespaces(FILE *out, size_t vocabulary)
 {
     for (const char *text = vocabularies[vocabulary]->namespaces; *text;

@@ -1,4 +1,9 @@
-/* The hash table over the local names of all vocabularies, which is generated during the build. */
+/* The lookup tables for the RDF vocabularies that fedcat understands. compile.c generates them
+ * during the build, and lookup.c searches them.
+ *
+ * A vocabulary's source table consists of rows, each with one meaning and the synonyms that have
+ * it. The hash table here has a slot for each of those names, without its namespace. A name such as
+ * "title" has one slot for each vocabulary that defines it. */
 #ifndef FC_STORE_MODEL_VOCABULARY_COMPILED_H
 #define FC_STORE_MODEL_VOCABULARY_COMPILED_H
 
@@ -6,19 +11,21 @@
 
 enum {
     FC_VOCABULARY_SLOTS = 2048, /* open addressing with linear probing */
-    FC_VOCABULARY_RANKS = 64,   /* synonyms in one row that get ranks of their own */
+    /* the number of positions in a row; further synonyms share the last */
+    FC_VOCABULARY_RANKS = 64,
 };
 
 struct fc_vocabulary_slot {
     const char *name; /* NULL if the slot is free */
     uint32_t hash;
-    /* `vocabulary` is an index into FC_VOCABULARIES, and `meaning` is that of the name's row. */
+    /* The name's length, its vocabulary as an index into FC_VOCABULARIES (tables.h), and its
+     * meaning as an enum fc_property or enum fc_term_class (terms.h). */
     uint8_t len, vocabulary, meaning;
-    uint8_t position; /* among the synonyms in its row */
+    uint8_t position; /* among the synonyms in its row; the lowest is preferred */
 };
 
 struct fc_vocabulary_namespace {
-    const char *text; /* NULL ends the list */
+    const char *text; /* without the scheme, as in "//schema.org/"; NULL ends the list */
     uint8_t len, vocabulary;
     bool versioned; /* anything may follow the text */
 };
@@ -31,7 +38,9 @@ static inline bool fc_vocabulary_is_separator(char c)
     return c == '_' || c == '-';
 }
 
-/* Ignores case and separators. The lowest bit tells classes from properties. */
+/* Hashes a name, ignoring separators and case (bit 0x20). The last multiplication mixes the result
+ * into the upper bits, which choose the slot. The lowest bit is set for a class and clear for a
+ * property, so that the two never have the same hash. */
 static inline uint32_t fc_vocabulary_hash(const char *name, size_t len, bool is_class)
 {
     uint32_t hash = 0;

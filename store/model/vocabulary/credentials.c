@@ -1,4 +1,7 @@
-/* Verifiable Credentials 1.1 and 2.0, with their status lists and proofs. */
+/* Verifiable Credentials 1.1 and 2.0, with their status lists and proofs.
+ *
+ * Each row gives a meaning (terms.h), and then the names that have this meaning, separated by
+ * spaces and in order of preference. Namespaces are written without "http:" or "https:". */
 #include "store/model/vocabulary/tables.h"
 
 static const struct fc_vocabulary_row credentials_properties[] = {

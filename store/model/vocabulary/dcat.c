@@ -1,4 +1,9 @@
-/* DCAT 3 (w3.org/TR/vocab-dcat-3), and the properties that its application profiles add. */
+/* DCAT 3 (w3.org/TR/vocab-dcat-3), and the properties that its application profiles add.
+ *
+ * Each row gives a meaning (terms.h), and then the names that have this meaning, separated by
+ * spaces and in order of preference. The values of FC_PROP_OTHER are searched but not shown, and
+ * those of FC_PROP_IGNORED are not even searched. Namespaces are written without "http:" or
+ * "https:". A final "*" matches any continuation, such as a version. */
 #include "store/model/vocabulary/tables.h"
 
 static const struct fc_vocabulary_row dcat_properties[] = {
@@ -41,7 +46,7 @@ const struct fc_vocabulary fc_vocabulary_dcat = {
     .namespaces = "//www.w3.org/ns/dcat#",
     .properties = dcat_properties,
     .classes = dcat_classes,
-    .complete = true,
+    .complete = true, /* all its names are listed, so any other is a misspelling */
 };
 
 static const struct fc_vocabulary_row dcat_profiles_properties[] = {

@@ -1,5 +1,10 @@
-/* Formats whose names mean something only in their own documents, which are recognised by their
- * shape (store/model/description/subject.c). */
+/* Dialects are formats that are recognised by the shape of a document
+ * (store/model/description/subject.c), and not by a namespace. A dialect's table applies only to
+ * documents in that format.
+ *
+ * Each row gives a meaning (terms.h), and then the names that have this meaning, separated by
+ * spaces and in order of preference. FC_PROP_SECTION marks a nested object whose members count as
+ * those of the asset itself. */
 #include "store/model/vocabulary/tables.h"
 
 /* Assets of Ocean Protocol and Pontus-X (DDO 4 and 5). */

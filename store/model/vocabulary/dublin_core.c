@@ -1,4 +1,9 @@
-/* DCMI Metadata Terms and the fifteen elements (dublincore.org/specifications/dublin-core). */
+/* DCMI Metadata Terms and the fifteen elements (dublincore.org/specifications/dublin-core).
+ *
+ * Each row gives a meaning (terms.h), and then the names that have this meaning, separated by
+ * spaces and in order of preference. The values of FC_PROP_OTHER are searched but not shown, and
+ * those of FC_PROP_IGNORED are not even searched. Namespaces are written without "http:" or
+ * "https:". */
 #include "store/model/vocabulary/tables.h"
 
 static const struct fc_vocabulary_row dublin_core_properties[] = {
@@ -45,5 +50,5 @@ const struct fc_vocabulary fc_vocabulary_dublin_core = {
     .namespaces = "//purl.org/dc/terms/ //purl.org/dc/elements/1.1/",
     .properties = dublin_core_properties,
     .classes = dublin_core_classes,
-    .complete = true,
+    .complete = true, /* all its names are listed, so any other is a misspelling */
 };

@@ -1,5 +1,8 @@
-/* Meanings by member name alone, for plain JSON, unknown contexts and namespaces without a table.
- * Case, "_" and "-" do not matter. */
+/* Gives meanings to properties and classes by their names alone. This table serves plain JSON,
+ * unknown contexts, and namespaces that have no table. Case, "_" and "-" do not matter.
+ *
+ * Each row gives a meaning (terms.h), and then the names that have this meaning, separated by
+ * spaces and in order of preference. */
 #include "store/model/vocabulary/tables.h"
 
 static const struct fc_vocabulary_row fallback_properties[] = {

@@ -1,4 +1,9 @@
-/* Gaia-X, from the first self-descriptions to Tagus and Loire. Each release has a new namespace. */
+/* Gaia-X, from the first self-descriptions to the releases Tagus and Loire. Each release has a new
+ * namespace.
+ *
+ * Each row gives a meaning (terms.h), and then the names that have this meaning, separated by
+ * spaces and in order of preference. Namespaces are written without "http:" or "https:". A final
+ * "*" matches any continuation, such as a version. */
 #include "store/model/vocabulary/tables.h"
 
 static const struct fc_vocabulary_row gaia_x_properties[] = {
@@ -87,5 +92,5 @@ const struct fc_vocabulary fc_vocabulary_gaia_x = {
                   "//registry.lab.gaia-x.eu/* //www.w3id.org/gaia-x/*",
     .properties = gaia_x_properties,
     .classes = gaia_x_classes,
-    .plain = true,
+    .plain = true, /* these names are also recognised without their namespace, as in plain JSON */
 };

@@ -1,10 +1,10 @@
 /* Finds the meaning of a property or class, in the hash table that compile.c makes of the
  * vocabularies.
  *
- * The table is keyed by local name alone, ignoring case and separators, so one probe passes the
- * "title" of every vocabulary. The name's namespace then decides between them (enum match). Its own
- * vocabulary is the one with that namespace. The fallback table gives meanings to names in any
- * namespace or none. */
+ * The table is keyed by the name without its namespace, ignoring case and separators. A search for
+ * dct:title therefore meets the "title" of every vocabulary, and picks the best of them (enum
+ * match). The name's "own" vocabulary, which is the one with its namespace, is preferred. Next
+ * comes the fallback table, which gives meanings to names in any namespace or none. */
 #include "store/model/vocabulary/compiled.h"
 #include "store/model/vocabulary/tables.h"
 #include "store/util/ascii.h"
@@ -13,6 +13,7 @@
 static const struct fc_vocabulary *const vocabularies[] = {FC_VOCABULARIES(ADDRESS)};
 #undef ADDRESS
 
+/* The fallback table is the last in the list. */
 enum { VOCABULARIES = sizeof vocabularies / sizeof vocabularies[0], FALLBACK = VOCABULARIES - 1 };
 
 const struct fc_vocabulary *fc_vocabulary_at(size_t number)
@@ -71,6 +72,8 @@ enum match {
     NO_MATCH,
 };
 
+/* Rates a slot as a match for a name. The second argument is the name's own vocabulary, or FALLBACK
+ * if it has none. */
 static enum match match_of(const struct fc_vocabulary_slot *slot, unsigned vocabulary,
                            const char *name, size_t len)
 {
@@ -120,8 +123,10 @@ struct fc_property_meaning fc_vocabulary_property(const struct fc_stmt_name *nam
     const struct fc_vocabulary_slot *slot = find_best_match(name, false, &misspelt);
     if (!slot)
         return (struct fc_property_meaning){.property = FC_PROP_OTHER};
-    /* Synonyms rank by vocabulary, and then by position in their row. A name of plain JSON that
-     * only another table has ranks after the fallback table. */
+    /* The rank decides between several properties with the same meaning: the lowest is preferred.
+     * It follows the order of the vocabularies, and then the order of the synonyms in a row. There
+     * is one exception. If a name has no IRI and was found in a specific vocabulary, it ranks last,
+     * even after the fallback table. */
     unsigned group = !name->iri && slot->vocabulary != FALLBACK ? VOCABULARIES : slot->vocabulary;
     const bool is_shown = slot->meaning > FC_PROP_IGNORED; /* neither ignored nor FC_PROP_OTHER */
     return (struct fc_property_meaning){

@@ -1,4 +1,7 @@
-/* ODRL 2.2 (w3.org/TR/odrl-vocab). */
+/* ODRL 2.2 (w3.org/TR/odrl-vocab), the vocabulary of usage policies.
+ *
+ * Each row gives a meaning (terms.h), and then the names that have this meaning, separated by
+ * spaces and in order of preference. Namespaces are written without "http:" or "https:". */
 #include "store/model/vocabulary/tables.h"
 
 static const struct fc_vocabulary_row odrl_properties[] = {

@@ -1,4 +1,9 @@
-/* schema.org, and Croissant (mlcommons.org/croissant), which extends its datasets. */
+/* schema.org, and Croissant (mlcommons.org/croissant), which extends its datasets.
+ *
+ * Each row gives a meaning (terms.h), and then the names that have this meaning, separated by
+ * spaces and in order of preference. The values of FC_PROP_OTHER are searched but not shown, and
+ * those of FC_PROP_IGNORED are not even searched. Namespaces are written without "http:" or
+ * "https:". A final "*" matches any continuation, such as a version. */
 #include "store/model/vocabulary/tables.h"
 
 static const struct fc_vocabulary_row schema_org_properties[] = {

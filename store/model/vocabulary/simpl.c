@@ -1,4 +1,8 @@
-/* Self-descriptions of Simpl-Open, which group their properties in sections. */
+/* Self-descriptions of Simpl-Open, the EU's middleware for data spaces. They group their properties
+ * in nested objects, called sections.
+ *
+ * Each row gives a meaning (terms.h), and then the names that have this meaning, separated by
+ * spaces and in order of preference. Namespaces are written without "http:" or "https:". */
 #include "store/model/vocabulary/tables.h"
 
 static const struct fc_vocabulary_row simpl_properties[] = {
@@ -43,5 +47,5 @@ const struct fc_vocabulary fc_vocabulary_simpl = {
     .namespaces = "//w3id.org/gaia-x/simpl#",
     .properties = simpl_properties,
     .classes = simpl_classes,
-    .plain = true,
+    .plain = true, /* these names are also recognised without their namespace, as in plain JSON */
 };

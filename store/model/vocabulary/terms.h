@@ -1,8 +1,12 @@
-/* The meanings that the vocabularies' properties and classes are mapped to. */
+/* The meanings that fedcat gives to RDF properties and classes. The tables in this folder map each
+ * vocabulary's names to them, so that the rest of the code need not know the vocabularies. For
+ * example, dct:title and schema:name both become FC_PROP_TITLE. */
 #ifndef FC_STORE_MODEL_VOCABULARY_TERMS_H
 #define FC_STORE_MODEL_VOCABULARY_TERMS_H
 
-/* X(id, name in the manual). */
+/* Each X(id, text) defines FC_PROP_<id>. The text describes the meaning in the manual. The first
+ * two stand for properties without a particular meaning, and differ in whether their values are
+ * searched. */
 #define FC_PROPERTY_TABLE(X)                                                                       \
     X(OTHER, "searched, but not shown")                                                            \
     X(IGNORED, "not searched")                                                                     \
@@ -155,8 +159,12 @@ enum fc_property {
         FC_PROP_COUNT
 };
 
-/* X(id, kind of entry, rank, defined by DCAT). A document is about its subject of the lowest rank:
- * what is offered comes before who offers it, and that before statements about either. */
+/* Each X(id, kind, rank, is_dcat) defines FC_CLASS_<id>. The kind is what an entry of this class is
+ * called, and is_dcat says whether DCAT defines the class.
+ *
+ * If a document describes several things, the one with the lowest rank is its main subject. Things
+ * on offer have the lowest ranks. Their providers come next, and statements about either come
+ * last. */
 #define FC_CLASS_TABLE(X)                                                                          \
     X(SERVICE, "service", 1, false)                                                                \
     X(CATALOG, "dataset", 2, true)                                                                 \
