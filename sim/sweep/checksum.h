@@ -4,7 +4,8 @@
 
 #include "store/util/bytes.h"
 
-enum { FC_STUDY_FILE_BYTES_MAX = 1 << 30 }; /* of an input file, or any file in an archive */
+/* The size limit for a scenario's input files, and for each file in an archive of results. */
+enum { FC_STUDY_FILE_BYTES_MAX = 1 << 30 };
 
 struct fc_checksum {
     char hex[65];
@@ -12,7 +13,7 @@ struct fc_checksum {
 
 struct fc_checksum fc_checksum_of(struct fc_span bytes);
 
-/* Returns the errors of fc_file_read. */
+/* Computes the checksum of a file's contents. Returns the errors of fc_file_read. */
 FC_MUST_USE enum fc_err fc_checksum_file(const char *path, struct fc_checksum *out);
 
 #endif

@@ -6,6 +6,7 @@
 #include "sim/scenario/module_load.h"
 #include "sim/sweep/errors.h"
 
+/* Adds the name "module.counter" to the summary for each counter of the protocol modules in use. */
 static void name_counters(const struct fc_scenario *scenario, struct fc_summary *summary)
 {
     const char *name;
@@ -24,15 +25,16 @@ static void name_counters(const struct fc_scenario *scenario, struct fc_summary 
     }
 }
 
-/* Whether nodes may remain that no class takes. If sizes depend on the topology, only the run can
- * tell. */
+/* Whether some nodes may belong to none of the scenario's classes, and so form the implicit class
+ * "other". If the number of nodes is not given, or a class has `each` (a size per site or country),
+ * the sizes depend on the topology. The answer is then yes, because only the run can tell. */
 static bool may_have_other_class(const struct fc_scenario *scenario)
 {
     uint32_t sizes[FC_SCENARIO_CLASSES_MAX + 1];
     bool depends_on_topology = scenario->federation.nodes == 0;
     for (uint32_t i = 0; i < scenario->class_count; i++) {
         const struct fc_class_spec *class = &scenario->classes[i];
-        /* Such a class takes all remaining nodes. */
+        /* A class without a size takes all remaining nodes. */
         if (class->pick.kind == FC_PICK_ALL && class->place.each == 0)
             return false;
         depends_on_topology = depends_on_topology || class->place.each != 0;
@@ -41,6 +43,7 @@ static bool may_have_other_class(const struct fc_scenario *scenario)
            (fc_scenario_class_sizes(scenario, sizes) && sizes[scenario->class_count] > 0);
 }
 
+/* Adds the names of the node classes to the summary. The class "other" comes last. */
 static void name_classes(const struct fc_scenario *scenario, struct fc_summary *summary)
 {
     if (scenario->class_count == 0)

@@ -1,5 +1,6 @@
-/* The columns of a sweep's CSV table. They follow from its scenarios, so that the header can be
- * written before the first run, and is the same for all shards. */
+/* Determines the columns of a sweep's CSV table. A sweep runs a scenario with many combinations of
+ * values, and may be split into shards that run separately. The columns follow from the scenarios
+ * alone, so the header can be written before the first run, and is the same for all shards. */
 #ifndef FC_SIM_SWEEP_COLUMNS_H
 #define FC_SIM_SWEEP_COLUMNS_H
 

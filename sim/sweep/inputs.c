@@ -19,6 +19,8 @@ bool fc_inputs_set_module(struct fc_scenario *scenario, const char *name, const 
     return true;
 }
 
+/* Visits the data file at `*path`, if there is one, and replaces the path if `visit` asks for
+ * that. */
 static bool visit_data(char **path, bool (*visit)(void *, struct fc_input *), void *ctx)
 {
     struct fc_input input = {.path = *path};

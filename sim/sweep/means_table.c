@@ -16,7 +16,7 @@ static const struct column {
     {"last p99 ms", FC_MEASURE_LAST_P99_US, 1e-3},
     {"redundancy", FC_MEASURE_RMR, 1},
     {"bytes ratio", FC_MEASURE_BYTES_RATIO, 1},
-    {"eclipsed %", FC_MEASURE_ECLIPSED_SHARE, 100}, /* only where newcomers were judged */
+    {"eclipsed %", FC_MEASURE_ECLIPSED_SHARE, 100}, /* shown only if a run measured it */
 };
 
 enum {
@@ -28,14 +28,14 @@ enum {
 struct setting {
     struct fc_buf sets; /* "key=value" for each overridden key, each with its NUL */
     uint32_t runs;
-    double *values[COLUMNS];
+    double *values[COLUMNS]; /* for each measure, an array with one value per run */
 };
 
 struct fc_means {
     struct setting *settings;
     uint32_t setting_count, seeds, runs, set_count; /* `set_count` counts the overridden keys */
-    bool has_eclipses;
-    const char *traffic_note;
+    bool has_eclipses;           /* a run measured the share of newcomers that attackers eclipsed */
+    const char *traffic_note;    /* a footnote below the table, or NULL */
     struct fc_warnings warnings; /* `count` is a number of runs */
 };
 
@@ -71,6 +71,7 @@ bool fc_means_add(struct fc_means *table, uint32_t number, const struct fc_summa
     struct setting *setting = &table->settings[(number - 1) / table->seeds];
     struct fc_class_names classes = {0};
     fc_class_names_add(&classes, summary);
+    /* The setting's first run supplies the row's labels. */
     for (uint32_t i = 0; setting->runs == 0 && i < summary->set_count; i++) {
         char key[FC_LABEL_SIZE];
         fc_label_name_class(summary->sets[i].key, &classes, key);
@@ -117,6 +118,7 @@ void fc_means_cell(const struct fc_figure *figure, char out[FC_MEANS_CELL_SIZE])
         snprintf(out, FC_MEANS_CELL_SIZE, "%.*f +-%.*f", decimals, figure->mean, decimals,
                  figure->half);
     } else {
+        /* There is no interval to show, so print five significant digits without trailing zeros. */
         char mean[FC_MEANS_CELL_SIZE - 8];
         int decimals = decimals_for(figure->mean, 5);
         snprintf(mean, sizeof mean, "%.*f", decimals, figure->mean);
@@ -129,13 +131,15 @@ void fc_means_cell(const struct fc_figure *figure, char out[FC_MEANS_CELL_SIZE])
     }
 }
 
-/* The overridden keys, the number of runs, and the measures, of which the last is optional. */
+/* Returns the number of columns. They are, in order: one per overridden key, the number of runs,
+ * and one per measure. The last measure is left out unless `has_eclipses` is set. */
 static uint32_t column_count(const struct fc_means *table)
 {
     return table->set_count + 1 + (table->has_eclipses ? COLUMNS : COLUMNS - 1);
 }
 
-/* Writes a cell and returns its column's title. That is "" for a key, whose cells name it. */
+/* Writes the setting's cell for this column to `out`, and returns the column's title. The column of
+ * an overridden key has the title "", because its cells read "key=value". */
 static const char *format_cell(const struct fc_means *table, const struct setting *setting,
                                uint32_t column, char out[CELL_SIZE])
 {
@@ -171,6 +175,8 @@ static int width_of(const struct fc_means *table, const struct setting *first, u
     return shown ? (int)width + 2 : 0;
 }
 
+/* Prints the setting's cells, or the columns' titles if `is_header` is set. Skips columns of width
+ * 0. */
 static void print_row(const struct fc_means *table, const struct setting *setting,
                       const int *widths, bool is_header, FILE *out)
 {
@@ -207,6 +213,7 @@ void fc_means_print(const struct fc_means *table, FILE *out)
         if (row->runs > 0)
             print_row(table, row, widths, false, out);
 
+    /* List the columns that were left out because they are constant. */
     for (uint32_t i = 0; i < count; i++) {
         char cell[CELL_SIZE];
         const char *title = format_cell(table, first, i, cell);

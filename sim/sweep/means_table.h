@@ -7,17 +7,19 @@
 
 struct fc_means;
 
-/* A setting is one combination of the varied values. Returns NULL when out of memory. */
+/* Creates a table with one row per setting. A setting is one combination of the varied values, and
+ * is run once with each seed. Returns NULL when out of memory. */
 struct fc_means *fc_means_create(uint32_t settings, uint32_t seeds);
 void fc_means_destroy(struct fc_means *table);
 
 /* Adds run `number`, counted from 1. Returns false when out of memory. */
 bool fc_means_add(struct fc_means *table, uint32_t number, const struct fc_summary *summary);
 
-/* A column that is the same in all of several rows is given once, below the table. */
+/* Prints the table. If there are several rows, a column that has the same value in all of them is
+ * left out, and that value is printed once below the table. */
 void fc_means_print(const struct fc_means *table, FILE *out);
 
-/* Each kind of warning once, with the number of runs that had it. */
+/* Prints each kind of warning once, with the number of runs that had it. */
 void fc_means_print_warnings(const struct fc_means *table, FILE *out);
 
 enum { FC_MEANS_CELL_SIZE = 64 };

@@ -10,8 +10,11 @@
 struct fc_eta {
     FILE *out; /* NULL: show nothing */
     bool terminal;
-    uint32_t total, resumed; /* runs; those done earlier do not count towards the estimate */
-    /* The state, which starts as zero. */
+    /* `total` is the number of runs. `resumed` of them were done by an earlier invocation, and do
+     * not count towards the estimate. */
+    uint32_t total, resumed;
+    /* The remaining members are state, and start as zero. `shown_s` is the elapsed time at the last
+     * output. */
     double shown_s;
     uint32_t shown_tenth; /* the tenths of the runs that were done at the last output */
     bool line_open;       /* the terminal shows a line that must be erased */

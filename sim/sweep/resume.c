@@ -19,20 +19,21 @@ struct range { /* of bytes in a file */
     uint64_t offset, len;
 };
 
+/* Indexes for the two files that recovery rewrites: the summaries and the per-node table. */
 enum { ROWS, PER_NODE, FILES };
 struct record { /* a run that has a row */
     uint32_t run;
     struct range ranges[FILES];  /* its bytes in each file */
     struct fc_checksum per_node; /* what its per-node rows must hash to */
-    bool complete;
+    bool complete;               /* the run is present in every output that was requested */
 };
 
 struct recovery {
     const struct fc_sweep *sweep;
     struct record *records;
     uint32_t count;
-    struct range header; /* of the per-node table */
-    struct fc_sweep_coverage coverage;
+    struct range header;               /* of the per-node table */
+    struct fc_sweep_coverage coverage; /* detects a run that occurs twice */
 };
 
 char *fc_sweep_folder(const struct fc_sweep *sweep, const char *results, uint32_t number)
@@ -50,6 +51,7 @@ bool fc_sweep_claim_folder(const struct fc_sweep *sweep, const char *results)
     struct fc_buf found = {0};
     struct fc_span id = fc_span_str(sweep->id.hex);
     char *path = fc_path_join(results, "sweep-id");
+    /* Create the file only if it does not exist yet. */
     enum fc_err err = path ? fc_file_write(path, id, 0644, true) : FC_E_NOMEM;
     if (err == FC_E_KNOWN) /* the file exists */
         err = fc_file_read(path, sizeof sweep->id, &found);
@@ -61,6 +63,8 @@ bool fc_sweep_claim_folder(const struct fc_sweep *sweep, const char *results)
     return ok;
 }
 
+/* Checks that a row belongs to this sweep, shard and build, and remembers where it is in the
+ * file. */
 static bool add_record(void *ctx, const struct fc_run_row *row)
 {
     struct recovery *recovery = ctx;
@@ -211,6 +215,7 @@ bool fc_sweep_recover(const struct fc_sweep *sweep, const struct fc_sweep_paths 
     struct recovery recovery = {.sweep = sweep};
     bool ok = is_regular_or_absent(paths->rows) && is_regular_or_absent(paths->per_node);
     if (ok && access(paths->rows, F_OK) == 0)
+        /* The flag ignores a last row that the interruption cut short. */
         ok = fc_rows_read(paths->rows, true, add_record, &recovery);
     if (ok && recovery.count > 0)
         qsort(recovery.records, recovery.count, sizeof *recovery.records, by_run);

@@ -27,8 +27,8 @@ bool fc_rows_read(const char *path, bool skip_torn,
 struct fc_sweep_coverage {
     struct fc_coverage_sweep {
         char id[65];
-        uint32_t runs, found;
-        bool *has; /* by run number */
+        uint32_t runs, found; /* the sweep's total, and how many of them were read */
+        bool *has;            /* indexed by run number: whether that run was read */
     } *sweeps;
     uint32_t count;
 };

@@ -19,6 +19,7 @@ void fc_sweep_run(const struct fc_sweep *sweep, uint32_t number, struct fc_sweep
     out->number = number;
     out->seed = sweep->seeds[(number - 1) % sweep->seed_count];
     out->set_count = sweep->key_count;
+    /* Decode `setting` as a mixed-radix number, with one digit per key. */
     for (uint32_t i = sweep->key_count; i-- > 0;) {
         const struct fc_sweep_key *key = &sweep->keys[i];
         snprintf(out->texts[i], sizeof out->texts[i], "%s=%s", key->name,
@@ -52,7 +53,7 @@ bool fc_sweep_scenario(const struct fc_sweep *sweep, const struct fc_sweep_run *
 
 /* Appends the path of a file, a NUL and its checksum to the buffer `ctx`, unless they are there
  * already. */
-static bool identify_input(void *ctx, struct fc_input *input)
+static bool append_input_checksum(void *ctx, struct fc_input *input)
 {
     struct fc_buf *seen = ctx;
     struct fc_checksum sum;
@@ -72,7 +73,7 @@ static bool identify_input(void *ctx, struct fc_input *input)
 }
 
 /* Appends the scenario, the values and the seeds, for the sweep's id. */
-static void identify_settings(const struct fc_sweep *sweep, struct fc_buf *out)
+static void append_settings(const struct fc_sweep *sweep, struct fc_buf *out)
 {
     fc_buf_append(out, sweep->base.name, strlen(sweep->base.name) + 1);
     fc_scenario_write(&sweep->base, out);
@@ -104,12 +105,12 @@ bool fc_sweep_plan(struct fc_sweep *sweep)
         fc_sweep_run(sweep, number, &run);
         ok = fc_sweep_scenario(sweep, &run, &scenario);
         if (ok) {
-            ok = fc_inputs_each(&scenario, identify_input, &identity);
+            ok = fc_inputs_each(&scenario, append_input_checksum, &identity);
             fc_scenario_finish(&scenario);
         }
     }
 
-    identify_settings(sweep, &identity);
+    append_settings(sweep, &identity);
     sweep->id = fc_checksum_of(fc_buf_span(&identity));
     sweep->id.hex[16] = 0; /* the id is the first 16 digits */
     if (ok && identity.failed)
@@ -173,6 +174,7 @@ void fc_sweep_per_node(const struct fc_sweep_run *run, struct fc_span nodes_csv,
         fc_csv_text(&prefix, *value == '=' ? value + 1 : value);
     }
 
+    /* The first line of nodes.csv completes the header. Every other line becomes a row. */
     for (size_t at = 0; at < nodes_csv.len;) {
         const uint8_t *line = nodes_csv.data + at, *end = memchr(line, '\n', nodes_csv.len - at);
         size_t len = end ? (size_t)(end - line) + 1 : nodes_csv.len - at;

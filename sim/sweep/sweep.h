@@ -25,7 +25,10 @@ struct fc_sweep { /* owns all that it points to */
     uint32_t key_count;
     uint64_t *seeds;
     uint32_t seed_count;
-    uint32_t shard, shards; /* this process does every shards-th run from `shard` on; 0: all */
+    /* The runs are dealt out in turn to `shards` invocations, and this is number `shard`, counted
+     * from 1. Shard 2 of 3 does runs 2, 5, 8 and so on. If `shards` is 0, this invocation does all
+     * runs. */
+    uint32_t shard, shards;
     /* set by fc_sweep_plan */
     uint32_t runs;
     struct fc_checksum id; /* of all that determines the results, except the build */
@@ -50,8 +53,10 @@ void fc_sweep_run(const struct fc_sweep *sweep, uint32_t number, struct fc_sweep
 bool fc_sweep_scenario(const struct fc_sweep *sweep, const struct fc_sweep_run *run,
                        struct fc_scenario *out);
 
-/* Appends the row's member `sweep` as a JSON object. `per_node` are the run's rows in the per-node
- * table, or empty. */
+/* Appends the JSON object that becomes the member `sweep` of the run's summary. It holds the
+ * sweep's id, the run's number and values, and the checksums of its input files. `per_node` holds
+ * the rows that fc_sweep_per_node made for the run, whose checksum is included too. It may be
+ * empty. */
 bool fc_sweep_describe(const struct fc_sweep *sweep, const struct fc_sweep_run *run,
                        struct fc_scenario *scenario, struct fc_span per_node, struct fc_buf *out);
 

@@ -1,7 +1,12 @@
-/* State of the underlay, shared by underlay.c, route_cache.c and traffic.c.
+/* State of the underlay, the physical network under the simulated nodes. It is shared by
+ * underlay.c, route_cache.c and traffic.c.
  *
- * A "region" is a country, by its index in the topology. An "arc" is an edge in one direction: its
- * number is twice the edge's index, plus 1 if it leads from b to a. */
+ * A "site" is a vertex of the topology, and hosts any number of nodes. A "region" is a country, by
+ * its index in the topology. An "arc" is an edge in one direction: its number is twice the edge's
+ * index, plus 1 if it leads from b to a.
+ *
+ * Traffic is first counted as "pending" for its pair of sites. A "flush" later adds it to each edge
+ * and border along the route. */
 #ifndef FC_SIM_UNDERLAY_INTERNAL_H
 #define FC_SIM_UNDERLAY_INTERNAL_H
 
@@ -16,10 +21,12 @@ struct fc_volume {
 struct fc_site_pair {
     uint32_t low, high;
     uint32_t latency_us;
-    uint32_t hops;       /* the number of edges */
-    uint32_t path;       /* where they begin in `paths`, if the route is short enough to be there */
-    uint32_t bottleneck; /* the slowest arc in direction 0, or FC_TOPOLOGY_NONE */
-    struct fc_volume pending[2]; /* not yet added to edges and borders */
+    uint32_t hops; /* the number of edges */
+    /* The index of the route's first edge in the underlay's `paths`. It is unused for a long route,
+     * whose edges are not cached. */
+    uint32_t path;
+    uint32_t bottleneck;         /* the slowest arc in direction 0, or FC_TOPOLOGY_NONE */
+    struct fc_volume pending[2]; /* by direction: traffic that is not flushed yet */
 };
 
 struct fc_border {             /* from one country to another */
@@ -30,9 +37,9 @@ struct fc_border {             /* from one country to another */
 struct fc_underlay {
     struct fc_underlay_config config;
     struct fc_routes *routes;
-    uint32_t outages;    /* how many are in force */
-    uint32_t *region_of; /* of each node */
-    struct fc_site_pair *pairs;
+    uint32_t outages;           /* how many are in force */
+    uint32_t *region_of;        /* of each node */
+    struct fc_site_pair *pairs; /* the route cache */
     uint32_t pair_count, pair_cap;
     struct fc_buf paths;           /* edges of the short routes, as uint32_t */
     struct fc_hash_map pair_index; /* low and high -> index into pairs */
@@ -42,11 +49,11 @@ struct fc_underlay {
     /* Pending traffic between adjacent sites, indexed like topology->neighbours. Allocated on first
      * use. */
     struct fc_volume *direct;
-    struct fc_volume *edges;   /* the flushed traffic, by arc */
-    struct fc_border *borders; /* a square matrix over regions; see fc_underlay_border */
-    uint64_t bytes, cross_border_bytes;
-    uint64_t unlocated_bytes; /* from or to a site without a country */
-    uint64_t period_us;       /* the time that the counts cover */
+    struct fc_volume *edges;            /* the flushed traffic, by arc */
+    struct fc_border *borders;          /* a square matrix over regions; see fc_underlay_border */
+    uint64_t bytes, cross_border_bytes; /* all traffic, and the part that crossed a border */
+    uint64_t unlocated_bytes;           /* from or to a site without a country */
+    uint64_t period_us;                 /* the time that the counts cover */
 };
 
 /* Finds or adds the cache entry of two different, connected sites of a graph. It is valid until the

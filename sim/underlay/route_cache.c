@@ -58,8 +58,8 @@ static void flush_pair(struct fc_underlay *underlay, struct fc_site_pair *pair)
     pair->pending[0] = pair->pending[1] = (struct fc_volume){0};
 }
 
-/* Flushes the traffic from a site to its neighbours. The best route to one need not be their
- * edge. */
+/* Flushes the traffic from a site to its neighbours. The route is looked up, because the best route
+ * between two neighbours need not be the edge that joins them. */
 static void flush_direct(struct fc_underlay *underlay, uint32_t site)
 {
     const struct fc_topology *topology = underlay->config.topology;
@@ -78,7 +78,9 @@ static void flush_direct(struct fc_underlay *underlay, uint32_t site)
     }
 }
 
-/* A node sends to its neighbours in a burst, so their counters lie side by side in memory. */
+/* A node sends to all its neighbours in a burst, and `direct` keeps their counters side by side in
+ * memory. The pair's cache entry is used instead during an outage, for a site with many neighbours,
+ * and for sites that are not adjacent. */
 struct fc_volume *fc_underlay_pending(struct fc_underlay *underlay, uint32_t from, uint32_t to)
 {
     const struct fc_topology *topology = underlay->config.topology;
@@ -109,8 +111,9 @@ void fc_underlay_clear_pairs(struct fc_underlay *underlay)
     fc_buf_clear(&underlay->paths);
 }
 
-/* The slowest edge that has a speed. Among equals the lowest index wins, whatever the route, so
- * that routes over the same edges share a queue. */
+/* Returns the slowest arc of a route that starts at `site`, or FC_TOPOLOGY_NONE if no edge has a
+ * bandwidth limit. Among equally slow arcs the lowest number wins, so that routes over the same
+ * edges share a queue. */
 static uint32_t bottleneck_of(const struct fc_topology *topology, const struct fc_route *route,
                               uint32_t site)
 {
