@@ -1,4 +1,6 @@
-/* Site index: finds the sites of a topology that a scenario names. */
+/* Finds the sites that a scenario selects by name or by country. A site is a vertex of the
+ * topology, at which simulated nodes are placed. The topology calls its number of sites
+ * `node_count`, and its countries `regions`. */
 #ifndef FC_SIM_SITES_H
 #define FC_SIM_SITES_H
 

@@ -1,4 +1,6 @@
-/* Traffic on each edge and across each border: counts, measures and result files. */
+/* Counts the traffic on each edge of the topology and across each national border, and reports it
+ * as measures and CSV files. A "region" is a country. `underlay->edges` has two counters for edge
+ * i: 2 * i for the direction from a to b, and 2 * i + 1 for the opposite one. */
 #include <errno.h>
 #include <math.h>
 #include <stdio.h>
@@ -50,6 +52,7 @@ static double utilization_of(const struct fc_underlay *underlay, uint64_t edge)
              backward = underlay->edges[2 * edge + 1].bytes;
     if (bps == 0 || underlay->period_us == 0)
         return NAN;
+    /* The factor 8e6 converts bytes per microsecond to bits per second. */
     return (double)(forward > backward ? forward : backward) * 8e6 / (double)underlay->period_us /
            (double)bps;
 }
@@ -91,6 +94,7 @@ void fc_underlay_summarize(struct fc_underlay *underlay, uint64_t period_us,
     summary->value[FC_MEASURE_CROSS_BORDER_BYTES] = (double)underlay->cross_border_bytes;
     summary->value[FC_MEASURE_CROSS_BORDER] =
         (double)underlay->cross_border_bytes / (double)underlay->bytes;
+    /* The third argument is the number of occurrences, so there is no warning if it is 0. */
     fc_warn(&summary->warnings, "traffic-without-country", underlay->unlocated_bytes > 0,
             "%.1f %% of the bytes were sent from or to a site without a country, so cross_border "
             "and borders.csv may be too low; give every site a country",

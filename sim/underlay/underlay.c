@@ -28,6 +28,7 @@ static bool allocate(struct fc_underlay *underlay)
         has_speeds = has_speeds || topology->edges[i].bandwidth_bps != 0;
     if (has_speeds)
         underlay->free_ns = calloc(2 * topology->edge_count, sizeof *underlay->free_ns);
+    /* One extra element in `edges` and `borders` avoids an allocation of size 0. */
     underlay->region_of = calloc(underlay->config.nodes, sizeof *underlay->region_of);
     underlay->edges = calloc(2 * topology->edge_count + 1, sizeof *underlay->edges);
     underlay->borders = calloc(regions * regions + 1, sizeof *underlay->borders);
@@ -145,6 +146,8 @@ uint64_t fc_underlay_transmit(struct fc_underlay *underlay, uint32_t from, uint3
     uint32_t from_site = underlay->config.site_of[from], to_site = underlay->config.site_of[to];
     if (from_site == to_site || !fc_underlay_connected(underlay, from, to))
         return now_us;
+    /* An arc is one direction of an edge: twice the edge's index, plus 0 or 1. The cached
+     * bottleneck is for the direction from the lower site to the higher. */
     uint32_t arc = fc_underlay_pair(underlay, from_site, to_site)->bottleneck;
     if (arc == FC_TOPOLOGY_NONE)
         return now_us;
@@ -152,6 +155,8 @@ uint64_t fc_underlay_transmit(struct fc_underlay *underlay, uint32_t from, uint3
     if (from_site > to_site)
         arc ^= 1; /* the opposite direction of the same edge */
     uint64_t bps = underlay->config.topology->edges[arc / 2].bandwidth_bps;
+    /* `*free_ns` is the time at which this direction of the edge becomes idle. The message waits
+     * until then, and occupies the edge for its size divided by the bandwidth. */
     uint64_t *free_ns = &underlay->free_ns[arc];
     uint64_t microbits = bytes * 8000000; /* divided in two steps, so that nothing overflows */
     if (*free_ns < now_us * 1000)

@@ -25,8 +25,9 @@ FC_MUST_USE enum fc_err fc_underlay_create(const struct fc_underlay_config *conf
                                            struct fc_underlay **underlay);
 void fc_underlay_destroy(struct fc_underlay *underlay); /* NULL is fine */
 
-/* The default latency within a site: that of distance 0 where all sites reach each other directly
- * (`whole`), and 250 us on a graph. */
+/* Returns the default latency between two nodes at the same site. If the topology connects all
+ * sites directly (`whole`), this is what its latency model gives for a distance of 0. If it is a
+ * graph with explicit edges, this is 250 us. */
 uint32_t fc_underlay_site_latency_us(const struct fc_topology *topology);
 const struct fc_routes *fc_underlay_routes(const struct fc_underlay *underlay);
 uint32_t fc_underlay_site(const struct fc_underlay *underlay, uint32_t node);
@@ -61,7 +62,8 @@ struct fc_transit {
     uint32_t from, via, to;
 };
 
-/* Looks for a route in use that passes through a flagged site and joins two unflagged ones. */
+/* Looks for a route in use whose two ends are not flagged, but which passes through a flagged site.
+ * `flagged` is indexed by site. Returns true and fills `transit` if there is such a route. */
 bool fc_underlay_find_transit(struct fc_underlay *underlay, const bool *flagged,
                               struct fc_transit *transit);
 

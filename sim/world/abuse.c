@@ -24,6 +24,7 @@ static void submit_record(struct fc_world *world, uint32_t via, enum fc_record_t
 
 void fc_world_stray_list(struct fc_world *world, uint32_t via)
 {
+    /* The text takes the place of one 32-byte hash. */
     static const char text[32] = "a stranger's text";
     const struct fc_carry carry = {.federation = world->federation,
                                    .version = world->charter.version + 1,
@@ -74,11 +75,14 @@ static void submit_certificate(struct fc_world *world, uint32_t via,
     struct fc_buf body = {0};
     if (fc_certificate_body(certificate, &body) != FC_OK)
         abort();
+    /* `admit` is the number of governors who must sign a certificate. */
     submit_record(world, via, FC_RECORD_CERTIFICATE, &body, governors, world->charter.admit);
 }
 
 void fc_world_exhaust_numbers(struct fc_world *world, uint32_t owner, uint32_t via)
 {
+    /* `retired` holds the previous charter and its governors. Its version is 0 before the first
+     * rotation. */
     const struct fc_world_retired *retired = &world->retired;
     struct fc_certificate certificate;
     if (retired->charter.version == 0 || !draft_certificate(world, owner, via, &certificate))

@@ -1,6 +1,9 @@
-/* Attacks on governance by strangers, retired governors, current governors and members. Each
- * submits its records through the node `via`, which must be able to govern
- * (fc_world_can_govern). */
+/* Simulated attacks on governance by strangers, retired governors, current governors and members.
+ *
+ * `via` and `owner` are indexes of nodes. Each attack submits its records through the node `via`,
+ * for which fc_world_can_govern must be true. The victim is the participant that operates the node
+ * `owner`. A "rotation" replaces the charter and retires its governors. A node that "pins" a
+ * charter chooses it over any rival. */
 #ifndef FC_SIM_WORLD_ABUSE_H
 #define FC_SIM_WORLD_ABUSE_H
 

@@ -22,6 +22,8 @@ void fc_world_random_content(struct fc_rng *rng, uint8_t *out, size_t len)
     }
 }
 
+/* Publishes the initial entries of the feed of node `owner` into `replica`. `member` gives their
+ * number and size, and their contents are pseudo-random. */
 enum fc_err fc_world_add_entries(struct fc_world *world, struct fc_replica *replica, uint32_t owner,
                                  const struct fc_world_member *member)
 {

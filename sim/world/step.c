@@ -10,6 +10,8 @@
 #include "sim/world/priv.h"
 #include "store/util/list.h"
 
+/* Sets the node's timer to the core's next deadline, or to the end of the batch if that is
+ * earlier. */
 static void schedule_tick(struct fc_world *world, struct fc_world_node *node)
 {
     uint64_t now_us = fc_world_now_us(world);
@@ -27,9 +29,11 @@ static void schedule_tick(struct fc_world *world, struct fc_world_node *node)
 static void apply_effects(struct fc_world *world, struct fc_world_node *node,
                           const struct fc_effects *effects);
 
-/* Whether the event makes the node process its queued messages, and then a tick. BLOCKED does not,
- * because it occurs while effects are applied, and the tick's effects would overtake the remaining
- * ones. Nor does RESET, because it must not fail, and a tick can. */
+/* Whether the event makes the node process its queued messages, followed by a tick. With batching,
+ * all events do so except two:
+ * - BLOCKED (a link cannot take a message) occurs while effects are being applied. The tick's
+ * effects would overtake the remaining ones.
+ * - RESET must not fail, and a tick can. */
 static bool ends_batch(const struct fc_world_node *node, const struct fc_event *event)
 {
     return node->world->config.batch_us != 0 && event->kind != FC_EVENT_BLOCKED &&
@@ -41,6 +45,7 @@ static enum fc_err try_step(struct fc_world_node *node, const struct fc_event *e
                             struct fc_effects *effects)
 {
     enum fc_err err = fc_replica_begin(node->replica);
+    /* This index rises with each record that the replica stores. */
     uint64_t arrivals_before = fc_replica_arrival_mark(node->replica).index;
     if (err == FC_OK && ends_batch(node, event))
         err = fc_world_batch_step(&node->batch, node->core, event, effects);
@@ -120,9 +125,9 @@ enum fc_err fc_world_local(struct fc_world *world, uint32_t at,
 
 /* -- effects ---------------------------------------------------------------------------------- */
 
-/* Makes a dial to an unknown key or endpoint fail after a timeout. The alarm's tag holds the index
- * in `lost_dials`. `life` counts the node's starts, which identifies a dial from before a
- * restart. */
+/* Makes a dial to an unknown key or endpoint fail after a timeout. The dial is remembered in
+ * `lost_dials`, and the alarm's tag carries its index there. `life` counts how often the node has
+ * started. It is stored so that a dial from before a restart can be recognised. */
 static void schedule_dial_timeout(struct fc_world *world, const struct fc_world_node *node,
                                   const struct fc_key *key)
 {
@@ -138,6 +143,7 @@ static void schedule_dial_timeout(struct fc_world *world, const struct fc_world_
 static void dial(struct fc_world *world, const struct fc_world_node *node,
                  const struct fc_effect *effect)
 {
+    /* For a dial, the effect's `bytes` hold the endpoint. */
     uint32_t to = fc_numbers_get(&world->by_key, effect->key.b);
     if (to == FC_NUMBERS_NONE ||
         !fc_span_eq(fc_span_str(world->nodes[to]->endpoint), effect->bytes))

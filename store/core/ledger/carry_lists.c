@@ -1,12 +1,16 @@
-/* Carry lists. A decision of the governors (a certificate, revocation or takedown) stays in force,
- * or "counts", only while every later charter has its hash in its carry list. So retired governors
- * cannot add decisions under their old charter. The list is a separate record; the charter commits
- * to it by its length and Merkle root.
+/* Carry lists. When the governors sign a new charter, they list the hashes of the earlier decisions
+ * (certificates, revocations and takedowns) that stay in force. A decision is in force, or
+ * "counts", only if every later charter lists it. Retired governors therefore cannot add decisions
+ * under their old charter. The list is a separate record, and the charter commits to it by its
+ * length and Merkle root.
  *
- * From priv.h: the roll is the ledger's state, a slot is a stored record (parsed in `fact->held`),
- * and a party holds one participant's records. The chain is the sequence of accepted charters;
- * `chain_at` is 0 for a charter outside it. The roll is `disputed` if the chain ends at rival
- * charters, until this node chooses one with a pin (pins.h). */
+ * The roll is the ledger's state. A slot is a stored record, whose parsed form is `fact->held`. A
+ * party holds one participant's records.
+ *
+ * The chain is the sequence of accepted charters. A charter's `chain_at` is its position there,
+ * counted from 1, or 0 if it is not in the chain. Two charters with the same predecessor are
+ * rivals. The chain stops before them, and the roll is `disputed`, until this node chooses one of
+ * them with a pin (pins.h). */
 #include <string.h>
 
 #include "store/core/ledger/lapse.h"
@@ -88,8 +92,9 @@ bool fc_ledger_counts(const struct roll *roll, const struct fc_hash *charter,
     return true;
 }
 
-/* Rival charters form a tree below `from`. Returns whether all its branches (if `by_all`), or else
- * at least one, omit the record from a carry list. */
+/* Walks the tree of charters that descend from `from`. A branch omits the record if any charter on
+ * it does not carry the record. If `by_all` is set, returns whether every branch omits it.
+ * Otherwise, returns whether at least one does. Returns false if `from` has no successor. */
 static bool is_omitted_after(const struct roll *roll, const struct slot *from,
                              const struct fc_hash *record, bool by_all)
 {
@@ -123,9 +128,11 @@ bool fc_ledger_every_pin_ends(const struct roll *roll, const struct fc_hash *rec
            is_omitted_after(roll, roll->chain.list[roll->chain.count - 1], record, true);
 }
 
-/* Whether resolving the dispute could end the participant's membership. `g` numbers the
- * certificates that governors issue to it (those with r == 0; the others are recoveries), and a
- * revocation covers all up to its own `g`. */
+/* Whether resolving the dispute could end the participant's membership.
+ *
+ * `g` is the serial number that governors give to each of a participant's certificates. A
+ * revocation covers all certificates up to its own `g`. `r` is 0 if governors signed the
+ * certificate, and positive if the participant signed it to replace its feed key. */
 bool fc_ledger_pin_may_expel(const struct fc_ledger *ledger, const struct fc_hash *participant)
 {
     const struct roll *roll = ledger->roll;
