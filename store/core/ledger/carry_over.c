@@ -11,9 +11,9 @@
 
 #include "store/core/ledger/priv.h"
 
-/* Whether governors have issued a later certificate with the same keys, under which the same heads
- * are valid, and no recovery extends the old one. Both must be `lined`: in the succession that
- * leads to the current certificate. */
+/* Whether a renewal has made the certificate in `slot` redundant. A renewal is a later certificate
+ * from the governors that has the same keys and validates the same heads. Both certificates must be
+ * `lined`, which means that they are in the succession that leads to the current certificate. */
 static bool is_renewed(const struct party *party, const struct slot *slot)
 {
     const struct fc_certificate *old = &slot->fact->held.certificate;
@@ -21,6 +21,7 @@ static bool is_renewed(const struct party *party, const struct slot *slot)
     for (size_t i = 0; i < party->certificates.count; i++) {
         const struct slot *other = party->certificates.list[i];
         const struct fc_certificate *next = &other->fact->held.certificate;
+        /* A recovery depends on the old certificate, which must therefore be kept. */
         if (next->r > 0 && fc_certificate_same_line(next, old))
             return false;
         renewed = renewed || (next->r == 0 && next->g > old->g && other->lined &&
@@ -88,6 +89,8 @@ static size_t list_carried(const struct roll *roll, struct carried *list)
     return count;
 }
 
+/* Appends the hashes of the decisions to carry over, in ascending order. Returns FC_E_BOUND if more
+ * than `most` of them are indispensable. */
 enum fc_err fc_ledger_carry_over(const struct fc_ledger *ledger, size_t most, struct fc_buf *hashes)
 {
     const struct roll *roll = ledger->roll;

@@ -19,17 +19,24 @@
 
 #include "store/core/ledger/ledger.h"
 
-/* A certificate's floor is the sequence number after which its incarnation starts. This value marks
- * a provisional recovery, with which a node restored from an old backup announces itself. It is
- * above any real version, so that it rolls nothing back. Such a recovery's feed key is derived from
- * the recovery key and never stored, so nobody can steal it from a node, and a cut-off spares the
- * descriptors that it signs later. */
+/* Marks a provisional recovery when it is used as a certificate's `floor`.
+ *
+ * A recovery is a certificate with which a participant replaces its own feed key. Its floor is the
+ * sequence number after which the new incarnation starts. A node that was restored from an old
+ * backup announces itself with a provisional recovery. This floor is above any real version, so it
+ * rolls nothing back.
+ *
+ * The feed key of a provisional recovery is derived from the recovery key and never stored, so
+ * nobody can steal it from a node. A cut-off therefore spares the descriptors that such a key signs
+ * later. */
 #define FC_PROVISIONAL_FLOOR (UINT64_C(1) << 40)
 
-/* Builds a cut-off for the feed key `signer`. Its text is written to `region`, which the result
- * borrows. The caller adds the federation, participant and time. The cut-off takes effect once the
- * ledger has `signed_count` other descriptors of the participant that have either the same signer
- * or the same time. */
+/* Builds an unsigned cut-off for the feed key `signer`. The descriptor's region field holds a text
+ * that names this key. That text is written to the buffer `region`, which the result borrows. The
+ * caller adds the federation, participant and time.
+ *
+ * The cut-off takes effect once the ledger has `signed_count` other descriptors of the participant
+ * that have either the same signer or the same time. */
 struct fc_descriptor fc_cut_off_make(const struct fc_key *signer, uint64_t signed_count,
                                      char region[FC_TEXT_BYTES_MAX]);
 /* Whether the descriptor has the form of a cut-off, in effect or not. */

@@ -1,5 +1,7 @@
-/* The ledger's digest: a hash over the sorted hashes of its records. Once a node's ledger has been
- * asked for it, it keeps that list in order, so that a change needs no sorting. */
+/* Computes the ledger's digest, which is a hash over the sorted hashes of its records. There are
+ * two caches. The roll (the ledger's state) keeps the digest until a record changes. The ledger
+ * keeps the sorted hashes from the first request on, and updates them in place, so that they need
+ * not be sorted again. */
 #include <stdlib.h>
 
 #include "store/core/ledger/priv.h"

@@ -2,15 +2,18 @@
 
 #include "store/core/ledger/numbers.h"
 
-/* Returns how many incarnations of lapsed certificates a recovery may skip. A certificate allows 64
- * recoveries, counted by `r`, and each skipped incarnation uses one up. So skipping may bring the
- * count to half of that limit; beyond it, each recovery skips at most two. */
+/* Returns how many incarnations of lapsed certificates a recovery may skip.
+ *
+ * A certificate from the governors allows 64 recoveries. `r` counts them and rises in step with the
+ * incarnation, so each skipped incarnation uses one up. To leave enough for later, skipping may
+ * raise the count only to half of the limit. Skipping SKIP_MIN is always allowed. */
 static uint32_t max_incarnations_to_skip(const struct fc_ledger *ledger,
                                          const struct fc_certificate *certificate)
 {
     enum { HALF_OF_RECOVERIES = 32, SKIP_MIN = 2 };
     const uint16_t last = fc_ledger_last_incarnation_in_force(ledger, &certificate->participant);
     uint64_t used = certificate->r;
+    /* Catching up with the highest incarnation in force uses up recoveries too. */
     if (last > certificate->incarnation)
         used += last - certificate->incarnation;
     return used + SKIP_MIN < HALF_OF_RECOVERIES ? (uint32_t)(HALF_OF_RECOVERIES - used) : SKIP_MIN;

@@ -1,7 +1,11 @@
-/* Feed restarts: certificates that open a new incarnation of a feed. These are recoveries, with a
- * new key, and renewals that restart a feed under its existing key. Every node holds back
- * future-dated versions, and all that follow them, until their time; only a new incarnation avoids
- * that wait. */
+/* Builds certificates that open a new incarnation of a feed. There are two kinds:
+ * - A recovery is signed by the participant, and replaces its feed key.
+ * - A restart is a renewal by the governors that keeps the feed key.
+ *
+ * A restart helps a feed that has signed a version with a future date. Every node holds back that
+ * version, and all that follow it, until the date comes. Only a new incarnation avoids the wait.
+ *
+ * A certificate's `floor` is the sequence number after which its incarnation starts. */
 #ifndef FC_STORE_CORE_LEDGER_FEED_RESTART_H
 #define FC_STORE_CORE_LEDGER_FEED_RESTART_H
 
@@ -11,11 +15,13 @@
  * space for the versions that its node signs before the renewal reaches it. */
 enum { FC_RESTART_MARGIN = 1000000 };
 
-/* Turns a certificate in force into its recovery; the caller sets the new feed key. It skips the
- * incarnations of lapsed certificates (numbers.h): a charter that drops an earlier recovery returns
- * the feed to the previous certificate, but heads signed under the dropped one still circulate.
- * `held` is the feed's last version on this node, or 0 if there is none or the feed is set aside.
- * Returns FC_E_BOUND if no incarnation is left. */
+/* Turns a copy of the certificate in force into a recovery. The caller sets the new feed key.
+ * `held` is the feed's last version on this node. It is 0 if the node has none, or hides the feed
+ * because its head is no longer valid. Returns FC_E_BOUND if no incarnation is left.
+ *
+ * The new incarnation also skips those of lapsed certificates, which a later charter did not keep
+ * in force (numbers.h). Heads that were signed under them may still circulate, so their numbers
+ * should not be reused. */
 FC_MUST_USE enum fc_err fc_certificate_recover(const struct fc_ledger *ledger, fc_version held,
                                                struct fc_certificate *certificate);
 

@@ -52,6 +52,7 @@ bool fc_frozen_awaits_pin(const struct fc_ledger *ledger, const struct fc_hash *
 {
     bool disputed;
     const struct fc_held *in_force = fc_ledger_charter(ledger, &disputed);
+    /* Without a dispute there is nothing to wait for. */
     const struct fc_held *held = in_force && disputed ? fc_ledger_find(ledger, certificate) : NULL;
     if (!held || held->record.type != FC_RECORD_CERTIFICATE)
         return false;
@@ -74,8 +75,8 @@ bool fc_frozen_out(const struct fc_ledger *ledger, const struct fc_hash *partici
 {
     struct fc_participant member;
     struct fc_freeze freeze;
-    /* Validate the head against the current records. Only these three refusals can mean that it was
-     * rolled back. */
+    /* Ask the ledger whether it would still accept a head with this certificate and version. Only
+     * the three refusals below can mean that the head was rolled back. */
     enum fc_err verdict = fc_ledger_judge_again(ledger, certificate, version);
     if (verdict != FC_E_DENIED && verdict != FC_E_STALE && verdict != FC_E_REVOKED)
         return false;

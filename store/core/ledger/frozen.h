@@ -1,10 +1,11 @@
-/* Head selection for frozen feeds: which head is in force when a revocation freezes a feed, or when
- * a node holds a head that a later incarnation rolled back.
+/* Chooses between the heads of a feed in the two cases where the newest head need not win:
+ * - The feed is frozen. A revocation has fixed its last valid version, and may name that head.
+ * - The stored head was rolled back, as when a new incarnation starts from an earlier version.
  *
  * When a freeze arrives, nodes hold different heads, and none can compute an older state from a
- * newer one. So heads are ranked by the records alone, and each node switches to the best head it
- * learns of (protocol.md, section 11.6). A stolen key can keep signing later versions: above
- * the last valid version, the later ones rank worst. */
+ * newer one. So all nodes rank heads in the same way, by the records alone, and each switches to
+ * the best head that it learns of (protocol.md, section 11.6). A stolen key can keep signing
+ * versions after the last valid one, so among those the lowest ranks best. */
 #ifndef FC_STORE_CORE_LEDGER_FROZEN_H
 #define FC_STORE_CORE_LEDGER_FROZEN_H
 
@@ -32,9 +33,12 @@ bool fc_frozen_out(const struct fc_ledger *ledger, const struct fc_hash *partici
                    const struct fc_hash *certificate, fc_version version,
                    const struct fc_hash *head);
 
-/* Whether a dispute has taken the charter of this certificate out of force, or its participant is
- * revoked by a record that a rival omits. A pin may undo either, so a node must not give up a head
- * that names it: no other copy of its entries may be left. */
+/* Whether a stored head under this certificate must be kept until a dispute between rival charters
+ * is resolved. A node resolves a dispute by "pinning" one of the rivals. This is true in two cases:
+ * - The certificate's charter is later than the one in force, so a pin may bring it into force.
+ * - The participant is revoked, but one of the rivals would end that revocation.
+ *
+ * The head may then become valid again, and no other copy of its entries may be left. */
 bool fc_frozen_awaits_pin(const struct fc_ledger *ledger, const struct fc_hash *certificate);
 
 struct fc_frozen_head {
@@ -42,9 +46,12 @@ struct fc_frozen_head {
     bool named; /* the revocation names this head */
 };
 
-/* Whether a node that holds `b` switches to `a`. In order of preference: the named head; one that
- * no later incarnation rolled back; the lowest version at or above the last valid one; the highest
- * below it. */
+/* Whether a node that holds head `b` should switch to head `a`. The first rule that tells them
+ * apart decides:
+ * 1. The head that the revocation names wins.
+ * 2. A head that was not rolled back wins.
+ * 3. A head at or above the last valid version wins over one below it.
+ * 4. The head closer to the last valid version wins. */
 bool fc_frozen_prefers(const struct fc_freeze *freeze, struct fc_frozen_head a,
                        struct fc_frozen_head b);
 

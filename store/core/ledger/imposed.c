@@ -64,6 +64,7 @@ static enum fc_imposed classify_keys(const struct party *party,
         return FC_IMPOSED_NOTHING;
     if (!fc_key_eq(&certificate->recovery_key, &history.first->recovery_key))
         return FC_IMPOSED_RECOVERY_KEY;
+    /* The owner signed this recovery, and so chose its feed key. */
     if (certificate->r > 0)
         return FC_IMPOSED_NOTHING;
     if (history.chosen_in == 0)
@@ -86,6 +87,8 @@ enum fc_imposed fc_ledger_imposes(const struct fc_ledger *ledger,
     return classify_keys(fc_ledger_party(ledger->roll, &certificate->participant), certificate);
 }
 
+/* Computes the answer of fc_ledger_has_foreign_keys, which the party caches. A party with a single
+ * certificate has no other keys to compare with. */
 bool fc_party_has_foreign_keys(const struct party *party)
 {
     for (size_t i = 0; party->certificates.count > 1 && i < party->certificates.count; i++) {

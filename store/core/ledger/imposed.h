@@ -1,6 +1,10 @@
-/* Keys that the governors gave a participant without its consent (docs/reference/protocol.md,
- * section 11.13). A participant's id is the hash of its first two keys, so the held records show
- * which keys are the owner's: the first feed key, and those that the first recovery key chose. */
+/* Detects imposed keys: keys that the governors gave a participant without its consent
+ * (docs/reference/protocol.md, section 11.13).
+ *
+ * A participant's id is the hash of its first feed key and its first recovery key. The "owner" is
+ * whoever has that recovery key. The owner chooses a new feed key by signing a certificate called a
+ * recovery. The stored records therefore show which feed keys are the owner's: the first one, and
+ * those named in the owner's recoveries. */
 #ifndef FC_STORE_CORE_LEDGER_IMPOSED_H
 #define FC_STORE_CORE_LEDGER_IMPOSED_H
 
@@ -9,8 +13,8 @@
 /* These values are stored, so they must not change. */
 enum fc_imposed {
     FC_IMPOSED_NOTHING = 0,
-    FC_IMPOSED_FEED_KEY = 1,     /* one that the owner never chose */
-    FC_IMPOSED_RECOVERY_KEY = 2, /* whatever the feed key is */
+    FC_IMPOSED_FEED_KEY = 1,     /* a feed key that the owner never chose */
+    FC_IMPOSED_RECOVERY_KEY = 2, /* another recovery key; this takes precedence */
     FC_IMPOSED_REPLACED_KEY = 3, /* a feed key that the owner has replaced */
 };
 

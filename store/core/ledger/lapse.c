@@ -67,6 +67,8 @@ static bool is_revocation_superseded(const struct party *party, const struct fc_
     if (!party->revocation)
         return false;
     const struct fc_revocation *current = &party->revocation->fact->held.revocation;
+    /* A removal is the strictest revocation. Of two freezes, the one with the lower last valid
+     * version is stricter. */
     return current->mode == FC_REVOKE_REMOVE ||
            (old->mode == FC_REVOKE_FREEZE && current->last_valid <= old->last_valid);
 }
@@ -76,6 +78,8 @@ static bool is_revocation_superseded(const struct party *party, const struct fc_
 static bool has_lapsed(const struct fc_ledger *ledger, const struct slot *slot)
 {
     const struct fc_held *held = &slot->fact->held;
+    /* A decision with an implausibly high number is ignored, because signing it again would use up
+     * the participant's numbers. */
     if (slot->counts || !fc_record_is_governed(held->record.type) ||
         fc_ledger_is_far_ahead(ledger, held))
         return false;
@@ -96,6 +100,7 @@ enum fc_err fc_ledger_lapsed(const struct fc_ledger *ledger, struct fc_decisions
     const struct roll *roll = ledger->roll;
     enum fc_err err = FC_OK;
     *out = (struct fc_decisions){0};
+    /* `waiting` means that the next charter's carry list has not arrived. */
     if (roll->idle_count == 0 || roll->disputed || roll->waiting)
         return FC_OK;
     for (size_t i = 0; i < roll->records.count && err == FC_OK; i++)
@@ -156,7 +161,8 @@ static void follow_recoveries(const struct party *party, struct fc_certificate *
         party->certificate->fact->held.certificate.incarnation >= latest->incarnation)
         latest = &party->certificate->fact->held.certificate;
 
-    /* A certificate with g == 1 must name the participant's first keys. */
+    /* A certificate with g == 1 must name the participant's first keys. If the assignments below
+     * change it, it must therefore become number 2. */
     if (certificate->g == 1 && !fc_certificate_same_heads(latest, certificate))
         certificate->g = 2;
     certificate->feed_key = latest->feed_key;
@@ -164,7 +170,9 @@ static void follow_recoveries(const struct party *party, struct fc_certificate *
     certificate->floor = latest->floor;
 }
 
-/* A revocation of a first certificate must also cover it after follow_recoveries raised its g. */
+/* Makes a revocation of certificate 1 cover certificate 2 as well, if certificate 1 has a lapsed
+ * recovery. follow_recoveries reissues such a certificate as number 2, which would otherwise escape
+ * the revocation. */
 static void cover_reissued(const struct party *party, struct fc_revocation *revocation)
 {
     for (size_t i = 0; i < party->certificates.count && revocation->g == 1; i++) {

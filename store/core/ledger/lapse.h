@@ -18,9 +18,10 @@ struct fc_decisions {
  * fail with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_ledger_lapsed(const struct fc_ledger *ledger, struct fc_decisions *out);
 
-/* Lists the decisions in force that the next charter would undo if it carried only `hashes`
- * (ascending). A recovery is listed only with the certificate that it extends. Returns the errors
- * of fc_ledger_carry_over. */
+/* Lists the decisions that would lapse if the next charter's carry list were `hashes`, which must
+ * be ascending. A recovery (a participant's replacement of its own feed key) shares the fate of the
+ * certificate that it extends, so it is listed only if that certificate is omitted. Returns the
+ * errors of fc_ledger_carry_over. */
 FC_MUST_USE enum fc_err fc_ledger_omitted(const struct fc_ledger *ledger, struct fc_span hashes,
                                           struct fc_decisions *out);
 

@@ -103,6 +103,8 @@ static uint32_t table_hash(const struct slot *slot)
     return fc_get_be32(slot->fact->held.record.hash.b);
 }
 
+/* Finds a record by the first `len` bytes of its hash, or returns NULL. The table is keyed by the
+ * first four bytes, so `prefix` must have at least that many. */
 struct slot *fc_ledger_slot_by_prefix(const struct roll *roll, const uint8_t *prefix, size_t len)
 {
     struct fc_hash_probe probe = fc_hash_table_probe(&roll->table, fc_get_be32(prefix));
@@ -135,9 +137,10 @@ void fc_roll_sum(struct roll *roll, const struct fc_hash *hash, bool takes_away)
     }
 }
 
-/* Whether the record is subject to the limit on "idle" records, which are stored but not in force.
- * Retired governors can sign such records without end, themselves or with keys that they
- * certify. */
+/* Whether the record's type is subject to the limit on "idle" records, which are stored but not in
+ * force. The limit exists because retired governors can produce such records without end, either
+ * with their own keys or with keys that they certify. It covers descriptors, the "governed" types
+ * (certificates, revocations and takedowns), and evidence unless that is about charters. */
 static bool may_be_idle(const struct slot *slot)
 {
     const enum fc_record_type type = slot->fact->held.record.type;
@@ -146,6 +149,8 @@ static bool may_be_idle(const struct slot *slot)
     return type == FC_RECORD_DESCRIPTOR || fc_record_is_governed(type);
 }
 
+/* Returns FC_E_AGAIN if a new record would be idle and the limit is reached. `counts` says whether
+ * the record would be in force. */
 enum fc_err fc_roll_check_idle(const struct roll *roll, bool counts)
 {
     return !counts && roll->idle_count >= LEDGER_IDLE_MAX ? FC_E_AGAIN : FC_OK;
@@ -220,7 +225,8 @@ enum fc_err fc_roll_party(struct roll *roll, const struct fc_hash *id, struct pa
     if (*out)
         return FC_OK;
 
-    /* Reserve space in `certified` too, so that listing the party there later cannot fail. */
+    /* `certified` lists the parties that have a certificate. Reserve space there too, so that
+     * adding the party to it later cannot fail. */
     if (!fc_list_room(roll->parties, roll->party_count, roll->party_cap) ||
         !fc_list_room(roll->certified, roll->party_count, roll->certified_cap))
         return FC_E_NOMEM;

@@ -100,6 +100,7 @@ static uint64_t highest_serial(const struct roll *roll, const struct party *part
     size_t count;
     struct slot *const *slots = fc_party_takedowns_of(party, key_hash, &count);
     for (size_t i = 0; i < count; i++) {
+        /* A rule is stored as a takedown, with its serial in the reason text. */
         struct fc_rule rule;
         if (fc_rule_read(slots[i]->fact->held.takedown.reason, &rule))
             update_highest(&search, slots[i], rule.serial);
