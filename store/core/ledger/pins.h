@@ -1,6 +1,8 @@
-/* Pinned charters. Two charters with the same predecessor are rivals, and halt governance. A pin is
- * this node's choice of a charter, and excludes its rivals and their successors
- * (docs/reference/protocol.md, section 11.2). */
+/* Pinned charters (docs/reference/protocol.md, section 11.2).
+ *
+ * The "chain" is the sequence of charters that this node has accepted. Two charters with the same
+ * predecessor are "rivals". The chain stops before them, which halts governance. A "pin" is this
+ * node's choice of a charter, and excludes that charter's rivals and their successors. */
 #ifndef FC_STORE_CORE_LEDGER_PINS_H
 #define FC_STORE_CORE_LEDGER_PINS_H
 
@@ -12,7 +14,8 @@ bool fc_ledger_is_pinned(const struct fc_ledger *ledger, const struct fc_hash *c
  * pin, so the result is 0 only if that one is missing. */
 uint64_t fc_ledger_settled_version(const struct fc_ledger *ledger);
 
-/* Whether the chain ends before a pinned charter, because its carry list has not arrived. */
+/* Whether the next charter is pinned, but cannot join the chain because its carry list has not
+ * arrived. That list is a separate record, which names the earlier decisions that stay in force. */
 bool fc_ledger_lacks_pinned_list(const struct fc_ledger *ledger);
 
 /* How many rivals of a held charter are known, as records or from evidence. If there are any,

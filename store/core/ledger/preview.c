@@ -12,8 +12,9 @@
 #include "store/core/ledger/rules.h"
 #include "store/util/sorted.h"
 
-/* `g` numbers a participant's certificates, and a revocation covers all up to its own `g`. A
- * certificate with r > 0 is a recovery. */
+/* `g` is the serial number of a participant's certificate, and a revocation covers all certificates
+ * up to its own `g`. A higher `g` therefore readmits a revoked participant. A certificate with r >
+ * 0 is the participant's own replacement of its feed key, and readmits nobody. */
 static enum fc_decision_effect certificate_effect(const struct party *party,
                                                   const struct fc_certificate *proposed)
 {
@@ -25,11 +26,14 @@ static enum fc_decision_effect certificate_effect(const struct party *party,
     return current->mode == FC_REVOKE_REMOVE ? FC_DECISION_SETTLED : FC_DECISION_NORMAL;
 }
 
-/* A revocation is overtaken if the current certificate is later than all that it covers. If another
- * revocation covers those too, the later certificate was a deliberate readmission (SETTLED);
- * otherwise it was a mere renewal (OUTRANKED). One that is not overtaken REPEATS any revocation in
- * force that is at least as strict. `hash` is the proposed record's, which may itself be stored
- * already. */
+/* A proposed revocation is "overtaken" if the current certificate is later than all those that it
+ * covers. The results are:
+ * - SETTLED if it is overtaken, and another revocation covers the same certificates. The later
+ * certificate was then a deliberate readmission.
+ * - OUTRANKED if it is overtaken without such a revocation, and so by a mere renewal.
+ * - REPEATS if it is not overtaken, and a revocation in force is at least as strict.
+ *
+ * The proposed record may be stored already, so `hash` keeps it from being compared with itself. */
 static enum fc_decision_effect revocation_effect(const struct party *party,
                                                  const struct fc_hash *hash,
                                                  const struct fc_revocation *proposed)
@@ -44,6 +48,8 @@ static enum fc_decision_effect revocation_effect(const struct party *party,
             continue;
         if (overtaken)
             return FC_DECISION_SETTLED;
+        /* A removal is the strictest revocation. Of two freezes, the one with the lower last valid
+         * version is stricter. */
         if (slot->counts &&
             (other->mode == FC_REVOKE_REMOVE ||
              (proposed->mode == FC_REVOKE_FREEZE && other->last_valid <= proposed->last_valid)))
@@ -62,9 +68,12 @@ static bool enforces_block(const struct fc_takedown *takedown, const struct fc_r
            memcmp(reason.data + reason.len - len, tag, len) == 0;
 }
 
-/* Whether the takedown refers to a block, and all blocks that it may mean were lifted. The takedown
- * of a part does not name the blocked key, so unless its own key `has_rules`, the blocks of all
- * keys are considered. */
+/* Whether the takedown enforces a block that has since been lifted.
+ *
+ * The takedown names the block only by its serial, and serials are counted per key. If a rule is in
+ * force for the takedown's own key (`has_rules`), only that key's blocks are considered. Otherwise
+ * the takedown may be for a part of a large dataset, whose block is under the main entry's key. The
+ * blocks of all keys are then considered, and every one with that serial must have been lifted. */
 static bool enforces_lifted_block(const struct fc_ledger *ledger, const struct party *party,
                                   const struct fc_takedown *proposed, bool has_rules)
 {
@@ -91,16 +100,21 @@ static enum fc_decision_effect takedown_effect(const struct fc_ledger *ledger,
     if (!party)
         return FC_DECISION_NORMAL;
 
-    /* A rule has no effect if the one in force for its key has a higher serial. It REPEATS that one
-     * if both are blocks or both are lifts. An ordinary takedown is obsolete if its reason ends in
-     * "[under block N]" and that block was lifted; the test for ']' only saves the search. */
+    /* `ruling` describes the rule in force for this key, and its `held` is NULL if there is none.
+     *
+     * If the proposal is itself a rule, it has no effect when the rule in force has a higher
+     * serial. The result is then REPEATS if both are blocks or both are lifts, and otherwise
+     * SETTLED.
+     *
+     * An ordinary takedown is obsolete if its reason ends in "[under block N]" and that block was
+     * lifted. The test for ']' only saves the search. */
     struct fc_ruling ruling = fc_ledger_ruling(ledger, &party->id, &proposed->key);
     if (fc_rule_read(proposed->reason, &rule)) {
-        const bool outranked =
+        const bool superseded =
             rule.kind != FC_RULE_UNKNOWN && ruling.held && ruling.rule.serial > rule.serial;
-        if (outranked && rule.kind == ruling.rule.kind && rule.kind != FC_RULE_SECTION)
+        if (superseded && rule.kind == ruling.rule.kind && rule.kind != FC_RULE_SECTION)
             return FC_DECISION_REPEATS;
-        if (outranked)
+        if (superseded)
             return FC_DECISION_SETTLED;
     } else if (proposed->reason.len > 0 && proposed->reason.data[proposed->reason.len - 1] == ']' &&
                enforces_lifted_block(ledger, party, proposed, ruling.held != NULL)) {

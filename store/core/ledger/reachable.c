@@ -1,6 +1,7 @@
-/* The list of the nodes that have an endpoint, from which peers are chosen. `places` holds their
- * indexes in the sorted array of all nodes, so it is adjusted when a node is inserted or removed
- * there. */
+/* Maintains the list of the nodes that have an endpoint, from which peers are chosen. A node's
+ * "place" is its index in the ledger's sorted array of all nodes. `places` holds the places of the
+ * reachable nodes in ascending order, and `at` is always an index into `places`. When a node is
+ * inserted into or removed from the ledger's array, all later places shift by one. */
 #include <string.h>
 
 #include "store/core/ledger/priv.h"

@@ -16,11 +16,13 @@ struct fc_ledger_updates {
     struct fc_ledger_update list[FC_LEDGER_UPDATES_KEPT];
 };
 
-/* Lists the updates since the ledger had the id `*seen`, the newest first, and sets that to its
- * current id. Nothing has changed for any other participant or its nodes.
+/* Lists the updates since the ledger had the id `*seen`, newest first, and sets `*seen` to the
+ * current id. A ledger's id is a fingerprint of its contents. If the result is true, nothing has
+ * changed for any participant that is not listed, nor for its nodes.
  *
- * Returns false, with an empty list, if anything may have changed: after a charter or a pin, after
- * more updates than are kept, or if the ledger never had that id. */
+ * Returns false, with an empty list, if anything may have changed. That is the case after a new
+ * charter or a pin (this node's choice of a charter), after more updates than are kept, or if the
+ * ledger never had that id. */
 bool fc_ledger_updates_since(const struct fc_ledger *ledger, struct fc_ledger_id *seen,
                              struct fc_ledger_updates *out);
 

@@ -20,6 +20,8 @@ static const struct fc_takedown *takedown_at(const struct party *party, size_t i
 static bool is_suspended(const struct roll *roll, const struct fc_held *held,
                          const struct fc_rule *rule)
 {
+    /* A pin resolves the dispute by choosing a rival. So "a pin may end" a rule if at least one
+     * rival omits it, and "every pin ends" it if all do. */
     if (rule->kind == FC_RULE_LIFT || !fc_ledger_pin_may_end(roll, &held->record.hash))
         return false;
     const struct fc_hash privacy = fc_key_hash(fc_span_str(FC_PRIVACY_SECTION));

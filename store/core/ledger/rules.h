@@ -1,19 +1,28 @@
-/* The rules in force (store/core/record/rule.h). Of the rules that count for one subject, the
- * highest serial wins, then the lower hash. During a dispute, a rule that every rival omits is
- * suspended. Results are borrowed from the ledger until the next add. */
+/* Finds the rules that are in force.
+ *
+ * A rule is a takedown record with a serial number and a statement (store/core/record/rule.h). Its
+ * "subject" is a participant and the hash of a key. A "block" withholds every version of that key,
+ * and a "lift" ends a block. A "section" rule names the data for one of the federation's settings.
+ *
+ * Among the valid rules about one subject, the highest serial wins, and the lower record hash
+ * breaks a tie. While rival charters are in dispute, a rule that none of them keeps in force is
+ * suspended.
+ *
+ * Results are borrowed from the ledger until the next record is added. */
 #ifndef FC_STORE_CORE_LEDGER_RULES_H
 #define FC_STORE_CORE_LEDGER_RULES_H
 
 #include "store/core/ledger/ledger.h"
 #include "store/core/record/rule.h"
 
-#define FC_PRIVACY_SECTION "private" /* store/core/rules/privacy.h */
+/* The name of the section that makes a federation private (store/core/rules/privacy.h). */
+#define FC_PRIVACY_SECTION "private"
 
 /* The outcome of the rules about one participant and key. */
 struct fc_ruling {
     const struct fc_held *held; /* the rule in force, or NULL */
-    struct fc_rule rule;        /* its tag; zero without one */
-    uint64_t last_lift;         /* highest serial of a lift that counts, or 0 */
+    struct fc_rule rule;        /* its kind and serial; zero if `held` is NULL */
+    uint64_t last_lift;         /* the highest serial of a valid lift, or 0 */
 };
 
 struct fc_ruling fc_ledger_ruling(const struct fc_ledger *ledger, const struct fc_hash *participant,
@@ -31,7 +40,8 @@ FC_MUST_USE enum fc_err fc_ledger_each_section(const struct fc_ledger *ledger,
 /* Whether a dispute keeps this rule out of force. */
 bool fc_ledger_is_suspended(const struct fc_ledger *ledger, const struct fc_hash *record);
 
-/* The block that covers an entry, by its own key or as a part; or NULL. */
+/* Returns the block that covers an entry, or NULL. An entry that is a part of a large dataset is
+ * also covered by a block of the dataset's main entry. */
 const struct fc_held *fc_ledger_block(const struct fc_ledger *ledger,
                                       const struct fc_hash *participant, struct fc_span key,
                                       const struct fc_hash *key_hash);

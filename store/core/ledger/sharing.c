@@ -50,7 +50,8 @@ void fc_ledger_drop_spare(struct fc_ledger *ledger)
     ledger->spare = NULL;
 }
 
-/* Takes over a reference to a roll that holds the same as the ledger's. */
+/* Makes `roll` the spare, and takes over the caller's reference to it. It must hold the same
+ * records as the ledger's current roll. */
 static void keep_as_spare(struct fc_ledger *ledger, struct roll *roll)
 {
     fc_ledger_drop_spare(ledger);
@@ -92,6 +93,7 @@ static enum fc_err add_missed(struct roll *roll, const struct missed_record *mis
     struct slot *displaced =
         missed->displaced_at == SIZE_MAX ? NULL : roll->records.list[missed->displaced_at];
     missed->fact->refs++;
+    /* A slot is a roll's own handle on a record, and fc_roll_file inserts it. */
     struct slot *slot = fc_slot_create(missed->fact);
     const enum fc_err err = slot ? fc_roll_file(roll, slot, displaced, &change) : FC_E_NOMEM;
     fc_buf_finish(&change.evidence);
@@ -102,6 +104,7 @@ static enum fc_err add_missed(struct roll *roll, const struct missed_record *mis
 static struct roll *take_spare(struct fc_ledger *ledger)
 {
     struct spare_roll *spare = ledger->spare;
+    /* A second reference means that a snapshot still reads the spare. */
     if (!spare || spare->roll->refs > 1)
         return NULL;
     struct roll *roll = spare->roll;
@@ -109,6 +112,7 @@ static struct roll *take_spare(struct fc_ledger *ledger)
     roll->verifier = ledger->roll->verifier;
     for (size_t i = 0; i < spare->missed_count && err == FC_OK; i++)
         err = add_missed(roll, &spare->missed[i]);
+    /* Detach the roll, so that dropping the spare does not release it. */
     if (err == FC_OK)
         spare->roll = NULL;
     fc_ledger_drop_spare(ledger);

@@ -11,7 +11,8 @@
 
 #include "store/core/ledger/ledger.h"
 
-/* Makes the spare now, so that the first change need not. Without memory, it does nothing. */
+/* Creates the spare roll in advance, so that the first change does not have to copy the state. Does
+ * nothing if memory is short. */
 void fc_ledger_prepare_sharing(struct fc_ledger *ledger);
 
 #endif

@@ -11,7 +11,7 @@ enum fc_trait {
     FC_TRAIT_EVIDENCE = 1 << 1,     /* evidence against it is held, in force or not */
     FC_TRAIT_RECOVERED = 1 << 2,    /* one of its certificates is not for the first incarnation */
     FC_TRAIT_RENAMED = 1 << 3,      /* its certificates differ in the name or the URL */
-    FC_TRAIT_FOREIGN_KEYS = 1 << 4, /* see fc_ledger_has_foreign_keys */
+    FC_TRAIT_FOREIGN_KEYS = 1 << 4, /* governors may have imposed keys on it (imposed.h) */
 };
 
 /* The participant's traits as a bit mask; 0 also if it is unknown. */
@@ -22,7 +22,8 @@ unsigned fc_ledger_traits(const struct fc_ledger *ledger, const struct fc_hash *
 bool fc_ledger_next_with_trait(const struct fc_ledger *ledger, enum fc_trait trait, size_t *cursor,
                                struct fc_participant *out);
 
-/* The same for the nodes that several participants claim, in order of key. */
+/* Iterates in the same way over the nodes that more than one participant has announced as its own,
+ * in order of node key. */
 bool fc_ledger_next_claimed_twice(const struct fc_ledger *ledger, size_t *cursor,
                                   struct fc_node *out);
 

@@ -16,6 +16,8 @@ static enum fc_err append_holder(void *ids, const struct fc_hash *participant,
     return fc_buf_check(ids);
 }
 
+/* Collects the participants whose feeds got a new head. For a head, the arrival's `subject` is its
+ * participant. */
 static enum fc_err append_if_head(void *ids, const struct fc_arrival *arrival)
 {
     if (arrival->type == FC_RECORD_HEAD)
@@ -23,6 +25,7 @@ static enum fc_err append_if_head(void *ids, const struct fc_arrival *arrival)
     return fc_buf_check(ids);
 }
 
+/* Adds the participant to the list or removes it, according to whether its feed has the key now. */
 static enum fc_err check_feed(struct fc_holder_list *list, struct fc_replica *replica,
                               const struct fc_hash *participant, const struct fc_hash *key_hash)
 {

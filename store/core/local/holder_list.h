@@ -8,15 +8,15 @@
 
 struct fc_holder_list {         /* all zero is empty */
     struct fc_buf participants; /* their ids, ascending */
-    /* The replica's state at the last update: */
+    /* The position in the replica's log of accepted records at the last update. */
     struct fc_arrival_mark mark;
-    struct fc_ledger_id ledger;
+    struct fc_ledger_id ledger; /* the ledger's fingerprint at the last update */
 };
 
 void fc_holder_list_finish(struct fc_holder_list *list);
 
-/* Call with the same key each time, and with no transaction open. After an error of the store or
- * FC_E_NOMEM, the list is empty. */
+/* Brings the list up to date. Call it with the same key each time, and with no transaction open.
+ * After an error of the store or FC_E_NOMEM, the list is empty. */
 FC_MUST_USE enum fc_err fc_holder_list_update(struct fc_holder_list *list,
                                               struct fc_replica *replica,
                                               const struct fc_hash *key_hash);

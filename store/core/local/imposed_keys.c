@@ -15,13 +15,16 @@ static struct fc_local_key row_key(const struct fc_held *certificate)
     return key;
 }
 
-/* Merges a stored row into `mark`. The row no longer applies if nothing is imposed now and the
- * owner has chosen the same key since. */
+/* Merges the certificate's stored row into `mark`, which on entry says what the certificate imposes
+ * now. A malformed row is ignored. */
 static void apply_row(const struct fc_ledger *ledger, const struct fc_held *held,
                       struct fc_span row, struct fc_imposition *mark)
 {
     if (row.len != ROW_BYTES || row.data[WHAT_AT] > FC_IMPOSED_REPLACED_KEY)
         return;
+    /* The stored mark is void if the owner has consented since: more of its recoveries name this
+     * key than when the row was written, and the keys no longer count as imposed, in force or
+     * not. */
     if (mark->what == FC_IMPOSED_NOTHING &&
         fc_ledger_owner_choices(ledger, &held->certificate) > fc_get_be32(row.data + CHOICES_AT) &&
         fc_ledger_imposes(ledger, &held->certificate) == FC_IMPOSED_NOTHING)
@@ -38,6 +41,7 @@ enum fc_err fc_imposition_of(struct fc_replica *replica, const struct fc_held *c
     struct fc_replica_read read;
     struct fc_span row;
     *out = (struct fc_imposition){.what = fc_ledger_imposes_now(replica->ledger, certificate)};
+    /* This quick test saves the read for almost every participant. */
     if (!fc_ledger_has_foreign_keys(replica->ledger, &certificate->certificate.participant))
         return FC_OK;
     enum fc_err err = fc_replica_read_begin(replica, &read);

@@ -1,6 +1,10 @@
-/* The mark "keys set by the governors": the certificates that impose keys on a participant now
- * (store/core/ledger/imposed.h), and those that once did here. A node remembers them, so that
- * handing the feed back, or omitting the certificate in a rotation, hides nothing. */
+/* Tracks the certificates that carry the mark "keys set by the governors".
+ *
+ * A certificate "imposes" keys if the participant did not choose them
+ * (store/core/ledger/imposed.h). It is marked if it does so now, or if this node once saw it do so.
+ * The node stores these marks. Governors therefore cannot hide what they did by handing the feed
+ * back, or by leaving the certificate out of the next charter. A struct fc_imposition describes one
+ * mark. */
 #ifndef FC_STORE_CORE_LOCAL_IMPOSED_KEYS_H
 #define FC_STORE_CORE_LOCAL_IMPOSED_KEYS_H
 
@@ -8,9 +12,9 @@
 #include "store/core/replica/replica.h"
 
 struct fc_imposition {
-    const struct fc_held *certificate; /* borrowed from the ledger; NULL: there is none */
+    const struct fc_held *certificate; /* borrowed from the ledger; NULL if there is no mark */
     enum fc_imposed what;
-    uint64_t since_ms; /* when this node remembered it; 0: it has not yet */
+    uint64_t since_ms; /* when this node stored the mark; 0 if it has not yet */
 };
 
 /* Gets the mark of one stored certificate. Returns the store's errors. */
@@ -37,12 +41,13 @@ FC_MUST_USE enum fc_err fc_imposition_latest(struct fc_replica *replica,
 /* Identifies the keys that a certificate sets. A renewal with the same keys has the same id. */
 struct fc_hash fc_imposition_id(const struct fc_certificate *certificate);
 
-/* Whether any mark is not remembered yet. */
+/* Whether there is a mark that fc_impositions_remember has not stored yet. */
 bool fc_impositions_are_new(struct fc_replica *replica);
 
-/* Stores the new marks. Needs the write transaction, and returns the store's errors. Call it only
- * while the records are in sync, because a renewal looks imposed until the recovery before it
- * arrives. */
+/* Stores the new marks. Needs the write transaction, and returns the store's errors.
+ *
+ * Call it only while the records are in sync with the peers. A renewed certificate may name a key
+ * that the owner chose in a recovery, and it looks imposed until that recovery arrives. */
 FC_MUST_USE enum fc_err fc_impositions_remember(struct fc_replica *replica, uint64_t now_ms);
 
 #endif
