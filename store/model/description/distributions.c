@@ -75,6 +75,8 @@ static uint64_t parse_size(const char *text)
     return size < 9e18 ? (uint64_t)((2 * size) + 1) / 2 : 0;
 }
 
+/* Returns the URLs or other addresses that the node states under any of the properties. With
+ * `web_only`, anything but a web URL is left out. */
 static struct fc_desc_strings read_addresses(struct fc_describer *describer,
                                              const struct fc_desc_node *node,
                                              const enum fc_property *properties, bool web_only)
@@ -84,6 +86,8 @@ static struct fc_desc_strings read_addresses(struct fc_describer *describer,
     return fc_desc_strings_of(describer, &list);
 }
 
+/* Reads one file, or with `service` one service. `node` is the RDF node that describes it, or NULL
+ * if the document gives only its `iri`. */
 static struct fc_desc_distribution read_distribution(struct fc_describer *describer,
                                                      const struct fc_desc_node *node,
                                                      const char *iri, bool service)
@@ -123,10 +127,12 @@ static void add_distributions(struct fc_describer *describer, struct fc_desc_lis
                               struct fc_desc_objects objects, bool service)
 {
     for (uint32_t i = 0; i < objects.count; i++) {
-        /* `node` is NULL if the document states nothing about the target. */
+        /* `node` is NULL if the document states nothing about the distribution. `target` is its RDF
+         * node even then, unless it is written as a string. That is where `is_listed` is kept. */
         struct fc_desc_node *node = fc_desc_node_of(describer, &objects.items[i]);
         struct fc_desc_node *target = node ? node : objects.items[i].node;
         const char *iri = fc_desc_iri(describer, &objects.items[i]);
+        /* A text that is not an IRI counts as unused, which leaves it to the full-text search. */
         objects.items[i].is_used = iri != NULL;
         const bool is_usable = node ? node != describer->main : iri != NULL;
         if (!is_usable || (target && target->is_listed))
@@ -181,8 +187,10 @@ static int compare_sort_keys(const void *a, const void *b)
     return order ? order : (left->index > right->index) - (left->index < right->index);
 }
 
-/* Sorts stably by rank. Without `by_rank`, sorts by title and address, those without an address
- * last, so that blank nodes too have a fixed order. */
+/* Sorts distributions in one of two ways. With `by_rank`, the most direct ones come first
+ * (rank_of), and equal ones keep their order. Otherwise they are sorted by title and address, and
+ * those without an address come last. That gives a reproducible order to distributions that have no
+ * id. */
 static void sort_distributions(struct fc_describer *describer, struct fc_desc_distribution *items,
                                uint32_t count, bool by_rank)
 {
@@ -250,6 +258,7 @@ static void add_values(struct fc_describer *describer, struct fc_desc_list *list
         fc_desc_append(describer, list, &values.items[i], sizeof values.items[i]);
 }
 
+/* Whether the service has the same URL and title as the file, and no details of its own. */
 static bool service_repeats_file(const struct fc_desc_distribution *service,
                                  const struct fc_desc_distribution *file)
 {
@@ -264,24 +273,25 @@ static bool service_repeats_file(const struct fc_desc_distribution *service,
            strcmp(service->titles.items[0].text, file->titles.items[0].text) == 0;
 }
 
-/* Adds the services of the file at index `number`. GeoNetwork wraps each service in a distribution
- * with the same title and URL; such a pair becomes one item. */
+/* Adds the services of the file at index `file_index`. GeoNetwork wraps each service in a
+ * distribution with the same title and URL; such a pair becomes one item. */
 static void add_services_of(struct fc_describer *describer, struct fc_desc_list *list,
-                            uint32_t number)
+                            uint32_t file_index)
 {
-    const struct fc_stmt_node *node = ((struct fc_desc_distribution *)list->items)[number].node;
-    uint32_t before = list->count;
+    const struct fc_stmt_node *node = ((struct fc_desc_distribution *)list->items)[file_index].node;
+    uint32_t first_service = list->count;
     if (node)
         add_distributions(
             describer, list,
             fc_desc_objects_of(describer, &describer->nodes[node->number], FC_PROP_SERVICE), true);
     struct fc_desc_distribution *items = list->items;
-    if (list->count == before + 1 && service_repeats_file(&items[before], &items[number])) {
+    if (list->count == first_service + 1 &&
+        service_repeats_file(&items[first_service], &items[file_index])) {
         struct fc_desc_list formats = {0};
-        add_values(describer, &formats, items[number].formats);
-        add_values(describer, &formats, items[before].formats);
-        items[number].formats = fc_desc_values_of(describer, &formats);
-        list->count = before;
+        add_values(describer, &formats, items[file_index].formats);
+        add_values(describer, &formats, items[first_service].formats);
+        items[file_index].formats = fc_desc_values_of(describer, &formats);
+        list->count = first_service;
     }
 }
 
@@ -337,6 +347,9 @@ static void list_distributions(struct fc_describer *describer)
     describer->about->distribution_count = list.count;
 }
 
+/* A callback for fc_desc_search, like add_documentation below. It appends what the node states to
+ * the list. If there was anything, it returns true, so that the search does not follow the node's
+ * links. */
 static bool add_licenses(struct fc_describer *describer, struct fc_desc_node *node, void *list)
 {
     struct fc_desc_values licenses = fc_desc_licenses(describer, node);
@@ -353,6 +366,7 @@ static bool add_documentation(struct fc_describer *describer, struct fc_desc_nod
     return list->count > before;
 }
 
+/* Whether an IRI or a label names the Dataspace Protocol. */
 static bool names_dataspace(const char *text)
 {
     return text && (strstr(text, "w3id.org/dspace") ||
@@ -390,6 +404,9 @@ static bool find_connector(struct fc_describer *describer, struct fc_desc_node *
     return describer->about->connector != NULL;
 }
 
+/* Sets the entry's endpoints, home pages, documentation and connector. If the entry itself does not
+ * state the last two, they are looked for in its endpoints, services and distributions, up to three
+ * links away. */
 static void describe_addresses(struct fc_describer *describer)
 {
     struct fc_description *about = describer->about;
@@ -412,7 +429,8 @@ static void describe_addresses(struct fc_describer *describer)
     fc_desc_search(describer, describer->main, &for_connector);
 }
 
-/* Always returns false, so that a search continues below the node. */
+/* A callback for fc_desc_search that appends those of the node's licences that are not known to be
+ * open. It always returns false, so that the search also follows the node's links. */
 static bool add_closed_licenses(struct fc_describer *describer, struct fc_desc_node *node,
                                 void *list)
 {

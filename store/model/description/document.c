@@ -12,14 +12,18 @@
 
 /* How a document is to be read. The public functions differ only in these options. */
 struct request {
-    bool stored; /* it was published already, so duplicate names and a missing key do not matter */
+    /* The document has been published already, so duplicate JSON member names and a missing
+     * identifier are tolerated. */
+    bool stored;
     bool with_facts;
     /* Receives the texts for the search index; may be NULL. */
     void (*each)(void *ctx, const struct fc_document_text *text);
     void *ctx;
     struct fc_desc_cache *cache;
+    /* Which flat members of struct fc_document are set: all, those that the search index needs, or
+     * only the key, media type and proof. */
     enum { FULL_SUMMARY, INDEX_SUMMARY, IDENTITY_ONLY } summary;
-    const struct fc_document_extras *extras;
+    const struct fc_document_extras *extras; /* linked entries and attestations; may be NULL */
 };
 
 static bool has_known_class(const struct fc_stmt_node *node)
@@ -30,7 +34,9 @@ static bool has_known_class(const struct fc_stmt_node *node)
     return fc_stmt_values_named(node, "credentialSubject") != NULL;
 }
 
-/* The name of the member that has the description, as in {"selfDescription": {...}}; or NULL. */
+/* Detects a description that is wrapped in an object without a type, as in {"selfDescription":
+ * {...}}. Returns the name of the wrapping member, or NULL. That name must have no known meaning,
+ * and its value must have an IRI and a known class. */
 static const char *wrapping_member(const struct fc_stmt_node *root)
 {
     enum { MEMBERS_TRIED = 16 };
@@ -129,6 +135,8 @@ enum fc_err fc_document_read(struct fc_span bytes, struct fc_document *out, stru
     return read_document(&(struct request){0}, bytes, out, error);
 }
 
+/* Finds only the document's key, media type and kind of proof. They follow from the envelope, which
+ * is the JSON or JWT as written, so no RDF is built. */
 enum fc_err fc_document_identify(struct fc_span bytes, struct fc_document *out,
                                  struct fc_error *error)
 {
@@ -148,6 +156,7 @@ enum fc_err fc_document_identify(struct fc_span bytes, struct fc_document *out,
         return err;
     }
 
+    /* Truncating a text needs nothing of a describer but its arena. */
     struct fc_describer describer = {.arena = &out->arena};
     out->key = fc_summary_text(&describer, statements.key, FC_KEY_BYTES_MAX);
     out->id_bytes = statements.id_bytes;

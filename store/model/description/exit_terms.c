@@ -23,6 +23,8 @@ static const struct {
     {FC_PROP_URL, FC_EXIT_TERM_DOCUMENTATION, true},
 };
 
+/* Adds the terms that one node states, which is the offer or a node that groups its terms.
+ * fc_desc_add_addresses is used because it accepts a plain text as well as a URL. */
 static void add_terms(struct fc_describer *describer, const struct fc_desc_node *node,
                       struct fc_desc_list terms[FC_EXIT_TERMS])
 {
@@ -47,6 +49,8 @@ static void add_text(struct fc_describer *describer, struct fc_desc_object *obje
 void fc_describe_exit_terms(struct fc_describer *describer)
 {
     struct fc_desc_list terms[FC_EXIT_TERMS] = {0};
+    /* FC_PROP_PORTABILITY links the offer to its exit terms. A service may also state terms
+     * directly, without such a link. */
     struct fc_desc_objects objects =
         fc_desc_objects_of(describer, describer->main, FC_PROP_PORTABILITY);
     if (objects.count == 0 && strcmp(describer->about->kind, "service") != 0)

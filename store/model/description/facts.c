@@ -118,26 +118,26 @@ static void add_date(struct facts *facts, enum fc_document_field field, const ch
 static void add_contact(struct facts *facts)
 {
     const struct fc_description *about = facts->describer->about;
-    struct fc_desc_agent first = {0};
+    struct fc_desc_agent merged = {0};
     const char *name = NULL;
-    const char *page = NULL;
+    const char *web_iri = NULL;
     /* Going backwards leaves each detail from the first contact that has it. */
     for (uint32_t i = about->contacts.count; i-- > 0;) {
         const struct fc_desc_agent *contact = &about->contacts.items[i];
         const struct fc_desc_text *text = fc_desc_text_for(contact->names, NULL, about->language);
         name = text && !strchr(text->text, '@') && !fc_iri_ok(text->text) ? text->text : name;
         if (contact->email)
-            first.email = contact->email;
+            merged.email = contact->email;
         if (contact->phone)
-            first.phone = contact->phone;
+            merged.phone = contact->phone;
         if (contact->url)
-            first.url = contact->url;
-        page = fc_desc_is_web_url(contact->iri) ? contact->iri : page;
+            merged.url = contact->url;
+        web_iri = fc_desc_is_web_url(contact->iri) ? contact->iri : web_iri;
     }
     add_fact(facts, FC_FACT_CONTACT, name);
-    add_fact(facts, FC_FACT_EMAIL, first.email);
-    add_fact(facts, FC_FACT_PHONE, first.phone);
-    add_fact(facts, FC_FACT_CONTACT_URL, first.url ? first.url : page);
+    add_fact(facts, FC_FACT_EMAIL, merged.email);
+    add_fact(facts, FC_FACT_PHONE, merged.phone);
+    add_fact(facts, FC_FACT_CONTACT_URL, merged.url ? merged.url : web_iri);
 }
 
 static void add_jurisdictions(struct facts *facts, struct fc_desc_jurisdictions all)
@@ -199,6 +199,8 @@ static void add_themes(struct facts *facts, const struct fc_document *document)
     add_strings(facts, FC_FIELD_THEMES, fc_desc_strings_of(facts->describer, &names));
 }
 
+/* Sets `out->facts`. `stored` is true for an entry that has been published. It then also gets the
+ * facts that only search results and revocation checks use. */
 void fc_summary_facts(struct fc_describer *describer, struct fc_document *out, bool stored)
 {
     struct facts facts = {.describer = describer};

@@ -1,11 +1,13 @@
-/* Fact table: what a buyer needs besides name, provider and terms, such as price, certifications,
- * data location, contact and access. It defines the API and the page's labels;
- * facts.c takes each fact from the description. */
+/* The fields of facts. A fact is one piece of an entry's description as a pair of field and text,
+ * such as (FC_FACT_FORMATS, "CSV"). Facts cover what a buyer needs besides name, provider and
+ * terms, such as price, certifications, data location, contact and access. The table below defines
+ * the API and the page's labels; facts.c takes each fact from the description. */
 #ifndef FC_STORE_MODEL_DESCRIPTION_FACTS_H
 #define FC_STORE_MODEL_DESCRIPTION_FACTS_H
 
-/* X(id, name in the API, enum fc_fact_form without its prefix, whether search results include it,
- * description). */
+/* The columns are: the field's id, its name in the API, its form, whether search results include
+ * it, and its description. The form is TEXT (one text), LIST (several), FLAG (true or false) or
+ * SAID (one text for each language). */
 #define FC_FACT_TABLE(X)                                                                           \
     X(NAMES, "names", SAID, true, "The name in each available language, by language tag.")         \
     X(DESCRIPTIONS, "descriptions", SAID, false,                                                   \

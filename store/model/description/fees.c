@@ -31,6 +31,8 @@ static void read_fees(struct fc_describer *describer, const struct fc_desc_node 
     }
 }
 
+/* Prices or an explicit statement take precedence. If some distributions are free and others are
+ * not, the offer is only partly free, and its `free` flag stays unknown. */
 void fc_describe_fees(struct fc_describer *describer)
 {
     struct fc_description *about = describer->about;

@@ -1,8 +1,8 @@
 /* Finds where an offer's data is stored.
  *
- * The search starts at the offer (the describer's `main` node), and follows its links to hosts,
- * parts and access services until it reaches nodes that state a location. Each stated location is a
- * site, and is recorded as one of:
+ * The search starts at the offer's RDF node, and follows its links to hosts, parts and access
+ * services until it reaches nodes that state a location. Each stated location is a site, and is
+ * recorded as one of:
  * - a country code: "DE" for "Germany", or for an address there;
  * - a place name whose country is not known: "Frankfurt", "Europe";
  * - a site code, which is a provider's own name for a data centre: "fsn1".
@@ -104,6 +104,9 @@ static void add_site(struct fc_describer *describer, struct sites *sites,
      * whereas fc_country_named and fc_desc_country read it as "EU". So it is detected as a name
      * that only the more lenient lookup accepts, and its address is then not consulted. */
     const bool is_europe = text && !country && fc_country_named(fc_span_str(fc_iri_local(text)));
+
+    /* Record every country in the site's addresses. This returns false if one of them is
+     * "Europe". */
     if (!is_europe && !fc_desc_all_countries(describer, node, &sites->places)) {
         sites->incomplete = true;
         return;
