@@ -15,17 +15,17 @@
 enum { PREVIEW_BYTES = 2 * 1024 * 1024, PREVIEW_CHANGES = 1024 }; /* in one request */
 
 struct fc_label_warnings {
-    bool is_attested; /* the feed had an attested offer before the first change */
+    bool has_attested_offers; /* the feed had an attested offer before the first change */
     bool dry_run;
     struct fc_buf changes; /* packed, and not yet shown to the node */
     uint32_t change_count;
-    struct fc_buf forecast; /* the node's answer, until the change has been made */
-    struct fc_label_losses losses;
-    struct fc_sent_labels sent;
+    struct fc_buf forecast;        /* the node's answer, until the change has been made */
+    struct fc_label_losses losses; /* the labels that the changes so far have ended */
+    struct fc_sent_labels sent;    /* the labels among the published documents */
 };
 
-/* Asks the node which labels the collected changes would end. A node of an earlier release
- * refuses. */
+/* Asks the node which labels the collected changes would end, and stores the answer in `forecast`.
+ * A node of an earlier release refuses the request, which leaves the forecast empty. */
 static void request_forecast(struct fc_publisher *publisher)
 {
     struct fc_label_warnings *warnings = publisher->labels;
@@ -50,13 +50,14 @@ static void apply_forecast(struct fc_label_warnings *warnings)
         return;
     fc_unpack_init(&in, fc_buf_span(&warnings->forecast));
     fc_unpack_array(&in, 2, 2);
-    warnings->is_attested = fc_unpack_uint(&in, 1) == 1;
+    warnings->has_attested_offers = fc_unpack_uint(&in, 1) == 1;
     fc_label_losses_unpack(&warnings->losses, &in);
     fc_buf_clear(&warnings->forecast);
 }
 
-/* Whether the feed has attested offers. The first call asks the node, so a feed without any costs
- * one small request in all. */
+/* Returns whether the feed has attested offers. The first call creates `publisher->labels`, and
+ * asks the node with an empty list of changes. So a feed without such offers costs one small
+ * request in all. */
 static bool may_lose_labels(struct fc_publisher *publisher)
 {
     if (!publisher->labels) {
@@ -66,7 +67,7 @@ static bool may_lose_labels(struct fc_publisher *publisher)
         request_forecast(publisher);
         apply_forecast(publisher->labels);
     }
-    return publisher->labels->is_attested;
+    return publisher->labels->has_attested_offers;
 }
 
 static void add_change(struct fc_label_warnings *warnings, struct fc_planned_change change)
@@ -127,7 +128,8 @@ void fc_label_warnings_preview(struct fc_publisher *publisher, const char *key,
 
 /* -- the report -------------------------------------------------------------------------------- */
 
-/* The same run may have published a label for the new text. */
+/* Whether the offer has a valid label of the lost scheme again. That happens if the same run has
+ * published a label for the new text. */
 static bool is_labelled_again(struct fc_publisher *publisher, const struct fc_label_loss *loss)
 {
     const struct fc_hash key_hash = fc_key_hash(fc_span_str(loss->offer));
@@ -150,8 +152,9 @@ static bool is_labelled_again(struct fc_publisher *publisher, const struct fc_la
     return found;
 }
 
-/* Whether more offers lose labels than `losses` names. */
-static bool has_unnamed(struct fc_label_losses *losses)
+/* `losses->named` describes only the first few losses. Returns whether further offers lose
+ * labels. */
+static bool has_unlisted_losses(struct fc_label_losses *losses)
 {
     size_t named_offers = 0;
     for (uint32_t i = 0; i < losses->named_count; i++)
@@ -160,11 +163,13 @@ static bool has_unnamed(struct fc_label_losses *losses)
     return fc_label_losses_count(losses) > named_offers;
 }
 
+/* `labels_were_checked` says that the node has finished validating the newly published labels, so
+ * that it can tell whether one replaces a lost label. */
 static void report_losses(struct fc_publisher *publisher, bool labels_were_checked)
 {
     struct fc_label_warnings *warnings = publisher->labels;
     struct fc_label_losses *losses = &warnings->losses;
-    const bool has_more = has_unnamed(losses);
+    const bool has_more = has_unlisted_losses(losses);
     uint32_t reported = 0;
     for (uint32_t i = 0; i < losses->named_count; i++) {
         char text[FC_LABEL_TEXT_BYTES];

@@ -1,5 +1,6 @@
-/* Pacing of a bulk publish. The node commits one delta at a time, so other writers wait for each.
- * While there are any, deltas are kept small. Without them, full deltas are twice as fast. */
+/* Paces a bulk publish. The node commits one delta at a time, so a large delta makes other writers
+ * wait. While other writers are active, deltas are kept small. Otherwise they have the full size,
+ * which publishes twice as fast. */
 #ifndef FC_NODE_INGEST_PUBLISH_PACE_H
 #define FC_NODE_INGEST_PUBLISH_PACE_H
 
@@ -7,11 +8,13 @@
 #include <stdint.h>
 
 enum {
-    /* Much smaller deltas take the node just as long, as each rewrites the search index's lists for
-     * common words. */
+    /* The size of a small delta. Much smaller ones would take the node just as long, because each
+     * rewrites the search index's lists for common words. */
     FC_PACE_DELTA_BYTES = 640 * 1024,
-    FC_PACE_ENTRY_BYTES = 512,          /* an entry costs as much as so many bytes of content */
-    FC_PACE_QUIET_US = 2 * 1000 * 1000, /* without other writers, before deltas are full again */
+    /* This is added to the size for each entry, to account for its fixed cost. */
+    FC_PACE_ENTRY_BYTES = 512,
+    /* Deltas return to the full size after this long without other writers. */
+    FC_PACE_QUIET_US = 2 * 1000 * 1000,
 };
 
 struct fc_pace { /* all zero: no other writer has been seen */

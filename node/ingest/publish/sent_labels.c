@@ -12,6 +12,8 @@
 #include "store/util/json/base64.h"
 #include "store/util/sorted.h"
 
+/* The report waits for the node's validation only if a run stays within the first two limits.
+ * NAMED_MAX is the most revealed offers that get a warning of their own. */
 enum { CHECKED_LABELS_MAX = 20, CHECKED_DOCUMENTS_MAX = 1000, NAMED_MAX = 5 };
 
 /* The key hashes of the entry that carries a label, and of an offer that the label lists. */
@@ -34,8 +36,9 @@ static bool contains(struct fc_span text, const char *word)
     return text.len > 0 && memmem(text.data, text.len, word, strlen(word));
 }
 
-/* Looks for the types that fc_label_read accepts ("ompliance" matches either case), and for "eyJ",
- * the start of an enclosed JWT. */
+/* A quick test that saves parsing. It looks for the credential types that fc_label_read accepts,
+ * where "ompliance" matches with either "c" or "C". It also looks for "eyJ", with which an enclosed
+ * JWT begins. If the document is itself a JWT, its decoded payload is searched. */
 static bool may_hold_label(struct fc_sent_labels *sent, struct fc_span document)
 {
     struct fc_jwt jwt;
@@ -54,7 +57,8 @@ static void add_label(struct fc_sent_labels *sent, const struct fc_hash *key_has
 {
     struct listed_offer listed = {.carrier = *key_hash};
     sent->labels++;
-    /* Visits the label's items, and then its subject. */
+    /* A label names its subject and a list of items, such as the credentials that it covers. The
+     * loop visits the items, and then the subject. */
     for (uint32_t i = 0; i <= label->item_count; i++) {
         const bool is_subject = i == label->item_count;
         const char *id = is_subject ? label->subject : label->items[i].id;
@@ -89,7 +93,7 @@ void fc_sent_labels_add(struct fc_sent_labels *sent, const struct fc_hash *key_h
 
 struct revealed {
     const struct fc_reporter *reporter;
-    const void *ids;
+    const void *ids; /* the sorted hashes from `public_ids` */
     size_t id_count;
     uint64_t count;
 };
@@ -130,8 +134,8 @@ static void report_revealed(struct fc_sent_labels *sent, struct fc_publisher *pu
 
 /* -- whether they count ------------------------------------------------------------------------ */
 
-/* Warns of each attestation that the carrier gives the offer but that does not count. Returns how
- * many it gives in all. */
+/* Looks at the attestations that the offer has received from the label's entry, and warns of each
+ * one that does not count. Returns the number of these attestations, whether they count or not. */
 static uint32_t report_offer(struct fc_sent_labels *sent, struct fc_publisher *publisher,
                              const struct listed_offer *listed)
 {

@@ -12,9 +12,11 @@
 /* The first block is small and in memory; later ones are file-backed (store/util/os/spill.h). */
 enum { BLOCK_BYTES = 8 * 1024 * 1024, BLOCKS_SMALL = 1, BLOCK_BYTES_LARGE = 2 * FC_SPILL_BYTES };
 
-/* Locates a document: a `struct header`, its three strings, then its bytes. */
+/* The index has one row per document, and only the rows are sorted. The document lies in block
+ * number `block` at offset `at`. It consists of a `struct header`, its place, key and media type as
+ * C strings, and its bytes. */
 struct row {
-    uint64_t order; /* see order_of */
+    uint64_t order; /* see sort_key_of */
     uint32_t block, at;
 };
 
@@ -33,10 +35,10 @@ struct block {
 struct fc_spool {
     struct block *blocks; /* kept for the spool's lifetime */
     size_t block_count, block_cap;
-    size_t filling; /* index of the current block */
-    size_t bytes;   /* total */
+    size_t current_block; /* index of the current block */
+    size_t bytes;         /* total */
     struct row *rows;
-    size_t count, cap, next;
+    size_t count, cap, next; /* of `rows`; `next` is the next one to read */
 };
 
 enum fc_err fc_spool_create(struct fc_spool **spool)
@@ -60,12 +62,13 @@ void fc_spool_destroy(struct fc_spool *spool)
  * size. */
 static struct block *find_or_add_block(struct fc_spool *spool, size_t len)
 {
-    while (spool->filling < spool->block_count &&
-           spool->blocks[spool->filling].cap - spool->blocks[spool->filling].len < len) {
-        spool->filling++;
+    while (spool->current_block < spool->block_count &&
+           spool->blocks[spool->current_block].cap - spool->blocks[spool->current_block].len <
+               len) {
+        spool->current_block++;
     }
-    if (spool->filling < spool->block_count)
-        return &spool->blocks[spool->filling];
+    if (spool->current_block < spool->block_count)
+        return &spool->blocks[spool->current_block];
 
     struct block block = {.cap =
                               spool->block_count < BLOCKS_SMALL ? BLOCK_BYTES : BLOCK_BYTES_LARGE};
@@ -87,10 +90,11 @@ static void append_bytes(struct block *block, const void *bytes, size_t len)
     block->len += len;
 }
 
-/* The sort key. An ordinary entry gets a prefix of its key's hash, shifted into the lower half of
- * the range. In the upper half, a dataset with parts gets an odd number, and its parts the number
- * before. */
-static uint64_t order_of(const struct fc_spooled *document)
+/* Returns a number that sorts documents as spool.h describes. It is made from the first 64 bits of
+ * a key's hash; a part uses the key of its dataset. The top bit is set for parts and for datasets
+ * that have parts, so they follow all ordinary entries. Among them, the lowest bit is 0 for a part
+ * and 1 for the dataset, which thus comes directly after its parts. */
+static uint64_t sort_key_of(const struct fc_spooled *document)
 {
     const uint64_t upper_half = 1ULL << 63;
     const struct fc_span key = fc_span_str(document->key);
@@ -117,8 +121,8 @@ enum fc_err fc_spool_add(struct fc_spool *spool, const struct fc_spooled *docume
     struct block *block = find_or_add_block(spool, len);
     if (!block || !fc_spill_room(spool->rows, spool->count, spool->cap))
         return FC_E_NOMEM;
-    spool->rows[spool->count++] =
-        (struct row){order_of(document), (uint32_t)(block - spool->blocks), (uint32_t)block->len};
+    spool->rows[spool->count++] = (struct row){
+        sort_key_of(document), (uint32_t)(block - spool->blocks), (uint32_t)block->len};
     append_bytes(block, &header, sizeof header);
     for (size_t i = 0; i < 3; i++)
         append_bytes(block, texts[i], lens[i]);
@@ -178,6 +182,7 @@ void fc_spool_take(struct fc_spool *spool)
 {
     assert(spool->next < spool->count);
     spool->next++;
+    /* Reading maps pages of the blocks, so enforce the process's memory budget. */
     fc_resident_step();
 }
 
@@ -191,8 +196,9 @@ void fc_spool_clear(struct fc_spool *spool)
 {
     for (size_t i = 0; i < spool->block_count; i++) {
         spool->blocks[i].len = 0;
+        /* lets its pages leave memory */
         fc_spill_rest(spool->blocks[i].bytes, spool->blocks[i].cap);
     }
-    spool->filling = spool->bytes = 0;
+    spool->current_block = spool->bytes = 0;
     spool->count = spool->next = 0;
 }

@@ -15,6 +15,7 @@ struct fc_spool;
 struct fc_spooled {
     uint64_t number; /* its position in the input */
     struct fc_hash key_hash;
+    /* `place` says where the document was read, for error messages. */
     const char *place, *key, *media_type;
     struct fc_span bytes;
     enum fc_status status; /* for a new entry */

@@ -12,11 +12,15 @@
 #include "store/util/os/resident_budget.h"
 
 enum {
-    OPS_BYTES_DELTA = FC_OPS_BYTES_MAX * 9 / 10,
-    COPIES_BYTES = FC_BATCH_DELTA_BYTES + OPS_BYTES_DELTA,
-    OP_OVERHEAD = 64,                         /* bytes per op beyond its strings */
-    RESTRICTED_DELTA_BYTES = 2 * 1024 * 1024, /* padding and Base64 may almost triple them */
-    RESTRICTED_PADDED_BYTES = 1024,
+    /* The size of operations is only estimated, so this leaves a margin below the protocol's
+     * limit. */
+    DELTA_OPS_BYTES_MAX = FC_OPS_BYTES_MAX * 9 / 10,
+    COPIES_BYTES = FC_BATCH_DELTA_BYTES + DELTA_OPS_BYTES_MAX,
+    OP_OVERHEAD = 64, /* bytes per op beyond its strings */
+    /* The most plain text in a delta of restricted offers. Padding and Base64 may almost triple
+     * it. */
+    RESTRICTED_DELTA_BYTES = 2 * 1024 * 1024,
+    RESTRICTED_PADDED_BYTES = 1024, /* the allowance for padding, per document */
 };
 
 struct fc_shipment {
@@ -28,9 +32,12 @@ struct fc_shipment {
     struct fc_op *ops;
     struct fc_content *contents;
     uint32_t count;
-    uint8_t *copies; /* of the documents in `items`, COPIES_BYTES; NULL: none are made */
+    /* A buffer of COPIES_BYTES for copy_item, of which `copied` bytes are used. It is NULL unless
+     * memory is tight. */
+    uint8_t *copies;
     size_t copied;
-    bool is_bulk; /* more than one full delta: what fits into one is never split for pacing */
+    /* Set once the documents need more than one full delta. Only then are deltas paced. */
+    bool is_bulk;
     struct fc_pace pace;
 };
 
@@ -79,7 +86,7 @@ static enum fc_err send_delta(const struct fc_shipment *shipment, uint32_t from,
     return fc_publisher_send(config->publisher, ops, count, contents, count, changed);
 }
 
-static const char *explain(const struct fc_shipment *shipment, enum fc_err err)
+static const char *explain_error(const struct fc_shipment *shipment, enum fc_err err)
 {
     const struct fc_batch_config *config = shipment->config;
     return config->explain ? config->explain(config->ctx, err)
@@ -110,7 +117,7 @@ static enum fc_err send_range(struct fc_shipment *shipment, uint32_t from, uint3
         counts->failed += count;
         for (uint32_t i = from; i < to; i++) {
             shipment->faults->tell(shipment->faults->ctx, shipment->items[i].place,
-                                   explain(shipment, err));
+                                   explain_error(shipment, err));
         }
         return FC_OK;
     }
@@ -121,7 +128,7 @@ static enum fc_err send_range(struct fc_shipment *shipment, uint32_t from, uint3
     return send_range(shipment, from + count / 2, to, quota_full);
 }
 
-static int compare_numbers(const void *a, const void *b)
+static int compare_input_positions(const void *a, const void *b)
 {
     const struct fc_spooled *left = a, *right = b;
     return left->number < right->number ? -1 : left->number > right->number;
@@ -145,9 +152,10 @@ static void copy_item(struct fc_shipment *shipment, struct fc_spooled *item)
     item->bytes.data = copy_bytes(shipment, item->bytes.data, item->bytes.len);
 }
 
-/* Whether one more item fits, given what the node adds when an audience is stated. Each offer may
- * need a second operation to delete its version for the old audience, and the group may need two of
- * its own. Encryption also pads each document. */
+/* Returns whether one more item fits into the delta, allowing for what the node adds if the
+ * publisher has stated an audience (a group, or the public). Each offer may need a second
+ * operation, which deletes its version for the old audience. Two more such pairs are reserved for
+ * the group's own entries. For a group, encryption also pads each document. */
 static bool fits_restricted(const struct fc_shipment *shipment, size_t content_bytes)
 {
     const struct fc_publisher *publisher = shipment->config->publisher;
@@ -164,8 +172,9 @@ static bool is_part(const struct fc_spooled *item)
     return fc_part_is(fc_span_str(item->key));
 }
 
-/* Leaves the parts at the end of a full delta for the next one, which has their dataset: other
- * nodes would list them as strays in between. */
+/* A large dataset comes directly after its parts. If a full delta ends with parts, they are
+ * returned to the spool, to be sent with their dataset. Otherwise other nodes would list them as
+ * stray entries until the next delta. */
 static void put_back_parts(struct fc_shipment *shipment, struct fc_spool *spool)
 {
     uint32_t kept = shipment->count;
@@ -191,7 +200,7 @@ static void take_items(struct fc_shipment *shipment, struct fc_spool *spool)
         content_bytes += item->bytes.len;
         op_bytes += strlen(item->key) + strlen(item->media_type) + OP_OVERHEAD;
         if (shipment->count > 0 &&
-            (content_bytes > FC_BATCH_DELTA_BYTES || op_bytes > OPS_BYTES_DELTA ||
+            (content_bytes > FC_BATCH_DELTA_BYTES || op_bytes > DELTA_OPS_BYTES_MAX ||
              !fits_restricted(shipment, content_bytes))) {
             break;
         }
@@ -207,10 +216,11 @@ static void take_items(struct fc_shipment *shipment, struct fc_spool *spool)
     }
 }
 
-/* Puts the items of one delta in input order, in which they are reported. */
+/* Builds the operations and contents for the items in [from, to). The items are first sorted back
+ * into input order, so that failures are reported in that order. */
 static void make_ops(struct fc_shipment *shipment, uint32_t from, uint32_t to)
 {
-    qsort(shipment->items + from, to - from, sizeof *shipment->items, compare_numbers);
+    qsort(shipment->items + from, to - from, sizeof *shipment->items, compare_input_positions);
     for (uint32_t i = from; i < to; i++) {
         const struct fc_spooled *item = &shipment->items[i];
         shipment->ops[i] = (struct fc_op){

@@ -20,12 +20,15 @@ void fc_shipment_destroy(struct fc_shipment *shipment); /* NULL is fine */
 /* Callback for the documents that failed. */
 struct fc_shipment_faults {
     void *ctx;
+    /* `place` says where the document was read, and `text` why it failed. */
     void (*tell)(void *ctx, const char *place, const char *text);
 };
 
 struct fc_shipment_outcome {
-    struct fc_batch_counts counts; /* entries; a delta may hold more than was given */
-    uint64_t settled;              /* documents whose outcome is known */
+    /* These count entries. The node may add entries of its own to a delta, so they can exceed the
+     * number of documents. */
+    struct fc_batch_counts counts;
+    uint64_t settled; /* documents whose outcome is known */
 };
 
 /* Sends all documents of a sorted spool. An error that the documents did not cause stops it and is

@@ -9,7 +9,8 @@
 struct fc_holder {
     struct fc_hash id;
     const char *name;
-    const char *id_hex, *folded_name, *folded_url; /* what a text is compared with */
+    /* The forms that fc_holders_find compares. Folding removes differences of case and accents. */
+    const char *id_hex, *folded_name, *folded_url;
     uint64_t entry_count;
 };
 

@@ -17,7 +17,8 @@ static struct fc_hash subject_hash(const struct fc_hash *holder, const char *sub
     return fc_hash2("fedcat.subject.1", span_of(holder), fc_span_str(subject));
 }
 
-/* A subject that several entries have maps to an offer without a key. */
+/* Records which entry has this subject. If a second entry has it too, the key is set to NULL to
+ * mark the subject as ambiguous. */
 static enum fc_err add_subject(const struct search *search, const char *subject, struct fc_span key,
                                struct fc_span content)
 {
@@ -47,7 +48,8 @@ static enum fc_err read_entry(void *ctx, const struct fc_message_entry *entry,
     return err == FC_E_NOMEM ? err : FC_OK;
 }
 
-static enum fc_err search_once(struct fc_offer_lookup *lookup, const struct fc_holder *holder)
+static enum fc_err index_subjects_once(struct fc_offer_lookup *lookup,
+                                       const struct fc_holder *holder)
 {
     struct search search = {lookup, &holder->id};
     const struct fc_client_documents wanted = {&holder->id, NULL, &search, read_entry};
@@ -63,7 +65,7 @@ static enum fc_err search_once(struct fc_offer_lookup *lookup, const struct fc_h
 static enum fc_err resolve_subject(struct fc_offer_lookup *lookup, const struct fc_holder *holder,
                                    struct fc_register_offer *offer)
 {
-    const enum fc_err err = search_once(lookup, holder);
+    const enum fc_err err = index_subjects_once(lookup, holder);
     const struct fc_hash name = subject_hash(&holder->id, offer->key);
     const struct fc_register_offer *known = fc_hash_map_get(&lookup->subjects, span_of(&name));
     if (known && known->key)

@@ -6,7 +6,9 @@
 #include "store/derived/offers/register_row.h"
 #include "store/util/hash_map.h"
 
-/* Finding an offer by its subject reads the whole feed, so a larger one is not searched. */
+/* A register may name an offer by its key, or by its subject: the IRI of what the document
+ * describes. Finding a subject reads the whole feed, so a feed with more entries than this is not
+ * searched. */
 enum { FC_REGISTER_SEARCHED_ENTRIES_MAX = 10000 };
 
 struct fc_offer_lookup { /* set `client`; the rest starts as zero */
@@ -18,9 +20,10 @@ struct fc_offer_lookup { /* set `client`; the rest starts as zero */
 
 void fc_offer_lookup_finish(struct fc_offer_lookup *lookup);
 
-/* Sets the offer's hash, or leaves it zero if the feed has no such public document. A key that is
- * the subject of exactly one entry is replaced by that entry's key, which lives in the lookup.
- * Returns the errors of the node, or FC_E_NOMEM. */
+/* Looks up `offer->key` in the holder's feed, and sets `offer->sha256` to the hash of the document.
+ * If no entry has that key, but exactly one has it as its subject, `offer->key` is replaced by that
+ * entry's key, which `lookup` owns. The hash stays zero if no public document is found. Returns the
+ * errors of the node, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_offer_lookup_resolve(struct fc_offer_lookup *lookup,
                                                 const struct fc_holder *holder,
                                                 struct fc_register_offer *offer);

@@ -115,7 +115,7 @@ static enum fc_err withdraw(struct fc_withdrawal *withdrawal, const struct fc_ow
         fc_batch_fault(batch, key, "the row cannot be read; remove it with fedcat delete");
     } else if (own->row.withdrawn) {
         withdrawal->unchanged++;
-    } else if (!fc_batch_place(batch, &key_hash)) { /* unless the key was given twice */
+    } else if (!fc_batch_place(batch, &key_hash)) { /* the key is not in the batch yet */
         struct fc_register_row row = own->row;
         row.withdrawn = true;
         return fc_own_row_publish(batch, &row);

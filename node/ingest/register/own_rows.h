@@ -1,4 +1,5 @@
-/* The rows of a register that a participant has published, and how it publishes one. */
+/* Loads, publishes and withdraws the rows of a participant's own register. A register is an
+ * issuer's list of certifications, and each row is one entry in the issuer's feed. */
 #ifndef FC_NODE_INGEST_REGISTER_OWN_ROWS_H
 #define FC_NODE_INGEST_REGISTER_OWN_ROWS_H
 
@@ -6,7 +7,7 @@
 #include "store/derived/offers/register_row.h"
 
 struct fc_own_row {
-    struct fc_register_row row; /* only its key, unless it is readable */
+    struct fc_register_row row; /* if the row is not readable, only its key is set */
     bool readable;              /* false: it is blocked, malformed, or of an unknown scheme */
     enum fc_status status;      /* of its entry */
 };
@@ -38,7 +39,7 @@ enum fc_own_row_state {
 enum fc_own_row_state fc_own_row_state(const struct fc_own_row *own, uint64_t now_ms);
 const char *fc_own_row_state_name(enum fc_own_row_state state);
 
-/* Whether it attests something now or later, provided that the governors trust its issuer. */
+/* Whether the row attests something now or later, provided that the governors trust its issuer. */
 bool fc_own_row_counts(const struct fc_own_row *own, uint64_t now_ms);
 
 /* Adds a row to a batch, which reports problems under the row's key. Returns the errors of
