@@ -142,6 +142,8 @@ static void add_provider(struct collector *collector, const struct fc_desc_node 
 {
     const struct fc_desc_jurisdiction seat = {.role = FC_JURISDICTION_SEAT};
     const struct fc_desc_jurisdiction headquarters = {.role = FC_JURISDICTION_HEADQUARTERS};
+    /* The seat is the country of the legal address, or else the country that the node states
+     * directly. */
     if (!add_countries(collector, node, FC_PROPS(FC_PROP_ADDRESS), seat) &&
         !add_countries(collector, node, FC_PROPS(FC_PROP_COUNTRY), seat))
         add_jurisdiction(collector, seat);
@@ -228,6 +230,9 @@ static struct fc_desc_jurisdictions finish_jurisdictions(struct collector *colle
     struct fc_desc_jurisdiction *items = collector->list.items;
     unsigned roles_with_country = 0, stated_roles = 0;
     uint32_t count = 0;
+    /* The result is complete if the seat and headquarters are stated, and every party's country is
+     * known. Nor may anything have been missed, because the work budget ran out or a link to
+     * another entry was not resolved. */
     bool complete =
         collector->describer->budget > 0 && !collector->describer->about->law_unresolved;
     for (uint32_t i = 0; i < collector->list.count; i++)

@@ -18,6 +18,7 @@
 #include "store/model/document/text.h"
 #include "store/util/ascii.h"
 
+/* How a link is treated, depending on its property. */
 enum link_rule {
     NOT_FOLLOWED,
     PASS_THROUGH, /* the target is not looked up, but the links within it are */
@@ -73,8 +74,9 @@ struct assembly {
     size_t grafted_bytes;
 };
 
-/* Whether a node only refers to something that is described elsewhere. TM Forum's references repeat
- * the name and the like of what they refer to. */
+/* Whether a node only refers to something that is described elsewhere. Such a node may still have a
+ * title, description, version or price type, because TM Forum's references repeat those of their
+ * target. */
 static bool is_reference(const struct fc_desc_node *node)
 {
     if (node->is_subject)
@@ -168,6 +170,7 @@ static void find_links(struct assembly *assembly, struct fc_desc_node *from, uns
     enum { DEPTH_MAX = 32 };
     struct fc_describer *describer = assembly->describer;
     from->visit_mark = describer->visit_mark;
+    /* Walk the offer's graph depth first, and queue every link that leads out of the document. */
     for (uint32_t i = 0; i < from->objects.count && depth < DEPTH_MAX; i++) {
         struct fc_desc_object *object = &from->objects.items[i];
         if (!should_follow(assembly, object->property))
@@ -192,6 +195,8 @@ static bool find_in_supplement(struct fc_span supplement, const char *iri,
     return false;
 }
 
+/* Looks up the linked entry with this IRI: through the callback while a supplement is being built,
+ * and otherwise in the stored supplement. */
 static bool find_entry(const struct fc_document_extras *extras, const char *iri,
                        struct fc_linked_entry *out)
 {
@@ -240,6 +245,8 @@ static void graft_entry(struct assembly *assembly, const struct link *link,
     add_copy(describer, &assembly->issuers, entry->issuer);
 }
 
+/* Looks up a link's entry and grafts its statements. `step` counts from 1, for the links in the
+ * offer's own document. */
 static void follow_link(struct assembly *assembly, const struct link *link, unsigned step)
 {
     const struct fc_document_extras *extras = assembly->describer->extras;
@@ -253,7 +260,7 @@ static void follow_link(struct assembly *assembly, const struct link *link, unsi
     if (step > FC_LINK_STEPS_MAX || assembly->graft_count == FC_LINKED_ENTRIES_MAX ||
         entry.statements.len > FC_SUPPLEMENT_BYTES_MAX - assembly->grafted_bytes)
         entry.statements.len = 0;
-    /* `made` is the supplement that is being built, if any. */
+    /* Record the entry in the supplement that is being built, if there is one. */
     if (extras->made)
         fc_supplement_append(extras->made, &entry);
     if (entry.statements.len > 0)
@@ -312,6 +319,8 @@ static bool take_step(struct assembly *assembly, unsigned step)
         follow_link(assembly, link, step);
     }
 
+    /* The describer's nodes must be rebuilt from the extended statements. If memory runs out, that
+     * leaves no main subject. */
     if (assembly->graft_count > grafts_before)
         fc_desc_remap_nodes(describer);
     return assembly->graft_count > grafts_before && describer->main;

@@ -1,4 +1,6 @@
-/* Strings and growing lists in the document's arena. */
+/* Strings and growing lists for building a description (describer.h). All memory comes from the
+ * document's arena and is freed with it. Running out of memory sets the describer's `failed` flag.
+ * Composing text is charged to its budget, which limits the work spent on one document. */
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -113,6 +115,8 @@ static void remove_repeats(struct fc_describer *describer, struct fc_desc_list *
         list->count > SHORT_LIST ? find_repeats(describer, &comparison, list->count) : NULL;
     if (describer->failed)
         return;
+    /* Move the items to keep to the front. For a long list, `repeats` tells which to drop. For a
+     * short one it is NULL, and each item is compared with those kept so far. */
     uint32_t kept = 1;
     for (uint32_t i = 1; i < list->count; i++) {
         bool repeat = repeats && repeats[i];

@@ -1,4 +1,8 @@
-/* Looks up the objects of mapped nodes, and searches from node to node, within the budget. */
+/* Looks up the values ("objects") of a property in a document's RDF nodes, and searches from node
+ * to node. nodes.c has sorted each node's objects by property.
+ *
+ * Every object that is returned is charged to the describer's budget, which limits the work spent
+ * on one document. Once that is used up, lookups find nothing. */
 
 #include "store/model/description/describer.h"
 #include "store/util/sorted.h"
@@ -22,8 +26,9 @@ struct fc_desc_objects fc_desc_preferred_objects(struct fc_describer *describer,
                                                  enum fc_property property)
 {
     struct fc_desc_objects all = fc_desc_objects_of(describer, node, property);
-    /* The objects are sorted by rank. Skip leading empty texts, then keep those of the first
-     * rank. */
+    /* A property stands for several synonyms, such as dct:title and schema:name, and the objects of
+     * the preferred synonym come first. Skip leading empty texts, then keep only the objects of the
+     * first synonym. */
     while (all.count > 0 && !all.items[0].node && all.items[0].len == 0)
         all = (struct fc_desc_objects){all.items + 1, all.count - 1};
     while (all.count > 1 && all.items[all.count - 1].rank != all.items[0].rank)
@@ -31,6 +36,8 @@ struct fc_desc_objects fc_desc_preferred_objects(struct fc_describer *describer,
     return all;
 }
 
+/* Returns the node that the object is, or whose id it gives as a string. Returns NULL if the
+ * document states nothing about that node. */
 struct fc_desc_node *fc_desc_node_of(struct fc_describer *describer, struct fc_desc_object *object)
 {
     if (object->node)
@@ -65,6 +72,7 @@ static bool search_from(struct fc_describer *describer, struct fc_desc_node *nod
 bool fc_desc_search(struct fc_describer *describer, struct fc_desc_node *node,
                     const struct fc_desc_search *search)
 {
+    /* A new mark starts a traversal in which no node has been visited yet. */
     describer->visit_mark++;
     return search_from(describer, node, search, search->hops);
 }

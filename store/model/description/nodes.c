@@ -69,6 +69,8 @@ static const char *id_or_text(const struct fc_desc_object *object)
     return object->node ? object->node->source->id : object->text;
 }
 
+/* Orders objects by property, preferred synonym, position in a list, language, text or id, and
+ * lastly fingerprint. `ctx` is the describer. */
 static int compare_objects(const void *a, const void *b, void *ctx)
 {
     const struct fc_desc_object *left = a;
@@ -168,7 +170,8 @@ struct mapping {
     struct fc_describer *describer;
     struct fc_desc_node *node;          /* NULL in the first pass */
     struct fc_property_meaning meaning; /* of the current property */
-    /* The objects so far: all of the node's, and the ordered ones of the current property. */
+    /* `count` is the number of the node's objects so far. `position` is the number of ordered
+     * values so far in the current property. */
     uint32_t count, position;
 };
 
@@ -212,6 +215,8 @@ static void add_objects(struct mapping *mapping, const struct fc_stmt_value *val
                                               .len = text ? (uint32_t)strlen(text) : 0,
                                               .rank = mapping->meaning.rank,
                                               .property = (uint8_t)mapping->meaning.property};
+            /* Each object raises the work budget, and sets its property's bit in the node's
+             * bitmap. */
             mapping->describer->budget += BUDGET_FACTOR * fc_desc_object_cost(object);
             mapping->node->properties[object->property / 64] |= (uint64_t)1
                                                                 << (object->property % 64);
@@ -251,6 +256,7 @@ static void map_properties(struct fc_describer *describer, struct fc_desc_node *
     /* Second pass: store them. */
     mapping = (struct mapping){.describer = describer, .node = node};
     for (const struct fc_stmt_property *p = node->source->properties; p; p = p->next) {
+        /* A dialect is a format with its own table of property names, such as Ocean Protocol's. */
         mapping.meaning = describer->dialect
                               ? fc_vocabulary_dialect_property(describer->dialect, &p->name)
                               : fc_desc_cache_property(describer->cache, &p->name);
@@ -273,6 +279,8 @@ static void add_class(struct fc_describer *describer, struct fc_desc_node *node,
         node->class = class;
 }
 
+/* Sets the node's class from its RDF types, and from types that it states as ordinary
+ * properties. */
 static void map_classes(struct fc_describer *describer, struct fc_desc_node *node)
 {
     const struct fc_stmt_node *source = node->source;
@@ -359,6 +367,8 @@ static void move_sections(struct fc_describer *describer, struct fc_desc_list *l
     }
 }
 
+/* Makes the objects of the node's sections its own. The new array starts with the objects that the
+ * node already has. */
 void fc_desc_merge_sections(struct fc_describer *describer, struct fc_desc_node *node)
 {
     const unsigned levels = describer->dialect ? 2 : 1; /* ENVITED-X has sections within sections */

@@ -13,6 +13,7 @@ static const char *text_named(const struct fc_stmt_node *node, const char *name)
     return value ? value->text : NULL;
 }
 
+/* Returns the values of a member that the indexer has added, in either of its two places. */
 static const struct fc_stmt_value *indexed_values(const struct fc_stmt_node *asset,
                                                   const char *name)
 {
@@ -52,6 +53,8 @@ static struct base_token base_token_of(const struct fc_stmt_node *asset)
     return (struct base_token){text_named(token, "address"), text_named(token, "symbol")};
 }
 
+/* Returns the base token's symbol if it is known and the price names no other token. Otherwise
+ * returns the generic "tokens". */
 static const char *currency_of(const struct fc_stmt_node *price, struct base_token base)
 {
     const char *address = text_named(price, "token");
@@ -68,6 +71,8 @@ static bool spend_budget_on(struct fc_describer *describer, const struct fc_stmt
     return describer->budget > 0;
 }
 
+/* The indexer writes one item for each service: "stats": [{"prices": [{"price": ..., "token":
+ * ...}]}]. */
 struct fc_desc_list fc_ocean_service_prices(struct fc_describer *describer)
 {
     const struct base_token base = base_token_of(describer->main->source);
