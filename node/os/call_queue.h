@@ -22,8 +22,8 @@ struct fc_background_call {
     const struct fc_call_kind *kind;
     void (*run)(void *arg);
     void *arg;
-    /* Optional. Called last, also for a cancelled call, and may free the call. Nobody may wait for
-     * a call that has it. */
+    /* An optional completion callback. It is called after `run`, or instead of it if the call is
+     * cancelled, and may free the call. Nobody may wait for a call that has this callback. */
     void (*then)(struct fc_background_call *call);
     struct fc_call_group *group; /* or NULL */
     /* Set by the queue: */

@@ -16,13 +16,15 @@ struct fc_dns_lookup {
     struct fc_background_call call;
     struct fc_dns_query query;
     struct fc_dns_answer answer;
+    /* Set by the background thread once `answer` is complete. */
     atomic_bool done;
     atomic_int references; /* the caller and the thread; the last one frees it */
     uint8_t packet[NS_MAXMSG];
 };
 
-/* Makes the resolver ask only the query's server. glibc keeps IPv6 servers on the heap, in a second
- * list, which it uses where the first has the family 0; res_nclose frees them. */
+/* Makes the resolver ask only the query's server. glibc keeps IPv4 servers in `nsaddr_list`. An
+ * item with the family 0 there refers to the IPv6 server in `_u._ext.nsaddrs`. That address is on
+ * the heap, and res_nclose frees it. */
 static bool use_server(res_state resolver, const struct fc_dns_query *query)
 {
     struct sockaddr_in v4 = {.sin_family = AF_INET, .sin_port = htons(query->port)};

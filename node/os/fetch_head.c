@@ -53,6 +53,7 @@ static bool has_rel_next(const char *at, const char *end)
         const char *value = parameter + 4;
         size_t len = value[0] == '"' ? strcspn(value + 1, "\"") + 1 : strcspn(value, ";, ");
         const char *found = memmem(value, len, "next", 4);
+        /* "next" must be a whole word. found[-1] exists, because "rel=" precedes the value. */
         return found && !isalnum((unsigned char)found[4]) && !isalnum((unsigned char)found[-1]);
     }
     return false;

@@ -8,6 +8,7 @@
 
 #include "store/util/bytes.h"
 
+/* A confinement is one set of such limits. The three numbers apply to all requests together. */
 struct fc_confinement {
     char *const *networks; /* private ones that are allowed, in CIDR notation */
     size_t network_count;
@@ -26,7 +27,8 @@ bool fc_confinement_allows(const struct sockaddr *address);
  * and always true if no confinement is set. */
 bool fc_confinement_spend(uint64_t requests, uint64_t bytes);
 
-/* Returns FC_E_BOUND, with a sentence that names the limits. */
+/* Puts a message that names the limits in `error`, and returns FC_E_BOUND. A confinement must be
+ * set. */
 enum fc_err fc_confinement_explain(struct fc_error *error);
 
 /* Whether a URL's host is an address that would be refused, or "localhost". Resolves no name. */

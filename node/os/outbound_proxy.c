@@ -154,6 +154,7 @@ static bool is_local_name(const char *name)
     for (const char *at = name; *at; at++)
         if ((unsigned char)*at >= 0x80 || (!isalnum((unsigned char)*at) && !strchr("-._", *at)))
             return true;
+    /* No top-level domain begins with a digit, so such a name may be an address like 0x7f.1. */
     return !dot || isdigit((unsigned char)dot[1]);
 }
 

@@ -1,5 +1,5 @@
-/* Outbound proxies: which one a request goes through, and the private-address guard for requests
- * that a proxy makes in this node's place. */
+/* Chooses the proxy for an outgoing request. Also checks whether a request's host is private,
+ * because with a proxy this node never sees the address that is connected to. */
 #ifndef FC_NODE_OS_OUTBOUND_PROXY_H
 #define FC_NODE_OS_OUTBOUND_PROXY_H
 
@@ -29,7 +29,7 @@ bool fc_outbound_proxy_find_bad_exception(const char *list, char out[FC_OUTBOUND
 
 enum fc_outbound_host {
     FC_OUTBOUND_PUBLIC,
-    FC_OUTBOUND_PRIVATE,    /* by its form, or by one of its addresses */
+    FC_OUTBOUND_PRIVATE,    /* it has a local name, or an address that is not public */
     FC_OUTBOUND_UNRESOLVED, /* only the proxy can resolve it */
 };
 

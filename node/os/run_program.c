@@ -112,8 +112,9 @@ static int spawn_program(char *const *words, const struct setup *setup, pid_t *p
     return error;
 }
 
-/* Reads until the program has exited, not until the pipe closes: an agent that it started may keep
- * the pipe open. The program is left to be reaped, so that its id stays reserved. */
+/* Reads from the pipe `input` until the program has exited. It does not wait for the pipe to close,
+ * because an agent that the program started may keep it open. The caller reaps the program, so
+ * until then its process id cannot be reused. */
 static enum fc_err collect_output(pid_t pid, int input, uint64_t deadline_ms, size_t len_max,
                                   struct fc_buf *out)
 {

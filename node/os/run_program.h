@@ -4,24 +4,28 @@
 
 #include "store/util/bytes.h"
 
-/* `line` is split into words at blanks; single or double quotes keep blanks in a word, and nothing
- * else is special. The program is looked up in PATH and runs in "/" with no input, and its standard
- * error is discarded. Its standard output is appended to `out`. If it exceeds a limit, its process
- * group is killed.
+/* Runs the command `line`, and appends its standard output to `out`. The line is split into words
+ * at blanks; single or double quotes keep blanks in a word, and nothing else is special. The
+ * program is looked up in PATH and runs in "/" with no input, and its standard error is discarded.
+ * If it exceeds a limit, its process group is killed.
  *
- * FC_E_ARG: no words, or an open quote; FC_E_MISSING: it cannot be started; FC_E_AGAIN: time ran
- * out; FC_E_BOUND: too much output; FC_E_IO: it failed. Each comes with a message in `error` that
- * quotes neither the line nor the output. FC_E_NOMEM. */
+ * Returns FC_E_ARG if the line is empty or has an open quote, FC_E_MISSING if the program cannot be
+ * started, FC_E_AGAIN on a timeout, FC_E_BOUND for too much output, and FC_E_IO if the program
+ * fails. Each of these comes with a message in `error` that quotes neither the line nor the output.
+ * May also return FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_program_run(const char *line, uint64_t timeout_ms, size_t bytes_max,
                                        struct fc_buf *out, struct fc_error *error);
 
 #define FC_PROGRAM_INPUT  "{in}"
 #define FC_PROGRAM_OUTPUT "{out}"
 
-/* The same for a program that a person attends, and that may ask for a PIN. It runs in the current
- * directory, has the terminal while it runs, and shares our standard error. It reads `input` from
- * standard input. If the line has one of the two placeholders, that stands for the path of a file
- * that replaces standard input or output, which are then free for prompts. */
+/* Like fc_program_run, for a program that may prompt the user, such as for a PIN. It runs in the
+ * current directory, has the terminal while it runs, and shares our standard error. It reads
+ * `input` from standard input.
+ *
+ * If `line` contains "{in}", that is replaced by the path of a file that holds `input`. Likewise,
+ * "{out}" becomes the path to which the program must write its result. Standard input or output is
+ * then free for prompts. */
 FC_MUST_USE enum fc_err fc_program_run_interactive(const char *line, struct fc_span input,
                                                    uint64_t timeout_ms, size_t bytes_max,
                                                    struct fc_buf *out, struct fc_error *error);

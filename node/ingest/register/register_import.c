@@ -75,7 +75,8 @@ static void report_duplicate(const struct run *run, const struct plan *plan,
         other->row.number ? "number" : "service");
 }
 
-/* A line that has failed gets its key too, so that its published row is not taken for absent. */
+/* Finds the line's holder, derives its key, and reports duplicate keys. A line with an error gets
+ * its key too, so that its published row is not reported as absent from the sheet. */
 static enum fc_err assign_key(struct run *run, size_t index)
 {
     struct plan *plan = &run->plans[index];
@@ -104,6 +105,7 @@ static int compare_offers(const void *a, const void *b)
     return strcmp(left->key, right->key);
 }
 
+/* Sets the hash of each offer that the line lists, and sorts the offers by key. */
 static enum fc_err resolve_offers(struct run *run, const struct plan *plan)
 {
     struct fc_register_line *line = plan->line;
@@ -143,29 +145,31 @@ static bool has_same_content(const struct fc_register_row *a, const struct fc_re
     return same;
 }
 
-/* A row that says the same keeps its hashes, or importing it again would hide an edit of the offer.
- * Returns whether a hash that was unknown is known now. */
-static bool keep_hashes(const struct run *run, const struct plan *plan,
-                        const struct fc_register_row *old)
+/* Called for a line with the same content as its published row, `old`. Copies the published hashes
+ * of the offers into the line, because fresh hashes would hide that an offer was edited after it
+ * was certified. Only an offer that had no hash and is now in its feed keeps its fresh one. Returns
+ * whether there is such an offer. */
+static bool carry_over_hashes(const struct run *run, const struct plan *plan,
+                              const struct fc_register_row *old)
 {
-    bool learned = false;
+    bool has_new_hash = false;
     for (uint32_t i = 0; i < old->offer_count; i++) {
         struct fc_register_offer *offer = &plan->line->offers[i];
-        const struct fc_hash *listed = &old->offers[i].sha256;
+        const struct fc_hash *old_hash = &old->offers[i].sha256;
         const bool is_in_feed = !old->withdrawn && !fc_hash_is_zero(&offer->sha256);
-        if (fc_hash_is_zero(listed) && is_in_feed) {
-            learned = true;
+        if (fc_hash_is_zero(old_hash) && is_in_feed) {
+            has_new_hash = true;
             continue;
         }
-        if (is_in_feed && !fc_hash_eq(listed, &offer->sha256))
+        if (is_in_feed && !fc_hash_eq(old_hash, &offer->sha256))
             fc_register_sheet_report(&run->sheet, place_of(plan, FC_REGISTER_OFFERS),
                                      FC_REGISTER_NOTE, "offer_edited",
                                      "%s was edited after this row listed it, and is shown so "
                                      "until the row changes",
                                      offer->key);
-        offer->sha256 = *listed;
+        offer->sha256 = *old_hash;
     }
-    return learned;
+    return has_new_hash;
 }
 
 static enum fc_register_change classify_change(const struct run *run, const struct plan *plan,
@@ -176,14 +180,15 @@ static enum fc_register_change classify_change(const struct run *run, const stru
         return FC_REGISTER_NEW;
     if (!old->readable || !has_same_content(row, &old->row))
         return FC_REGISTER_CHANGED;
-    if (keep_hashes(run, plan, &old->row) || !same_text(row->holder_name, old->row.holder_name))
+    if (carry_over_hashes(run, plan, &old->row) ||
+        !same_text(row->holder_name, old->row.holder_name))
         return FC_REGISTER_CHANGED;
     return FC_REGISTER_UNCHANGED;
 }
 
 /* Reports where a valid row does less, or more, than its author may expect. */
-static void check_effect(const struct run *run, const struct plan *plan,
-                         const struct fc_own_row *old)
+static void warn_of_surprising_effects(const struct run *run, const struct plan *plan,
+                                       const struct fc_own_row *old)
 {
     const struct fc_register_sheet *sheet = &run->sheet;
     const struct fc_register_row *row = &plan->line->row;
@@ -226,7 +231,7 @@ static enum fc_err plan_line(struct run *run, struct plan *plan)
         return err;
     plan->change = classify_change(run, plan, old);
     if (!row->withdrawn)
-        check_effect(run, plan, old);
+        warn_of_surprising_effects(run, plan, old);
     return FC_OK;
 }
 
@@ -305,6 +310,8 @@ static enum fc_err publish_rows(struct run *run)
     return err;
 }
 
+/* Warns if a published row still counts, but the sheet lacks it. If the import is for one scheme,
+ * rows of the schemes that it does not cover are ignored. */
 static void report_absent(const struct run *run, const struct fc_own_row *own)
 {
     const struct fc_register_import *import = run->import;

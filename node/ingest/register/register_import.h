@@ -15,15 +15,17 @@ enum fc_register_change {
 };
 
 struct fc_register_import {
-    struct fc_publisher *publisher; /* its audience must be public */
-    const struct fc_issuers *issuers;
-    struct fc_span bytes;
+    struct fc_publisher *publisher;           /* its audience must be public */
+    const struct fc_issuers *issuers;         /* the governors' list of trusted issuers */
+    struct fc_span bytes;                     /* the spreadsheet file */
     struct fc_register_sheet_options options; /* its callback gets all errors and warnings */
     uint64_t now_ms;
     bool dry_run;
-    /* These get the options' `ctx`, at the end. A failed line may have no key. */
+    /* Both callbacks are called at the end of the import, with `options.ctx`. This one receives the
+     * outcome for each line of the sheet. A failed line may have no key. */
     void (*line)(void *ctx, const struct fc_register_line *line, enum fc_register_change change);
-    /* Receives each published row that the sheet lacks, and that still counts. */
+    /* Receives each published row that the sheet lacks, but that is still valid or will become
+     * so. */
     void (*absent)(void *ctx, const struct fc_own_row *own);
 };
 

@@ -11,8 +11,9 @@ struct fc_row_key {
     char text[sizeof FC_ROW_KEY_PREFIX + (2 * (size_t)FC_ROW_KEY_HASH_BYTES)];
 };
 
-/* Derives the key from the issuer, the family of the scheme, the holder, and the number or else the
- * service. A change to this would make every import publish its rows a second time. */
+/* Derives the key from the issuer, the family of the certification scheme, the holder, and the
+ * certificate's number. A row without a number uses its service's name instead. The derivation must
+ * never change, or every import would publish its rows a second time. */
 struct fc_row_key fc_row_key(const struct fc_hash *issuer, const struct fc_register_row *row);
 
 #endif
