@@ -9,12 +9,13 @@
 /* -- certificates ------------------------------------------------------------------------------ */
 
 struct fc_desc_certificate {
-    struct fc_desc_value name;    /* as the document gives it, without a code */
-    const struct fc_code *scheme; /* a scheme or an edition; NULL if not in the code list */
+    struct fc_desc_value name; /* as the document gives it, without a code */
+    /* the certified standard, such as ISO 27001; NULL if it is not in the code list */
+    const struct fc_code *scheme;
     const char *auditor, *url;
     const char *valid_from, *valid_until;
     int32_t first_day, last_day; /* since 1970, both included; INT32_MIN and INT32_MAX if open */
-    bool inactive;               /* the document itself says so */
+    bool inactive;               /* the document says that it is expired, revoked or the like */
 };
 
 struct fc_desc_certificates {
@@ -46,7 +47,9 @@ bool fc_desc_moment(const char *date, bool last, int64_t *ms);
 
 /* -- foreign law ------------------------------------------------------------------------------- */
 
-/* The ways in which an offer comes under a country's law: X(id, name in the API). */
+/* The ways in which an offer comes under a country's law: X(id, name in the API). The seat is the
+ * provider's registered office, the parent its parent company, and a transfer is one of data to
+ * that country. */
 #define FC_JURISDICTION_ROLE_TABLE(X)                                                              \
     X(SEAT, "seat")                                                                                \
     X(HEADQUARTERS, "headquarters")                                                                \
@@ -117,7 +120,8 @@ enum fc_price_unit {
     FC_PER_OTHER,
 };
 
-enum { FC_PRICE_UNITS = FC_PER_NOTHING }; /* those that a filter can name */
+/* The number of units that a search filter can name, which are those before FC_PER_NOTHING. */
+enum { FC_PRICE_UNITS = FC_PER_NOTHING };
 
 /* Parses a unit such as "month", "GB-month" or "pro Stunde". */
 enum fc_price_unit fc_price_unit_find(struct fc_span text);
@@ -133,6 +137,8 @@ struct fc_desc_charge { /* a component of a plan */
     uint32_t periods;         /* how many of them the amount is for */
     enum fc_price_unit per;   /* `unit` and `period` combined, for comparing prices */
     double value;             /* of the amount, if it `is_number` */
+    /* `is_number` says that `amount` could be parsed. `on_request` says that it is a text such as
+     * "on request". */
     bool is_number, on_request;
 };
 
@@ -180,14 +186,17 @@ const char *fc_constraint_logic_name(enum fc_constraint_logic logic); /* "and", 
 struct fc_desc_rule {
     const char *kind; /* permission, prohibition or obligation */
     const char *action;
-    struct fc_desc_constraint constraint; /* FC_CONSTRAINT_AND, perhaps without operands */
-    struct fc_desc_strings texts;         /* one for each operand: "permission use purpose eq x" */
+    /* The rule's constraints, as the operands of one FC_CONSTRAINT_AND. An unconditional rule has
+     * no operands. */
+    struct fc_desc_constraint constraint;
+    struct fc_desc_strings texts; /* one for each operand: "permission use purpose eq x" */
 };
 
 struct fc_desc_policy {
     const struct fc_desc_rule *rules;
     uint32_t count;
-    bool alternative; /* a buyer chooses one of these; the other policies always apply */
+    /* A buyer chooses one of the policies that have this flag. The other policies always apply. */
+    bool alternative;
 };
 
 struct fc_desc_policies {

@@ -103,9 +103,9 @@ static void add_areas(struct fc_describer *describer, struct fc_desc_list *areas
 }
 
 /* Adds the areas of a node, and returns whether it has any. A node may state its geometry under
- * several properties, such as dcat:bbox and locn:geometry. They are read one at a time (the objects
- * of one property have the same `rank`), so that a box that only encloses the parts of another can
- * be dropped. The centroid is the last resort. */
+ * several synonymous properties, such as dcat:bbox and locn:geometry. Each round of the outer loop
+ * reads the objects of one synonym, so that a box that only encloses the parts of another can be
+ * dropped. The centroid is the last resort. */
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by the levels */
 static bool add_node_geometry(struct fc_describer *describer, struct fc_desc_list *areas,
                               const struct fc_desc_node *node, unsigned levels)
@@ -131,6 +131,8 @@ static bool add_node_geometry(struct fc_describer *describer, struct fc_desc_lis
             add_coordinates(describer, &found,
                             (struct fc_desc_objects){objects.items + i, numbers});
 
+        /* If either the earlier areas or the new ones are just a box around the others, keep only
+         * the others. */
         if (is_box_around(&kept, &found))
             kept.count = 0;
         if (!is_box_around(&found, &kept))
@@ -188,6 +190,8 @@ static void complete_labels(struct fc_describer *describer, struct fc_desc_value
     }
 }
 
+/* Reads one stated place. A text that is a geometry only adds to `areas`. Anything else may add a
+ * name to `places`, and a node may add its geometries too. */
 static void add_place(struct fc_describer *describer, struct fc_desc_object *object,
                       struct fc_desc_list *places, struct fc_desc_list *areas)
 {

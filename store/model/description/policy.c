@@ -198,6 +198,8 @@ static void add_rules(struct fc_describer *describer, struct fc_desc_list *list,
     }
 }
 
+/* Reads the rules of a policy node. The result is cached in the node, which many distributions may
+ * share. */
 static struct fc_desc_policy policy_of(struct fc_describer *describer, struct fc_desc_node *node)
 {
     struct fc_desc_list rules = {0};
@@ -218,8 +220,9 @@ static struct fc_desc_policy policy_of(struct fc_describer *describer, struct fc
     return policy;
 }
 
-/* Gaia-X and Simpl also write a policy as JSON within a string. That is read as a document of its
- * own, whose cost is charged to the outer budget. */
+/* Reads a policy that is written as JSON within a string, as the Gaia-X and Simpl dataspaces do.
+ * The string is parsed as a document of its own, with a second describer. The work is charged to
+ * the outer describer's budget, which limits the effort spent on one entry. */
 static struct fc_desc_policy policy_in_text(struct fc_describer *describer, const char *text)
 {
     struct fc_statements statements;

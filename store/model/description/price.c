@@ -116,8 +116,8 @@ static void add_charge(struct fc_describer *describer, struct fc_desc_list *char
     describer->budget -= 4; /* a charge costs as much as four short objects */
 }
 
-/* Whether one of the charges has the wanted amount, and also its type and unit if it has a type: a
- * monthly price does not repeat a set-up fee of the same amount. */
+/* Whether one of the charges has the wanted amount. If the wanted charge has a type, the type and
+ * unit must match too, because a monthly price does not repeat a set-up fee of the same amount. */
 static bool has_amount(const struct fc_desc_charge *charges, uint32_t count,
                        const struct fc_desc_charge *wanted)
 {
@@ -166,6 +166,8 @@ static void read_nested_prices(struct fc_describer *describer, struct fc_desc_ob
         /* The charges of an alternative are grouped at once, so that they do not combine with those
          * of other alternatives. */
         if (node && levels > 0 && property == FC_PROP_PLAN) {
+            /* The alternative appends to the list of plans in `out`, but has its own list of
+             * ungrouped charges. */
             struct prices offer = {.plans = out->plans};
             read_prices(describer, node, node_price, levels - 1, &offer);
             if (offer.ungrouped.count > 0)
@@ -214,7 +216,8 @@ static void read_prices(struct fc_describer *describer, const struct fc_desc_nod
         !parent_price->amount || fc_desc_compare(parent_price->amount, node_price.amount) == 0;
     fc_desc_charge_inherit(&node_price, repeats_parent ? parent_price : &currency_only);
 
-    /* The components of a bundle are all due, so they form one plan. */
+    /* The components of a bundle are all due, so they form one plan. If components have plans of
+     * their own, their charges join that plan. */
     read_nested_prices(describer, fc_desc_objects_of(describer, node, FC_PROP_PRICE_COMPONENT),
                        &node_price, levels, &bundle);
     const struct fc_desc_plan *nested = bundle.plans.items;
@@ -230,6 +233,7 @@ static void read_prices(struct fc_describer *describer, const struct fc_desc_nod
          *property; property++)
         read_nested_prices(describer, fc_desc_objects_of(describer, node, *property), &node_price,
                            levels, &inner);
+    /* Add the node's own price, unless it only sums up or repeats the prices below it. */
     if (node_price.amount && !is_bundle && !is_repeated(describer, &inner, node_price))
         add_charge(describer, &inner.ungrouped, node_price);
 
@@ -309,6 +313,8 @@ static unsigned rank_of(const struct fc_desc_charge *charge, bool in_known_plan)
     return in_known_plan ? rank : INCOMPLETE + rank;
 }
 
+/* Returns the charge of the best rank, and among those the cheapest. Returns NULL if none can be
+ * shown. */
 static const struct fc_desc_charge *main_charge_of(struct fc_desc_plans plans)
 {
     const struct fc_desc_charge *best = NULL;
@@ -357,7 +363,7 @@ static struct fc_desc_plans sort_plans(struct fc_desc_list plans)
 /* A callback for fc_desc_search. Sets the flag at `ctx` to whether the node says that it is free of
  * charge, and returns whether it says either way. If the main subject's price type is "free", its
  * prices are dropped with a warning. */
-static bool read_free_flag(struct fc_describer *describer, struct fc_desc_node *node, void *ctx)
+static bool apply_free_flag(struct fc_describer *describer, struct fc_desc_node *node, void *ctx)
 {
     struct fc_description *about = describer->about;
     enum fc_desc_flag *flag = ctx;
@@ -418,8 +424,10 @@ void fc_describe_price(struct fc_describer *describer)
         return;
     about->plans = sort_plans(read_plans(describer));
     about->main_charge = main_charge_of(about->plans);
+    /* Find out whether the offer, or else one of its plans, calls itself free. This can discard the
+     * plans that were just read. */
     const struct fc_desc_search search = {.via = FC_PROPS(FC_PROP_PLAN, FC_PROP_OFFER),
-                                          .read = read_free_flag,
+                                          .read = apply_free_flag,
                                           .ctx = &about->free,
                                           .hops = 2};
     fc_desc_search(describer, describer->main, &search);
