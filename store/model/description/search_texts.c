@@ -57,7 +57,8 @@ static void emit_values(struct sink *sink, enum fc_document_tier tier, struct fc
     }
 }
 
-/* Acts are cited by their addresses and by their numbers. */
+/* Emits each legal act's IRI, and its number ("2023/138") unless the IRI contains that. People
+ * search for acts in both ways. */
 static void emit_legislation(struct sink *sink, struct fc_desc_values values)
 {
     for (uint32_t i = 0; i < values.count; i++) {

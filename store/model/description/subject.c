@@ -29,12 +29,13 @@ static enum fc_term_class class_of(const struct fc_desc_node *node,
                                    const struct fc_desc_node *credential)
 {
     const char *id = fc_desc_id(node);
-    /* If the credential is itself a subject, as under a compliance credential, its class may have
-     * been stated by that other credential, and is ignored. */
+    /* A credential can itself be the subject of another one, such as a compliance credential. Its
+     * class is then ignored, because that other credential may have stated it. */
     enum fc_term_class credential_class =
         credential && !credential->is_subject ? credential->class : FC_CLASS_UNKNOWN;
-    /* A compliance credential is not the service that it names. Until October 2022, Gaia-X put the
-     * subject's class on the credential. */
+    /* The credential's class is used in two cases. A compliance credential only certifies the
+     * service that it names, and must not be listed as that service. And a subject without a class
+     * takes the credential's, because Gaia-X put the class there until October 2022. */
     if (credential_class == FC_CLASS_COMPLIANCE ||
         (node->class == FC_CLASS_UNKNOWN && credential_class != FC_CLASS_UNKNOWN)) {
         return credential_class;
@@ -96,6 +97,7 @@ void fc_describe_kind(struct fc_describer *describer)
     describer->about->kind = classes[describer->class].kind;
     const bool is_credential =
         describer->main ? describer->credential != NULL : statements->credential_count > 0;
+    /* A DID document, and a credential about nothing known, have kinds that no class gives. */
     if (statements->did)
         describer->about->kind = "did";
     else if (describer->class == FC_CLASS_UNKNOWN && is_credential)
@@ -127,6 +129,8 @@ static unsigned credential_score(struct fc_describer *describer,
                                  const struct fc_stmt_node *credential)
 {
     enum { STATES_ANYTHING = 1, IS_HOLDER = 2, STATES_PROVIDER = 4, STATES_NAME = 8 };
+    /* Each of the document's issuers has one bit, and each value has the bits of the issuers who
+     * state it. */
     const uint32_t bit = fc_stmt_issuer_bit(credential);
     const char *holder =
         fc_stmt_text(fc_stmt_values_named(describer->statements->presentation, "holder"));
@@ -202,6 +206,7 @@ static void keep_to_one_issuer(struct fc_describer *describer)
 
 /* -- kinds that signed rules do not know ------------------------------------------------------- */
 
+/* Returns the value of the named property if that is exactly one node, else NULL. */
 static const struct fc_stmt_node *node_named(const struct fc_stmt_node *node, const char *name)
 {
     const struct fc_stmt_value *value = fc_stmt_values_named(node, name);
@@ -312,6 +317,8 @@ void fc_describe_subject(struct fc_describer *describer)
     fc_describe_kind(describer);
     if (describer->main)
         prefer_subject_with_key(describer);
+    /* A presentation, which is a bundle of credentials, or a document with several issuers may mix
+     * claims from different parties. */
     if (describer->main && describer->credential &&
         (statements->issuer_count > 1 || statements->presentation)) {
         choose_credential(describer);

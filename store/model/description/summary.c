@@ -85,6 +85,8 @@ static const char *license_of(struct fc_describer *describer)
     return fc_desc_join(describer, fc_desc_strings_of(describer, &names), ", ");
 }
 
+/* A callback for fc_desc_search. Appends to the list at `ctx` the addresses of the first of these
+ * properties that gives any. Returns true, which ends the search, if it found one. */
 static bool find_address(struct fc_describer *describer, struct fc_desc_node *node, void *ctx)
 {
     struct fc_desc_list *list = ctx;
@@ -120,6 +122,8 @@ static const char *iri_of(struct fc_describer *describer, struct fc_desc_node *n
     return iri && fc_jwt_in_data_url(iri).len == 0 ? iri : NULL;
 }
 
+/* Lists the distinct IRIs of the document's subjects, except those that are too long to be a
+ * key. */
 static void fill_subjects(struct fc_describer *describer, struct fc_document *out)
 {
     for (uint32_t i = 0;

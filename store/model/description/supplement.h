@@ -1,24 +1,26 @@
-/* An offer's supplement: the statements that it takes from the entries that it links, which may be
- * its company, its addresses or its prices. store/derived/offers makes and stores it. */
+/* An offer often links to other entries by IRI, for example to its company, its addresses or its
+ * prices. Its supplement is a stored copy of the RDF statements of those entries, so that the offer
+ * can be described without looking them up. store/derived/offers builds and stores supplements, and
+ * links.c uses them. */
 #ifndef FC_STORE_MODEL_DESCRIPTION_SUPPLEMENT_H
 #define FC_STORE_MODEL_DESCRIPTION_SUPPLEMENT_H
 
 #include "store/util/crypto.h"
 
 enum {
-    FC_LINK_STEPS_MAX = 6, /* from the offer to a linked entry */
-    FC_LINKED_ENTRIES_MAX = 128,
-    FC_LINK_LOOKUPS_MAX = 512,
+    FC_LINK_STEPS_MAX = 6,       /* the longest chain of links from the offer to an entry */
+    FC_LINKED_ENTRIES_MAX = 128, /* entries whose statements one offer may use */
+    FC_LINK_LOOKUPS_MAX = 512,   /* IRIs looked up for one offer, found or not */
     FC_SUPPLEMENT_BYTES_MAX = 256 * 1024,
 };
 
 /* One item of a supplement. The spans are borrowed. */
 struct fc_linked_entry {
-    struct fc_span iri; /* the IRI by which the offer links to it */
-    struct fc_span key;
+    struct fc_span iri;        /* the IRI by which the offer links to it */
+    struct fc_span key;        /* the linked entry's key */
     struct fc_hash commitment; /* the salted hash of its content, to detect changes */
-    bool is_restricted;
-    struct fc_span issuer; /* of its credential; may be empty */
+    bool is_restricted;        /* the linked entry is encrypted for a group */
+    struct fc_span issuer;     /* of its credential; may be empty */
     /* Packed as in store/model/document/graft.h. Empty if a limit left them out. */
     struct fc_span statements;
 };
@@ -34,11 +36,11 @@ bool fc_supplement_next(struct fc_span *rest, struct fc_linked_entry *out);
 struct fc_document_extras {
     struct fc_span supplement;
     struct fc_span attestations; /* as written by fc_attestation_pack */
-    /* Set these to build a supplement instead of reading one. `find` looks up a link and returns
-     * whether there is such an entry. The entries found are appended to `made`. */
+    /* Set the next three members to build a supplement instead of reading one. `find` looks up a
+     * link and returns whether there is such an entry. */
     bool (*find)(void *ctx, const char *iri, struct fc_linked_entry *out);
     void *ctx;
-    struct fc_buf *made;
+    struct fc_buf *made; /* receives the entries that were found */
 };
 
 #endif

@@ -15,6 +15,8 @@ static const char *type_among(const struct fc_stmt_node *node, const char *const
     return NULL;
 }
 
+/* Whether the entry's subject is something that only makes sense within an offer, such as an
+ * address or a price. */
 bool fc_desc_is_part_of_offer(const struct fc_describer *describer)
 {
     static const char *const types[] = {"Address",
@@ -102,9 +104,12 @@ static const char *specific_type(const struct fc_stmt_node *node)
 static const char *class_text(struct fc_describer *describer)
 {
     enum { NAME_BYTES = 80 };
+    /* Two more bytes allow for a space before the last letter. */
     char name[NAME_BYTES + 2];
     size_t len = 0;
     const bool is_label = describer->class == FC_CLASS_COMPLIANCE; /* its subject may be an offer */
+    /* A compliance credential is named after its own type, because the subject's type may be that
+     * of the certified offer. */
     const char *type = is_label ? specific_type(describer->about->credential) : NULL;
     if (!type)
         type = specific_type(describer->main->source);

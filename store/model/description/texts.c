@@ -1,4 +1,7 @@
-/* Reads objects as texts, names, IRIs and addresses. */
+/* Reads the objects of RDF statements, that is the values of a node's properties, as texts, names,
+ * IRIs and addresses (describer.h). An object is either a literal or another node. Reading a
+ * literal sets its `is_used`; the literals that remain unused are later collected for the full-text
+ * search. */
 #include "store/model/description/describer.h"
 #include "store/model/document/text.h"
 #include "store/util/ascii.h"
@@ -35,6 +38,8 @@ static const char *plain_text(struct fc_describer *describer, const char *text, 
     return text && !is_blank_label(text) ? text : "";
 }
 
+/* Returns a literal as plain text, or NULL if it is empty or the object is a node. The first call
+ * converts the object in place. */
 const char *fc_desc_text(struct fc_describer *describer, struct fc_desc_object *object)
 {
     if (!object->text)
@@ -48,6 +53,9 @@ const char *fc_desc_text(struct fc_describer *describer, struct fc_desc_object *
     return object->text[0] ? object->text : NULL;
 }
 
+/* Normalises a language tag: "DEU" becomes "de", and "PT-br" becomes "pt-BR". Returns NULL for an
+ * invalid or undetermined one. Setting bit 0x20 makes an ASCII letter lower case, and clearing it
+ * upper case. */
 const char *fc_desc_language_tag(struct fc_describer *describer, const char *tag)
 {
     char out[FC_DOCUMENT_LANGUAGE_BYTES];
@@ -105,6 +113,8 @@ const char *fc_desc_iri(struct fc_describer *describer, struct fc_desc_object *o
     return expanded ? expanded : text;
 }
 
+/* Returns the object as one string: a literal's text or a node's id. Wrappers such as {"value":
+ * "5"} are unwrapped first. */
 const char *fc_desc_scalar(struct fc_describer *describer, struct fc_desc_object *object)
 {
     for (unsigned level = 0; level < NESTING_LEVELS && fc_desc_has(object->node, FC_PROP_VALUE);
@@ -224,8 +234,9 @@ void fc_desc_add_addresses(struct fc_describer *describer, struct fc_desc_list *
     }
 }
 
-/* Finds the last character of `part`, and compares what precedes it. On such short strings, strstr
- * spends more time preparing than searching. */
+/* Whether the URL of one of the document's JSON-LD contexts or namespaces contains `part`. This
+ * finds the last character of `part` and compares what precedes it, because on such short strings
+ * strstr spends more time preparing than searching. */
 bool fc_desc_uses_context(const struct fc_statements *statements, const char *part)
 {
     const size_t len = strlen(part);

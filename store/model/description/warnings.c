@@ -12,11 +12,15 @@ static const char no_kind[] =
     "no known class, so it is not listed as a service or a dataset; add an \"@type\" such as "
     "schema:Service, gx:ServiceOffering or dcat:Dataset";
 
+/* Whether the warning should be dropped if an offer links to the entry. An entry that only supports
+ * an offer needs neither a title nor a class. */
 bool fc_desc_warning_is_void_if_linked(const char *warning)
 {
     return strcmp(warning, no_title) == 0 || strcmp(warning, no_kind) == 0;
 }
 
+/* Warns if the document has no IRI as its id, so that another member, which `key_substitute` names,
+ * has become the entry's key. */
 static void warn_of_substitute_key(struct fc_describer *describer)
 {
     const struct fc_statements *statements = describer->statements;
@@ -34,6 +38,7 @@ static bool is_technical(const struct fc_describer *describer)
 {
     const struct fc_statements *statements = describer->statements;
     const struct fc_stmt_node *subject = describer->main ? describer->main->source : NULL;
+    /* A document that is only a JSON-LD context states nothing. */
     const bool is_context = statements->context_url_count > 0 && statements->node_count <= 1 &&
                             !(subject && (subject->properties || subject->type_count > 0));
     return is_context || strcmp(describer->about->kind, "did") == 0 ||
