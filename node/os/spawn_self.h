@@ -12,8 +12,8 @@ pid_t fc_spawn_self(const char *const *arguments);
 
 /* The arguments and results of running this program as a child and capturing its output. */
 struct fc_self_run {
-    const char *const *arguments;
-    struct fc_span input; /* at most PIPE_BUF bytes; it only ever passes through a pipe */
+    const char *const *arguments; /* as for fc_spawn_self */
+    struct fc_span input;         /* at most PIPE_BUF bytes; it only ever passes through a pipe */
     uint64_t timeout_ms;
     size_t bytes_max;        /* of each of the two outputs */
     bool (*stop)(void *ctx); /* polled; returning true kills the child */

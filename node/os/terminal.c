@@ -88,9 +88,10 @@ void fc_terminal_put_unwrapped(FILE *out, struct fc_span text)
 /* The state of a stream that sanitises text on its way to `out`. */
 struct filter {
     FILE *out;
-    bool standard; /* of stdout or stderr, and not allocated */
-    bool colours;
-    uint8_t character[4]; /* a write may end in the middle of one */
+    bool standard; /* it is the static filter of stdout or stderr */
+    bool colours;  /* translate the FC_TERMINAL_* bytes into escape sequences */
+    /* The `len` bytes so far of the current UTF-8 character, which may span two writes. */
+    uint8_t character[4];
     size_t len;
 };
 
@@ -101,8 +102,10 @@ static void flush_character(struct filter *filter)
 }
 
 /* Collects bytes until they form a whole character, or cannot become one, and passes that to
- * fc_terminal_put. The four bytes from FC_TERMINAL_PLAIN on index `colours`; for any lower byte,
- * the subtraction wraps around to beyond the table. */
+ * fc_terminal_put.
+ *
+ * The four colour bytes are consecutive, so subtracting FC_TERMINAL_PLAIN gives an index into
+ * `colours`. For any other byte, the unsigned result lies beyond that table. */
 static ssize_t filter_write(void *cookie, const char *bytes, size_t count)
 {
     static const char *const colours[] = {"\033[0m", "\033[1m", "\033[31m", "\033[32m"};

@@ -126,7 +126,7 @@ enum fc_err fc_audit_append(const struct fc_home *home, const struct fc_audit_ev
 /* Reads the lines of one series, from its oldest file to its newest. */
 struct cursor {
     const char *series;
-    int generation;
+    int generation; /* of the open file; counts down to 0 */
     FILE *file;
     char *line;
     size_t capacity;

@@ -1,6 +1,7 @@
-/* Audit log: one JSON object per line for each change over HTTP, in HOME/audit/. Changes by
- * anonymous callers have files of their own, so that they cannot displace the others. Each series
- * keeps its newest FC_AUDIT_FILES_KEPT files. No line contains text of an entry. */
+/* The audit log, in HOME/audit/, has one line of JSON for each change over HTTP. It consists of two
+ * series of rotated files. Anonymous callers have their own series, so that their changes cannot
+ * displace those of others. Each series keeps its newest FC_AUDIT_FILES_KEPT files. No line
+ * contains text of an entry. */
 #ifndef FC_NODE_STATE_ACCESS_AUDIT_LOG_H
 #define FC_NODE_STATE_ACCESS_AUDIT_LOG_H
 

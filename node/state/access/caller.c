@@ -95,6 +95,8 @@ void fc_caller_of_token(const struct fc_token *token, struct fc_caller *caller)
         .any_participant = publisher && token->any,
         .participant_count = publisher && !token->any,
         .participants = {token->participant},
+        /* A reader's token for one participant gets `reads_for` instead of the general reader
+         * role. */
         .reader = token->role == FC_TOKEN_READER && !token->reads,
         .reads_for_count = token->reads,
         .reads_for = {token->participant},

@@ -14,7 +14,7 @@ struct fc_caller {
     bool session; /* identified by a cookie rather than an Authorization header */
     /* Stable for one person or token. A new token under an old name has a new id. */
     struct fc_hash id;
-    char issuer[FC_CALLER_TEXT_BYTES];  /* empty for a token */
+    char issuer[FC_CALLER_TEXT_BYTES];  /* the OpenID Connect provider; empty for a token */
     char subject[FC_CALLER_TEXT_BYTES]; /* for a token, the token's name */
     char name[FC_CALLER_TEXT_BYTES];    /* for display only */
     char email[FC_CALLER_TEXT_BYTES];   /* empty unless the provider has verified it */
@@ -27,7 +27,8 @@ struct fc_caller {
     uint32_t participant_count;
     struct fc_hash participants[FC_CALLER_PARTICIPANTS_MAX]; /* those it may publish for */
 
-    bool reader; /* may read a private node, whatever becomes of any participant */
+    /* May read a private node. This role is not tied to any participant's membership. */
+    bool reader;
     uint32_t reads_for_count;
     /* The participants whose restricted offers it may read, sorted by id. */
     struct fc_hash reads_for[FC_CALLER_PARTICIPANTS_MAX];
@@ -35,7 +36,8 @@ struct fc_caller {
 
 struct fc_token;
 
-/* Fills `caller` with the holder of a token that fc_token_check has returned, without grants. */
+/* Fills `caller` from a token that fc_token_check has returned. Roles that come from grants are not
+ * included. */
 void fc_caller_of_token(const struct fc_token *token, struct fc_caller *caller);
 
 bool fc_caller_publishes(const struct fc_caller *caller, const struct fc_hash *participant);

@@ -34,9 +34,11 @@ static enum fc_err describe_token_holder(const struct fc_home *home,
     size_t count = 0;
     fc_caller_of_token(token, &holder);
     *out = (struct fc_colleague){.user = holder.id, .token = *token};
+    /* First the roles that are written into the token. A token for every participant (`any`) does
+     * not make its holder a colleague. */
     out->roles[FC_GRANT_PUBLISHER] = !token->any && fc_caller_publishes(&holder, participant);
     out->roles[FC_GRANT_READER] = fc_caller_reads(&holder, participant);
-    const bool only_for_participant = out->roles[FC_GRANT_PUBLISHER] || out->roles[FC_GRANT_READER];
+    const bool token_has_role_here = out->roles[FC_GRANT_PUBLISHER] || out->roles[FC_GRANT_READER];
 
     enum fc_err err = fc_grant_list_for_user(home, &holder.id, &grants, &count);
     bool granted_elsewhere = false;
@@ -50,8 +52,10 @@ static enum fc_err describe_token_holder(const struct fc_home *home,
             memcpy(holder.name, grants[i].name, sizeof holder.name);
     }
 
-    /* A role that is written into a token can only be taken away with the token. */
-    out->shared = !only_for_participant && (granted_elsewhere || fc_caller_has_role(&holder));
+    /* A shared token survives the colleague's removal, because it has other uses. That is
+     * impossible if its role for this participant is written into the token, since only revoking
+     * the token ends such a role. */
+    out->shared = !token_has_role_here && (granted_elsewhere || fc_caller_has_role(&holder));
     memcpy(out->name, holder.name, sizeof out->name);
     free(grants);
     return err;

@@ -1,5 +1,6 @@
-/* Colleagues: the holders of tokens that have a role for one participant, as its administrators see
- * and change them. The caller decides who may do that, and makes one change at a time. */
+/* Lists, adds and removes a participant's colleagues, on behalf of its administrators. A colleague
+ * is a person whose access token has a role for that participant. These functions neither check
+ * permissions nor lock, so their caller must do both. */
 #ifndef FC_NODE_STATE_ACCESS_COLLEAGUES_H
 #define FC_NODE_STATE_ACCESS_COLLEAGUES_H
 

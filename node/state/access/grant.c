@@ -14,7 +14,8 @@ enum { FOLDER_BYTES = sizeof "grants/" + 64 }; /* followed by the user's id in h
 
 const char *const fc_grant_role_names[] = {"publisher", "reader", "admin"};
 
-/* Returns the folder of a user's grants of one role. The result points into `path`. */
+/* Describes the files of a user's grants of one role: their folder, and the suffix that follows the
+ * participant's id in their names. The result points into `path`. */
 static struct fc_hash_folder grant_folder(const struct fc_hash *user, enum fc_grant_role role,
                                           char path[FOLDER_BYTES])
 {

@@ -1,6 +1,7 @@
-/* Grants: a signed-in user has a role for a participant, whatever the identity provider's claims
- * say. One file each, HOME/grants/USER/PARTICIPANT.grant, .read or .admin, read on every request,
- * so that a change applies at once. */
+/* A grant gives a signed-in user a role for a participant, whatever the identity provider's claims
+ * say. Each grant is a file HOME/grants/USER/PARTICIPANT with the suffix .grant for a publisher,
+ * .read for a reader or .admin for an administrator. The files are read on every request, so that a
+ * change applies at once. */
 #ifndef FC_NODE_STATE_ACCESS_GRANT_H
 #define FC_NODE_STATE_ACCESS_GRANT_H
 
@@ -15,6 +16,7 @@ struct fc_grant {
     enum fc_grant_role role;
     struct fc_hash user; /* fc_caller.id */
     struct fc_hash participant;
+    /* The user's details, copied from struct fc_caller. */
     char issuer[FC_CALLER_TEXT_BYTES], subject[FC_CALLER_TEXT_BYTES], name[FC_CALLER_TEXT_BYTES];
     uint64_t created_ms;
 };

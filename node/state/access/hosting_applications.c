@@ -120,11 +120,12 @@ struct update_context {
     const struct fc_home *home;
     const struct fc_ledger *ledger;
     uint64_t now_ms;
-    struct fc_pending_records records;
+    struct fc_pending_records records; /* the records that await governors' signatures */
 };
 
-/* A token that was made for applying has a generated name. Unless the user gave her own, the grants
- * show her organisation's name instead. */
+/* Makes the user a publisher, reader and administrator of the new participant. A token that was
+ * made for applying has a generated name, which is in `user.subject`. If the user gave no name of
+ * her own, the grants show her organisation's name instead. */
 static enum fc_err grant_all_roles(const struct update_context *update, struct fc_hosting *hosting)
 {
     enum fc_err err = FC_OK;
@@ -136,8 +137,12 @@ static enum fc_err grant_all_roles(const struct update_context *update, struct f
     return err;
 }
 
-/* Moves a waiting application to its next state, if one is due. Grants are added and keys deleted
- * before the new state is saved, so that the step is repeated after a crash in between. */
+/* Updates a waiting application. It is admitted once the ledger has its participant, and declined
+ * once enough governors have declined it. Each new signature restarts its lifetime. After that
+ * lifetime it is overdue, and a day later it expires.
+ *
+ * Grants are added and keys deleted before the new state is saved, so that the step is repeated
+ * after a crash in between. */
 static enum fc_err update_application(const struct update_context *update,
                                       struct fc_hosting *hosting)
 {
@@ -182,6 +187,7 @@ static void remove_application(const struct fc_home *home, const struct fc_hosti
     enum fc_err err = FC_OK;
     if (hosting->owns_token && hosting->state != FC_HOSTING_ADMITTED)
         err = fc_token_revoke(home, hosting->user.subject);
+    /* If the token could not be revoked, keep the file, so that the next update tries again. */
     if (err != FC_E_IO)
         fc_hash_folder_remove(home, &fc_folder_hosting, &hosting->user.id);
 }
@@ -262,7 +268,8 @@ static enum fc_err sign_application(const struct fc_hash *federation, const uint
     return err;
 }
 
-/* The id in the name keeps a stranger from taking the name that `fedcat host` would choose. */
+/* Names the key files after the applicant's URL, followed by the start of the participant's id.
+ * That suffix keeps a stranger from taking the name that `fedcat host` would choose for the URL. */
 static void choose_key_name(struct fc_hosting *hosting)
 {
     char base[FC_HOME_NAME_BYTES_MAX + 1];
@@ -288,6 +295,8 @@ static enum fc_err write_keys(const struct fc_home *home, const struct fc_hostin
     return err;
 }
 
+/* Validates the signed application, and stores it with the contact details for the governors to
+ * review. */
 static enum fc_err queue_application(const struct update_context *update,
                                      const struct fc_record *application,
                                      const struct fc_contact *contact)
@@ -311,6 +320,7 @@ static enum fc_err queue_application(const struct update_context *update,
 static enum fc_err create_application(const struct update_context *update,
                                       struct fc_hosting *hosting)
 {
+    /* The hash of the first charter is the federation's id. */
     const struct fc_held *first_charter = fc_ledger_charter_version(update->ledger, 1);
     uint8_t seeds[2 * SEED_BYTES];
     struct fc_buf bytes = {0};

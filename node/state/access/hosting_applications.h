@@ -33,10 +33,12 @@ struct fc_hosting {
     /* `subject` identifies the application in governors' decisions: see fc_decline_subject. */
     struct fc_hash participant, subject;
     struct fc_key feed_key, recovery_key;
-    char key_name[FC_HOME_NAME_BYTES_MAX + 1]; /* in keys/ */
+    char key_name[FC_HOME_NAME_BYTES_MAX + 1]; /* the name of the two key files in HOME/keys/ */
     /* `signatures` is the most governors' signatures seen so far on the pending certificate. */
     uint64_t applied_ms, changed_ms, signatures;
-    uint64_t overdue_ms; /* when it was found to have waited too long; it expires a day later */
+    /* When the application was found to have made no progress for FC_APPLICATION_DAYS, or 0. It
+     * expires a day later. */
+    uint64_t overdue_ms;
 };
 
 /* Creates the keys and queues the application. The caller sets the members of `hosting` up to
