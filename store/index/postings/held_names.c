@@ -1,12 +1,16 @@
-/* NAME rows of a chunk, held back during a rebuild. Entries are indexed in hash order, so a batch
- * of names would dirty a page for each name; sorted, a chunk's names dirty each page once. */
+/* Buffers the index's NAME rows during a rebuild. A NAME row finds a document by its name; it
+ * consists only of a key. Entries are indexed in order of key hash, so their names arrive in random
+ * order, and writing each at once would dirty a different page of the store every time. The keys of
+ * many documents are therefore collected and sorted, so that each page is dirtied once. */
 #include "store/index/postings/internal.h"
 
 #include <stdlib.h>
 #include <string.h>
 
 struct name_key {
-    uint8_t b[1 + FC_INDEX_NAME_BYTES + 1 + 4]; /* fc_index_key_name, padded with zeros */
+    /* The key, padded with zeros: the kind of row, the name, a separator and the document
+     * number. */
+    uint8_t b[1 + FC_INDEX_NAME_BYTES + 1 + 4];
     uint8_t len;
 };
 

@@ -1,12 +1,15 @@
-/* The INFO row, which stores an index's metadata.
+/* Reads and writes the INFO row, which stores the members of struct fc_index (state.h) that must
+ * survive a restart.
  *
  * The table can hold two indexes, so that one serves queries while its replacement is built. One
- * has plain keys, and the one on the "other side" has a prefix byte. Each has an INFO row with its
- * role: active (FC_INDEX_ASKED), being built (FC_INDEX_NEXT) or being cleared (FC_INDEX_RETIRED).
+ * has plain keys. The other, said to be on the "other side", has a prefix byte before each key.
+ * Each has an INFO row with its role: active (FC_INDEX_ASKED), being built (FC_INDEX_NEXT) or being
+ * cleared (FC_INDEX_RETIRED).
  *
- * A row is trusted only if it has this program's index version and the current position of the
- * replica's arrival log. Otherwise the index has another format or has missed changes, and is
- * stale. The stored members are described in state.h. */
+ * Two checks decide whether a stored index can be trusted. Its version must be this program's, or
+ * else it has another format. Its `arrivals` must equal the position of the replica's arrival log,
+ * a counter that rises as the replica accepts changes, or else it has missed some. An index that
+ * fails either check is stale, and must be rebuilt. */
 #include "store/index/postings/priv.h"
 
 /* Offsets in the row. The numbers are big-endian, and the first is the index's version. */
@@ -16,11 +19,13 @@ enum {
     PENDING_AT = 16,
     STAGED_AT = 20,
     PURGES_AT = 24,
-    STATE_AT = 28, /* one byte: the role above ROLE_SHIFT, the build_state below */
+    STATE_AT = 28, /* the role in the high four bits, the build_state in the low four */
     LANGUAGES_AT = 29,
     ARRIVALS_AT = 33,
     INFO_BYTES = 41,
-    INFO_FILLING_BYTES = 49, /* during a rebuild, `held_from` and `held_to` follow */
+    /* During a rebuild, `held_from` and `held_to` follow. They are the range of documents whose
+     * words are still buffered in memory. */
+    INFO_FILLING_BYTES = 49,
 };
 
 enum { ROLE_SHIFT = 4 };
@@ -67,8 +72,8 @@ enum fc_err fc_index_write(struct fc_index *index)
                      fc_span(row, index->filling ? INFO_FILLING_BYTES : INFO_BYTES));
 }
 
-/* Also returns FC_E_MISSING if the row's version or arrival position differs from that of
- * `index`. */
+/* Reads the INFO row of one side. Returns FC_E_MISSING if there is none, or if its version or
+ * arrival position differs from that of `index`. */
 static enum fc_err get_info_row(const struct fc_index *index, struct fc_txn *txn, bool other_side,
                                 struct fc_span *row)
 {
@@ -92,8 +97,9 @@ static void load_info_row(struct fc_index *index, bool other_side, struct fc_spa
     static const uint8_t zero_row[INFO_BYTES];
     row = row.len > 0 ? row : fc_span(zero_row, sizeof zero_row);
     unsigned state = row.data[STATE_AT] & ((1u << ROLE_SHIFT) - 1);
-    /* `filler` holds a rebuild's buffers. They are invalid if they contain work that was not
-     * committed, or belong to the other index. */
+    /* Discard the work in memory that may not match the row. The filler, which holds a rebuild's
+     * buffers, is invalid if it contains uncommitted work (`filler_ahead`) or belongs to the other
+     * index. A purge in progress always starts again. */
     if (index->filler_ahead || index->other_side != other_side)
         fc_index_drop_filler(index);
     fc_purge_forget(index);

@@ -49,7 +49,9 @@ static enum fc_err load_indexes(struct fc_replica *replica, struct fc_txn *txn)
         err = fc_index_create(&replica->second);
     if (err == FC_OK)
         err = fc_index_open_second(replica->second, replica->index, txn);
-    replica->index->changed = err != FC_OK; /* to be read again before anything is written */
+    /* After a failure, `changed` makes the replica load the indexes again before it writes
+     * anything. */
+    replica->index->changed = err != FC_OK;
     return err;
 }
 
@@ -71,6 +73,7 @@ void fc_replica_postpone_indexing(struct fc_replica *replica)
         replica->index->postpones = true;
 }
 
+/* Finishes the indexing that was left for the commit, and writes the metadata rows. */
 static enum fc_err on_committing(struct fc_replica *replica)
 {
     enum fc_err err = fc_index_add_postponed(replica->index);
@@ -79,9 +82,11 @@ static enum fc_err on_committing(struct fc_replica *replica)
     if (err != FC_OK)
         return err;
 
+    /* Record the position of the arrival log up to which the indexes are current. */
     fc_index_reach(replica->index, replica->state.index);
     fc_index_reach(replica->second, replica->state.index);
-    /* The store may hold an index of another version, which falls behind with this commit. */
+    /* A stale index is not updated. Its rows may be those of another version of the program, which
+     * must not trust them after this commit has changed the replica. */
     if (replica->index->stale && (replica->index->changed || replica->local_changed))
         err = fc_observer_invalidate(replica->txn);
     if (err == FC_OK && replica->index->changed)
@@ -129,12 +134,15 @@ void fc_indexes_change_places(struct fc_replica *replica)
 enum fc_err fc_indexes_end_second(struct fc_replica *replica)
 {
     drop_second(replica);
-    replica->index->changed = true; /* so its own row is written again */
+    /* Both metadata rows are deleted below, and the commit then writes that of the active index
+     * again. */
+    replica->index->changed = true;
     return fc_observer_invalidate(replica->txn);
 }
 
 enum fc_err fc_indexes_reset(struct fc_replica *replica, bool complete)
 {
+    /* The epoch is a random number that tells this build of the index from all others. */
     struct fc_hash random_epoch = fc_replica_draw(replica, "fedcat.index.1");
     enum fc_err err = fc_indexes_end_second(replica);
     replica->index->other_side = false;
@@ -180,6 +188,7 @@ static enum fc_err on_generation_created(struct fc_replica *replica, uint32_t ge
     return fc_index_generation_new(replica->second, generation, participant);
 }
 
+/* A generation, which is one stored copy of a feed, has become the feed's current copy. */
 static enum fc_err on_generation_kept(struct fc_replica *replica, uint32_t generation)
 {
     enum fc_err err = fc_index_generation_keep(replica->index, generation, replica->ledger);
@@ -204,6 +213,7 @@ static enum fc_err purge_generation(struct fc_replica *replica, uint32_t generat
     return fc_index_generation_tidy(replica->second, generation, left);
 }
 
+/* The feed's visibility may have changed. `aside` says that the whole feed is hidden. */
 static enum fc_err on_standing_changed(struct fc_replica *replica, uint32_t generation, bool aside)
 {
     enum fc_err err = fc_index_settle(replica->index, generation, replica->ledger, aside);
@@ -235,6 +245,7 @@ static enum fc_err batch_end(struct fc_replica *replica, bool keep)
 
 /* -- full syncs -------------------------------------------------------------------------------- */
 
+/* A full sync has stored an entry. Starts to analyse it in the background. */
 static enum fc_err on_entry_staged(struct fc_replica *replica, uint32_t generation,
                                    const struct fc_entry *entry, struct fc_span plain)
 {
@@ -253,6 +264,8 @@ static uint32_t next_staged_generation(void *ctx)
     return feed ? feed->generation : 0;
 }
 
+/* A full sync has received its last entry. Indexes what all running full syncs (`replica->loads`)
+ * have stored so far. */
 static enum fc_err on_sync_received(struct fc_replica *replica)
 {
     struct fc_index *const both[] = {replica->index, replica->second};
@@ -271,6 +284,7 @@ enum fc_err fc_replica_index_merge(struct fc_replica *replica, bool all)
     for (size_t i = 0; i < 2 && err == FC_OK; i++) {
         struct fc_load *cursor = replica->loads;
         err = fc_index_merge(both[i], all);
+        /* Also index the entries that full syncs have stored, if there are enough for a batch. */
         if (err == FC_OK)
             err = fc_index_follow(both[i], next_staged_generation, &cursor);
     }

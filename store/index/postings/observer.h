@@ -1,5 +1,6 @@
-/* The search index as a replica's observer. A replica has an active index, and a second one during
- * a rebuild. All changes to entries and generations are applied to both. */
+/* Connects the search index to a replica. The replica reports every change to its observer,
+ * fc_search_index, which updates the index in the same transaction. A replica has an active index
+ * and, while that is being replaced, a second one. Changes are applied to both. */
 #ifndef FC_STORE_INDEX_POSTINGS_OBSERVER_H
 #define FC_STORE_INDEX_POSTINGS_OBSERVER_H
 
@@ -20,11 +21,13 @@ enum fc_index_state fc_replica_index_state(const struct fc_replica *replica);
 enum fc_index_renewal { FC_RENEWAL_NONE, FC_RENEWAL_FILLING, FC_RENEWAL_CLEARING };
 enum fc_index_renewal fc_replica_index_renewal(const struct fc_replica *replica);
 
-/* Returns the number of unmerged entries, which searches must read one by one. */
+/* A new entry's terms first go into a row of their own, and are later merged into the index's
+ * shared rows. Returns the number of entries that are not merged yet, which searches must read one
+ * by one. */
 uint32_t fc_replica_index_waiting(const struct fc_replica *replica);
 
-/* Returns the approximate number of unmerged entries, or 0 if the index is stale. Commits merge
- * those beyond FC_INDEX_PENDING_MAX. */
+/* Like fc_replica_index_waiting, but returns 0 if the index is stale. The number is approximate. A
+ * commit merges entries when there are more than FC_INDEX_PENDING_MAX. */
 uint32_t fc_replica_unmerged(const struct fc_replica *replica);
 
 /* Merges the excess of unmerged entries, or all of them if `all` is set, and indexes what full
@@ -40,8 +43,8 @@ void fc_indexes_change_places(struct fc_replica *replica);
 /* Discards the second index once it needs no more work. */
 FC_MUST_USE enum fc_err fc_indexes_end_second(struct fc_replica *replica);
 
-/* Resets to a single index. With `complete`, which is for an empty store, it is ready. Otherwise it
- * is stale, for when neither index can be trusted. */
+/* Discards both indexes, and starts a single empty one. Set `complete` only for an empty store: the
+ * index is then ready at once. Otherwise it is stale, and has to be rebuilt. */
 FC_MUST_USE enum fc_err fc_indexes_reset(struct fc_replica *replica, bool complete);
 
 #endif

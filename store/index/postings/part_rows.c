@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+/* The prefix is the byte FC_INDEX_PARTS and the 4-byte generation. */
 enum { PREFIX_BYTES = 5, KEY_BYTES = PREFIX_BYTES + sizeof(struct fc_part_row) };
 
 struct fc_part_row fc_part_row_of(const struct fc_entry *part)

@@ -1,6 +1,9 @@
-/* Part rows: an index of each generation's parts (store/core/record/part.h), so that they can be
- * found without reading its other entries. A row's key is FC_INDEX_PARTS, the generation, H(main
- * entry's key) and H(part's key); it has no value. The main entry need not exist. */
+/* A dataset that is too large for one entry has a main entry and further entries called parts
+ * (store/core/record/part.h). The index has a row for each part, so that a feed's parts can be
+ * found without reading its other entries.
+ *
+ * A row's key is FC_INDEX_PARTS, the feed's generation, the main entry's key hash and the part's
+ * key hash. The row has no value. The main entry need not exist. */
 #ifndef FC_STORE_INDEX_POSTINGS_PART_ROWS_H
 #define FC_STORE_INDEX_POSTINGS_PART_ROWS_H
 

@@ -1,12 +1,15 @@
-/* PURGED rows that hold a removed entry and its content instead of its terms. The terms are needed
- * only when the document is purged, so a catch-up need not wait for their analysis. */
+/* A deleted document waits in a PURGED row until it is purged, that is, removed from the index rows
+ * of all its terms. Normally the PURGED row lists those terms, which means analysing the entry when
+ * it is deleted. This file implements a second form of the row, which holds the entry and its
+ * content instead. The analysis is then put off until the purge, so a node that is catching up need
+ * not wait for it. */
 #include "store/index/postings/internal.h"
 
 #include <string.h>
 
-/* A row starts with four zero bytes, which tell it from a row of terms, where they hold the
- * generation. Then come the generation, the key hash, the length of the frame (the stored content),
- * the frame, and the entry's row. */
+/* A row of this form starts with four zero bytes. A row of terms starts with a generation, which is
+ * never 0. After the zeros come the generation, the key hash, the length of the frame (the
+ * compressed content), the frame, and the encoded entry. */
 enum { GENERATION_AT = 4, KEY_HASH_AT = 8, FRAME_LEN_AT = 40, HEAD_BYTES = 44 };
 enum { FEW_ROWS = 1024, SMALL_CONTENT_BYTES = 8 * 1024 };
 
@@ -37,6 +40,7 @@ enum fc_err fc_purge_row_put(struct fc_index *index, uint32_t generation, uint32
 
 enum fc_err fc_purge_row_terms(struct fc_index *index, struct fc_span *row)
 {
+    /* A row that already holds terms is left as it is. */
     if (row->len < HEAD_BYTES || fc_get_be32(row->data) != 0)
         return FC_OK;
 

@@ -1,10 +1,14 @@
-/* Purging deleted documents in short steps, for fc_index_tidy.
+/* Purges deleted documents in short steps while the node is idle. A deleted document waits in a
+ * PURGED row. To purge it is to remove its number from the row of every term that it had.
  *
- * A few hundred documents already contain most of a chunk's common words, so purging fewer at once
- * would rewrite the same rows more often and hardly shorten a step. Instead, a batch of documents
- * is gathered once, and each step removes it from the next range of terms. The last step does what
- * must not be repeated, and deletes the PURGED rows. The progress is kept only in memory: after an
- * abort or a restart the batch starts again. */
+ * A few hundred documents already contain most common words. Purging fewer at once would thus
+ * hardly shorten a step, and would rewrite the same rows more often. The work is divided by term
+ * instead: the terms of a batch of documents are gathered and sorted once, in `index->purging`, and
+ * each step handles the next range of them.
+ *
+ * The progress is kept only in memory, so after an abort or a restart the batch starts again. That
+ * is safe because the updates that must not be repeated are left to the last step, which also
+ * deletes the PURGED rows. */
 
 #include <stdlib.h>
 
@@ -29,6 +33,8 @@ static enum fc_err begin_batch(struct fc_index *index, uint32_t docs_max, uint64
     return fc_merge_sort(merge);
 }
 
+/* The last step of a batch. Writes the remaining rows, and rewrites the index of word prefixes
+ * where that is due. Sets `*more` if other deleted documents still wait. */
 static enum fc_err end_batch(struct fc_index *index, bool *more)
 {
     enum fc_err err = fc_merge_write_rest(index->purging);
@@ -59,8 +65,10 @@ static enum fc_err purge_step(struct fc_index *index, uint32_t docs_max, bool *m
     return err;
 }
 
-/* Does one step of idle work: merges the pending documents, then purges deleted ones, and when none
- * is left, merges old tail rows (tails.h). Sets `*more` if work remains. */
+/* Does one step of idle work, and sets `*more` if work remains. It first merges newly added
+ * documents into the index, and then purges deleted ones. When none is left, it merges old tail
+ * rows, which hold small additions to a word's row (tails.h). An absent or stale index is left
+ * alone, and one that is being rebuilt (`filling`) is not purged here. */
 enum fc_err fc_index_tidy(struct fc_index *index, uint32_t rows_max, bool *more)
 {
     *more = false;

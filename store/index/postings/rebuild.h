@@ -21,8 +21,9 @@ FC_MUST_USE enum fc_err fc_replica_index_renew(struct fc_replica *replica);
 /* Marks the index as stale, so that it has to be rebuilt. */
 FC_MUST_USE enum fc_err fc_replica_index_discard(struct fc_replica *replica);
 
-/* Whether the index has used up `count` document numbers, mostly on documents that are gone. A
- * rebuild numbers the documents from 0 again. */
+/* Every indexed version of an entry takes a new document number, and numbers are not reused until a
+ * rebuild starts from 0 again. Returns whether `count` numbers have been used up, most of them for
+ * documents that no longer exist. */
 bool fc_replica_index_has_numbered(struct fc_replica *replica, uint32_t count);
 
 struct fc_index_progress {

@@ -19,8 +19,8 @@
 
 enum { SLICE_ENTRIES = 64 };
 
-/* How many cleared rows, written words or written names take about as long as indexing one
- * entry. */
+/* The budget is counted in entries. These say how many cleared rows, written words or written names
+ * take about as long as indexing one entry. */
 enum { CLEARED_PER_ENTRY = 16, WORDS_PER_ENTRY = 16, NAMES_PER_ENTRY = 4 };
 
 /* Takes the next slice of work from the step's budget. Returns its size in entries, or 0 if the
@@ -75,6 +75,7 @@ enum fc_err fc_index_clear(struct fc_index *index, struct fc_fill_step *step, bo
     index->stale = index->changed = true;
     const bool needs_short_steps =
         step->has_time || step->entries * CLEARED_PER_ENTRY < LONG_STEP_ROWS;
+    /* Unless the table can be cleared in one go, its rows are deleted slice by slice. */
     *more = needs_short_steps || !owns_table(index);
     if (!*more)
         return fc_kv_clear(index->txn, FC_TABLE_INDEX); /* the commit writes row INFO again */
@@ -105,6 +106,7 @@ enum fc_err fc_index_fill_feed(struct fc_index *index, uint32_t generation,
 {
     struct fc_index_generation row = {
         .participant = *participant, .state = FC_GENERATION_HELD, .filling = true};
+    /* Set the feed's visibility in `row` from the ledger. */
     fc_index_judge(ledger, aside, &row);
     return fc_index_generation_put(index, generation, &row);
 }
@@ -135,14 +137,18 @@ static enum fc_err next_unfinished_generation(struct fc_index *index, uint32_t *
 
 /* -- the rebuild's state in memory ------------------------------------------------------------- */
 
-/* Words and names are buffered across batches and written once for a chunk of documents; otherwise
- * each batch would rewrite most of their pages. After a restart they are recomputed from the
- * documents between held_from and held_to, and written again. */
+/* The state of a rebuild that lasts from step to step. Words and names are buffered across steps
+ * and written once for many documents, because each step would otherwise rewrite most of their
+ * pages.
+ *
+ * The buffered documents are those numbered from `index->held_from` up to `index->held_to`. They
+ * lie in one chunk, the range of FC_DOCS_CHUNK numbers that a word's row covers. The two bounds are
+ * stored, so that the buffers can be recomputed after a restart. */
 struct filler {
-    struct fc_bulk *bulk;
-    struct fc_read_ahead *ahead;
+    struct fc_bulk *bulk;        /* writes documents, and buffers their words */
+    struct fc_read_ahead *ahead; /* analyses upcoming entries on other threads */
     struct fc_held_names names;
-    struct fc_word_prefixes_writer prefixes;
+    struct fc_word_prefixes_writer prefixes; /* writes the index of word prefixes */
     uint32_t buffered_end; /* the number after that of the last buffered document */
     /* The phases repeat in this order for each group of buffered documents. */
     enum { BUFFERING, SORTING, WRITING_WORDS, WRITING_NAMES, WRITING_PREFIXES } phase;
@@ -195,6 +201,7 @@ static enum fc_err get_or_create_filler(struct fc_index *index, struct filler **
 
 /* -- sorting ----------------------------------------------------------------------------------- */
 
+/* Sorts the buffered names and words. It has the signature of a thread pool's job. */
 static size_t sort_buffers(void *ctx, void *tools, void *data)
 {
     (void)ctx;
@@ -217,6 +224,7 @@ static void begin_sorting(struct filler *filler)
     filler->sorter = filler->is_timed ? fc_thread_pool_run_one(sort_buffers, filler) : NULL;
 }
 
+/* Waits for the sorting thread or, if none was started, sorts on this one. */
 static enum fc_err end_sorting(struct filler *filler)
 {
     if (filler->sorter)
@@ -242,6 +250,7 @@ static enum fc_err read_ahead(struct fc_index *index, struct fc_read_ahead *ahea
     while (err == FC_OK && !fc_read_ahead_is_full(ahead)) {
         struct fc_index_generation row;
         uint32_t generation = fc_read_ahead_generation(ahead);
+        /* All generations below `filled_below` are fully indexed already. */
         generation = generation > index->filled_below ? generation : index->filled_below;
         err = next_unfinished_generation(index, &generation, &row);
         if (err == FC_OK)
@@ -282,8 +291,10 @@ static enum fc_err purge_and_complete(struct fc_index *index, uint32_t rows)
     return FC_OK;
 }
 
-/* If another thread sorts (`is_timed`), the limit is scaled up, by default to a whole chunk.
- * Sorting on the caller's thread is the longest step, so fewer documents are held then. */
+/* Whether it is time to sort and write the buffers. If the caller's thread has to sort, the number
+ * of documents is limited to `index->held_max`, by default FC_INDEX_HELD_MAX, to keep that step
+ * short. If another thread sorts (`is_timed`), the limit is scaled up so that the default becomes a
+ * whole chunk. */
 static bool has_buffered_enough(const struct fc_index *index, const struct filler *filler)
 {
     uint32_t held_max =
@@ -309,6 +320,7 @@ static enum fc_err buffer_entries(struct fc_index *index, struct filler *filler,
     if (err != FC_OK)
         return err;
 
+    /* Extend the range of buffered documents by those that were just added. */
     if (index->next_doc > first) {
         if (index->held_from >= index->held_to) /* nothing was buffered before */
             index->held_from = first;
@@ -329,7 +341,9 @@ static enum fc_err buffer_entries(struct fc_index *index, struct filler *filler,
 
 /* -- writing the buffers ----------------------------------------------------------------------- */
 
-/* Pending documents are merged first: later they would make a publish rewrite the prefixes. */
+/* Starts the WRITING_PREFIXES phase. Documents that were added between steps are merged into the
+ * index first. If that were left to a later publish, the publish would have to rewrite the
+ * prefixes. */
 static enum fc_err begin_prefixes(struct fc_index *index, struct filler *filler)
 {
     enum fc_err err = fc_index_merge(index, true);

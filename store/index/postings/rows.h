@@ -1,8 +1,21 @@
-/* The rows of FC_TABLE_INDEX: their kinds and keys, and how to read and write them.
+/* The rows of the search index, in FC_TABLE_INDEX: their kinds and keys, and how to read and write
+ * them. These terms are used:
  *
- * A document is an entry with a number, a chunk is a range of 65,536 such numbers, a generation is
- * one copy of a feed, and a tier is a field that words are searched in. Spans in results are
- * borrowed from the store. Functions that take a `struct fc_index` need the write transaction. */
+ * - A document is an indexed entry. It is identified by a number.
+ * - A chunk is a range of 65,536 document numbers. A set of documents has one row for each chunk.
+ * - A page is a shorter range of document numbers, whose data share one row. Its size depends on
+ *   the kind of row.
+ * - A generation is one stored copy of a feed.
+ * - A term is a word or value that a document is found by. A tier is the field that a word occurs
+ *   in, such as the name or the keywords. A facet is an attribute to filter by, such as the
+ *   licence.
+ *
+ * A new document's terms are first stored together in a PENDING row. Later they are merged: the
+ * document is added to the POSTINGS or FACET row of each term. Likewise a deleted document first
+ * gets a PURGED row, and is later purged, which removes it from those rows.
+ *
+ * Spans in results are borrowed from the store. Functions that take a `struct fc_index` need the
+ * write transaction. */
 #ifndef FC_STORE_INDEX_POSTINGS_ROWS_H
 #define FC_STORE_INDEX_POSTINGS_ROWS_H
 
@@ -17,15 +30,18 @@ enum fc_index_row {
     FC_INDEX_INFO = 'I',
     /* generation -> struct fc_index_generation */
     FC_INDEX_GENERATION = 'A',
-    FC_INDEX_ENTRY = 'K',           /* generation, H(key) -> document */
-    FC_INDEX_DOCS = 'D',            /* page -> FC_DOC_PAGE times struct fc_index_doc */
-    FC_INDEX_PENDING = 'F',         /* document -> its terms, until they are merged */
-    FC_INDEX_STAGED = 'S',          /* like PENDING, for a generation in a full sync */
-    FC_INDEX_PURGED = 'X',          /* deleted document -> its terms, until it is purged */
-    FC_INDEX_FACET = 'B',           /* facet, chunk, value -> documents */
-    FC_INDEX_MERGED = 'G',          /* generation, chunk -> documents */
-    FC_INDEX_SET = 'L',             /* enum fc_docs_set, chunk -> documents */
-    FC_INDEX_DAYS = 'C',            /* enum fc_column, page -> a number per document */
+    FC_INDEX_ENTRY = 'K',   /* generation, H(key) -> document */
+    FC_INDEX_DOCS = 'D',    /* page -> FC_DOC_PAGE times struct fc_index_doc */
+    FC_INDEX_PENDING = 'F', /* document -> its terms, until they are merged */
+    FC_INDEX_STAGED = 'S',  /* like PENDING, for a generation in a full sync */
+    /* document -> its terms; for a deleted document that has yet to be purged */
+    FC_INDEX_PURGED = 'X',
+    FC_INDEX_FACET = 'B',  /* facet, chunk, value -> documents */
+    FC_INDEX_MERGED = 'G', /* generation, chunk -> its merged documents */
+    FC_INDEX_SET = 'L',    /* enum fc_docs_set, chunk -> documents */
+    /* enum fc_column, page -> a number for each document. Despite the name, these rows hold all
+     * numeric columns: dates, coordinates, prices and hashes. */
+    FC_INDEX_DAYS = 'C',
     FC_INDEX_FACET_COLUMNS = 'T',   /* page -> see store/index/postings/facet_columns.h */
     FC_INDEX_VALUE = 'Y',           /* facet, value -> its number, count of its FACET rows */
     FC_INDEX_VALUE_NUMBER = 'Z',    /* facet, number -> the value */
@@ -45,9 +61,11 @@ enum fc_index_row {
     FC_INDEX_POSTINGS = 'p', /* chunk, tier, term -> documents */
 };
 
-enum { FC_COLUMN_PAGE = 480 }; /* see store/index/postings/column_pages.h */
+/* The number of documents in a page of a DAYS row (store/index/postings/column_pages.h). */
+enum { FC_COLUMN_PAGE = 480 };
 
-/* The stored sets: the documents that searches may return, and those marked as contested. */
+/* The sets in SET rows. FC_SET_SEEN has the visible documents, which searches may return.
+ * FC_SET_CONTESTED has those that are marked as contested. */
 enum fc_docs_set { FC_SET_SEEN, FC_SET_CONTESTED };
 
 /* A generation is STAGED during its full sync, HELD while it is its feed's current copy, and
@@ -59,7 +77,7 @@ struct fc_index_generation {
     enum fc_generation_state state;
     bool contested;
     bool filling;        /* a rebuild has not yet indexed all its entries */
-    fc_version seen_max; /* the highest visible version; a freeze hides later ones */
+    fc_version seen_max; /* the highest version whose entries are visible */
     struct fc_hash upto; /* while staged or filling: the last key hash that is indexed */
 };
 
@@ -84,8 +102,8 @@ static inline struct fc_span fc_index_span(const struct fc_index_key *key)
 struct fc_index_key fc_index_key_doc(uint8_t kind, uint32_t doc);
 struct fc_index_key fc_index_key_entry(uint32_t generation, const struct fc_hash *key_hash);
 
-/* Returns the key of a POSTINGS row if `tag` is a tier, or of a FACET row if it is a facet's
- * tag. */
+/* Returns the key of the row that lists a term's documents in one chunk. `tag` and `bytes` are the
+ * term as terms.h encodes it. A word has a POSTINGS row, and a facet's value a FACET row. */
 struct fc_index_key fc_index_key_item(uint8_t tag, uint32_t chunk, struct fc_span bytes);
 
 /* Like fc_index_key_item, but avoids copying the key: a merge makes hundreds for each document. */
@@ -125,9 +143,9 @@ struct fc_index_doc {
     bool written;        /* a WRITTEN_NAME row has more of the name */
 };
 
-/* A DOCS row is an array of slots that fits one page of the store. So there are few rows, and a
- * document is found by its position. A row with few documents is sparse: it has only their slots,
- * each preceded by its position. */
+/* A DOCS row is an array of FC_DOC_PAGE slots of 69 bytes each, which is as many as fit into 4 KiB
+ * of the store's file. A document's number gives both its row and its slot. A row with few
+ * documents is sparse: it has only their slots, each preceded by its position. */
 enum { FC_DOC_PAGE = 59, FC_DOC_PAGE_BYTES = 4071 };
 
 /* Returns the key of the DOCS row that holds `doc`. */
