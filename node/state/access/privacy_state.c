@@ -63,6 +63,7 @@ struct fc_privacy_memory fc_privacy_state_memory(const struct fc_privacy_state *
                                                  const struct fc_ledger *ledger)
 {
     struct fc_privacy_memory memory = {.on = state->last_on};
+    /* The charter counts only if it is in the chain of charters that the ledger accepts. */
     if (fc_ledger_is_in_chain(ledger, &state->public_charter))
         memory.public_version = fc_ledger_chain_version(ledger, &state->public_charter);
     return memory;

@@ -1,5 +1,10 @@
-/* What a node remembers about privacy, in HOME/privacy.json. The file is outside the store, so a
- * store that is lost, repaired or replaced by an older backup does not make the node public. */
+/* What a node remembers about whether reading its catalogue needs a sign-in.
+ *
+ * The governors make a federation private or public by signing an "on" or "off" rule, which nodes
+ * keep in their stores. An operator can override the rule with the setting http.private. If the
+ * store were lost, repaired or replaced by an older backup, an "on" rule could vanish, and the node
+ * would become public. To prevent that, this state is saved outside the store, in
+ * HOME/privacy.json. */
 #ifndef FC_NODE_STATE_ACCESS_PRIVACY_STATE_H
 #define FC_NODE_STATE_ACCESS_PRIVACY_STATE_H
 
@@ -8,26 +13,34 @@
 #include "store/core/rules/privacy.h"
 
 struct fc_privacy_state {
-    /* The last rule that turned privacy on and that this node obeyed. */
+    /* The latest "on" rule that this node has obeyed. */
     struct fc_privacy_on last_on;
-    /* The last settled charter under which the node was in sync and public. */
+    /* The hash of the last settled charter under which the node was in sync and found the
+     * federation public. An "on" rule from before that charter is ignored unless it is still in
+     * force. */
     struct fc_hash public_charter;
-    bool awaiting_sync; /* the store is new, and may lack rules that its peers have */
-    uint64_t epoch;     /* the epoch of that store's arrival log */
-    /* For `fedcat status`: */
+    /* The store is new or restored, so it may lack rules that peers have. Until it has synced, the
+     * federation is treated as private. */
+    bool awaiting_sync;
+    /* Identifies the store that this state was saved for. A store draws this random number when it
+     * is created, restored or repaired, so a mismatch shows that it may have been replaced. */
+    uint64_t epoch;
+    /* Whether the governors' rule makes the federation private. This and `setting` are saved so
+     * that `fedcat status` can show them. */
     bool rule_on;                   /* the governors' rule makes the federation private */
     enum fc_config_privacy setting; /* http.private in the configuration */
 };
 
-/* Returns false, with `out` all zero, if there is no file. If the file exists but cannot be read,
- * `out->awaiting_sync` is set. */
+/* Reads the file. Returns false, with `out` all zero, if there is none. If the file exists but
+ * cannot be read, `out->awaiting_sync` is set, which errs on the side of privacy. */
 bool fc_privacy_state_load(const struct fc_home *home, struct fc_privacy_state *out);
 
 /* The file is durable when this returns. Fails with FC_E_IO, FC_E_FULL or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_privacy_state_save(const struct fc_home *home,
                                               const struct fc_privacy_state *state);
 
-/* Returns the part of the state that fc_privacy_rule needs. */
+/* Converts `last_on` and `public_charter` into the input of fc_privacy_rule, the function that
+ * decides whether the federation is private. */
 struct fc_privacy_memory fc_privacy_state_memory(const struct fc_privacy_state *state,
                                                  const struct fc_ledger *ledger);
 
@@ -35,7 +48,8 @@ struct fc_privacy_memory fc_privacy_state_memory(const struct fc_privacy_state *
  * why. Returns NULL for an ordinary public node. */
 const char *fc_privacy_state_text(const struct fc_privacy_state *state);
 
-/* Whether reading needs a sign-in, or it is not known yet. */
+/* Returns true if reading needs a sign-in, and also while the governors' rule applies but is not
+ * known yet. */
 bool fc_privacy_state_is_private(const struct fc_privacy_state *state);
 
 /* Returns the reason why entries must not be pushed to a receiver that does not sign in, such as a
@@ -45,9 +59,11 @@ const char *fc_privacy_state_push_refusal(const struct fc_privacy_state *state, 
 
 /* The privacy state that the event loop shares with the HTTP threads. */
 struct fc_privacy_shared {
-    _Atomic uint64_t public_version; /* as in struct fc_privacy_memory */
+    _Atomic uint64_t public_version; /* the version of `public_charter`, or 0 */
+    /* The first flag says that the federation is private only because of a remembered rule, which
+     * the store has lost. The second is a copy of the state's `awaiting_sync`. */
     _Atomic bool on_by_memory, waiting;
-    struct fc_key node_key; /* constant */
+    struct fc_key node_key; /* this node's public key, which never changes */
 };
 
 #endif

@@ -14,7 +14,7 @@ struct slot {
 
 struct fc_sessions {
     pthread_mutex_t mutex; /* guards the members below */
-    struct fc_hash key;
+    struct fc_hash key;    /* the random secret for fc_sessions_derive */
     unsigned ref_count;
     size_t count;
     struct slot slots[FC_SESSIONS_MAX];

@@ -29,13 +29,15 @@ struct fc_sessions *fc_sessions_share(struct fc_sessions *sessions);
 /* Drops a reference, and frees the table with the last one. Accepts NULL. */
 void fc_sessions_destroy(struct fc_sessions *sessions);
 
-/* A hash of `bytes` that only this table's owners can compute. */
+/* Returns a hash of `bytes` that is keyed with the table's random secret, so that no client can
+ * compute it. `purpose` separates different uses. */
 struct fc_hash fc_sessions_derive(const struct fc_sessions *sessions, const char *purpose,
                                   struct fc_span bytes);
 
-/* Starts a session and sets `*secret`. At the per-user limit, it evicts that user's least recently
- * used session. If the table is full, it evicts the least recently used session without a role, or
- * failing that of any user. Fails with FC_E_NOMEM or FC_E_IO. */
+/* Starts a session, and sets `*secret` to the random value with which the browser identifies it. If
+ * the user is at the limit, their least recently used session is evicted. If the table is full, the
+ * least recently used session is evicted, preferably one of a user without a role. Fails with
+ * FC_E_NOMEM or FC_E_IO. */
 FC_MUST_USE enum fc_err fc_sessions_start(struct fc_sessions *sessions,
                                           const struct fc_web_session *session, uint64_t now_ms,
                                           struct fc_hash *secret);

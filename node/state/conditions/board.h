@@ -10,8 +10,9 @@ struct fc_board;
 struct fc_board *fc_board_create(void); /* NULL if out of memory */
 void fc_board_destroy(struct fc_board *board);
 
-/* Posts a case of the condition. It replaces an earlier one with the same `subject`, which is not
- * shown. Both texts are copied. */
+/* Posts one case of the condition. `subject` identifies the case and is not shown; posting the same
+ * subject again replaces the earlier case. `detail` is the text that the operator sees. Both are
+ * copied. */
 void fc_board_post(struct fc_board *board, enum fc_condition condition, const char *subject,
                    const char *detail);
 

@@ -17,10 +17,11 @@ enum fc_severity { FC_SEVERITY_CRITICAL, FC_SEVERITY_WARNING, FC_SEVERITY_INFO }
 const char *fc_severity_name(enum fc_severity severity);
 
 struct fc_condition_info { /* a row of table.h */
+    /* `runbook` is the heading in FC_RUNBOOK_PAGE that explains the condition. */
     const char *name, *runbook, *problem, *remedy;
     enum fc_severity severity;
     uint32_t announce_after_seconds;
-    bool has_status_lines; /* DETAILS_ABOVE in the table */
+    bool has_status_lines; /* `fedcat status` shows the details in other lines of its output */
 };
 
 const struct fc_condition_info *fc_condition_info(enum fc_condition condition);

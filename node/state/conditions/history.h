@@ -10,14 +10,17 @@
 /* A zeroed struct means that no condition is active. */
 struct fc_condition_history {
     struct fc_condition_record {
-        uint64_t since_ms;  /* when the condition began, or 0 if it is not active */
-        uint64_t due_count; /* the number of cases to announce; 0 until it has lasted long enough */
+        uint64_t since_ms; /* when the condition began, or 0 if it is not active */
+        /* The number of cases, such as failing sources, to announce. It is 0 until the condition
+         * has lasted long enough, and then the highest count seen. */
+        uint64_t due_count;
         uint64_t sent_count; /* the number of cases last sent to the webhook */
     } records[FC_CONDITION_COUNT];
 };
 
-/* Records the result of a check. A condition that began before `kept_before_ms` stays active even
- * without cases: a node that has just started may not have detected it again yet. */
+/* Records the result of a check. A condition without cases normally ends. But one that began before
+ * `kept_before_ms` stays active, because a node that has just started may not have detected it
+ * again yet. Pass 0 to keep none. */
 void fc_condition_history_update(struct fc_condition_history *history,
                                  const struct fc_conditions *conditions, uint64_t now_ms,
                                  uint64_t kept_before_ms);

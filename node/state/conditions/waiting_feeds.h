@@ -1,6 +1,7 @@
-/* The feeds on which the node is behind for lack of disk space, in HOME/waiting-feeds.json. The
- * running node writes the file; commands read it too, because nothing new may be encrypted to a
- * member whose reading key may have changed unseen. */
+/* The list of feeds on which the node is behind for lack of disk space. The running node writes it
+ * to HOME/waiting-feeds.json. Commands read it before they encrypt an offer: a member whose feed is
+ * waiting may have replaced its reading key unnoticed, so nothing new may be encrypted for that
+ * member. */
 #ifndef FC_NODE_STATE_CONDITIONS_WAITING_FEEDS_H
 #define FC_NODE_STATE_CONDITIONS_WAITING_FEEDS_H
 

@@ -36,6 +36,7 @@ static enum fc_err resolve_path(const struct fc_home *home, struct fc_config *co
         return FC_OK;
     }
 
+    /* Warn if the two places hold different files, because release 0.4 used the other one. */
     if (is_in_home && is_in_cwd &&
         (in_home.st_dev != in_cwd.st_dev || in_home.st_ino != in_cwd.st_ino))
         add_warning(config, setting, *path, "is taken from the node's home, and is no longer");

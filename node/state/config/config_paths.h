@@ -4,9 +4,10 @@
 
 #include "node/state/config/config.h"
 
-/* Rewrites the settings that release 0.4 resolved against the working directory. If a file exists
- * only in the working directory, its path is left alone and a line is added to `path_warnings`.
- * Code that reads any other path calls fc_home_resolve itself. Fails only with FC_E_NOMEM. */
+/* Makes five path settings relative to the home, where release 0.4 used the working directory. For
+ * compatibility, a path is left alone if its file exists only in the working directory, and a line
+ * is then added to `config->path_warnings`. For all other path settings, the code that uses them
+ * calls fc_home_resolve itself. Fails only with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_config_resolve_paths(const struct fc_home *home,
                                                 struct fc_config *config);
 
