@@ -52,10 +52,14 @@ struct field {
     const struct fc_config_form *form;
 };
 
-enum { HTTP_LISTEN, HTTP_CERTIFICATE, HTTP_KEY, OTHERS }; /* indexes for check_http() */
+/* The first three fields have fixed indexes, by which check_http finds their line numbers. The
+ * remaining fields begin at OTHERS. */
+enum { HTTP_LISTEN, HTTP_CERTIFICATE, HTTP_KEY, OTHERS };
 
 static const char *const booleans[] = {"false", "true", NULL};
 
+/* These macros initialise a field's kind and its place in struct fc_config. The length of a list
+ * `x` is in the member `x_count`. */
 #define FLAG(member)            STORED_AS(WORD, member), .words = booleans, .words_text = "true or false"
 #define STORED_AS(type, member) .kind = (type), .offset = offsetof(struct fc_config, member)
 #define LIST_IN(member)                                                                            \
@@ -168,6 +172,7 @@ static const struct field fields[] = {
 
 enum { FIELD_COUNT = sizeof fields / sizeof fields[0] };
 
+/* read_list collects the items of any list in an array of HTTP_CORS_MAX. */
 _Static_assert((int)FC_ENDPOINTS_MAX <= (int)HTTP_CORS_MAX, "the longest list is of origins");
 _Static_assert((int)FC_FORWARD_TO_MAX <= (int)HTTP_CORS_MAX, "read_list has room for forward_to");
 _Static_assert(THESAURI_MAX <= HTTP_CORS_MAX, "read_list has room for the thesauri");
@@ -289,6 +294,7 @@ static enum fc_err check_text(struct reader *reader, const struct fc_yaml_node *
     if (node->kind != FC_YAML_SCALAR)
         return fail(reader, node->line, "%s must be a single value, not a list or a map", name);
     size_t len = strlen(node->text);
+    /* An empty value is accepted if `min` is 0. A null that is spelt out, such as "~", never is. */
     if (fc_yaml_is_null(node) && (min > 0 || len > 0))
         return fail(reader, node->line, "%s has no value; add one or remove the line", name);
     if (len < min || len > max) {
@@ -645,6 +651,8 @@ static bool is_field_equal(const struct field *field, const uint8_t *a, const ui
     return same;
 }
 
+/* Returns the name of the next setting that differs from `started` and takes effect only after a
+ * restart, or NULL at the end. `*position` starts at 0. */
 const char *fc_config_next_restart_key(const struct fc_config *started,
                                        const struct fc_config *config, size_t *position)
 {

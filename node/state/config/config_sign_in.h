@@ -31,7 +31,8 @@ struct fc_config_sign_in {
     bool allow_plain_http;
     /* Session timeouts; 0 selects the default. */
     uint32_t idle_seconds, lifetime_seconds;
-    /* The private networks that providers' sources may be in. */
+    /* A source that a user adds in the browser must have a public address, or one in these
+     * networks. */
     char **source_networks;
     uint32_t source_networks_count;
     struct fc_config_oidc oidc;

@@ -8,10 +8,11 @@ enum { FC_CONFIG_GRAPH_PREFIX_BYTES = 200 };
 
 /* The struct owns its texts. A text is NULL if it is not set. */
 struct fc_config_sparql {
-    char *update, *query, *graph_store; /* URLs */
+    /* The URLs of the store's SPARQL Update, Query and Graph Store endpoints. */
+    char *update, *query, *graph_store;
     char *user, *password_file, *token_file;
-    char *graph_prefix;
-    unsigned allow_private; /* 0 or 1 */
+    char *graph_prefix;     /* the start of the names of the mirrored graphs */
+    unsigned allow_private; /* 1 if even a private catalogue may be mirrored */
 };
 
 /* Returns a static text that says what is wrong with the combination of keys, or NULL if nothing

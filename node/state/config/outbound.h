@@ -4,8 +4,9 @@
 
 #include "node/state/home/home.h"
 
-/* Call it before the first request. Without a readable file, the environment alone decides; the
- * commands that need the file report what is wrong with it. */
+/* Sets this process's proxy from fedcat.yaml. Call it before the first request. If the file cannot
+ * be read, the environment alone decides; the commands that need the file report what is wrong with
+ * it. */
 void fc_config_apply_outbound(const struct fc_home *home);
 
 #endif

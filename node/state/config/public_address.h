@@ -9,7 +9,8 @@
  */
 bool fc_address_is_none(const char *text);
 
-/* Whether the host of tcp://HOST:PORT is such a word, or an answer such as "yes". */
+/* Whether the host of tcp://HOST:PORT is a word that fc_address_is_none accepts, or an answer to a
+ * prompt, such as "yes". */
 bool fc_public_address_is_placeholder(struct fc_span endpoint);
 
 /* Whether tcp://HOST:PORT names one machine: a well-formed host name that is not a placeholder, or

@@ -1,5 +1,6 @@
-/* The address of a DNS seed: "dns:NAME", or "dns://IP[:PORT]/NAME" to name the server that is asked
- * (RFC 4501). */
+/* Parses the address of a DNS seed, which is a DNS name whose TXT records list nodes to connect to.
+ * The address is "dns:NAME", or "dns://IP[:PORT]/NAME" to name the server that is asked (RFC
+ * 4501). */
 #ifndef FC_NODE_STATE_CONFIG_SEED_ADDRESS_H
 #define FC_NODE_STATE_CONFIG_SEED_ADDRESS_H
 
