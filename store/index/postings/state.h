@@ -1,4 +1,6 @@
-/* The in-memory state of an index, for searches and for the modules that keep rows in its table. */
+/* The in-memory state of a search index. Names in capitals, such as PENDING, are the kinds of rows
+ * in rows.h. A document is an indexed entry, and has a number. The members that must survive a
+ * restart are stored in the INFO row (metadata.c). */
 #ifndef FC_STORE_INDEX_POSTINGS_STATE_H
 #define FC_STORE_INDEX_POSTINGS_STATE_H
 
@@ -11,8 +13,8 @@
 enum { FC_INDEX_OTHER_SIDE = 0x80 };
 
 enum fc_index_role {
-    /* The active index, which is queried once it is complete. On the other side it is always
-     * complete. */
+    /* The active index, which is queried once it is complete. An active index is rebuilt in place
+     * only with plain keys, so one with prefixed keys is always complete. */
     FC_INDEX_ASKED,
     FC_INDEX_NEXT,    /* being built to replace the active index */
     FC_INDEX_RETIRED, /* was replaced, and is being cleared */
@@ -20,31 +22,38 @@ enum fc_index_role {
 
 struct fc_index {
     struct fc_txn *whole;          /* the replica's open write transaction, or NULL */
-    struct fc_txn *txn;            /* that transaction through fc_index_view */
+    struct fc_txn *txn;            /* `whole`, adding this index's key prefix if any */
     struct fc_kv_prefix_view side; /* backs `txn` if `other_side` is set */
     bool other_side;               /* keys start with FC_INDEX_OTHER_SIDE */
     enum fc_index_role role;
     struct fc_analyser *analyser;
 
-    bool stale;               /* needs a rebuild; neither updated nor queried */
-    bool filling;             /* being rebuilt by fc_index_fill; updated, but not queried */
-    bool changed;             /* the INFO row must be written at the next commit */
-    uint32_t version;         /* see fc_index_version */
-    uint64_t arrivals;        /* the position of the replica's arrival log in the INFO row */
-    uint64_t epoch;           /* distinguishes this build of the index from all others */
-    uint32_t next_doc;        /* the next unused document number */
-    uint32_t pending, purges; /* upper bounds on the numbers of PENDING and PURGED rows */
-    uint32_t staged;          /* an estimate of the STAGED rows plus the entries not yet indexed */
-    uint32_t languages;       /* one bit per fc_stem language that the documents use */
-    uint64_t part_changes;    /* counts changes to parts of entries; not stored */
+    bool stale;       /* needs a rebuild; neither updated nor queried */
+    bool filling;     /* being rebuilt by fc_index_fill; updated, but not queried */
+    bool changed;     /* the INFO row must be written at the next commit */
+    uint32_t version; /* see fc_index_version */
+    /* The position of the replica's arrival log, which rises as the replica accepts changes. If the
+     * stored value differs from the replica's, the index has missed changes. */
+    uint64_t arrivals;
+    uint64_t epoch;    /* distinguishes this build of the index from all others */
+    uint32_t next_doc; /* the next unused document number */
+    /* Upper bounds on the number of new documents that wait to be merged into the index (PENDING
+     * rows), and of deleted ones that wait to be removed from it (PURGED rows). */
+    uint32_t pending, purges;
+    /* An estimate of the entries that running full syncs have stored, and that are not merged or
+     * not even indexed yet. */
+    uint32_t staged;
+    uint32_t languages;    /* one bit per fc_stem language that the documents use */
+    uint64_t part_changes; /* counts changes to large datasets' parts; not stored */
 
     /* The state of a rebuild (store/index/postings/rebuild_batches.c). */
-    uint32_t filled_below; /* all lower generations are fully indexed */
+    uint32_t filled_below; /* the generations below this one are fully indexed */
     /* The range of documents, within one chunk, whose words are buffered and not yet written. */
     uint32_t held_from, held_to;
     void *filler; /* owns those buffers; may be NULL */
     void (*filler_destroy)(void *filler);
-    bool filler_ahead; /* `filler` has advanced since the last commit */
+    /* `filler` has advanced since the last commit, so an abort must discard it. */
+    bool filler_ahead;
 
     /* Entries analysed in advance during a large full sync, or NULL
      * (store/index/analyser/preanalysis.h). */
@@ -53,15 +62,22 @@ struct fc_index {
     bool postpones;             /* indexing is postponed to the commit (postponed.h) */
     struct fc_buf postponed;    /* the entries that wait for the commit */
 
-    /* Tests may lower the members that have a default. */
-    uint32_t changes_min;         /* default: FC_INDEX_CHANGES_MIN */
-    uint32_t purges_max;          /* default: FC_INDEX_PURGES_MAX */
-    uint32_t purge_from;          /* the document at which the next commit resumes purging */
-    uint32_t held_max;            /* limits buffered documents; default: FC_INDEX_HELD_MAX */
-    uint32_t word_prefixes_after; /* default: FC_WORD_PREFIXES_AFTER */
-    uint32_t purge_step_bytes;    /* default: FC_PURGE_STEP_BYTES */
-    struct fc_merge *purging;     /* the batch that purge_steps.c is purging, or NULL */
-    struct fc_buf value;          /* scratch space for encoding a row */
+    /* The number of changes from which a batch is buffered in `changes`. Like the other limits
+     * below, it is a member so that tests can lower it. The default is FC_INDEX_CHANGES_MIN. */
+    uint32_t changes_min; /* default: FC_INDEX_CHANGES_MIN */
+    /* How many deleted documents may wait before commits purge them; FC_INDEX_PURGES_MAX by
+     * default. */
+    uint32_t purges_max;
+    uint32_t purge_from; /* the document at which the next commit resumes purging */
+    /* Limits the documents whose words a rebuild buffers; FC_INDEX_HELD_MAX by default. */
+    uint32_t held_max;
+    /* How many documents are merged before the index of word prefixes is rewritten;
+     * FC_WORD_PREFIXES_AFTER by default. */
+    uint32_t word_prefixes_after;
+    /* About how much one step of purging writes; FC_PURGE_STEP_BYTES by default. */
+    uint32_t purge_step_bytes;
+    struct fc_merge *purging; /* the batch that purge_steps.c is purging, or NULL */
+    struct fc_buf value;      /* scratch space for encoding a row */
 };
 
 /* Returns a view of `txn` that adds the index's key prefix, if it has one. `side` must outlive the

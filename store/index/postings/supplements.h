@@ -1,9 +1,11 @@
-/* The index rows that hold supplements: the statements that an offer takes from the entries that it
- * links (store/model/description/supplement.h). A supplement is written with its document, never
- * changes, and is deleted with it. So purging and verifying get the terms that were indexed,
- * whatever has become of the linked entries.
+/* The index rows that hold supplements. A supplement consists of the statements that an offer takes
+ * from the entries that it links, such as its prices (store/model/description/supplement.h).
  *
- * 'O' generation, H(key) -> supplement */
+ * To remove an offer from the index, or to verify it, its terms must be computed again exactly as
+ * they were indexed, even if the linked entries have changed since. The supplement is therefore
+ * stored when the offer is indexed, never changes, and is deleted with it.
+ *
+ * A row's key is FC_INDEX_SUPPLEMENT, the feed's generation and the offer's key hash. */
 #ifndef FC_STORE_INDEX_POSTINGS_SUPPLEMENTS_H
 #define FC_STORE_INDEX_POSTINGS_SUPPLEMENTS_H
 

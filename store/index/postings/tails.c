@@ -75,6 +75,7 @@ static enum fc_err patch_value(struct fc_index *index, struct fc_span value,
 static enum fc_err patch_row_and_tail(struct fc_index *index, struct fc_span row,
                                       struct fc_span tail, const struct fc_docs_change *change)
 {
+    /* `bits` has one bit for each document of the chunk, in 64-bit words. */
     struct fc_docs_bits bits = {.count = 0};
     enum fc_err err = fc_docs_bits_add(&bits, row);
     if (err == FC_OK)

@@ -1,12 +1,13 @@
-/* Tail rows: a word's newest documents, kept apart from its postings row.
+/* Tail rows hold a word's newest documents apart from its postings row. A postings row lists the
+ * documents that contain a word, within one chunk of 65,536 document numbers.
  *
- * A few hundred documents contain most of a chunk's common words, so adding them would rewrite
- * nearly all of its postings, tens of megabytes. Instead, small additions to a large row go to a
- * TAILS row. These lie close together, and each is merged into its postings row when it is full or
- * a document is purged from the word.
+ * A few hundred documents contain most common words, so adding them would rewrite nearly all of the
+ * chunk's postings, tens of megabytes. Instead, a small addition to a large row goes to that row's
+ * tail. The tails are small and lie close together in the store. A tail is merged into its postings
+ * row when it is full, or when a document is removed from the word.
  *
  * A word's documents are the union of both rows. A tail exists only beside a large postings row, so
- * the dictionary and scans for words need not know of tails. */
+ * code that merely lists words can ignore tails. */
 #ifndef FC_STORE_INDEX_POSTINGS_TAILS_H
 #define FC_STORE_INDEX_POSTINGS_TAILS_H
 

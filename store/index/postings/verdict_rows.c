@@ -4,7 +4,9 @@
 
 #include "store/core/record/part.h"
 
-/* The lengths of a key's chunk number, and of the two kinds of prefix before it. */
+/* Every key starts with two bytes for the kind of row. A set's prefix adds one byte for the
+ * verdict. A violation's prefix adds four for the generation, and the id. The chunk number follows
+ * either prefix. */
 enum { CHUNK_BYTES = 2, SET_BYTES = 3, VIOLATION_BYTES = 6 + FC_VIOLATION_ID_BYTES };
 
 struct fc_index_key fc_verdict_key_stamp(void)

@@ -1,11 +1,15 @@
-/* The index rows that hold verdicts (store/derived/rules), as sets of documents, with one row for
- * each chunk of 65,536 document numbers. An updated entry needs no invalidation: it gets a new
- * document number, which is in no set. The validator adds documents to these rows; the index only
- * removes them. The keys and values are:
+/* The index rows that record whether entries conform to the rule set. The validator
+ * (store/derived/rules) adds documents, which are numbered entries, to these rows; the index only
+ * removes them. An updated entry gets a new document number, which is in no row, so its old verdict
+ * needs no invalidation.
  *
- * 'J' 0 -> the stamp: a hash of the rules and the program that made the other rows
- * 'J' 1 verdict chunk -> documents
- * 'J' 2 generation, kind of violation, chunk -> documents */
+ * A key starts with FC_INDEX_VERDICTS and an enum fc_verdict_row. A chunk is a range of 65,536
+ * document numbers. The rest of the key, and the value, are:
+ *
+ * - STAMP: (nothing) -> a hash of the rules and the program that made the other rows
+ * - SET: verdict, chunk -> the documents that have this verdict
+ * - VIOLATION: generation, id of a kind of violation, chunk -> that feed's documents that have
+ *   it */
 #ifndef FC_STORE_INDEX_POSTINGS_VERDICT_ROWS_H
 #define FC_STORE_INDEX_POSTINGS_VERDICT_ROWS_H
 
@@ -14,7 +18,7 @@
 enum fc_verdict_row { FC_VERDICT_ROW_STAMP, FC_VERDICT_ROW_SET, FC_VERDICT_ROW_VIOLATION };
 
 enum {
-    FC_VERDICT_SETS = 5, /* numbered from 1 */
+    FC_VERDICT_SETS = 5, /* one set for each verdict, numbered from 1 */
     FC_VIOLATION_ID_BYTES = 16,
 };
 

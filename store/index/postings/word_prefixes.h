@@ -1,14 +1,17 @@
-/* Prefix index: maps the first bytes of words to the documents of a chunk that have such a word.
- * Search-as-you-type mostly asks for prefixes, which would otherwise need the rows of hundreds of
- * words. There are two kinds of PREFIXES row:
+/* The prefix index maps the first bytes of words to the documents that have such a word.
+ * Search-as-you-type mostly asks for prefixes, which would otherwise need the postings rows (the
+ * lists of documents) of hundreds of words.
+ *
+ * The index is kept separately for each chunk, a range of 65,536 document numbers, and each tier,
+ * the field that a word occurs in. There are two kinds of PREFIXES row:
  *
  * chunk -> status, which says whether the chunk's prefixes are current
  * chunk, tier, prefix -> documents
  *
- * The rows are written for a whole chunk once many of its documents are merged. Until the next
- * rewrite, a chunk with newer documents is searched word by word. Deleted documents may still be
- * listed, as visibility is checked elsewhere. Once they make up half, the chunk's rows are
- * rewritten.
+ * The rows are not updated document by document. They are written for a whole chunk once many
+ * documents have been merged into its postings. Until the next rewrite, a chunk with newer
+ * documents is searched word by word. Deleted documents may still be listed, as visibility is
+ * checked elsewhere. Once they make up half, the chunk's rows are rewritten.
  *
  * Functions that take a `struct fc_index` need the write transaction. */
 #ifndef FC_STORE_INDEX_POSTINGS_WORD_PREFIXES_H
@@ -34,15 +37,18 @@ struct fc_index_key fc_word_prefixes_key_from(uint32_t chunk, uint8_t tier, stru
 FC_MUST_USE enum fc_err fc_word_prefixes_note(struct fc_index *index, uint32_t chunk,
                                               uint32_t merged, uint32_t purged);
 
-/* Writes a chunk's prefixes if that is now worthwhile. */
+/* Rewrites a chunk's prefixes if enough documents have been added or removed since the last
+ * time. */
 FC_MUST_USE enum fc_err fc_word_prefixes_settle(struct fc_index *index, uint32_t chunk);
 
 /* Does the work of fc_word_prefixes_settle over several transactions, during which no word of the
  * chunk may be purged. */
 struct fc_word_prefixes_writer {
     uint32_t chunk;
-    uint32_t covered;         /* documents that were merged when it began */
-    uint8_t tier;             /* FC_TIERS if finished, or if not worthwhile */
+    uint32_t covered; /* documents that were merged when it began */
+    /* The tier that is being written. It is FC_TIERS when the writer has finished, or if no rewrite
+     * was due. */
+    uint8_t tier;
     struct fc_index_key next; /* the tier's next postings row; empty at its start */
 };
 
@@ -58,8 +64,8 @@ FC_MUST_USE enum fc_err fc_word_prefixes_write_some(struct fc_index *index,
  * It is not for use during a rebuild. */
 FC_MUST_USE enum fc_err fc_word_prefixes_refresh(struct fc_index *index, uint32_t chunk);
 
-/* Verifies all prefixes against the words. Returns FC_E_CORRUPT if they differ for a document for
- * which `gone` returns false. */
+/* Verifies all prefixes against the words, and returns FC_E_CORRUPT if they differ. Deleted
+ * documents, for which `gone` returns true, are ignored. */
 FC_MUST_USE enum fc_err fc_word_prefixes_check(struct fc_txn *txn,
                                                bool (*gone)(const void *ctx, uint32_t doc),
                                                const void *ctx);

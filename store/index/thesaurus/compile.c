@@ -44,6 +44,7 @@ static const char *const official_languages[] = {"bg", "cs", "da", "de", "el", "
 enum { OFFICIAL_LANGUAGES = sizeof official_languages / sizeof official_languages[0] };
 enum { PAIR_BYTES = (FC_STEM_LANGUAGES << FC_PAIR_BITS) / 8 };
 
+/* A concept is one meaning, such as "hospital", with its words in all languages. */
 struct concept
 {
     uint32_t name;         /* an offset in the table's `texts` */
@@ -51,18 +52,25 @@ struct concept
     uint32_t file, line;   /* where it is defined */
     uint32_t languages;    /* those in which it has a word */
     char *see, *broader;   /* names of concepts, as written; may be NULL */
+    /* `specific` is set if its file is in words/specific/, and `general` by "general: true". */
     bool specific, general;
 };
 
-/* A word or phrase of a concept. It is `loose` if it is ambiguous or merely `related`, and a
- * `variant` if an earlier word of the concept has the same index terms. */
+/* A word or phrase of a concept. */
 struct word {
-    uint64_t hash, terms; /* the hashes of its stems, and of its index terms */
+    /* `hash` is the hash of its stems, by which a query finds it in the table. `terms` is the hash
+     * of its index terms, by which documents are then found. The two differ only where a stem is
+     * too short to search for (phrase.h). */
+    uint64_t hash, terms;
     uint32_t text, concept, language, line;
+    /* A word is `related` if it comes from a "see xx:" line. It is `loose` if it is related, or
+     * marked as ambiguous with `?`. It is a `variant` if an earlier word of the concept has the
+     * same index terms. */
     bool loose, related, variant;
 };
 
-/* A single folded word, in a slot of a hash table. */
+/* A form is a single word in lower case and without accents. This is a slot in their hash table;
+ * the sets of languages have one bit for each. */
 struct form {
     uint32_t text;           /* its offset plus 1, or 0 in a free slot */
     uint32_t languages;      /* in which it occurs in a concept */
@@ -190,8 +198,8 @@ static void add_word(struct table *table, struct concept *concept, int language,
                      bool related)
 {
     struct fc_phrase_stems stems, terms;
-    bool loose = text[0] == '?';
-    text = trim(loose ? text + 1 : text);
+    bool is_ambiguous = text[0] == '?';
+    text = trim(is_ambiguous ? text + 1 : text);
     fc_phrase_stems(table->stemmer, language, fc_span_str(text), FC_PHRASE_STEMS, is_stop_word,
                     table, &stems);
     fc_phrase_stems(table->stemmer, language, fc_span_str(text), FC_PHRASE_TERMS, is_stop_word,
@@ -210,8 +218,9 @@ static void add_word(struct table *table, struct concept *concept, int language,
     uint64_t terms_hash = fc_concept_hash(fc_span(terms.text, terms.len));
     uint64_t hash = fc_concept_hash(fc_span(stems.text, stems.len));
     /* If an earlier word of the concept has the same language and index terms, this one finds no
-     * further documents. It is kept as a variant, only to recognise it in queries. Even that is
-     * skipped for a related word, and for a phrase with the same stems. */
+     * further documents. It is then kept as a variant, which serves only to recognise this spelling
+     * in queries. It is dropped altogether if it is merely related, or if it is a phrase with the
+     * same stems as the earlier one. */
     bool variant = false;
     for (uint32_t i = concept->first; i < table->word_count; i++) {
         const struct word *other = &table->words[i];
@@ -233,7 +242,7 @@ static void add_word(struct table *table, struct concept *concept, int language,
         .concept = (uint32_t)(concept - table->concepts),
         .language = (uint32_t)language,
         .line = table->line,
-        .loose = loose || related,
+        .loose = is_ambiguous || related,
         .related = related,
         .variant = variant,
     };
@@ -588,6 +597,8 @@ static void put_table(struct table *table, struct fc_buf *out, uint32_t counts[F
     counts[FC_CONCEPTS_ROWS] = table->concept_count;
     counts[FC_CONCEPTS_WORDS] = table->word_count;
     counts[FC_CONCEPTS_STEMS] = table->stem_slots;
+    /* The forms must be written first, because put_texts drops the strings that only they refer
+     * to. */
     put_forms(table, false, &forms, &counts[FC_CONCEPTS_FORMS]);
     put_forms(table, true, &stop_words, &counts[FC_CONCEPTS_STOP_WORDS]);
     put_texts(table, &texts);

@@ -66,8 +66,9 @@ static bool is_known_word(const struct splitter *splitter, struct fc_span word)
                            &at, &found);
 }
 
-/* If `word` is a known word with an optional linking element, returns its length without that
- * element. Otherwise returns 0. */
+/* Tests whether `word`, the beginning of a compound, is a known word with an optional linking
+ * element, as "arbeits" is "arbeit" and "s". Returns its length without that element, or else 0.
+ * `prefix_languages` comes from look_up_prefixes. */
 static size_t first_part_len(const struct splitter *splitter, struct fc_span word,
                              const uint32_t *prefix_languages)
 {
@@ -172,6 +173,8 @@ size_t fc_compound_ends(struct fc_stemmer *stemmer, int language, struct fc_span
     if (count > 0)
         return count;
 
+    /* The word cannot be split entirely into known parts. Accept a known beginning or a known
+     * ending instead, unless the word as a whole is known. */
     size_t prefix_len = known_prefix_len(&splitter, word);
     size_t suffix_start =
         known_suffix_start(&splitter, word, prefix_len > 0 ? prefix_len : (size_t)SHORTEST_REST);
