@@ -35,8 +35,9 @@ struct fc_seed_listing {
     char summary[200];                 /* for people: how many peers there are, or why none */
 };
 
-/* `answer` is NULL if the lookup timed out. Without a `federation`, that of the first valid record
- * is used. Finish `out->peers` afterwards. */
+/* Collects the peers of one federation from a DNS answer. `answer` is NULL if the lookup timed out.
+ * If `federation` is NULL, that of the first valid record is used. Finish `out->peers`
+ * afterwards. */
 void fc_seed_listing_read(const struct fc_dns_answer *answer, const struct fc_hash *federation,
                           struct fc_seed_listing *out);
 

@@ -138,8 +138,8 @@ static void record_first_warning(struct fc_thesaurus_files *files, const char *p
                                  const struct fc_rdf_diagnostics *diagnostics)
 {
     uint64_t values = fc_rdf_diagnostics_count_lossy(diagnostics);
-    /* Take the first example of the first kind of problem that occurred. `instead` is its
-     * repair. */
+    /* `diagnostics->kept` has examples of each kind of problem. Report the first example of the
+     * first kind that occurred. Its `text` is the bad value, and `instead` is what replaced it. */
     for (int kind = 0; kind < FC_RDF_DIAGNOSTIC_KINDS && values > 0 && !files->warning[0]; kind++) {
         const struct fc_rdf_diagnostic *first = &diagnostics->kept[kind][0];
         char problem[512], place[32] = "";
@@ -216,6 +216,8 @@ static void summarise(struct fc_thesaurus_files *files)
 {
     struct fc_thesaurus_counts counts = fc_thesaurus_counts(files->thesaurus);
     char languages[4 * FC_STEM_LANGUAGES + 16] = "", skipped[160] = "";
+    /* `counts.languages` has one bit for each language, and a last one for labels without a
+     * language tag. */
     for (int i = 0; i <= FC_LABEL_UNTAGGED; i++) {
         size_t len = strlen(languages);
         if (counts.languages & 1u << i) {
@@ -249,6 +251,8 @@ enum fc_err fc_thesaurus_files_load(struct fc_thesaurus_files *files)
     for (uint32_t i = 0; i < files->count && err == FC_OK; i++) {
         size_t before = labels;
         err = read_file(files, files->paths[i], rdf);
+        /* Pruning drops the statements that a thesaurus does not need, and returns the number of
+         * labels so far. */
         if (err == FC_OK)
             labels = fc_skos_prune(rdf);
         if (err == FC_OK && labels == before && !files->warning[0]) {
