@@ -1,3 +1,6 @@
+/* Reads the thesaurus table, which compile.c builds and which is embedded here as read-only data.
+ * table.h describes its sections. Several are hash tables with linear probing. In place of a key,
+ * their slots hold a fingerprint, which is a part of the key's hash. */
 #include "store/index/thesaurus/concepts.h"
 
 #include "store/index/thesaurus/table.h"
@@ -170,7 +173,8 @@ void fc_concept_phrase_add(struct fc_concept_phrase *phrase, struct fc_span stem
     }
 }
 
-/* Must match how store/index/thesaurus/phrase.c joins stems. */
+/* The hash must be that of the key that phrase.c would build. That key leaves stop words out only
+ * if at least two other words remain. */
 bool fc_concept_phrase_may_exist(const struct fc_concept_phrase *phrase, int language)
 {
     bool keeps_stop_words = phrase->stop_words > 0 && phrase->content_words < 2;
@@ -243,8 +247,8 @@ static inline uint32_t languages_of(enum fc_concepts_section section, uint64_t h
     }
 }
 
-/* For many words: the table exceeds the CPU caches, so all slots are prefetched before the first is
- * read. Returns the hash. */
+/* Starts loading a word's slots into the CPU cache, and returns its hash. The table is larger than
+ * the cache, so it pays to do this for all words of a text before looking up the first. */
 static uint64_t prefetch_word(struct fc_span word)
 {
     uint64_t hash = fc_concept_hash(word);

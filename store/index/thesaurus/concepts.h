@@ -20,8 +20,10 @@ enum {
 struct fc_concept {
     struct fc_span name; /* unique, in English */
     uint16_t field;      /* subject field (computing, health...), one per word file */
-    bool specific;       /* from specific/: preferred to a broader concept with the same word */
-    bool general;        /* usually qualifies a query's subject: "monthly", "map" */
+    /* The concept is defined in words/specific/. It is preferred to a broader concept that has the
+     * same word. */
+    bool specific;
+    bool general;                       /* usually qualifies a query's subject: "monthly", "map" */
     uint16_t near[FC_CONCEPT_NEAR_MAX]; /* related concepts, padded with FC_CONCEPT_NONE */
 };
 
@@ -29,9 +31,12 @@ struct fc_concept_word {
     struct fc_span text; /* as written */
     uint16_t concept;
     uint8_t language;
-    bool loose;   /* ambiguous: counts only beside another word of its subject field */
+    /* The word is ambiguous. It counts only beside another word from the same subject field. */
+    bool loose;
     bool related; /* not a synonym, so it gives only partial hits; `loose` is set too */
-    bool variant; /* has an earlier word's index terms: it serves only to recognise a query */
+    /* An earlier word of the concept finds the same documents. This one serves only to recognise
+     * another spelling in queries. */
+    bool variant;
 };
 
 uint16_t fc_concept_count(void);
@@ -50,7 +55,8 @@ bool fc_concept_word(uint16_t concept, uint32_t number, struct fc_concept_word *
 void fc_concept_stems(struct fc_stemmer *stemmer, int language, struct fc_span text,
                       struct fc_phrase_stems *out);
 
-/* The index terms for a text: one for each stem. */
+/* Computes the terms under which a text is searched in the index. They are its stems, except that a
+ * word with a very short stem stays unstemmed. */
 void fc_concept_terms(struct fc_stemmer *stemmer, int language, struct fc_span text,
                       struct fc_phrase_stems *out);
 
@@ -59,7 +65,9 @@ void fc_concept_terms(struct fc_stemmer *stemmer, int language, struct fc_span t
 bool fc_concept_find(struct fc_stemmer *stemmer, int language, struct fc_span stems, uint32_t *at,
                      struct fc_concept_word *out);
 
-/* Builds a phrase key in one language, stem by stem; all zero is empty. */
+/* The hash of a phrase's lookup key, which fc_concept_phrase_add builds stem by stem. A zeroed
+ * struct is an empty phrase. Whether the key includes stop words is known only at the end
+ * (phrase.h), so both hashes are kept. */
 struct fc_concept_phrase {
     uint64_t hash_all, hash_content;   /* hashes, with and without stop words */
     uint8_t stop_words, content_words; /* the numbers of stop words and of other words */
@@ -71,12 +79,13 @@ void fc_concept_phrase_add(struct fc_concept_phrase *phrase, struct fc_span stem
 /* Fast filter: whether the key may be in the table. Most are not, and a full lookup is slower. */
 bool fc_concept_phrase_may_exist(const struct fc_concept_phrase *phrase, int language);
 
-/* Advances `*at` to the first concept, from `*at` on, that names `concept` as its broader one.
- * Returns false if there is none. */
+/* Iterates over the concepts that are a kind of `concept`, as their "broader:" line in the word
+ * files says. Advances `*at` to the first such concept from `*at` on, or returns false if there is
+ * none. */
 bool fc_concept_next_subtype(uint16_t concept, uint16_t *at);
 
-/* Advances `*at` to the first specific concept, from `*at` on, whose first related one is
- * `concept`. Returns false if there is none. */
+/* Like fc_concept_next_subtype, but iterates over the `specific` concepts that have `concept` in
+ * `near[0]`. */
 bool fc_concept_next_narrower(uint16_t concept, uint16_t *at);
 
 /* Whether one is related to the other, or both to a third. */

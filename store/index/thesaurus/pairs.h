@@ -29,8 +29,9 @@ static inline uint64_t fc_pair(int language, uint32_t first, uint32_t second)
     return (uint64_t)(language + 1) << 48 | (uint64_t)first << 24 | second;
 }
 
-/* A pseudo-pair that the filters hold for each stop word, so that most other words need no stop
- * word lookup. It has the word's length as its first half, which is below every real half. */
+/* Makes a pseudo-pair from a single word's length and beginning. The Bloom filters contain this for
+ * each stop word, so a miss proves cheaply that a word is not one. It cannot equal a real pair,
+ * because a length is smaller than any half. */
 static inline uint64_t fc_pair_of_stop_word(int language, const struct fc_word *word)
 {
     return fc_pair(language, (uint32_t)word->len, fc_pair_half(word));

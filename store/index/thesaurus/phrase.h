@@ -11,8 +11,10 @@ enum { FC_PHRASE_BYTES_MAX = 255, FC_PHRASE_HALVES = 8 };
 struct fc_phrase_stems {
     size_t words; /* 0 if the text has no words, or is too long */
     uint8_t len;
-    char text[FC_PHRASE_BYTES_MAX];    /* stems separated by spaces */
-    uint32_t halves[FC_PHRASE_HALVES]; /* fc_pair_half of the first words */
+    char text[FC_PHRASE_BYTES_MAX]; /* stems separated by spaces */
+    /* The first three bytes of each of the first words, from which the index's word pairs are made
+     * (pairs.h). */
+    uint32_t halves[FC_PHRASE_HALVES];
 };
 
 enum fc_phrase_form {

@@ -47,9 +47,9 @@ enum {
     FC_CONCEPT_WORD_LOOSE = 0x80,
 };
 
-/* Incremental hash (FNV-1a with a final mix). One half selects the slot and the other is stored as
- * a fingerprint: together they give a false match once in a billion, where one half alone would
- * once in 20,000. */
+/* Finishes an FNV-1a hash by mixing its bits. The upper half of the result selects a slot, and the
+ * lower half is stored there as a fingerprint. Together they give a false match once in a billion
+ * lookups, where one half alone would once in 20,000. */
 static inline uint64_t fc_concept_hash_end(uint64_t hash)
 {
     hash = (hash ^ hash >> 32) * 0xff51afd7ed558ccdu;

@@ -56,6 +56,7 @@ void fc_row_release(struct fc_row *row)
     free(row);
 }
 
+/* Allocates an empty node with `cap` slots. A node of height 0 is a leaf. */
 struct fc_btree_node *fc_btree_node_alloc(unsigned height, unsigned cap)
 {
     size_t slot_bytes = height ? sizeof(struct fc_branch) : sizeof(struct fc_leaf);

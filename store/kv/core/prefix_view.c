@@ -64,6 +64,8 @@ struct prefetch_keys {
     uint8_t prefix;
 };
 
+/* Supplies one of the keys to prefetch, with its prefix. The caller's key may already lie in `buf`.
+ * A key that is empty or too long becomes an empty one. */
 static struct fc_span prefixed_key_at(const void *ctx, size_t index,
                                       uint8_t buf[FC_KV_KEY_BYTES_MAX])
 {

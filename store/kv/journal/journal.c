@@ -27,7 +27,8 @@ enum { GROWTH_BYTES = 128 * 1024 };
  * space. */
 enum { FREE_BYTES_MIN = 64 * 1024 * 1024 };
 
-/* A batch is contiguous. Two of them fit in the file, since one is synced while the next grows. */
+/* The space for one batch, which is contiguous. It is a little under half of the file, so that one
+ * batch can be synced while the next grows. */
 enum { BATCH_BYTES = FC_JOURNAL_FILE_BYTES_MAX / 16 * 7 };
 
 struct commit {
@@ -54,6 +55,8 @@ struct fc_journal {
     bool bypass_next;     /* a commit failed: the next bypasses the journal */
     int sticky_error;     /* a sync or the file's removal failed: the state on disk is unknown */
     struct fc_buf blocks; /* the encoded record of `next` */
+    /* The deferred commits, which will become one commit of the store's file. Each has a record,
+     * called a part. An empty closing part is added just before the store commits them. */
     struct batch {
         size_t offset, len; /* of its parts in the file */
         uint16_t parts;     /* 0 if there is no batch */
@@ -259,7 +262,8 @@ static uint32_t best_base(const struct fc_journal *journal)
     return base;
 }
 
-/* The first offset where `len` bytes overlap no record that the latest one needs. */
+/* Returns the first offset at which `len` bytes overlap no record that recovery would need. The
+ * record of the base, commits[0], is not needed. */
 static size_t find_free_offset(const struct fc_journal *journal, size_t len)
 {
     size_t offset = 0;
@@ -273,8 +277,8 @@ static size_t find_free_offset(const struct fc_journal *journal, size_t len)
     return offset;
 }
 
-/* Chooses a base, and encodes the next record into `journal->blocks`. Returns false if the commit
- * cannot be journalled. */
+/* Chooses a base, and encodes the next record into `journal->blocks`. `part` is its number in the
+ * batch, or 0 for an ordinary commit. Returns false if the commit cannot be journalled. */
 static bool encode_record(struct fc_journal *journal, const struct fc_buf *changes, uint16_t part)
 {
     if (changes->failed || journal->bypass_next)
@@ -386,8 +390,10 @@ static int prepare_bypass(struct fc_journal *journal)
     return rc;
 }
 
-/* Deals with a record that is in doubt. Returns 0 if the next record may be written. */
-static int check_ready(struct fc_journal *journal)
+/* Gets rid of a record that is in doubt. Without a batch, the whole journal is removed. A batch's
+ * earlier parts must survive, so then only that record is erased. Returns 0 if the next record may
+ * be written. */
+static int resolve_doubtful_record(struct fc_journal *journal)
 {
     if (journal->batch.parts == 0)
         return journal->in_doubt ? fc_journal_settle(journal) : sticky_error(journal);
@@ -407,7 +413,7 @@ int fc_journal_defer(struct fc_journal *journal, const struct fc_buf *changes, b
 {
     struct batch *batch = &journal->batch;
     *journalled = false;
-    int rc = check_ready(journal);
+    int rc = resolve_doubtful_record(journal);
     if (rc != 0 || !prepare_part(journal, changes))
         return rc;
 
@@ -417,6 +423,7 @@ int fc_journal_defer(struct fc_journal *journal, const struct fc_buf *changes, b
         batch->len += journal->next.len;
         release_commits(journal, journal->next_base);
     } else if (batch->parts > 0) {
+        /* The earlier parts were acknowledged and must stay. Erase this one, and accept no more. */
         batch->full = journal->in_doubt = true;
         invalidate_doubtful_record(journal);
     } else {
@@ -439,6 +446,7 @@ static int close_batch(struct fc_journal *journal)
         return ENOMEM;
 
     int rc = write_synced(journal->fd, fc_buf_span(&journal->blocks), batch->offset + batch->len);
+    /* From here on, `next` stands for the whole batch. */
     journal->next.offset = batch->offset;
     journal->next.len = batch->len + journal->blocks.len;
     batch->closed = rc == 0;
@@ -448,7 +456,7 @@ static int close_batch(struct fc_journal *journal)
 int fc_journal_begin(struct fc_journal *journal, const struct fc_buf *changes, bool *journalled)
 {
     *journalled = false;
-    int rc = check_ready(journal);
+    int rc = resolve_doubtful_record(journal);
     if (rc != 0)
         return rc;
 
@@ -479,12 +487,15 @@ void fc_journal_end(struct fc_journal *journal, bool committed)
     journal->bypass_next = !committed;
     if (!committed) {
         /* Give up the journal: on a full disk, its pinned pages may be the only free space. If this
-         * fails with a record in doubt, check_ready tries again before the next commit. */
+         * fails with a record in doubt, resolve_doubtful_record tries again before the next commit.
+         */
         journal->in_doubt = journalled;
         (void)!fc_journal_settle(journal);
         return;
     }
 
+    /* Release the commits before the new record's base, or all of them if the store has synced
+     * itself. */
     release_commits(journal, journalled ? journal->next_base : journal->count);
     if (!journalled)
         return;
@@ -496,5 +507,7 @@ void fc_journal_end(struct fc_journal *journal, bool committed)
 
 bool fc_journal_failed(const struct fc_journal *journal)
 {
+    /* While a record is in doubt, the store must not be reopened: recovery would replay that
+     * record. */
     return sticky_error(journal) != 0 && !journal->in_doubt;
 }

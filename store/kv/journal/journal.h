@@ -22,7 +22,8 @@
 
 #include "store/kv/journal/records.h"
 
-/* Changes between NONE and NEEDED always pass through IDLE. */
+/* The mark in the store's file. It never changes directly between NONE and NEEDED, but always
+ * passes through IDLE. */
 enum fc_journal_mark {
     FC_JOURNAL_NONE,   /* closed cleanly, or written by version 0.2, which sets no mark */
     FC_JOURNAL_IDLE,   /* the store is complete without the journal, whatever that holds */
@@ -59,14 +60,19 @@ FC_MUST_USE int fc_journal_begin(struct fc_journal *journal, const struct fc_buf
 /* Call after the store has tried to commit, unless fc_journal_begin failed. */
 void fc_journal_end(struct fc_journal *journal, bool committed);
 
-/* Adds a commit to the batch, and sets `*journalled` once it is on disk. If there is no space for
- * it, returns 0 with `*journalled` false. The next fc_journal_begin, with no changes, is for the
- * commit of the batch; if that fails, the batch stays in the journal and it can be tried again. */
+/* Journals a commit that the store keeps in memory, as the next part of the batch. Sets
+ * `*journalled` once the changes are on disk. If there is no space for them, returns 0 with
+ * `*journalled` false.
+ *
+ * To write the batch to its own file, the store calls fc_journal_begin with no changes, commits,
+ * and calls fc_journal_end. If that commit fails, the batch stays in the journal and the store may
+ * try again. */
 FC_MUST_USE int fc_journal_defer(struct fc_journal *journal, const struct fc_buf *changes,
                                  bool *journalled);
 
-/* Syncs the store, removes the journal file and the mark, and releases all pinned pages. With an
- * uncommitted batch, the journal fails instead. */
+/* Makes the store complete without the journal: syncs it, removes the journal file and the mark,
+ * and releases all pinned pages. If a batch has not been committed yet, returns EIO and puts the
+ * journal into the failed state instead. */
 FC_MUST_USE int fc_journal_settle(struct fc_journal *journal);
 
 /* Whether a sync has failed, so that nothing more can be committed. The file then holds exactly
