@@ -8,6 +8,7 @@
 
 enum { LEVELS = 8 }; /* each has a quarter of the nodes of the one below */
 
+/* One write to a row. A node's versions are linked from the newest to the oldest. */
 struct version {
     const struct version *older;
     struct fc_overlay_node *node;

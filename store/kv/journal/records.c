@@ -136,7 +136,7 @@ static enum fc_err find_latest(struct fc_span file, struct fc_buf *record,
 /* Which records of one commit have been found. */
 struct progress {
     uint32_t parts;
-    bool ended, has_gap;
+    bool ended, has_gap; /* `ended`: the commit's last record was found */
 };
 
 /* Counts a record. `part` is 0 for an ordinary commit; a batch's parts must come in sequence. */
@@ -144,6 +144,7 @@ static void count_part(struct progress *progress, uint32_t part)
 {
     if (part > 0)
         progress->parts++;
+    /* The remainder is the part's number without the flag that marks the closing part. */
     if (part % FC_JOURNAL_PART_CLOSES != progress->parts)
         progress->has_gap = true;
     progress->ended = part == 0 || part >= FC_JOURNAL_PART_CLOSES;

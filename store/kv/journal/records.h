@@ -1,21 +1,26 @@
-/* Journal file format: one record per commit, in whole blocks, at any free offset. Numbers are
- * big-endian, and sizes below are in bytes.
+/* The format of the journal file. Each commit has one record, which fills whole blocks at any free
+ * offset. A record names a base: an earlier commit that is complete on disk, from which recovery
+ * replays the later ones. Numbers are big-endian, and sizes below are in bytes.
  *
- *     block = commit number (8), index in the record (4), record length (4), payload
- *     record = hash of the rest (32), commit number (8), base field (8), base's head, changes
+ * - A block is: commit number (8), index in the record (4), record length (4), payload.
+ * - A record is: hash of the rest (32), commit number (8), base field (8), the store's file header
+ *   as the base left it, changes.
  *
  * A record is the concatenation of its blocks' payloads. Every block has a header, so that
  * published data cannot be mistaken for the start of a record. For an ordinary commit, the base
  * field is the base's commit number.
  *
- * A batch is one commit of the store's file that was acknowledged in parts. Each part is a record
- * with the batch's commit number, and they lie in order. Parts count from 1, and the last one has
- * FC_JOURNAL_PART_CLOSES added to its number. A part's base field is
+ * A batch is several transactions that are journalled one by one, but reach the store's file as one
+ * commit. Each has a record, called a part, with the batch's commit number, and the parts lie in
+ * order. They count from 1, and the last one has FC_JOURNAL_PART_CLOSES added to its number. A
+ * part's base field is:
  *
- *     commit number + 256 * part number + (commit number - base's number).
+ * commit number + 256 * part number + (commit number - base's number)
  *
- * With this encoding, version 0.2 still takes a part for a record, and goes on to refuse the marked
- * store. It would delete a journal in which it found no record. */
+ * This exceeds the commit number, which tells a part from an ordinary record. The part number has
+ * no field of its own because fedcat 0.2 must still recognise a part as a record. That version
+ * deletes a journal in which it finds no record. If it finds one, it goes on to see the mark in the
+ * store's file (journal.h), and refuses the store. */
 #ifndef FC_STORE_KV_JOURNAL_RECORDS_H
 #define FC_STORE_KV_JOURNAL_RECORDS_H
 
@@ -40,14 +45,17 @@ struct fc_journal_state {
 void fc_journal_part_write(uint64_t number, uint16_t part, const struct fc_journal_state *base,
                            struct fc_span changes, struct fc_buf *blocks);
 
-/* A parsed journal: the base of its latest record, and all commits from there to that record. */
+/* What a journal file holds after a crash: the base of its latest record, and the changes of all
+ * commits from there to that record. */
 struct fc_journal_left {
     struct fc_journal_state base;
     uint64_t last;   /* the latest record's number, or 0 if there is none */
     uint32_t count;  /* last - base.number, or 0 if some of these records are missing */
     uint32_t intact; /* records that follow the base without a gap */
     bool batched;    /* some of these records are parts; the last batch need not be closed */
-    struct fc_buf changes[FC_JOURNAL_COMMITS_MAX]; /* from the base on; empty for a missing one */
+    /* Element i holds the changes of commit base.number + 1 + i. It is empty if that record is
+     * missing. */
+    struct fc_buf changes[FC_JOURNAL_COMMITS_MAX];
 };
 
 /* Parses a journal file, which may contain any bytes. Fails only with FC_E_NOMEM. Finish `contents`

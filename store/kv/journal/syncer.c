@@ -83,7 +83,9 @@ static void *run_syncer(void *arg)
 
 void fc_syncer_schedule(struct fc_syncer *syncer, uint64_t number)
 {
-    if (syncer->synced == syncer->written) /* any commits in between were synced by the store */
+    /* If no sync is outstanding, everything before this commit is on disk: any commits since the
+     * last call bypassed the journal, and the store synced them itself. */
+    if (syncer->synced == syncer->written)
         syncer->synced = number - 1;
     syncer->written = number;
     if (syncer->thread.started ||
