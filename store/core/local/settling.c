@@ -5,7 +5,8 @@
 #include "store/core/replica/state.h"
 #include "store/core/replica/tables.h"
 
-/* Leaves `out` as it is unless the row has exactly that size. */
+/* Copies a row of table LOCAL to `out`. If the row is missing or does not have exactly `size`
+ * bytes, leaves `out` unchanged and succeeds. */
 static enum fc_err read_row(struct fc_replica *replica, struct fc_span key, void *out, size_t size)
 {
     struct fc_replica_read read;
@@ -64,7 +65,8 @@ bool fc_settling_has_new_rival(struct fc_replica *replica, const struct fc_held 
 
 enum action { WAIT, START_PERIOD, PIN };
 
-/* The chain holds no charter with a rival unless it is pinned, so rivals need no check. */
+/* Decides what to do about an accepted charter that is not settled yet. There is no need to look
+ * for rivals, because the ledger accepts a charter that has a rival only if it is pinned. */
 static enum action next_action(struct fc_replica *replica, const struct fc_held *charter,
                                uint64_t now_ms, uint64_t period_ms)
 {
@@ -112,7 +114,7 @@ enum fc_err fc_settling_run(struct fc_replica *replica, uint64_t now_ms, uint64_
         if (action == START_PERIOD)
             err = start_period(replica, charter, now_ms);
         else if (action == PIN)
-            err = fc_replica_pin_as(replica, &charter->record.hash, true);
+            err = fc_replica_pin_as(replica, &charter->record.hash, true); /* automatic */
     }
     return err;
 }

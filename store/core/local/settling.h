@@ -1,6 +1,9 @@
-/* Automatic pins. A pin is this node's choice of a charter over any rival with the same
- * predecessor. A charter that has been in force here for a period without a rival is pinned, so
- * that the keys that it retired can no longer dispute it (docs/reference/protocol.md, 11.2). */
+/* Settles charters by pinning them automatically (docs/reference/protocol.md, 11.2).
+ *
+ * A pin is this node's choice of a charter over any rival with the same predecessor. A waiting
+ * period starts when a charter comes into force on this node. If no rival appears during that
+ * period, the node pins the charter. The governor keys that the charter retired can then no longer
+ * dispute it. */
 #ifndef FC_STORE_CORE_LOCAL_SETTLING_H
 #define FC_STORE_CORE_LOCAL_SETTLING_H
 
@@ -9,9 +12,9 @@
 struct fc_settlement {
     /* The last charter that is pinned together with all before it; NULL if there is no charter. */
     const struct fc_held *settled;
-    bool automatic;             /* the node pinned it by itself */
-    const struct fc_held *next; /* the charter of the chain after it, or NULL */
-    uint64_t next_since_ms;     /* when that one's period began; 0: not yet */
+    bool automatic;             /* the node pinned `settled` by itself */
+    const struct fc_held *next; /* the accepted charter after `settled`, or NULL */
+    uint64_t next_since_ms;     /* when the period of `next` began; 0 if it has not */
     struct fc_hash awaited;     /* a charter to pin when it arrives, or zero */
 };
 

@@ -34,6 +34,8 @@ static enum fc_err find_unsigned(struct fc_replica *replica, struct fc_buf *hash
     return fc_buf_check(hashes);
 }
 
+/* Stores each of the concatenated records in `copies`, and adds it to the arrival log, which lists
+ * the records in the order that they were accepted. */
 static enum fc_err store_copies(struct fc_replica *replica, struct fc_span copies)
 {
     struct fc_unpack in;

@@ -1,5 +1,8 @@
-/* Removes what releases up to 0.4 stored although no signature commits to it: carry lists without a
- * charter, and signatures that were attached to others' records. */
+/* Cleans up data that releases up to 0.4 stored although no signature covers it. There are two
+ * kinds:
+ * - Carry lists that no charter commits to. A carry list is an unsigned record that names the
+ * decisions which a new charter keeps in force. Such lists are deleted.
+ * - Invalid or unauthorised signatures attached to a valid record. These are trimmed off. */
 #ifndef FC_STORE_CORE_LOCAL_UNSIGNED_DATA_H
 #define FC_STORE_CORE_LOCAL_UNSIGNED_DATA_H
 

@@ -20,7 +20,8 @@ static enum fc_err find_witness(const struct fc_ledger *ledger, const struct fc_
         if (!fc_key_eq(&member.certificate->certificate.feed_key, &key) || member.revocation ||
             member.recovery_frozen || member.contested || member.unsettled)
             continue;
-        /* Governors can put this key into another's certificate too; prefer its owner. */
+        /* Several members may match, because governors can put this key into someone else's
+         * certificate. Take the first match, but prefer a member that chose the key itself. */
         if (err != FC_OK || fc_ledger_imposes_now(ledger, member.certificate) == FC_IMPOSED_NOTHING)
             *out = member;
         err = FC_OK;
@@ -49,8 +50,10 @@ static enum fc_err check_feed(struct fc_replica *replica, const struct fc_witnes
         return FC_E_MISSING;
     if (!fc_hash_eq(&feed->head_hash, &request->head))
         return FC_E_STALE;
+    /* The choice between rival charters may yet end the owner's membership. */
     if (fc_ledger_pin_may_expel(ledger, &request->participant))
         return FC_E_DISPUTED;
+    /* Check that the current records still authorise the stored head. */
     err = fc_ledger_judge_again(ledger, &feed->certificate, feed->version);
     return err == FC_E_DENIED ? FC_E_REVOKED : err;
 }

@@ -64,6 +64,7 @@ enum fc_proof_validity fc_proof_validity(const struct fc_ledger *ledger,
     const enum fc_proof_validity validity = check_charter(ledger, proof);
     if (validity != FC_PROOF_VALID)
         return validity;
+    /* Ask whether the ledger's current records authorise the head. */
     enum fc_err err = fc_ledger_judge(ledger, &proof->head, &key);
     if (err == FC_OK)
         err = fc_ledger_participant(ledger, &proof->participant, &member);

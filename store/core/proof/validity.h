@@ -8,17 +8,17 @@
 
 enum fc_proof_validity {
     FC_PROOF_VALID,
-    /* Valid only if someone else confirms the head: a key that is frozen now can still sign old
-     * version numbers. */
+    /* The feed was frozen at or after this version. The proof is valid only if someone else
+     * confirms the head, because the frozen key can still sign old version numbers. */
     FC_PROOF_FROZEN_LATER,
-    FC_PROOF_UNKNOWN_CHARTER, /* later than the one in force */
-    FC_PROOF_RIVAL_CHARTER,
-    FC_PROOF_RETIRED_CHARTER, /* the certificate was not carried over */
-    FC_PROOF_DISPUTED,
+    FC_PROOF_UNKNOWN_CHARTER, /* its charter is later than the one in force */
+    FC_PROOF_RIVAL_CHARTER,   /* the ledger has another charter of that version */
+    FC_PROOF_RETIRED_CHARTER, /* a later charter did not keep its certificate in force */
+    FC_PROOF_DISPUTED,        /* the answer depends on a choice between rival charters */
     FC_PROOF_UNKNOWN_CERTIFICATE,
-    FC_PROOF_REMOVED,
-    FC_PROOF_FROZEN,
-    FC_PROOF_RECOVERIES_CONFLICT,
+    FC_PROOF_REMOVED,             /* the governors have removed the feed */
+    FC_PROOF_FROZEN,              /* the feed was frozen, and this head is not valid */
+    FC_PROOF_RECOVERIES_CONFLICT, /* the participant replaced its key in two conflicting ways */
     FC_PROOF_KEY_REPLACED,
     FC_PROOF_CONTESTED,
     FC_PROOF_INVALID_HEAD,
@@ -36,7 +36,7 @@ enum fc_receipt_validity {
     FC_RECEIPT_CONTESTED,
     FC_RECEIPT_DISPUTED,
     FC_RECEIPT_KEY_REPLACED,
-    FC_RECEIPT_KEY_IMPOSED,
+    FC_RECEIPT_KEY_IMPOSED, /* the governors set the key without the witness's consent */
 };
 
 /* Whether a receipt is the word of the member that it names. With a ledger, that must be a member

@@ -1,5 +1,6 @@
-/* Field table macros for the files that define a record's layout. In text and JSON a field has its
- * member's name, unless another is given. */
+/* Macros for the tables that define the layout of a record's body. Each macro but COUNT expands to
+ * one struct fc_body_field, which describes `member` of `struct type`. In text and JSON, a field
+ * has the name of its member, unless the macro takes a `name`. */
 #ifndef FC_STORE_CORE_RECORD_BODY_ROWS_H
 #define FC_STORE_CORE_RECORD_BODY_ROWS_H
 
@@ -11,7 +12,7 @@
     {kind,       offsetof(struct type, member), sizeof(((struct type *)0)->member), least, most,   \
      __VA_ARGS__}
 
-/* A HASH may be all zero; HASH_SET and HASH_NAMED must not be. */
+/* A HASH may be all zero. HASH_SET and HASH_NAMED must not be, which a `least` of 1 expresses. */
 #define HASH(type, member)                FIELD(FC_FIELD_HASH, type, member, 0, 0, #member)
 #define HASH_SET(type, member)            HASH_NAMED(type, member, #member)
 #define HASH_NAMED(type, member, name)    FIELD(FC_FIELD_HASH, type, member, 1, 0, name)

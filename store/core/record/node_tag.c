@@ -30,6 +30,7 @@ struct fc_node_tag fc_node_tag_read(struct fc_span text)
     struct fc_span rest = fc_span(text.data + start, text.len - start);
     struct fc_node_tag tag = {.release = read_word_after(&rest, "[fedcat ")};
     tag.privacy = read_word_after(&rest, "; private: ");
+    /* Further fields may follow after a ';', and are ignored. */
     if (tag.release.len == 0 || tag.privacy.len == 0 || rest.len == 0 ||
         (rest.data[0] != ']' && rest.data[0] != ';'))
         return untagged;

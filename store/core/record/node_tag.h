@@ -1,7 +1,7 @@
-/* What a node announces about its program: a tag at the end of its descriptor's region,
- * "[fedcat RELEASE; private: SETTING]" (protocol.md, "Private federations"). The first
- * releases take it for part of the region, and drop it when they sign their own descriptor again.
- */
+/* A node announces its release and its privacy setting in a tag at the end of the region field of
+ * its descriptor: "[fedcat RELEASE; private: SETTING]" (protocol.md, "Private federations"). The
+ * first releases do not know the tag. They treat it as part of the region, and drop it when they
+ * sign their own descriptor again. */
 #ifndef FC_STORE_CORE_RECORD_NODE_TAG_H
 #define FC_STORE_CORE_RECORD_NODE_TAG_H
 

@@ -21,12 +21,12 @@ struct fc_span fc_part_whole(struct fc_span key)
     /* At least one byte of the main key and the separator precede the marker. */
     if (digits == 0 || digits > FC_PART_DIGITS_MAX || key.len < digits + MARKER_LEN + 2)
         return fc_span(NULL, 0);
-    size_t len = key.len - digits - MARKER_LEN - 1;
-    bool has_fragment = memchr(key.data, '#', len) != NULL;
-    if (memcmp(key.data + len + 1, marker, MARKER_LEN) != 0 ||
-        key.data[len] != (has_fragment ? '/' : '#'))
+    size_t main_key_len = key.len - digits - MARKER_LEN - 1;
+    bool has_fragment = memchr(key.data, '#', main_key_len) != NULL;
+    if (memcmp(key.data + main_key_len + 1, marker, MARKER_LEN) != 0 ||
+        key.data[main_key_len] != (has_fragment ? '/' : '#'))
         return fc_span(NULL, 0);
-    return fc_span(key.data, len);
+    return fc_span(key.data, main_key_len);
 }
 
 bool fc_part_can_belong_to(struct fc_span main_key)

@@ -13,7 +13,8 @@
 
 enum { FC_PART_DIGITS_MAX = 64 };
 
-/* The main entry's key, borrowed from a part's key; empty for all other keys. */
+/* If `key` is the key of a part, returns the key of its main entry, which borrows from `key`.
+ * Returns an empty span for any other key. */
 struct fc_span fc_part_whole(struct fc_span key);
 
 static inline bool fc_part_is(struct fc_span key)

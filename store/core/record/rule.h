@@ -1,7 +1,12 @@
-/* Rules of the federation (protocol.md, section 11.10). A rule is a takedown record whose
- * reason ends in a tag, "[rule SERIAL: STATEMENT]". Releases that know no rules therefore sign,
- * forward and carry it over like any other takedown. Its subject is the record's participant and
- * H(key); each subject has its own serial numbers. */
+/* Rules of the federation (protocol.md, section 11.10).
+ *
+ * A rule is encoded as a takedown record whose reason ends in a tag, "[rule SERIAL: STATEMENT]",
+ * such as "spam [rule 1: block this key]". Releases that do not know rules therefore sign, forward
+ * and keep it like any other takedown.
+ *
+ * A rule's "subject" is the participant and the key hash in the record. Each subject has its own
+ * serial numbers. A "section" is a named part of the federation's settings, such as its shapes or
+ * its privacy. */
 #ifndef FC_STORE_CORE_RECORD_RULE_H
 #define FC_STORE_CORE_RECORD_RULE_H
 
@@ -26,15 +31,18 @@ struct fc_rule {
  * and `out->reason` is then all of the text. */
 bool fc_rule_read(struct fc_span text, struct fc_rule *out);
 
-/* The same for showing a record to people. Any rule also covers the content that it names, so a
- * lift or a section that names an entry's content is read as a plain takedown. */
+/* Like fc_rule_read, but for showing a record to people. A rule is still a takedown, so it
+ * withholds the document whose commitment (salted hash) it names. A harmless-looking tag must not
+ * disguise that. If a rule other than a block could withhold a member's document, this function
+ * therefore returns false, so that it is shown as a plain takedown. */
 bool fc_rule_shown(const struct fc_takedown *takedown, struct fc_rule *out);
 
 /* Appends the reason with its tag. Returns FC_E_BOUND if that is longer than FC_TEXT_BYTES_MAX,
  * FC_E_ARG if it would be read back as a different rule, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_rule_write(const struct fc_rule *rule, struct fc_buf *out);
 
-/* The commitment in a lift, which matches no content. */
+/* Returns the commitment to put into a lift. Every takedown must name one, and this one matches no
+ * document. */
 struct fc_hash fc_rule_no_content(void);
 
 /* Returns the key hash under which an entry is blocked: its own, or for a part its main entry's. */

@@ -1,6 +1,15 @@
-/* Head validation: how a head relates to the stored ones, and who may sign it. The results are
- * those of fc_replica_judge (replica.h): FC_OK for the next head, FC_E_GAP if the feed must catch
- * up, FC_E_KNOWN, FC_E_STALE, and FC_E_CONTESTED for a fork. */
+/* Decides what to do with an incoming head. The entry point is fc_replica_judge (replica.h), and
+ * the "relate" functions, which compare the head with the stored feed, share its results:
+ * - FC_OK: it is the next head, and its delta can be applied.
+ * - FC_E_GAP: it is acceptable, but the feed must catch up to it by a sync.
+ * - FC_E_KNOWN: it is the stored head.
+ * - FC_E_STALE: the stored head is newer or ranks higher.
+ * - FC_E_CONTESTED: it conflicts with a stored head, so the feed has forked.
+ *
+ * Normally the newer head wins. A feed counts as "frozen" here if a revocation has fixed its last
+ * valid version, or if its stored head was rolled back. Its heads are then ranked as
+ * store/core/ledger/frozen.h describes. The best is the "named" head, whose hash is in the
+ * revocation. */
 #include <assert.h>
 
 #include "store/core/ledger/frozen.h"
@@ -39,11 +48,13 @@ static enum fc_err find_rival(struct fc_replica *replica, const struct fc_record
     err = read_stored_head(read.txn, &head->participant, head->version, &stored);
     if (err == FC_OK)
         forks = !fc_hash_eq(&stored.record.hash, &record->hash);
+    /* The head must link to the stored predecessor. */
     if ((err == FC_OK || err == FC_E_MISSING) && !forks && !fc_hash_is_zero(&head->previous)) {
         err = read_stored_head(read.txn, &head->participant, head->version - 1, &stored);
         if (err == FC_OK)
             forks = !fc_hash_eq(&stored.record.hash, &head->previous);
     }
+    /* The stored successor must link to the head. */
     if ((err == FC_OK || err == FC_E_MISSING) && !forks) {
         err = read_stored_head(read.txn, &head->participant, head->version + 1, &stored);
         if (err == FC_OK)
@@ -128,14 +139,19 @@ static enum fc_err relate_frozen(struct fc_replica *replica, const struct fc_rec
                                  const struct fc_replica_row *row)
 {
     struct fc_frozen_head theirs = {head->version, fc_frozen_names(freeze, &record->hash)};
+    /* Always fetch the named head, and any head if nothing is stored. */
     if (!row || theirs.named)
         return FC_E_GAP;
     struct fc_frozen_head ours = {row->feed.version, fc_frozen_names(freeze, &row->feed.head_hash)};
+    /* A head of the same version can repair a damaged feed. */
     if (row->feed.damaged && theirs.version == ours.version)
         return fc_replica_relate(replica, record, head);
     bool beyond_last_valid = head->version > freeze->last_valid;
+    /* Refuse a head that ranks no higher than the stored one. */
     if (!fc_frozen_prefers(freeze, theirs, ours))
         return beyond_last_valid ? FC_E_FROZEN : contested_or(replica, record, head, FC_E_STALE);
+    /* The new head ranks higher. It needs a sync if it is beyond the last valid version, or older
+     * than the stored head. Otherwise the normal rules apply. */
     if (beyond_last_valid || head->version < row->feed.version)
         return contested_or(replica, record, head, FC_E_GAP);
     return fc_replica_relate(replica, record, head);
@@ -171,15 +187,19 @@ enum fc_err fc_replica_judge(struct fc_replica *replica, const struct fc_record 
     else if (verdict == FC_OK)
         verdict = fc_replica_relate(replica, record, head);
 
+    /* The ledger already knows of this fork, and the stored copy is hidden, so fetch the new head
+     * instead of reporting the fork again. */
     if (verdict == FC_E_CONTESTED && accept_contested && row && row->feed.aside)
-        verdict = FC_E_GAP; /* the fork is already known */
-    /* Do not roll back a feed that a pin may yet restore. */
+        verdict = FC_E_GAP;
+    /* Do not go back to an older head while rival charters are in dispute, if the choice between
+     * them (a pin) may make the stored head valid again. */
     if (verdict == FC_E_GAP && row && head->version < row->feed.version &&
         fc_frozen_awaits_pin(replica->ledger, &row->feed.certificate))
         verdict = FC_E_DISPUTED;
     /* A contested feed is only taken by catching up, never as a delta. */
     if (verdict == FC_OK && accept_contested)
         verdict = FC_E_GAP;
+    /* Callers see a freeze as a revocation. */
     if (verdict == FC_E_FROZEN)
         verdict = FC_E_REVOKED;
 
