@@ -13,8 +13,8 @@ struct fc_replica_row {
     uint16_t marks;   /* the stored encoding of feed.damaged and feed.aside */
 };
 
-/* Reads a feed's row or, for a new feed, initialises `row` with a new generation. Needs the write
- * transaction. */
+/* Reads a feed's row. For a new feed, initialises `row` instead, and allocates a generation: the
+ * number that prefixes the keys of the feed's rows in other tables. Needs the write transaction. */
 FC_MUST_USE enum fc_err fc_replica_row_start(struct fc_replica *replica,
                                              const struct fc_hash *participant,
                                              struct fc_replica_row *row);

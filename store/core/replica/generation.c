@@ -1,6 +1,16 @@
-/* Generations. A generation is one copy of a feed's rows; its number is the first four bytes of
- * their keys. Marks in table META track them: "drop:" says that the rows may be purged, and "kept:"
- * that a number derived from a participant's id (FC_GENERATION_NAMED) is in use. */
+/* Allocates generations and tracks their state. A generation is one copy of a feed's rows, and its
+ * number is the first four bytes of their keys.
+ *
+ * A "drop:" mark in table META says that a generation's rows may be purged. A new generation starts
+ * with this mark, so that its rows are cleaned up if it is never completed. Keeping the generation
+ * removes the mark, and dropping it sets the mark again. Once its rows are purged, the generation
+ * is forgotten, which deletes the mark.
+ *
+ * Numbers are normally sequential. A simulated replica (`shared`) derives them from the
+ * participant's id, and sets the top bit, FC_GENERATION_NAMED. Derived numbers can collide, so
+ * those in use have a "kept:" mark.
+ *
+ * FC_OBSERVE reports each change to the replica's observer, the search index. */
 #include <string.h>
 
 #include "store/core/replica/priv.h"
@@ -113,6 +123,7 @@ enum fc_err fc_replica_generation_dropped(struct fc_replica *replica, uint32_t a
                                           uint32_t *generation)
 {
     struct mark_key key = mark_key(mark_drop, after + 1);
+    /* The scan stays within the keys that share the first five bytes, "drop:". */
     struct fc_kv_scan scan =
         fc_kv_scan_from(replica->txn, FC_TABLE_META, fc_span(key.b, sizeof key.b), 5);
     if (fc_kv_scan_next(&scan))
@@ -138,6 +149,7 @@ enum fc_err fc_replica_generation_annotate(struct fc_replica *replica, uint32_t 
     return fc_kv_put(replica->txn, FC_TABLE_META, fc_span(key.b, sizeof key.b), annotation);
 }
 
+/* Calls `each` for every dropped generation whose mark has an annotation. */
 enum fc_err fc_replica_generations_annotated(struct fc_replica *replica,
                                              enum fc_err (*each)(struct fc_replica *replica,
                                                                  uint32_t generation,

@@ -94,12 +94,14 @@ enum fc_err fc_replica_ledger_load(struct fc_replica *replica, struct fc_txn *tx
     if (err == FC_OK)
         err = list_arrived(txn, FC_RECORD_HEAD, &hashes); /* all types except heads */
 
-    /* The pins are first restored after the second pass, since the ledger then refuses the records
-     * that were stored for a rival charter. One pass is not enough: a carry list that arrived
-     * before its charter is only accepted in the second. */
+    /* The ledger refuses the records of a rival charter once it has the pins, so the pins are
+     * restored only after two passes. One pass is not enough, because of carry lists, which name
+     * the records that a new charter keeps in force. A list that arrived before its charter is only
+     * accepted in the second pass. */
     if (err == FC_OK)
         err = load_records(ledger, txn, &hashes);
-    /* Repeat while that makes progress, and at least once after the pins. */
+    /* Each pass leaves the refused records in `hashes`. Repeat while their number shrinks, and
+     * retry them at least once after the pins are restored. */
     size_t pending_before = SIZE_MAX;
     while (err == FC_OK) {
         err = load_records(ledger, txn, &hashes);
@@ -130,7 +132,8 @@ static enum fc_err load_checkpoints(struct fc_txn *txn, struct fc_ledger *ledger
     return err;
 }
 
-/* Reads the awaited pin, and counts this node's own takedowns (the 'T' rows). */
+/* Reads two things from table LOCAL: the hash of a charter that is to be pinned when it arrives,
+ * and the number of this node's own takedowns (the 'T' rows). */
 enum fc_err fc_replica_local_load(struct fc_replica *replica, struct fc_txn *txn)
 {
     struct fc_span awaited;
@@ -184,11 +187,14 @@ static enum fc_err open_from_pool(struct fc_replica *replica, struct fc_txn *txn
     memcpy(id.b, row.data, sizeof id.b);
     bool has_checkpoints = fc_get_be64(row.data + 32) > 0;
     err = fc_ledger_pool_open(replica->shared->ledgers, &replica->federation, &id, ledger);
+    /* A ledger's id does not cover its checkpoints, so they are loaded separately. */
     if (err == FC_OK && has_checkpoints)
         err = load_checkpoints(txn, *ledger);
     return err;
 }
 
+/* Builds the ledger from the stored records. Their signatures were verified before they were
+ * stored, and are not checked again. */
 static enum fc_err rebuild_ledger(struct fc_replica *replica, struct fc_txn *txn,
                                   struct fc_ledger **ledger)
 {

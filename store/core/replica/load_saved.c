@@ -13,8 +13,9 @@ struct saved_row {
     /* The version at which the transfer began (`since`, 0 if the load was never saved), the key
      * hash `after` which it continues, and the number of `starts` without progress. */
     struct fc_load_saved at;
-    /* H(key) of the first staged content. An older release purges that row before any other, so
-     * the staged rows are complete as long as it is there. */
+    /* The key hash of the first staged document. An older release may have begun to purge the
+     * generation, and it deletes this row before any other. So the staged rows are complete as long
+     * as this one is there. */
     struct fc_hash first_content;
 };
 
@@ -36,6 +37,7 @@ static enum fc_err first_content(struct fc_txn *txn, uint32_t generation, struct
     *key_hash = (struct fc_hash){{0}};
     struct fc_entry_key from = fc_entry_key(generation, key_hash);
     struct fc_kv_scan scan =
+        /* The first four bytes of a key are the generation, and the scan stays within it. */
         fc_kv_scan_from(txn, FC_TABLE_CONTENT, fc_span(from.b, sizeof from.b), 4);
     if (fc_kv_scan_next(&scan) && scan.key.len == sizeof from.b)
         memcpy(key_hash->b, scan.key.data + 4, sizeof key_hash->b);
@@ -73,6 +75,8 @@ static enum fc_err write_progress(struct fc_load *load)
     return fc_replica_generation_annotate(replica, row.feed.generation, fc_buf_span(&replica->row));
 }
 
+/* Erases the progress saved in a generation's drop mark, unless a resumable load still uses that
+ * generation. */
 static enum fc_err erase_if_ended(struct fc_replica *replica, uint32_t generation,
                                   struct fc_span annotation)
 {
@@ -115,7 +119,9 @@ static bool is_loading(const struct fc_replica *replica, const struct fc_hash *p
     return false;
 }
 
-/* Returns FC_E_MISSING if the load cannot be resumed. */
+/* Decodes the progress saved in a drop mark. Returns FC_E_MISSING if the load cannot be resumed:
+ * the mark is invalid, the load has restarted too often without progress, the feed has another
+ * load, or the staged rows are missing. */
 static enum fc_err read_progress(struct fc_replica *replica, uint32_t generation,
                                  struct fc_span annotation, struct saved_row *row)
 {
@@ -131,6 +137,8 @@ static enum fc_err read_progress(struct fc_replica *replica, uint32_t generation
     return err == FC_OK && !fc_hash_eq(&first, &row->first_content) ? FC_E_MISSING : err;
 }
 
+/* Recreates a load from its saved progress. If it cannot be resumed, arranges for the next commit
+ * to erase that progress. */
 static enum fc_err restore_load(struct fc_replica *replica, uint32_t generation,
                                 struct fc_span annotation)
 {
@@ -193,7 +201,8 @@ enum fc_err fc_load_take_restored(struct fc_replica *replica, struct fc_restored
     assert(replica->txn);
     load->touched = true;
     load->saved.starts++;
-    /* An older release may have accepted or lifted a takedown without applying it to these rows. */
+    /* Apply the current takedowns to the staged rows. An older release may have accepted or lifted
+     * one without doing so. */
     enum fc_err err = fc_replica_contents_settle(replica, &load->row);
     if (err != FC_OK) {
         fc_load_abort(load);

@@ -5,7 +5,9 @@
 
 #include "store/core/replica/load_priv.h"
 
-/* Whether the load holds changes in memory, as opposed to a staged full sync, and its head is still
+/* Whether a load can be part of the batch. `end` pairs the load with the head that it leads to. The
+ * load must hold its changes in memory, unlike a full sync, whose rows are `staged` in the store.
+ * It must not have `lost` changes in an aborted transaction, and its head must still be
  * acceptable. */
 static bool is_acceptable(const struct fc_load_end *end, uint64_t now_ms)
 {
@@ -17,6 +19,7 @@ static bool is_acceptable(const struct fc_load_end *end, uint64_t now_ms)
         !fc_hash_eq(&head.participant, &load->row.feed.participant))
         return false;
     enum fc_err err = fc_replica_judge(load->replica, &end->head, &head, now_ms, &key);
+    /* FC_E_GAP only says that the head needs a catch-up, which is what this load is. */
     return err == FC_OK || err == FC_E_GAP;
 }
 
@@ -52,6 +55,8 @@ enum fc_err fc_load_finish_together(const struct fc_load_end *ends, size_t count
     for (size_t i = 0; i < count && err == FC_OK; i++)
         err = apply_load(&ends[i], now_ms);
     if (err != FC_OK) {
+        /* These errors concern the data of a single load, so the others may succeed on their
+         * own. */
         bool one_load_failed = err == FC_E_ROOT || err == FC_E_FORMAT || err == FC_E_CORRUPT ||
                                err == FC_E_MISSING || err == FC_E_BOUND;
         err = fc_replica_rollback(replica, one_load_failed ? FC_E_AGAIN : err);

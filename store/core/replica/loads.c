@@ -19,6 +19,7 @@ void fc_load_abort(struct fc_load *load)
     while (*link != load)
         link = &(*link)->next;
     *link = load->next;
+    /* If the load's progress was saved for a restart, the next commit must erase it. */
     if (load->saved.since != 0)
         load->replica->saved_load_ended = true;
     fc_load_pause(load);

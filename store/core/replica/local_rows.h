@@ -25,7 +25,8 @@ struct fc_local_key {
 struct fc_local_key fc_takedown_key(const struct fc_hash *participant,
                                     const struct fc_hash *key_hash);
 
-/* Rows of LOCAL about a charter. The key is the letter and the charter's hash. */
+/* The kinds of row that are about a charter. The key is the letter and the charter's hash. To "pin"
+ * a charter is to choose it over any rival with the same predecessor. */
 enum {
     FC_LOCAL_PIN = 'P',     /* struct fc_pin_row; empty if a release up to 0.4 wrote it */
     FC_LOCAL_IN_FORCE = 'C' /* when its settling period began (store/core/local/settling.c) */

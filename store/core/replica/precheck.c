@@ -11,8 +11,8 @@ struct job {
     struct fc_workers_job job;
     const atomic_bool *cancelled;
     struct fc_content content;
-    uint64_t size;
-    bool has_commitment; /* the result holds the expected commitment */
+    uint64_t size;       /* the expected size after decompression */
+    bool has_commitment; /* result.commitment is preset to the expected value */
     struct fc_precheck_content result;
     struct fc_buf out; /* the content decompressed, or compressed if it came plain */
 };
@@ -40,6 +40,7 @@ static enum fc_err check_content(struct job *job, struct fc_codec *codec)
     return err;
 }
 
+/* Runs on a worker thread. Returns the memory that the result occupies. */
 static size_t run_job(struct fc_workers_job *header, struct fc_codec *codec)
 {
     struct job *job = (struct job *)(void *)header;
@@ -47,7 +48,7 @@ static size_t run_job(struct fc_workers_job *header, struct fc_codec *codec)
     return job->out.cap;
 }
 
-/* Queues as many as fit. */
+/* Submits jobs until the pool's queue is full. */
 static void submit_jobs(struct fc_precheck *precheck)
 {
     while (precheck->submitted < precheck->count && !fc_thread_pool_full(precheck->pool)) {
@@ -86,6 +87,7 @@ struct fc_precheck *fc_precheck_begin(const struct fc_change *change, struct fc_
 {
     struct fc_precheck list = {0};
     struct fc_op op;
+    /* Do not build the list if no thread pool would be used for this many documents. */
     bool usable = fc_workers_call(change->replica, change->content_count) != NULL;
     while (usable && fc_ops_next(&ops, &op)) {
         const struct fc_content *content =
@@ -108,11 +110,14 @@ struct fc_precheck *fc_precheck_begin_block(struct fc_replica *replica, struct f
     struct fc_unpack in;
     struct fc_item item;
     struct fc_span frame;
+    /* A replica that is `alone` uses no worker threads. */
     bool usable = !replica->alone;
     fc_unpack_init(&in, items);
     while (usable && in.pos < in.len && fc_item_read(&in, &item) == FC_OK &&
            fc_item_frame(&item, &frames, &frame) == FC_OK) {
         struct job job = {.content.bytes = frame, .size = item.size};
+        /* A raw frame wraps an uncompressed document. For such a frame, this call also points
+         * `bytes` to the document inside. */
         job.content.compressed = !fc_content_is_raw(frame, &job.content.bytes);
         memcpy(job.content.salt, item.salt, sizeof item.salt);
         if (item.has_content)

@@ -7,12 +7,14 @@
 
 struct fc_precheck;
 
-/* Starts checking the puts of `ops` that have a document in `change`, which is borrowed until
- * fc_precheck_end. Returns NULL if there are too few or no threads are available; the caller then
- * checks each entry itself. */
+/* Starts checking the documents of a delta. `ops` are its operations, and each put whose document
+ * is in `change` gets one result. `change` is borrowed until fc_precheck_end. Returns NULL if there
+ * are too few documents or no threads; the caller then checks each entry itself. */
 struct fc_precheck *fc_precheck_begin(const struct fc_change *change, struct fc_ops ops);
 
-/* The same for the items of a sync block that have a document, up to the first malformed item. */
+/* Does the same for a block of a sync. `items` are its encoded entries, and `frames` their
+ * concatenated documents. Each item with a document gets one result, up to the first malformed
+ * item. */
 struct fc_precheck *fc_precheck_begin_block(struct fc_replica *replica, struct fc_span items,
                                             struct fc_span frames);
 
@@ -21,7 +23,7 @@ void fc_precheck_end(struct fc_precheck *precheck);
 
 struct fc_precheck_content {
     enum fc_err err;           /* FC_E_SIGNATURE if the size or commitment does not match */
-    struct fc_hash commitment; /* computed from the content */
+    struct fc_hash commitment; /* the salted hash computed from the content */
     struct fc_span frame;      /* the compressed content, to be stored */
     struct fc_span plain;      /* its decompressed content */
 };

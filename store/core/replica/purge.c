@@ -48,6 +48,8 @@ static enum fc_err next_dropped(struct fc_replica *replica, uint32_t after, uint
     return err;
 }
 
+/* Does one step of background work: purges at most `rows_max` rows, and then lets the observer (the
+ * search index) do its merging. Sets `*more` if either has work left. */
 enum fc_err fc_replica_tidy(struct fc_replica *replica, uint32_t rows_max, bool *more)
 {
     assert(replica->txn);

@@ -47,6 +47,7 @@ enum fc_err fc_removals_write(struct fc_replica *replica)
 {
     if (!replica->removals.marked)
         return FC_OK;
+    /* The store is still clean, so keep the row's values current. */
     if (fc_removals_none(&replica->removals))
         return replica->state_changed || replica->local_changed ? fc_removals_mark(replica) : FC_OK;
     enum fc_err err = fc_kv_del(replica->txn, FC_TABLE_META, fc_span_str(key_scrubbed));

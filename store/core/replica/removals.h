@@ -1,9 +1,13 @@
-/* Tracks whether any content has left the store since it was last scrubbed
- * (store/maintenance/scrub.h).
+/* Tracks whether any content has been removed from the store since the last scrub. A scrub clears
+ * the deleted data that remains in the database file (store/maintenance/scrub.h).
  *
- * A row of table META says that none has. The commit that removes something deletes it. Older
- * releases would not, so the row also follows the arrival log and the number of local takedowns,
- * and is valid only while it matches them. */
+ * After a scrub, a row in table META says that the store is clean. The first commit that removes
+ * something deletes this row.
+ *
+ * An older release may write to the store too, and would not delete the row. To detect that, the
+ * row holds the position of the last accepted record and the number of local takedowns. This
+ * release keeps both values current. If they do not match when the store is opened, the store is
+ * not considered clean. */
 #ifndef FC_STORE_CORE_REPLICA_REMOVALS_H
 #define FC_STORE_CORE_REPLICA_REMOVALS_H
 
@@ -11,7 +15,7 @@
 
 struct fc_removals {
     uint64_t count;    /* goes up with every removal, also one that is rolled back */
-    uint64_t scrubbed; /* the count that the last pass covered */
+    uint64_t scrubbed; /* the value of `count` that the last scrub covered */
     bool marked;       /* the store has the row */
 };
 

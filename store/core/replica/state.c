@@ -45,6 +45,8 @@ struct fc_hash fc_replica_draw(struct fc_replica *replica, const char *personal)
                     fc_span(count, sizeof count));
 }
 
+/* Returns a pseudo-random, non-zero epoch. An epoch identifies one arrival log, so that positions
+ * from another log are not mistaken for positions in this one. */
 uint64_t fc_replica_draw_epoch(struct fc_replica *replica)
 {
     struct fc_hash draw = fc_replica_draw(replica, "fedcat.epoch.1");
@@ -158,8 +160,9 @@ void fc_replica_read_end(struct fc_replica_read *read)
     *read = (struct fc_replica_read){0};
 }
 
-/* Keeps the changes since the undo mark. The index is written last, so it needs no undo
- * information. */
+/* Releases the savepoint that fc_kv_undo_mark set, and keeps the changes made since. The observer
+ * (the search index) writes its batch only afterwards, so its writes need no undo information. They
+ * cannot be rolled back either, so an error marks the whole transaction as failed. */
 enum fc_err fc_replica_release(struct fc_replica *replica)
 {
     enum fc_err err = fc_kv_undo_release(replica->txn);
@@ -171,7 +174,8 @@ enum fc_err fc_replica_release(struct fc_replica *replica)
     return err;
 }
 
-/* Undoes the changes since the undo mark. Returns `err`, unless the rollback itself fails. */
+/* Undoes the changes since the savepoint, and invalidates the caches that may reflect them. Returns
+ * `err`, unless the rollback itself fails. */
 enum fc_err fc_replica_rollback(struct fc_replica *replica, enum fc_err err)
 {
     (void)FC_OBSERVE(replica, batch_end, false);

@@ -9,7 +9,8 @@
 #include "store/core/replica/observer.h"
 #include "store/core/replica/removals.h"
 
-/* The counters that are stored in table META. */
+/* The counters that are stored in table META. The "arrival log" lists the replica's records in the
+ * order in which it accepted them. */
 struct fc_replica_state {
     uint64_t epoch;      /* identifies the arrival log; changes after a restore or repair */
     uint64_t index;      /* the index of the last arrival */
@@ -31,46 +32,58 @@ struct fc_replica {
     struct fc_shared *shared; /* caches shared in a simulation, or NULL */
     struct fc_txn *txn;       /* the open write transaction, or NULL */
     struct fc_verifier verifier;
-    uint8_t seed[32];
+    uint8_t seed[32]; /* the secret input of fc_replica_draw */
     struct fc_hash federation;
     struct fc_ledger *ledger;
-    bool derived; /* `ledger` is borrowed from `source` (store/derived/views/derived.h) */
-    struct fc_replica *source; /* or NULL */
+    /* A derived replica holds entries that were computed from those of another replica, its
+     * `source`, and borrows that replica's ledger (store/derived/views/derived.h). */
+    bool derived;
+    struct fc_replica *source; /* NULL unless the replica is derived */
     uint64_t side_changes;     /* counts changes of records and contents that came without a head */
-    uint64_t evidence_changes; /* counts the batches of store/derived/offers that changed any */
-    bool ledger_noted;         /* table META has a row with the ledger's id */
-    struct fc_codec *codec;    /* created on first use; unused if `shared` is set */
+    /* Counts the batches in which store/derived/offers changed the evidence that it derives for
+     * offers. */
+    uint64_t evidence_changes;
+    bool ledger_noted;      /* table META has a row with the ledger's id */
+    struct fc_codec *codec; /* compressor, created on first use; unused if `shared` is set */
     struct fc_replica_state state;
 
     bool row_known; /* `last_row` caches the most recently used feed row */
     struct fc_replica_row last_row;
-    bool state_changed, ledger_changed, local_changed; /* since the last commit */
+    /* Whether `state`, the ledger or table LOCAL has changed since the last commit. */
+    bool state_changed, ledger_changed, local_changed;
 
     /* Cached totals over all feeds (digest.c). `heads_known` says that `heads`, `missing` and the
      * digest's counts are valid, and `digest_known` that its hash is. */
     bool heads_known;
     bool digest_known;
-    struct fc_heads_sum heads;
-    struct fc_buf head_list;
+    struct fc_heads_sum heads; /* the sum of the hashes of the feeds' heads */
+    struct fc_buf head_list;   /* the list of heads that is hashed to give the digest */
     struct fc_digest digest;
     uint64_t missing; /* the number of contents still to be fetched */
 
-    uint64_t takedowns_local;   /* the number of this node's own takedowns */
-    struct fc_hash awaited_pin; /* see fc_replica_pin_when_held; zero: none */
-    uint8_t rove[36];           /* where fc_replica_wanted resumes: generation and H(key) */
-    struct fc_removals removals;
-    struct fc_load *loads;      /* linked list of the catch-ups in progress */
-    bool saved_load_ended;      /* the next commit must erase a load's saved progress */
-    struct fc_readers *readers; /* notified of every commit; may be NULL */
+    uint64_t takedowns_local; /* the number of this node's own takedowns */
+    /* The hash of a charter that is to be pinned (chosen over any rival) when it arrives, or
+     * zero. */
+    struct fc_hash awaited_pin;
+    /* The position at which fc_replica_wanted resumes its scan for missing documents: a generation
+     * (4 bytes) and a key hash (32). */
+    uint8_t rove[36];
+    struct fc_removals removals; /* whether deleted data awaits scrubbing */
+    struct fc_load *loads;       /* linked list of the catch-ups in progress */
+    bool saved_load_ended;       /* the next commit must erase a load's saved progress */
+    struct fc_readers *readers;  /* notified of every commit; may be NULL */
 
-    const struct fc_replica_observer *observer; /* or NULL; it never changes */
-    struct fc_index *index, *second;            /* the observer's indexes; opaque to the replica */
-    struct fc_thesaurus_slot *thesaurus;        /* store/search/thesaurus/slot.h; or NULL */
-    struct fc_cache_budget *budget;             /* store/util/cache.h; or NULL */
-    struct fc_replica_guest searches;           /* store/search/run */
-    struct fc_replica_guest strays;             /* store/derived/strays/strays.c */
-    struct fc_replica_guest kept;               /* the caller's data (fc_replica_keep) */
-    struct fc_replica_guest helpers;            /* the thread pool of workers.c */
+    /* The callbacks that maintain the search index, or NULL. This never changes. */
+    const struct fc_replica_observer *observer;
+    /* `index` is the active search index. `second` is NULL except during an online rebuild, when it
+     * is the other copy. Both belong to the observer, and are opaque to the replica. */
+    struct fc_index *index, *second;
+    struct fc_thesaurus_slot *thesaurus; /* the thesaurus that searches use, or NULL */
+    struct fc_cache_budget *budget;      /* the memory limit for caches, or NULL */
+    struct fc_replica_guest searches;    /* data that store/search/run keeps between searches */
+    struct fc_replica_guest strays;      /* the cache of the checks for stray entries */
+    struct fc_replica_guest kept;        /* the caller's data (fc_replica_keep) */
+    struct fc_replica_guest helpers;     /* the thread pool of workers.c */
 
     bool alone;        /* uses no worker threads, as in a simulation */
     bool at_commit;    /* a reader's replica: `txn` is a read-only snapshot */
