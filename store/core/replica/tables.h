@@ -15,6 +15,7 @@
 FC_MUST_USE enum fc_err fc_replica_generation_new(struct fc_replica *replica,
                                                   const struct fc_hash *participant,
                                                   uint32_t *generation);
+/* Removes a generation's drop mark, so that its rows are not purged. */
 FC_MUST_USE enum fc_err fc_replica_generation_keep(struct fc_replica *replica, uint32_t generation);
 
 /* Marks a generation's rows for purging by fc_replica_tidy. */
@@ -35,8 +36,10 @@ struct fc_head_key fc_head_key(const struct fc_hash *participant, fc_version ver
 FC_MUST_USE enum fc_err fc_replica_head_parse(struct fc_span value, struct fc_span *record,
                                               struct fc_span *ops);
 
-/* Appends a record to the arrival log, replacing the previous arrival of its `subject`. That is the
- * participant for a head, and the record's hash otherwise. */
+/* Appends a record to the arrival log, which lists the replica's records in the order in which it
+ * accepted them. The log has one arrival per `subject`, so the previous one is replaced. The
+ * subject is the participant for a head, and the record's hash otherwise. `hash` is always the
+ * record's hash. */
 FC_MUST_USE enum fc_err fc_replica_arrival_add(struct fc_replica *replica, enum fc_record_type type,
                                                const struct fc_hash *subject,
                                                const struct fc_hash *hash, fc_version version,
@@ -64,8 +67,9 @@ FC_MUST_USE enum fc_err fc_replica_arrival_index(struct fc_txn *txn,
                                                  const struct fc_hash *participant,
                                                  uint64_t *index);
 
-/* Records that the arrival `index` brought this head. Unlike the arrival log, these "steps" also
- * cover a feed's recent earlier heads (news.h). */
+/* Records a "step": the fact that this head arrived at position `index` of the arrival log. The log
+ * itself keeps only a feed's current head. Steps are kept for its recent earlier heads too, so that
+ * an entry's version shows when the entry arrived (news.h). */
 FC_MUST_USE enum fc_err fc_replica_step_add(struct fc_replica *replica,
                                             const struct fc_hash *participant, uint64_t index,
                                             const struct fc_head *head, uint64_t accepted_ms);
@@ -90,17 +94,20 @@ FC_MUST_USE enum fc_err fc_replica_entry_delete(struct fc_replica *replica,
                                                 struct fc_replica_row *row,
                                                 const struct fc_hash *key_hash, fc_version version);
 
-/* Whether a block or a takedown, of governors or of this node, covers a content. */
+/* Sets `*withheld` to whether the entry's document must be withheld, because its key is blocked or
+ * because the governors or this node have taken it down. */
 FC_MUST_USE enum fc_err fc_replica_withheld(struct fc_replica *replica, struct fc_txn *txn,
                                             const struct fc_hash *participant,
                                             const struct fc_entry *entry, bool *withheld);
 
-/* Computes a content's commitment. Returns FC_E_SIGNATURE if its plain size is not `size`. */
+/* Computes a document's commitment, which is its salted hash. Returns FC_E_SIGNATURE if its
+ * decompressed size is not `size`. */
 FC_MUST_USE enum fc_err fc_replica_content_commit(struct fc_replica *replica,
                                                   const struct fc_content *content, uint64_t size,
                                                   struct fc_hash *commitment);
 
-/* Pins a held charter and all before it. An automatic pin leaves existing ones as they are. */
+/* Pins a stored charter and all before it, which means that this node chooses them over any rivals.
+ * `automatic` says that the node does so by itself, and then existing pins are left as they are. */
 FC_MUST_USE enum fc_err fc_replica_pin_as(struct fc_replica *replica, const struct fc_hash *charter,
                                           bool automatic);
 

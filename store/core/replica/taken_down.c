@@ -21,7 +21,7 @@ static enum fc_err list_subjects(struct fc_replica *replica, struct fc_buf *out)
         return err;
     struct fc_kv_scan scan = fc_kv_scan(read.txn, FC_TABLE_LOCAL, fc_span_str("T"));
     while (fc_kv_scan_next(&scan))
-        if (scan.key.len == 65) /* see fc_takedown_key */
+        if (scan.key.len == 65) /* 'T' and the two hashes */
             fc_buf_append(out, scan.key.data + 1, 64);
     err = fc_kv_scan_end(&scan);
     fc_replica_read_end(&read);

@@ -1,5 +1,6 @@
 #include "store/core/replica/workers.h"
 
+/* Limits the memory of the results that wait to be collected. */
 enum { WAITING_BYTES_MAX = 32 * 1024 * 1024 };
 
 static void *create_codec(void *ctx)
@@ -29,6 +30,7 @@ static void destroy_pool(void *data)
 
 struct fc_thread_pool *fc_workers_call(struct fc_replica *replica, size_t jobs)
 {
+    /* `equip` and `put_away` create and destroy each thread's own codec. */
     const struct fc_thread_pool_plan plan = {.bytes_max = WAITING_BYTES_MAX,
                                              .equip = create_codec,
                                              .put_away = destroy_codec,

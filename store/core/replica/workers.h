@@ -1,5 +1,5 @@
-/* Worker threads that pack or check documents ahead of the writer. They stay while there is much
- * work; fc_replica_tidy stops them. */
+/* Worker threads that compress or check documents before the writer needs them. The threads start
+ * on first use, and run until the replica's background work (fc_replica_tidy) stops them. */
 #ifndef FC_STORE_CORE_REPLICA_WORKERS_H
 #define FC_STORE_CORE_REPLICA_WORKERS_H
 
