@@ -79,7 +79,9 @@ static bool is_failed_label(const struct fc_evidence_row *evidence)
     return evidence->kind == FC_EVIDENCE_LABEL && evidence->problem != FC_PROBLEM_NONE;
 }
 
-/* Orders the most promising evidence first, in case the limits end the search. */
+/* Orders the most promising evidence first, in case the limits end the search. Evidence without a
+ * problem comes first, then labels that match the entry (mark_matching has set `listed` to 1), and
+ * then the evidence that is valid longest. */
 static int compare_evidence(const void *a, const void *b)
 {
     const struct fc_evidence_row *left = a, *right = b;
@@ -93,8 +95,10 @@ static int compare_evidence(const void *a, const void *b)
     return 0;
 }
 
-/* Turns each row's `listed` from a digest prefix into a sort key: 1 if the label may list one of
- * the entry's current credentials, and otherwise 0. */
+/* Prepares the rows for sorting. On entry, a row's `listed` is the first 4 bytes of the digest that
+ * its label gives for the offer. This function overwrites it with 1 if one of the entry's
+ * credentials has such a digest, and otherwise with 0. The credentials are not read if there is
+ * only one row to sort. */
 static enum fc_err mark_matching(struct fc_attester *attester, struct fc_evidence_row *rows,
                                  size_t count)
 {
@@ -126,6 +130,8 @@ static enum fc_err examine_evidence_under(struct fc_attester *attester, struct f
         err = mark_matching(attester, rows, count);
     count = fc_sort_unique(rows, count, sizeof *rows, compare_evidence);
 
+    /* Each carrier is read into the arena, so the arena's growth measures how much has been
+     * read. */
     const size_t bytes_before = attester->arena->total_bytes;
     for (size_t i = 0; i < count && i < FC_EVIDENCE_EXAMINED_MAX && err == FC_OK; i++) {
         if (attester->arena->total_bytes - bytes_before > CARRIER_BYTES_MAX)
@@ -161,6 +167,9 @@ static enum fc_err examine_offer_names(struct fc_attester *attester)
     const char *id = credential ? credential->id : NULL, *subject = attester->document->subject;
     const struct fc_hash id_hash = fc_key_hash(fc_span_str(id ? id : ""));
 
+    /* A trusted label is filed under the id of the credential that it lists, regardless of the
+     * feed. All other evidence is filed under a key or subject in the offer's feed, or under the
+     * feed's owner. */
     enum fc_err err =
         id ? examine_evidence_under(attester, fc_offer_name_of_labelled(&id_hash)) : FC_OK;
     if (err == FC_OK)

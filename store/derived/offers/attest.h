@@ -1,5 +1,8 @@
-/* Decides which attestations an offer has, and why others that concern it do not count. An
- * attestation comes from a signed label or from a row of a register (evidence.h). */
+/* Decides which attestations an offer has, and why others that concern it do not count.
+ *
+ * An attestation rests on a piece of evidence (evidence.h), which is a signed label or a row of a
+ * register. The evidence is in an entry of some feed, which is called its carrier. The participant
+ * that a register's row certifies is called the holder. */
 #ifndef FC_STORE_DERIVED_OFFERS_ATTEST_H
 #define FC_STORE_DERIVED_OFFERS_ATTEST_H
 
@@ -14,23 +17,27 @@ enum {
 /* The state of attesting one offer. The caller sets all members but `found`, and owns what they
  * point to. */
 struct fc_attester {
-    struct fc_offer_run *run;
-    struct fc_offer_job *job;
-    const struct fc_stored_entry *stored;
-    const struct fc_document *document; /* assembled; NULL when a participant is attested */
+    struct fc_offer_run *run;             /* the replicas and the trusted issuers */
+    struct fc_offer_job *job;             /* receives the results */
+    const struct fc_stored_entry *stored; /* the offer's entry */
+    /* The parsed offer, including the statements of the entries that it links. It is NULL when a
+     * participant is attested instead of an offer. */
+    const struct fc_document *document;
     struct fc_arena *arena;
     struct fc_buf found; /* an array of struct fc_attestation */
 };
 
-/* Sets the job's attestations, and adds the names that were looked up to its watch list. */
+/* Finds the offer's attestations, and packs them into `job->attestations`. Also records in
+ * `job->watched` what they depend on, so that the job is repeated when any of that changes. */
 FC_MUST_USE enum fc_err fc_attest_offer(struct fc_attester *attester);
 
 /* Appends to `out` the packed attestations that registers make about a participant itself. */
 FC_MUST_USE enum fc_err fc_attest_holder(struct fc_offer_run *run, const struct fc_hash *holder,
                                          struct fc_buf *out);
 
-/* These two check one piece of evidence and add the outcome to `found`, unless it turns out to be
- * about something else. `carrier` is the entry that contains it. */
+/* These two functions check one label, or one row of a register. They add an attestation to
+ * `attester->found`, with its `problem` set if it does not count. They add nothing if the evidence
+ * turns out to be about another offer. */
 FC_MUST_USE enum fc_err fc_attest_label(struct fc_attester *attester,
                                         const struct fc_evidence_row *evidence,
                                         const struct fc_stored_entry *carrier);

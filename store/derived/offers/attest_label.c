@@ -19,7 +19,7 @@
 struct label_check {
     struct fc_attester *attester;
     struct fc_label label;
-    struct fc_signed_credentials own; /* the credentials in the offer's entry */
+    struct fc_signed_credentials offer_credentials; /* the credentials in the offer's entry */
     /* the offer's credential, if the label lists its digest */
     const struct fc_signed_credential *offer;
     struct fc_attestation result;
@@ -53,8 +53,10 @@ static bool identifies_offer(const struct fc_attester *attester, const char *id)
            texts_equal(id, attester->document->subject) || texts_equal(id, attester->stored->key);
 }
 
-/* Whether the label is about this offer. It was found by a hashed name, so it may not be. An
- * untrusted label is matched more loosely, so that its problem can be shown. */
+/* Returns whether the label is about this offer. It was found by a short hash, so it may not be. A
+ * trusted label must list the id of the offer's credential. An untrusted label is matched more
+ * loosely, so that its problem can be shown: it may name any identifier of the offer, or be about a
+ * product specification that the offer links. */
 static bool concerns_offer(const struct label_check *check, bool trusted)
 {
     const struct fc_attester *attester = check->attester;
@@ -103,6 +105,7 @@ static enum fc_err require_listed(struct label_check *check,
                                   struct fc_signed_credentials credentials, const char *key)
 {
     enum fc_err err = FC_OK;
+    /* The entry states something outside its credentials, which no digest can cover. */
     if (!credentials.complete)
         set_problem(check, FC_PROBLEM_ENTRY_UNLISTED, key);
     for (uint32_t i = 0;
@@ -117,7 +120,8 @@ static enum fc_err require_listed(struct label_check *check,
     return err;
 }
 
-/* Applies require_listed to each linked entry that adds statements to the offer. */
+/* Applies require_listed to each linked entry that adds statements to the offer. The job's
+ * supplement lists the linked entries. */
 static enum fc_err require_linked_listed(struct label_check *check)
 {
     struct fc_attester *attester = check->attester;
@@ -142,19 +146,23 @@ static enum fc_err require_linked_listed(struct label_check *check)
     return err;
 }
 
+/* Sets `check->offer` to the offer's credential, if the label lists its digest as a possible
+ * offer. */
 static void find_listed_offer(struct label_check *check)
 {
     for (uint32_t i = 0; i < check->label.item_count && !check->offer; i++) {
         const struct fc_label_item *item = &check->label.items[i];
-        const struct fc_signed_credential *own =
-            fc_signed_credentials_find(check->own, &item->digest);
-        if (own && item->may_be_offer && texts_equal(own->id, credential_id(check->attester)))
-            check->offer = own;
+        const struct fc_signed_credential *offer_credentials =
+            fc_signed_credentials_find(check->offer_credentials, &item->digest);
+        if (offer_credentials && item->may_be_offer &&
+            texts_equal(offer_credentials->id, credential_id(check->attester)))
+            check->offer = offer_credentials;
     }
 }
 
-/* A Gaia-X Tagus label states no level. It reaches level 1 if it lists a credential with the
- * provider's answers for that level, and that credential names the offer. */
+/* A label of Tagus, an older release of Gaia-X, states no level. It reaches level 1 if it lists a
+ * credential with the provider's answers for that level, and that credential names the offer. The
+ * answers are looked for in the offer's entry, and then in the entry that their id resolves to. */
 static enum fc_err find_tagus_level(struct label_check *check)
 {
     struct fc_attester *attester = check->attester;
@@ -162,7 +170,7 @@ static enum fc_err find_tagus_level(struct label_check *check)
     uint32_t lookups = 0;
     for (uint32_t i = 0; i < check->label.item_count && err == FC_OK; i++) {
         const struct fc_label_item *item = &check->label.items[i];
-        struct fc_signed_credentials credentials = check->own;
+        struct fc_signed_credentials credentials = check->offer_credentials;
         if (!item->is_level_1 || !item->id || lookups >= FC_ATTESTATIONS_MAX)
             continue;
         lookups++;
@@ -203,6 +211,7 @@ static enum fc_err check_status(struct label_check *check, const struct fc_label
     else
         fc_offer_job_watch(check->attester->job, fc_offer_name_of_bit(name, status->index));
 
+    /* An end of 0 means that there is none. `list_ms` is the date of the oldest list consulted. */
     if (list.until_ms > 0 && (result->until_ms == 0 || list.until_ms < result->until_ms))
         result->until_ms = list.until_ms;
     if (result->list_ms == 0 || list.from_ms < result->list_ms)
@@ -232,8 +241,8 @@ static void check_provider(struct label_check *check)
 static enum fc_err check_trusted_label(struct label_check *check, const struct fc_issuer *issuer)
 {
     struct fc_attester *attester = check->attester;
-    enum fc_err err =
-        fc_signed_credentials_read(attester->stored->content, attester->arena, &check->own);
+    enum fc_err err = fc_signed_credentials_read(attester->stored->content, attester->arena,
+                                                 &check->offer_credentials);
     if (err == FC_OK)
         err = find_tagus_level(check);
     if (!fc_issuer_may_attest(issuer, check->result.scheme))
@@ -248,12 +257,14 @@ static enum fc_err check_trusted_label(struct label_check *check, const struct f
     for (uint32_t i = 0; i < check->label.status_count && err == FC_OK; i++)
         err = check_status(check, &check->label.statuses[i]);
     if (err == FC_OK)
-        err = require_listed(check, check->own, attester->stored->key);
+        err = require_listed(check, check->offer_credentials, attester->stored->key);
     if (err != FC_OK)
         return err;
     return require_linked_listed(check);
 }
 
+/* `evidence` is the stored outcome of the label's signature check, and `carrier` is the entry that
+ * contains the label. */
 enum fc_err fc_attest_label(struct fc_attester *attester, const struct fc_evidence_row *evidence,
                             const struct fc_stored_entry *carrier)
 {

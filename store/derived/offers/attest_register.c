@@ -1,5 +1,10 @@
-/* Whether a row of a register counts for an offer (docs/reference/protocol.md, "Attestations"). The
- * row's holder is the participant that it says is certified. */
+/* Decides whether a row of a register counts for an offer (docs/reference/protocol.md,
+ * "Attestations").
+ *
+ * A register is kept by a trusted issuer, which publishes each row as an entry of its own feed, the
+ * "carrier". The row's holder is the participant that it says is certified. `attester->stored` is
+ * the offer's entry. fc_offer_job_watch records what the result depends on, so that the check is
+ * repeated when that changes. */
 #include "store/derived/offers/attest.h"
 #include "store/derived/offers/register_row.h"
 #include "store/util/text/words.h"
@@ -12,6 +17,7 @@ static bool folded_names_equal(struct fc_span a, struct fc_span b)
                                    fc_span(right, fc_fold(b, right, sizeof right)));
 }
 
+/* Returns whether the IRI is covered by the URL or DID in the holder's certificate. */
 static bool iri_belongs_to_holder(const struct fc_attester *attester,
                                   const struct fc_certificate *holder, const char *iri)
 {

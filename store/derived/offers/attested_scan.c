@@ -1,3 +1,10 @@
+/* Attestations are stored in the search index, in one row for each offer, under its document number
+ * (`doc`). The scan reads them through a snapshot of the replica and its index (struct
+ * fc_offer_run), whose first layer is the scanned replica.
+ *
+ * `scan->participants` points to the current participant. `scan->position` is 0 until that
+ * participant itself has been reported. After that, it is 1 more than the document number at which
+ * to resume. */
 #include "store/derived/offers/attested_scan.h"
 
 #include "store/derived/offers/attest.h"
@@ -76,7 +83,7 @@ static enum fc_err visit_offers(struct slice *slice, const struct fc_docs *docs)
         if (attested != walk.doc)
             continue;
         const bool is_active = fc_docs_has(slice->run.layers->active, walk.doc);
-        scan->position = walk.doc + 2;
+        scan->position = walk.doc + 2; /* resume at document `walk.doc` + 1 */
         err = report_item(
             slice,
             (struct fc_attested_item){.is_offer = true, .is_active = is_active, .doc = walk.doc},
@@ -135,6 +142,7 @@ enum fc_err fc_attested_scan_is_needed(struct fc_replica *replica, bool *needed)
     struct fc_replica_read read;
     struct fc_kv_prefix_view side;
     *needed = false;
+    /* This call only tests whether the index is ready. */
     if (!fc_offer_mark(replica, &mark))
         return FC_OK;
 

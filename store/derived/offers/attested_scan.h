@@ -1,5 +1,6 @@
 /* Reads the attestations of whole feeds in slices, so that an event loop can do it between other
- * work. `replica` is as in lookup.h. */
+ * work. The functions accept the public replica, or a private replica of decrypted restricted
+ * offers. They find nothing while its search index is not ready. */
 #ifndef FC_STORE_DERIVED_OFFERS_ATTESTED_SCAN_H
 #define FC_STORE_DERIVED_OFFERS_ATTESTED_SCAN_H
 
@@ -36,7 +37,8 @@ struct fc_attested_scan {
 FC_MUST_USE enum fc_err fc_attested_scan_run(struct fc_attested_scan *scan,
                                              struct fc_replica *replica);
 
-/* Whether any feed has a label or a register row, as of the last batch. This is cheap. */
+/* Sets `*needed` if a scan could find anything, because some label, status list or register row has
+ * been processed. This is cheap. */
 FC_MUST_USE enum fc_err fc_attested_scan_is_needed(struct fc_replica *replica, bool *needed);
 
 #endif

@@ -27,7 +27,9 @@ enum {
     JOBS_BEFORE_EARLY_END = 256, /* a batch that finds new evidence ends after this many */
     FEED_JOBS_MIN = 4,           /* the jobs that a feed gets in one round */
     FEEDS_PER_BATCH = JOBS_MAX / FEED_JOBS_MIN,
-    REASSEMBLED_MAX = 512, /* limited because publishers wait while they are indexed */
+    /* The most supplements that one batch changes. Each such entry must be indexed again, and
+     * publishers wait meanwhile. */
+    REASSEMBLED_MAX = 512,
     BYTES_MAX = 16 * 1024 * 1024,
     UNRECORDED_MAX = 4096, /* changes that need no job are not stored until there are more */
 };
@@ -66,6 +68,7 @@ uint64_t fc_offer_public_changes(const struct fc_replica *replica)
 {
     const bool is_ready = fc_replica_index_state(replica) == FC_INDEX_READY;
     const uint64_t changes = replica->side_changes + replica->evidence_changes;
+    /* The lowest bit makes the number change when the index becomes ready, too. */
     return (2 * changes) + (is_ready ? 1 : 0);
 }
 
@@ -88,6 +91,7 @@ struct queue {
  * change to all the others. */
 static void enqueue_docs(struct queue *queue, const struct fc_docs *docs, size_t share)
 {
+    /* Newer documents have higher numbers, and fc_docs_down lists the highest first. */
     uint32_t list[JOBS_MAX];
     const size_t count = fc_docs_down(docs, UINT32_MAX, list, share);
     for (size_t i = 0; i < count; i++) {
@@ -142,9 +146,11 @@ static enum fc_err enqueue_set(struct queue *queue, const struct fc_docs *docs,
     if (!due)
         return FC_E_NOMEM;
     fc_docs_minus(due, except);
+    /* A small set is queued without regard to feeds. Of a large set, only the documents that are
+     * gone, and so have no feed, are queued in that way. */
     if (fc_docs_count(due) > FEED_TURNS_THRESHOLD) {
         err = enqueue_by_feed(queue, due);
-        fc_docs_minus(due, queue->layer->visible); /* the documents that are gone have no feed */
+        fc_docs_minus(due, queue->layer->visible);
     }
     enqueue_docs(queue, due, JOBS_MAX);
     fc_docs_destroy(due);
@@ -238,8 +244,10 @@ static enum fc_err update_document(struct fc_offer_run *run, struct fc_offer_job
     return err;
 }
 
-/* The job of a document that is gone or hidden. Offers that link it may know it under an earlier
- * number, so its key, the first name in its watch list, is reported as changed. */
+/* The job of a document that is gone or hidden. It makes the offers that link the entry due. They
+ * may know the entry under an earlier document number, so it is the entry's key that is reported as
+ * changed. The entry can no longer be read, but its key's name is the first in its stored watch
+ * list. */
 static enum fc_err retire_document(struct fc_offer_run *run, struct fc_offer_job *job,
                                    struct fc_arena *arena)
 {
@@ -358,6 +366,7 @@ static enum fc_err compute_batch(struct fc_offer_batch *batch, struct fc_offer_r
     batch->settled = fc_docs_count(batch->after.of[FC_OFFERS_DUE]) == 0;
     batch->changed_nothing =
         !changes_anything(batch) && fc_docs_count(batch->after.of[FC_OFFERS_URGENT]) == 0;
+    /* Any batch that ran a job is followed by one more, which checks whether work remains. */
     batch->more = batch->count > 0 || !batch->settled;
     return err;
 }

@@ -1,6 +1,13 @@
-/* Brings supplements and attestations up to date, in batches (README.md). Any thread computes a
- * batch from one commit, and the store's writer stores it; the catalogue may change in between.
- * Only one batch of a replica may be under way. */
+/* Keeps two kinds of derived data up to date for each offer: its attestations, and its supplement,
+ * which holds the statements that it takes from the entries that it links. Attestations rest on
+ * evidence, that is, on labels, status lists and register rows.
+ *
+ * A job recomputes this data for one entry, and a batch is a group of jobs. Any thread may compute
+ * a batch from a snapshot of the store. The thread that writes to the store then stores the
+ * results. The catalogue may change in between. Only one batch of a replica may be under way.
+ *
+ * The replica is either the public one or a private view, which is a replica of the restricted
+ * offers that a participant can decrypt. */
 #ifndef FC_STORE_DERIVED_OFFERS_BATCH_H
 #define FC_STORE_DERIVED_OFFERS_BATCH_H
 
@@ -10,7 +17,7 @@
 /* The results of one batch. Zero it before its first use; it can be reused until it is finished. */
 struct fc_offer_batch {
     bool more;             /* another batch is due */
-    bool settled;          /* all that was due when it began is done */
+    bool settled;          /* no job remains due, as far as this batch's snapshot shows */
     bool has_dependencies; /* the catalogue has links or evidence */
     bool changed_nothing;  /* it had work, but that changed no offer and no evidence */
     /* Once no batch is due, this may hold a status list that no feed carries any more, for the node
@@ -18,19 +25,25 @@ struct fc_offer_batch {
     struct fc_buf uncarried_list;
     /* Private: */
     bool needs_storing, facts_changed;
-    uint64_t epoch;
+    uint64_t epoch; /* identifies the build of the index that the jobs read */
+    /* The sets of documents that track the work (rows.h), as stored and as they are to be
+     * stored. */
     struct fc_offer_sets before, after;
-    struct fc_buf facts;
+    struct fc_buf facts; /* the current issuers and member names, hashed (facts.h) */
     struct fc_offer_job *jobs;
-    size_t count;
+    size_t count; /* of `jobs` */
     struct fc_desc_cache *description_cache;
 };
 
 void fc_offer_batch_finish(struct fc_offer_batch *batch);
 
-/* Counters that change whenever a replica may need another batch, except when a charter is pinned.
- * They identify the build of the index, and count the accepted records, the indexed documents, and
- * the changes of records and contents that came without a head. */
+/* Counters that tell a caller when to compute another batch: one may be needed if any counter has
+ * changed. Pinning a charter may also call for a batch, but changes none of them.
+ *
+ * - `epoch` identifies the build of the search index.
+ * - `arrivals` counts the accepted records.
+ * - `documents` counts the indexed documents.
+ * - `side_changes` counts the changes of records and contents that came without a new head. */
 struct fc_offer_mark {
     uint64_t epoch, arrivals, documents, side_changes;
 };
@@ -49,9 +62,9 @@ static inline bool fc_offer_mark_eq(const struct fc_offer_mark *a, const struct 
  * offer of a private view. */
 uint64_t fc_offer_public_changes(const struct fc_replica *replica);
 
-/* Runs due jobs. `should_stop`, which may be NULL, is called between jobs and can end the batch.
- * `replica` is a public replica or an attached view, and may be a reader's. Returns FC_E_NOMEM or a
- * store error on failure. */
+/* Runs the jobs that are due. `should_stop`, which may be NULL, is called between jobs and can end
+ * the batch. `replica` may be a reading thread's snapshot. Returns FC_E_NOMEM or a store error on
+ * failure. */
 FC_MUST_USE enum fc_err fc_offer_batch_compute(struct fc_offer_batch *batch,
                                                struct fc_replica *replica,
                                                const struct fc_issuer_checks *checks,

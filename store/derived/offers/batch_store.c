@@ -1,5 +1,14 @@
-/* Stores the results of a batch (batch.h). A job's rows are keyed by its document number. An entry
- * whose supplement has changed is indexed again under a new number, so its rows move there. */
+/* Stores the results of a batch of jobs (batch.h). A job concerns one entry, and has up to four
+ * results:
+ *
+ * - the supplement, which holds the statements that the entry takes from entries that it links;
+ * - the entry's attestations, and the periods in which they are valid, which searches use;
+ * - the evidence (labels, status lists or a register row) that the entry carries;
+ * - the watch list, which names everything that these results depend on.
+ *
+ * The rows are keyed by the entry's document number in the search index. If the supplement has
+ * changed (`job->reassembled`), the entry is indexed again under a new number, and its rows move
+ * there. `job->reattested` means that the attestations have changed. */
 #include "store/derived/offers/batch.h"
 #include "store/derived/offers/evidence.h"
 #include "store/derived/offers/kept_lists.h"
@@ -7,15 +16,15 @@
 #include "store/index/postings/supplements.h"
 
 enum {
-    RESERVED_BYTES = 64 * 1024 * 1024,
-    BULK_MIN = 48, /* reassembled entries that are worth indexing together */
-    CHANGE_ROWS_KEPT = 4096,
+    RESERVED_BYTES = 64 * 1024 * 1024, /* free space to secure in the store before writing */
+    BULK_MIN = 48,                     /* reassembled entries that are worth indexing together */
+    CHANGE_ROWS_KEPT = 4096,           /* batches that the log of changed offers remembers */
 };
 
 struct writer {
     struct fc_offer_batch *batch;
     struct fc_replica *replica;
-    struct fc_page_writer pages;
+    struct fc_page_writer pages; /* collects the changes to periods and watch lists */
     struct fc_arena arena;
     struct fc_buf scratch, content, changed_docs;
     bool in_bulk, evidence_changed;
@@ -58,7 +67,9 @@ static enum fc_err reindex_entry(struct writer *writer, const struct fc_offer_jo
         return err == FC_E_MISSING ? FC_OK : err;
 
     err = fc_supplement_get(index->txn, location.generation, &location.key_hash, &before);
-    if (before.len > 0) /* its text may have to be erased */
+    /* The old supplement quotes other entries, whose text may have to be erased from the disk.
+     * Replacing it therefore counts as a removal. */
+    if (before.len > 0)
         writer->replica->removals.count++;
     if (err == FC_OK)
         err = read_entry(writer, &location, &entry);
@@ -71,6 +82,8 @@ static enum fc_err reindex_entry(struct writer *writer, const struct fc_offer_jo
                                   fc_buf_span(&job->supplement), doc);
 }
 
+/* Adds the periods of the packed attestations to a document or, if `remove` is set, deletes
+ * them. */
 static enum fc_err write_periods(struct writer *writer, uint32_t doc, struct fc_span packed,
                                  bool remove)
 {
@@ -132,9 +145,12 @@ static enum fc_err write_evidence(struct writer *writer, const struct fc_offer_j
     return fc_offer_row_put(index, fc_offer_key_numbered(FC_OFFER_ROW_CARRIED, doc), list);
 }
 
-/* Records a finished job in the sets (enum fc_offer_set). `doc` is the document's number from now
- * on. A job has a watch list unless its document is gone or hidden. A changed result is logged only
- * for a document that is still there and is not new (FRESH). */
+/* Records a finished job in the sets of documents that track the work. `doc` is the document's
+ * number from now on. An empty watch list means that the document is gone or hidden, so it leaves
+ * the set of those with stored results (TRACKED).
+ *
+ * Also adds the document to the log of changed offers if its results changed, unless it is gone or
+ * is new (FRESH). */
 static void update_sets(struct writer *writer, const struct fc_offer_job *job, uint32_t doc)
 {
     struct fc_docs *const *sets = writer->batch->after.of;
