@@ -1,6 +1,10 @@
-/* Evidence: the rows by which an offer's job finds the labels, status lists and register rows that
- * concern it. A row points to a document and records the outcome of its checks, but holds none of
- * its text. */
+/* An index of evidence, that is, of the labels, status lists and register rows in the catalogue. It
+ * lets an offer find the evidence that concerns it.
+ *
+ * Each row is filed under a name (names.h), which is a hash of something that an offer looks up,
+ * such as its key. The row gives the number of the document that contains the evidence, and the
+ * outcome of its checks. It holds none of the document's text. Lookups search all layers of a run,
+ * which are the one or two replicas that it reads (run.h). */
 #ifndef FC_STORE_DERIVED_OFFERS_EVIDENCE_H
 #define FC_STORE_DERIVED_OFFERS_EVIDENCE_H
 
@@ -12,22 +16,25 @@ struct fc_evidence_row {
     struct fc_offer_name name; /* what it is filed under */
     struct fc_hash digest;     /* of the credential, or of a register's row with its participant */
     enum fc_evidence_kind kind;
-    enum fc_attestation_problem problem;
-    uint64_t from_ms, until_ms;
-    uint32_t listed; /* for a label, the first 4 bytes of the digest that it lists for `name` */
+    enum fc_attestation_problem problem; /* why it does not count, or FC_PROBLEM_NONE */
+    uint64_t from_ms, until_ms;          /* its period of validity; 0 means unbounded */
+    /* A label lists an offer's credential by id and digest. These are the first 4 bytes of that
+     * digest. */
+    uint32_t listed;
     /* The carrier, which is the document that contains the evidence. fc_evidence_find sets
      * these. */
     struct fc_offer_layer *layer;
     uint32_t doc;
 };
 
-/* Encodes a row and appends it to `list`, a job's evidence. */
+/* Encodes a row and appends it to `list`, which collects the rows of one document. */
 void fc_evidence_append(struct fc_buf *list, const struct fc_evidence_row *row);
 
 /* Decodes the first row of such a list and advances `rest`. Returns false at the end. */
 bool fc_evidence_next(struct fc_span *rest, struct fc_evidence_row *out);
 
-/* Writes or deletes the rows for a document's list; needs the write transaction. */
+/* Stores the rows in `list` for the document `doc` or, if `remove` is set, deletes them. Needs the
+ * write transaction. */
 FC_MUST_USE enum fc_err fc_evidence_write(struct fc_index *index, uint32_t doc, struct fc_span list,
                                           bool remove);
 

@@ -20,7 +20,7 @@ enum { URGENT_BITS_MAX = 65536 }; /* revoked labels whose offers are taken first
 struct offer_selector {
     enum { KEY_ANYWHERE, KEY_IN_FEED, SUBJECT_IN_FEED, WHOLE_FEED } by;
     struct fc_hash participant;
-    const char *id;
+    const char *id; /* the key or subject; NULL for WHOLE_FEED */
 };
 
 /* The state of the job for one document that carries evidence. */
@@ -93,7 +93,9 @@ static void add_label(struct carrier *carrier, const struct fc_signed_credential
                   (struct offer_selector){SUBJECT_IN_FEED, *own_feed, label->subject});
 }
 
-/* Adds the names of a status list's set bits to `carrier->revoked`, and returns their number. */
+/* Adds the names of a status list's set bits to `carrier->revoked`, and returns their number. An
+ * offer watches the bit that would revoke its label, so these names find the offers that must be
+ * checked first. */
 static size_t collect_set_bits(struct carrier *carrier, struct fc_offer_name list,
                                struct fc_span bits)
 {
@@ -253,6 +255,8 @@ static enum fc_err schedule_feed(struct fc_offer_run *run, uint32_t generation)
     return err;
 }
 
+/* Makes the selected offers due. The index identifies a feed by its generation, which is 0 if the
+ * replica has no such feed. */
 static enum fc_err schedule_selected(struct fc_offer_run *run, const struct offer_selector *wanted)
 {
     struct key_search search = {run, fc_key_hash(fc_span_str(wanted->id ? wanted->id : ""))};
@@ -282,6 +286,8 @@ static void schedule_watchers(struct fc_offer_run *run, struct fc_span list)
     }
 }
 
+/* Compares the document's evidence with what its last job stored in its CARRIED row. If they
+ * differ, makes the offers due that the old or the new evidence concerns. */
 static enum fc_err schedule_affected_offers(struct carrier *carrier)
 {
     struct fc_offer_run *run = carrier->run;

@@ -12,6 +12,8 @@ enum { FACT_BYTES = 12 };
 struct collector {
     struct fc_offer_run *run;
     struct fc_buf *facts;
+    /* `value` is the value of the fact that is being built. `takedowns` holds the public replica's
+     * takedowns, which go into the feeds' stamps. */
     struct fc_buf value, takedowns;
 };
 
@@ -36,8 +38,10 @@ static void add_issuer(struct collector *collector, const struct fc_issuer *issu
     add_fact(collector, fc_offer_name_of_issuer(issuer->id));
 }
 
-/* Packs a public feed's stamp with its root instead of its head, so that a heartbeat, which changes
- * only the head, changes no fact. */
+/* Appends the state of a participant's public feed to the current value. It uses the feed's stamp,
+ * a summary that changes whenever the feed does. But a heartbeat signs a new head without changing
+ * any entry, and must not change the fact. So the head is replaced with the root of the state tree,
+ * and the versions are left out. */
 static enum fc_err pack_public_feed(struct collector *collector, const struct fc_hash *participant)
 {
     struct fc_replica *public = fc_offer_run_public_layer(collector->run)->replica;
@@ -95,6 +99,8 @@ static enum fc_err add_public_evidence(struct collector *collector)
     const struct fc_offer_layer *public = fc_offer_run_public_layer(collector->run);
     struct fc_offer_counters counters;
     const enum fc_err err = fc_offer_counters_get(public->txn, &counters);
+    /* The counter rises whenever evidence changes. It restarts when the index is rebuilt, so the
+     * value includes the epoch, which identifies that build. */
     if (counters.evidence > 0) {
         fc_pack_uint(&collector->value, public->replica->index->epoch);
         fc_pack_uint(&collector->value, counters.evidence);

@@ -1,6 +1,11 @@
-/* Facts: what jobs depend on besides documents. These are each issuer's entry in the rules with its
- * standing, members' certified names and URLs and, for a private view, the state of the public
- * feeds and evidence. A fact is a name (names.h) and a hash of its value. */
+/* Detects changes outside the documents that may affect an offer's attestations or links. Each such
+ * input is called a fact, and is stored as a name (names.h) with a hash of its value. Comparing the
+ * stored facts with the current ones shows which offers must be checked again. The facts are:
+ *
+ * - for each trusted issuer, its entry in the rules, and whether it is a member in good standing;
+ * - the name and URL in a member's certificate;
+ * - for a private view, which is a replica of decrypted restricted offers, also the state of the
+ *   public feeds and of the public labels, status lists and register rows. */
 #ifndef FC_STORE_DERIVED_OFFERS_FACTS_H
 #define FC_STORE_DERIVED_OFFERS_FACTS_H
 

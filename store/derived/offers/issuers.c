@@ -140,6 +140,7 @@ size_t fc_issuers_write(const struct fc_issuer *issuers, uint32_t count, struct 
     for (uint32_t i = 0; i < count; i++) {
         for (uint32_t k = 0; k < issuers[i].key_count; k++) {
             const struct fc_issuer_key *key = &issuers[i].keys[k];
+            /* A key that an earlier issuer shares has been written already. */
             if (any_has_key(issuers, i, key->fingerprint))
                 continue;
             fc_buf_format(out, "%s\"%s\":", separator, key->fingerprint);
@@ -200,6 +201,8 @@ static bool read_schemes(const struct fc_json_view *list, struct fc_issuer *out)
     return true;
 }
 
+/* Reads an issuer's keys. `list` holds their fingerprints, and `keys` is the section's object that
+ * maps each fingerprint to a JWK. Each JWK must really have that fingerprint. */
 static enum fc_err read_keys(const struct fc_json_view *list, const struct fc_json_view *keys,
                              struct fc_issuer *out)
 {
@@ -373,6 +376,8 @@ enum fc_err fc_issuers_in_force(struct fc_replica *replica, struct fc_issuers *o
     (void)fc_ledger_charter(ledger, &disputed);
     if (err != FC_OK || !disputed)
         return err;
+    /* Visit the versions of the section whose serial number is higher than that of the one in
+     * force. */
     return fc_ledger_each_section(ledger, &federation, &name, ruling.rule.serial,
                                   narrow_to_later_section, &(struct narrowing){replica, out});
 }

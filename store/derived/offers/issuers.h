@@ -1,4 +1,5 @@
-/* The section "issuers" of the rules: whom the governors trust to attest which schemes
+/* The trusted issuers: who may attest which certification schemes, such as ISO 27001. The governors
+ * list them in a JSON document, which is the section "issuers" of the federation's rules
  * (protocol.md, section 11.10). An issuer is either a DID with public keys, which signs labels, or
  * a participant, which keeps a register in its feed. */
 #ifndef FC_STORE_DERIVED_OFFERS_ISSUERS_H
@@ -62,15 +63,16 @@ FC_MUST_USE enum fc_err fc_issuers_parse(struct fc_span data, struct fc_issuers 
  * precedes the keys, which is all that a governor must read. */
 size_t fc_issuers_write(const struct fc_issuer *issuers, uint32_t count, struct fc_buf *out);
 
-/* Loads the issuers that count now. While a charter is disputed, only those keys and schemes count
- * that every later version of the section also grants. Returns FC_E_NOMEM or a store error on
- * failure. Finish `out` even then. */
+/* Loads the issuers that count now. While a charter is disputed, the ledger may hold newer versions
+ * of the section that are not in force. A key or scheme then counts only if all of those grant it
+ * too. Returns FC_E_NOMEM or a store error on failure. Finish `out` even then. */
 FC_MUST_USE enum fc_err fc_issuers_in_force(struct fc_replica *replica, struct fc_issuers *out);
 
 /* Returns the issuer with this id, or NULL. `id` may be NULL. */
 const struct fc_issuer *fc_issuers_find(const struct fc_issuers *issuers, const char *id);
 
-/* A permitted scheme includes its editions and levels. */
+/* Returns whether the issuer may attest the scheme. Permission for a scheme includes its editions
+ * and levels. */
 bool fc_issuer_may_attest(const struct fc_issuer *issuer, const struct fc_code *scheme);
 
 /* Computes the JWK thumbprint (RFC 7638) of a public key. Returns FC_E_FORMAT if it is not an OKP,

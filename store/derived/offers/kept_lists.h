@@ -1,17 +1,19 @@
-/* The replica's own copies of trusted status lists that revoke something. They count like lists
- * that a feed carries, so deleting the newest list from its feed undoes no revocation, and the node
- * can publish it again. They are in table LOCAL, which outlives the index.
+/* The replica's own copies of status lists. A status list is a credential in which a trusted issuer
+ * marks the labels that it has revoked or suspended. It arrives as an entry of any feed.
  *
- * 'S' the list's name, its digest -> its date, the credential */
+ * The replica keeps a copy of each list that marks something. Deleting the entry therefore undoes
+ * no revocation, and the node can publish the list again. The copies are in table LOCAL, which
+ * survives a rebuild of the search index. A row's key is 'S', the list's name and its digest. Its
+ * value is the list's date and the credential. */
 #ifndef FC_STORE_DERIVED_OFFERS_KEPT_LISTS_H
 #define FC_STORE_DERIVED_OFFERS_KEPT_LISTS_H
 
 #include "store/derived/offers/run.h"
 
 struct fc_kept_list {
-    struct fc_offer_name name;
-    struct fc_hash digest;
-    uint64_t from_ms;
+    struct fc_offer_name name; /* a hash of its issuer and URL, the same for all versions */
+    struct fc_hash digest;     /* of this version's credential */
+    uint64_t from_ms;          /* its date: the start of its validity */
     struct fc_span credential;
 };
 

@@ -48,6 +48,8 @@ static bool read_digest(const struct fc_json_view *item, struct fc_hash *out)
     return valid;
 }
 
+/* What the types of a listed credential say: that it is an offer, that it is something else, or
+ * that it holds a provider's answers for Tagus level 1. Generic types say nothing. */
 struct item_types {
     bool offer, other, level_1;
 };

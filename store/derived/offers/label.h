@@ -20,7 +20,7 @@ struct fc_label_item { /* a credential that the label lists */
 struct fc_label_status {
     const char *list; /* the list's URL; NULL if unreadable, so the status is never known */
     uint32_t index;
-    bool suspension;
+    bool suspension; /* the bit suspends the label instead of revoking it */
 };
 
 struct fc_label {
@@ -46,7 +46,7 @@ const char *fc_label_assigned_to(const struct fc_signed_credential *credential);
 bool fc_label_is_specification_key(const char *key);
 
 struct fc_list_credential {
-    const char *encoded;
+    const char *encoded;         /* the status list's bits, as in its "encodedList" */
     bool revocation, suspension; /* its purposes */
 };
 
@@ -54,9 +54,13 @@ struct fc_list_credential {
 bool fc_list_credential_read(const struct fc_signed_credential *credential,
                              struct fc_list_credential *out);
 
-/* Whether a valid signature means that its JSON is as the issuer wrote it. A JWT signs that JSON. A
- * proof may sign only its RDF, which anyone can write again with other terms, hiding an end date or
- * a status. So such a credential must use no context of its own, no keywords and no full IRIs. */
+/* Returns whether a valid signature guarantees that the credential's JSON is as the issuer wrote
+ * it. That is always so for a JWT, which signs the JSON itself.
+ *
+ * An embedded proof may sign only the RDF statements. Anyone could write the same statements with
+ * other JSON names, and so hide an end date or a status from this reader. Such a credential is
+ * therefore plain only if it has no inline context, no keywords but "@id" and "@type", no full IRIs
+ * as names, and no prefix but "gx:". */
 bool fc_credential_is_plain(const struct fc_signed_credential *credential);
 
 #endif
