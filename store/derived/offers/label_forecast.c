@@ -11,6 +11,8 @@ struct dropped_label {
     struct fc_hash offer, carrier;
 };
 
+/* What the planned changes do, as collected by the first pass. A deleted entry that had credentials
+ * is in `edited` as well as in `deleted`. */
 struct effects {
     const struct fc_label_forecast *forecast;
     struct fc_buf edited, deleted; /* arrays of key hashes */
@@ -26,7 +28,7 @@ struct effects {
 struct summary {
     struct fc_buf digests;  /* of those that a label has to list; sorted */
     struct fc_buf labelled; /* H(id) of the offers that its own labels list; sorted */
-    bool complete;
+    bool complete;          /* the document states nothing outside its credentials */
 };
 
 static void sort_hashes(struct fc_buf *hashes)
@@ -151,6 +153,8 @@ static bool is_valid_or_future_label(const struct fc_attestation *attestation, u
            (state == FC_ATTESTATION_CURRENT || state == FC_ATTESTATION_NOT_YET);
 }
 
+/* Returns whether the changes remove this label from its carrier. `label->participant` and
+ * `label->key` identify the carrier, which can be affected only if it is in the offer's feed. */
 static bool is_dropped(const struct effects *effects, const struct fc_attested_offer *offer,
                        const struct fc_attestation *label)
 {
@@ -199,6 +203,9 @@ static bool find_edit(const struct effects *effects, struct fc_forecast_loss *lo
     return false;
 }
 
+/* Reports the labels that one offer loses. If the offer or an entry that it links is edited, it
+ * loses all of them. Otherwise it loses those that are removed from their carriers and have no
+ * replacement. */
 static enum fc_err check_offer(void *ctx, const struct fc_attested_offer *offer)
 {
     const struct effects *effects = ctx;
@@ -241,6 +248,7 @@ enum fc_err fc_label_forecast_run(const struct fc_label_forecast *forecast,
 {
     struct effects effects = {.forecast = forecast};
     bool needed;
+    /* There is nothing to lose if the catalogue has no labels or other evidence. */
     enum fc_err err = fc_attested_scan_is_needed(replica, &needed);
     for (size_t i = 0; i < forecast->count && needed && err == FC_OK; i++)
         err = add_change(&effects, replica, &forecast->changes[i]);

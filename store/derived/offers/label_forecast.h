@@ -1,4 +1,7 @@
-/* Predicts which labels a change to a feed would invalidate, before the change is made. */
+/* Predicts which labels a change to a feed would invalidate, before the change is made. A label
+ * lists the digests of an offer's credential and of the credentials that the offer links, so
+ * editing any of them invalidates it. An offer also loses a label that is removed from the entry
+ * that contains it, its "carrier". */
 #ifndef FC_STORE_DERIVED_OFFERS_LABEL_FORECAST_H
 #define FC_STORE_DERIVED_OFFERS_LABEL_FORECAST_H
 

@@ -63,7 +63,9 @@ static enum fc_err add_unmerged(struct fc_offer_layer *layer, uint32_t doc, stru
     return fc_buf_check(&layer->unmerged);
 }
 
-/* Reads the visible documents that have a facet or filter value, from the merged bitmaps. */
+/* Reads the visible documents that have a facet or filter value, from the merged bitmaps. A bitmap
+ * has one row for each chunk of 65,536 document numbers. Only chunks with visible documents are
+ * read. */
 static enum fc_err read_merged(struct fc_offer_layer *layer, uint8_t tag, struct fc_span value,
                                struct fc_docs *docs)
 {
@@ -92,6 +94,7 @@ static enum fc_err read_sets(struct fc_offer_layer *layer)
     if (err != FC_OK)
         return err;
 
+    /* A PENDING row's key is one byte for its kind, followed by the document number. */
     struct fc_kv_scan scan = fc_kv_scan(layer->txn, FC_TABLE_INDEX, fc_span(&pending, 1));
     while (fc_kv_scan_next(&scan) && scan.key.len == 1 + sizeof(uint32_t))
         scan.err = add_unmerged(layer, fc_get_be32(scan.key.data + 1), scan.value);
@@ -235,6 +238,8 @@ struct column_page {
     struct fc_span values;
 };
 
+/* Reads the hash of a document's subject. Looks among the unmerged documents first, which are
+ * sorted by number, and then in the column. */
 static enum fc_err read_subject(struct fc_offer_layer *layer, struct column_page *page,
                                 uint32_t doc, uint32_t *subject)
 {

@@ -1,5 +1,9 @@
-/* One replica as a batch reads it: its visible documents, found by number, key or subject. A
- * private view's batch has two layers, the view and the public replica. */
+/* A layer is a read-only snapshot of one replica and its search index, for finding entries by
+ * number, key or subject. The index gives each entry a document number (`doc`), and identifies each
+ * feed by its generation number. An entry's subject is the IRI of the thing that it describes.
+ *
+ * Offers in the public replica are processed with one layer. Decrypted restricted offers are in a
+ * separate replica, a private view, and need the public replica as a second layer. */
 #ifndef FC_STORE_DERIVED_OFFERS_LAYER_H
 #define FC_STORE_DERIVED_OFFERS_LAYER_H
 
@@ -12,12 +16,15 @@ struct fc_offer_layer { /* a zeroed layer is closed */
     struct fc_replica *replica;
     struct fc_txn *txn;      /* a read transaction, through fc_index_view */
     struct fc_docs *visible; /* the visible documents */
-    /* Subsets of the visible documents: those with the status active, and those that the analyser
-     * marked FC_FILTER_FOLLOW_UP (they need a job) or FC_FILTER_SUPPORTING. */
+    /* Subsets of the visible documents. `active` holds those whose status is active. `follow_up`
+     * holds those that indexing marked for further processing by this folder. `supporting` holds
+     * those that only add details to others, such as addresses, prices and labels. */
     struct fc_docs *active, *follow_up, *supporting;
     /* Private: */
     struct fc_replica_read read;
-    struct fc_kv_prefix_view side;
+    struct fc_kv_prefix_view side; /* backs `txn` */
+    /* `unmerged` lists the documents that are not yet in the index's bitmaps, and `subjects` caches
+     * the lookups by subject for each feed. See layer.c. */
     struct fc_buf unmerged, subjects, scratch;
 };
 
@@ -30,7 +37,7 @@ struct fc_stored_entry {
     uint32_t doc, generation;
     struct fc_hash participant;
     struct fc_entry entry;
-    const char *key;
+    const char *key;        /* the entry's key, NUL-terminated */
     struct fc_span content; /* empty if it is absent, damaged or left out */
 };
 

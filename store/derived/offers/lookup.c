@@ -1,3 +1,6 @@
+/* The simple queries read rows of the search index directly. The others open a run (run.h), which
+ * is a snapshot of the replica, and whose first layer finds entries by key or by document number. A
+ * survey (survey.h) compares that snapshot with what the last batch saw. */
 #include "store/derived/offers/lookup.h"
 
 #include "store/derived/offers/attest.h"
@@ -34,6 +37,8 @@ static enum fc_err find_shown(struct fc_replica *replica, const struct fc_hash *
 static enum fc_err copy_current_links(struct fc_replica *replica, const struct fc_hash *participant,
                                       struct fc_span rest, struct fc_buf *out, bool *complete)
 {
+    /* A `derived` replica is a private view, whose offers may also link public entries in its
+     * `source`. */
     struct fc_replica *public = replica->derived ? replica->source : replica;
     struct fc_linked_entry linked;
     enum fc_err err = FC_OK;
@@ -204,6 +209,9 @@ enum fc_err fc_offer_is_pending(struct fc_replica *replica, const struct fc_hash
         err = fc_layer_find(run.layers, generation, key_hash, &doc);
     if (err == FC_OK)
         err = fc_offer_survey_make(&run, &survey);
+    /* Nothing is pending in a catalogue without links or evidence. Otherwise an entry is pending if
+     * it appeared after the last batch, or a batch found it new (FRESH) but has not processed it
+     * yet. */
     *pending =
         err == FC_OK && survey.has_dependencies &&
         (fc_docs_has(survey.appeared, doc) || fc_docs_has(survey.stored.of[FC_OFFERS_FRESH], doc));

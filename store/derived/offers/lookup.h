@@ -1,5 +1,10 @@
-/* Queries on the stored supplements and attestations. `replica` is a public replica or an attached
- * view, and may be a reader's. While its index is not ready, all results are empty. */
+/* Queries on the data that is derived for each offer: its attestations, and its supplement, which
+ * holds the statements that it takes from the entries that it links. Background batches compute and
+ * store both (batch.h).
+ *
+ * `replica` is the public replica or a private view, which is a replica of decrypted restricted
+ * offers. It may be a reading thread's snapshot. While its search index is not ready, all results
+ * are empty. */
 #ifndef FC_STORE_DERIVED_OFFERS_LOOKUP_H
 #define FC_STORE_DERIVED_OFFERS_LOOKUP_H
 
@@ -7,8 +12,9 @@
 #include "store/model/description/attestation.h"
 #include "store/model/description/supplement.h"
 
-/* An entry's supplement and attestations. They copy text of other entries, so whatever comes from
- * one that has changed, gone or been hidden is left out at once, before any batch has run. */
+/* An entry's supplement and attestations, in packed form. Both quote other entries. If such an
+ * entry has changed, gone or been hidden since the last batch, the functions below leave out what
+ * came from it. */
 struct fc_offer_extras { /* all zero is empty */
     struct fc_buf supplement, attestations;
 };
@@ -20,7 +26,8 @@ FC_MUST_USE enum fc_err fc_offer_extras_get(struct fc_replica *replica,
                                             const struct fc_hash *key_hash,
                                             struct fc_offer_extras *out);
 
-/* Like fc_offer_extras_get, for a known document. `txn` comes from fc_index_view. */
+/* Like fc_offer_extras_get, for a caller that already knows the entry's document number in the
+ * index and its feed's generation. `txn` comes from fc_index_view. */
 FC_MUST_USE enum fc_err fc_offer_extras_of_doc(struct fc_replica *replica, struct fc_txn *txn,
                                                uint32_t doc, uint32_t generation,
                                                const struct fc_hash *key_hash,
@@ -39,8 +46,9 @@ FC_MUST_USE enum fc_err fc_offer_holder_attestations(struct fc_replica *replica,
                                                      struct fc_buf *out);
 
 struct fc_offers_state {
-    uint64_t pending; /* about how many entries are yet to be assembled or checked; 0 is exact */
-    enum fc_issuers_state issuers;
+    /* Roughly how many entries still wait for a batch. It is 0 only if none does. */
+    uint64_t pending;
+    enum fc_issuers_state issuers; /* whether the list of trusted issuers could be loaded */
 };
 
 FC_MUST_USE enum fc_err fc_offers_state(struct fc_replica *replica, struct fc_offers_state *out);
@@ -65,9 +73,9 @@ FC_MUST_USE enum fc_err fc_attested_offers(struct fc_replica *replica,
                                            const struct fc_hash *participant,
                                            fc_attested_offer_each *each, void *ctx);
 
-/* Calls `each` for the offers whose label depends on one of these entries of the feed: the offer's
- * own entry, or one that it links. Only valid labels are considered, but their dates are
- * ignored. */
+/* Calls `each` for the offers whose label depends on one of the `count` entries in `key_hashes`. A
+ * label depends on the offer's own entry, and on the entries that the offer links. Only labels that
+ * passed all checks are considered, including those that have expired or are not valid yet. */
 FC_MUST_USE enum fc_err fc_offers_bound_to(struct fc_replica *replica,
                                            const struct fc_hash *participant,
                                            const struct fc_hash *key_hashes, size_t count,
@@ -77,8 +85,10 @@ FC_MUST_USE enum fc_err fc_offers_bound_to(struct fc_replica *replica,
  * their own entry. A position that is zeroed, or belongs to another build of the index, jumps to
  * the end of the log. */
 struct fc_offer_changes_position {
-    uint64_t epoch;
-    uint32_t serial, index; /* of the next change */
+    uint64_t epoch; /* identifies the build of the search index */
+    /* The next change to read: `serial` is the number of a batch in the log, and `index` is a
+     * position among that batch's offers. */
+    uint32_t serial, index;
 };
 
 /* Appends the participant and key hash of up to `max` changed offers, and advances the position.

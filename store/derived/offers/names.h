@@ -1,6 +1,12 @@
-/* Names identify what an offer job can depend on. Evidence is filed under names, and each job
- * watches those that it looked up, so that a change finds the jobs to repeat. Private to this
- * folder. */
+/* A name is a short hash that identifies something on which an offer's links or attestations
+ * depend, such as an entry, an issuer or a status list. Names have two uses:
+ *
+ * - Evidence (a label, a status list or a register row) is filed under the name by which an offer
+ *   looks for it.
+ * - The job that processes an offer records each name that it looks up. When the named thing
+ *   changes, the jobs that recorded its name are repeated.
+ *
+ * This header is private to its folder. */
 #ifndef FC_STORE_DERIVED_OFFERS_NAMES_H
 #define FC_STORE_DERIVED_OFFERS_NAMES_H
 
@@ -13,23 +19,28 @@ struct fc_offer_name {
     uint32_t id;
 };
 
-/* These three name an entry of a feed: by the 32-bit hash of its key or subject, by its key, and by
- * its subject. */
+/* These three name an entry of a participant's feed. The first takes the 32-bit hash of the entry's
+ * key or subject as `id`. The other two compute that hash from the text. */
 struct fc_offer_name fc_offer_name_in_feed(const struct fc_hash *participant, uint32_t id);
 struct fc_offer_name fc_offer_name_of_key(const struct fc_hash *participant, const char *key);
 struct fc_offer_name fc_offer_name_of_subject(const struct fc_hash *participant,
                                               const char *subject);
 
-/* Names the register rows that are about a participant itself. */
+/* Names the register rows that certify a participant itself, the "holder", rather than particular
+ * offers. */
 struct fc_offer_name fc_offer_name_of_holder(const struct fc_hash *participant);
 bool fc_offer_name_is_holder(struct fc_offer_name name);
 
-/* These three name facts (facts.h). */
+/* These three name inputs other than documents (facts.h). The first names a participant's certified
+ * name and URL and, for restricted offers, the state of its public feed. The second names an
+ * issuer's entry in the rules. The third names all public evidence at once, and is used only for
+ * restricted offers. */
 struct fc_offer_name fc_offer_name_of_feed(const struct fc_hash *participant);
 struct fc_offer_name fc_offer_name_of_issuer(const char *id);
 struct fc_offer_name fc_offer_name_of_public_evidence(void);
 
-/* Names a document. It is reported as changed when the document vanishes. */
+/* Names a document by its number in the search index. The name is reported as changed when the
+ * document vanishes. */
 struct fc_offer_name fc_offer_name_of_doc(uint32_t doc);
 
 /* Names a credential that a trusted label lists. `id_hash` is fc_key_hash of its id. */

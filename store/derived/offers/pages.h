@@ -1,6 +1,10 @@
-/* Rows that hold a short record for each of several neighbouring documents, so that reading those
- * of all documents takes few rows. A key is a prefix and the page's number. A row is, for each
- * document in order: its place in the page (16 bits), the record's length (16 bits), the record. */
+/* Tables that map a document number of the search index to a short byte string, its "record". The
+ * records of neighbouring documents share one row of the store, a "page", so that reading all of
+ * them takes few rows.
+ *
+ * A row's key is the table's prefix and the page's number (32 bits). Its value has three fields for
+ * each document with a record, in ascending order: the document's position in the page (16 bits),
+ * the record's length (16 bits), and the record. */
 #ifndef FC_STORE_DERIVED_OFFERS_PAGES_H
 #define FC_STORE_DERIVED_OFFERS_PAGES_H
 
