@@ -42,6 +42,8 @@ void fc_periods_write(struct fc_page_writer *writer, uint32_t doc,
         fc_put_be32(period, seconds_of(attestation->from_ms));
         fc_put_be32(period + 4,
                     attestation->until_ms > 0 ? seconds_of(attestation->until_ms) : UINT32_MAX);
+        /* File the period under the scheme and under each broader one. Adding an empty span deletes
+         * the document's record. */
         for (const struct fc_code *code = attestation->scheme; code;
              code = fc_code_broader(FC_CODES_SCHEME, code)) {
             const struct fc_page_table table =
@@ -52,6 +54,9 @@ void fc_periods_write(struct fc_page_writer *writer, uint32_t doc,
     }
 }
 
+/* Collects the documents that are attested at `now`, in Unix seconds. Document numbers are grouped
+ * into chunks of 65,536. The matches of one chunk are gathered in a plain bitmap, which is added to
+ * `docs` when the scan moves on to another chunk. */
 struct collector {
     uint32_t now, chunk;
     uint32_t seconds_to_change; /* from `now` + 1 to the next start or end */
@@ -82,7 +87,9 @@ static enum fc_err collect_page(struct collector *collector, struct fc_span key,
         for (size_t at = 0; at + PERIOD_BYTES <= reader.record.len; at += PERIOD_BYTES) {
             const uint32_t from = fc_get_be32(reader.record.data + at);
             const uint32_t until = fc_get_be32(reader.record.data + at + 4);
-            /* For a period that has ended, the subtraction wraps round to a large number. */
+            /* The period's next change is its start if that is still to come, and otherwise its
+             * end. For a period that has ended, the subtraction wraps round to a large number.
+             * Subtracting 1 makes that happen also if it ends exactly now. */
             const uint32_t wait = (from > now ? from : until) - now - 1;
             valid |= from <= now && now < until;
             if (wait < collector->seconds_to_change)
@@ -119,13 +126,16 @@ static enum fc_err collect_attested(const struct fc_periods_query *query, bool c
 enum fc_err fc_periods_attested(const struct fc_periods_query *query, const struct fc_code *scheme,
                                 struct fc_docs *docs)
 {
+    /* A filter needs both the counted list and the other one; see list_key. */
     const enum fc_err err = collect_attested(query, true, scheme, docs);
     if (err != FC_OK)
         return err;
     return collect_attested(query, false, scheme, docs);
 }
 
-/* Finds the first scheme whose rows are at or after `from`, or NULL if there is none. */
+/* Finds the first scheme whose rows are at or after `from`, or NULL if there is none. A key
+ * consists of the list's prefix of `prefix_len` bytes, the scheme's code, a NUL, and a 4-byte page
+ * number. */
 static enum fc_err next_scheme(struct fc_kv_cursor *cursor, const struct fc_index_key *from,
                                size_t prefix_len, const struct fc_code **scheme)
 {

@@ -1,12 +1,17 @@
-/* The periods in which documents are attested, by scheme. A search compares them with its clock, so
- * an expiry writes nothing. */
+/* Stores the periods in which each document of the search index is attested under a certification
+ * scheme, for search filters and facets. A search compares the periods with its clock, so nothing
+ * has to be written when an attestation expires.
+ *
+ * Schemes form a hierarchy. For example, "iso-27001:2022" is an edition of the broader scheme
+ * "iso-27001". */
 #ifndef FC_STORE_DERIVED_OFFERS_PERIODS_H
 #define FC_STORE_DERIVED_OFFERS_PERIODS_H
 
 #include "store/derived/offers/pages.h"
 #include "store/model/description/attestation.h"
 
-/* Adds the periods of the attestations that have no problem or, with `remove`, takes them away. */
+/* Queues the periods of a document's attestations in `writer`. Attestations that failed a check are
+ * skipped. If `remove` is set, it queues the deletion of those periods instead. */
 void fc_periods_write(struct fc_page_writer *writer, uint32_t doc,
                       struct fc_attestations attestations, bool remove);
 
@@ -14,7 +19,8 @@ struct fc_periods_query {
     struct fc_txn *txn; /* from fc_index_view */
     bool of_provider;   /* selects attestations of the provider instead of the offer */
     uint64_t now_ms;    /* if 0, only attestations without an end count */
-    /* Lowered to the next start or end among the periods that were read. */
+    /* Tells the caller how long the result stays true. A query lowers this time to the next start
+     * or end among the periods that it reads. */
     uint64_t *next_change_ms;
 };
 

@@ -16,8 +16,10 @@ struct fc_register_offer {
 struct fc_register_row { /* texts are NUL-terminated, and NULL if they are not stated */
     const char *key;     /* of its entry; required */
     const struct fc_code *scheme;
-    struct fc_hash holder;
+    struct fc_hash holder; /* the id of the certified participant */
     const char *holder_name;
+    /* The register's name for the certified service, what the certificate covers, its number, and
+     * its URL. */
     const char *service, *scope, *number, *url;
     const char *valid_from, *valid_until; /* days as 2027-03-31, both included */
     bool withdrawn;

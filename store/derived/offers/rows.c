@@ -112,6 +112,8 @@ void fc_offer_sets_finish(struct fc_offer_sets *sets)
     *sets = (struct fc_offer_sets){0};
 }
 
+/* Adds the members of `docs` that lie in one chunk to a stored set or, if `add` is false, removes
+ * them. Each chunk has its own row, whose key ends in the chunk's 2-byte number. */
 static enum fc_err patch_chunk(struct fc_index *index, unsigned set, uint32_t chunk,
                                const struct fc_docs *docs, bool add)
 {

@@ -1,14 +1,19 @@
-/* The index rows that store the results of offer jobs (README.md). They are keyed by document
- * number, so a rebuilt index starts without them. After 'E', the keys are:
+/* The rows of the search index that store the offers' attestations, and the state of the work on
+ * them.
  *
- * 'k' set, chunk -> documents (enum fc_offer_set)
- * 'f' -> the facts that the last batch saw, sorted by name (facts.h)
- * 'w' page -> for each document, the names that its job looked up (pages.h)
- * 'x' document -> the list of evidence that it carries
+ * A job computes the results for one document, and jobs run in batches. Evidence is a label, a
+ * status list or a register row. A name (names.h) is a hash of something that a job looks up. The
+ * rows refer to documents by number, so a rebuilt index starts without them. Each key starts with
+ * 'E', and continues as follows:
+ *
+ * 'k' set, chunk -> the members of an enum fc_offer_set among 65,536 document numbers
+ * 'f' -> hashes of the issuers and member names that the last batch saw (facts.h)
+ * 'w' page -> for a group of documents (pages.h), the names that their jobs looked up
+ * 'x' document -> the list of evidence that it contains
  * 'e' name, digest, document -> one piece of that evidence (evidence.h)
  * 'r' document -> its attestations
- * 'a' list, scheme, 0, page -> for each document, when it is attested (periods.h)
- * 'n' serial -> the documents whose facts or attestations a batch changed
+ * 'a' list, scheme, 0, page -> for a group of documents, when they are attested (periods.h)
+ * 'n' serial -> the documents whose linked statements or attestations one batch changed
  * 's' -> struct fc_offer_counters */
 #ifndef FC_STORE_DERIVED_OFFERS_ROWS_H
 #define FC_STORE_DERIVED_OFFERS_ROWS_H
@@ -28,6 +33,8 @@ enum fc_offer_row {
     FC_OFFER_ROW_COUNTERS = 's',
 };
 
+/* These three build a row's key: 'E' and the kind, then optionally a 32-bit number or other
+ * bytes. */
 struct fc_index_key fc_offer_key(enum fc_offer_row kind);
 struct fc_index_key fc_offer_key_numbered(enum fc_offer_row kind, uint32_t number);
 void fc_offer_key_append(struct fc_index_key *key, const void *bytes, size_t len);
@@ -36,7 +43,7 @@ void fc_offer_key_append(struct fc_index_key *key, const void *bytes, size_t len
 FC_MUST_USE enum fc_err fc_offer_row_get(struct fc_txn *txn, struct fc_index_key key,
                                          struct fc_span *row);
 
-/* Needs the write transaction. An empty row is deleted. */
+/* Stores a row, or deletes it if `row` is empty. Needs the write transaction. */
 FC_MUST_USE enum fc_err fc_offer_row_put(struct fc_index *index, struct fc_index_key key,
                                          struct fc_span row);
 FC_MUST_USE enum fc_err fc_offer_rows_exist(struct fc_txn *txn, struct fc_index_key prefix,
@@ -44,7 +51,7 @@ FC_MUST_USE enum fc_err fc_offer_rows_exist(struct fc_txn *txn, struct fc_index_
 
 struct fc_offer_counters {
     uint32_t evidence; /* the number of batches that changed evidence */
-    uint32_t changes;  /* the serial of the last row of changes */
+    uint32_t changes;  /* the serial number of the last 'n' row */
 };
 
 FC_MUST_USE enum fc_err fc_offer_counters_get(struct fc_txn *txn, struct fc_offer_counters *out);

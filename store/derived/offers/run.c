@@ -7,6 +7,7 @@ enum fc_err fc_offer_run_open(struct fc_offer_run *run, struct fc_replica *repli
                               const struct fc_issuer_checks *checks)
 {
     struct fc_offer_triggers *triggers = &run->triggers;
+    /* A `derived` replica is a private view, and its `source` is the public replica. */
     *run = (struct fc_offer_run){
         .layer_count = replica->derived ? 2 : 1,
         .checks = checks,

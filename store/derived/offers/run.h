@@ -1,5 +1,12 @@
-/* The state of one run over a snapshot, and of its jobs. A job computes one document's supplement,
- * evidence and attestations (README.md). Private to this folder. */
+/* The state that is needed to process offers. This header is private to its folder.
+ *
+ * A job processes one document of the search index. It copies the statements of the entries that
+ * the document links (the supplement), verifies any labels, status lists or register row in it (the
+ * evidence), and finds its attestations. The job also "watches" everything that it looks up, by
+ * recording a hashed name for it (names.h).
+ *
+ * A run holds what a group of jobs or a query shares: snapshots of the replicas, the trusted
+ * issuers, and caches. */
 #ifndef FC_STORE_DERIVED_OFFERS_RUN_H
 #define FC_STORE_DERIVED_OFFERS_RUN_H
 
@@ -9,16 +16,18 @@
 #include "store/derived/offers/pages.h"
 #include "store/util/hash_map.h"
 
-/* What has changed, and so makes jobs due: documents directly, and names through the documents that
- * watch them. Urgent jobs run first. The sets of names use struct fc_docs as a plain set of 32-bit
- * numbers, and hold fc_offer_name_hash values. */
+/* Changes that call for further jobs. The documents in `docs` need a job, and so does every
+ * document that watches a name in `names`. The urgent sets work in the same way, but their jobs run
+ * first. The sets of names use struct fc_docs as a plain set of 32-bit numbers, and hold
+ * fc_offer_name_hash values. */
 struct fc_offer_triggers {
     struct fc_docs *names, *urgent_names;
     struct fc_docs *docs, *urgent_docs;
 };
 
 struct fc_offer_run {
-    /* Results are written to the first layer. If that is a private view, the second is the public
+    /* Each layer is a snapshot of one replica. The first is the replica whose offers are processed.
+     * If that is a private view, which holds decrypted restricted offers, the second is the public
      * replica. */
     struct fc_offer_layer layers[2];
     uint32_t layer_count;
@@ -45,8 +54,9 @@ static inline struct fc_offer_layer *fc_offer_run_public_layer(struct fc_offer_r
 const struct fc_certificate *fc_offer_run_certificate(const struct fc_offer_run *run,
                                                       const struct fc_hash *participant);
 
-/* Whether a participant's register counts: it is a member that is neither revoked, frozen nor
- * contested, and pinning a charter cannot expel it. */
+/* Returns whether a participant's register counts. The participant must be a member that is not
+ * revoked, not contested, and not frozen by conflicting key recoveries. If the charter is disputed,
+ * it must also stay a member however the dispute is resolved. */
 bool fc_offer_run_in_good_standing(const struct fc_offer_run *run,
                                    const struct fc_hash *participant);
 
@@ -54,10 +64,10 @@ bool fc_offer_run_in_good_standing(const struct fc_offer_run *run,
 struct fc_offer_job {
     uint32_t doc;
     struct fc_buf watched; /* fc_offer_name_hash values: of its own key, then what it looked up */
-    struct fc_buf supplement;          /* store/model/description/supplement.h */
-    struct fc_buf attestations;        /* fc_attestation_pack */
-    struct fc_buf evidence;            /* evidence.h */
-    struct fc_buf kept_lists;          /* kept_lists.h */
+    struct fc_buf supplement;          /* the linked entries, packed by fc_supplement_append */
+    struct fc_buf attestations;        /* packed by fc_attestation_pack */
+    struct fc_buf evidence;            /* packed by fc_evidence_append */
+    struct fc_buf kept_lists;          /* status lists of which the replica is to keep a copy */
     bool reassembled;                  /* the supplement differs from the stored one */
     bool reattested, evidence_changed; /* the attestations, or the evidence, differ */
 };

@@ -1,3 +1,7 @@
+/* fc_envelope_open parses a document and decodes its JWTs. The resulting envelope lists the
+ * credentials that it found, and the JSON documents (`texts`) that it found them in: the document
+ * itself, and the payload of each JWT. This file computes each credential's digest. It then checks
+ * whether the presentations that wrap the credentials state anything more. */
 #include "store/derived/offers/signed_credentials.h"
 
 #include "store/model/document/envelope.h"
@@ -24,7 +28,7 @@ static enum fc_err load_payload(struct fc_span token, struct fc_arena *arena, st
     return fc_json_view_load(arena, fc_buf_span(text), true, payload, NULL);
 }
 
-/* `text` is scratch space. */
+/* Computes a credential's digest, and reads its id and issuer. `text` is scratch space. */
 static enum fc_err read_credential(const struct fc_envelope_part *part, struct fc_arena *arena,
                                    struct fc_buf *text, struct fc_signed_credential *out)
 {
@@ -39,6 +43,7 @@ static enum fc_err read_credential(const struct fc_envelope_part *part, struct f
     if (err != FC_OK)
         return err;
 
+    /* `claims` is NULL unless the credential is a JWT. Looking up a member of NULL gives NULL. */
     const struct fc_json_view *claims = out->is_token ? signed_json : NULL;
     out->json = fc_json_view_is_object(fc_json_view_get(claims, "vc"))
                     ? fc_json_view_get(claims, "vc")
@@ -102,6 +107,8 @@ static bool is_wrapper_metadata(const struct fc_json_view *member, const struct 
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by the nesting of JSON */
 static bool adds_nothing(const struct fc_envelope *envelope, const struct fc_json_view *json)
 {
+    /* A credential is covered by its own digest. Anything else is a wrapper, which may contain only
+     * credentials and metadata. */
     for (const struct fc_envelope_part *part = envelope->credentials.first; part; part = part->next)
         if (part->json == json)
             return true;
@@ -144,6 +151,7 @@ enum fc_err fc_signed_credentials_read(struct fc_span document, struct fc_arena 
     struct fc_signed_credential *items =
         fc_arena_alloc(arena, envelope.credentials.count * sizeof *items);
     err = items ? FC_OK : FC_E_NOMEM;
+    /* A credential that cannot be read is skipped, which makes the result incomplete. */
     for (const struct fc_envelope_part *part = envelope.credentials.first;
          part && err != FC_E_NOMEM; part = part->next) {
         err = read_credential(part, arena, &text, &items[out->count]);

@@ -39,6 +39,8 @@ static enum fc_err compare_documents(const struct fc_offer_layer *layer,
     struct fc_docs *ended = difference(stored[FC_OFFERS_ACTIVE], layer->active);
     out->appeared = difference(layer->visible, stored[FC_OFFERS_SEEN]);
     out->vanished = difference(stored[FC_OFFERS_SEEN], layer->visible);
+    /* The status has changed if a document became or ceased to be active, but neither appeared nor
+     * vanished. */
     out->status_changed = difference(layer->active, stored[FC_OFFERS_ACTIVE]);
     const bool allocated = ended && out->appeared && out->vanished && out->status_changed;
     if (allocated) {
@@ -63,6 +65,7 @@ enum fc_err fc_offer_survey_make(struct fc_offer_run *run, struct fc_offer_surve
     if (err != FC_OK)
         return err;
 
+    /* TRACKED documents are those with the stored results of a job, and so with a watch list. */
     out->has_dependencies |= fc_docs_count(out->stored.of[FC_OFFERS_TRACKED]) > 0 ||
                              fc_docs_count_and(out->appeared, layer->follow_up) > 0;
     if (!out->has_dependencies)
@@ -92,8 +95,10 @@ uint64_t fc_offer_survey_pending(const struct fc_offer_run *run,
 struct change_scan {
     struct fc_offer_run *run;
     bool has_watchers, has_evidence;
-    uint32_t generation; /* the generation of the previous document */
-    bool is_holder;      /* a register lists the owner of that generation's feed */
+    /* The next two members cache one lookup for each feed, which its generation identifies. This is
+     * the generation of the previous document. */
+    uint32_t generation;
+    bool is_holder; /* a register lists the owner of that generation's feed */
 };
 
 /* Sets `*found` if evidence is filed under any name of this entry. */
@@ -113,7 +118,7 @@ static enum fc_err has_evidence(struct change_scan *scan, const struct fc_stored
     /* A register row about the feed's owner concerns all its entries, except supporting ones such
      * as addresses. */
     *found = scan->is_holder && !fc_docs_has(scan->run->layers[0].supporting, stored->doc);
-    const size_t name_count = subject ? 3 : 2;
+    const size_t name_count = subject ? 3 : 2; /* 0 means that the entry has no separate subject */
     for (size_t i = 0; i < name_count && err == FC_OK && !*found; i++)
         err = fc_evidence_exists(scan->run, &names[i], found);
     return err;
@@ -208,6 +213,8 @@ enum fc_err fc_offer_survey_apply(struct fc_offer_run *run, const struct fc_offe
     if (!survey->has_dependencies)
         return FC_OK;
 
+    /* Documents that are marked `follow_up` need a job when they appear or change their status. A
+     * vanished document needs one to delete its stored results. */
     enum fc_err err = add_common(due, survey->appeared, layer->follow_up);
     if (err == FC_OK)
         err = add_common(due, survey->status_changed, layer->follow_up);

@@ -18,6 +18,8 @@ enum fc_err fc_trust_check(const struct fc_offer_run *run,
         return FC_OK;
     uint64_t from_ms = 0, until_ms = 0;
     enum fc_err err = FC_E_SIGNATURE;
+    /* A credential that is not plain may have been reworded without breaking its signature
+     * (label.h), so it counts as badly signed. */
     if (fc_credential_is_plain(credential))
         err = run->checks->verify(credential->bytes, issuer, &from_ms, &until_ms);
     if (err == FC_OK)
@@ -35,6 +37,7 @@ struct versions {
     struct fc_arena arena;
     bool has_version;
     uint64_t from_ms, until_ms;
+    /* `bits` is scratch space for the version that is being added. */
     struct fc_buf bits, revoked, suspended;
 };
 

@@ -1,4 +1,9 @@
-/* Whether a credential is a trusted issuer's, and what its newest status list says. */
+/* Checks whether a credential was signed by a trusted issuer, and finds the newest version of a
+ * status list. A status list is a credential with one bit for each label, which the issuer sets to
+ * revoke or suspend that label.
+ *
+ * A list is "carried" if it is in an entry of some feed, and "kept" if the replica has its own copy
+ * (kept_lists.h). `run` supplies the replicas and the trusted issuers. */
 #ifndef FC_STORE_DERIVED_OFFERS_TRUST_H
 #define FC_STORE_DERIVED_OFFERS_TRUST_H
 
@@ -19,7 +24,7 @@ FC_MUST_USE enum fc_err fc_trust_check(const struct fc_offer_run *run,
 struct fc_newest_list {
     /* Bit strings. Each is empty if the list does not have that purpose, or was not found. */
     struct fc_span revoked, suspended;
-    uint64_t from_ms, until_ms;
+    uint64_t from_ms, until_ms; /* the list's date, and its expiry or 0 */
 };
 
 /* Finds the newest version of a status list, among those that feeds carry and those kept locally.
