@@ -6,7 +6,9 @@
 
 enum { POLL_US = 100 * 1000 };
 
-/* A running node answers with a ticket and scrubs in the background; a stopped one at once. */
+/* Sends the request until the reply, [ticket, done], says that scrubbing is done. Ticket 0 starts
+ * it. A running node scrubs in the background and returns a ticket to poll with. If the node is
+ * stopped, the work is done within the first call. */
 static enum fc_err scrub(struct fc_client *client)
 {
     uint64_t ticket = 0;

@@ -1,4 +1,12 @@
-/* Files of CKAN packages: saved responses and dumps. */
+/* Converter for files of CKAN packages (CKAN's word for datasets). A file holds one or more JSON
+ * values, each in one of these forms:
+ *
+ * - a saved API response, {"help": URL, "success": true, "result": ...}, whose result is a package,
+ *   an array of packages, or {"count": N, "results": [...]};
+ * - a dump: an array of packages, or a single package.
+ *
+ * DKAN is another portal software that imitates this API. The file is "skimmed": values are found
+ * as spans of unparsed JSON, quotes included, and only one package at a time is parsed. */
 #include <stdio.h>
 
 #include "node/formats/convert/ckan_package.h"
@@ -57,8 +65,9 @@ static bool detect(struct fc_span text)
             has_member(text, "success"));
 }
 
-/* Returns the portal's URL, or an empty span. A base URL that names a portal, and not the file,
- * wins over the `help` URL in the response. */
+/* Returns the portal's URL, or an empty span. It tries three things in turn: the part of `base`
+ * before "/api/", if that is the URL of an API action; `base` itself, if it does not look like the
+ * URL of a file; and the part of the response's `help` URL before "/api/". */
 static struct fc_span site_of(const char *base, const char *help)
 {
     const char *host = base ? strstr(base, "://") : NULL;
@@ -85,8 +94,9 @@ static void add_package(struct fc_json_map *map, struct fc_json_sequence *sequen
     const size_t deleted_before = map->catalogue->inventory.deleted.count;
     if (package)
         fc_ckan_package_add(map, site, package);
-    /* A package that is left out shows as a new deletion in the inventory. Reports are public, so
-     * this one does not name the package. */
+    /* fc_ckan_package_add leaves out a package that is not public, and lists it as deleted in the
+     * inventory (the catalogue's account of the source's records). Reports are public, so this one
+     * does not name the package. */
     if (map->catalogue->inventory.deleted.count > deleted_before)
         fc_catalogue_report_omission(map->catalogue, "a package that is not a public dataset");
 }

@@ -1,5 +1,7 @@
-/* The mapping consists of rule tables; json_map/json_map.h explains their syntax. The add_*
- * functions handle fields that need more than a rule. */
+/* The mapping consists of rule tables (json_map/json_map.h). A rule gives a path in the JSON, the
+ * RDF property, the form of the value, and flags. In a path, "a.b" is a nested member, "a|b" takes
+ * the first that has a value, and "" is the current value. A shape is a class with the rules for a
+ * node of that class. The add_* functions handle fields that need more than a rule. */
 #include "node/formats/convert/ckan_package.h"
 
 #include <stdio.h>
@@ -15,10 +17,10 @@
 #define SPDX   "http://spdx.org/rdf/terms#"
 
 enum {
-    ONE = FC_JSON_RULE_ONE,
-    REQUIRED = FC_JSON_RULE_REQUIRED,
-    ENCODED = FC_JSON_RULE_ENCODED,
-    LIST = FC_JSON_RULE_ENCODED | FC_JSON_RULE_COMMAS,
+    ONE = FC_JSON_RULE_ONE,           /* use only the first value */
+    REQUIRED = FC_JSON_RULE_REQUIRED, /* without this value, leave out the whole node */
+    ENCODED = FC_JSON_RULE_ENCODED,   /* a string may contain JSON */
+    LIST = FC_JSON_RULE_ENCODED | FC_JSON_RULE_COMMAS, /* or a comma-separated list */
 };
 
 struct package {
@@ -50,8 +52,9 @@ static const struct fc_json_view *find_extra(const struct fc_json_view *object, 
  * stated weekday wins. Any other text, or one that stays ambiguous, is returned as it is. */
 static const char *dkan_date(struct fc_json_map *map, const char *text)
 {
-    static const char *const weekdays[] = {/* from that of 1970-01-01 */
-                                           " Thu, jeu, Do, Jue, Gio, ", " Fri, ven, Fr, Vie, ",
+    /* Each weekday's abbreviations in several languages. The table starts with Thursday, the
+     * weekday of 1970-01-01, so that a day number modulo 7 is an index. */
+    static const char *const weekdays[] = {" Thu, jeu, Do, Jue, Gio, ", " Fri, ven, Fr, Vie, ",
                                            " Sat, sam, Sa, Sáb, Sab, ", " Sun, dim, So, Dom, ",
                                            " Mon, lun, Mo, ",           " Tue, mar, Di, ",
                                            " Wed, mer, Mi, Mié, "};
@@ -96,7 +99,8 @@ static void add_time(struct fc_json_map *map, fc_rdf_id subject, const char *pro
     fc_json_map_add(map, subject, property, FC_JSON_AS_DATE, text ? dkan_date(map, text) : NULL);
 }
 
-/* DKAN's sizes are rounded, "1.2 MB". */
+/* Adds a size in bytes. DKAN gives a rounded size with a unit, such as "1.2 MB", which becomes
+ * dct:extent instead. */
 static void add_size(struct fc_json_map *map, fc_rdf_id subject, const char *property,
                      const struct fc_json_view *value)
 {
@@ -157,6 +161,7 @@ static void add_checksum(struct fc_json_map *map, fc_rdf_id subject, const char 
                          const struct fc_json_view *value)
 {
     const char *hash = fc_json_map_text(map, value, "");
+    /* Skip a prefix such as "sha256:". */
     hash = hash && strchr(hash, ':') ? strchr(hash, ':') + 1 : hash;
     size_t len = hash ? strspn(hash, "0123456789abcdefABCDEF") : 0;
     const char *algorithm = checksum_algorithm(len);
@@ -284,7 +289,8 @@ static void add_spatial(struct fc_json_map *map, fc_rdf_id subject, const char *
     fc_json_map_nest(map, subject, property, is_geometry ? &geometry : &place_name, value);
 }
 
-/* The spatial extension's harvester writes the sides of a record's box, and usually a geometry. */
+/* Adds the box that the spatial extension's harvester writes as four fields, unless the package
+ * also has a geometry in "spatial". */
 static void add_bounding_box(struct fc_json_map *map, fc_rdf_id subject, const char *property,
                              const struct fc_json_view *package)
 {
@@ -391,7 +397,8 @@ static const struct fc_json_rule package_rules[] = {
     FC_JSON_END};
 static const struct fc_json_shape package_shape = {FC_DCAT "Dataset", package_rules};
 
-/* DKAN lists only published datasets, and writes whether they are published into "private". */
+/* A DKAN package is always accepted: DKAN lists only published datasets, and uses "private" with
+ * another meaning, namely whether the dataset is published. */
 static bool is_public_dataset(const struct fc_json_view *package)
 {
     if (is_dkan(package))

@@ -12,7 +12,9 @@ static bool detect(struct fc_span text)
            !fc_span_contains(type, "dcat");
 }
 
-/* Names such as "train.csv" get a base of their own, so that two datasets share no node. */
+/* Reads the file as JSON-LD. Croissant's ids are relative names such as "train.csv", which many
+ * datasets use. So they are resolved against a base IRI made from a hash of the dataset's URL and
+ * name, and two datasets share no node. */
 static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
                            struct fc_error *error)
 {

@@ -129,7 +129,8 @@ struct conversion {
      * its JSON and a NUL. They are read last, since the catalogue's own lists may have them too,
      * and in more detail. */
     struct fc_buf embedded;
-    const uint8_t *malformed_at; /* where a list is malformed */
+    /* The position of a syntax error in a list of records, or NULL. */
+    const uint8_t *malformed_at;
 };
 
 /* Copies a JSON string that has no escapes but "\/"; anything else gives "". */
@@ -187,9 +188,12 @@ static const char *id_of(struct conversion *conv, const struct fc_json_view *rec
     return id;
 }
 
-/* Returns the node that a record's statements are about, normally `key`. A dataset whose identifier
- * is an object gets a blank node instead, and later a generated key, because released versions
- * keyed it so. The node's label comes from `key`, so all references reach the same node. */
+/* Returns the node that a record's statements are about, which is normally `key`.
+ *
+ * The exception is a dataset whose "identifier" is an object. Earlier fedcat releases gave such a
+ * dataset a generated key, and its key must not change. So it gets a blank node, for which the
+ * importer later generates that key. The blank node's label is made from `key`, so that all
+ * references reach the same node. */
 static fc_rdf_id node_of(struct conversion *conv, const struct fc_json_view *record,
                          const struct list *list, fc_rdf_id key)
 {
@@ -257,8 +261,9 @@ static void keep_invalid_listed(struct conversion *conv, struct fc_span text)
     }
 }
 
-/* Converts a record, and returns its node, or FC_RDF_NONE if it is skipped. `from` gives its class
- * unless it states one. `embedded` says that it was found within another record. */
+/* Converts a record, and returns its node, or FC_RDF_NONE if it is skipped. `from` is the list in
+ * which the record was found, and determines its class unless it has an "@type". `embedded` says
+ * that it was found within another record; a repetition of such a record is not reported. */
 static fc_rdf_id add_record(struct conversion *conv, struct fc_span text, const struct list *from,
                             bool embedded)
 {
@@ -273,7 +278,8 @@ static fc_rdf_id add_record(struct conversion *conv, struct fc_span text, const 
 
     fc_data_json_clean(record);
     const struct list *list = list_for_type(fc_json_map_text(map, record, "@type"), from);
-    /* No identifier is made up for an item of the dataset list; it becomes a blank node. */
+    /* Passing a list lets id_of make up a missing identifier. That is not done for a direct item of
+     * the "dataset" list, which becomes a blank node instead. */
     const char *id = id_of(conv, record, embedded || from != &lists[DATASETS] ? list : NULL);
     const char *parent = fc_json_map_text(map, record, "isPartOf");
     if (id)
@@ -339,6 +345,7 @@ static void add_nested(struct conversion *conv, struct fc_span text, unsigned de
     bool has_lists = false, open = fc_json_skim_open(&skim, text) && skim.is_object;
     while (open && fc_json_skim_next(&skim, &name, &value)) {
         has_lists = has_lists || list_named(name);
+        /* Leave out the lists, and "record", which is DCAT's list of catalogue records. */
         if (!list_named(name) && !fc_span_eq(name, fc_span_str("record"))) {
             fc_buf_text(&description, description.len > 0 ? ",\"" : "{\"");
             /* Copy `name": value`; the name's span starts after its opening quote. */
@@ -422,6 +429,8 @@ static bool add_top_level(struct conversion *conv, struct fc_span text)
     if (!fc_json_skim_open(&skim, text))
         return false;
     const struct list *list = list_for_object(text);
+    /* The four cases are: a bare array of datasets; a single record, recognised by its type or else
+     * by "accessLevel"; a DKAN 2 search result; and a catalogue. */
     if (!skim.is_object) {
         add_items(conv, text, &lists[DATASETS], 0);
     } else if (list ? holds_plain_records(list) : has_member(text, "accessLevel")) {
@@ -458,6 +467,8 @@ static void set_url(struct conversion *conv, const struct fc_catalogue_file *fil
         conv->host.len = 0;
     }
 
+    /* For a DKAN portal with the default "@id", tell the caller which prefix its keys have. If its
+     * real host is unknown too, the keys use "dkan" (FC_DKAN_DEFAULT_PREFIX). */
     if (is_dkan_default && conv->host.len > 0) {
         fc_rdf_format(catalogue->dkan_prefix, sizeof catalogue->dkan_prefix,
                       "urn:fedcat:data-json:%.*s:", (int)conv->host.len, host);
