@@ -8,8 +8,8 @@
 /* The governors' decision that puts a rule set in force. */
 struct fc_ruleset_ruling {
     struct fc_hash hash;   /* of the rule set */
-    struct fc_hash record; /* of the rule that names it */
-    uint64_t serial;
+    struct fc_hash record; /* the hash of the governors' signed record */
+    uint64_t serial;       /* a decision with a higher number supersedes this one */
     struct fc_span reason; /* borrowed from the ledger */
 };
 
@@ -17,13 +17,16 @@ struct fc_ruleset_ruling {
  * ledger. */
 bool fc_ruleset_ruling(const struct fc_ledger *ledger, struct fc_ruleset_ruling *out);
 
-/* Gives a reference to the rule set in force; release it. The process keeps the last result by
- * hash, failures included. Works on readers' replicas too. While one thread compiles, others wait
- * for it, or with `wait` false get FC_E_AGAIN.
- *   FC_E_MISSING   the federation has no rule set
- *   FC_E_AGAIN     some of it has not arrived
- *   FC_E_VERSION, FC_E_FORMAT, FC_E_BOUND   this release cannot load it; `error` (or NULL) says why
- *   FC_E_NOMEM and errors of the store */
+/* Sets `*out` to the rule set in force, which the caller releases. The process caches the last
+ * result, even if it is a failure to compile. `replica` may be a reading thread's snapshot. If
+ * another thread is compiling, the call waits for it, or returns FC_E_AGAIN if `wait` is false. The
+ * other errors are:
+ *
+ * - FC_E_MISSING if the federation has no rule set;
+ * - FC_E_AGAIN if some of it has not arrived;
+ * - FC_E_VERSION, FC_E_FORMAT or FC_E_BOUND if this release cannot load it, with the reason in
+ *   `error` unless that is NULL;
+ * - FC_E_NOMEM and the errors of the store. */
 FC_MUST_USE enum fc_err fc_ruleset_in_force(struct fc_replica *replica, bool wait,
                                             struct fc_ruleset **out, struct fc_error *error);
 

@@ -159,7 +159,8 @@ static void add_subjects(struct converter *converter, const struct fc_statements
             add_triple(converter, subject, type, iri_term(converter, credential->types[j].iri));
         }
     }
-    /* A reference to a credential does not make its issuer and proof part of the claims. */
+    /* A reference to a credential does not make its issuer and proof part of the claims. Marking
+     * the credentials and the presentation as seen keeps them out of the queue. */
     for (uint32_t i = 0; i < statements->credential_count; i++)
         converter->seen[statements->credentials[i]->number] = true;
     if (statements->presentation)
@@ -184,6 +185,7 @@ enum fc_err fc_data_graph_add(struct fc_rdf *graph, const struct fc_statements *
     else
         for (uint32_t i = 0; i < statements->node_count; i++)
             enqueue(&converter, statements->nodes[i]);
+    /* The queue grows during this loop, as add_node finds references to further nodes. */
     for (uint32_t i = 0; i < converter.queued && converter.err == FC_OK; i++)
         add_node(&converter, converter.queue[i], type);
     return converter.err;

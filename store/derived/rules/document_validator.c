@@ -18,7 +18,7 @@ enum { DETAIL_BYTES = 512, QUOTED_BYTES = 300 };
 
 struct fc_document_validator {
     struct fc_ruleset *rules;
-    struct fc_isolated_reader reader;
+    struct fc_isolated_reader reader; /* parses with only the rule set's and built-in contexts */
     struct fc_shacl_validator *shacl_by_kind[FC_RULESET_KINDS]; /* made when first needed */
     struct fc_rdf *graph;
     struct fc_arena scratch; /* the statements of one document or part */
@@ -194,7 +194,8 @@ static bool names_part(const struct validation *run, fc_rdf_id id)
     return term.kind == FC_RDF_IRI && fc_span_eq(fc_part_whole(term.text), run->input->key);
 }
 
-/* The statements that link an entry to its parts are not the publisher's. */
+/* Filters out the statements that link an entry to its parts. They were added when the dataset was
+ * split, so the publisher's data is validated without them. */
 static bool is_not_part_link(void *ctx, const struct fc_rdf_triple *triple)
 {
     return !names_part(ctx, triple->s) && !names_part(ctx, triple->o);
@@ -267,6 +268,8 @@ static enum fc_err apply_shapes(struct validation *run)
     if (err != FC_OK)
         return err;
 
+    /* A violation is certain even if validation stopped at a limit. Without focus nodes, no shape's
+     * target matched anything. */
     if (run->out->violations > 0)
         run->out->outcome = FC_CONFORMANCE_VIOLATES;
     else if (report.outcome == FC_SHACL_INCOMPLETE)

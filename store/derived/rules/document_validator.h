@@ -38,9 +38,11 @@ struct fc_conformance { /* valid until the validator's next document */
 
 struct fc_judge_input {
     struct fc_span content;
-    /* For an entry with parts (store/core/record/part.h): its key, and a function that appends a
-     * part's content. If that returns FC_E_MISSING or FC_E_WITHHELD, the reason is "missing_part".
-     * If `part` is NULL, parts are ignored. */
+    /* A large dataset is split into a main entry and further entries, its parts
+     * (store/core/record/part.h). To include them, set `key` to the main entry's key, and `part` to
+     * a function that appends a part's content. If that returns FC_E_MISSING or FC_E_WITHHELD, the
+     * document is unchecked, with the reason "missing_part". If `part` is NULL, parts are
+     * ignored. */
     struct fc_span key;
     enum fc_err (*part)(void *ctx, struct fc_span key, struct fc_buf *content);
     void *ctx;

@@ -4,55 +4,56 @@
 
 #include "store/derived/rules/cache.h"
 
-void fc_entry_validator_finish(struct fc_entry_validator *assessor)
+void fc_entry_validator_finish(struct fc_entry_validator *entry_validator)
 {
-    fc_document_validator_destroy(assessor->validator);
-    assessor->validator = NULL;
-    fc_buf_finish(&assessor->content);
-    fc_buf_finish(&assessor->row);
+    fc_document_validator_destroy(entry_validator->validator);
+    entry_validator->validator = NULL;
+    fc_buf_finish(&entry_validator->content);
+    fc_buf_finish(&entry_validator->row);
 }
 
-enum fc_err fc_entry_validator_enter(struct fc_entry_validator *assessor,
+enum fc_err fc_entry_validator_enter(struct fc_entry_validator *entry_validator,
                                      struct fc_replica **replica)
 {
-    *replica = assessor->replica;
-    if (!assessor->reader)
+    *replica = entry_validator->replica;
+    if (!entry_validator->reader)
         return FC_OK;
-    return fc_reader_begin(assessor->reader, replica);
+    return fc_reader_begin(entry_validator->reader, replica);
 }
 
-void fc_entry_validator_leave(struct fc_entry_validator *assessor)
+void fc_entry_validator_leave(struct fc_entry_validator *entry_validator)
 {
-    if (assessor->reader)
-        fc_reader_end(assessor->reader);
+    if (entry_validator->reader)
+        fc_reader_end(entry_validator->reader);
 }
 
-enum fc_err fc_entry_validator_load(struct fc_entry_validator *assessor, bool wait,
+enum fc_err fc_entry_validator_load(struct fc_entry_validator *entry_validator, bool wait,
                                     struct fc_error *error)
 {
     struct fc_ruleset_ruling ruling;
     struct fc_ruleset *rules = NULL;
     struct fc_replica *replica;
-    enum fc_err err = fc_entry_validator_enter(assessor, &replica);
+    enum fc_err err = fc_entry_validator_enter(entry_validator, &replica);
     if (err != FC_OK)
         return err;
-    if (!assessor->validator || !fc_ruleset_ruling(fc_replica_ledger(replica), &ruling) ||
-        !fc_hash_eq(&ruling.hash, &assessor->rules)) {
-        fc_document_validator_destroy(assessor->validator);
-        assessor->validator = NULL;
+    /* Replace the document validator unless it was made for the rule set that is in force now. */
+    if (!entry_validator->validator || !fc_ruleset_ruling(fc_replica_ledger(replica), &ruling) ||
+        !fc_hash_eq(&ruling.hash, &entry_validator->rules)) {
+        fc_document_validator_destroy(entry_validator->validator);
+        entry_validator->validator = NULL;
         err = fc_ruleset_in_force(replica, wait, &rules, error);
     }
-    fc_entry_validator_leave(assessor);
+    fc_entry_validator_leave(entry_validator);
     if (err == FC_OK && rules) {
-        assessor->rules = fc_ruleset_hash(rules);
-        err = fc_document_validator_create(rules, &assessor->validator);
+        entry_validator->rules = fc_ruleset_hash(rules);
+        err = fc_document_validator_create(rules, &entry_validator->validator);
     }
     fc_ruleset_release(rules);
     return err;
 }
 
 struct part_reader {
-    struct fc_entry_validator *assessor;
+    struct fc_entry_validator *entry_validator;
     const struct fc_hash *participant;
     bool was_called;
 };
@@ -63,29 +64,30 @@ static enum fc_err read_part(void *ctx, struct fc_span key, struct fc_buf *conte
     struct fc_hash key_hash = fc_key_hash(key);
     struct fc_replica *replica;
     parts->was_called = true;
-    enum fc_err err = fc_entry_validator_enter(parts->assessor, &replica);
+    enum fc_err err = fc_entry_validator_enter(parts->entry_validator, &replica);
     if (err != FC_OK)
         return err;
     err = fc_replica_content(replica, parts->participant, &key_hash, content);
-    fc_entry_validator_leave(parts->assessor);
+    fc_entry_validator_leave(parts->entry_validator);
     return err == FC_E_CORRUPT ? FC_E_MISSING : err;
 }
 
-/* A damaged content counts as missing, so that it does not hold up the other entries. */
-static enum fc_err read_entry(struct fc_entry_validator *assessor,
+/* Reads an entry and its content. A withheld content sets the entry's state to FC_CONTENT_REFUSED.
+ * A damaged content counts as missing, so that it does not hold up the other entries. */
+static enum fc_err read_entry(struct fc_entry_validator *entry_validator,
                               const struct fc_hash *participant, const struct fc_hash *key_hash,
                               struct fc_entry *entry)
 {
     struct fc_replica *replica;
-    enum fc_err err = fc_entry_validator_enter(assessor, &replica);
+    enum fc_err err = fc_entry_validator_enter(entry_validator, &replica);
     if (err != FC_OK)
         return err;
-    fc_buf_clear(&assessor->row);
-    fc_buf_clear(&assessor->content);
-    err = fc_replica_entry(replica, participant, key_hash, &assessor->row, entry);
+    fc_buf_clear(&entry_validator->row);
+    fc_buf_clear(&entry_validator->content);
+    err = fc_replica_entry(replica, participant, key_hash, &entry_validator->row, entry);
     if (err == FC_OK && entry->state == FC_CONTENT_PRESENT)
-        err = fc_replica_content(replica, participant, key_hash, &assessor->content);
-    fc_entry_validator_leave(assessor);
+        err = fc_replica_content(replica, participant, key_hash, &entry_validator->content);
+    fc_entry_validator_leave(entry_validator);
     if (err != FC_E_CORRUPT && err != FC_E_WITHHELD)
         return err;
     entry->state = err == FC_E_WITHHELD ? FC_CONTENT_REFUSED : FC_CONTENT_MISSING;
@@ -107,14 +109,14 @@ static enum fc_verdict verdict_of(enum fc_conformance_outcome outcome)
     return FC_VERDICT_UNCHECKED;
 }
 
-enum fc_err fc_entry_validator_run(struct fc_entry_validator *assessor,
+enum fc_err fc_entry_validator_run(struct fc_entry_validator *entry_validator,
                                    const struct fc_hash *participant,
                                    const struct fc_hash *key_hash, struct fc_entry_validation *out)
 {
-    struct part_reader parts = {assessor, participant, false};
+    struct part_reader parts = {entry_validator, participant, false};
     struct fc_entry entry;
     *out = (struct fc_entry_validation){.verdict = FC_VERDICT_PENDING};
-    enum fc_err err = read_entry(assessor, participant, key_hash, &entry);
+    enum fc_err err = read_entry(entry_validator, participant, key_hash, &entry);
     if (err != FC_OK || entry.state == FC_CONTENT_MISSING)
         return err;
     if (entry.state == FC_CONTENT_REFUSED) {
@@ -122,9 +124,9 @@ enum fc_err fc_entry_validator_run(struct fc_entry_validator *assessor,
         return FC_OK;
     }
 
-    const struct fc_judge_input input = {fc_buf_span(&assessor->content), entry.key, read_part,
-                                         &parts};
-    err = fc_document_validator_run(assessor->validator, &input, &out->details);
+    const struct fc_judge_input input = {fc_buf_span(&entry_validator->content), entry.key,
+                                         read_part, &parts};
+    err = fc_document_validator_run(entry_validator->validator, &input, &out->details);
     if (err != FC_OK)
         return err;
     out->is_validated = true;

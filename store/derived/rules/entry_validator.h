@@ -7,30 +7,31 @@
 #include "store/derived/rules/verdict.h"
 #include "store/index/postings/verdict_rows.h"
 
-/* An assessor reads entries from a replica and validates them. Set either `replica` or `reader`,
- * and zero the rest. With a reader, each read takes a short snapshot of its own, so that the
- * store's writer never waits for a validation. */
+/* Reads entries from a replica and validates them. Set either `replica` or `reader`, and zero the
+ * rest. With a reader, each read takes a short snapshot of its own, so that the store's writer
+ * never waits for a validation. */
 struct fc_entry_validator {
     struct fc_replica *replica;
     struct fc_reader *reader;
     struct fc_document_validator *validator;
     struct fc_hash rules; /* the hash of the rule set that is loaded */
+    /* Buffers for the current entry's content, and for its stored metadata. */
     struct fc_buf content, row;
 };
 
-void fc_entry_validator_finish(struct fc_entry_validator *assessor);
+void fc_entry_validator_finish(struct fc_entry_validator *entry_validator);
 
 /* Provides the replica to read until fc_entry_validator_leave. Fails like fc_reader_begin. */
-FC_MUST_USE enum fc_err fc_entry_validator_enter(struct fc_entry_validator *assessor,
+FC_MUST_USE enum fc_err fc_entry_validator_enter(struct fc_entry_validator *entry_validator,
                                                  struct fc_replica **replica);
-void fc_entry_validator_leave(struct fc_entry_validator *assessor);
+void fc_entry_validator_leave(struct fc_entry_validator *entry_validator);
 
 /* Loads the rules in force, unless they are loaded already. Waits and fails like
  * fc_ruleset_in_force. */
-FC_MUST_USE enum fc_err fc_entry_validator_load(struct fc_entry_validator *assessor, bool wait,
-                                                struct fc_error *error);
+FC_MUST_USE enum fc_err fc_entry_validator_load(struct fc_entry_validator *entry_validator,
+                                                bool wait, struct fc_error *error);
 
-struct fc_entry_validation { /* valid until the assessor's next entry */
+struct fc_entry_validation { /* valid until the next entry is validated */
     enum fc_verdict verdict;
     bool is_validated; /* the content was available, so the detailed result is set */
     bool has_parts;    /* it depends on other entries of the feed */
@@ -39,7 +40,7 @@ struct fc_entry_validation { /* valid until the assessor's next entry */
 
 /* Validates an entry, after fc_entry_validator_load. Returns FC_E_MISSING if there is no such
  * entry, FC_E_NOMEM, or a store error. */
-FC_MUST_USE enum fc_err fc_entry_validator_run(struct fc_entry_validator *assessor,
+FC_MUST_USE enum fc_err fc_entry_validator_run(struct fc_entry_validator *entry_validator,
                                                const struct fc_hash *participant,
                                                const struct fc_hash *key_hash,
                                                struct fc_entry_validation *out);

@@ -4,6 +4,8 @@
 #include "store/util/list.h"
 #include "store/util/sorted.h"
 
+/* Reads all files that have this role and apply to this kind of entries into one new graph. A
+ * file's `kinds` has one bit for each kind. */
 static enum fc_err merge_files(const struct fc_ruleset_files *files, enum fc_ruleset_role role,
                                unsigned kind, struct fc_rdf **graph, struct fc_error *error)
 {
@@ -71,6 +73,7 @@ void fc_ruleset_profile_finish(struct fc_ruleset_profile *profile)
     *profile = (struct fc_ruleset_profile){0};
 }
 
+/* Returns whether the term is the subject of any statement in the graph. */
 static bool describes(const struct fc_rdf *graph, const struct fc_rdf_term *term)
 {
     size_t count = 0;
@@ -80,7 +83,9 @@ static bool describes(const struct fc_rdf *graph, const struct fc_rdf_term *term
     return count > 0;
 }
 
-/* A vocabulary is taken to be complete for its namespaces, so a misspelt code is not external. */
+/* Returns whether the term is an IRI that neither the entry nor a vocabulary describes, so that
+ * another document may. IRIs in a vocabulary's namespaces are excluded. A vocabulary is taken to be
+ * complete, so an unknown IRI there is a misspelt code. */
 static bool is_external_resource(const struct fc_ruleset_profile *profile,
                                  const struct fc_rdf *data, const struct fc_rdf_term *term)
 {

@@ -22,8 +22,10 @@ FC_MUST_USE enum fc_err fc_ruleset_profile_init(struct fc_ruleset_profile *profi
                                                 struct fc_error *error);
 void fc_ruleset_profile_finish(struct fc_ruleset_profile *profile);
 
-/* Whether a result is due only to statements that would be in another entry or another document:
- * the class of a resource that the entry merely refers to, or a required link to the entry. */
+/* Returns whether a SHACL result is "external", and so must not count against the entry whose graph
+ * is `data`. Entries are validated one at a time, so a constraint may fail only because the
+ * statement that satisfies it is in another document. That can be the class of a resource that the
+ * entry merely refers to, or a required link to the entry. */
 bool fc_ruleset_profile_is_external(const struct fc_ruleset_profile *profile,
                                     const struct fc_rdf *data,
                                     const struct fc_shacl_result *result);

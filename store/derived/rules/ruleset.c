@@ -13,7 +13,7 @@
 
 #define OWL "http://www.w3.org/2002/07/owl#"
 
-enum { WARNINGS = 200, WARNING_BYTES = 1024, IRIS = 1024 };
+enum { WARNINGS_MAX = 200, WARNING_BYTES = 1024, IRIS_MAX = 1024 };
 
 struct fc_ruleset {
     atomic_uint references;
@@ -22,17 +22,19 @@ struct fc_ruleset {
     struct fc_ruleset_files files;
     struct fc_ruleset_counts *counts; /* by file */
     unsigned kinds;
+    /* A profile holds the compiled shapes and vocabularies for one kind of entries, such as
+     * datasets. */
     struct fc_ruleset_profile owned[FC_RULESET_KINDS];
     /* by kind; several may point to the same one in `owned` */
     const struct fc_ruleset_profile *profiles[FC_RULESET_KINDS];
-    char *warnings[WARNINGS + 1];
+    char *warnings[WARNINGS_MAX + 1]; /* the extra one says that more were left out */
     uint32_t warning_count;
 };
 
 /* IRIs, each with the index of the file that it occurs in. */
 struct iri_list {
-    char *items[IRIS];
-    uint32_t files[IRIS], count;
+    char *items[IRIS_MAX];
+    uint32_t files[IRIS_MAX], count;
 };
 
 struct loader {
@@ -48,7 +50,7 @@ __attribute__((format(printf, 2, 3))) static void warn(struct loader *loader, co
     struct fc_ruleset *rules = loader->rules;
     char text[WARNING_BYTES];
     va_list arguments;
-    if (rules->warning_count > WARNINGS)
+    if (rules->warning_count > WARNINGS_MAX)
         return;
     va_start(arguments, format);
     (void)vsnprintf(text, sizeof text, format, arguments);
@@ -57,7 +59,8 @@ __attribute__((format(printf, 2, 3))) static void warn(struct loader *loader, co
     for (uint32_t i = 0; i < rules->warning_count; i++)
         if (strcmp(rules->warnings[i], text) == 0)
             return;
-    char *copy = strdup(rules->warning_count < WARNINGS ? text : "further warnings are not shown");
+    char *copy =
+        strdup(rules->warning_count < WARNINGS_MAX ? text : "further warnings are not shown");
     if (copy)
         rules->warnings[rules->warning_count++] = copy;
     loader->no_memory = loader->no_memory || !copy;
@@ -65,7 +68,7 @@ __attribute__((format(printf, 2, 3))) static void warn(struct loader *loader, co
 
 static void add_iri(struct loader *loader, struct iri_list *list, uint32_t file, struct fc_span iri)
 {
-    if (list->count == IRIS)
+    if (list->count == IRIS_MAX)
         return;
     list->files[list->count] = file;
     list->items[list->count] = (char *)fc_span_dup(iri);
@@ -122,6 +125,8 @@ static void warn_of_unresolved_imports(struct loader *loader)
     }
 }
 
+/* Warns of the malformed values that the parser repaired or skipped in a file. `diagnostics->kept`
+ * holds a few examples of each kind of problem. */
 static void warn_of_values(struct loader *loader, const struct fc_ruleset_file *file,
                            const struct fc_rdf_diagnostics *diagnostics)
 {
@@ -195,6 +200,8 @@ static bool have_same_files(const struct fc_ruleset_files *files, unsigned a, un
     return true;
 }
 
+/* Compiles the profile for one kind of entries, or shares that of an earlier kind to which the same
+ * files apply. */
 static enum fc_err compile_kind(struct loader *loader, unsigned kind)
 {
     struct fc_ruleset *rules = loader->rules;

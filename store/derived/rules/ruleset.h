@@ -9,14 +9,15 @@
 
 struct fc_ruleset;
 
-/* Copies and compiles the section's data. The caller releases the result. Returns FC_E_VERSION,
- * FC_E_FORMAT, FC_E_BOUND or FC_E_NOMEM, with the reason in `error`. */
+/* Copies and compiles an encoded rule set (ruleset_encoding.h). The caller releases the result.
+ * Returns FC_E_VERSION, FC_E_FORMAT, FC_E_BOUND or FC_E_NOMEM, with the reason in `error`. */
 FC_MUST_USE enum fc_err fc_ruleset_create(struct fc_span data, struct fc_ruleset **out,
                                           struct fc_error *error);
 struct fc_ruleset *fc_ruleset_retain(struct fc_ruleset *rules); /* returns it; NULL is fine */
 void fc_ruleset_release(struct fc_ruleset *rules);              /* NULL is fine */
 
-/* The hash of the section's manifest, which the governors sign. */
+/* Returns the hash by which the governors sign the rule set. It is the hash of the manifest that
+ * lists the pieces of the encoded data (store/core/rules/section.h). */
 struct fc_hash fc_ruleset_hash(const struct fc_ruleset *rules);
 const struct fc_ruleset_files *fc_ruleset_files(const struct fc_ruleset *rules);
 
