@@ -1,3 +1,5 @@
+/* A rule set is the MessagePack array [FORMAT, files]. Each file is the array [name, role, media
+ * type, URL, names of kinds, content]. */
 #include "store/derived/rules/ruleset_encoding.h"
 
 #include <stdlib.h>
@@ -59,7 +61,7 @@ static void decode_file(struct fc_unpack *in, struct fc_ruleset_file *file)
     fc_unpack_array(in, FILE_FIELDS, FILE_FIELDS);
     file->name = fc_unpack_str(in, FC_RULESET_NAME_BYTES_MAX);
     uint64_t role = fc_unpack_uint(in, FC_RULESET_CONTEXT);
-    file->role = role ? (enum fc_ruleset_role)role : FC_RULESET_SHAPES;
+    file->role = role ? (enum fc_ruleset_role)role : FC_RULESET_SHAPES; /* 0 is rejected below */
     file->media_type = fc_unpack_str(in, WORD_BYTES);
     file->url = fc_unpack_str(in, FC_RULESET_URL_BYTES_MAX);
     file->kinds = decode_kinds(in);
@@ -119,6 +121,7 @@ enum fc_err fc_ruleset_encode(const struct fc_ruleset_files *files, struct fc_bu
         return FC_E_NOMEM;
     if (out->len - start > FC_SECTION_BYTES_MAX)
         return FC_E_BOUND;
+    /* Decoding the result checks the files against all rules of the format. */
     enum fc_err err = fc_ruleset_decode(fc_span(out->data + start, out->len - start), &decoded);
     fc_ruleset_files_finish(&decoded);
     return err;

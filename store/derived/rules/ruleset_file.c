@@ -51,6 +51,7 @@ static enum fc_err parse_rdf(const struct fc_ruleset_file *file, struct fc_rdf *
     if (file->url.len > 0 && !fc_rdf_iri_ok(file->url))
         return fc_ruleset_file_fail(file, error, "its URL is not an absolute IRI");
 
+    /* The base IRI is the file's URL or, if it has none, "file:///NAME". */
     fc_rdf_format(base, sizeof base, "%s%.*s", file->url.len ? "" : "file:///", (int)location.len,
                   (const char *)location.data);
     enum fc_err err = fc_rdf_read(graph, syntax, file->content, base, diagnostics, &problem);
@@ -71,6 +72,8 @@ enum fc_err fc_ruleset_file_read(const struct fc_ruleset_file *file, struct fc_r
     if (!diagnostics)
         diagnostics = &ignored;
     enum fc_err err = parse_rdf(file, graph, diagnostics, error);
+    /* The parser only warns of a context that it cannot load. Here the first such warning is an
+     * error. */
     const struct fc_rdf_diagnostic *unknown = &diagnostics->kept[FC_RDF_DIAGNOSTIC_CONTEXT][0];
     if (err == FC_OK && unknown->count > 0)
         err = fc_ruleset_file_fail(file, error,
@@ -160,6 +163,9 @@ static bool has_named_subject(const struct fc_rdf *graph)
     return false;
 }
 
+/* A JSON-LD file with nothing but "@context" is a context. Any other file is read as RDF, and has
+ * the role of shapes if it contains any. Otherwise it is a vocabulary, unless it has "@context" and
+ * says nothing about any IRI, in which case it remains a context. */
 enum fc_err fc_ruleset_file_detect_role(struct fc_ruleset_file *file, struct fc_error *error)
 {
     struct fc_rdf *graph = NULL;

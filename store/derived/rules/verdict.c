@@ -42,6 +42,8 @@ enum fc_err fc_verdict_of(struct fc_replica *replica, const struct fc_hash *part
     struct fc_verdict_sets sets;
     enum fc_err err = fc_verdict_sets_begin(&sets, replica);
     *out = sets.has_rules ? FC_VERDICT_PENDING : FC_VERDICT_NONE;
+    /* The stored verdicts count only if they are `current`, that is, made under the present rules,
+     * release and index. */
     if (err == FC_OK && sets.current)
         err = read_stored_verdict(&sets, participant, key_hash, out);
     fc_verdict_sets_end(&sets);
@@ -51,6 +53,7 @@ enum fc_err fc_verdict_of(struct fc_replica *replica, const struct fc_hash *part
 static enum fc_err count_visible(struct fc_verdict_sets *sets, struct fc_verdict_counts *out)
 {
     struct fc_docs *visible = fc_docs_create();
+    /* The 0 selects the entries of all feeds. */
     enum fc_err err = visible ? fc_verdict_sets_visible(sets, 0, visible) : FC_E_NOMEM;
     if (err == FC_OK)
         err = fc_verdict_sets_count(sets, visible, out->entries);

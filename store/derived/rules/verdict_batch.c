@@ -16,12 +16,14 @@ enum {
     RESERVED_BYTES = 16 * 1024 * 1024,
 };
 
-/* A document to add to a set: that of a verdict or, with FC_VERDICT_NONE, of a violation. */
+/* A document to add to one set. Each validated entry has one item with its verdict and a zero `id`.
+ * It has a further item for each violation, in which `verdict` is FC_VERDICT_NONE and `id`
+ * identifies the broken rule. `generation` identifies the entry's feed. */
 struct fc_verdict_item {
     uint32_t doc, generation;
     struct fc_violation_id id;
     enum fc_verdict verdict;
-    bool has_parts;
+    bool has_parts; /* the result also depends on other entries, its parts */
 };
 
 bool fc_verdict_mark(const struct fc_replica *replica, struct fc_verdict_mark *mark)
@@ -92,23 +94,25 @@ static enum fc_err find_due(const struct fc_verdict_sets *sets, struct plan *pla
 
 /* Lists the entries to validate. The plan stays empty, and another batch is requested, if the stamp
  * or the rules have changed since this batch began, or if outdated rows must be deleted first. */
-static enum fc_err make_plan(struct fc_verdict_batch *batch, struct fc_entry_validator *assessor,
+static enum fc_err make_plan(struct fc_verdict_batch *batch, struct fc_entry_validator *validator,
                              struct plan *plan)
 {
     struct fc_verdict_sets sets;
     struct fc_replica *replica;
-    enum fc_err err = fc_entry_validator_enter(assessor, &replica);
+    enum fc_err err = fc_entry_validator_enter(validator, &replica);
     if (err != FC_OK)
         return err;
     err = fc_verdict_sets_begin(&sets, replica);
+    /* `sets.txn` is NULL if there are no rules or the index is not ready. `sets.current` means that
+     * the stored rows have the current stamp. */
     bool rules_match = sets.txn && fc_hash_eq(&sets.stamp, &batch->mark.stamp) &&
-                       fc_hash_eq(&sets.rules, &assessor->rules);
+                       fc_hash_eq(&sets.rules, &validator->rules);
     batch->outdated = rules_match && !sets.current;
     batch->more = !rules_match || !sets.current;
     if (err == FC_OK && !batch->more)
         err = find_due(&sets, plan);
     fc_verdict_sets_end(&sets);
-    fc_entry_validator_leave(assessor);
+    fc_entry_validator_leave(validator);
     return err;
 }
 
@@ -123,10 +127,10 @@ static enum fc_err add_item(struct fc_verdict_batch *batch, const struct fc_verd
 /* If the entry has changed since the plan, it has a new document, so the verdict for the old one is
  * never used. */
 static enum fc_err validate_entry(struct fc_verdict_batch *batch,
-                                  struct fc_entry_validator *assessor, const struct due_entry *due)
+                                  struct fc_entry_validator *validator, const struct due_entry *due)
 {
     struct fc_entry_validation result;
-    enum fc_err err = fc_entry_validator_run(assessor, &due->participant, &due->key_hash, &result);
+    enum fc_err err = fc_entry_validator_run(validator, &due->participant, &due->key_hash, &result);
     if (err != FC_OK)
         return err == FC_E_MISSING ? FC_OK : err;
     struct fc_verdict_item item = {.doc = due->doc,
@@ -144,13 +148,13 @@ static enum fc_err validate_entry(struct fc_verdict_batch *batch,
 }
 
 enum fc_err fc_verdict_batch_validate(struct fc_verdict_batch *batch,
-                                      struct fc_entry_validator *assessor,
+                                      struct fc_entry_validator *validator,
                                       bool (*should_stop)(void *ctx), void *ctx,
                                       struct fc_error *error)
 {
     batch->count = 0;
     batch->more = batch->outdated = false;
-    enum fc_err err = fc_entry_validator_load(assessor, true, error);
+    enum fc_err err = fc_entry_validator_load(validator, true, error);
     if (err != FC_OK)
         return err;
 
@@ -158,11 +162,11 @@ enum fc_err fc_verdict_batch_validate(struct fc_verdict_batch *batch,
     if (!plan)
         return FC_E_NOMEM;
     plan->total = plan->count = 0;
-    err = make_plan(batch, assessor, plan);
+    err = make_plan(batch, validator, plan);
 
     size_t done = 0;
     while (err == FC_OK && done < plan->count && batch->count < BATCH_ITEMS) {
-        err = validate_entry(batch, assessor, &plan->list[done++]);
+        err = validate_entry(batch, validator, &plan->list[done++]);
         if (should_stop && should_stop(ctx))
             break;
     }
@@ -252,6 +256,7 @@ static enum fc_err write_results(struct fc_verdict_batch *batch, struct fc_index
             err = FC_OK;
             continue;
         }
+        /* Only one item of each entry has a verdict, so this happens once per entry. */
         if (err == FC_OK && item.has_parts && item.verdict != FC_VERDICT_NONE)
             err = clear_violations(index, &item);
         batch->items[kept++] = item;
@@ -270,6 +275,7 @@ static enum fc_err clear_outdated(struct fc_index *index, const struct fc_hash *
     struct fc_index_key key = fc_verdict_key_stamp();
     uint32_t left = CLEAR_ROWS;
     enum fc_err err = fc_verdict_rows_delete(index, fc_span(&kind, 1), &left);
+    /* If the allowance is used up, rows may remain for the next batch. */
     if (err != FC_OK || left == 0)
         return err;
     return fc_index_row_put(index, &key, fc_span(stamp->b, sizeof stamp->b));
@@ -302,18 +308,18 @@ enum fc_err fc_verdict_batch_store(struct fc_verdict_batch *batch, struct fc_rep
 
 enum fc_err fc_verdict_catch_up(struct fc_replica *replica)
 {
-    struct fc_entry_validator assessor = {.replica = replica};
+    struct fc_entry_validator validator = {.replica = replica};
     struct fc_verdict_batch batch = {0};
     if (!fc_verdict_mark(replica, &batch.mark))
         return FC_OK;
     enum fc_err err = FC_OK;
-    batch.more = fc_entry_validator_load(&assessor, true, NULL) == FC_OK;
+    batch.more = fc_entry_validator_load(&validator, true, NULL) == FC_OK;
     while (batch.more && err == FC_OK) {
-        err = fc_verdict_batch_validate(&batch, &assessor, NULL, NULL, NULL);
+        err = fc_verdict_batch_validate(&batch, &validator, NULL, NULL, NULL);
         if (err == FC_OK)
             err = fc_verdict_batch_store(&batch, replica);
     }
     fc_verdict_batch_finish(&batch);
-    fc_entry_validator_finish(&assessor);
+    fc_entry_validator_finish(&validator);
     return err;
 }

@@ -8,9 +8,12 @@
 
 enum { FC_VERDICT_BATCH_ENTRIES = 2048 };
 
-/* Values that change whenever a replica may need another batch. */
+/* Tells a caller when to run another batch: one may be needed if any of these values has
+ * changed. */
 struct fc_verdict_mark {
-    struct fc_hash stamp;
+    struct fc_hash stamp; /* a hash of the rules, the release and the build of the index */
+    /* These count the accepted records, the indexed documents, and the changes to entries that are
+     * parts of a large dataset. */
     uint64_t arrivals, documents, part_changes;
 };
 
@@ -19,21 +22,21 @@ struct fc_verdict_mark {
 bool fc_verdict_mark(const struct fc_replica *replica, struct fc_verdict_mark *mark);
 bool fc_verdict_mark_eq(const struct fc_verdict_mark *a, const struct fc_verdict_mark *b);
 
-struct fc_verdict_batch {        /* all zero is empty */
-    struct fc_verdict_mark mark; /* set by the writer, before the batch is validated */
-    bool more;                   /* other entries are due as well */
-    bool outdated;               /* the stored verdicts were made under other rules */
-    struct fc_verdict_item *items;
+struct fc_verdict_batch {          /* all zero is empty */
+    struct fc_verdict_mark mark;   /* set by the writer, before the batch is validated */
+    bool more;                     /* other entries are due as well */
+    bool outdated;                 /* the stored verdicts were made under other rules */
+    struct fc_verdict_item *items; /* the results; private */
     size_t count, cap;
 };
 
 void fc_verdict_batch_finish(struct fc_verdict_batch *batch);
 
-/* Validates the newest entries that are due. `should_stop`, which may be NULL, is called after each
- * entry and can end the batch. Fails if the rules or an entry cannot be loaded
+/* Validates the newest entries that have no verdict yet. `should_stop`, which may be NULL, is
+ * called after each entry and can end the batch. Fails if the rules or an entry cannot be loaded
  * (entry_validator.h). */
 FC_MUST_USE enum fc_err fc_verdict_batch_validate(struct fc_verdict_batch *batch,
-                                                  struct fc_entry_validator *assessor,
+                                                  struct fc_entry_validator *validator,
                                                   bool (*should_stop)(void *ctx), void *ctx,
                                                   struct fc_error *error);
 

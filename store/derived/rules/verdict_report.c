@@ -1,3 +1,9 @@
+/* The search index gives each entry a document number. It stores one set of documents for each
+ * verdict, and one for each feed and kind of violation. A feed is identified by its generation, and
+ * a kind of violation only by a hash.
+ *
+ * A report on many entries counts these sets, and keeps the top kinds as its rows. It then
+ * validates one example of each row again, to obtain the violation's wording. */
 #include "store/derived/rules/verdict_report.h"
 
 #include <assert.h>
@@ -44,16 +50,17 @@ static bool are_rules_unavailable(enum fc_err err)
 enum fc_err fc_verdict_explain(struct fc_replica *replica, const struct fc_hash *participant,
                                const struct fc_hash *key_hash, bool wait, struct fc_buf *out)
 {
-    struct fc_entry_validator assessor = {.replica = replica};
+    struct fc_entry_validator validator = {.replica = replica};
     struct fc_entry_validation result = {0};
     bool restricted; /* an encrypted entry has no verdict */
     enum fc_err err = check_visible(replica, participant, key_hash, &restricted);
     if (err != FC_OK)
         return err;
 
-    err = restricted ? FC_OK : fc_entry_validator_load(&assessor, wait, NULL);
+    /* Validate the entry now. If the rules are unavailable, fall back on the stored verdict. */
+    err = restricted ? FC_OK : fc_entry_validator_load(&validator, wait, NULL);
     if (err == FC_OK && !restricted)
-        err = fc_entry_validator_run(&assessor, participant, key_hash, &result);
+        err = fc_entry_validator_run(&validator, participant, key_hash, &result);
     else if (are_rules_unavailable(err))
         err = fc_verdict_of(replica, participant, key_hash, &result.verdict);
     /* The stored verdict cannot be explained until the rules are loaded. */
@@ -74,7 +81,7 @@ enum fc_err fc_verdict_explain(struct fc_replica *replica, const struct fc_hash 
         fc_json_array(json, "results");
         fc_json_end(json);
     }
-    fc_entry_validator_finish(&assessor);
+    fc_entry_validator_finish(&validator);
     return end_json(json, err, out);
 }
 
@@ -95,7 +102,7 @@ struct report {
     uint32_t generation;
     struct fc_docs *docs; /* those in scope; after counting, only the validated ones */
     struct fc_verdict_counts counts;
-    /* the spare one takes the row that drops out */
+    /* The extra element receives the row that an insertion pushes out of the ranking. */
     struct row rows[FC_VERDICT_REPORT_ROWS_MAX + 1];
     uint32_t count;
     uint64_t others; /* kinds of violation that did not fit */
@@ -120,6 +127,8 @@ static enum fc_err narrow_to_keys(struct report *report, struct fc_span keys)
     return err;
 }
 
+/* Counts the verdicts of the entries in scope. Then removes the pending entries from
+ * `report->docs`, because their stored violations may be out of date. */
 static enum fc_err count_entries(struct report *report)
 {
     enum fc_err err = fc_verdict_sets_visible(&report->sets, report->generation, report->docs);
@@ -161,7 +170,8 @@ static void insert_ranked_row(struct report *report, const struct fc_violation_i
         report->others++;
 }
 
-/* Counts each kind of violation. Its keys are consecutive, and end in its id and a 2-byte chunk. */
+/* Counts and ranks each kind of violation. A kind's set is stored in chunks of 65,536 document
+ * numbers, under consecutive keys that end in the kind's id and a 2-byte chunk number. */
 static enum fc_err find_rows(struct report *report)
 {
     struct fc_index_key prefix = fc_verdict_key_violation(report->generation, NULL);
@@ -188,14 +198,14 @@ static enum fc_err find_rows(struct report *report)
 }
 
 /* Validates a document again, to describe the rows whose first example it is. */
-static enum fc_err describe_rows_of_doc(struct report *report, struct fc_entry_validator *assessor,
+static enum fc_err describe_rows_of_doc(struct report *report, struct fc_entry_validator *validator,
                                         uint32_t doc)
 {
     struct fc_entry_validation result = {0};
     struct fc_index_doc location;
     enum fc_err err = fc_index_doc_get(report->sets.txn, doc, &location);
     if (err == FC_OK)
-        err = fc_entry_validator_run(assessor, &report->scope->participant, &location.key_hash,
+        err = fc_entry_validator_run(validator, &report->scope->participant, &location.key_hash,
                                      &result);
     for (uint32_t i = 0; err == FC_OK && i < result.details.result_count; i++) {
         struct fc_violation_id id = fc_violation_id(&result.details.results[i]);
@@ -214,12 +224,12 @@ static enum fc_err describe_rows_of_doc(struct report *report, struct fc_entry_v
 
 static enum fc_err describe_rows(struct report *report, bool wait)
 {
-    struct fc_entry_validator assessor = {.replica = report->sets.replica};
-    enum fc_err err = report->count > 0 ? fc_entry_validator_load(&assessor, wait, NULL) : FC_OK;
+    struct fc_entry_validator validator = {.replica = report->sets.replica};
+    enum fc_err err = report->count > 0 ? fc_entry_validator_load(&validator, wait, NULL) : FC_OK;
     for (uint32_t i = 0; i < report->count && err == FC_OK; i++)
         if (report->rows[i].violation.len == 0)
-            err = describe_rows_of_doc(report, &assessor, report->rows[i].examples[0]);
-    fc_entry_validator_finish(&assessor);
+            err = describe_rows_of_doc(report, &validator, report->rows[i].examples[0]);
+    fc_entry_validator_finish(&validator);
     return err;
 }
 

@@ -26,11 +26,13 @@ FC_MUST_USE enum fc_err fc_verdict_explain(struct fc_replica *replica,
 struct fc_verdict_scope {
     struct fc_hash participant;
     const struct fc_span *keys; /* concatenated key hashes to report on, or NULL for all */
-    uint32_t rows;              /* 1 to FC_VERDICT_REPORT_ROWS_MAX */
+    /* How many kinds of violation to list, from 1 to FC_VERDICT_REPORT_ROWS_MAX. */
+    uint32_t rows;
 };
 
-/* Reports on many entries: "rules", "entries", "violations" and "others". Validates at most one
- * entry for each row. */
+/* Reports on a participant's entries. "rules" is the rule set's hash, and "entries" counts the
+ * verdicts. "violations" lists the most severe and frequent kinds of violation, and "others" counts
+ * the kinds that are left out. Validates at most one entry for each listed kind. */
 FC_MUST_USE enum fc_err fc_verdict_report(struct fc_replica *replica,
                                           const struct fc_verdict_scope *scope, bool wait,
                                           struct fc_buf *out);
