@@ -1,5 +1,10 @@
-/* The mapping consists of rule tables; json_map/json_map.h explains their syntax. The add_*
- * functions handle fields that need more than a rule. */
+/* Handles all three versions of data.json: Project Open Data 1.0, DCAT-US 1.1 and DCAT-US 3.
+ *
+ * The mapping consists of rule tables (json_map/json_map.h). A rule gives a path in the JSON, the
+ * RDF property, the form of the value, and flags (ONE: use only the first value). In a path, "a.b"
+ * is a nested member, "a|b" takes the first that has a value, and "" is the current value. A shape
+ * is a class with the rules for a node of that class. The add_* functions handle fields that need
+ * more than a rule. */
 #include "node/formats/convert/data_json_dataset.h"
 
 #include "node/formats/convert/json_map/coverage.h"
@@ -92,7 +97,8 @@ static void add_license(struct fc_json_map *map, fc_rdf_id subject, const char *
         fc_json_map_add(map, subject, FC_DCT "rights", FC_JSON_AS_RESOURCE, text);
 }
 
-/* A dataset that changes continually has its frequency here, such as "R/P1D". */
+/* Adds the date of modification. A dataset that changes continually gives an ISO 8601 duration
+ * instead, such as "R/P1D". That becomes its frequency, unless it states one. */
 static void add_modified(struct fc_json_map *map, fc_rdf_id subject, const char *property,
                          const struct fc_json_view *value)
 {
@@ -197,6 +203,7 @@ static void add_spatial(struct fc_json_map *map, fc_rdf_id subject, const char *
     if (fc_json_view_is_object(value) && !fc_json_view_get(value, "type")) { /* version 3 */
         const uint64_t before = map->statements;
         fc_json_map_nest(map, subject, property, &location, value);
+        /* If the object yielded no statement, refer to the place by its identifier. */
         if (map->statements == before)
             fc_json_map_add(
                 map, subject, property, FC_JSON_AS_RESOURCE,
@@ -285,7 +292,7 @@ FC_JSON_SHAPE(own_file, FC_DCAT "Distribution",
               FC_JSON_RULE("accessURL", FC_DCAT "accessURL", IRI, FC_JSON_RULE_REQUIRED),
               FC_JSON_RULE("format", FC_DCT "format", FORMAT, ONE));
 FC_JSON_SHAPE(api, FC_DCAT "Distribution", FC_JSON_RULE("", FC_DCAT "accessURL", IRI, 0));
-FC_JSON_SHAPE(undistributed, NULL, FC_JSON_NODE("", FC_DCAT "distribution", &own_file, 0));
+FC_JSON_SHAPE(implicit_distribution, NULL, FC_JSON_NODE("", FC_DCAT "distribution", &own_file, 0));
 
 static const struct fc_json_rule dataset_rules[] = {
     FC_JSON_RULE("title", FC_DCT "title", TEXT, 0),
@@ -344,11 +351,13 @@ void fc_data_json_describe(struct fc_json_map *map, fc_rdf_id node,
     const struct fc_json_view *fields = record->fields;
     map->ctx = (void *)(uintptr_t)record;
     fc_json_map_describe(map, node, &(struct fc_json_shape){record->type, dataset_rules}, fields);
+    /* Contacts are objects from version 1.1 on. Otherwise the contact, and below the only file, are
+     * made from the record's own fields, as in version 1.0. */
     if (fc_json_map_find(map, fields, "contactPoint.hasEmail|contactPoint.organization-name"))
         fc_json_map_describe(map, node, &contacts, fields);
     else
         fc_json_map_nest(map, node, FC_DCAT "contactPoint", &flat_contact, fields);
     if (!fc_json_map_find(map, fields, "distribution"))
-        fc_json_map_describe(map, node, &undistributed, fields);
+        fc_json_map_describe(map, node, &implicit_distribution, fields);
     map->ctx = NULL;
 }

@@ -1,5 +1,12 @@
-/* The mapping consists of rule tables; xml_map/xml_map.h and xml_map/xml_tree.h explain the rules
- * and their paths. */
+/* The mapping consists of rule tables (xml_map/xml_map.h). A rule gives a path in the XML, the RDF
+ * property and the form of the value. `.once` applies it only while the subject lacks that
+ * property. For the callbacks that map titles and credits, `.type` holds the path that they read.
+ *
+ * Paths resemble XPath: "a|b" is a child with either name, "p,q" is the matches of p and then of q,
+ * and "[a=v]" and "[!a=v]" test an attribute.
+ *
+ * Empty values add no statement, and a node from fc_xml_child appears in the graph only once it
+ * gets a statement. */
 #include "node/formats/convert/datacite.h"
 
 #include <stdio.h>
@@ -47,6 +54,8 @@ static void add_link(struct fc_xml_map *map, struct fc_xml_subject *subject,
     fc_xml_add_iri(map, subject, rule->property, identifier_url(map, node));
 }
 
+/* Adds a language or a format, depending on the rule's property: as an IRI if it is a known one,
+ * and otherwise as text. */
 static void add_code(struct fc_xml_map *map, struct fc_xml_subject *subject,
                      const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
@@ -123,6 +132,8 @@ static void add_box(struct fc_xml_map *map, struct fc_xml_subject *subject,
         fc_xml_add_box(map, subject, (const char *[]){west, south, east, north});
         return;
     }
+    /* In DataCite 4, a point supplies both sides of each axis. The fallback "." passes on the
+     * element's own text, so that a text that could not be parsed above is reported. */
     fc_xml_add_box(map, subject,
                    (const char *[]){fc_xml_text(node, "westBoundLongitude|pointLongitude,."),
                                     fc_xml_text(node, "southBoundLatitude|pointLatitude"),
@@ -308,7 +319,8 @@ enum fc_err fc_datacite_add(struct fc_catalogue *catalogue, const char *key, str
     return err;
 }
 
-/* RDF may mention the namespace too, but has no such element. */
+/* Looks for DataCite's namespace and a <resource> element near the start. The namespace alone is
+ * not enough, because RDF files may mention it too. */
 static bool detect(struct fc_span text)
 {
     text.len = text.len < 8192 ? text.len : 8192;

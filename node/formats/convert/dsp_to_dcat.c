@@ -26,6 +26,7 @@ static const char participant_id[] = "https://w3id.org/dspace/2025/1/participant
 /* A catalogue and its enclosing catalogues. */
 struct scope {
     const struct scope *outer;
+    /* the catalogue, and its own or inherited participantId */
     const struct fc_json_value *node, *participant;
     struct fc_span connector; /* empty if it is unknown */
 };
@@ -95,7 +96,8 @@ static void put_literal(struct reader *reader, struct fc_json *json, const char 
     fc_buf_finish(&text);
 }
 
-/* Non-standard names that EDC used for the endpoint URL until 2025. */
+/* Non-standard names that the Eclipse Dataspace Connector (EDC) used for the endpoint URL until
+ * 2025. */
 static const char legacy_endpoint_names[][40] = {FC_DCAT "endpointUrl", FC_DCT "endpointUrl"};
 
 static bool is_legacy_endpoint(const char *property)
@@ -104,6 +106,8 @@ static bool is_legacy_endpoint(const char *property)
            strcmp(property, legacy_endpoint_names[1]) == 0;
 }
 
+/* Writes a node's type and properties, but not its id. A legacy name for the endpoint URL is
+ * replaced with the standard one. */
 static void put_members(struct reader *reader, struct fc_json *json,
                         const struct fc_json_value *node)
 {
@@ -119,7 +123,9 @@ static void put_members(struct reader *reader, struct fc_json *json,
         fc_json_text(json, FC_DCAT "endpointURL", endpoint);
 }
 
-/* Drops a service id that is not stable: connectors generate one for each response. */
+/* Returns `id`, or NULL for a service whose id is not a globally unique IRI (the test of
+ * fc_dsp_upstream_is_key). Connectors generate such an id anew for each response, so keeping it
+ * would change the entry at every harvest. */
 static const char *stable_id(const char *id, enum role role)
 {
     return role == SERVICE && id && !fc_dsp_upstream_is_key(id) ? NULL : id;
@@ -132,10 +138,10 @@ static void put_node(struct reader *reader, struct fc_json *json, const char *na
     struct fc_json *writer = fc_json_create();
     struct fc_buf text = {0};
     const char *id = stable_id(fc_json_get_text(node, "@id"), role);
-    bool named = role == OTHER_NODE && id && (fc_iri_ok(id) || strncmp(id, "_:", 2) == 0);
+    bool is_rdf_id = role == OTHER_NODE && id && (fc_iri_ok(id) || strncmp(id, "_:", 2) == 0);
     fc_json_object(writer, NULL);
     if (id)
-        fc_json_text(writer, named ? "@id" : uid, id);
+        fc_json_text(writer, is_rdf_id ? "@id" : uid, id);
     put_members(reader, writer, node);
     fc_json_end(writer);
     keep_first_error(reader, fc_json_write(writer, &text));
@@ -170,9 +176,9 @@ static void put_reference(struct reader *reader, struct fc_json *json, const cha
     } else if (role == TERM && !fc_iri_ok(id)) {
         fc_json_text(json, name, id);
     } else {
-        bool named = fc_iri_ok(id) || strncmp(id, "_:", 2) == 0;
+        bool is_rdf_id = fc_iri_ok(id) || strncmp(id, "_:", 2) == 0;
         fc_json_object(json, name);
-        fc_json_text(json, named ? "@id" : uid, id);
+        fc_json_text(json, is_rdf_id ? "@id" : uid, id);
         fc_json_end(json);
     }
 }
@@ -200,9 +206,9 @@ static void put_value(struct reader *reader, struct fc_json *json, const char *n
         fc_json_object(json, name);
         put_value(reader, json, "@list", list, OTHER_NODE);
         fc_json_end(json);
-    } else if (type) { /* an action, in the form of old releases */
+    } else if (type) { /* old connectors write an action as {"odrl:type": "USE"} */
         put_reference(reader, json, name, strcmp(type, "USE") == 0 ? FC_ODRL "use" : type, role);
-    } else if (text && role == SERVICE) { /* its id, in the newest form */
+    } else if (text && role == SERVICE) { /* the newest protocol gives a service's id as a string */
         put_reference(reader, json, name, text, role);
     } else if (fc_json_kind(value) != FC_JSON_OBJECT || fc_json_get(value, "@value")) {
         put_literal(reader, json, name, value);
@@ -238,14 +244,15 @@ static void put_participant(struct reader *reader, struct fc_json *json,
     const char *id = fc_json_get_text(participant, "@id");
     if (!participant || fc_dsp_member(node, "participantId"))
         return;
-    /* Newer contexts make it a reference, even if it is a plain name such as a BPN. */
+    /* Newer contexts make the id a reference even if it is a plain name, such as a business partner
+     * number. The role TERM turns such a name back into a string. */
     put_value(reader, json, participant_id, participant, TERM);
     if (id && fc_iri_ok(id) && !fc_json_get(node, FC_DCT "publisher"))
         put_value(reader, json, FC_DCT "publisher", participant, OTHER_NODE);
 }
 
 /* A service's URL without its protocol version; empty if it has none. */
-static struct fc_span connector_at(const struct fc_json_value *service)
+static struct fc_span connector_of_service(const struct fc_json_value *service)
 {
     const char *address = fc_dsp_to_dcat_endpoint(service);
     if (!address || !fc_iri_ok(address))
@@ -265,7 +272,7 @@ static void make_key(const struct reader *reader, const struct fc_json_value *no
     }
     if (connector.len == 0) {
         const struct fc_json_value *first = fc_dsp_item(fc_dsp_member(node, "distribution"), 0);
-        connector = connector_at(fc_dsp_item(fc_dsp_member(first, "accessService"), 0));
+        connector = connector_of_service(fc_dsp_item(fc_dsp_member(first, "accessService"), 0));
     }
     if (connector.len == 0)
         return;
@@ -274,15 +281,16 @@ static void make_key(const struct reader *reader, const struct fc_json_value *no
     fc_dsp_upstream_part(id, key);
 }
 
-/* Chooses a dataset's key, and returns whether to add the dataset. One whose key is taken is
- * skipped. One that gets no key is added only from a file.
- *
- * If a file has a base URL, a local id is resolved against it as in any import, so that keys stay
- * what they were. If that key is taken and the dataset is in a nested catalogue, make_key is tried
- * instead. */
+/* Writes a dataset's key to `key`, and returns whether to add the dataset. A dataset whose key is
+ * already taken is skipped. If no key can be made, `key` stays empty, and the dataset is added only
+ * if it comes from a file. */
 static bool assign_key(struct reader *reader, const struct fc_json_value *node, const char *id,
                        struct fc_buf *key)
 {
+    /* In a file with a base URL, a local id is resolved against that URL as in any other import, so
+     * that existing entries keep their keys. Nested catalogues may come from different connectors
+     * that use the same id. So if the key is taken there, go on to make one from the connector's
+     * URL. */
     if (reader->base && id && !fc_dsp_upstream_is_key(id)) {
         fc_iri_resolve(fc_span_str(reader->base), fc_span_str(id), key);
         const bool is_free = !key->failed && claim_key(reader, fc_buf_span(key));
@@ -299,7 +307,8 @@ static bool assign_key(struct reader *reader, const struct fc_json_value *node, 
     return claim_key(reader, fc_buf_span(key));
 }
 
-/* A file's dataset without a key is kept, and named later like any that has no IRI. */
+/* Rewrites a dataset and appends it to `reader->datasets`. If it has no key, the importer later
+ * generates one, as for any dataset without an IRI. */
 static void put_dataset(struct reader *reader, const struct fc_json_value *node)
 {
     const char *id = fc_json_get_text(node, "@id");
@@ -340,9 +349,11 @@ size_t fc_dsp_to_dcat_connector_len(const char *address)
 }
 
 /* A catalogue may specify its own connector. */
-static struct fc_span connector_of(const struct fc_json_value *node, struct fc_span otherwise)
+static struct fc_span connector_of_catalogue(const struct fc_json_value *node,
+                                             struct fc_span otherwise)
 {
-    const struct fc_span own = connector_at(fc_dsp_item(fc_json_get(node, FC_DCAT "service"), 0));
+    const struct fc_span own =
+        connector_of_service(fc_dsp_item(fc_json_get(node, FC_DCAT "service"), 0));
     return own.len > 0 ? own : otherwise;
 }
 
@@ -356,7 +367,7 @@ static void read_children(struct reader *reader, const struct scope *outer, cons
         if (fc_dsp_has_type(node, "Catalog")) {
             const struct fc_json_value *participant = fc_dsp_member(node, "participantId");
             const struct scope scope = {outer, node, participant ? participant : outer->participant,
-                                        connector_of(node, outer->connector)};
+                                        connector_of_catalogue(node, outer->connector)};
             read_catalogue(reader, &scope);
             reader->scope = outer;
         } else {
@@ -382,15 +393,15 @@ static enum fc_err load_context(void *ctx, struct fc_span address, struct fc_buf
 
 /* Copies a warning of the JSON-LD processor to the catalogue's diagnostics (`odds`). The codes from
  * FC_LD_PREFIX on are not reported. */
-static enum fc_err report_diagnostic(void *ctx, const struct fc_ld_odd *odd)
+static enum fc_err report_diagnostic(void *ctx, const struct fc_ld_odd *warning)
 {
     struct fc_catalogue *catalogue = ctx;
-    if (odd->code == FC_LD_LOADING_CONTEXT)
-        (void)fc_rdf_diagnostics_add(&catalogue->odds, FC_RDF_DIAGNOSTIC_CONTEXT, odd->name,
+    if (warning->code == FC_LD_LOADING_CONTEXT)
+        (void)fc_rdf_diagnostics_add(&catalogue->odds, FC_RDF_DIAGNOSTIC_CONTEXT, warning->name,
                                      fc_span("", 0));
-    else if (odd->code < FC_LD_PREFIX)
-        (void)fc_rdf_diagnostics_add(&catalogue->odds, FC_RDF_DIAGNOSTIC_PLACE, odd->name,
-                                     fc_span_str(odd->text));
+    else if (warning->code < FC_LD_PREFIX)
+        (void)fc_rdf_diagnostics_add(&catalogue->odds, FC_RDF_DIAGNOSTIC_PLACE, warning->name,
+                                     fc_span_str(warning->text));
     return FC_OK;
 }
 
@@ -454,7 +465,8 @@ static enum fc_err read_response(struct reader reader, const char *name, struct 
     }
     if (reader.err == FC_OK) {
         const struct scope scope = {NULL, value, fc_dsp_member(value, "participantId"),
-                                    connector.len > 0 ? connector : connector_of(value, connector)};
+                                    connector.len > 0 ? connector
+                                                      : connector_of_catalogue(value, connector)};
         read_catalogue(&reader, &scope);
     }
     if (reader.err == FC_OK)

@@ -18,8 +18,9 @@ FC_MUST_USE enum fc_err fc_dsp_to_dcat_read(struct fc_catalogue *catalogue, cons
  * protocol's contexts. */
 bool fc_dsp_to_dcat_detect(struct fc_span text);
 
-/* Like fc_dsp_to_dcat_read, for a response that was saved. Without a base, the connector is
- * the endpoint of the catalogue's or the dataset's service. */
+/* Like fc_dsp_to_dcat_read, for a response that was saved in a file. Ids that are not IRIs are
+ * resolved against `file->base`. If that is NULL, they are qualified with the endpoint of the
+ * catalogue's or the dataset's service. */
 FC_MUST_USE enum fc_err fc_dsp_to_dcat_read_saved(struct fc_catalogue *catalogue,
                                                   const struct fc_catalogue_file *file,
                                                   struct fc_error *error);

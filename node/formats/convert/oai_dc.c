@@ -24,8 +24,9 @@ bool fc_oai_is_dataset_type(const char *type)
     return kind && strcmp(kind, "dataset") == 0;
 }
 
-/* The property for a dc:date with a qualifier, such as an embargo's end; `*date` moves past the
- * qualifier. NULL for a date without one, and dct:date for any other text. */
+/* Classifies the text of a dc:date. If it starts with a qualifier, such as "Created:", returns the
+ * property for that and moves `*date` past it. Returns NULL for a plain date, and dct:date for a
+ * text that does not start with a digit. */
 static const char *date_property(const char **date)
 {
     static const char *const qualifiers[][2] = {
@@ -62,7 +63,9 @@ const struct fc_code *fc_oai_license_in(const char *text)
     return found.count == 1 && !found.restriction ? found.codes[0] : NULL;
 }
 
-/* Identifiers are IRIs or arbitrary strings; the latter are unique only within their repository. */
+/* An identifier that is a globally unique IRI is the key itself. Any other is unique only within
+ * its repository, so the key is URL#ID. The test and the encoding are shared with the Dataspace
+ * Protocol's ids, hence the fc_dsp_upstream_* calls. */
 void fc_oai_key(struct fc_buf *key, const char *url, const char *id)
 {
     bool is_oai_iri =
@@ -146,6 +149,8 @@ static const char *landing_page_of(struct fc_xml_map *map, const struct fc_xml_n
          at++) {
         const char *url = url_of(map, (*at)->text);
         const bool is_written_as_url = url == (*at)->text; /* url_of returned its argument */
+        /* Skip a URL that has a file's extension. A DOI may end like a file name, but leads to a
+         * page. */
         if (is_written_as_url && (!fc_xml_file_format(url) || strstr(url, "doi.org/")))
             return url;
         if (!doi && !is_written_as_url)
@@ -181,6 +186,8 @@ static const char *number_after(struct fc_xml_map *map, const char *text, const 
     return fc_xml_format(map, "%.*s", (int)strspn(at, "+-.0123456789"), at);
 }
 
+/* Whether this is a <spatial> element with only numbers, which do not show which is the
+ * latitude. */
 static bool is_bare_numbers(const struct fc_xml_node *node)
 {
     return node->text[0] && strcmp(node->name, "spatial") == 0 &&
@@ -207,9 +214,12 @@ static void add_coverage(struct fc_xml_map *map, struct fc_xml_subject *subject,
 
 #define CALL(path, property, function) FC_XML_RULE(path, property, FC_XML_CALL, .call = (function))
 
-/* xml_map/xml_map.h and xml_map/xml_tree.h explain the rules and their paths. Elements are matched
- * at any depth, because some servers wrap them in others. Many add terms of qualified Dublin
- * Core. */
+/* Each rule gives a path, the RDF property and the form of the value (xml_map/xml_map.h). In a
+ * path, "**" matches any depth, "a|b" either name, and "." the record itself. For the callbacks
+ * that map titles and credits, `.type` holds the path that they read.
+ *
+ * Elements are matched at any depth because some servers wrap them in others. Many servers also add
+ * terms of qualified Dublin Core. */
 static const struct fc_xml_rule rules[] = {
     FC_XML_RULE(".", NULL, FC_XML_CALL, .call = fc_xml_map_titles, .type = "**/title"),
     FC_XML_RULE("**/alternative", FC_DCT "alternative", FC_XML_TEXT),
@@ -265,11 +275,11 @@ static void describe_record(struct fc_xml_map *map, const char *key,
 
 struct reader {
     struct fc_catalogue *catalogue;
-    const char *key;       /* of the only record; NULL in a file */
+    const char *key;       /* the key given to fc_oai_dc_add; NULL when converting a file */
     char repository[1024]; /* its URL; "": unknown */
 };
 
-static bool is_container(const char *name)
+static bool is_dc_wrapper(const char *name)
 {
     return strcmp(name, "dc") == 0 || strcmp(name, "qualifieddc") == 0;
 }
@@ -280,12 +290,12 @@ static bool is_container(const char *name)
 static bool is_record(void *ctx, const char *name, const char **attributes, unsigned depth)
 {
     (void)ctx, (void)attributes, (void)depth;
-    return is_container(name) || strcmp(name, "record") == 0 || strcmp(name, "request") == 0 ||
+    return is_dc_wrapper(name) || strcmp(name, "record") == 0 || strcmp(name, "request") == 0 ||
            strcmp(name, "resumptionToken") == 0;
 }
 
-/* A saved record gets the key that a harvest would give it. Without a header, its page is the key.
- */
+/* Adds a record from a file. Its key is made from the identifier in its OAI-PMH header, as a
+ * harvest would do. Without a usable identifier, its landing page is the key. */
 static void add_saved_record(struct fc_xml_map *map, struct reader *reader,
                              const struct fc_xml_node *record)
 {
@@ -318,6 +328,8 @@ static void add_saved_record(struct fc_xml_map *map, struct reader *reader,
     fc_buf_finish(&key);
 }
 
+/* Handles the single record of fc_oai_dc_add, or else an element that is_record has selected in a
+ * file: <request>, a record, or <resumptionToken>. */
 static enum fc_err add_record(void *ctx, const struct fc_xml_node *record)
 {
     struct reader *reader = ctx;
@@ -359,12 +371,12 @@ static bool detect(struct fc_span text)
         !(fc_span_contains(rest, "purl.org/dc/") || fc_span_contains(rest, "oai_dc")))
         return false;
     const bool oai = fc_span_contains(rest, "openarchives.org/OAI/2.0");
-    while (fc_xml_next_name(&rest, name) && !is_container(name)) {
+    while (fc_xml_next_name(&rest, name) && !is_dc_wrapper(name)) {
         if (strcmp(name, "RDF") == 0 || strcmp(name, "html") == 0)
             return false;
         has_oai_record = has_oai_record || (oai && strcmp(name, "record") == 0);
     }
-    return has_oai_record || is_container(name);
+    return has_oai_record || is_dc_wrapper(name);
 }
 
 static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
