@@ -85,7 +85,9 @@ enum fc_err fc_verdict_sets_of(const struct fc_verdict_sets *sets, uint32_t doc,
     if (!sets->current)
         return FC_OK;
 
-    /* Intersecting with a one-document bitmap tests a row without unpacking it. */
+    /* A row holds a set's members among 65,536 document numbers, by their low 16 bits. Intersecting
+     * it with a one-document bitmap tests it without unpacking it. That bitmap needs the number
+     * both in its short list (`few`) and as a bit. */
     uint16_t low = (uint16_t)doc;
     struct fc_docs_bits only_doc = {.count = 1, .few = {low}};
     only_doc.words[low / 64] = 1ull << low % 64;

@@ -1,4 +1,10 @@
-/* Verdicts as sets of the index's documents, as of one transaction. */
+/* Reads the stored verdicts, as of one transaction. The search index gives each entry a document
+ * number, and stores one set of such numbers for each verdict. A document that is in no set is
+ * pending.
+ *
+ * The sets are stored with a stamp, which is a hash of the rule set, the program's version and the
+ * build of the index. If any of these changes, the stamp no longer matches, and all documents count
+ * as pending. */
 #ifndef FC_STORE_DERIVED_RULES_VERDICT_SETS_H
 #define FC_STORE_DERIVED_RULES_VERDICT_SETS_H
 
@@ -11,10 +17,12 @@ _Static_assert((int)FC_VERDICT_SETS == (int)FC_VERDICT_PENDING, "every verdict h
 struct fc_verdict_sets { /* must not be moved */
     struct fc_replica *replica;
     bool has_rules;
-    struct fc_hash rules;
+    struct fc_hash rules; /* the hash of the rule set in force */
     struct fc_hash stamp; /* identifies the rules, the release and the index */
     struct fc_txn *txn;   /* from fc_index_view; NULL without rules or a usable index */
     bool current;         /* the stored rows have that stamp; otherwise all is pending */
+    /* These two are private. `txn` may point into them, which is why the struct must not be
+     * moved. */
     struct fc_replica_read read;
     struct fc_kv_prefix_view side;
 };
@@ -37,7 +45,8 @@ bool fc_verdict_stamp(const struct fc_replica *replica, struct fc_hash *stamp);
 FC_MUST_USE enum fc_err fc_verdict_sets_of(const struct fc_verdict_sets *sets, uint32_t doc,
                                            enum fc_verdict *out);
 
-/* Adds the documents that searches find: those of one generation, or of all if it is 0. */
+/* Adds the documents that searches can find to `docs`. `generation` selects the feed with that
+ * generation number, and 0 selects all feeds. */
 FC_MUST_USE enum fc_err fc_verdict_sets_visible(const struct fc_verdict_sets *sets,
                                                 uint32_t generation, struct fc_docs *docs);
 
@@ -49,6 +58,7 @@ FC_MUST_USE enum fc_err fc_verdict_sets_keep(const struct fc_verdict_sets *sets,
  * content. */
 FC_MUST_USE enum fc_err fc_verdict_sets_keep_due(const struct fc_verdict_sets *sets,
                                                  struct fc_docs *docs);
+/* Counts how many of `docs` have each verdict. */
 FC_MUST_USE enum fc_err fc_verdict_sets_count(const struct fc_verdict_sets *sets,
                                               const struct fc_docs *docs,
                                               uint64_t counts[FC_VERDICTS]);
