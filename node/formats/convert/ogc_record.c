@@ -1,5 +1,7 @@
-/* The mapping consists of rule tables; json_map/json_map.h explains their syntax. The add_*
- * functions handle fields that need more than a rule. */
+/* The mapping consists of rule tables (json_map/json_map.h). A rule gives a path in the JSON, the
+ * RDF property, the form of the value, and flags. In a path, "a.b" is a nested member, "a|b" takes
+ * the first that has a value, and "" is the current value. A shape is a class with the rules for a
+ * node of that class. The add_* functions handle fields that need more than a rule. */
 #include "node/formats/convert/ogc_record.h"
 
 #include "node/formats/convert/json_map/sequence.h"
@@ -60,7 +62,8 @@ static void add_party(struct fc_json_map *map, fc_rdf_id subject, const char *pr
             fc_json_map_nest(map, subject, roles[i][1], &agent, party);
 }
 
-/* DCAT-AP allows one publisher: the first party with the closest role. */
+/* DCAT-AP allows only one publisher. The roles are tried in order of preference, and the search
+ * ends as soon as a party has added a statement. */
 static void add_publisher(struct fc_json_map *map, fc_rdf_id subject, const char *property,
                           const struct fc_json_view *properties)
 {
@@ -144,6 +147,8 @@ struct record {
     bool is_service;
 };
 
+/* Converts a link by its relation. A link to the data becomes a service's endpoint, or else a
+ * distribution. */
 static void add_link(struct fc_json_map *map, fc_rdf_id subject, const char *property,
                      const struct fc_json_view *link)
 {
@@ -248,7 +253,8 @@ void fc_ogc_record_add(struct fc_json_map *map, struct fc_span items,
     }
 
     const char *key = key_of(map, items, id, self);
-    /* No other record links to this IRI, so it shows that the record was added. */
+    /* `original` is the URL of the record's JSON. Only adding this record puts that IRI into the
+     * graph, whereas other records may link to `key`. So finding it there shows a repetition. */
     const char *original = items.len > 0 ? fc_json_map_format(map, "%s?f=json", key) : self;
     if (map->err != FC_OK ||
         (items.len > 0 && fc_rdf_find_iri(map->catalogue->rdf, original) != FC_RDF_NONE)) {

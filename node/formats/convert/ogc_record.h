@@ -5,8 +5,12 @@
 #include "node/formats/convert/converter.h"
 #include "node/formats/convert/json_map/json_map.h"
 
-/* Adds a record, unless it was added before, and reports it in the inventory. Its key is its URL
- * below `items`, which has no query; if that is empty, its "self" link or else its identifier. */
+/* Adds a record to the graph of `map->catalogue`, and lists it in that catalogue's inventory of
+ * records.
+ *
+ * `items` is the URL of the collection's items, without a query. The entry's key is ITEMS/ID, and a
+ * record that was added before is skipped. If `items` is empty, the key is derived from the
+ * record's "self" link, or else from its id. */
 void fc_ogc_record_add(struct fc_json_map *map, struct fc_span items,
                        const struct fc_json_view *record);
 

@@ -39,16 +39,16 @@ struct statement {
 
 struct conversion {
     struct fc_json_map map;
-    struct fc_rdf *rdf;
+    struct fc_rdf *rdf; /* the catalogue's graph */
     struct statement *originals;
-    size_t count;
+    size_t count;     /* the number of originals */
     size_t filtered;  /* how many statements is_kept has seen */
     uint8_t *marks;   /* flags, indexed by the id of an original term */
     const char *page; /* the landing page of the current dataset; may be NULL */
 };
 
 /* The original statements about one node. */
-struct run {
+struct statement_range {
     struct statement *at, *end;
 };
 
@@ -59,18 +59,21 @@ struct row {
     enum fc_property meaning;
     const char *property;   /* NULL ends a table */
     enum fc_json_form form; /* CUSTOM: a period, a geometry or a size, by its meaning */
-    /* Only the best value, and none if the previous row gave this property one. */
+    /* Convert only the preferred statement with this meaning. Convert none if the preceding row has
+     * already given the same DCAT property a value, which makes this row a fallback. */
     bool only_best;
-    const struct shape *shape; /* of a NODE */
+    const struct shape *shape; /* how to convert the value if it is a node; else NULL */
 };
 
 /* How one kind of node is converted. */
 struct shape {
     uint8_t bit; /* marks the nodes that have been described with this shape */
     const char *type;
-    const struct row *rows; /* the first is for a value that is only text */
+    /* If the node is given as a mere text, that text becomes the first row's property. */
+    const struct row *rows;
 };
 
+/* Rows that convert all values, only the preferred one, and values that are nodes. */
 #define ALL(meaning, property, form) {FC_PROP_##meaning, property, FC_JSON_AS_##form, false, NULL}
 #define ONE(meaning, property, form) {FC_PROP_##meaning, property, FC_JSON_AS_##form, true, NULL}
 #define NODE(meaning, property, only_best, shape)                                                  \
@@ -134,7 +137,8 @@ static const struct row dataset_rows[] = {
     ALL(PAGE, FC_FOAF "page", IRI),
     NODE(PUBLISHER, FC_DCT "publisher", true, &agent),
     NODE(PROVIDER, FC_DCT "publisher", true, &agent),
-    /* Beside a publisher it is often only the platform, such as DataCite. */
+    /* A provider becomes the publisher only if there is none (the row above). Otherwise it is often
+     * just the platform, such as DataCite, and gets this property. */
     NODE(PROVIDER, "http://data.europa.eu/930/resourceProvider", false, &agent),
     NODE(CREATOR, FC_DCT "creator", false, &agent),
     NODE(CONTACT, FC_DCAT "contactPoint", false, &contact),
@@ -178,28 +182,29 @@ bool fc_schema_org_is_dataset(const struct fc_rdf *rdf, const struct fc_rdf_trip
                        FC_CLASS_DATASET;
 }
 
-static struct run statements_of(const struct conversion *conv, fc_rdf_id node)
+static struct statement_range statements_of(const struct conversion *conv, fc_rdf_id node)
 {
     size_t first = fc_lower_bound(i, conv->count, conv->originals[i].triple.s < node), end = first;
     while (end < conv->count && conv->originals[end].triple.s == node)
         end++;
-    return (struct run){conv->originals + first, conv->originals + end};
+    return (struct statement_range){conv->originals + first, conv->originals + end};
 }
 
 /* Returns the statement of the preferred property with this meaning, or NULL if there is none. */
-static struct statement *best_statement(struct run run, enum fc_property meaning)
+static struct statement *best_statement(struct statement_range statements, enum fc_property meaning)
 {
     struct statement *found = NULL;
-    for (struct statement *at = run.at; at < run.end; at++)
+    for (struct statement *at = statements.at; at < statements.end; at++)
         if (at->meaning == meaning && (!found || at->rank < found->rank))
             found = at;
     return found;
 }
 
 /* The text of that statement's value, unless it is a blank node. */
-static const char *value_of(const struct conversion *conv, struct run run, enum fc_property meaning)
+static const char *value_of(const struct conversion *conv, struct statement_range statements,
+                            enum fc_property meaning)
 {
-    const struct statement *found = best_statement(run, meaning);
+    const struct statement *found = best_statement(statements, meaning);
     if (found && fc_rdf_kind(conv->rdf, found->triple.o) != FC_RDF_BLANK)
         return text_of(conv->rdf, found->triple.o);
     return NULL;
@@ -207,34 +212,38 @@ static const char *value_of(const struct conversion *conv, struct run run, enum 
 
 /* -- values ------------------------------------------------------------------------------------ */
 
-/* The text that stands for a value, which may be an object such as a DefinedTerm. */
+/* Returns the text that stands for a value, or NULL. A literal stands for itself, and so does an
+ * IRI unless text is wanted. For a node such as a DefinedTerm, the choice is its title (if text is
+ * wanted) or its URL, then its value, its title, and lastly its own IRI. */
 static const char *simple_text(const struct conversion *conv, fc_rdf_id value,
                                enum fc_json_form form)
 {
     enum fc_rdf_kind kind = fc_rdf_kind(conv->rdf, value);
     if (kind == FC_RDF_LITERAL || (kind == FC_RDF_IRI && form != FC_JSON_AS_TEXT))
         return text_of(conv->rdf, value);
-    const struct run run = statements_of(conv, value);
-    const char *text = form == FC_JSON_AS_TEXT ? value_of(conv, run, FC_PROP_TITLE)
-                                               : value_of(conv, run, FC_PROP_URL);
+    const struct statement_range statements = statements_of(conv, value);
+    const char *text = form == FC_JSON_AS_TEXT ? value_of(conv, statements, FC_PROP_TITLE)
+                                               : value_of(conv, statements, FC_PROP_URL);
     if (!text)
-        text = value_of(conv, run, FC_PROP_VALUE);
+        text = value_of(conv, statements, FC_PROP_VALUE);
     if (!text)
-        text = value_of(conv, run, FC_PROP_TITLE);
+        text = value_of(conv, statements, FC_PROP_TITLE);
     if (!text && kind != FC_RDF_BLANK)
         return text_of(conv->rdf, value);
     return text;
 }
 
-/* schema.org writes the latitude first, also in the pair of a point. */
+/* Adds the bounding box of a geometry to `location`, and returns false if it cannot be parsed.
+ * `value` is a text, or a node with either a geometry or a latitude and a longitude. schema.org
+ * writes the latitude first, whereas the WKT point made here has the longitude first. */
 static bool add_geometry(struct conversion *conv, fc_rdf_id location, fc_rdf_id value)
 {
     struct fc_bbox box;
-    const struct run run = statements_of(conv, value);
-    const char *latitude = value_of(conv, run, FC_PROP_LATITUDE);
-    const char *longitude = value_of(conv, run, FC_PROP_LONGITUDE);
-    const char *text =
-        run.at < run.end ? value_of(conv, run, FC_PROP_GEOMETRY) : text_of(conv->rdf, value);
+    const struct statement_range statements = statements_of(conv, value);
+    const char *latitude = value_of(conv, statements, FC_PROP_LATITUDE);
+    const char *longitude = value_of(conv, statements, FC_PROP_LONGITUDE);
+    const char *text = statements.at < statements.end ? value_of(conv, statements, FC_PROP_GEOMETRY)
+                                                      : text_of(conv->rdf, value);
     if (latitude && longitude)
         text = fc_json_map_format(&conv->map, "POINT(%s %s)", longitude, latitude);
     if (!text || !fc_bbox_parse(fc_span_str(text), &box))
@@ -290,10 +299,10 @@ static void add_node(struct conversion *conv, fc_rdf_id subject, const struct ro
     struct fc_json_map *map = &conv->map;
     const struct row *first = row->shape->rows;
     const char *text = text_of(conv->rdf, value);
-    const struct run run = statements_of(conv, value);
+    const struct statement_range statements = statements_of(conv, value);
     bool literal = fc_rdf_kind(conv->rdf, value) == FC_RDF_LITERAL;
-    bool is_bare_url =
-        run.at == run.end && fc_ascii_begins(fc_span_str(text), "http") && !strchr(text, ' ');
+    bool is_bare_url = statements.at == statements.end &&
+                       fc_ascii_begins(fc_span_str(text), "http") && !strchr(text, ' ');
     /* A bare URL normally identifies the agent or place. A distribution's is its access URL
      * instead, so like a text it becomes the first property of a new node. */
     if (is_bare_url && first->form != FC_JSON_AS_IRI) {
@@ -333,10 +342,11 @@ static bool add_value(struct conversion *conv, const struct row *row, struct sta
 
 /* DCAT-AP requires an access URL. A distribution without one gets its download URL, or else the
  * dataset's landing page. */
-static void add_access_url(struct conversion *conv, fc_rdf_id node, struct run run)
+static void add_access_url(struct conversion *conv, fc_rdf_id node,
+                           struct statement_range statements)
 {
-    const struct statement *url = best_statement(run, FC_PROP_URL),
-                           *file = best_statement(run, FC_PROP_DOWNLOAD_URL);
+    const struct statement *url = best_statement(statements, FC_PROP_URL),
+                           *file = best_statement(statements, FC_PROP_DOWNLOAD_URL);
     if (!url || !url->converted) {
         fc_json_map_add(&conv->map, node, FC_DCAT "accessURL", FC_JSON_AS_IRI,
                         file && file->converted ? simple_text(conv, file->triple.o, FC_JSON_AS_IRI)
@@ -346,10 +356,11 @@ static void add_access_url(struct conversion *conv, fc_rdf_id node, struct run r
 
 /* Returns a property's value with the lowest term id above `previous`, or FC_RDF_NONE after the
  * last. Start with FC_RDF_NONE. */
-static fc_rdf_id next_value(struct run run, fc_rdf_id property, fc_rdf_id previous)
+static fc_rdf_id next_value(struct statement_range statements, fc_rdf_id property,
+                            fc_rdf_id previous)
 {
     fc_rdf_id next = FC_RDF_NONE;
-    for (const struct statement *at = run.at; at < run.end; at++) {
+    for (const struct statement *at = statements.at; at < statements.end; at++) {
         const bool is_later = previous == FC_RDF_NONE || at->triple.o > previous;
         if (at->triple.p == property && is_later && (next == FC_RDF_NONE || at->triple.o < next))
             next = at->triple.o;
@@ -360,13 +371,13 @@ static fc_rdf_id next_value(struct run run, fc_rdf_id property, fc_rdf_id previo
 /* Adds schema:creditText "A; B" for several authors, since RDF does not keep their order. Terms are
  * numbered as they are read, so ascending ids give the order in the file. An id below the dataset's
  * means that the author was mentioned earlier: the order is then unknown, and nothing is added. */
-static void add_credit(struct conversion *conv, fc_rdf_id node, struct run run)
+static void add_credit(struct conversion *conv, fc_rdf_id node, struct statement_range statements)
 {
-    const struct statement *first = best_statement(run, FC_PROP_CREATOR);
+    const struct statement *first = best_statement(statements, FC_PROP_CREATOR);
     const char *text = "";
     fc_rdf_id author = FC_RDF_NONE;
     while (first && strlen(text) < CREDIT_BYTES_MAX) {
-        author = next_value(run, first->triple.p, author);
+        author = next_value(statements, first->triple.p, author);
         if (author == FC_RDF_NONE)
             break;
         const char *name = simple_text(conv, author, FC_JSON_AS_TEXT);
@@ -398,22 +409,22 @@ static void describe_node(struct conversion *conv, fc_rdf_id node, const struct 
 {
     if (conv->marks[node] & shape->bit)
         return;
-    const struct run run = statements_of(conv, node);
+    const struct statement_range statements = statements_of(conv, node);
     const char *last_property = NULL; /* the last property that got a value */
     conv->marks[node] |= shape->bit;
     fc_json_map_add(&conv->map, node, FC_RDF_TYPE, FC_JSON_AS_IRI, shape->type);
 
     for (const struct row *row = shape->rows; row->property; row++) {
-        const struct statement *first = best_statement(run, row->meaning);
+        const struct statement *first = best_statement(statements, row->meaning);
         if (!first ||
             (row->only_best && last_property && strcmp(last_property, row->property) == 0))
             continue;
-        for (struct statement *at = run.at; at < run.end; at++)
+        for (struct statement *at = statements.at; at < statements.end; at++)
             if (row_applies(row, at, first) && add_value(conv, row, at))
                 last_property = row->property;
     }
     if (shape == &schema_distribution)
-        add_access_url(conv, node, run);
+        add_access_url(conv, node, statements);
 }
 
 /* -- the graph --------------------------------------------------------------------------------- */
@@ -448,23 +459,25 @@ static void read_statements(struct conversion *conv)
 /* Whether to convert a schema.org dataset. One that has a DCAT class is left alone. One that is
  * listed, or that nothing refers to, needs a title, description or distribution. One that is only
  * cited, as in isBasedOn, needs an IRI and a description or distribution. */
-static bool is_entry(const struct conversion *conv, fc_rdf_id node, struct run run)
+static bool is_entry(const struct conversion *conv, fc_rdf_id node,
+                     struct statement_range statements)
 {
-    for (const struct statement *at = run.at; at < run.end; at++) {
+    for (const struct statement *at = statements.at; at < statements.end; at++) {
         if (fc_rdf_is(conv->rdf, at->triple.p, FC_RDF_TYPE) &&
             fc_span_begins(fc_rdf_term(conv->rdf, at->triple.o).text, fc_span_str(FC_DCAT))) {
             return false;
         }
     }
-    bool described =
-        best_statement(run, FC_PROP_DESCRIPTION) || best_statement(run, FC_PROP_DISTRIBUTION);
+    bool described = best_statement(statements, FC_PROP_DESCRIPTION) ||
+                     best_statement(statements, FC_PROP_DISTRIBUTION);
     if (conv->marks[node] & LISTED || !(conv->marks[node] & CITED))
-        return described || best_statement(run, FC_PROP_TITLE);
+        return described || best_statement(statements, FC_PROP_TITLE);
     return described && fc_rdf_kind(conv->rdf, node) == FC_RDF_IRI;
 }
 
-/* The list of a DataCatalog becomes that of a dcat:Catalog. A blank node in any other list is
- * taken out of it, because only a node that belongs to no other gets a key. */
+/* Converts a statement that lists a dataset. schema:dataset becomes dcat:dataset, and its subject a
+ * dcat:Catalog. From any other kind of list, a converted dataset that is a blank node is removed:
+ * the importer generates a key only for a blank node that no other node refers to. */
 static void convert_listing(struct conversion *conv, struct statement *statement)
 {
     const struct fc_rdf_triple triple = statement->triple;
@@ -503,20 +516,21 @@ static void convert_all(struct conversion *conv)
         /* Visit each dataset once, at its first statement. */
         if ((i > 0 && node == conv->originals[i - 1].triple.s) || !(conv->marks[node] & IS_DATASET))
             continue;
-        const struct run run = statements_of(conv, node);
-        if (is_entry(conv, node, run)) {
-            const char *title = value_of(conv, run, FC_PROP_TITLE),
-                       *url = value_of(conv, run, FC_PROP_URL);
+        const struct statement_range statements = statements_of(conv, node);
+        if (is_entry(conv, node, statements)) {
+            const char *title = value_of(conv, statements, FC_PROP_TITLE),
+                       *url = value_of(conv, statements, FC_PROP_URL);
             fc_arena_clear(&conv->map.arena);
             conv->map.record = title;
             conv->page = url && fc_iri_is_absolute(fc_span_str(url)) ? url : NULL;
             describe_node(conv, node, &schema_dataset);
-            add_credit(conv, node, run);
+            add_credit(conv, node, statements);
             convert_lists = true;
         }
     }
 
-    /* A DCAT catalogue that also has a schema.org list stays as it is. */
+    /* Lists are converted if a dataset was, or if the graph has no DCAT datasets. So a DCAT
+     * catalogue that also has a schema.org list stays as it is. */
     convert_lists = convert_lists || fc_rdf_find_iri(conv->rdf, FC_DCAT "Dataset") == FC_RDF_NONE;
     conv->map.record = "the catalogue";
     for (size_t i = 0; i < conv->count && convert_lists; i++)
@@ -558,6 +572,7 @@ enum fc_err fc_schema_org_to_dcat(struct fc_catalogue *catalogue)
     struct conversion conv = {.map = {.catalogue = catalogue}, .rdf = catalogue->rdf};
     if (!conv.rdf || !has_schema_datasets(conv.rdf))
         return FC_OK;
+    /* Record whether the catalogue has entries only thanks to this conversion. */
     catalogue->converted = catalogue->converted || !has_dcat_entries(conv.rdf);
     enum fc_err err = fc_rdf_join_graphs(conv.rdf);
     if (err != FC_OK)

@@ -10,6 +10,8 @@ struct conversion {
     struct fc_error last_error;
 };
 
+/* Receives the JSON-LD document made from one offer's rows, and adds it to the catalogue's
+ * graph. */
 static enum fc_err add_offer(void *ctx, const struct fc_sheet_offer *offer)
 {
     struct conversion *conversion = ctx;
@@ -18,6 +20,7 @@ static enum fc_err add_offer(void *ctx, const struct fc_sheet_offer *offer)
         catalogue->unread_files++; /* so that its entry is not deleted */
         return FC_OK;
     }
+    /* Attribute the following statements to this row, for error reports. */
     fc_rdf_lines_mark(catalogue->lines, catalogue->rdf, offer->row);
     return fc_rdf_read(catalogue->rdf, FC_RDF_JSON_LD, offer->document, NULL, NULL,
                        conversion->error);
@@ -51,6 +54,7 @@ static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_catal
                                              .audience_stated = catalogue->audience_stated};
 
     enum fc_err err = fc_sheet_read(file->bytes, &options, &sink);
+    /* Row 0 ends the attribution of statements to the last row. */
     fc_rdf_lines_mark(catalogue->lines, catalogue->rdf, 0);
     if (err != FC_OK && err != FC_E_NOMEM && !error->text[0])
         *error = conversion.last_error;

@@ -7,7 +7,7 @@
 #include "store/util/ascii.h"
 
 /* The text from the first occurrence of a word, in any case; empty if there is none. */
-static struct fc_span from_word(struct fc_span text, const char *word)
+static struct fc_span skip_to(struct fc_span text, const char *word)
 {
     /* Comparing the first bytes, with bit 0x20 set to ignore case, is a quick pre-check. */
     while (text.len > 0 &&
@@ -17,25 +17,27 @@ static struct fc_span from_word(struct fc_span text, const char *word)
     return text;
 }
 
-static struct fc_span until_word(struct fc_span text, const char *word)
+static struct fc_span text_before(struct fc_span text, const char *word)
 {
-    return fc_span(text.data, text.len - from_word(text, word).len);
+    return fc_span(text.data, text.len - skip_to(text, word).len);
 }
 
-/* Finds the next JSON-LD script, and moves `rest` behind it. */
+/* Finds the next JSON-LD script outside comments, and moves `rest` past it. `*script` starts at the
+ * ">" of the opening tag, which extract_json skips. */
 static bool next_script(struct fc_span *rest, struct fc_span *script)
 {
-    for (*rest = from_word(*rest, "<"); rest->len > 0; *rest = from_word(*rest, "<")) {
+    for (*rest = skip_to(*rest, "<"); rest->len > 0; *rest = skip_to(*rest, "<")) {
         if (fc_ascii_begins(*rest, "<!--")) {
-            *rest = from_word(*rest, "-->");
+            *rest = skip_to(*rest, "-->");
         } else if (!fc_ascii_begins(*rest, "<script")) {
             *rest = fc_span(rest->data + 1, rest->len - 1);
         } else {
-            const struct fc_span tag = until_word(*rest, ">");
+            const struct fc_span tag = text_before(*rest, ">");
             *rest = fc_span(rest->data + tag.len, rest->len - tag.len);
-            *script = until_word(*rest, "</script");
+            *script = text_before(*rest, "</script");
             *rest = fc_span(rest->data + script->len, rest->len - script->len);
-            if (from_word(tag, "application/ld").len > 0) /* "+" may be a character reference */
+            /* not "ld+json": the "+" may be written as "&#43;" */
+            if (skip_to(tag, "application/ld").len > 0)
                 return true;
         }
     }
@@ -51,7 +53,7 @@ static bool has_datasets(struct fc_span script)
 static bool is_html(struct fc_span head)
 {
     if (fc_ascii_begins(head, "<!--") || fc_ascii_begins(head, "<?xml"))
-        return from_word(head, "<html").len > 0 && !fc_span_contains(head, ":RDF");
+        return skip_to(head, "<html").len > 0 && !fc_span_contains(head, ":RDF");
     return fc_ascii_begins(head, "<!doctype html") || fc_ascii_begins(head, "<html") ||
            fc_ascii_begins(head, "<head>") || fc_ascii_begins(head, "<script");
 }
@@ -68,11 +70,12 @@ static bool detect(struct fc_span text)
     return false;
 }
 
-/* Appends the JSON without a comment or CDATA section around it. Templates leave line breaks and
- * tabs in strings, which search engines accept; they are escaped. */
+/* Copies a script's JSON to the empty buffer `out`, without any comment or CDATA section around it.
+ * Page templates often leave raw line breaks and tabs in strings. That is invalid JSON, but search
+ * engines accept it, so line breaks are escaped and tabs become spaces. */
 static void extract_json(struct fc_span script, struct fc_buf *out)
 {
-    struct fc_span cdata = from_word(until_word(script, "{"), "<![CDATA[");
+    struct fc_span cdata = skip_to(text_before(script, "{"), "<![CDATA[");
     size_t at = cdata.len > 0 ? (size_t)(cdata.data - script.data) + strlen("<![CDATA[") : 0;
     size_t depth = 0;
     bool in_string = false;
@@ -148,16 +151,17 @@ static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_catal
     char place[48];
     (void)fc_rdf_all(catalogue->rdf, &first);
     for (unsigned number = 1; next_script(&rest, &script); number++) {
-        /* Other scripts may describe a dataset's publisher. */
-        bool wanted = has_datasets(script);
-        if (!wanted && !fc_span_contains(script, "schema.org"))
+        /* Scripts without datasets are read too, since they may describe a dataset's publisher.
+         * Errors in those are ignored. */
+        bool is_dataset_script = has_datasets(script);
+        if (!is_dataset_script && !fc_span_contains(script, "schema.org"))
             continue;
         enum fc_err err = add_script(catalogue, file, script, &script_error);
         if (err != FC_OK && err != FC_E_FORMAT)
             return err;
-        if (wanted && err == FC_OK)
+        if (is_dataset_script && err == FC_OK)
             valid_scripts++;
-        if (wanted && err != FC_OK) {
+        if (is_dataset_script && err != FC_OK) {
             fc_rdf_format(place, sizeof place, "JSON-LD script %u is skipped", number);
             fc_rdf_say(error, 0, 0, "JSON-LD script %u is invalid: %s", number, script_error.text);
             (void)fc_rdf_diagnostics_add(&catalogue->odds, FC_RDF_DIAGNOSTIC_PLACE,
@@ -165,6 +169,7 @@ static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_catal
         }
     }
     if (valid_scripts == 0) {
+        /* This sets the message only if no invalid script has set one above. */
         fc_rdf_say(error, 0, 0, "the web page has no JSON-LD script with a schema.org Dataset");
         return FC_E_FORMAT;
     }
