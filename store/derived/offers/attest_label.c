@@ -152,11 +152,10 @@ static void find_listed_offer(struct label_check *check)
 {
     for (uint32_t i = 0; i < check->label.item_count && !check->offer; i++) {
         const struct fc_label_item *item = &check->label.items[i];
-        const struct fc_signed_credential *offer_credentials =
+        const struct fc_signed_credential *listed =
             fc_signed_credentials_find(check->offer_credentials, &item->digest);
-        if (offer_credentials && item->may_be_offer &&
-            texts_equal(offer_credentials->id, credential_id(check->attester)))
-            check->offer = offer_credentials;
+        if (listed && item->may_be_offer && texts_equal(listed->id, credential_id(check->attester)))
+            check->offer = listed;
     }
 }
 
