@@ -1,4 +1,9 @@
-/* TM Forum product offerings (TMF620), as plain JSON or as the NGSI-LD entities of DOME. */
+/* TM Forum product offerings (TMF620), as plain JSON or as the NGSI-LD entities of the DOME
+ * marketplace.
+ *
+ * Each row gives a meaning (terms.h), and then the names that have this meaning, separated by
+ * spaces and in order of preference. Namespaces are written without "http:" or "https:". A final
+ * "*" matches any continuation, such as a version. */
 #include "store/model/vocabulary/tables.h"
 
 static const struct fc_vocabulary_row tm_forum_properties[] = {
@@ -47,5 +52,5 @@ const struct fc_vocabulary fc_vocabulary_tm_forum = {
     .namespaces = "//www.tmforum.org/* //uri.etsi.org/ngsi-ld/*",
     .properties = tm_forum_properties,
     .classes = tm_forum_classes,
-    .plain = true,
+    .plain = true, /* these names are also recognised without their namespace, as in plain JSON */
 };

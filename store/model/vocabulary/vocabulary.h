@@ -1,5 +1,11 @@
-/* Maps properties and classes to their meanings, with one table for each vocabulary. A name without
- * an IRI, or in a namespace without a table, is looked up in the fallback table. */
+/* Maps the names of RDF properties and classes to the meanings that fedcat gives them (terms.h).
+ * For example, dct:title and schema:name both mean FC_PROP_TITLE.
+ *
+ * Each vocabulary has a table, which a name's namespace selects. A name without an IRI, or in a
+ * namespace without a table, is looked up in the fallback table, which goes by the name alone.
+ *
+ * A dialect is a format that is recognised by the shape of a document, and not by a namespace. Its
+ * table applies only when the caller asks for it. */
 #ifndef FC_STORE_MODEL_VOCABULARY_VOCABULARY_H
 #define FC_STORE_MODEL_VOCABULARY_VOCABULARY_H
 
@@ -13,8 +19,8 @@ struct fc_vocabulary_row {
 
 struct fc_vocabulary {
     const char *title;
-    /* Space-separated, and without "http:" or "https:". A final "*" matches every version. Empty
-     * for a dialect, whose names count only in documents that are recognised as its own. */
+    /* The namespaces, separated by spaces and without "http:" or "https:". A final "*" matches
+     * every version. The string is empty for a dialect and for the fallback table. */
     const char *namespaces;
     const struct fc_vocabulary_row *properties, *classes; /* either may be NULL */
     bool complete; /* the table has all of its properties: any other name is a misspelling */
@@ -34,11 +40,14 @@ struct fc_property_meaning {
  * time. */
 struct fc_property_meaning fc_vocabulary_property(const struct fc_stmt_name *name);
 
-/* Signed rules validate an entry by the kind of its class, and all releases must agree on that. So
- * no class may be added to the tables: store/model/description/subject.c has the later ones. */
+/* Returns the meaning of a class, or FC_CLASS_UNKNOWN.
+ *
+ * Never add a class to the tables. The result decides which of the governors' rules apply to an
+ * entry, and all releases must agree on that. New classes belong in
+ * store/model/description/subject.c. */
 enum fc_term_class fc_vocabulary_class(const struct fc_stmt_name *name);
 
-/* As fc_vocabulary_property, in a document of a dialect (store/model/vocabulary/dialects.c). */
+/* Like fc_vocabulary_property, but looks in the table of `dialect` first. */
 struct fc_property_meaning fc_vocabulary_dialect_property(const struct fc_vocabulary *dialect,
                                                           const struct fc_stmt_name *name);
 

@@ -1,11 +1,19 @@
-/* Converts rows of published.table back to JSON. The script write-tables defines the format; its
- * output is trusted and not validated here.
+/* The built-in contexts are stored in a compact text form, published.table. This file converts them
+ * back to JSON. The script write-tables defines the format; its output is trusted and not validated
+ * here.
  *
  * The table starts with an index of "OFFSET URL" lines, which ends at an empty line. A "~" before
- * the URL marks an approximation. In the body, each row defines a term as "name IRI options...",
- * where the IRI "-" means that it has no @id. Rows are indented by one space, and those of a term's
- * scoped context by one more than the term. A row ", URL" stands for a remote context in a list of
- * contexts. */
+ * the URL marks a context that only approximates the published one.
+ *
+ * In the body, each row defines a term as "name IRI options...". A "*" at the end of a value stands
+ * for the name, and the IRI "-" means that the term has no @id. For example, the row
+ * proof sec:* @id +@set
+ * becomes
+ * "proof":{"@id":"sec:proof","@type":"@id","@container":"@set"}
+ *
+ * A row's depth is its indentation in spaces. A context's rows have depth 1, and those of a term's
+ * scoped context are one deeper than the term. A row ", URL" stands for a remote context in a list
+ * of contexts. */
 #include "store/rdf/contexts/built_in.h"
 
 #include <stdlib.h>
@@ -25,7 +33,7 @@ __asm__(".pushsection .rodata\n"
 extern const uint8_t fc_contexts_first[], fc_contexts_last[];
 
 /* A cursor in the table, and the JSON written so far. */
-struct rows {
+struct converter {
     struct fc_span rest; /* the rest of the table, from the current row */
     struct fc_buf *out;
 };
@@ -109,56 +117,56 @@ static void put_option(struct fc_buf *out, struct fc_span option, struct fc_span
     }
 }
 
-static void put_rows(struct rows *rows, size_t depth);
+static void put_rows(struct converter *converter, size_t depth);
 
 /* Appends the definition in the current row, with its scoped context, and moves past both. */
-static void put_term(struct rows *rows, size_t depth)
+static void put_term(struct converter *converter, size_t depth)
 {
-    struct fc_span line = first_line(rows->rest);
+    struct fc_span line = first_line(converter->rest);
     line = fc_span(line.data + depth, line.len - depth);
     struct fc_span name = fc_span_take(&line, ' ');
     struct fc_span value = fc_span_take(&line, ' ');
-    skip_line(&rows->rest);
-    const bool has_scoped_context = depth_of(first_line(rows->rest)) > depth;
+    skip_line(&converter->rest);
+    const bool has_scoped_context = depth_of(first_line(converter->rest)) > depth;
     const bool has_id = !equals(value, "-");
 
-    put_quoted(rows->out, name);
-    fc_buf_text(rows->out, ":");
+    put_quoted(converter->out, name);
+    fc_buf_text(converter->out, ":");
     /* A row with only a name and an IRI is a simple term, whose definition is a string. */
     if (line.len == 0 && !has_scoped_context) {
-        put_value(rows->out, value, name);
+        put_value(converter->out, value, name);
         return;
     }
 
-    fc_buf_text(rows->out, has_id ? "{\"@id\":" : "{");
+    fc_buf_text(converter->out, has_id ? "{\"@id\":" : "{");
     if (has_id)
-        put_value(rows->out, value, name);
+        put_value(converter->out, value, name);
     bool comma = has_id;
     for (struct fc_span option = fc_span_take(&line, ' '); option.len > 0;
          option = fc_span_take(&line, ' ')) {
         /* "{}" is a placeholder option, which only forces the definition to be an object. */
         if (equals(option, "{}"))
             continue;
-        fc_buf_text(rows->out, comma ? "," : "");
-        put_option(rows->out, option, name);
+        fc_buf_text(converter->out, comma ? "," : "");
+        put_option(converter->out, option, name);
         comma = true;
     }
     if (has_scoped_context) {
-        fc_buf_text(rows->out, comma ? ",\"@context\":{" : "\"@context\":{");
-        put_rows(rows, depth + 1);
-        fc_buf_text(rows->out, "}");
+        fc_buf_text(converter->out, comma ? ",\"@context\":{" : "\"@context\":{");
+        put_rows(converter, depth + 1);
+        fc_buf_text(converter->out, "}");
     }
-    fc_buf_text(rows->out, "}");
+    fc_buf_text(converter->out, "}");
 }
 
 /* Appends the terms at one depth, up to the end of their context or a ", URL" row. */
-static void put_rows(struct rows *rows, size_t depth)
+static void put_rows(struct converter *converter, size_t depth)
 {
-    for (bool first = true; depth_of(first_line(rows->rest)) == depth; first = false) {
-        if (first_line(rows->rest).data[depth] == ',')
+    for (bool first = true; depth_of(first_line(converter->rest)) == depth; first = false) {
+        if (first_line(converter->rest).data[depth] == ',')
             return;
-        fc_buf_text(rows->out, first ? "" : ",");
-        put_term(rows, depth);
+        fc_buf_text(converter->out, first ? "" : ",");
+        put_term(converter, depth);
     }
 }
 
@@ -173,20 +181,20 @@ static bool is_list(struct fc_span table)
 
 /* Appends the whole context document. In a list, objects alternate with the URLs of the ", URL"
  * rows, as in [{...},"URL",{...}]. An object may be empty. */
-static void put_contexts(struct rows *rows)
+static void put_contexts(struct converter *converter)
 {
-    bool list = is_list(rows->rest);
-    fc_buf_text(rows->out, list ? "{\"@context\":[{" : "{\"@context\":{");
-    put_rows(rows, 1);
-    while (depth_of(first_line(rows->rest)) == 1) {
-        struct fc_span line = first_line(rows->rest); /* " , URL" */
-        fc_buf_text(rows->out, "},");
-        put_quoted(rows->out, fc_span(line.data + 3, line.len - 3));
-        skip_line(&rows->rest);
-        fc_buf_text(rows->out, ",{");
-        put_rows(rows, 1);
+    bool list = is_list(converter->rest);
+    fc_buf_text(converter->out, list ? "{\"@context\":[{" : "{\"@context\":{");
+    put_rows(converter, 1);
+    while (depth_of(first_line(converter->rest)) == 1) {
+        struct fc_span line = first_line(converter->rest); /* " , URL" */
+        fc_buf_text(converter->out, "},");
+        put_quoted(converter->out, fc_span(line.data + 3, line.len - 3));
+        skip_line(&converter->rest);
+        fc_buf_text(converter->out, ",{");
+        put_rows(converter, 1);
     }
-    fc_buf_text(rows->out, list ? "}]}" : "}}");
+    fc_buf_text(converter->out, list ? "}]}" : "}}");
 }
 
 /* Glob match: a star in the pattern matches anything. */
@@ -230,9 +238,9 @@ static struct fc_span find_rows(struct fc_span url, bool exact_only)
 
 enum fc_err fc_contexts_find_built_in(struct fc_span url, bool exact_only, struct fc_buf *out)
 {
-    struct rows rows = {find_rows(url, exact_only), out};
-    if (!rows.rest.data || url.len == 0)
+    struct converter converter = {find_rows(url, exact_only), out};
+    if (!converter.rest.data || url.len == 0)
         return FC_E_MISSING;
-    put_contexts(&rows);
+    put_contexts(&converter);
     return fc_buf_check(out);
 }

@@ -28,7 +28,9 @@ static struct fc_span path_of(struct fc_span url)
     return is_unsafe ? fc_span("", 0) : path;
 }
 
-/* Appends the file for a URL from `folder`, or from the snapshot if that is NULL. */
+/* Appends the file for a URL, trying each extension in turn. The file is read from `folder` on
+ * disk. If `folder` is NULL, it is read from the snapshot instead, which is the in-memory copy of
+ * the operator's contexts. */
 static enum fc_err find_file(const char *folder, struct fc_span url, struct fc_buf *out)
 {
     static const char *const extensions[] = {"", ".jsonld", ".json"};
@@ -69,6 +71,7 @@ enum fc_err fc_contexts_find(const struct fc_contexts *contexts, struct fc_span 
     enum fc_err err = fc_contexts_find_built_in(url, false, out);
     if (err == FC_E_MISSING && contexts)
         err = find_file(NULL, url, out);
+    /* If the caller's folder is the operator's, its snapshot has just been searched. */
     if (err == FC_E_MISSING && contexts && contexts->folder && contexts->folder[0] &&
         !fc_contexts_snapshot_is_of(contexts->folder))
         err = find_file(contexts->folder, url, out);
@@ -77,6 +80,8 @@ enum fc_err fc_contexts_find(const struct fc_contexts *contexts, struct fc_span 
     return err;
 }
 
+/* Returns FC_OK if the text is JSON with an "@context" member. Otherwise returns FC_E_CORRUPT, or
+ * FC_E_NOMEM. */
 static enum fc_err check_is_context(struct fc_span text)
 {
     struct fc_arena arena = {0};

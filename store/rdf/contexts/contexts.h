@@ -1,7 +1,11 @@
-/* JSON-LD context loader. It looks for a context in this order: among the built-in ones, in the
- * snapshot of the operator's folder (operator_folder.h), in the caller's folder, and among the
- * entries of the document's publisher. So built-in contexts cannot be overridden for reading.
- * Nothing is fetched. */
+/* Finds the JSON-LD context that a document refers to by URL. Nothing is fetched from the network.
+ * These places are searched, in order:
+ * 1. the built-in contexts, which therefore cannot be overridden when reading a document;
+ * 2. the contexts that the node's operator had installed when the program started
+ * (operator_folder.h);
+ * 3. a folder that the caller names;
+ * 4. the entries of the document's publisher, who may have published the context with its URL as
+ * the key. */
 #ifndef FC_STORE_RDF_CONTEXTS_CONTEXTS_H
 #define FC_STORE_RDF_CONTEXTS_CONTEXTS_H
 
@@ -28,10 +32,13 @@ struct fc_contexts {
 FC_MUST_USE enum fc_err fc_contexts_find(const struct fc_contexts *contexts, struct fc_span url,
                                          struct fc_buf *out);
 
-/* Appends the context that a signature is checked with: an exact built-in copy, else the file in
- * the operator's folder, else a built-in approximation, which sets `*approximate`. Entries are not
- * used, because anyone can publish them. Returns FC_E_MISSING if there is none, FC_E_CORRUPT if the
- * operator's file is not a JSON-LD context, or FC_E_NOMEM. */
+/* Appends the context to use when verifying a signature. The order of search is different here. An
+ * exact built-in copy comes first, and then the operator's file. The last resort is a built-in
+ * context that only approximates the published one; `*approximate` is set in that case. Entries are
+ * not used, because anyone can publish them.
+ *
+ * Returns FC_E_MISSING if there is no context, FC_E_CORRUPT if the operator's file is not a JSON-LD
+ * context, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_contexts_find_for_proof(struct fc_span url, struct fc_buf *out,
                                                    bool *approximate);
 

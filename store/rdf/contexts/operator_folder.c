@@ -58,6 +58,7 @@ enum fc_err fc_contexts_read_file(const char *path, struct fc_buf *out)
     return err;
 }
 
+/* Copies a file into the snapshot. A file that cannot be read is skipped without an error. */
 static enum fc_err add_file(struct snapshot *snapshot, const char *path)
 {
     struct file file = {0};
@@ -68,6 +69,7 @@ static enum fc_err add_file(struct snapshot *snapshot, const char *path)
     }
 
     file.path = strdup(path + strlen(snapshot->folder) + 1);
+    /* fc_list_room grows the array if it is full, and updates its pointer and capacity. */
     if (!file.path || !fc_list_room(snapshot->files, snapshot->count, snapshot->cap)) {
         free(file.path);
         fc_buf_finish(&file.text);
@@ -114,7 +116,8 @@ static int compare_paths(const void *a, const void *b)
 
 static uint32_t fingerprint_of(const struct snapshot *snapshot)
 {
-    /* A hash chain over the files: the hash so far, that of a path, and that of its contents. */
+    /* A hash chain over the files: parts[0] is the hash so far, parts[1] is the hash of a file's
+     * path, and parts[2] is that of its contents. */
     struct fc_hash parts[3] = {0};
     for (size_t i = 0; i < snapshot->count; i++) {
         parts[1] = fc_sha256(fc_span_str(snapshot->files[i].path));

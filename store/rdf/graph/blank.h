@@ -1,6 +1,9 @@
-/* Stable blank node labelling by colour refinement. A node's "colour" is a hash of its statements
- * and of its neighbours' colours. Colours are recomputed until they distinguish no more nodes; then
- * one of the tied nodes is singled out and refinement restarts. */
+/* Numbers a graph's blank nodes by their content, so that their labels are stable when the same
+ * data is read again.
+ *
+ * The method is colour refinement. A node's "colour" is a hash of its statements and of its
+ * neighbours' colours. Colours are recomputed until they distinguish no more nodes. If several
+ * nodes still share a colour, one of them is singled out and refinement restarts. */
 #ifndef FC_STORE_RDF_GRAPH_BLANK_H
 #define FC_STORE_RDF_GRAPH_BLANK_H
 

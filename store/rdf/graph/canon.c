@@ -32,7 +32,9 @@ static void issue_canonical_label(struct fc_canon_state *state, uint32_t node)
 /* The result of Hash N-Degree Quads for one node of a class. */
 struct path_result {
     struct fc_canon_digest hash;
-    size_t first; /* where the nodes that it visited start in label_class's list */
+    /* The nodes that the computation visited are `count` items, from index `first`, of the list
+     * `visited` in label_class. */
+    size_t first;
     uint32_t count;
 };
 
@@ -43,9 +45,10 @@ static int compare_results(const void *a, const void *b)
     return order ? order : (x->first > y->first) - (x->first < y->first);
 }
 
-/* Predicts from the first walk of a class whether the rest of the class will run out of steps, so
- * that we can give up early. Every other node of the class that this walk reached will walk the
- * same nodes again, which costs at least `walks` times `steps`. */
+/* Predicts whether the rest of a class will exceed the limit on steps, so that we can give up
+ * early. It is called after the walk from the class's first node, which is issued[0]. Each other
+ * member of the class that this walk reached will walk the same nodes again. `walks` counts those
+ * members, and `steps` is the least that one such walk costs. */
 static bool will_exceed_work_limit(const struct fc_canon_state *state)
 {
     uint64_t steps = 0, walks = 0;
@@ -63,6 +66,7 @@ static bool will_exceed_work_limit(const struct fc_canon_state *state)
 static enum fc_err label_class(struct fc_canon_state *state, const uint32_t *nodes, size_t count)
 {
     struct path_result *results = calloc(count, sizeof *results);
+    /* uint32_t node indexes: those of each walk, one walk after another */
     struct fc_buf visited = {0};
     size_t result_count = 0;
     enum fc_err err = results ? FC_OK : FC_E_NOMEM;
@@ -70,6 +74,9 @@ static enum fc_err label_class(struct fc_canon_state *state, const uint32_t *nod
     for (size_t i = 0; i < count && err == FC_OK; i++) {
         if (state->nodes[nodes[i]].label != FC_CANON_NONE)
             continue;
+        /* A walk gives each node that it visits a temporary label, which appends the node to
+         * `state->issued`. Save that list, and then take all temporary labels back for the next
+         * walk. */
         fc_canon_issue_temporary(state, nodes[i]);
         err = fc_canon_hash_n_degree(state, nodes[i], &results[result_count].hash);
         if (err == FC_OK && result_count == 0 && will_exceed_work_limit(state))
@@ -123,6 +130,7 @@ static enum fc_err label_all_nodes(struct fc_canon_state *state)
     enum fc_err err = order ? FC_OK : FC_E_NOMEM;
 
     for (uint32_t i = 0; i < state->node_count && err == FC_OK; i++) {
+        /* A blank node that occurs in no statement gets no label. */
         if (state->nodes[i].link_count == 0)
             continue;
         order[count++] = i;
@@ -140,6 +148,7 @@ static enum fc_err label_all_nodes(struct fc_canon_state *state)
             issue_canonical_label(state, order[i]);
     }
 
+    /* Label the classes that have several nodes. */
     for (size_t i = 0; i < count && err == FC_OK; i = end) {
         end = class_end(state, order, i, count);
         if (end > i + 1)
@@ -193,6 +202,7 @@ enum fc_err fc_canon_write_nquads(const struct fc_rdf *rdf, enum fc_canon_hash h
     if (err == FC_OK)
         err = label_all_nodes(&state);
     if (err == FC_OK)
+        /* Write all quads (NULL), with their canonical labels (FC_CANON_NONE). */
         err = fc_canon_put_lines(&state, NULL, state.quad_count, FC_CANON_NONE, out);
     if (err == FC_OK && labels)
         err = list_labels(&state, labels);

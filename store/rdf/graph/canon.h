@@ -13,8 +13,9 @@ enum { FC_CANON_DEPTH_MAX = 2048 };
 
 /* Appends the canonical N-Quads of a sorted graph, including its named graphs.
  *
- * `work_max` limits the number of steps: one for each statement or neighbouring node examined.
- * Blank nodes that differ in their own statements need none; a crafted graph can need any number.
+ * `work_max` limits the effort spent on telling similar blank nodes apart, which a crafted graph
+ * can make arbitrarily large. It counts steps: one for each statement or neighbouring node
+ * examined. Blank nodes that already differ in their own statements cost no steps.
  *
  * Unless `labels` is NULL, it receives an array indexed by term id, which the caller frees. It
  * holds the N of "_:c14nN" for each blank node that occurs in a statement, and UINT32_MAX for other

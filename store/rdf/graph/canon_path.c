@@ -1,11 +1,15 @@
-/* Hash N-Degree Quads (RDFC-1.0, section 4.8.3): distinguishes blank nodes whose own statements
- * look the same (equal first-degree hashes) by what can be reached from them.
+/* Hash N-Degree Quads (RDFC-1.0, section 4.8.3). A blank node's first-degree hash covers only the
+ * statements that mention it. Nodes with the same such hash form a "class". This algorithm tells
+ * them apart by what can be reached from them.
  *
  * A node's blank neighbours are grouped by their "related hash", which covers how a neighbour is
  * linked to the node and what is known of it so far. Neighbours in one group cannot be told apart,
  * so every order of them is tried. Each try gives them temporary labels, recurses into them, and
  * yields a string of labels and hashes, the "path": for example "_:b1_:b2_:b1<hash>_:b2<hash>". The
  * smallest path wins. The node's N-degree hash covers each group's related hash and winning path.
+ *
+ * `state->issued` is a stack of the nodes that have temporary labels, so a try is undone by cutting
+ * the stack back. A node's "links" are the statements that mention it.
  *
  * This can take factorial time, so all work is counted in steps (`state->work`) against a limit. */
 #include <stdlib.h>
@@ -16,11 +20,12 @@
 #include "store/util/append.h"
 
 /* Amounts of work that cost about one step, so that the step count limits the time. */
-enum { STEP_HASHED_BYTES = 128, STEP_RENAMED_NODES = 8 };
+enum { HASHED_BYTES_PER_STEP = 128, RELABELLED_NODES_PER_STEP = 8 };
 
 enum { RELATED_SLOTS_MIN = 256, RELATED_SLOTS_MAX = 16384 }; /* powers of two */
 
-/* Every path needs the same few related hashes, so they are cached. */
+/* An entry in the cache of related hashes, which exists because every path needs the same few of
+ * them. The key has everything that the hash depends on. */
 struct fc_canon_related {
     struct related_key {
         fc_rdf_id property;
@@ -58,7 +63,8 @@ static bool put_current_label(const struct fc_canon_state *state, uint32_t node_
     return node->label != FC_CANON_NONE || node->temporary_label != FC_CANON_NONE;
 }
 
-/* Hash Related Blank Node (section 4.7.3). */
+/* Hash Related Blank Node (section 4.7.3). `position` says whether the node is the quad's subject
+ * ('s'), object ('o') or graph ('g'). */
 static struct fc_canon_digest hash_related(struct fc_canon_state *state, uint32_t node,
                                            const struct fc_rdf_quad *quad, char position)
 {
@@ -72,7 +78,7 @@ static struct fc_canon_digest hash_related(struct fc_canon_state *state, uint32_
     if (!put_current_label(state, node, input))
         fc_buf_text(input, state->nodes[node].first_degree.hex);
     state->failed = state->failed || input->failed;
-    state->work += input->len / STEP_HASHED_BYTES;
+    state->work += input->len / HASHED_BYTES_PER_STEP;
     return fc_canon_digest(state, fc_buf_span(input));
 }
 
@@ -91,8 +97,9 @@ static const struct fc_canon_digest *hash_related_cached(struct fc_canon_state *
     const struct related_key key = {quad->triple.p, numbers[label_kind], (uint16_t)position,
                                     label_kind};
 
-    /* Each number has two adjacent slots, one of them for the subject position. A multiplicative
-     * hash of the rest of the key shifts the pair. */
+    /* Choose the slot; a collision only costs a recomputation. Consecutive numbers get consecutive
+     * pairs of slots, and the subject position uses the odd slot of a pair. A multiplicative hash
+     * of the property and the kind of label adds an even offset. */
     uint32_t spread = (key.property * 4 + label_kind) * 0x9e3779b1U >> 16;
     struct fc_canon_related *slot =
         &state->related[(key.number * 2 + (position == 's') + (spread & ~1U)) &
@@ -214,8 +221,8 @@ static bool next_permutation(struct neighbour *neighbours, size_t count)
 /* Whether neighbours with the same related hash are interchangeable: each occurs once, and has no
  * blank neighbour but `parent`. Every order of them then gives the same path, so only the first
  * needs to be tried. */
-static bool are_twins(struct fc_canon_state *state, uint32_t parent,
-                      const struct neighbour *neighbours, size_t count)
+static bool are_interchangeable(struct fc_canon_state *state, uint32_t parent,
+                                const struct neighbour *neighbours, size_t count)
 {
     uint32_t nodes[3];
     for (size_t i = 0; i < count; i++) {
@@ -238,7 +245,8 @@ static bool are_twins(struct fc_canon_state *state, uint32_t parent,
 static bool has_too_many_permutations(const struct fc_canon_state *state,
                                       const struct neighbour *neighbours, size_t count)
 {
-    /* The number of permutations is count!, divided by k! for each node that occurs k times. */
+    /* Listing one permutation costs `count` steps. The number of permutations is count!, divided by
+     * k! for each node that occurs k times. The loop multiplies this in, one factor at a time. */
     double steps = (double)count;
     size_t repeated = 0;
     for (size_t i = 0; i < count && steps <= (double)state->work_max; i++) {
@@ -251,13 +259,15 @@ static bool has_too_many_permutations(const struct fc_canon_state *state,
 /* Labels a node's indistinguishable neighbours in the order that gives the smallest path, and
  * appends that path. */
 static enum fc_err choose_path(struct fc_canon_state *state, uint32_t parent,
-                               struct neighbour *neighbours, size_t count, struct fc_buf *data)
+                               struct neighbour *neighbours, size_t count,
+                               struct fc_buf *hash_input)
 {
+    /* `best_order` has the uint32_t indexes of the nodes that the best try labelled, in order. */
     struct fc_buf best = {0}, path = {0}, best_order = {0};
     uint32_t issued_before = state->issued_count;
     enum fc_err err = FC_OK;
-    if (count == 1 || are_twins(state, parent, neighbours, count))
-        return build_path(state, neighbours, count, data, &best);
+    if (count == 1 || are_interchangeable(state, parent, neighbours, count))
+        return build_path(state, neighbours, count, hash_input, &best);
     if (has_too_many_permutations(state, neighbours, count))
         return FC_E_BOUND;
 
@@ -274,14 +284,14 @@ static enum fc_err choose_path(struct fc_canon_state *state, uint32_t parent,
                           (state->issued_count - issued_before) * sizeof *state->issued);
             err = fc_buf_check(&best_order);
         }
-        state->work += (state->issued_count - issued_before) / STEP_RENAMED_NODES;
+        state->work += (state->issued_count - issued_before) / RELABELLED_NODES_PER_STEP;
         fc_canon_revoke_temporary(state, issued_before);
     } while (err == FC_OK && next_permutation(neighbours, count));
 
     /* Adopt the best path, and issue its temporary labels again. */
     if (err == FC_OK) {
-        fc_buf_append(data, best.data, best.len);
-        err = fc_buf_check(data);
+        fc_buf_append(hash_input, best.data, best.len);
+        err = fc_buf_check(hash_input);
     }
     for (size_t i = 0; err == FC_OK && i < best_order.len; i += sizeof *state->issued) {
         uint32_t node;
@@ -299,25 +309,26 @@ enum fc_err fc_canon_hash_n_degree(struct fc_canon_state *state, uint32_t node_i
                                    struct fc_canon_digest *out)
 {
     struct neighbour *neighbours = NULL;
-    struct fc_buf data = {0};
+    struct fc_buf hash_input = {0};
     size_t count = 0, end;
     state->too_deep = state->depth >= FC_CANON_DEPTH_MAX;
     enum fc_err err =
         state->too_deep ? FC_E_BOUND : list_neighbours(state, node_index, &neighbours, &count);
 
     state->depth++;
+    /* Handle each group of neighbours with the same related hash. */
     for (size_t i = 0; i < count && err == FC_OK; i = end) {
         end = i + 1;
         while (end < count && strcmp(neighbours[i].hash.hex, neighbours[end].hash.hex) == 0)
             end++;
-        fc_buf_text(&data, neighbours[i].hash.hex);
-        err = choose_path(state, node_index, neighbours + i, end - i, &data);
+        fc_buf_text(&hash_input, neighbours[i].hash.hex);
+        err = choose_path(state, node_index, neighbours + i, end - i, &hash_input);
     }
     state->depth--;
 
     if (err == FC_OK)
-        *out = fc_canon_digest(state, fc_buf_span(&data));
-    fc_buf_finish(&data);
+        *out = fc_canon_digest(state, fc_buf_span(&hash_input));
+    fc_buf_finish(&hash_input);
     free(neighbours);
     return state->failed ? FC_E_NOMEM : err;
 }

@@ -142,7 +142,8 @@ enum fc_err fc_canon_put_lines(struct fc_canon_state *state, const uint32_t *lin
     fc_buf_clear(&state->text);
     for (size_t i = 0; i < count; i++) {
         put_quad(state, &state->quads[links ? links[i] : i], reference);
-        /* only the end offset for now: the buffer may still move */
+        /* The buffer may still move, so store only the offset at which the line ends. The next loop
+         * turns these offsets into spans. */
         state->lines[i].len = state->text.len;
     }
     if (state->text.failed)

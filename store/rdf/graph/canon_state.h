@@ -1,4 +1,10 @@
-/* Canonicalization state: the blank nodes of a graph, their statements and their labels so far. */
+/* The state that the files implementing RDF Dataset Canonicalization (canon.h) share: the blank
+ * nodes of a graph, their statements and their labels so far. Section numbers refer to RDFC-1.0.
+ *
+ * The algorithm gives each blank node a canonical label. It orders the nodes by their first-degree
+ * hash, which covers the statements that mention the node. Ties are broken by the N-degree hash,
+ * which covers all that can be reached from the node. Computing that hash marks the visited nodes
+ * with temporary labels. */
 #ifndef FC_STORE_RDF_GRAPH_CANON_STATE_H
 #define FC_STORE_RDF_GRAPH_CANON_STATE_H
 
@@ -17,7 +23,7 @@ struct fc_canon_node {
     uint32_t first_link, link_count; /* where its statements are in `links` */
     uint32_t label;                  /* the N of the canonical "_:c14nN", or FC_CANON_NONE */
     uint32_t temporary_label;        /* the N of the temporary "_:bN", or FC_CANON_NONE */
-    uint32_t class_id;               /* the first node with the same first-degree hash */
+    uint32_t class_id; /* the index of the first node with the same first-degree hash */
     struct fc_canon_digest first_degree;
 };
 
@@ -30,9 +36,9 @@ struct fc_canon_state {
 
     uint32_t *node_of; /* maps a term id to an index in `nodes`, or FC_CANON_NONE */
     struct fc_canon_node *nodes;
-    uint32_t node_count, label_count;
-    uint32_t *links;  /* indexes in `quads`, grouped by blank node */
-    uint32_t *issued; /* node indexes, in order of their temporary labels */
+    uint32_t node_count, label_count; /* `label_count` counts the canonical labels issued so far */
+    uint32_t *links;                  /* indexes in `quads`, grouped by blank node */
+    uint32_t *issued;                 /* node indexes, in order of their temporary labels */
     uint32_t issued_count;
 
     struct fc_span *lines;          /* scratch space for sorting, with one slot for each quad */
@@ -44,7 +50,7 @@ struct fc_canon_state {
 
     struct evp_md_st *algorithm;      /* OpenSSL's EVP_MD, fetched on first use */
     struct evp_md_ctx_st *hasher;     /* OpenSSL's EVP_MD_CTX, created on first use */
-    struct fc_canon_related *related; /* the cache of related hashes, allocated on first use */
+    struct fc_canon_related *related; /* canon_path.c's cache of neighbours' hashes, or NULL */
     size_t related_slots;
     bool failed; /* sticky: hashing ran out of memory */
 };
@@ -67,10 +73,14 @@ FC_MUST_USE enum fc_err fc_canon_list_nodes(struct fc_canon_state *state);
 void fc_canon_nodes_of(const struct fc_canon_state *state, const struct fc_rdf_quad *quad,
                        uint32_t nodes[3]);
 
-/* Appends `count` quads as sorted N-Quads lines: those whose indexes are in `links`, or the first
- * ones if it is NULL. The node `reference` is written as "_:a" and all other blank nodes as "_:z".
- * If `reference` is FC_CANON_NONE, they get their canonical labels. Returns FC_E_NOMEM on
- * failure. */
+/* Appends `count` quads as sorted N-Quads lines. `links` has their indexes; if it is NULL, the
+ * first `count` quads are written.
+ *
+ * `reference` selects how blank nodes are written. For the final output, pass FC_CANON_NONE, and
+ * they get their canonical labels. For a node's first-degree hash, pass its index: that node is
+ * written as "_:a" and all others as "_:z".
+ *
+ * Returns FC_E_NOMEM on failure. */
 FC_MUST_USE enum fc_err fc_canon_put_lines(struct fc_canon_state *state, const uint32_t *links,
                                            size_t count, uint32_t reference, struct fc_buf *out);
 

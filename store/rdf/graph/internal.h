@@ -1,5 +1,8 @@
-/* The layout of a graph, for the files of this folder: chiefly rdf.c (insertion), terms.c (the term
- * dictionary) and sort.c (sorting and lookup). */
+/* The in-memory layout of an RDF graph, for the files of this folder: chiefly rdf.c (insertion),
+ * terms.c (the term dictionary) and sort.c (sorting and lookup).
+ *
+ * A term is an IRI, a blank node or a literal. Each distinct term is stored once ("interned") in
+ * the graph's dictionary, and statements refer to it by its id. */
 #ifndef FC_STORE_RDF_GRAPH_INTERNAL_H
 #define FC_STORE_RDF_GRAPH_INTERNAL_H
 
@@ -33,21 +36,26 @@ struct fc_rdf_terms {
     struct fc_rdf_held **list; /* the terms, indexed by id */
     size_t count, cap;
 
-    /* The hash table, at most three quarters full. Most terms that are looked up are new. The tags
-     * alone show that, and they are small enough to stay in the CPU cache. */
-    uint8_t *tags; /* for each slot, a few bits of its term's hash, or 0 if it is empty */
-    fc_rdf_id *slots;
-    size_t slot_cap;
+    /* The hash table from a term to its id, which is at most three quarters full. It consists of
+     * two parallel arrays. Most lookups are for new terms, and can be answered from `tags` alone,
+     * which is small enough to stay in the CPU cache. */
+    uint8_t *tags;    /* for each slot, a few bits of its term's hash, or 0 if it is empty */
+    fc_rdf_id *slots; /* for each slot, its term's id */
+    size_t slot_cap;  /* the number of slots; a power of two */
 
-    struct fc_rdf_recent recent[FC_RDF_RECENT_SLOTS];
+    struct fc_rdf_recent recent[FC_RDF_RECENT_SLOTS]; /* finds a repeated IRI without hashing it */
     struct fc_span trusted; /* input that is known to be valid UTF-8 and is not checked again */
     /* How many more bytes of terms may be interned, counting repeats. This limits how far a small
      * document can expand through prefixes. */
     uint64_t text_left;
 };
 
-/* `parent` is the dictionary that this one will borrow terms from, or NULL. Returns FC_E_NOMEM, or
- * FC_E_IO if there is no entropy. Call fc_rdf_terms_finish even after a failure. */
+/* Initialises an empty dictionary. A graph that is extracted from a larger one can borrow that
+ * graph's terms instead of copying them. In that case `parent` is the larger graph's dictionary,
+ * and otherwise it is NULL.
+ *
+ * Returns FC_E_NOMEM, or FC_E_IO if there is no entropy. Call fc_rdf_terms_finish even after a
+ * failure. */
 FC_MUST_USE enum fc_err fc_rdf_terms_init(struct fc_rdf_terms *terms,
                                           const struct fc_rdf_terms *parent);
 
@@ -55,12 +63,13 @@ FC_MUST_USE enum fc_err fc_rdf_terms_init(struct fc_rdf_terms *terms,
 FC_MUST_USE enum fc_err fc_rdf_terms_empty(struct fc_rdf_terms *terms);
 void fc_rdf_terms_finish(struct fc_rdf_terms *terms);
 
-/* Returns a term whose strings point into `held`. */
-static inline struct fc_rdf_term fc_rdf_held_view(const struct fc_rdf_held *held)
+/* Returns a term whose strings point into `stored`. */
+static inline struct fc_rdf_term fc_rdf_held_view(const struct fc_rdf_held *stored)
 {
-    struct fc_rdf_term out = {.kind = held->kind, .text = fc_span(held->texts, held->text_len)};
-    struct fc_span extra = fc_span(held->texts + held->text_len + 1, held->extra_len);
-    if (held->has_language)
+    struct fc_rdf_term out = {.kind = stored->kind,
+                              .text = fc_span(stored->texts, stored->text_len)};
+    struct fc_span extra = fc_span(stored->texts + stored->text_len + 1, stored->extra_len);
+    if (stored->has_language)
         out.language = extra;
     else
         out.datatype = extra;
@@ -68,10 +77,10 @@ static inline struct fc_rdf_term fc_rdf_held_view(const struct fc_rdf_held *held
 }
 
 /* Adds a term of the parent dictionary without copying it. Returns FC_E_NOMEM on failure. */
-FC_MUST_USE enum fc_err fc_rdf_terms_borrow(struct fc_rdf_terms *terms, struct fc_rdf_held *held,
+FC_MUST_USE enum fc_err fc_rdf_terms_borrow(struct fc_rdf_terms *terms, struct fc_rdf_held *stored,
                                             fc_rdf_id *id);
 
-/* Keeps only the terms in `chosen`, whose indexes there become their ids. */
+/* Drops all terms except those in `chosen`, and renumbers them: chosen[i] gets the id i. */
 void fc_rdf_terms_choose(struct fc_rdf_terms *terms, struct fc_rdf_held **chosen, size_t count);
 
 /* Reserves space for the terms of a typical document of `text_bytes`. */
@@ -79,14 +88,18 @@ void fc_rdf_terms_expect(struct fc_rdf_terms *terms, size_t text_bytes);
 
 struct fc_rdf {
     struct fc_rdf_terms terms;
-    struct fc_rdf_triple *triples;
+    struct fc_rdf_triple *triples; /* statements in the default graph */
     size_t triple_count, triple_cap;
     struct fc_rdf_quad *named; /* statements in named graphs */
     size_t named_count, named_cap;
     uint32_t documents; /* how many documents were read into the graph */
-    /* Subject index of a large sorted graph: the first statement of each group of subjects. */
+    /* An index into `triples`, which only a large sorted graph has. Subject ids are divided into
+     * ranges of equal size (sort.c), and starts[n] is the position at which the statements of range
+     * n begin. */
     size_t *starts, start_count;
-    size_t placed; /* the statement count when the index was built, or 0 without an index */
+    /* The value of `triple_count` when the index was built, or 0 if there is no index. The index is
+     * out of date if the two differ. */
+    size_t placed;
 };
 
 #endif
