@@ -22,8 +22,9 @@ static inline bool fc_char_block_is_plain(const uint8_t *at)
     bytes text;
     uint64_t halves[2];
     memcpy(&text, at, sizeof text);
-    /* Setting bit 1 tests two characters at once: '<' with '>', and the backslash with '^'. The
-     * subtraction tests '{', '|' and '}'. */
+    /* Compare all sixteen bytes at once with each excluded character. '<' and '>' differ only in
+     * the bit of value 2, and so do the backslash and '^', so `| 2` tests both of a pair. The
+     * unsigned subtraction tests the range '{', '|', '}'. */
     const bytes excluded =
         (bytes)((text <= ' ') | (text == '"') | (text == '%') | ((text | 2) == '>') |
                 ((text | 2) == '^') | (text == '`') | (text - '{' < 3) | (text == 0x7f));
@@ -35,6 +36,7 @@ static inline bool fc_char_block_is_plain(const uint8_t *at)
 static inline size_t fc_char_run_length(unsigned class, struct fc_span text)
 {
     size_t at = 0;
+    /* A plain byte is in both of these classes, so whole blocks of them can be skipped. */
     while ((class & (FC_BYTE_IRI | FC_BYTE_PLAIN)) && text.len - at >= 16 &&
            fc_char_block_is_plain(text.data + at))
         at += 16;

@@ -35,6 +35,7 @@ static char *escape_value(struct fc_span text)
     struct fc_buf out = {0};
     for (size_t i = 0; i < text.len; i++) {
         uint8_t c = text.data[i];
+        /* Never cut before a UTF-8 continuation byte, 10xxxxxx. */
         if (i >= TEXT_BYTES && (c & 0xc0) != 0x80) {
             fc_buf_append(&out, "…", strlen("…"));
             break;
@@ -104,6 +105,8 @@ bool fc_rdf_diagnostics_any(const struct fc_rdf_diagnostics *diagnostics)
     return false;
 }
 
+/* Joins the fixed parts of a kind's message with a value and a detail, truncating as snprintf
+ * does. */
 static void format_message(enum fc_rdf_diagnostic_kind kind, const char *text, const char *detail,
                            char *out, size_t size)
 {

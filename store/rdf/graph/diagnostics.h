@@ -5,10 +5,12 @@
 
 #include "store/util/json/json.h"
 
-/* X(kind, name in JSON, lossy, before, between, after).
+/* Each X(kind, name in JSON, lossy, before, between, after) defines one kind of diagnostic.
  *
- * `lossy` is true if a value was changed or dropped; the other kinds are called notes. A message is
- * made of `before`, the value, `between`, a detail (`instead`), and `after`. */
+ * `lossy` is true if a value was changed or dropped; the other kinds are called notes. The last
+ * three strings are the fixed parts of the message, which is: before + value + between + detail +
+ * after. For example, the first kind gives "<http://a b> is not a valid IRI: read as
+ * <http://a%20b>". */
 #define FC_RDF_DIAGNOSTIC_TABLE(X)                                                                 \
     X(IRI, "iri", true, "<", "> is not a valid IRI: read as <", ">")                               \
     X(RELATIVE, "relative", true, "<", "> is relative: use --base to specify the URL of the file", \
@@ -49,8 +51,8 @@ struct fc_rdf_diagnostic {
     const char *file; /* borrowed; may be NULL */
     unsigned line;    /* of the first occurrence, or 0 if unknown */
     char *text;       /* the value as written, truncated if long */
-    char *instead;    /* its replacement, or what is wrong with it; may be "" */
-    uint64_t count;
+    char *instead;    /* the detail: the value's replacement, or what is wrong; may be "" */
+    uint64_t count;   /* of occurrences; 0 marks an unused slot */
 };
 
 /* A collection of diagnostics. Zero it to start, and free it with fc_rdf_diagnostics_finish. */
@@ -58,8 +60,10 @@ struct fc_rdf_diagnostics {
     const char *file; /* the current file; borrowed until finish */
     struct fc_rdf_diagnostic kept[FC_RDF_DIAGNOSTIC_KINDS][FC_RDF_DIAGNOSTIC_KEPT];
     uint64_t omitted[FC_RDF_DIAGNOSTIC_KINDS]; /* how many did not fit in `kept` */
-    unsigned lines_before;                     /* lines in earlier chunks of the file */
-    bool skip_bad_lines; /* N-Triples and N-Quads: an error skips only its line */
+    /* If a file is parsed in chunks, this is the number of lines before the current chunk. */
+    unsigned lines_before;
+    /* An option for the N-Triples and N-Quads parser: skip a malformed line instead of failing. */
+    bool skip_bad_lines;
 };
 
 void fc_rdf_diagnostics_finish(struct fc_rdf_diagnostics *diagnostics);

@@ -40,6 +40,8 @@ static void append_path(struct fc_buf *out, struct fc_span path)
         size_t len = has_slash ? segment.len + 1 : segment.len;
         bool is_last = len == path.len;
 
+        /* "/.." removes the previous segment. An ordinary segment is copied with its leading slash.
+         * A final "/." or "/.." leaves a trailing slash. */
         if (is_dot_dot && has_slash)
             drop_last_segment(out, start);
         if (!is_dot && !is_dot_dot)
@@ -73,6 +75,8 @@ static void append_merged(struct fc_buf *out, const struct fc_url *base, struct 
 
 void fc_iri_resolve(struct fc_span base_text, struct fc_span reference, struct fc_buf *out)
 {
+    /* The components include their delimiters, as in "https:", "//host" and "?query", so they can
+     * simply be concatenated. */
     const struct fc_url base = fc_url_split(base_text), ref = fc_url_split(reference);
     if (ref.scheme.len > 0) {
         fc_buf_put(out, reference);
@@ -119,6 +123,7 @@ void fc_iri_repair(struct fc_span text, struct fc_buf *out)
 {
     text = unwrap(text);
     for (size_t i = 0; i < text.len; i++) {
+        /* Copy the bytes up to the next percent sign or forbidden character. */
         const size_t plain = fc_char_run_length(FC_BYTE_PLAIN, fc_span_from(text, i));
         fc_buf_append(out, text.data + i, plain);
         i += plain;

@@ -7,6 +7,8 @@
 #include "store/rdf/graph/iri.h"
 #include "store/rdf/graph/strict.h"
 
+/* Appends a literal's text. A character in `escaped` is written as a backslash and the
+ * corresponding one of `letters`. Any other control character gets a Unicode escape. */
 static void put_escaped(struct fc_buf *out, struct fc_span text)
 {
     static const char escaped[] = "\b\t\n\f\r\"\\", letters[] = "btnfr\"\\";
@@ -73,6 +75,8 @@ void fc_nquads_put(struct fc_buf *out, const struct fc_rdf_term *term)
  * prefix followed by its bytes in hexadecimal. */
 #define HEX_LABEL_PREFIX "x-"
 
+/* Whether a blank node label can be written as it is: it has only letters, digits, "_" and "-", and
+ * starts with neither "-" nor HEX_LABEL_PREFIX. */
 static bool is_plain_label(struct fc_span label)
 {
     for (size_t i = 0; i < label.len; i++) {

@@ -6,8 +6,8 @@
 
 #include "store/rdf/graph/rdf.h"
 
-/* Appends a term, repaired for strict parsers (store/rdf/graph/strict.h). A blank node keeps its
- * label. */
+/* Appends a term. An invalid IRI or language tag is repaired first (store/rdf/graph/strict.h), so
+ * that strict parsers accept the output. A blank node keeps its label. */
 void fc_nquads_put(struct fc_buf *out, const struct fc_rdf_term *term);
 
 /* Appends a term without repairs, for canonical forms and messages. */

@@ -1,8 +1,12 @@
-/* Sorting a graph, and looking up statements in a sorted one (declared in rdf.h).
+/* Sorts a graph, and looks up statements in a sorted one. The functions are declared in rdf.h.
  *
- * Statements are first grouped by subject id. Each subject's statements are then sorted by the text
- * of their predicate and object, in parallel for a large graph. Lookups are binary searches, which
- * in a large graph start from an index of the subjects. */
+ * A statement consists of three term ids: its subject `s`, predicate `p` and object `o`. Statements
+ * are first grouped by subject id. Each subject's statements are then sorted by the text of their
+ * predicate and object, in parallel for a large graph. Lookups are binary searches, which in a
+ * large graph start from an index of the subjects.
+ *
+ * Large arrays come from fc_spill_alloc, which returns zeroed memory that may be backed by a
+ * temporary file. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -14,6 +18,8 @@
 /* Up to this many statements are sorted directly and need no index. */
 enum { SMALL_GRAPH_MAX = 4096 };
 
+/* Orders statements by subject id, and then by the predicate and object themselves, which are
+ * looked up in the graph's dictionary. */
 static int compare_triples(const void *a, const void *b, void *ctx)
 {
     const struct fc_rdf *rdf = ctx;
@@ -85,7 +91,7 @@ static bool group_by_subject(struct fc_rdf *rdf)
     return true;
 }
 
-/* True for most graphs that were extracted from a sorted graph. */
+/* This check saves the sorting for most graphs that were extracted from a sorted graph. */
 static bool is_sorted(struct fc_rdf *rdf, const struct fc_rdf_triple *triples, size_t count)
 {
     size_t i = 1;
@@ -113,9 +119,11 @@ static void sort_subjects(struct fc_rdf *rdf, size_t from, size_t to)
     }
 }
 
+/* For sorting in parallel, the statements are cut into parts, one for each job. A subject's
+ * statements are never split between parts. */
 enum {
     PARTS_MIN = 128,           /* a graph with fewer parts is not worth the threads */
-    PART_STATEMENTS_MIN = 8192 /* a part is then extended to the end of its last subject */
+    PART_STATEMENTS_MIN = 8192 /* the least size of a part, except the last */
 };
 
 /* The range of statements that one job sorts. */
@@ -135,12 +143,15 @@ static size_t sort_part(void *ctx, void *thread_state, void *job)
  * up. */
 static bool sort_subjects_in_parallel(struct fc_rdf *rdf)
 {
+    /* The pool pauses while `bytes_max` bytes of results are waiting. sort_part reports 0 bytes, so
+     * it never does. */
     const struct fc_thread_pool_plan plan = {.ctx = rdf, .bytes_max = 1, .work = sort_part};
     const struct fc_rdf_triple *triples = rdf->triples;
     const size_t count = rdf->triple_count;
     if (count <= (size_t)PARTS_MIN * PART_STATEMENTS_MIN)
         return false;
 
+    /* Make the parts large enough that there are at most FC_THREAD_POOL_JOBS of them. */
     size_t part_size = count / FC_THREAD_POOL_JOBS + 1;
     if (part_size < PART_STATEMENTS_MIN)
         part_size = PART_STATEMENTS_MIN;
@@ -184,8 +195,9 @@ static void free_index(struct fc_rdf *rdf)
     rdf->start_count = rdf->placed = 0;
 }
 
-/* Sets starts[n] to the first statement whose subject id is at least n * SUBJECTS_PER_SLOT. If
- * memory is short, lookups work without the index, as in a small graph. */
+/* Sets starts[n] to the first statement whose subject id is at least n * SUBJECTS_PER_SLOT.
+ * `placed` records how many statements the index covers, and is 0 if there is no index. If memory
+ * is short, lookups work without the index, as in a small graph. */
 static void build_index(struct fc_rdf *rdf)
 {
     size_t last = rdf->terms.count / SUBJECTS_PER_SLOT + 1, next = 0;
@@ -244,7 +256,7 @@ static size_t lower_bound(const struct fc_rdf *rdf, struct fc_rdf_triple wanted,
     return low;
 }
 
-/* A subject's statements end where those of the next id would begin. */
+/* Returns the statements whose subject is `s`. They end where those of the next id would begin. */
 const struct fc_rdf_triple *fc_rdf_of(const struct fc_rdf *rdf, fc_rdf_id s, size_t *count)
 {
     size_t first = lower_bound(rdf, (struct fc_rdf_triple){.s = s}, 1);
@@ -254,6 +266,7 @@ const struct fc_rdf_triple *fc_rdf_of(const struct fc_rdf *rdf, fc_rdf_id s, siz
     return *count ? &rdf->triples[first] : NULL;
 }
 
+/* Returns the first object that `s` has for the predicate, or FC_RDF_NONE. */
 fc_rdf_id fc_rdf_object(const struct fc_rdf *rdf, fc_rdf_id s, const char *predicate)
 {
     const struct fc_rdf_triple wanted = {.s = s, .p = fc_rdf_find_iri(rdf, predicate)};

@@ -37,9 +37,11 @@ static bool is_ip_literal(struct fc_span host)
 
 /* Where the parts of an IRI are, as offsets. */
 struct layout {
-    size_t host, port; /* the host lies between them, after any user and "@" */
-    bool ip_literal;
-    size_t query, fragment;
+    /* The host starts at `host`, after any user name and "@". It ends at `port`, which is the
+     * port's colon or else the start of the path. Both are 0 if there is no authority. */
+    size_t host, port;
+    bool ip_literal;        /* the host is a valid address in brackets */
+    size_t query, fragment; /* of the "?" and the "#", or of where they would be */
 };
 
 static struct layout layout_of(struct fc_span iri)
@@ -78,7 +80,8 @@ static bool allows_non_ascii(uint32_t c, bool in_query)
     return c >= 0xa0 && !is_special;
 }
 
-/* Whether the ASCII character `c` may stand at offset `i`, with the rest of the IRI at `next`. */
+/* Whether the ASCII character `c` is allowed at offset `i`. `next` is the offset of what follows
+ * it: i + 1, or i + 3 if `iri` has the character in percent-encoded form. */
 static bool allows_ascii(struct fc_span iri, const struct layout *layout, uint8_t c, size_t i,
                          size_t next)
 {
@@ -155,6 +158,7 @@ struct fc_span fc_iri_strict(struct fc_span iri, struct fc_buf *scratch)
     for (unsigned len; i < iri.len; i += len) {
         const uint8_t c = iri.data[i];
         len = character_len(iri, i);
+        /* ASCII letters, digits, "-" and "_" are allowed everywhere. */
         if (fc_byte_class[c] & FC_BYTE_NAME)
             continue;
 
@@ -167,6 +171,7 @@ struct fc_span fc_iri_strict(struct fc_span iri, struct fc_buf *scratch)
             continue;
         }
 
+        /* The character is not allowed. Copy the valid text before it, and then encode it. */
         fc_buf_put(scratch, fc_span(iri.data + copied, i - copied));
         fc_percent_encode(character, scratch);
         copied = i + len;
@@ -232,7 +237,9 @@ static enum subtag classify_subtag(enum subtag last, struct fc_span text)
 
     if (last == START && digits > 0)
         return MALFORMED;
-    if (last == START) /* only a short language takes extended subtags */
+    /* Only a language of two or three letters takes extended subtags. For a longer one,
+     * EXTLANG_LAST marks them as used up. */
+    if (last == START)
         return text.len < 4 ? LANGUAGE : EXTLANG_LAST;
     if (text.len == 3 && digits == 0 && last < EXTLANG_LAST)
         return last + 1; /* the next of the three extended language subtags */
@@ -259,6 +266,7 @@ struct fc_span fc_language_strict(struct fc_span tag)
         while (end < tag.len && tag.data[end] != '-')
             end++;
         last = classify_subtag(last, fc_span(tag.data + at, end - at));
+        /* Remember the last place at which the tag could end. */
         if (last < SINGLETON)
             len = end;
     }
@@ -319,6 +327,9 @@ static fc_rdf_id *create_identity_map(fc_rdf_id count)
     return map;
 }
 
+/* Adds each repaired term to the graph as a new term, and then rewrites the statements to use the
+ * new ids. A term whose repair is too long is mapped to a placeholder blank node, and statements
+ * with that placeholder are removed. */
 enum fc_err fc_rdf_strict(struct fc_rdf *rdf, struct fc_rdf_diagnostics *diagnostics)
 {
     const fc_rdf_id count = fc_rdf_term_count(rdf);

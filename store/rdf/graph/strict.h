@@ -1,10 +1,12 @@
-/* Repair of IRIs (RFC 3987) and language tags (BCP 47) for output.
+/* Repairs IRIs (RFC 3987) and language tags (BCP 47) for output.
  *
- * Graphs accept more than the standards do, and entry keys, stored documents and signatures depend
- * on that. What is written for other programs passes through these functions, because a strict
- * parser refuses a whole document over one term. They leave valid terms unchanged. A result points
- * into the input or into `scratch`, which they clear first and mark as failed when memory runs
- * out. */
+ * A graph may hold terms that these standards forbid. They cannot be repaired on input, because
+ * entry keys, stored documents and signatures depend on them. But another program's strict parser
+ * would refuse a whole document over one such term, so output passes through these functions. Valid
+ * terms are left unchanged.
+ *
+ * A result points into the input or into `scratch`. The functions clear `scratch` before using it,
+ * and mark it as failed if memory runs out. */
 #ifndef FC_STORE_RDF_GRAPH_STRICT_H
 #define FC_STORE_RDF_GRAPH_STRICT_H
 
@@ -12,13 +14,14 @@
 
 struct fc_rdf_diagnostics;
 
-/* Percent-encodes each character that RFC 3987 does not allow where it stands. A malformed port or
- * IP literal becomes part of the host's name. A relative reference is unchanged. A copy is
- * NUL-terminated. */
+/* Percent-encodes each character that RFC 3987 does not allow at its position. A malformed port or
+ * IP literal becomes part of the host's name. A relative reference is unchanged. A result in
+ * `scratch` is NUL-terminated. */
 struct fc_span fc_iri_strict(struct fc_span iri, struct fc_buf *scratch);
 
-/* Returns the likely original of a repaired IRI, for looking up keys: decodes the ASCII characters
- * that fc_iri_strict would encode. */
+/* Returns the likely original of a repaired IRI, by decoding the delimiters that a repair would
+ * have encoded. A client may have seen only the repaired form of an entry's key, and this finds the
+ * stored form. */
 struct fc_span fc_iri_original(struct fc_span iri, struct fc_buf *scratch);
 
 /* Returns the leading subtags that make a well-formed tag, such as "en" of "en-a". The result

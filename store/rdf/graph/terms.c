@@ -1,13 +1,20 @@
-/* Term dictionary: stores each distinct term of a graph once ("interns" it) and gives it an id.
+/* The term dictionary stores each distinct IRI, blank node and literal of a graph once ("interns"
+ * it), and gives it an id.
  *
- * `list` maps an id to the stored term, a struct fc_rdf_held. A hash table with linear probing maps
- * a term to its id. It is two parallel arrays: `slots` has the ids, and `tags` has a byte of each
- * term's hash, or 0 for an empty slot. Unlike store/util/hash_table.h, this takes 5 bytes a slot
- * instead of 8. It is in memory that can be backed by a file (fc_spill_*), because a graph can be
- * larger than RAM. See table_terms_bytes in tests/bench/bench_tables.c.
+ * `list` maps an id to the stored term, a struct fc_rdf_held. Its `texts` has two NUL-terminated
+ * strings: the term's text, and the "extra", which is a literal's language or datatype.
+ *
+ * A hash table with linear probing maps a term to its id. It is two parallel arrays: `slots` has
+ * the ids, and `tags` has a byte of each term's hash, or 0 for an empty slot. Unlike
+ * store/util/hash_table.h, this takes 5 bytes a slot instead of 8. It is in memory that can be
+ * backed by a file (fc_spill_*), because a graph can be larger than RAM. See table_terms_bytes in
+ * tests/bench/bench_tables.c.
  *
  * Every use of a term, new or not, is charged to the "text budget", `text_left`. That stops a small
- * document from causing unlimited work by repeating a long prefix. */
+ * document from causing unlimited work by repeating a long prefix.
+ *
+ * The dictionary of a graph that is extracted from a larger one can "borrow" terms: it points to
+ * the parent dictionary's stored terms instead of copying them. */
 
 #include <stdalign.h>
 #include <string.h>
@@ -105,6 +112,7 @@ static void insert_all(struct fc_rdf_terms *terms)
 /* Rebuilds the table with `cap` slots, which must be a power of two. */
 static enum fc_err resize_table(struct fc_rdf_terms *terms, size_t cap)
 {
+    /* Only the tags need to be zeroed, which fc_spill_alloc does and fc_spill_grow does not. */
     uint8_t *tags = fc_spill_alloc(cap * sizeof *tags);
     fc_rdf_id *slots = tags ? fc_spill_grow(NULL, 0, cap * sizeof *slots) : NULL;
     if (!slots) {
@@ -137,7 +145,8 @@ static bool is_scheme_character(uint8_t c, size_t position)
     return position > 0 && (fc_ascii_digit(c) || c == '+' || c == '-' || c == '.');
 }
 
-/* Fast path for fc_iri_ok: a scheme, a colon and at least one more character. */
+/* Whether the text is an absolute IRI: a scheme, a colon and at least one more character, with no
+ * byte that IRIs forbid. This is a faster counterpart of fc_iri_ok. */
 bool fc_rdf_iri_ok(struct fc_span text)
 {
     size_t colon = 0;
@@ -147,7 +156,8 @@ bool fc_rdf_iri_ok(struct fc_span text)
            fc_char_run_length(FC_BYTE_IRI, text) == text.len;
 }
 
-/* Letters, then subtags of letters and digits. */
+/* Whether the text is a language tag: a subtag of letters, followed by any number of subtags of
+ * letters and digits. */
 bool fc_rdf_language_ok(struct fc_span tag)
 {
     enum { SUBTAG_LEN_MAX = 8, TAG_LEN_MAX = 64 };
@@ -168,7 +178,8 @@ bool fc_rdf_language_ok(struct fc_span tag)
     return subtag_len > 0 && tag.len <= TAG_LEN_MAX;
 }
 
-/* Whether the text is UTF-8 without a NUL. Text inside the trusted input is not checked again. */
+/* Whether the text is UTF-8 without a NUL. `terms->trusted` is a range of input that is already
+ * known to be valid, so text within it is not checked again. */
 static bool is_valid_text(const struct fc_rdf_terms *terms, struct fc_span text)
 {
     struct fc_span trusted = terms->trusted;
@@ -203,6 +214,7 @@ static void *allocate_term(struct fc_rdf_terms *terms, size_t size)
     size_t align = alignof(struct fc_rdf_held);
     size_t chunk_size = terms->texts.total_bytes < CHUNK_BYTES ? CHUNK_BYTES / 8 : CHUNK_BYTES;
     size = (size + align - 1) / align * align;
+    /* A large term gets an allocation of its own. */
     if (size > chunk_size / 8)
         return fc_arena_alloc(&terms->texts, size);
 
@@ -226,6 +238,7 @@ static enum fc_err store_term(struct fc_rdf_terms *terms, const struct lookup *l
     if (terms->count == FC_RDF_TERMS_MAX)
         return FC_E_BOUND;
     struct fc_rdf_held *stored = NULL;
+    /* fc_spill_room grows the list if it is full. */
     if (fc_spill_room(terms->list, terms->count, terms->cap))
         stored = allocate_term(terms, size);
     if (!stored)
@@ -250,6 +263,7 @@ static enum fc_err store_term(struct fc_rdf_terms *terms, const struct lookup *l
 enum fc_err fc_rdf_terms_init(struct fc_rdf_terms *terms, const struct fc_rdf_terms *parent)
 {
     *terms = (struct fc_rdf_terms){.texts.source = &fc_spill_source, .text_left = UINT64_MAX};
+    /* Borrowed terms come with their hashes, so both dictionaries must use the same key. */
     if (parent)
         memcpy(terms->hash_key, parent->hash_key, sizeof terms->hash_key);
     enum fc_err err = resize_table(terms, SLOTS_MIN);
@@ -258,6 +272,7 @@ enum fc_err fc_rdf_terms_init(struct fc_rdf_terms *terms, const struct fc_rdf_te
     return err;
 }
 
+/* Removes all terms, so that the dictionary can be used again. */
 enum fc_err fc_rdf_terms_empty(struct fc_rdf_terms *terms)
 {
     enum { SLOTS_KEPT_MAX = 16 * SLOTS_MIN };
@@ -274,6 +289,7 @@ enum fc_err fc_rdf_terms_empty(struct fc_rdf_terms *terms)
     return FC_OK;
 }
 
+/* Drops all terms except those in `chosen`, and renumbers them: chosen[i] gets the id i. */
 void fc_rdf_terms_choose(struct fc_rdf_terms *terms, struct fc_rdf_held **chosen, size_t count)
 {
     memcpy(terms->list, chosen, count * sizeof(struct fc_rdf_held *));
@@ -290,6 +306,7 @@ void fc_rdf_terms_finish(struct fc_rdf_terms *terms)
     free_table(terms);
 }
 
+/* Reserves space for the terms of a typical document of `text_bytes`. */
 void fc_rdf_terms_expect(struct fc_rdf_terms *terms, size_t text_bytes)
 {
     enum { TEXT_BYTES_PER_TERM = 64 };
