@@ -24,8 +24,13 @@ enum fc_exit fc_applicant_check(struct fc_cli *cli, const struct fc_applicant *a
     return status;
 }
 
-/* Sets the participant's id and incarnation. An id is derived from the participant's first keys,
- * which a recovery may have replaced, so a member is looked up by its recovery key. */
+/* Sets the participant's id and incarnation in `wanted`, the certificate that is applied for. The
+ * id is the first of these that is available:
+ * 1. `applicant->renewed`;
+ * 2. the id of the member in the ledger that has the same recovery key;
+ * 3. for a new participant, the hash of its two keys.
+ * A member's id cannot simply be recomputed, because it comes from the member's first feed key,
+ * which a recovery may have replaced. */
 static void set_participant_id(const struct fc_applicant *applicant, struct fc_certificate *wanted)
 {
     const struct fc_ledger *ledger = applicant->renewed ? NULL : applicant->ledger;
@@ -66,6 +71,8 @@ static enum fc_exit check_unique(struct fc_cli *cli, const struct fc_ledger *led
                  "apply --node-key none";
     }
 
+    /* A conflict does not count if the other participant is revoked or belongs to another
+     * federation. */
     if (!what || owner.revocation)
         return FC_EXIT_OK;
     const struct fc_certificate *held = &owner.certificate->certificate;
@@ -78,6 +85,8 @@ static enum fc_exit check_unique(struct fc_cli *cli, const struct fc_ledger *led
     return FC_EXIT_REFUSED;
 }
 
+/* Explains what to do if `name` refers to a recovery key in keys/ that does not exist. A path or an
+ * invalid name passes, and is checked when the key is opened. */
 static enum fc_exit check_recovery_key(struct fc_cli *cli, const char *name)
 {
     if (fc_governance_is_file(name) || !fc_home_name_fits(name) ||

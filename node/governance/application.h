@@ -19,7 +19,8 @@ struct fc_applicant {
 /* Checks that the values are valid for a certificate; prints any error. */
 enum fc_exit fc_applicant_check(struct fc_cli *cli, const struct fc_applicant *applicant);
 
-/* Appends the signed application and sets `*participant` to its id. Prints any error. */
+/* Appends the signed application to `record`, and sets `*participant` to the applicant's
+ * participant id. Prints any error. */
 enum fc_exit fc_application_make(struct fc_cli *cli, const struct fc_applicant *applicant,
                                  struct fc_buf *record, struct fc_hash *participant);
 

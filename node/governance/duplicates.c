@@ -17,13 +17,15 @@ static const char *const trait_names[TRAITS] = {"name",     "URL",          "DID
                                                 "feed key", "recovery key", "node key"};
 enum { SHOWN_NAME_BYTES = 80, ID_DIGITS = 12 };
 
+/* A member or applicant that has a certain trait. */
 struct holder {
     struct fc_hash participant;
     const char *role; /* such as "member"; NULL marks an empty slot */
     char name[SHOWN_NAME_BYTES + 1];
 };
 
-/* Two holders are enough to name one other than the participant in question. */
+/* A trait's hash, and the first two participants that have it. Two are enough, because a look-up
+ * needs only one participant other than the one being checked. */
 struct trait_entry {
     struct fc_hash hash;
     struct holder holders[2];
@@ -49,6 +51,7 @@ static void fold_name(struct fc_span name, struct fc_buf *out)
             fc_buf_append(&joined, word.text, word.len);
     }
 
+    /* A name without any words is compared as it is. */
     if (joined.len == 0)
         fc_buf_append(out, name.data, name.len);
     for (size_t i = 0; i < joined.len; i++) {
@@ -87,6 +90,8 @@ static void fold_url(struct fc_span url, struct fc_buf *out)
         skip_prefix(&text, "http://");
     skip_prefix(&text, "www.");
 
+    /* Append the host without a default port or final dot, and then the path without "index.html"
+     * or final slashes. */
     size_t host_len = strcspn(text, "/?"), path_len = strlen(text + host_len);
     size_t hostname_len =
         len_without_suffix(text, len_without_suffix(text, host_len, ":443"), ":80");
@@ -97,7 +102,8 @@ static void fold_url(struct fc_span url, struct fc_buf *out)
     fc_buf_append(out, text + host_len, path_len);
 }
 
-/* Keys are not marked with their purpose, so that one reused for another purpose is found. */
+/* A key's own bytes serve as its trait hash. The key's purpose is not included, so that a feed key
+ * that is reused as a node key, for example, is detected. */
 static struct fc_hash hash_of_key(const struct fc_key *key)
 {
     struct fc_hash hash;
@@ -105,19 +111,21 @@ static struct fc_hash hash_of_key(const struct fc_key *key)
     return hash;
 }
 
-/* A certificate's URL speaks for either one did:web or all of them on its host. Labels count in the
- * feed of any member who speaks for an offer's issuer, so an overlap between two members must not
- * go unnoticed.
+/* The URL in a certificate "speaks for" the did:web identifiers whose documents it controls.
+ * https://example.org speaks for all DIDs on that host, and https://example.org/a for a single one.
+ * These two URLs overlap, whereas https://example.org/a and https://example.org/b do not. An
+ * overlap between members must be noticed, because an offer's labels count in the feed of any
+ * member who speaks for its issuer.
  *
- * For example, https://example.org overlaps with https://example.org/a, which does not overlap with
- * https://example.org/b. To find that by look-ups alone, a URL is indexed under `exact` and
- * `on_host`, and searches for `overlap`. Hashes that do not apply are zero. */
+ * The index can only find equal hashes. So each URL is stored under `exact` and `on_host`, and
+ * overlaps are found by looking up `overlap`:
+ * - A whole host looks for the `on_host` that all single DIDs on it share.
+ * - A single DID looks for the `exact` of the whole host.
+ * Hashes that do not apply are zero. */
 struct did_traits {
     struct fc_hash exact;   /* equal for two URLs that speak for the same DIDs */
     struct fc_hash on_host; /* equal for all URLs that speak for one DID on this host */
-    /* What to look up to find an overlap: the whole host's `exact` for a single DID, and the single
-     * DIDs' `on_host` for a whole host. */
-    struct fc_hash overlap;
+    struct fc_hash overlap; /* the hash to look up */
 };
 
 static struct did_traits did_traits_of(struct fc_span url)
@@ -127,6 +135,7 @@ static struct did_traits did_traits_of(struct fc_span url)
         return (struct did_traits){0};
     /* Hash the host's hash again, so that "one DID on this host" differs from "the whole host". */
     const struct fc_hash on_host = fc_key_hash(fc_span(scope.host.b, sizeof scope.host.b));
+    /* `scope.document` is zero if the URL speaks for the whole host. */
     if (fc_hash_is_zero(&scope.document))
         return (struct did_traits){.exact = scope.host, .overlap = on_host};
     return (struct did_traits){.exact = scope.document, .on_host = on_host, .overlap = scope.host};
@@ -140,7 +149,8 @@ static bool is_page(struct fc_span url)
     return !fc_hash_is_zero(&traits.on_host) && !fc_span_begins(url, fc_span_str("did:"));
 }
 
-/* A trait that the certificate lacks is zero. */
+/* Computes the hash of each trait. A trait that the certificate lacks is zero. The prefixes keep a
+ * name from matching a URL. */
 static void traits_of(const struct fc_certificate *certificate, struct fc_hash out[TRAITS])
 {
     struct fc_buf text = {0};
@@ -182,12 +192,16 @@ static bool insert_trait(struct fc_duplicates *index, struct fc_hash hash,
     if (!found)
         return false;
 
+    /* The trait was in the tree already. Fill its second slot if that is free and this is another
+     * participant. */
     struct holder *holders = (*found)->holders;
     if (!holders[1].role && !fc_hash_eq(&holders[0].participant, &holder->participant))
         holders[1] = *holder;
     return true;
 }
 
+/* Indexes a certificate's traits, and the keys of all its participant's nodes. Returns false if
+ * memory runs out. */
 static bool insert_traits(struct fc_duplicates *index, const struct fc_certificate *certificate,
                           const char *role)
 {
@@ -263,7 +277,9 @@ static const struct holder *other_holder(const struct fc_duplicates *index, stru
     return NULL;
 }
 
-/* Describes the holder of trait `first` with all that it shares, and clears those traits. */
+/* `others` has, for each trait, the other participant that shares it, or NULL. Describes the
+ * participant `others[first]` in one line, with all the traits that it shares. Those elements are
+ * then set to NULL, so that it is described only once. */
 static void describe_holder(const struct holder *others[TRAITS], int first, struct fc_buf *out,
                             struct fc_json *json)
 {
@@ -340,6 +356,8 @@ void fc_duplicates_describe(const struct fc_duplicates *index, const struct fc_r
             others[i] = other_holder(index, traits[i], participant);
     /* The same URL implies the same DID, so report only the URL. */
     others[DID] = unless_same_participant(others[DID], others[URL]);
+    /* Overlapping DIDs count as the same DID, except for a page, which
+     * fc_duplicates_describe_site() reports. */
     if (!others[DID] && !is_page(pending.wanted.url))
         others[DID] =
             unless_same_participant(overlapping_holder(index, &pending.wanted), others[URL]);
@@ -355,7 +373,8 @@ static enum fc_err add_waiting(void *index, const struct fc_record *record, uint
     return fc_duplicates_add(index, record);
 }
 
-/* Returns whether it may be a duplicate. */
+/* Prints the warnings about an application or certificate, unless the ledger has the record
+ * already. Returns whether it may be a duplicate. */
 static bool warn_if_duplicate(struct fc_cli *cli, const struct fc_duplicates *index,
                               const struct fc_record *record)
 {

@@ -18,15 +18,16 @@ void fc_duplicates_destroy(struct fc_duplicates *index); /* accepts NULL */
 FC_MUST_USE enum fc_err fc_duplicates_add(struct fc_duplicates *index,
                                           const struct fc_record *record);
 
-/* Appends one line for each other participant that shares something with this application or
- * certificate. What a renewal leaves unchanged is not reported. Also adds an object for each to
- * an open array of `json`, which may be NULL. */
+/* Appends a line to `out` for each other participant that has the same name, URL, DID or key as
+ * this application or certificate. Values that a renewal leaves unchanged are not compared. Unless
+ * `json` is NULL, also adds an object for each such participant to its open array. */
 void fc_duplicates_describe(const struct fc_duplicates *index, const struct fc_record *record,
                             struct fc_buf *out, struct fc_json *json);
 
-/* Like fc_duplicates_describe, for a URL that is a page on another participant's site, so that both
- * control the page's DID. That gets a warning of at most one line, but does not count as a
- * duplicate. */
+/* Reports whether the record's URL is a page on another participant's site, as
+ * https://example.org/a is on https://example.org. Both participants then control the page's
+ * did:web. This deserves a warning, but does not make the record a duplicate. The output is as for
+ * fc_duplicates_describe, with at most one line. */
 void fc_duplicates_describe_site(const struct fc_duplicates *index, const struct fc_record *record,
                                  struct fc_buf *out, struct fc_json *json);
 

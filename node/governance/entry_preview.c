@@ -1,8 +1,11 @@
-/* A takedown record is either a plain takedown or, if its reason ends in a tag, a rule
- * (protocol.md, 11.10); fc_rule_shown parses the tag. A plain takedown, a block and the lift of a
- * block concern one entry. Their `commitment` identifies a version of its document, except that a
- * lift names no version. A section rule sets data for the whole federation, such as the rule set,
- * and its `commitment` is the hash by which that data is fetched. */
+/* A takedown record whose reason ends in a tag, such as "[rule 3: block this key]", is called a
+ * rule (protocol.md, 11.10). fc_rule_shown() parses that tag. The kinds of record are:
+ * - A plain takedown withholds one version of an entry. Its `commitment` is a hash that identifies
+ *   the version.
+ * - A block (a rule) does the same, and also covers the entry's other versions.
+ * - A lift (a rule) ends a block. It names no version.
+ * - A section rule replaces a "section" of the federation's settings, such as the rule set. Its
+ *   `commitment` is the hash by which the new data is fetched. */
 #include "node/governance/entry_preview.h"
 
 #include <inttypes.h>
@@ -20,8 +23,8 @@ enum { PREVIEW_BYTES = 2000 };
 
 struct preview {
     FILE *out;
-    bool found;
-    struct fc_hash commitment;
+    bool found;                /* the node has the entry */
+    struct fc_hash commitment; /* identifies the version that the node has */
 };
 
 static enum fc_err print_key(void *ctx, const struct fc_message_entry *entry)
@@ -35,6 +38,7 @@ static enum fc_err print_key(void *ctx, const struct fc_message_entry *entry)
     return FC_OK;
 }
 
+/* Prints the start of the entry's document or, if `is_section`, of the section's new data. */
 static void print_document(struct fc_client *client, const struct fc_takedown *takedown,
                            bool is_section, FILE *out)
 {
@@ -83,6 +87,8 @@ static void print_preview(struct fc_client *client, const struct fc_takedown *ta
         return;
     }
 
+    /* The record has only the hash of the entry's key. Ask the node for the entry, which it passes
+     * to print_key(). */
     enum fc_err err = FC_E_MISSING;
     if (client)
         err = fc_client_covered(client, &takedown->participant, &takedown->key, FC_COVERED_ENTRY,
@@ -97,8 +103,8 @@ static void print_preview(struct fc_client *client, const struct fc_takedown *ta
     print_document(client, takedown, false, out);
 }
 
-/* Returns NULL if there is no node to ask. It takes a copy of the cli, so that a failure does not
- * set the command's exit status. */
+/* Connects to this home's node, or returns NULL if there is none. Callers pass a copy of the cli,
+ * so that a failure does not set the command's exit status. */
 static struct fc_client *open_client(struct fc_cli *cli_copy)
 {
     struct fc_client *client = NULL;
@@ -151,7 +157,7 @@ void fc_entry_preview_json(const struct fc_cli *cli, const struct fc_record *rec
     fc_rule_shown(&takedown, &rule);
     struct json_preview preview = {json, &takedown, rule.kind == FC_RULE_LIFT, false};
     struct fc_client *client = open_client(&cli_copy);
-    enum fc_err err = FC_E_MISSING;
+    enum fc_err err = FC_E_MISSING; /* becomes FC_OK if `content` is fetched */
 
     fc_json_object(json, "preview");
     if (rule.kind == FC_RULE_SECTION)

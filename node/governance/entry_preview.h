@@ -1,5 +1,6 @@
-/* Shows a governor what a takedown record is about before they sign it: an entry or, since rules
- * are takedown records too, a section of the rules. */
+/* Shows a governor what a takedown record is about before they sign it. Usually that is an entry.
+ * But changes to the federation's settings, such as a new rule set, are also written as takedown
+ * records, and then the new setting is shown. */
 #ifndef FC_NODE_GOVERNANCE_ENTRY_PREVIEW_H
 #define FC_NODE_GOVERNANCE_ENTRY_PREVIEW_H
 
@@ -13,8 +14,8 @@ void fc_entry_preview_record(const struct fc_cli *cli, const struct fc_record *r
 void fc_entry_preview_json(const struct fc_cli *cli, const struct fc_record *record,
                            struct fc_json *json);
 
-/* Whether the record may be signed. Prints why not if it names a rule set or a list of issuers that
- * this node cannot load. */
+/* Returns whether the record may be signed. The result is false, and the reason is printed, if the
+ * record proposes a rule set or a list of issuers that this node cannot load. */
 bool fc_entry_preview_allows(const struct fc_cli *cli, const struct fc_record *record);
 
 #endif

@@ -31,6 +31,8 @@ enum fc_exit fc_founding_body(struct fc_cli *cli, const struct fc_founding *term
     if (!charter)
         return fc_cli_fail(cli, FC_E_NOMEM, "charter");
     apply_terms(charter, terms);
+    /* The fc_governance_* calls validate the name, parse each governor, and validate the whole
+     * charter. Each prints its own error. */
     enum fc_exit status = fc_governance_text(cli, "--name", terms->name);
     for (uint32_t i = 0; i < terms->governor_count && status == FC_EXIT_OK; i++)
         status = fc_governance_governor(cli, terms->governors[i], &charter->governors[i]);

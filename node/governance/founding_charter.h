@@ -4,6 +4,7 @@
 
 #include "node/control/cli/cli.h"
 
+/* The terms of the first charter, as the user gave them. */
 struct fc_founding {
     const char *name;
     char *const *governors; /* "NAME,COUNTRY,KEY" each; split in place */
@@ -14,6 +15,7 @@ struct fc_founding {
     uint64_t entries, bytes, ops, nodes; /* the default quotas */
 };
 
+/* The default heartbeat interval and quotas. */
 #define FC_FOUNDING_HEARTBEAT_MS ((uint64_t)6 * 3600 * 1000)
 #define FC_FOUNDING_BYTES        ((uint64_t)16 << 30)
 enum { FC_FOUNDING_ENTRIES = 2500000, FC_FOUNDING_NODES = 8 };

@@ -19,8 +19,8 @@ struct member { /* a participant in the ledger */
     struct fc_hash id;
     struct fc_key recovery_key, feed_key;
     struct fc_span url;
-    /* Set in the first member with a URL if a later one has the same URL, is not revoked, and has
-     * another recovery key. */
+    /* Another unrevoked member has the same URL but a different recovery key. The flag is set only
+     * in the first such member, which is the one in `members_by_url`. */
     bool shares_url;
 };
 
@@ -29,6 +29,8 @@ struct reader {
     const char *path;
     const struct fc_workbook *table;
     const struct fc_ledger *ledger;
+    /* `columns` gives the spreadsheet column of each required column. The data rows are those of
+     * `table->rows` from `first_row` up to, but excluding, `end_row`. */
     size_t columns[COLUMNS], first_row, end_row;
     size_t error_count;
     /* Search trees (tsearch), so that no row is compared with all rows or all participants. */
@@ -53,9 +55,10 @@ static void report_error(struct reader *reader, const struct fc_hosted *item, si
                     what);
 }
 
-/* Scores how well a heading names one of the columns, from 0 (not at all) to 3 (exactly). To accept
- * other languages, it borrows the headings known for spreadsheets of offers: `fields` lists the
- * fields there that resemble each column. */
+/* Scores how well a heading names one of the required columns, from 0 (not at all) to 3 (exactly).
+ * Headings in other languages are recognised with the dictionary for spreadsheets of offers.
+ * `fields` lists, for each column, the two fields of an offer whose headings are accepted for
+ * it. */
 static int heading_score(const char *text, size_t column)
 {
     static const enum fc_sheet_field_id fields[COLUMNS][2] = {{FC_COL_TITLE, FC_COL_PUBLISHER},
@@ -72,7 +75,8 @@ static int heading_score(const char *text, size_t column)
     return heading.synonym ? 2 : 1;
 }
 
-/* Returns a bit for each column that the row names. */
+/* Tries row `index` as the heading row, and stores the best match for each required column in
+ * `reader->columns`. Returns a mask with a bit set for each column that was found. */
 static unsigned read_headings(struct reader *reader, size_t index)
 {
     const struct fc_workbook_row *row = &reader->table->rows[index];
@@ -155,8 +159,9 @@ static int by_key_name(const void *a, const void *b)
     return strcmp(((const struct fc_hosted *)a)->key, ((const struct fc_hosted *)b)->key);
 }
 
-/* Reports a duplicate row, which would create two participants or one with two names. Returns false
- * if out of memory. */
+/* Adds the row to `rows_by_key`, and reports an error if an earlier row has the same key name. A
+ * duplicate would create two participants, or one with two names. Returns false only if out of
+ * memory. */
 static bool check_duplicate_row(struct reader *reader, const struct fc_hosted *item)
 {
     char text[80];
@@ -243,9 +248,9 @@ static void check_key_pair(struct reader *reader, const struct fc_hosted *item)
     report_error(reader, item, URL_COLUMN, text);
 }
 
-/* Marks a row as a member if a key that this node has for it is in a certificate. Reports an error
- * if the row's URL belongs to a member with another recovery key, because hosting it here would
- * duplicate that member. */
+/* Marks a row as a member if one of its keys in keys/ appears in a certificate. Then reports an
+ * error if the row's URL belongs to a member with another recovery key, because hosting the row
+ * here would duplicate that member. */
 static void find_member(struct reader *reader, struct fc_hosted *item)
 {
     const struct fc_home *home = &reader->cli->home;
@@ -258,7 +263,7 @@ static void find_member(struct reader *reader, struct fc_hosted *item)
     if (found) {
         item->member = true;
         item->participant = (*found)->id;
-        row.recovery_key = (*found)->recovery_key;
+        row.recovery_key = (*found)->recovery_key; /* it may be missing from keys/ */
     }
 
     found = tfind(&row, &reader->members_by_url, by_url);

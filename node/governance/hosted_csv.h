@@ -13,8 +13,8 @@ struct fc_hosted {
     const char *name, *country, *url;     /* borrowed from the table */
     char key[FC_HOME_NAME_BYTES_MAX + 1]; /* name of its keys in keys/, derived from the URL */
     bool member;                          /* already admitted */
-    bool feed_made, recovery_made;        /* created by this run */
-    struct fc_hash participant;
+    bool feed_made, recovery_made;        /* set by the caller when it generates that key */
+    struct fc_hash participant;           /* its id, if it is a member */
 };
 
 struct fc_hosted_list {
@@ -22,8 +22,9 @@ struct fc_hosted_list {
     size_t count;
 };
 
-/* Validates all rows and prints every error with its row and column. Call fc_hosted_finish on
- * `*list` even after a failure. */
+/* Reads the rows of `table` into `list`, and marks those that `ledger` already has as members.
+ * Prints errors with their row and column; `path` is the file's name in these messages. Call
+ * fc_hosted_finish on `*list` even after a failure. */
 enum fc_exit fc_hosted_read(struct fc_cli *cli, const char *path, const struct fc_workbook *table,
                             const struct fc_ledger *ledger, struct fc_hosted_list *list);
 void fc_hosted_finish(struct fc_hosted_list *list);

@@ -1,4 +1,5 @@
-/* Identity of a home: which participant its keys belong to, also when some are stored elsewhere. */
+/* Finds out which participant a key or a node belongs to. One of a participant's two keys is
+ * enough, because the other may be stored outside the home. */
 #ifndef FC_NODE_GOVERNANCE_IDENTITY_H
 #define FC_NODE_GOVERNANCE_IDENTITY_H
 
@@ -20,7 +21,9 @@ bool fc_identity_by_keys(const struct fc_ledger *ledger, const struct fc_key *fe
 bool fc_identity_by_name(const struct fc_ledger *ledger, const struct fc_home *home,
                          const char *name, struct fc_participant *out);
 
-/* Finds the operator of a node. `ledger` may be NULL. `home` is that node's own, or else NULL. */
+/* Finds the participant that operates the node with this key. Returns false if there is none, or if
+ * `ledger` is NULL. Several members may claim one node key. If the node is the local one, pass its
+ * `home`, which is used to choose between them; otherwise pass NULL. */
 bool fc_identity_by_node(const struct fc_ledger *ledger, const struct fc_home *home,
                          const struct fc_key *node_key, struct fc_participant *out);
 

@@ -6,16 +6,17 @@
 
 struct proposal {
     struct fc_ledger *ledger;
-    struct fc_issuers before, after;
-    struct fc_error error; /* why `after` is not ready */
+    struct fc_issuers before, after; /* the list in force, and the proposed one */
+    struct fc_error error;           /* why `after` is not ready */
 };
 
 bool fc_proposal_is_issuers(const struct fc_takedown *takedown)
 {
     struct fc_rule rule;
     const struct fc_hash name = fc_key_hash(fc_span_str(FC_ISSUERS_SECTION));
-    /* A rule names its section twice: as text in the tag that ends its reason, and by hash in
-     * `key`. The ledger goes by the hash. */
+    /* fc_rule_shown() parses the tag at the end of the reason, which makes a takedown a rule. A
+     * section rule replaces one named section of the federation's settings. The name appears both
+     * in the tag and, hashed, in `key`. The ledger goes by the hash. */
     return fc_rule_shown(takedown, &rule) && rule.kind == FC_RULE_SECTION &&
            fc_hash_eq(&takedown->key, &name);
 }
@@ -30,6 +31,7 @@ static bool load_proposal(struct fc_cli *cli, struct fc_client *client, const st
         .after.state = FC_ISSUERS_UNAVAILABLE,
         .error.text =
             "the list of issuers is not available without a node; run fedcat show on one"};
+    /* fc_governance_from() loads the node's ledger. */
     if (!client || fc_governance_from(cli, client, &proposal->ledger) != FC_EXIT_OK ||
         fc_client_issuers(client, hash, &proposal->after, &proposal->error) != FC_OK)
         return false;
@@ -49,7 +51,8 @@ static void finish_proposal(struct proposal *proposal)
 typedef void change_visitor(void *ctx, const struct fc_issuer *before,
                             const struct fc_issuer *after);
 
-/* Returns the number of issuers that stay as they are. */
+/* Calls `each` for every issuer that is added, changed or removed. Returns the number of unchanged
+ * issuers. */
 static uint32_t each_change(const struct proposal *proposal, change_visitor *each, void *ctx)
 {
     uint32_t unchanged = 0;

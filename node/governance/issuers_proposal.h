@@ -4,8 +4,9 @@
 
 #include "node/control/cli/issuers_client.h"
 
-/* Whether the takedown is a rule that names a list of issuers. If so, its `commitment` is the
- * list's hash. */
+/* A new list of trusted issuers is proposed in a special takedown record, called a rule
+ * (store/core/record/rule.h). Returns whether `takedown` is such a proposal. If so, its
+ * `commitment` is the list's hash. */
 bool fc_proposal_is_issuers(const struct fc_takedown *takedown);
 
 /* Prints how the list with this hash differs from the one in force. Here and below, `client` is
