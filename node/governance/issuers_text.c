@@ -106,7 +106,8 @@ void fc_issuer_json(const struct fc_issuer *issuer, struct fc_json *json)
     fc_json_end(json);
 }
 
-/* Appends nothing if all is well. */
+/* For an issuer that is a participant, appends a warning if the ledger disagrees with the list of
+ * issuers. Otherwise appends nothing. */
 static void append_participant_problem(const struct fc_issuer *issuer,
                                        const struct fc_ledger *ledger, struct fc_buf *out)
 {

@@ -1,4 +1,5 @@
-/* Describes trusted issuers, and how they change, as text and as JSON. */
+/* Describes trusted issuers, and how they change, as text and as JSON. Each issuer has a list of
+ * schemes, the kinds of certification that it may attest. */
 #ifndef FC_NODE_GOVERNANCE_ISSUERS_TEXT_H
 #define FC_NODE_GOVERNANCE_ISSUERS_TEXT_H
 
@@ -20,8 +21,9 @@ bool fc_issuer_equals(const struct fc_issuer *a, const struct fc_issuer *b);
 /* Receives one warning, which is not escaped. */
 typedef void fc_issuer_warn(void *ctx, struct fc_span sentence);
 
-/* Calls `warn` for each thing about the issuer that may not work as it seems to: an unknown scheme,
- * an unusable key, or a participant that is not a member or has another name. */
+/* Calls `warn` for each problem that a governor should know of: an unknown scheme or an unusable
+ * key. If the issuer is a participant, it also warns if that participant is unknown, is revoked, or
+ * has another name in its certificate. */
 void fc_issuer_warnings(const struct fc_issuer *issuer, const struct fc_ledger *ledger,
                         fc_issuer_warn *warn, void *ctx);
 

@@ -63,8 +63,9 @@ enum fc_err fc_governance_load(const struct fc_record_file *file, struct fc_ledg
     return add_file_records(*ledger, file);
 }
 
-/* Adds the charters that the node follows, from version 1 until one is missing. They come first, so
- * that no flood of rivals keeps them out. */
+/* Adds the node's chain of charters, from version 1 until one is missing. They are added before any
+ * other record, because the ledger keeps only a limited number of rival charters, and these must be
+ * among them. */
 static enum fc_err add_chain(struct fc_client *client, struct fc_ledger *ledger)
 {
     struct fc_buf charter = {0};
@@ -98,8 +99,8 @@ enum fc_err fc_governance_follow(struct fc_ledger *ledger, const struct fc_recor
         err = fc_ledger_pin(ledger, &current);
         current = previous;
     }
-    /* Add the records again: the ledger may have had no capacity for those that did not count
-     * before. */
+    /* Add the records again. Those that have an effect only with the pins may have been refused the
+     * first time. */
     if (err == FC_OK || err == FC_E_MISSING)
         err = add_file_records(ledger, file);
     return err;
@@ -124,6 +125,7 @@ static enum fc_err follow_pins(struct fc_client *client, struct fc_ledger *ledge
 struct download {
     struct fc_ledger *ledger;
     struct fc_record_file refused; /* they may be accepted after later records */
+    /* the node's index of the last record received; the next page starts after it */
     uint64_t last_index;
 };
 
@@ -142,7 +144,8 @@ static enum fc_err add_record(void *ctx, uint64_t index, const struct fc_record 
     return fc_buf_check(&download->refused.bytes);
 }
 
-/* Adds the records of one response, each of which is [index, type, record]. */
+/* Adds the records of one response. It consists of an array of [index, type, record], and a flag
+ * that says whether `more` pages follow. */
 static enum fc_err add_page(struct download *download, struct fc_unpack *in, bool *more)
 {
     enum fc_err err = FC_OK;
@@ -171,6 +174,8 @@ static uint32_t record_type_mask(enum fc_ledger_scope scope)
     return ~excluded;
 }
 
+/* Requests the node's records page by page, and adds them to the ledger. Each request is [last
+ * index received, page size, mask of record types]. */
 static enum fc_err add_records(struct fc_client *client, enum fc_ledger_scope scope,
                                struct download *download)
 {
@@ -215,7 +220,8 @@ static enum fc_err fill_from_node(struct fc_client *client, enum fc_ledger_scope
         err = download_records(client, scope, ledger);
     if (err != FC_OK || !fc_ledger_charter(ledger, &disputed) || !disputed)
         return err;
-    /* Records that count only with the pins may have been refused or displaced. */
+    /* The charters are in dispute. Copy the node's pins, and then download again, because records
+     * that have an effect only with the pins may have been refused or displaced. */
     err = follow_pins(client, ledger);
     if (err != FC_OK)
         return err;

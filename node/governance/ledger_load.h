@@ -5,11 +5,12 @@
 
 #include "node/governance/governance.h"
 
-/* Each scope includes the ones before it. */
+/* Which types of record to load. Each scope includes the ones before it. */
 enum fc_ledger_scope {
-    FC_LEDGER_DECISIONS, /* what the governors signed, recoveries and evidence */
-    FC_LEDGER_NODES,     /* descriptors */
-    FC_LEDGER_ALL,       /* checkpoints */
+    /* records signed by governors, key recoveries, and evidence of conflicts */
+    FC_LEDGER_DECISIONS,
+    FC_LEDGER_NODES, /* also node descriptors */
+    FC_LEDGER_ALL,   /* also checkpoints */
 };
 
 /* Loads the records of this scope through an open client. Prints any error. The caller destroys the

@@ -51,7 +51,7 @@ enum fc_exit fc_member_open(struct fc_cli *cli, const char *url, struct fc_membe
     if (!member)
         return fc_cli_fail(cli, FC_E_NOMEM, "%s", url);
 
-    fc_config_apply_outbound(&cli->home);
+    fc_config_apply_outbound(&cli->home); /* the home's settings for outgoing connections */
     member->cli = cli;
     member->base = strdup(url);
     enum fc_err err = member->base ? fc_fetch_create(&setup, &member->fetch) : FC_E_NOMEM;
@@ -152,6 +152,8 @@ enum fc_exit fc_member_federation(struct fc_member_client *member, struct fc_boo
     }
     fc_json_free(charter);
 
+    /* The id is the hash of the first charter, so fetch that record. Parsing it overwrites
+     * `out->federation` with the record's real hash, which must match the claimed id. */
     struct fc_hash claimed_id = out->federation;
     fc_hex(claimed_id.b, 32, path + strlen(path));
     if (status == FC_EXIT_OK)
@@ -168,7 +170,8 @@ enum fc_exit fc_member_federation(struct fc_member_client *member, struct fc_boo
     return status;
 }
 
-/* Puts the charter with this hash before those in `chain`, and moves `*hash` to its predecessor. */
+/* Fetches the charter with this hash, inserts it at the start of `chain`, and sets `*hash` to its
+ * predecessor. Returns false on failure, and `chain` must then be discarded. */
 static bool prepend_charter(struct fc_member_client *member, struct fc_hash *hash,
                             struct fc_buf *chain)
 {

@@ -19,8 +19,8 @@ bool fc_member_is_url(const char *text);
 /* Fetches the federation's id and first charter, and verifies that the charter hashes to the id. */
 enum fc_exit fc_member_federation(struct fc_member_client *member, struct fc_bootfile *out);
 
-/* Adds some nodes to dial, starting after `from`. Callers pass a key of their own, so that new
- * nodes do not all dial the same ones. */
+/* Adds some nodes to dial to `out`, starting with those whose node keys sort after `from`. Callers
+ * pass a key of their own, so that new nodes do not all dial the same ones. */
 enum fc_exit fc_member_nodes(struct fc_member_client *member, const struct fc_key *from,
                              struct fc_bootfile *out);
 
@@ -33,15 +33,16 @@ enum fc_exit fc_member_records(struct fc_member_client *member, const char *toke
 /* Submits an application, or a record that lacks signatures, for governors to review. */
 enum fc_exit fc_member_submit_for_review(struct fc_member_client *member, struct fc_span record);
 
-/* Submits a charter that lacks signatures, after its carry list, for governors to review. */
+/* Submits a charter that lacks signatures for governors to review. `records` is the charter's carry
+ * list, which names the earlier decisions that stay in force, followed by the charter itself. */
 enum fc_exit fc_member_propose_charter(struct fc_member_client *member, struct fc_span records);
 
 /* Submits a fully signed record, which the node broadcasts. */
 enum fc_exit fc_member_submit(struct fc_member_client *member, struct fc_span record);
 
-/* Adds the charters after the first to `out`, whose `federation` must be set. Returns false if some
- * may be missing: the node is private or in dispute, or a request failed, which is only a
- * warning. */
+/* Fetches the charters after the first into `out->charters`. `out->federation` must be set. Returns
+ * false if some may be missing, which happens if the node is private, if it has rival charters, or
+ * if a request fails. A failure is printed as a warning. */
 bool fc_member_charters(struct fc_member_client *member, struct fc_bootfile *out);
 
 #endif

@@ -38,6 +38,7 @@ bool fc_next_charter_read(const struct fc_record *record, struct fc_span records
     *out = (struct fc_next_charter){.record = record};
     if (fc_charter_parse(record, &out->charter) != FC_OK || out->charter.version == 1)
         return false;
+    /* a charter that carries nothing needs no list */
     out->has_list = out->charter.carried_count == 0;
     find_carry_list(records, out);
     return true;
@@ -71,6 +72,8 @@ char *fc_beside_key_path(const struct fc_cli *cli, const char *key, const char *
     return path;
 }
 
+/* Reads a drafts file, treating a missing one as empty. A NULL `path` means that building the path
+ * failed. */
 static enum fc_err read_drafts(const char *path, struct fc_record_file *out)
 {
     enum fc_err err = path ? fc_record_file_read(path, out) : FC_E_NOMEM;
@@ -97,10 +100,11 @@ enum fc_err fc_drafts_add(const char *path, const struct fc_next_charter *draft,
 {
     struct fc_record_file file;
     struct fc_buf bytes = {0};
-    const struct fc_record *newest = draft->record;
+    const struct fc_record *best_copy = draft->record;
     struct fc_span carry = draft->carry;
-    /* Other drafts of this federation are kept only from this version on. A complete draft thus
-     * also drops its rivals. */
+    /* The file's other drafts for this federation are kept only if they have at least this version.
+     * So earlier versions are always removed, and rivals of the same version are removed if `draft`
+     * is complete. */
     const uint64_t oldest_kept = complete ? draft->charter.version + 1 : draft->charter.version;
 
     enum fc_err err = read_drafts(path, &file);
@@ -108,9 +112,9 @@ enum fc_err fc_drafts_add(const char *path, const struct fc_next_charter *draft,
         struct fc_next_charter old;
         if (!fc_next_charter_read(&file.records[i], fc_buf_span(&file.bytes), &old))
             continue;
-        if (fc_hash_eq(&old.record->hash, &newest->hash)) {
-            if (old.record->signature_count > newest->signature_count)
-                newest = old.record;
+        if (fc_hash_eq(&old.record->hash, &best_copy->hash)) {
+            if (old.record->signature_count > best_copy->signature_count)
+                best_copy = old.record;
             if (old.has_list)
                 carry = old.carry;
         } else if (old.charter.version >= oldest_kept ||
@@ -119,7 +123,7 @@ enum fc_err fc_drafts_add(const char *path, const struct fc_next_charter *draft,
         }
     }
 
-    append_draft(&bytes, carry, newest);
+    append_draft(&bytes, carry, best_copy);
     if (err == FC_OK)
         err = fc_buf_check(&bytes);
     if (err == FC_OK)

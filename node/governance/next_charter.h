@@ -1,8 +1,9 @@
-/* Drafts of the next charter, and the files that remember them.
+/* Drafts of the next charter, and the files that remember them so that a governor does not sign two
+ * rival drafts.
  *
- * KEYFILE.charters lists the drafts that a governor's key has signed, and HOME/charters.fcr those
- * that were signed or reviewed in a home. Both are record files, oldest draft first, and hold only
- * the drafts that follow the latest predecessor. */
+ * KEYFILE.charters, beside a governor's key file, lists the drafts that the key has signed.
+ * HOME/charters.fcr lists those that were signed or reviewed in a home. Both are record files, with
+ * the oldest draft first. Adding a draft removes the drafts of earlier charter versions. */
 #ifndef FC_NODE_GOVERNANCE_NEXT_CHARTER_H
 #define FC_NODE_GOVERNANCE_NEXT_CHARTER_H
 
@@ -10,13 +11,14 @@
 #include "node/state/home/record_file.h"
 #include "store/core/ledger/ledger.h"
 
-/* A parsed draft. Its carry list names the decisions that stay in force under it. The struct
- * borrows from the record and from the bytes that hold that list. */
+/* A parsed draft. A draft comes with a "carry list", a separate record that lists the certificates,
+ * revocations and takedowns that stay in force under the new charter. The struct borrows from the
+ * bytes of both records. */
 struct fc_next_charter {
     const struct fc_record *record;
     struct fc_charter charter;
     struct fc_span carry;  /* the carry list as a record; empty if there is none */
-    struct fc_span hashes; /* its contents */
+    struct fc_span hashes; /* the hashes in the carry list, concatenated */
     bool has_list;         /* false if the charter commits to a list that was not found */
 };
 
@@ -39,9 +41,13 @@ char *fc_beside_key_path(const struct fc_cli *cli, const char *key, const char *
 /* Reads a drafts file; a missing one counts as empty. Prints any error. */
 enum fc_exit fc_drafts_read(struct fc_cli *cli, const char *path, struct fc_record_file *out);
 
-/* Adds the draft to a drafts file. Of two copies, the one with more signatures is kept; they are
- * never merged, because that could complete a draft. A `complete` draft replaces the others, so
- * that the file can be submitted. Returns FC_E_FORMAT or the errors of fc_file_write. */
+/* Adds the draft to the drafts file at `path`. If the file already has a copy, the one with more
+ * signatures is kept. Their signatures are never merged, because that could complete the draft.
+ *
+ * Pass `complete` if the draft has all the signatures that it needs. The other drafts of its
+ * version are then removed, so that the file can be submitted.
+ *
+ * Returns FC_E_FORMAT or the errors of fc_file_write. */
 FC_MUST_USE enum fc_err fc_drafts_add(const char *path, const struct fc_next_charter *draft,
                                       bool complete);
 

@@ -43,14 +43,17 @@ bool fc_no_effect_stored(const struct fc_cli *cli, const struct fc_ledger *ledge
     bool revokes = held->record.type == FC_RECORD_REVOCATION;
     enum fc_decision_effect effect = fc_ledger_effect(ledger, &held->record);
     bool overtaken = effect == FC_DECISION_SETTLED || effect == FC_DECISION_OUTRANKED;
-    /* `g` numbers a participant's certificates. The first gets no warning even if a removal
-     * overrides it, because without it the removal would name no participant. */
+    /* `g` numbers a participant's certificates from 1. The first certificate gets no warning even
+     * if a removal overrides it. It is still needed, because the ledger would otherwise not know
+     * the participant that was removed. */
     bool renews = held->record.type == FC_RECORD_CERTIFICATE && held->certificate.g > 1;
     if (overtaken && (revokes || renews)) {
         fc_cli_warn(cli, "%s is stored but is not in force: %s",
                     fc_record_line(&held->record, line), revokes ? revoke_again : admit_again);
         return true;
     }
+    /* The revocation that is in force counts as a repeat of itself, so print the note only if a
+     * different one is in force. */
     if (revokes && effect == FC_DECISION_REPEATS &&
         fc_ledger_participant(ledger, &held->revocation.participant, &known) == FC_OK &&
         known.revocation != held)

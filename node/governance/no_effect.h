@@ -1,4 +1,5 @@
-/* Tells governors when a decision has no effect, and what to do about it. */
+/* Tells governors when a decision (a certificate, revocation or takedown) has no effect, and what
+ * to do about it. */
 #ifndef FC_NODE_GOVERNANCE_NO_EFFECT_H
 #define FC_NODE_GOVERNANCE_NO_EFFECT_H
 
@@ -10,8 +11,8 @@
 bool fc_no_effect_pending(const struct fc_cli *cli, const struct fc_ledger *ledger,
                           const struct fc_record *record);
 
-/* Like fc_no_effect_pending, for a certificate or revocation that is in the ledger and counts under
- * the charter. */
+/* Like fc_no_effect_pending, for a certificate or revocation that is already in the ledger and is
+ * valid under the current charter. `held` is the ledger's copy of it. */
 bool fc_no_effect_stored(const struct fc_cli *cli, const struct fc_ledger *ledger,
                          const struct fc_held *held);
 

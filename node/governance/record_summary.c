@@ -70,7 +70,9 @@ static void put_reason(FILE *out, struct fc_span reason)
     fputc('\n', out);
 }
 
-/* Shows the terms that differ from the participant's current ones, or else from the charter's. */
+/* Prints the terms of the certificate `new` that differ from `old`, the participant's current
+ * certificate. For a new participant, `old` is NULL, and the quotas are compared with the charter's
+ * defaults. */
 static void put_terms(FILE *out, const struct fc_certificate *new, const struct fc_certificate *old,
                       const struct fc_charter *charter)
 {
@@ -100,8 +102,8 @@ static void put_terms(FILE *out, const struct fc_certificate *new, const struct 
     }
 }
 
-/* Warns of a readmission in particular, because anyone can resubmit the old application of a
- * revoked participant. */
+/* Prints a certificate and any warnings about it. A readmission gets a warning because anyone can
+ * resubmit the old application of a revoked participant. */
 static void put_certificate(FILE *out, const struct fc_certificate *certificate,
                             const struct fc_ledger *ledger)
 {
@@ -130,6 +132,8 @@ static void put_certificate(FILE *out, const struct fc_certificate *certificate,
         fputs("    WARNING: the participant's first recovery key did not choose these keys. Every "
               "node will mark it \"keys set by the governors\"\n",
               out);
+    /* Warn if the certificate's counters, such as `g`, jump so far ahead that they could run
+     * out. */
     if (ledger &&
         fc_ledger_is_far_ahead(ledger, &(struct fc_held){.record.type = FC_RECORD_CERTIFICATE,
                                                          .certificate = *certificate}))
@@ -157,8 +161,9 @@ static void put_revocation(FILE *out, const struct fc_revocation *revocation,
     put_reason(out, revocation->reason);
 }
 
-/* A takedown record may also be a rule, which a tag at the end of its reason states (protocol.md,
- * 11.10). fc_rule_shown parses that tag. */
+/* Prints a takedown. If its reason ends in a tag, the record is a "rule" (protocol.md, 11.10): it
+ * blocks all versions of an entry, lifts such a block, or changes a section of the federation's
+ * settings. fc_rule_shown() parses the tag, and sets `rule.reason` to the reason without it. */
 static void put_takedown(FILE *out, const struct fc_takedown *takedown,
                          const struct fc_ledger *ledger)
 {
