@@ -13,7 +13,8 @@ static const char remedy[] = "get the current records with fedcat records URL";
 const struct fc_held *fc_records_newest_checkpoint(const struct fc_ledger *ledger)
 {
     const struct fc_held *newest = NULL;
-    uint64_t latest_ms = fc_clock_wall_ms() + 3600 * 1000; /* a later one has a wrong clock */
+    /* Ignore checkpoints from more than an hour in the future: their node's clock is wrong. */
+    uint64_t latest_ms = fc_clock_wall_ms() + 3600 * 1000;
     for (size_t i = 0; i < fc_ledger_checkpoint_count(ledger); i++) {
         const struct fc_held *held = fc_ledger_checkpoint_at(ledger, i);
         uint64_t time_ms = held->checkpoint.time_ms;
@@ -53,12 +54,15 @@ static const char *missing_reference(const struct fc_ledger *ledger, enum fc_rec
         if (body->certificate.g > fc_ledger_last_g(ledger, &body->certificate.participant) + 1)
             return "certificate";
     } else if (fc_record_is_governed(type)) {
+        /* This is a revocation or takedown. `governed` has the fields that both types share. */
         if (!fc_ledger_find(ledger, &body->governed.charter))
             return "charter";
+        /* A section rule is a takedown that changes the federation's settings. Its "participant" is
+         * the federation itself, which need not be looked up. */
         struct fc_rule rule;
         if (type == FC_RECORD_TAKEDOWN && fc_rule_read(body->takedown.reason, &rule) &&
             rule.kind == FC_RULE_SECTION)
-            return NULL; /* its "participant" is the federation */
+            return NULL;
         if (fc_ledger_participant(ledger, &body->governed.participant, &known) != FC_OK)
             return "participant";
     }

@@ -14,7 +14,8 @@ void fc_records_warn_age(const struct fc_cli *cli, const char *path,
 bool fc_records_warn_behind(const struct fc_cli *cli, const char *path,
                             const struct fc_ledger *ledger, const struct fc_record *record);
 
-/* The newest checkpoint, which dates the records even in a copy of their file; NULL if none. */
+/* Returns the ledger's newest checkpoint, or NULL if it has none. The checkpoint's time shows how
+ * old the records are, even if copying their file has reset its modification time. */
 const struct fc_held *fc_records_newest_checkpoint(const struct fc_ledger *ledger);
 
 #endif

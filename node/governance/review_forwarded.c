@@ -48,11 +48,12 @@ static bool supersedes(const struct fc_review_item *item, const struct fc_review
     if (!item->is_certificate || !other->is_certificate ||
         !fc_hash_eq(&item->participant, &other->participant))
         return false;
-    bool ahead = item->tally.have != other->tally.have
-                     ? item->tally.have > other->tally.have
-                     : fc_hash_cmp(&item->parsed.hash, &other->parsed.hash) < 0;
+    /* Prefer the one with more signatures, and then the one with the lower hash. */
+    bool is_preferred = item->tally.have != other->tally.have
+                            ? item->tally.have > other->tally.have
+                            : fc_hash_cmp(&item->parsed.hash, &other->parsed.hash) < 0;
     struct fc_hash first = undated_hash(item), second = undated_hash(other);
-    return ahead && !fc_hash_is_zero(&first) && fc_hash_eq(&first, &second);
+    return is_preferred && !fc_hash_is_zero(&first) && fc_hash_eq(&first, &second);
 }
 
 void fc_review_keep_one_certificate(struct fc_review *review)

@@ -1,3 +1,6 @@
+/* A charter always travels with its `carry_list`, the record that lists which earlier decisions
+ * stay in force under it. For other items, that buffer is empty. An item is `chosen` if the
+ * governor signed it in this review, and `tally.have` is its number of valid signatures. */
 #include "node/governance/review_outcome.h"
 
 #include <stdlib.h>
@@ -12,9 +15,12 @@
 #include "store/util/append.h"
 #include "store/util/os/file.h"
 
-/* Whether the item goes into the output file. A partly signed one that came over HTTP and was not
- * signed here stays in applications/ instead. */
-static bool is_kept(const struct fc_review_item *item, bool also_complete)
+/* Returns whether the item goes into the output file.
+ * - An item without signatures is left out, unless it was read from that file (`saved`).
+ * - A complete item goes in only with `also_complete`.
+ * - A partly signed item goes in, unless it came over HTTP and was not signed in this review. Such
+ *   an item stays in applications/ instead. */
+static bool belongs_in_file(const struct fc_review_item *item, bool also_complete)
 {
     if (item->tally.have == 0 && !item->saved)
         return false;
@@ -31,7 +37,7 @@ enum fc_exit fc_outcome_save(struct fc_cli *cli, const char *path, bool also_com
     *kept = 0;
     for (size_t i = 0; i < review->count; i++) {
         const struct fc_review_item *item = &review->items[i];
-        if (!is_kept(item, also_complete))
+        if (!belongs_in_file(item, also_complete))
             continue;
         fc_buf_append(&bytes, item->carry_list.data, item->carry_list.len);
         fc_buf_append(&bytes, item->record.data, item->record.len);
@@ -98,18 +104,21 @@ void fc_outcome_drop(const struct fc_cli *cli, const struct fc_review *review)
             fc_hash_folder_remove(&cli->home, &fc_folder_dropped, &item->parsed.hash);
         if (!fc_tally_complete(&item->tally) && has_newer_copy(cli, item))
             continue;
-        /* A signed item is now a certificate or in the output file. An item that came from a
-         * file is not in applications/. */
+        /* By now the item has been submitted or saved in the output file, so its copy in
+         * applications/ can go. An item that came from a file has no such copy, and nothing is
+         * removed. */
         if (item->chosen || fc_tally_complete(&item->tally))
             fc_hash_folder_remove(&cli->home, &fc_folder_applications, &item->id);
     }
 }
 
+/* Sends one item to another node, either for broadcast or for review. A node accepts a carry list
+ * for broadcast only after its charter. For review, the two go in one request. */
 static enum fc_exit send_item(struct fc_cli *cli, struct fc_member_client *member,
-                              const struct fc_review_item *item, bool finished)
+                              const struct fc_review_item *item, bool for_broadcast)
 {
     struct fc_span record = fc_buf_span(&item->record);
-    if (finished) {
+    if (for_broadcast) {
         enum fc_exit status = fc_member_submit(member, record);
         if (status == FC_EXIT_OK && item->carry_list.len > 0)
             status = fc_member_submit(member, fc_buf_span(&item->carry_list));
@@ -136,19 +145,20 @@ static enum fc_exit send_to(struct fc_cli *cli, const char *url, bool submitted,
                             const struct fc_review *review)
 {
     struct fc_member_client *member = NULL;
-    size_t sent_finished = 0, sent_for_review = 0;
+    size_t sent_for_broadcast = 0, sent_for_review = 0;
     enum fc_exit last = fc_member_open(cli, url, &member);
     enum fc_exit status = last; /* the first failure */
     /* Continue after the node refuses an item, but not after any other failure. */
     for (size_t i = 0; i < review->count && (last == FC_EXIT_OK || last == FC_EXIT_REFUSED); i++) {
         const struct fc_review_item *item = &review->items[i];
-        bool finished = fc_tally_complete(&item->tally) &&
-                        (submitted || item->parsed.type != FC_RECORD_CHARTER);
+        /* A complete charter that this node has not checked is sent for review instead. */
+        bool for_broadcast = fc_tally_complete(&item->tally) &&
+                             (submitted || item->parsed.type != FC_RECORD_CHARTER);
         if (item->tally.have == 0)
             continue;
-        last = send_item(cli, member, item, finished);
-        if (last == FC_EXIT_OK && finished)
-            sent_finished++;
+        last = send_item(cli, member, item, for_broadcast);
+        if (last == FC_EXIT_OK && for_broadcast)
+            sent_for_broadcast++;
         else if (last == FC_EXIT_OK)
             sent_for_review++;
         if (status == FC_EXIT_OK)
@@ -156,13 +166,13 @@ static enum fc_exit send_to(struct fc_cli *cli, const char *url, bool submitted,
     }
     fc_member_close(member);
 
-    if (sent_finished > 0)
+    if (sent_for_broadcast > 0)
         fc_cli_note(cli, "%zu complete and submitted to %s, which will broadcast them",
-                    sent_finished, url);
+                    sent_for_broadcast, url);
     if (sent_for_review > 0)
         fc_cli_note(cli, "%zu sent to %s: its governors can continue with fedcat review",
                     sent_for_review, url);
-    if (status == FC_EXIT_OK && sent_finished + sent_for_review == 0)
+    if (status == FC_EXIT_OK && sent_for_broadcast + sent_for_review == 0)
         fc_cli_note(cli, "nothing to send: no governor has signed any pending item");
     return status;
 }
@@ -187,7 +197,8 @@ enum fc_exit fc_outcome_send(struct fc_cli *cli, const char *urls, bool submitte
     return status;
 }
 
-/* Whether the ledger lists this node. If the node's key cannot be read, that is assumed. */
+/* Returns whether the ledger lists this node. Also returns true if the node's key cannot be
+ * read. */
 static bool is_member(const struct fc_cli *cli, const struct fc_ledger *ledger)
 {
     struct fc_keyfile key;
@@ -197,8 +208,9 @@ static bool is_member(const struct fc_cli *cli, const struct fc_ledger *ledger)
     return fc_ledger_node(ledger, &key.public_key, &node) == FC_OK;
 }
 
-/* Appends, because an earlier review's records may not have been passed on yet. */
-static enum fc_err append_finished(const char *path, const struct fc_review *review)
+/* Adds the complete records to the file at `path`. The file's contents are kept, because an earlier
+ * review's records may not have been passed on yet. */
+static enum fc_err append_complete_records(const char *path, const struct fc_review *review)
 {
     struct fc_buf bytes = {0};
     enum fc_err err = fc_file_read(path, FC_RECORD_FILE_BYTES_MAX, &bytes);
@@ -228,7 +240,7 @@ enum fc_exit fc_outcome_report(struct fc_cli *cli, const struct fc_ledger *ledge
         return FC_EXIT_OK;
 
     char *path = fc_home_path(&cli->home, "finished.fcr");
-    enum fc_err err = path ? append_finished(path, review) : FC_E_NOMEM;
+    enum fc_err err = path ? append_complete_records(path, review) : FC_E_NOMEM;
     enum fc_exit status = FC_EXIT_OK;
     if (err != FC_OK)
         status = fc_cli_fail(cli, err, "finished.fcr");

@@ -46,6 +46,7 @@ void fc_review_assign_ids(struct fc_review *review)
     struct fc_review_item *items = review->items;
     for (size_t i = 0; i < review->count; i++)
         items[i].stable_id = fc_work_stable_id(&items[i].parsed);
+    /* Items whose stable ids collide fall back to their own `id`. */
     for (size_t i = 0; i < review->count; i++) {
         const struct fc_hash shared = items[i].stable_id;
         for (size_t j = i + 1; j < review->count; j++) {
@@ -94,8 +95,9 @@ static enum fc_exit add_item(struct fc_cli *cli, struct fc_review *review,
     return FC_EXIT_OK;
 }
 
-/* Whether the review has a certificate for the participant. With `from_governor`, only one that
- * came as a record to co-sign (the kind "signature") counts, not one that this review drafted. */
+/* Returns whether the review has a certificate for the participant. If `from_governor` is set,
+ * certificates that this review drafted are ignored, and only those that came to be co-signed
+ * count. */
 static bool has_certificate_for(const struct fc_review *review, const struct fc_hash *participant,
                                 bool from_governor)
 {
@@ -118,6 +120,8 @@ static bool is_answered_by_others(const struct fc_review *review, const struct f
 
 /* -- applications ------------------------------------------------------------------------------ */
 
+/* Drafts a certificate for an application and adds it, unless the review has that application
+ * already. */
 static enum fc_exit add_application(struct fc_cli *cli, const struct fc_ledger *ledger,
                                     const struct fc_record *record, struct fc_review *review)
 {
@@ -143,7 +147,8 @@ static enum fc_exit add_application(struct fc_cli *cli, const struct fc_ledger *
 
 /* -- records that lack signatures -------------------------------------------------------------- */
 
-/* Merges the record's signatures into an existing copy; returns false if there is none. */
+/* If the review has a copy of the record, merges the record's signatures into it, sets `*err` to
+ * the result, and returns true. Otherwise returns false. */
 static bool merge_signatures(struct fc_review *review, const struct fc_record *record,
                              enum fc_err *err)
 {
@@ -165,6 +170,8 @@ static bool merge_signatures(struct fc_review *review, const struct fc_record *r
     return false;
 }
 
+/* Adds a record for co-signing, or merges it into an existing copy. `path` names its source in
+ * error messages. */
 static enum fc_exit add_record(struct fc_cli *cli, const char *path, const struct fc_record *record,
                                const struct fc_buf *carry_list, struct fc_review *review)
 {
@@ -181,11 +188,16 @@ static enum fc_exit add_record(struct fc_cli *cli, const char *path, const struc
     return add_item(cli, review, &item);
 }
 
-/* Whether the record still needs a decision. If it can have no effect, prints why in two cases: the
- * user named its file, or it is a revocation that a renewal has overtaken (FC_DECISION_OUTRANKED),
- * perhaps by accident, and would otherwise vanish unseen. */
-static bool is_undecided(const struct fc_cli *cli, const struct fc_ledger *ledger,
-                         const struct fc_record *record, struct fc_review *review)
+/* Returns whether the record still needs a decision: the ledger does not have it, and no other
+ * decision has superseded it.
+ *
+ * A record that can have no effect is normally dropped silently. The reason is printed in two
+ * cases:
+ * - The user named the record's file. This may also set `review->named_has_no_effect`.
+ * - The record is a revocation that a renewal has overtaken (FC_DECISION_OUTRANKED), perhaps by
+ *   accident. */
+static bool check_undecided(const struct fc_cli *cli, const struct fc_ledger *ledger,
+                            const struct fc_record *record, struct fc_review *review)
 {
     if (fc_ledger_find(ledger, &record->hash))
         return false;
@@ -215,7 +227,8 @@ enum fc_exit fc_review_add_file(struct fc_cli *cli, const char *path,
                                 const struct fc_ledger *ledger, struct fc_review *review)
 {
     struct fc_record_file file;
-    struct fc_buf carry = {0}; /* the next charter's carry list */
+    /* In a file, a carry list precedes its charter. It waits here until that charter is read. */
+    struct fc_buf carry = {0};
     enum fc_err err = fc_record_file_read(path, &file);
     if (err == FC_E_MISSING)
         return FC_EXIT_MISSING;
@@ -230,8 +243,10 @@ enum fc_exit fc_review_add_file(struct fc_cli *cli, const char *path,
         } else if (record->type == FC_RECORD_APPLICATION) {
             status = add_application(cli, ledger, record, review);
         } else if ((record->type == FC_RECORD_CHARTER || fc_record_is_governed(record->type)) &&
-                   is_undecided(cli, ledger, record, review)) {
+                   check_undecided(cli, ledger, record, review)) {
             status = add_record(cli, path, record, &carry, review);
+            /* Whether a single copy was complete matters for charters, and for readmissions in
+             * named files (see fc_review_is_on_hold). */
             if (record->type == FC_RECORD_CHARTER || review->reading_named_files)
                 mark_if_complete(review, record, ledger);
             fc_buf_finish(&carry);
@@ -259,7 +274,7 @@ static enum fc_err add_received_record(void *ctx, const struct fc_record *record
     size_t old_count = collector->review->count;
     (void)received_ms;
     if (fc_record_is_governed(record->type) &&
-        is_undecided(collector->cli, collector->ledger, record, collector->review))
+        check_undecided(collector->cli, collector->ledger, record, collector->review))
         collector->status =
             add_record(collector->cli, "applications", record, &no_carry_list, collector->review);
     /* The count stays the same if the record was skipped, or merged into an existing item. */
@@ -273,6 +288,7 @@ static enum fc_err add_received_application(void *ctx, const struct fc_record *r
                                             uint64_t received_ms)
 {
     struct collector *collector = ctx;
+    /* Skip an application if the governors have decided on its applicant since it arrived. */
     if (record->type == FC_RECORD_APPLICATION &&
         !fc_receipt_answered(&collector->cli->home, collector->ledger, record, received_ms))
         collector->status =

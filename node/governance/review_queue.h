@@ -1,4 +1,8 @@
-/* Review queue of a governor: applications, records that lack signatures, expiring certificates. */
+/* The list of items that `fedcat review` offers a governor for signing: applications, records that
+ * lack signatures, and renewals of expiring certificates.
+ *
+ * Records received over HTTP wait in HOME/applications/. Records that still lack signatures after a
+ * review are saved in the review's "output file". */
 #ifndef FC_NODE_GOVERNANCE_REVIEW_QUEUE_H
 #define FC_NODE_GOVERNANCE_REVIEW_QUEUE_H
 
@@ -10,41 +14,58 @@
 struct fc_review_item {
     bool is_certificate; /* it is a certificate for `participant` */
     struct fc_hash participant;
-    /* The hash of the application or record that it was made from, or for a renewal the
-     * participant's id. It changes with the first signature. */
+    /* The hash of the application or record that the item was made from. For a renewal, it is the
+     * participant's id. Once an application or renewal has been signed, later reviews read it as a
+     * certificate, so its `id` changes. */
     struct fc_hash id;
-    struct fc_hash stable_id; /* the id that is shown; --only accepts both */
-    const char *kind;         /* "application", "signature", "renewal", "takedown" or "lapsed" */
-    struct fc_buf carry_list; /* a charter's carry list, as a record; otherwise empty */
-    struct fc_buf record;     /* the record to sign */
-    struct fc_record parsed;  /* `record`, parsed */
-    struct fc_signature_tally tally;
-    bool signed_here;        /* by the selected keys */
-    bool received_over_http; /* received over HTTP and stored only in applications/ */
+    /* The id that is shown to the governor, which normally stays the same after signing. The option
+     * --only accepts either id. */
+    struct fc_hash stable_id;
+    /* Where the item comes from:
+     * - "application": a certificate drafted here for an applicant;
+     * - "signature": an existing record, to be co-signed;
+     * - "renewal": a certificate drafted here to replace one that expires soon;
+     * - "takedown": see fc_review_add_blocked;
+     * - "lapsed": a repeat of a decision that lost its force when the charter changed. */
+    const char *kind;
+    /* For a charter, the record that lists the decisions that stay in force under it. Otherwise
+     * empty. */
+    struct fc_buf carry_list;
+    struct fc_buf record;            /* the record to sign */
+    struct fc_record parsed;         /* `record`, parsed */
+    struct fc_signature_tally tally; /* how many signatures it has and needs */
+    bool signed_here;                /* all the governor keys in use have signed it */
+    bool received_over_http;         /* received over HTTP and stored only in applications/ */
     bool saved; /* it was read from the output file, and stays there even without a signature */
-    bool declined_here;        /* by one of the selected keys */
-    bool chosen;               /* the governor chose to sign it */
-    struct fc_buf duplicates;  /* lines that name others with its name, URL or key */
-    struct fc_buf shared_site; /* a line if its URL is on another participant's site */
-    struct fc_buf conflicts;   /* the two above as a JSON array */
-    bool named;                /* from a file on the command line */
-    bool came_complete;        /* one copy had all its signatures */
-    bool readmits;             /* it lifts a revocation */
-    struct fc_buf lapsed; /* the record under an earlier charter that this one repeats; or empty */
-    bool unverified;      /* no current governor signed `lapsed` */
-    /* For the takedown of a part, the `id` of its dataset's takedown; otherwise zero. */
+    bool declined_here; /* one of those keys has declined it */
+    bool chosen;        /* the governor chose to sign it */
+    /* Warnings from duplicates.h. `duplicates` has a line for each other participant with the same
+     * name, URL or key. `shared_site` has a line if the URL is on another participant's site.
+     * `conflicts` has both as a JSON array. */
+    struct fc_buf duplicates;
+    struct fc_buf shared_site;
+    struct fc_buf conflicts;
+    bool named;         /* from a file on the command line */
+    bool came_complete; /* a single copy had enough signatures, without merging */
+    bool readmits;      /* it lifts a revocation */
+    /* For the kind "lapsed", the original record. Otherwise empty. */
+    struct fc_buf lapsed;
+    bool unverified; /* no current governor signed `lapsed` */
+    /* A large dataset is split into several entries, its "parts", each of which needs its own
+     * takedown. Only the dataset's takedown is shown. In a part's item, this is the `id` of the
+     * dataset's item; otherwise it is zero. */
     struct fc_hash shown_with;
-    uint32_t part_count; /* items that are shown with this one */
+    uint32_t part_count; /* in a dataset's item, the number of items for its parts */
 };
 
 struct fc_review {
     struct fc_review_item *items;
     size_t count;
-    size_t part_count;         /* the last items, which are shown with others */
+    size_t part_count;         /* this many items at the end are for parts, and are not listed */
     struct fc_admission terms; /* of the certificates that are added from now on */
     bool skipped;              /* signing "all" left some items out */
     bool reading_named_files;  /* the files being read are from the command line */
-    bool named_has_no_effect;  /* one of their records cannot take effect */
+    bool named_has_no_effect;  /* a record in one of those files cannot take effect */
 };
 
 void fc_review_finish(struct fc_review *review);
@@ -73,7 +94,9 @@ enum fc_exit fc_review_add_file(struct fc_cli *cli, const char *path,
 enum fc_exit fc_review_add_renewals(struct fc_cli *cli, const struct fc_ledger *ledger,
                                     struct fc_review *review);
 
-/* Adds ordinary takedowns of new versions of blocked keys, for nodes that ignore blocks. */
+/* A block is a rule that covers all versions of an entry, but nodes of earlier releases ignore it.
+ * For their sake, this adds an ordinary takedown for each blocked entry whose current version has
+ * none. */
 enum fc_exit fc_review_add_blocked(struct fc_cli *cli, const struct fc_ledger *ledger,
                                    struct fc_review *review);
 
@@ -88,8 +111,9 @@ void fc_review_assign_ids(struct fc_review *review);
 /* Whether one of the item's ids starts with these four or more digits. */
 bool fc_review_has_id(const struct fc_review_item *item, const char *prefix);
 
-/* A readmission that nobody chose here is not submitted, even if its copies add up to enough
- * signatures: they may date from before the revocation. */
+/* Returns whether the item is a readmission that must not be submitted yet. Its merged copies may
+ * have enough signatures, but these could date from before the revocation. The hold ends if the
+ * governor chooses to sign it, or names a file with a fully signed copy. */
 bool fc_review_is_on_hold(const struct fc_review_item *item);
 
 /* Recounts the signatures and marks the items that these keys have signed. */

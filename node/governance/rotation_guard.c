@@ -1,3 +1,6 @@
+/* In a draft, `hashes` is the content of its carry list, and `has_list` is false if that list is
+ * missing. A "drafts file" remembers the drafts that a key has signed or that a home has seen
+ * (next_charter.h). */
 #include "node/governance/rotation_guard.h"
 
 #include <inttypes.h>
@@ -26,6 +29,8 @@ static enum fc_err count_omissions(const struct fc_rotation_guard *guard,
     struct fc_decisions omitted;
     struct fc_unpack in;
     *count = 0;
+    /* Omissions can be found only if the draft has its carry list and directly follows the charter
+     * in force. */
     if (!charter || !draft->has_list ||
         !fc_hash_eq(&charter->record.hash, &draft->charter.previous))
         return FC_OK;
@@ -93,8 +98,9 @@ static enum fc_exit check_has_carry_list(struct fc_cli *cli, const struct fc_nex
     return FC_EXIT_REFUSED;
 }
 
-/* Refuses a carry list that names unknown records. The list has only hashes, and a record that
- * nobody has seen would count whenever the retired keys sign it. */
+/* Refuses a carry list that names records which the ledger does not have. The list contains only
+ * hashes, so it could name a decision that no governor has seen. The retired governors could then
+ * sign that decision at any later time, and it would be valid. */
 static enum fc_exit check_carried_are_known(struct fc_cli *cli,
                                             const struct fc_rotation_guard *guard,
                                             const struct fc_next_charter *draft)
@@ -145,7 +151,9 @@ enum fc_exit fc_rotation_check_draft(struct fc_cli *cli, const struct fc_rotatio
     return FC_EXIT_REFUSED;
 }
 
-/* A records file may be older than the node on the same machine, so the node is asked too. */
+/* If the draft was checked against a records file, repeats the check against this machine's node,
+ * which may be more up to date. Prints a note if no node can check the draft. Does nothing if the
+ * ledger came from the node in the first place. */
 static enum fc_exit check_with_node(struct fc_cli *cli, const struct fc_rotation_guard *guard,
                                     const struct fc_next_charter *draft)
 {
@@ -155,7 +163,7 @@ static enum fc_exit check_with_node(struct fc_cli *cli, const struct fc_rotation
         return FC_EXIT_OK;
 
     if (guard->from_file)
-        fc_governance_try(cli, NULL, &ledger);
+        fc_governance_try(cli, NULL, &ledger); /* loads the node's ledger, or leaves it NULL */
     with_node.ledger = ledger;
     with_node.from_file = false;
     enum fc_exit status = FC_EXIT_OK;
@@ -183,13 +191,15 @@ static bool carries_more(const struct fc_next_charter *next, const struct fc_nex
     return more;
 }
 
-/* Checks `draft` against `old`, another draft with the same predecessor from the file at `path`.
- * `key_name` is set if `old` is the latest draft that this key signed.
+/* Checks `draft` against `old`, another draft with the same predecessor from the file at `path`. If
+ * `old` is complete, `draft` is always refused. The remaining check applies only if `old` is the
+ * latest draft that a key has signed. `key_name` then names that key, and is NULL otherwise.
  *
- * Any two quorums share a governor, so there are no rivals while each key signs one draft. A key
- * may sign a second only if the user has abandoned the first, or if the first is out of date, which
- * no governor with current records completes. It is out of date if the new draft carries more, or
- * if it omits decisions that are known here. */
+ * Any two quorums share a governor, so there can be no rivals as long as each key signs only one
+ * draft. A key may sign a second draft only if nobody will complete the first. That is so if the
+ * user has abandoned it, or if it is out of date, because governors with current records then
+ * refuse it. It is out of date if the new draft carries more, or if it omits decisions that are
+ * known here. */
 static enum fc_exit check_earlier_draft(struct fc_cli *cli, const struct fc_rotation_guard *guard,
                                         const struct fc_next_charter *draft,
                                         const struct fc_next_charter *old, const char *key_name,
@@ -208,6 +218,7 @@ static enum fc_exit check_earlier_draft(struct fc_cli *cli, const struct fc_rota
     const bool is_abandoned = abandon_len >= 4 && strncmp(hex, guard->abandon, abandon_len) == 0;
     if (!key_name || is_abandoned || carries_more(draft, old))
         return FC_EXIT_OK;
+    /* Omissions rule out the old draft only if the user is not accepting omissions. */
     if (!guard->allow_lapse && count_omissions(guard, old, false, &omitted) == FC_OK && omitted > 0)
         return FC_EXIT_OK;
     fc_cli_warn(cli,
@@ -219,9 +230,12 @@ static enum fc_exit check_earlier_draft(struct fc_cli *cli, const struct fc_rota
     return FC_EXIT_REFUSED;
 }
 
-/* Checks against the drafts file of a key or, if `use_key_file` is false, of the home. No other
- * draft may be complete, and the latest one that the key signed must be abandoned or out of
- * date. */
+/* Checks `draft` against the other drafts in a drafts file. That is the key's own file if
+ * `use_key_file` is set, and the home's otherwise. No other draft may be complete, and the latest
+ * one that the key signed must be abandoned or out of date.
+ *
+ * `name` and `key` identify the signing key. Both are NULL if nothing is being signed, and only the
+ * first rule then applies. */
 static enum fc_exit check_remembered(struct fc_cli *cli, const struct fc_rotation_guard *guard,
                                      const struct fc_next_charter *draft, const char *name,
                                      const struct fc_key *key, bool use_key_file)
@@ -283,9 +297,12 @@ static void print_decisions(struct fc_span records, const struct fc_ledger *ledg
         print_decision(&record, ledger);
 }
 
-/* Looks for decisions that these keys signed and the draft omits. The ledger lacks those that were
- * signed after a records file was written, or are not submitted yet. With a node this only warns,
- * because the node knows what is in force, and an abandoned decision must not stop a rotation. */
+/* Looks for decisions that these keys have signed and that the draft omits. The ledger may not know
+ * them: they may be newer than the records file, or not submitted yet.
+ *
+ * Partly signed decisions only get a warning. Complete ones cause a refusal if the ledger is from a
+ * file, unless the user allows them to lapse. With a node, they too only get a warning, because the
+ * node knows what is in force, and an abandoned decision must not stop a rotation. */
 static enum fc_exit check_signed_decisions(struct fc_cli *cli,
                                            const struct fc_rotation_guard *guard,
                                            const struct fc_signing *signing,
@@ -353,6 +370,8 @@ enum fc_exit fc_rotation_sign(struct fc_cli *cli, const struct fc_rotation_guard
     struct fc_next_charter draft;
     struct fc_record signed_record;
     size_t start = out->len;
+    /* No checks are needed for other kinds of record, or for a charter that the ledger has
+     * already. */
     if (!fc_next_charter_read(record, records, &draft) ||
         (guard->ledger && fc_ledger_find(guard->ledger, &record->hash)))
         return fc_signing_add(cli, signing, record, out);
@@ -374,6 +393,7 @@ enum fc_exit fc_rotation_sign(struct fc_cli *cli, const struct fc_rotation_guard
     if (status != FC_EXIT_OK)
         return status;
 
+    /* Remember the copy that has the new signatures, which was just appended to `out`. */
     enum fc_err err = fc_record_parse(fc_span(out->data + start, out->len - start), &signed_record);
     draft.record = &signed_record;
     return err == FC_OK ? remember_draft(cli, signing, &draft, guard->ledger)
@@ -414,6 +434,8 @@ enum fc_exit fc_rotation_check_submission(struct fc_cli *cli, const struct fc_ro
     return FC_EXIT_REFUSED;
 }
 
+/* Returns whether a drafts file has a draft that follows `charter`. The file is that of `key`, or
+ * the home's if `key` is NULL. */
 static bool has_pending_successor(struct fc_cli *cli, const char *key,
                                   const struct fc_hash *charter)
 {
