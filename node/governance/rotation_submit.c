@@ -1,10 +1,13 @@
-/* Submits governors' records to this node, with the checks and reports that a rotation needs. */
+/* Submits governors' records to this node. A new charter is checked first (see rotation_guard.h),
+ * and other records are checked afterwards for having no effect. */
 
 #include "node/control/cli/client.h"
 #include "node/governance/ledger_load.h"
 #include "node/governance/no_effect.h"
 #include "node/governance/rotation_guard.h"
 
+/* Adds a record to the command's own copy of the ledger. A refusal is ignored here, because the
+ * node decides when the record is submitted. */
 static enum fc_err add_record(struct fc_ledger *ledger, const struct fc_record *record)
 {
     struct fc_ledger_change change = {0};
@@ -13,7 +16,8 @@ static enum fc_err add_record(struct fc_ledger *ledger, const struct fc_record *
     return err == FC_E_NOMEM ? err : FC_OK;
 }
 
-/* Each record joins `ledger` after its check, so that two rivals in one file are noticed too. */
+/* Checks each fully signed charter in the file. Each record is added to `ledger` after its check,
+ * so that two rival charters in the same file are noticed too. */
 static enum fc_exit check_charters(struct fc_cli *cli, const struct fc_record_file *file,
                                    struct fc_ledger *ledger, bool allow_rival)
 {
@@ -37,8 +41,9 @@ static enum fc_exit check_charters(struct fc_cli *cli, const struct fc_record_fi
     return status;
 }
 
-/* Warns of submitted records that have no effect, and marks them in `results`, which may be
- * NULL. */
+/* Warns of submitted records that have no effect, and marks them as FC_SUBMITTED_VOID in `results`,
+ * which may be NULL. `ledger` was loaded after the submission. Returns FC_EXIT_REFUSED if one of
+ * them is a decision: a certificate, revocation or takedown. */
 static enum fc_exit report_ineffective(struct fc_cli *cli, const struct fc_record_file *file,
                                        const struct fc_ledger *ledger, enum fc_submitted *results)
 {
@@ -57,13 +62,14 @@ static enum fc_exit report_ineffective(struct fc_cli *cli, const struct fc_recor
 
         if (!fc_record_is_governed(record->type) || !held)
             continue;
-        /* A stored decision has no effect if it does not count under the charter in force, or if a
-         * later one overrides it. The fc_no_effect_* functions test for the latter, and print the
-         * warning themselves. */
-        bool counts = fc_ledger_in_force(ledger, &record->hash);
-        if (counts && !fc_no_effect_stored(cli, ledger, held))
+        /* A stored decision can be without effect for two reasons: it is not valid under the
+         * current charter, or a later decision overrides it. The fc_no_effect_* functions test for
+         * the second reason, and print a warning when they return true. The warning below is for
+         * when only the first applies. */
+        bool is_valid = fc_ledger_in_force(ledger, &record->hash);
+        if (is_valid && !fc_no_effect_stored(cli, ledger, held))
             continue;
-        if (!counts && !fc_no_effect_pending(cli, ledger, record))
+        if (!is_valid && !fc_no_effect_pending(cli, ledger, record))
             fc_cli_warn(cli,
                         "%s is stored but has no effect: it was not signed under the charter in "
                         "force; governors can sign it again with fedcat review",
@@ -87,7 +93,8 @@ enum fc_exit fc_rotation_submit(struct fc_cli *cli, struct fc_span records, bool
     enum fc_exit status = err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "records");
 
     /* A file with a charter is checked before it is submitted. Any other is checked afterwards, for
-     * decisions that had no effect. */
+     * decisions that had no effect. Each check first loads the node's ledger. If the node has no
+     * charter yet, `ledger` stays NULL and the check is skipped. */
     bool has_charter = err == FC_OK && fc_record_file_last(&file, FC_RECORD_CHARTER);
     if (has_charter)
         status = fc_governance_of_node(cli, true, &ledger);

@@ -9,8 +9,8 @@
 struct proposal {
     enum fc_err err; /* of loading `after`; FC_E_AGAIN if it is not available here */
     struct fc_error error;
-    struct fc_ruleset *before, *after;
-    bool before_unknown; /* a rule set is in force, but this node cannot load it */
+    struct fc_ruleset *before, *after; /* the rule set in force, and the proposed one */
+    bool before_unknown;               /* a rule set is in force, but this node cannot load it */
 };
 
 bool fc_proposal_is_ruleset(const struct fc_takedown *takedown)
@@ -18,8 +18,10 @@ bool fc_proposal_is_ruleset(const struct fc_takedown *takedown)
     struct fc_rule rule;
     const struct fc_span name = fc_span_str(FC_RULESET_SECTION);
     const struct fc_hash name_hash = fc_key_hash(name);
-    /* A rule names its section twice: as text in the tag that ends its reason, and by hash in
-     * `key`. The ledger goes by the hash; a match of either gets the preview. */
+    /* fc_rule_shown() parses the tag at the end of the takedown's reason. FC_RULE_SECTION means
+     * that the record replaces one named section of the federation's settings. The name appears
+     * both in the tag and, hashed, in `key`. The ledger goes by the hash, but a match of either is
+     * enough for showing a preview. */
     return fc_rule_shown(takedown, &rule) && rule.kind == FC_RULE_SECTION &&
            (fc_span_eq(rule.section, name) || fc_hash_eq(&takedown->key, &name_hash));
 }
@@ -36,6 +38,7 @@ static void load_proposal(struct fc_client *client, const struct fc_hash *hash,
     proposal->err = fc_client_ruleset(client, hash, &proposal->after, &proposal->error);
     if (proposal->err != FC_OK)
         return;
+    /* A NULL hash asks for the rule set in force. FC_E_MISSING means that there is none. */
     enum fc_err err = fc_client_ruleset(client, NULL, &proposal->before, &ignored);
     proposal->before_unknown = err != FC_OK && err != FC_E_MISSING;
 }

@@ -4,8 +4,8 @@
 
 #include "node/control/cli/rules_client.h"
 
-/* Whether the takedown is a rule that names a rule set. If so, its `commitment` is the rule set's
- * hash. */
+/* A new rule set is proposed in a special takedown record (store/core/record/rule.h). Returns
+ * whether `takedown` is such a proposal. If so, its `commitment` is the rule set's hash. */
 bool fc_proposal_is_ruleset(const struct fc_takedown *takedown);
 
 /* Prints the change in indented lines. `before` may be NULL. */

@@ -52,6 +52,8 @@ static bool find_charter_in_file(const struct fc_record *record, const struct fc
     return found;
 }
 
+/* Counts the signatures of a certificate, revocation or takedown. The charter's `admit` is the
+ * number that these need. */
 static void count_governed(const struct fc_record *record, const struct fc_charter *charter,
                            struct fc_signature_tally *tally)
 {
@@ -92,6 +94,8 @@ uint32_t fc_tally_missing(const struct fc_signature_tally *tally)
     uint32_t missing = tally->have < tally->need ? tally->need - tally->have : 0;
     uint32_t missing_before =
         tally->have_before < tally->need_before ? tally->need_before - tally->have_before : 0;
+    /* A governor who is in both charters counts towards both, so take the larger number, not the
+     * sum. */
     return missing > missing_before ? missing : missing_before;
 }
 

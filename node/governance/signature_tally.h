@@ -16,11 +16,16 @@ struct fc_signature_tally {
     bool before_known; /* `need_before` is known */
 };
 
-/* Counts only valid signatures by governors. The required number comes from the current charter in
- * `ledger`, or else from the charter in `file` that the record names. Both may be NULL. */
+/* Counts the record's valid signatures by governors, and finds how many it needs.
+ *
+ * A charter is counted against its own governors, and against those of its predecessor in `ledger`.
+ * Any other record is counted against the current charter in `ledger`. If there is none, the
+ * charter that the record names is looked for in `file`. `ledger` and `file` may each be NULL. */
 struct fc_signature_tally fc_tally_of(const struct fc_record *record,
                                       const struct fc_ledger *ledger,
                                       const struct fc_record_file *file);
+/* Returns whether the record is known to have all the signatures that it needs, and is not on
+ * hold. */
 bool fc_tally_complete(const struct fc_signature_tally *tally);
 
 /* How many more signatures are known to be needed. */

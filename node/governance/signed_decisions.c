@@ -27,7 +27,8 @@ static int by_hash_then_signatures(const void *a, const void *b)
     return order ? order : fc_span_cmp(x->bytes, y->bytes);
 }
 
-/* Splits the file, and keeps of each record the copy with the most signatures. */
+/* Parses `file->bytes` into `file->records`. Where there are several copies of a record, only the
+ * one with the most signatures is kept. */
 static enum fc_err split_unique(struct fc_record_file *file)
 {
     size_t kept = 0;
@@ -95,8 +96,9 @@ static enum fc_err read_waiting(const struct fc_cli *cli, const struct fc_ledger
 {
     struct fc_work work;
     enum fc_err err = fc_work_collect(&cli->home, ledger, fc_clock_wall_ms(), &work);
-    /* Leave out a record whose merged copies add up to enough signatures: it is not decided yet.
-     * fc_next_charter_complete counts the signatures of any type of record. */
+    /* fc_work_collect() merges the copies of a record, so a partly signed record may appear to have
+     * enough signatures. Such a record is left out, because it is not decided yet. Despite its
+     * name, fc_next_charter_complete() works for any type of record. */
     for (size_t i = 0; i < work.count; i++)
         if (work.items[i].kind == FC_WORK_PARTLY_SIGNED &&
             !fc_next_charter_complete(&work.items[i].record, ledger))
@@ -119,10 +121,13 @@ enum fc_exit fc_signed_decisions_lacking(struct fc_cli *cli, const struct fc_sig
         err = read_into(path, &file.bytes);
         free(path);
     }
+    /* Include the decisions that this command has signed but has not yet written to those files. */
     fc_buf_put(&file.bytes, fc_buf_span(&signing->decisions));
     if (err == FC_OK)
         err = split_unique(&file);
 
+    /* Keep the decisions that were made under the draft's predecessor and are missing from
+     * `draft->hashes`, its list of decisions to carry over. */
     for (size_t i = 0; i < file.count && err == FC_OK; i++) {
         const struct fc_record *record = &file.records[i];
         const struct fc_held *charter = fc_ledger_charter_of(ledger, record);

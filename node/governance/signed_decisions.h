@@ -1,5 +1,7 @@
-/* KEYFILE.decisions: the certificates, revocations and takedowns that a governor's key has signed.
- * With it, a governor whose records are old still notices what a draft charter would undo. */
+/* A file beside each governor's key file, KEYFILE.decisions, remembers the "decisions" that the key
+ * has signed: certificates, revocations and takedowns. A new charter cancels every decision that it
+ * does not list as carried over. The file lets a governor notice such an omission even if their
+ * copy of the records is out of date. */
 #ifndef FC_NODE_GOVERNANCE_SIGNED_DECISIONS_H
 #define FC_NODE_GOVERNANCE_SIGNED_DECISIONS_H
 
@@ -11,8 +13,10 @@
 void fc_signed_decisions_add(struct fc_cli *cli, const struct fc_signing *signing,
                              const struct fc_ledger *ledger, struct fc_span records);
 
-/* Appends the open decisions that the draft lacks: those that the keys remember and, if `on_node`,
- * those that wait in the home. Each goes to `complete` or to `partial`, once. */
+/* Finds the decisions that could still take effect but that `draft` does not carry over. It
+ * considers those that the keys have signed and, if `on_node` is set, the partly signed ones that
+ * wait in the home. Each is appended once: to `complete` if it has enough signatures, and otherwise
+ * to `partial`. */
 enum fc_exit fc_signed_decisions_lacking(struct fc_cli *cli, const struct fc_signing *signing,
                                          const struct fc_ledger *ledger, bool on_node,
                                          const struct fc_next_charter *draft,

@@ -10,6 +10,7 @@
 #include "store/core/proof/proof.h"
 #include "store/util/append.h"
 
+/* Checks that the signing command in the key file at `path` may be run. */
 static enum fc_exit check_may_run(const struct fc_cli *cli, const char *path,
                                   enum fc_key_choice choice)
 {
@@ -18,7 +19,8 @@ static enum fc_exit check_may_run(const struct fc_cli *cli, const char *path,
         fc_cli_warn(cli, "%s signs by running a command, so you must name it with --key", path);
         return FC_EXIT_USAGE;
     }
-    /* Root can read any key file, and would run what a node's user wrote into one. */
+    /* The file must belong to the current user. Otherwise root, who can read any key file, would
+     * run whatever command the node's user had written into one. */
     if (lstat(path, &file) != 0 || file.st_uid != geteuid()) {
         fc_cli_warn(cli, "%s belongs to another user, so its command is not run: sign as that user",
                     path);
@@ -45,8 +47,9 @@ static enum fc_exit open_key(struct fc_cli *cli, const char *name, enum fc_key_c
     return status;
 }
 
-/* Tells the node that governors work here, even if their keys are kept elsewhere. Without the mark
- * it only fails to remind them of renewals, so an error is ignored. */
+/* Leaves a mark in the home for each key. The mark tells the node that this governor works here,
+ * even if the key is kept elsewhere. Errors are ignored, because a missing mark only means that the
+ * node gives no reminders of renewals. */
 static void mark_governors(const struct fc_home *home, const struct fc_signing *signing)
 {
     for (uint32_t i = 0; i < signing->count && fc_home_exists(home); i++) {

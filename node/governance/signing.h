@@ -6,15 +6,20 @@
 #include "node/state/home/keyfile.h"
 #include "store/core/ledger/ledger.h"
 
+/* A set of unlocked keys. The three arrays each have `count` elements. */
 struct fc_signing {
     struct fc_keyfile *keys;
-    struct fc_sign_command *commands; /* of the keys that have one */
+    struct fc_sign_command *commands; /* used for keys that sign through an external program */
     const char *const *names;         /* borrowed: the names they were opened with */
     uint32_t count;
-    struct fc_buf decisions; /* signed, but not yet in KEYFILE.decisions */
+    /* Records that these keys have signed, and that are still to be saved beside the keys
+     * (signed_decisions.h). */
+    struct fc_buf decisions;
 };
 
-/* A key file with a command runs a program, so it is used only if the user named it with --key. */
+/* How the keys were selected: found in keys/, or named with --key. A key file may contain a command
+ * that does the signing, for example with a hardware token. Such a key is used only if it was named
+ * with --key. */
 enum fc_key_choice { FC_KEY_BY_DEFAULT, FC_KEY_BY_OPTION };
 
 /* Each name is a file or a name in keys/. On failure, prints the error and leaves no key open. */

@@ -23,7 +23,10 @@ enum fc_err fc_takedowns_write(const struct fc_ledger *ledger, const struct fc_t
 
 struct writer {
     const struct fc_ledger *ledger;
-    const struct fc_takedown *dataset; /* supplies the reason; if NULL, each entry's block does */
+    /* When writing takedowns for a dataset's parts, the dataset's takedown, whose reason is copied.
+     * NULL when writing takedowns for blocked entries: the reason then comes from each entry's
+     * block. */
+    const struct fc_takedown *dataset;
     struct fc_buf *out;
 };
 
@@ -44,13 +47,14 @@ static enum fc_err write_version(void *ctx, const struct fc_message_entry *found
     struct fc_rule rule = {.reason = cause->reason};
     char tagged[FC_TEXT_BYTES_MAX + 1];
     uint64_t serial = 0;
-    /* Strip all rule tags from the reason, so that the new record does not read as a rule. The
-     * outermost tag has the block's serial. */
+    /* Strip all rule tags from the reason, so that the new record is not itself a rule. Each call
+     * of fc_rule_read() removes the last tag from `rule.reason`. The first tag that is removed has
+     * the block's serial. */
     while (fc_rule_read(rule.reason, &rule))
         serial = serial ? serial : rule.serial;
 
-    /* Tag the takedown with that serial, so that lifting the block withdraws it. The text fits,
-     * because the rule's own tag was longer. */
+    /* For a blocked entry, append "[under block SERIAL]" to the reason, so that lifting the block
+     * withdraws this takedown too. The text fits, because the rule's own tag was longer. */
     if (!writer->dataset) {
         snprintf(tagged, sizeof tagged, "%.*s%s" FC_UNDER_BLOCK, (int)rule.reason.len,
                  (const char *)rule.reason.data, rule.reason.len > 0 ? " " : "", serial);
@@ -109,8 +113,9 @@ enum fc_exit fc_takedowns_check_in_force(struct fc_cli *cli, const struct fc_led
     if (!read_rule(record, &takedown, &rule))
         return FC_EXIT_OK;
     struct fc_ruling ruling = fc_ledger_ruling(ledger, &takedown.participant, &takedown.key);
-    /* The rule in force need not be this record, as long as it says the same: it is of the same
-     * kind and, for a section, names the same data. */
+    /* `ruling` is the rule in force for this key. It need not be this very record, as long as it
+     * says the same. It must be of the same kind and, if it sets a section of the federation's
+     * settings, must name the same data. */
     if (ruling.rule.kind == rule.kind &&
         (rule.kind != FC_RULE_SECTION ||
          fc_hash_eq(&ruling.held->takedown.commitment, &takedown.commitment)))
@@ -124,6 +129,8 @@ enum fc_exit fc_takedowns_check_in_force(struct fc_cli *cli, const struct fc_led
                              "it: once a charter is pinned, sign it again with fedcat review");
         return FC_EXIT_OK;
     }
+    /* fc_ledger_in_force() says only that the record is valid under the current charter, not that
+     * it is the highest-ranking rule. */
     if (fc_ledger_in_force(ledger, &record->hash))
         fc_cli_warn(cli,
                     "the rule was stored but is not in force: another rule for the same %s ranks "

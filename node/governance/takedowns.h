@@ -1,9 +1,12 @@
 /* Writes unsigned takedown records.
  *
- * An ordinary takedown covers one version of an entry, named by its commitment. A takedown whose
- * reason ends in a tag, such as "[rule 3: block this key]", is a rule (protocol.md, 11.10). A block
- * covers all versions of an entry and its parts, until a lift ends it. Of the rules for one key,
- * the one with the highest serial (here 3) is in force. */
+ * An ordinary takedown covers one version of an entry, which it names by a hash called the
+ * commitment. A takedown whose reason ends in a tag, such as "[rule 3: block this key]", is a
+ * "rule" (protocol.md, 11.10). The number in the tag is its serial. Of the rules for one key, the
+ * one with the highest serial is in force.
+ *
+ * A "block" is a rule that covers all versions of an entry, until a later rule lifts it. It also
+ * covers the entry's "parts", the further entries into which a large dataset is split. */
 #ifndef FC_NODE_GOVERNANCE_TAKEDOWNS_H
 #define FC_NODE_GOVERNANCE_TAKEDOWNS_H
 
@@ -20,15 +23,18 @@ FC_MUST_USE enum fc_err fc_takedowns_of_parts(struct fc_client *client,
                                               const struct fc_takedown *dataset,
                                               struct fc_buf *out);
 
-/* Appends an ordinary takedown for each version that only a block covers, because earlier releases
- * ignore blocks. Every node writes the same records, so governors' signatures add up. */
+/* Appends an ordinary takedown for each blocked entry whose current version has none, because nodes
+ * of earlier releases ignore blocks. Every node writes identical records, so the signatures of
+ * governors on different nodes can be merged. */
 FC_MUST_USE enum fc_err fc_takedowns_of_blocked(struct fc_client *client,
                                                 const struct fc_ledger *ledger, struct fc_buf *out);
 
 /* Whether the record is a rule (store/core/record/rule.h). */
 bool fc_takedowns_is_rule(const struct fc_record *record);
 
-/* After a rule was submitted: warns and returns FC_EXIT_REFUSED if what it says is not in force. */
+/* Checks that a rule has taken effect after it was submitted. If it has not, prints why and returns
+ * FC_EXIT_REFUSED. A rule that is only suspended by a dispute between charters passes, and so does
+ * a record that is not a rule. */
 enum fc_exit fc_takedowns_check_in_force(struct fc_cli *cli, const struct fc_ledger *ledger,
                                          const struct fc_record *record);
 
