@@ -18,7 +18,8 @@ enum {
     KEYS_PRINTED = 20,
 };
 
-/* After an error, only the first keys have been deleted, or none. */
+/* Returns how many keys at the start of `report->deleted` were really deleted. That list has all
+ * the planned deletions, and an error may have stopped the import before it made them all. */
 static size_t count_deleted(const struct fc_import_report *report)
 {
     return report->counts.deleted < report->deleted.count ? (size_t)report->counts.deleted
@@ -51,8 +52,12 @@ static enum fc_exit print_json(struct fc_cli *cli, const struct fc_import_report
     return fc_cli_print_json(cli, json);
 }
 
-/* Groups entries by reason, so that an error shared by thousands is not printed for each. The last
- * slot collects all further reasons. Failures with `quota_message` are summarised separately. */
+/* Prints the entries that failed. Only the first ENTRIES_PER_REASON entries with the same message
+ * are printed, because thousands may share one. Once `reasons` is full, its last slot counts all
+ * further messages together.
+ *
+ * Entries that failed with `quota_message` are not listed: fc_faults_print_shared prints one line
+ * for all of them. */
 static void print_failures(const struct fc_faults *faults, const char *quota_message)
 {
     struct {
@@ -84,6 +89,8 @@ static void warn_of_missing_pages(struct fc_cli *cli, const struct fc_import_rep
 {
     const struct fc_dcat_pages *pages = &report->catalogue->pages;
     char page_text[64] = "", entries[96] = "", next[512] = "";
+    /* A harvest reports missing pages itself. With --keep, nothing would be deleted anyway, so
+     * --quiet may suppress the warning. */
     if (!pages->part || report->harvested || (report->keep && cli->quiet))
         return;
 
@@ -176,6 +183,8 @@ enum fc_exit fc_import_report_print(struct fc_cli *cli, const struct fc_import_r
     else
         print_text(cli, report);
 
+    /* A lossy diagnostic means that the parser changed or dropped a value. Missing pages are
+     * acceptable with --keep. */
     bool is_complete = counts->failed == 0 &&
                        fc_rdf_diagnostics_count_lossy(&report->catalogue->odds) == 0 &&
                        (report->keep || !report->catalogue->pages.part);

@@ -12,16 +12,18 @@ void fc_import_keys_json(struct fc_json *json, const char *name, char *const *ke
 void fc_import_keys_print(const struct fc_cli *cli, const char *label, char *const *keys,
                           size_t count);
 
-/* Explains that more entries would be deleted than the limit allows. */
+/* Reports that the import was refused because it would delete more entries than --max-delete, or
+ * the default limit, allows. */
 void fc_import_report_refusal(struct fc_cli *cli, const struct fc_import_report *report);
 
-/* Prints the report, as JSON if requested. FC_EXIT_OK if everything was imported, FC_EXIT_PARTLY if
- * some entries failed or pages are missing, FC_EXIT_USAGE if nothing was imported. */
+/* Prints the report, as JSON with --json. Returns FC_EXIT_OK if everything was imported. If entries
+ * failed, values were lost or pages are missing, returns FC_EXIT_PARTLY, or FC_EXIT_USAGE if no
+ * entry succeeded. */
 FC_MUST_USE enum fc_exit fc_import_report_print(struct fc_cli *cli,
                                                 const struct fc_import_report *report);
 
-/* Imports spreadsheets with callbacks that print, then prints the result and returns the exit
- * status. */
+/* Runs a spreadsheet import, prints its problems and its result, and returns the exit status. This
+ * function sets the callbacks in `import`. It is defined in sheet_report.c. */
 enum fc_exit fc_sheet_import_print(struct fc_cli *cli, struct fc_sheet_import import);
 
 #endif

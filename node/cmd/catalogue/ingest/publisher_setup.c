@@ -114,13 +114,14 @@ static enum fc_err find_key(struct fc_cli *cli, const struct fc_key *feed_key, c
     return err == FC_OK && !*path ? FC_E_MISSING : err;
 }
 
-/* The search for the participants whose keys `fedcat host` would call `name`. It derives that name
- * from the URL in the certificate. */
+/* A search for a participant by key name. `fedcat host` derives the name of a participant's key
+ * files from its URL (fc_hosted_key), so the search derives the same name from each certificate. */
 struct hosted_search {
     const char *name;
-    struct fc_hash id;
-    unsigned found;
-    bool is_legal_name; /* it is also a participant's legal name, which takes precedence */
+    struct fc_hash id; /* the last participant that matched */
+    unsigned found;    /* the number of participants that matched */
+    /* Whether `name` is also some participant's legal name, which takes precedence. */
+    bool is_legal_name;
 };
 
 static enum fc_err match_hosted(void *ctx, const struct fc_message_participant *participant)
@@ -181,6 +182,8 @@ static enum fc_err key_of_participant(struct fc_cli *cli, struct fc_client *clie
     return err;
 }
 
+/* A search of all certificates, including superseded ones, for the participant that had `key` as
+ * its feed key. */
 struct former_key {
     struct fc_key key;
     struct fc_hash participant; /* zero: no certificate has named it */
@@ -213,6 +216,8 @@ static bool explain_replaced(const struct fc_cli *cli, const struct fc_publisher
         fc_key_eq(&current_certificate.feed_key, &former.key))
         return false;
 
+    /* A key is "imposed" if the governors put it in the certificate without the participant's
+     * consent. */
     if (participant.imposed.is_current) {
         fc_cli_warn(cli,
                     "the governors gave the feed of %.*s to another key: " FC_FOREIGN_HEADS_REMEDY,
@@ -264,13 +269,15 @@ static enum fc_err load_participant(struct fc_cli *cli, struct fc_publisher *pub
     publisher->held_bytes = participant.feed.bytes;
     snprintf(publisher->name, sizeof publisher->name, "%.*s", (int)certificate.name.len,
              (const char *)certificate.name.data);
+    /* The certificate may lower the limit on operations per delta. A quota of 0 does not. */
     publisher->ops_max = certificate.quota_ops && certificate.quota_ops < FC_OPS_MAX
                              ? certificate.quota_ops
                              : FC_OPS_MAX;
     return FC_OK;
 }
 
-/* Opens the key and its counter, so that this process signs instead of the node. */
+/* Opens the key and its signing counter, so that this process signs instead of the node. The
+ * counter is a file that prevents the key from signing the same version twice. */
 static enum fc_err open_local_signer(struct fc_cli *cli, struct fc_publisher *publisher,
                                      const char *path)
 {
@@ -293,7 +300,8 @@ static enum fc_err open_local_signer(struct fc_cli *cli, struct fc_publisher *pu
     return err;
 }
 
-/* Notes whether peers refuse this node, and how many changes it has accepted so far. */
+/* Stores in the publisher whether peers refuse this node as a member, and how many records the node
+ * has accepted so far (`arrivals`). */
 static void read_status(struct fc_publisher *publisher)
 {
     struct fc_message_status status;
@@ -337,8 +345,8 @@ enum fc_err fc_publisher_open(struct fc_cli *cli, struct fc_client *client,
     }
     if (err == FC_OK) {
         read_status(out);
-        /* The node can sign only with an unprotected key in its home. With any other key, this
-         * process signs (`own`). */
+        /* The node can sign only with a key that is in its home and has no passphrase (is not
+         * `sealed`). With any other key, `own` is set, and this process does the signing. */
         out->own = options->key_file || key_info.sealed;
         if (out->own)
             err = open_local_signer(cli, out, path);

@@ -1,5 +1,9 @@
-/* What a command needs before it calls node/ingest: a reporter, the contexts folder, an open
- * publisher and its audience, and the options that choose them. */
+/* Setup shared by the commands that publish entries. It defines their common options, and creates
+ * the objects that the code in node/ingest needs:
+ *
+ * - a reporter, which receives warnings and progress;
+ * - a publisher, which signs changes to one participant's feed and sends them to the node;
+ * - an audience, which says who may read the offers: everyone, or one group. */
 #ifndef FC_NODE_CMD_CATALOGUE_INGEST_PUBLISHER_SETUP_H
 #define FC_NODE_CMD_CATALOGUE_INGEST_PUBLISHER_SETUP_H
 
@@ -14,11 +18,12 @@ struct fc_reporter fc_cli_reporter(struct fc_cli *cli);
  * failure, prints the error and sets cli->status. */
 FC_MUST_USE enum fc_err fc_context_folder(struct fc_cli *cli, char **folder);
 
-/* The options of every command that signs. Put FC_PUBLISHER_OPTIONS in the option table, and this
- * struct in `struct input` as `key`. */
+/* The options that select the signing key. A command that uses them puts FC_PUBLISHER_OPTIONS in
+ * its option table, and gives its `struct input` a member of this type named `key`. */
 struct fc_publisher_options {
-    const char *as;       /* a feed key in keys/, or its participant; NULL: the node's operator */
-    const char *key_file; /* a key file elsewhere */
+    /* The NAME in keys/feed-NAME.key, or a participant. NULL selects the node's operator. */
+    const char *as;
+    const char *key_file; /* the path given with --key, which overrides `as` */
 };
 
 /* clang-format off */
@@ -64,7 +69,7 @@ FC_MUST_USE enum fc_err fc_publisher_connect(struct fc_cli *cli,
 /* Refuses options that contradict each other or name no group. */
 void fc_audience_check_options(struct argp_state *state, const struct fc_audience *audience);
 
-/* Like fc_audience_choose, but prints the error. */
+/* Sets the audience of the offers that `publisher` will publish. Prints any error. */
 enum fc_exit fc_audience_apply(struct fc_cli *cli, struct fc_publisher *publisher,
                                const struct fc_audience *audience);
 

@@ -24,6 +24,8 @@ enum fc_exit fc_conformity_init(struct fc_conformity *check, struct fc_cli *cli,
     if (!strict && (cli->quiet || cli->json))
         return FC_EXIT_OK;
 
+    /* NULL asks for the rule set in force. FC_E_MISSING means that the federation has none, and
+     * FC_E_AGAIN that this node has not received all of it yet. */
     enum fc_err err = fc_client_ruleset(client, NULL, &rules, &error);
     if (err != FC_OK && err != FC_E_MISSING && strict) {
         fc_cli_warn(cli, "--strict needs the rule set, so nothing was published: %s", error.text);
@@ -42,6 +44,8 @@ void fc_conformity_finish(struct fc_conformity *check)
     fc_buf_finish(&check->problems);
 }
 
+/* Appends a line of the form "CLASS NODE: problem. fix". The focus is SHACL's term for the RDF node
+ * that violates a shape. */
 static void put_violation(struct fc_buf *out, const struct fc_violation *violation)
 {
     fc_buf_text(out, "\n    ");
@@ -52,19 +56,19 @@ static void put_violation(struct fc_buf *out, const struct fc_violation *violati
     fc_buf_format(out, "%s. %s", violation->problem, violation->fix);
 }
 
-static enum fc_err describe_failure(const struct fc_conformance *judgement, struct fc_buf *out)
+static enum fc_err describe_failure(const struct fc_conformance *verdict, struct fc_buf *out)
 {
     uint32_t shown = 0;
     fc_buf_clear(out);
-    fc_buf_text(out, judgement->outcome == FC_CONFORMANCE_UNCHECKED
+    fc_buf_text(out, verdict->outcome == FC_CONFORMANCE_UNCHECKED
                          ? "cannot be checked against the federation's rules: "
                          : "does not conform to the federation's rules:");
-    fc_buf_text(out, judgement->detail);
-    for (; shown < judgement->violations && shown < VIOLATIONS_SHOWN; shown++)
-        put_violation(out, &judgement->results[shown]);
-    if (shown < judgement->violations)
+    fc_buf_text(out, verdict->detail);
+    for (; shown < verdict->violations && shown < VIOLATIONS_SHOWN; shown++)
+        put_violation(out, &verdict->results[shown]);
+    if (shown < verdict->violations)
         fc_buf_format(out, "\n    and %" PRIu32 " more; fedcat validate lists all",
-                      judgement->violations - shown);
+                      verdict->violations - shown);
 
     /* Replace control characters, because the text quotes the document. */
     for (size_t i = 0; i < out->len; i++)
@@ -77,7 +81,7 @@ static enum fc_err describe_failure(const struct fc_conformance *judgement, stru
 enum fc_err fc_conformity_check(struct fc_conformity *check, const char *place,
                                 const struct fc_judge_input *input, bool *refused)
 {
-    struct fc_conformance judgement;
+    struct fc_conformance verdict;
     *refused = false;
     if (!check->validator)
         return FC_OK;
@@ -85,18 +89,19 @@ enum fc_err fc_conformity_check(struct fc_conformity *check, const char *place,
     if (check->seen > SAMPLE_MAX && !check->strict)
         return FC_OK;
 
-    enum fc_err err = fc_document_validator_run(check->validator, input, &judgement);
-    if (err != FC_OK || !fc_conformance_fails(&judgement) ||
-        strcmp(judgement.reason, "unreadable") == 0)
+    enum fc_err err = fc_document_validator_run(check->validator, input, &verdict);
+    /* A document that cannot be parsed is not counted, because the caller reports it. */
+    if (err != FC_OK || !fc_conformance_fails(&verdict) ||
+        strcmp(verdict.reason, "unreadable") == 0)
         return err;
 
     if (check->failed++ == 0)
         (void)snprintf(check->first_failure, sizeof check->first_failure, "%.400s: %.600s", place,
-                       judgement.violations > 0 ? judgement.results[0].problem : judgement.detail);
+                       verdict.violations > 0 ? verdict.results[0].problem : verdict.detail);
     *refused = check->strict;
     if (!check->strict)
         return FC_OK;
-    return describe_failure(&judgement, &check->problems);
+    return describe_failure(&verdict, &check->problems);
 }
 
 void fc_conformity_warn(const struct fc_conformity *check)
@@ -113,7 +118,9 @@ void fc_conformity_warn(const struct fc_conformity *check)
 
 /* -- the entries of a catalogue ---------------------------------------------------------------- */
 
-/* A large dataset's parts arrive before its main entry, and are buffered until that is checked. */
+/* A dataset that is too large for one entry is split into a main entry and several "parts".
+ * fc_dcat_split delivers the parts first. They are buffered here, so that the validator can read
+ * them when it checks the main entry. */
 struct catalogue_check {
     struct fc_conformity check;
     struct fc_hash_map part_ranges; /* maps a part's key hash to its range in `parts` */
@@ -161,8 +168,11 @@ static enum fc_err check_entry(void *ctx, const char *iri, struct fc_span docume
     enum fc_err err = fc_conformity_check(check, iri, &input, &refused);
     if (err == FC_OK && refused && check->failed <= ENTRIES_SHOWN)
         fc_cli_warn(check->cli, "%s: %s", iri, (const char *)check->problems.data);
+
+    /* Discard this dataset's parts before those of the next one arrive. */
     fc_hash_map_finish(&catalogue_check->part_ranges);
     fc_buf_clear(&catalogue_check->parts);
+
     const bool sample_complete = !check->strict && check->seen > SAMPLE_MAX;
     return err == FC_OK && sample_complete ? FC_E_CLOSED : err;
 }

@@ -6,13 +6,15 @@
 #include "store/derived/rules/document_validator.h"
 #include "store/rdf/graph/rdf.h"
 
+/* The state of a check of many documents. */
 struct fc_conformity {
     struct fc_cli *cli;
-    bool strict;
+    bool strict; /* --strict: refuse failing documents instead of only counting them */
     struct fc_document_validator *validator; /* NULL if nothing is checked */
     uint64_t seen;                           /* documents submitted so far */
-    uint64_t failed;          /* documents that violate the rules or cannot be checked */
-    char first_failure[1024]; /* the first of them and its first problem */
+    uint64_t failed; /* documents that violate the rules or cannot be checked */
+    /* The name of the first document that failed, and its first problem. */
+    char first_failure[1024];
     /* With `strict`, what is wrong with the last document that failed; NUL-terminated. */
     struct fc_buf problems;
 };
@@ -23,17 +25,18 @@ enum fc_exit fc_conformity_init(struct fc_conformity *check, struct fc_cli *cli,
                                 struct fc_client *client, bool strict);
 void fc_conformity_finish(struct fc_conformity *check);
 
-/* Validates one document; `place` names it in messages. Sets `*refused` if the check is strict and
- * the document fails it. Unreadable documents are left for the caller to report. Returns the
- * validator's errors. */
+/* Validates the document in `input`. Messages call the document `place`. Sets `*refused` if the
+ * check is strict and the document fails it. A document that cannot be parsed does not count as
+ * failed, because the caller reports it. Returns an error only if the validator itself fails. */
 FC_MUST_USE enum fc_err fc_conformity_check(struct fc_conformity *check, const char *place,
                                             const struct fc_judge_input *input, bool *refused);
 
 /* Prints a brief note if some documents failed a check that is not strict. */
 void fc_conformity_warn(const struct fc_conformity *check);
 
-/* Checks a catalogue's entries before an import. With `strict`, prints the violations and returns
- * FC_EXIT_REFUSED if one does not conform. Otherwise it only warns. The graph must be sorted. */
+/* Checks the entries that an import would make from the RDF graph `catalogue`, which must be
+ * sorted. If one does not conform, a strict check prints the violations and returns
+ * FC_EXIT_REFUSED, and any other check only prints a note. */
 enum fc_exit fc_import_check_conformity(struct fc_cli *cli, struct fc_client *client,
                                         const struct fc_rdf *catalogue, bool strict);
 

@@ -16,17 +16,21 @@ enum {
 
 struct output {
     struct fc_cli *cli;
-    const struct fc_harvest *plan;
+    const struct fc_harvest *plan; /* the import's settings */
     const struct fc_publisher *publisher;
     struct fc_sheet_result result;
-    struct fc_faults faults; /* for JSON */
+    struct fc_faults faults; /* the errors, which JSON lists under "failed" */
     /* Open JSON arrays, which the callbacks append to. */
     struct fc_json *problems, *changes;
     uint64_t change_count;
 };
 
-/* Prints a problem and records it for JSON. Row 0 means that it concerns no particular row; such a
- * problem is printed even with --json. */
+/* Prints a problem and records it for JSON. A problem is an error unless `warning` is set, and only
+ * a note if `note` is set too. `number` is its position among the problems of that severity, from
+ * 1.
+ *
+ * Row 0 means that the problem concerns no particular row. Such a problem is printed even with
+ * --json. */
 static void print_problem(void *ctx, const char *path, const struct fc_sheet_problem *problem,
                           uint64_t number)
 {
@@ -46,6 +50,7 @@ static void print_problem(void *ctx, const char *path, const struct fc_sheet_pro
     fc_json_end(output->problems);
 }
 
+/* Reports an offer that the node did not accept. `number` is its position among the errors. */
 static void print_rejected(void *ctx, const char *key, const char *text, uint64_t number)
 {
     struct output *output = ctx;
@@ -124,6 +129,8 @@ static enum fc_exit print_json(struct output *output, const char *version)
     return fc_cli_print_json(output->cli, json);
 }
 
+/* In a dry run, prints who could read the offers: everyone, or one group. In any run, prints how
+ * many offers change their audience. */
 static void report_audience(const struct output *output)
 {
     const char *group = output->publisher->audience.group;
@@ -227,6 +234,7 @@ enum fc_exit fc_sheet_import_print(struct fc_cli *cli, struct fc_sheet_import im
     import.preview = print_change;
     enum fc_err err = fc_sheet_import(&import, &output.result);
     enum fc_exit status = report_outcome(&output, import.files[0].path, err);
+    /* `invalid` means that the files were refused, and were read only to list their problems. */
     if (output.result.invalid)
         fc_cli_warn(cli, "nothing was imported; fix the input%s",
                     import.strict ? " or omit --strict" : "");

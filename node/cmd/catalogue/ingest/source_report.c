@@ -38,17 +38,19 @@ enum fc_exit fc_source_refuse(struct fc_cli *cli, const char *url, enum fc_err e
 
 /* -- source check ------------------------------------------------------------------------------ */
 
+/* What `source check` has found in a catalogue. */
 struct preview {
     struct fc_cli *cli;
-    struct fc_faults faults;
+    struct fc_faults faults; /* the records that cannot become entries */
     uint64_t entries;
-    struct fc_oai_sets sets;
+    struct fc_oai_sets sets; /* the named subsets that an OAI-PMH server offers */
 };
 
 static enum fc_err count_entry(void *ctx, const char *iri, struct fc_span document)
 {
     struct preview *preview = ctx;
     (void)document;
+    /* A large dataset is split into a main entry and parts. Only the main entry counts. */
     if (!fc_part_is(fc_span_str(iri)))
         preview->entries++;
     return FC_OK;
@@ -94,6 +96,8 @@ static enum fc_exit print_check(struct preview *preview, const struct fc_downloa
 {
     struct fc_cli *cli = preview->cli;
     const struct fc_rdf_diagnostics *diagnostics = &download->catalogue.odds;
+    /* A lossy diagnostic means that the parser changed or dropped a value. `crawl.missing`
+     * describes a page that could not be downloaded, or is empty. */
     bool is_clean = preview->faults.count == 0 &&
                     fc_rdf_diagnostics_count_lossy(diagnostics) == 0 &&
                     !download->crawl.missing[0] && preview->entries > 0;
@@ -125,7 +129,8 @@ static enum fc_exit print_check(struct preview *preview, const struct fc_downloa
 }
 
 /* Downloads the catalogue and counts the entries that a harvest would make. Some harvesters deliver
- * finished documents; the others deliver a DCAT graph, which is split into entries. */
+ * finished documents, and fc_newest_each visits the newest version of each. The others deliver a
+ * DCAT graph, which is split into entries. */
 static enum fc_err download_and_count(struct preview *preview, struct fc_download *download,
                                       struct fc_error *error)
 {
@@ -146,10 +151,11 @@ enum fc_exit fc_source_check(struct fc_cli *cli, const char *url, bool any_addre
     struct preview preview = {.cli = cli};
     const struct fc_reporter reporter = fc_cli_reporter(cli);
     char folder[PATH_MAX];
-    struct fc_discovery find = {.url = url, .any_address = any_address, .credential = credential};
-    enum fc_err err = fc_discover_catalogue(&find);
-    struct fc_download download = {.harvester = find.harvester,
-                                   .url = find.found_url,
+    struct fc_discovery discovery = {
+        .url = url, .any_address = any_address, .credential = credential};
+    enum fc_err err = fc_discover_catalogue(&discovery);
+    struct fc_download download = {.harvester = discovery.harvester,
+                                   .url = discovery.found_url,
                                    .given_url = url,
                                    .folder = folder,
                                    .credential = credential,
@@ -157,24 +163,24 @@ enum fc_exit fc_source_check(struct fc_cli *cli, const char *url, bool any_addre
                                    .ignore_cache = true,
                                    .reporter = &reporter};
     if (err != FC_OK)
-        return fc_source_refuse(cli, url, err, find.error.text);
+        return fc_source_refuse(cli, url, err, discovery.error.text);
     if (fc_download_folder_create(folder) != FC_OK)
         return fc_cli_fail(cli, FC_E_IO, "%s", folder);
 
-    const struct fc_crawl_setup source = {.harvester = find.harvester,
-                                          .url = find.found_url,
+    const struct fc_crawl_setup source = {.harvester = discovery.harvester,
+                                          .url = discovery.found_url,
                                           .credential = credential,
                                           .any_address = any_address};
     fc_oai_sets_fetch(&source, &preview.sets);
     if (!cli->json && !cli->quiet) /* first, since reading all records may take hours */
         print_sets(&preview.sets);
 
-    err = download_and_count(&preview, &download, &find.error);
+    err = download_and_count(&preview, &download, &discovery.error);
     enum fc_exit status;
     if (err == FC_OK)
         status = print_check(&preview, &download);
     else
-        status = fc_source_refuse(cli, find.found_url, err, find.error.text);
+        status = fc_source_refuse(cli, discovery.found_url, err, discovery.error.text);
 
     fc_download_folder_remove(folder);
     fc_download_finish(&download);
@@ -234,6 +240,9 @@ static enum fc_exit print_harvest(struct fc_cli *cli, const struct fc_source *so
     /* "Held back" records are visible only with the source's credential, and were not published. */
     print_names(&result->hidden, "held back", cli);
     print_names(&result->reduced, "partly held back", cli);
+
+    /* The source has records with these keys, but does not overwrite entries that were published by
+     * hand. The two lists differ in whether the source's record is public. */
     print_names(&result->ownership->by_hand_public, "published by hand, and kept", cli);
     print_names(&result->ownership->by_hand_private, "published by hand, and kept", cli);
     if (result->report->dry_run)
@@ -252,6 +261,8 @@ static enum fc_exit print_harvest(struct fc_cli *cli, const struct fc_source *so
     }
     if (result->problem[0])
         fc_cli_warn(cli, "%s: %s", source->name, result->problem);
+    /* Report the published entries that the source no longer lists. The detailed report reads saved
+     * state, which a dry run does not update. */
     if (!cli->quiet && !cli->json && !result->report->dry_run)
         fc_source_missing_print(&cli->home, source, "", stderr);
     else if (source->counts.missing > 0)
@@ -266,16 +277,16 @@ static enum fc_err connect_as(void *cli, const char *as, struct fc_publisher *ou
 }
 
 enum fc_exit fc_source_harvest(struct fc_cli *cli, struct fc_source *source,
-                               struct fc_harvest_options order)
+                               struct fc_harvest_options options)
 {
     struct fc_source_run *run = NULL;
     struct fc_harvest_result result;
     char *contexts = NULL;
-    order.reporter = fc_cli_reporter(cli);
-    order.ctx = cli;
-    order.connect = connect_as;
+    options.reporter = fc_cli_reporter(cli);
+    options.ctx = cli;
+    options.connect = connect_as;
 
-    enum fc_err err = fc_source_run_open(&cli->home, source, &order, &run);
+    enum fc_err err = fc_source_run_open(&cli->home, source, &options, &run);
     if (err == FC_E_PROTECTED)
         return refuse_paused(cli, source);
     if (err == FC_E_DENIED)

@@ -6,17 +6,20 @@
 #include "node/ingest/crawl/credential.h"
 #include "node/ingest/harvest/source_run.h"
 
-/* Harvests, prints the result and updates `source`, which is saved unless this is a dry run.
- * Returns FC_EXIT_PARTLY if something was skipped, and FC_EXIT_BUSY if another process is
- * harvesting it. The caller need not set the order's `reporter`, `ctx` and `connect`. */
+/* Harvests `source`, prints the result, and updates the source's state. The state is saved unless
+ * this is a dry run. Returns FC_EXIT_PARTLY if something was skipped, and FC_EXIT_BUSY if another
+ * process is harvesting the source. This function sets `reporter`, `ctx` and `connect` in
+ * `options`. */
 FC_MUST_USE enum fc_exit fc_source_harvest(struct fc_cli *cli, struct fc_source *source,
-                                           struct fc_harvest_options order);
+                                           struct fc_harvest_options options);
 
-/* Previews a URL before it is added as a source; needs no node. */
+/* Downloads the catalogue at `url` and prints what a harvest would find. It publishes nothing and
+ * needs no node. `any_address` permits addresses in private networks. */
 FC_MUST_USE enum fc_exit fc_source_check(struct fc_cli *cli, const char *url, bool any_address,
                                          struct fc_crawl_credential *credential);
 
-/* Reports why a URL is unusable (node/ingest/harvest/discover.h) and returns the exit status. */
+/* Reports that the catalogue at `url` could not be found or harvested, and returns the exit status
+ * for `err`. `error` is the message; if it is empty, the standard text of `err` is printed. */
 enum fc_exit fc_source_refuse(struct fc_cli *cli, const char *url, enum fc_err err,
                               const char *error);
 
