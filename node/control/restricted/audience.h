@@ -11,16 +11,18 @@
 
 /* What a request does with the group. The numbers are part of the request format. */
 enum fc_group_action {
-    FC_GROUP_PUBLISH = 0, /* encrypts the request's documents for it */
+    FC_GROUP_PUBLISH = 0, /* encrypts the request's documents for the group, if one is named */
     FC_GROUP_NEW = 1,     /* creates the group */
     FC_GROUP_ADD = 2,     /* adds `members` to it */
     FC_GROUP_REMOVE = 3,  /* removes `members` from it */
-    FC_GROUP_DELETE = 4,
+    FC_GROUP_DELETE = 4,  /* deletes the group, which must have no offers */
     /* The remaining actions take no group name. */
-    FC_GROUP_REFRESH = 5,     /* only brings the groups up to date */
+    FC_GROUP_REFRESH = 5,     /* only encrypts again those groups whose readers have changed */
     FC_GROUP_READING_KEY = 6, /* publishes `reading_key`, which is in the node's home */
     FC_GROUP_DISCARD = 7,     /* deletes groups and restricted offers, as many as fit a delta */
-    FC_GROUP_CONFIRM = 8,     /* accepts the imposed keys of one member, which has `reading_key` */
+    /* Accepts the keys that the governors have set on behalf of the one participant in `members`.
+     * `reading_key` must be the reading key that this participant has published. */
+    FC_GROUP_CONFIRM = 8,
 };
 
 /* The rights of whoever makes a request. Each level includes the ones before it. The numbers are
@@ -28,8 +30,9 @@ enum fc_group_action {
 enum fc_asker {
     FC_ASKER_STRANGER = 0,  /* may change nothing */
     FC_ASKER_PUBLISHER = 1, /* may change public entries, and send documents to a group */
-    FC_ASKER_OWNER = 2,     /* may read too, and so edit, move and delete restricted offers */
-    FC_ASKER_FORCING = 3,   /* an operator who means to delete groups or the reading key */
+    /* may also read restricted offers, and so edit them, delete them and change their audience */
+    FC_ASKER_OWNER = 2,
+    FC_ASKER_FORCING = 3, /* an operator who means to delete groups or the reading key */
 };
 
 /* What becomes of a document for which the user named neither a group nor "public". */
@@ -41,12 +44,14 @@ enum fc_audience_otherwise {
 
 struct fc_audience {
     const char *group; /* a group's name, or NULL */
-    bool is_public;    /* documents may replace restricted offers; refused together with `group` */
-    enum fc_audience_otherwise otherwise;
+    /* The user explicitly said "public", so a document may replace a restricted offer. A request
+     * that sets both this and `group` is refused. */
+    bool is_public;
+    enum fc_audience_otherwise otherwise; /* applies if neither of the two above is set */
     enum fc_group_action action;
-    const struct fc_hash *members; /* to add or remove */
+    const struct fc_hash *members; /* the ids of the participants to add, remove or confirm */
     uint32_t member_count;
-    struct fc_key reading_key;
+    struct fc_key reading_key; /* for FC_GROUP_READING_KEY and FC_GROUP_CONFIRM */
 };
 
 /* Whether a group, "public" or a group action was specified. Only then is the audience sent, as the
@@ -56,8 +61,9 @@ bool fc_audience_is_set(const struct fc_audience *audience);
 /* Appends [group or nil, is public, action, members, reading key]. */
 void fc_audience_put(struct fc_buf *out, const struct fc_audience *audience);
 
-/* Reads what fc_audience_put wrote. `out` borrows from the request and from `name`; its member
- * `otherwise` is left unchanged. Errors are recorded in `in`. */
+/* Reads what fc_audience_put wrote, and records errors in `in`. The group's name is copied into
+ * `name`, to which `out->group` then points. `out->members` points into the request.
+ * `out->otherwise` is not part of the encoding, and keeps its value. */
 void fc_audience_get(struct fc_unpack *in, char name[FC_TEXT_BYTES_MAX + 1],
                      struct fc_audience *out);
 

@@ -1,14 +1,14 @@
 /* Planning starts at fc_part_plan_make, at the end of this file. An operation on a single part is
- * only checked against its dataset. For an operation on a dataset, the planner:
+ * only checked against its dataset. An operation on a dataset is planned in three steps:
  *
- * 1. collects the keys of the parts that its old or its new document refers to;
- * 2. if the audience changes, plans a put of each part for the new audience (a "move"), splitting
- * the dataset again if a part is too large to encrypt;
- * 3. plans the deletion, or the new status, of the other parts.
+ * 1. Collect the keys of the parts that its old or its new document refers to.
+ * 2. If the audience changes, put each part again for the new audience. This is called a move.
+ * 3. Delete the other parts or give them the new status, as needed.
  *
  * For example, publishing a public dataset for a group, with a document that keeps part 0 but drops
- * part 1, also puts part 0 for that group and deletes part 1. A part on which the request has an
- * operation of its own is left to that operation.
+ * part 1, also puts part 0 for that group and deletes part 1. If a part is too large to encrypt,
+ * step 2 splits the dataset again. A part on which the request has an operation of its own is left
+ * to that operation.
  *
  * The plan uses real keys, which the publisher chose, and plain documents; offers.c encrypts them.
  * A group of NULL means public. A status of 0 means that the entry is absent or cannot be
@@ -24,13 +24,14 @@
 
 struct planner {
     struct fc_group_rewrite *rewrite;
+    /* the requested operation, and what the feed has under its key */
     const struct fc_rewrite_target *target;
     struct fc_part_plan *plan;
     struct fc_span key;        /* the real key, also if the request names the encrypted entry */
     enum fc_status status;     /* of the dataset after the operation */
     struct fc_span *part_keys; /* the parts that the old or the new document refers to */
     size_t part_key_count;
-    struct fc_hash_map planned; /* the set of key hashes of the parts that the plan puts */
+    struct fc_hash_map put_keys; /* the set of key hashes of the parts that the plan puts */
 };
 
 static enum fc_err refuse(const struct planner *planner, enum fc_err err, const char *message)
@@ -48,8 +49,8 @@ static bool may_read(const struct planner *planner)
 
 /* An entry other than the operation's target: one of a dataset's parts, or a part's dataset. */
 struct related_entry {
-    struct fc_op op; /* holds only the key, for the look-up */
-    struct fc_rewrite_target found;
+    struct fc_op op;                /* holds only the key, for the look-up */
+    struct fc_rewrite_target found; /* what the feed has under that key */
     struct fc_buf document_buf;
 };
 
@@ -173,6 +174,7 @@ static enum fc_err check_part_is_unused(const struct planner *planner,
     enum fc_err err = read_document(planner, &dataset->found, &dataset->document_buf, &document);
     if (err == FC_OK)
         err = list_requested_keys(planner->rewrite);
+    /* The part is in use only if the dataset has the same audience and refers to it. */
     if (err != FC_OK || !has_audience(&dataset->found, planner->target->group) ||
         !references_part(document, planner->key) || is_requested(planner, &dataset->found))
         return err;
@@ -187,8 +189,9 @@ static enum fc_err plan_single_part(const struct planner *planner)
     const struct fc_rewrite_target *part = planner->target;
     const struct fc_group_rewrite *rewrite = planner->rewrite;
     const bool is_put = part->op->kind == FC_OP_PUT;
-    /* If the requester can see no such part, a deletion succeeds without effect: the part may have
-     * gone with its dataset. */
+    /* The requester can see no such part. A deletion then succeeds without effect, because the part
+     * may have been deleted with its dataset. That does not apply if the list of groups cannot be
+     * decrypted (`index_err`), since a restricted part may exist unseen. */
     if (!is_put && !part->is_public && !(part->is_restricted && may_read(planner))) {
         planner->plan->is_already_deleted =
             part->op->kind == FC_OP_DELETE && rewrite->owner.index_err == FC_OK;
@@ -292,10 +295,10 @@ static enum fc_err add_put(void *ctx, const char *key, struct fc_span document)
     err = set_document(planner, put, document);
     if (err != FC_OK)
         return err;
-    return set_add(&planner->planned, &put->op.key_hash);
+    return set_add(&planner->put_keys, &put->op.key_hash);
 }
 
-/* Plans a put of the part's document as it is. `*bytes` adds up their sizes. */
+/* Plans a put of the part's unchanged document, and adds the document's size to `*bytes`. */
 static enum fc_err add_move(struct planner *planner, struct related_entry *part, size_t *bytes)
 {
     struct fc_span document, key = part->op.key;
@@ -320,10 +323,12 @@ static enum fc_err add_move(struct planner *planner, struct related_entry *part,
     return add_put(planner, (const char *)key.data, document);
 }
 
-/* Plans a put for each part of the new document that has another audience. With `all`, which
- * prepares a new split, it does so whatever the part's audience, and fails if the request has an
- * operation of its own on a part. */
-static enum fc_err add_moves(struct planner *planner, bool all)
+/* Plans a move of each part that the new document refers to, unless the part already has the
+ * requested audience or the request has an operation on it.
+ *
+ * split_for_group needs every part, and passes `move_all`. The parts' audience is then ignored, and
+ * an operation of the request on a part is an error. */
+static enum fc_err add_moves(struct planner *planner, bool move_all)
 {
     const struct fc_span document = planner->plan->entry.content.bytes;
     size_t bytes = document.len;
@@ -335,8 +340,8 @@ static enum fc_err add_moves(struct planner *planner, bool all)
         err = related_open(planner, planner->part_keys[i], &part);
         const bool is_in_request = err == FC_OK && is_requested(planner, &part.found);
         const bool moves =
-            all || !has_audience(&part.found, planner->rewrite->request->audience.group);
-        if (is_in_request && all)
+            move_all || !has_audience(&part.found, planner->rewrite->request->audience.group);
+        if (is_in_request && move_all)
             err = refuse(planner, FC_E_BOUND, "a part is too large: send the dataset alone");
         else if (err == FC_OK && !is_in_request && moves && entry_exists(&part.found))
             err = add_move(planner, &part, &bytes);
@@ -356,7 +361,7 @@ static bool fits_restricted_offers(const struct fc_part_plan *plan)
 static void clear_planned_puts(struct planner *planner)
 {
     planner->plan->count = 0;
-    fc_hash_map_finish(&planner->planned);
+    fc_hash_map_finish(&planner->put_keys);
 }
 
 /* Splits the dataset again into smaller parts, because a restricted offer holds only half as much
@@ -423,7 +428,7 @@ static enum fc_err plan_other_part(struct planner *planner, struct fc_span key)
      * who may not read can affect only parts with the dataset's own audience. */
     const bool follows = err == FC_OK && entry_exists(&part.found) &&
                          !is_requested(planner, &part.found) &&
-                         !set_has(&planner->planned, &part.op.key_hash) &&
+                         !set_has(&planner->put_keys, &part.op.key_hash) &&
                          (may_read(planner) || has_audience(&part.found, planner->target->group));
     if (follows && (deletes || part.found.status != planner->status))
         err = add_op(planner, deletes ? FC_OP_DELETE : FC_OP_STATUS, key);
@@ -438,9 +443,9 @@ static void fit_into_quota(const struct planner *planner)
 {
     const struct fc_group_rewrite *rewrite = planner->rewrite;
     const bool is_only_op = rewrite->request->author->op_count == 1;
-    const bool puts_parts = planner->planned.table.count > 0;
+    const bool puts_parts = planner->put_keys.table.count > 0;
     if (is_only_op && !puts_parts && planner->plan->count >= rewrite->ops_max)
-        planner->plan->count = rewrite->ops_max - 1;
+        planner->plan->count = rewrite->ops_max - 1; /* leaves one for the dataset itself */
 }
 
 static enum fc_err plan_parts(struct planner *planner)
@@ -472,15 +477,21 @@ static enum fc_err plan_dataset(struct planner *planner)
     const struct fc_rewrite_target *target = planner->target;
     const bool is_put = target->op->kind == FC_OP_PUT;
     const bool has_plain_document = target->content && !target->content->compressed;
+    /* There is nothing to plan for a new dataset or for an operation that will be refused. A
+     * compressed document is not searched for references to parts. */
     if (!entry_exists(target) || lacks_right(planner) || (is_put && !has_plain_document))
         return FC_OK;
 
+    /* A put leaves the dataset's status as it is, unless the request says that its puts set the
+     * status. */
     const bool keeps_status = is_put && !planner->rewrite->request->author->puts_set_status;
     planner->status = keeps_status && target->status != 0 ? target->status : target->op->status;
 
     struct fc_buf document_buf = {0};
     struct fc_span old;
     enum fc_err err = read_document(planner, target, &document_buf, &old);
+    /* Collect the parts of the old document, and then those of the new one. A withheld document was
+     * erased by a takedown, so its parts have to be searched for. */
     if (err == FC_OK && target->is_withheld)
         err = probe_part_keys(planner);
     else if (err == FC_OK)
@@ -512,6 +523,6 @@ enum fc_err fc_part_plan_make(struct fc_group_rewrite *rewrite,
     else
         err = plan_dataset(&planner);
     free(planner.part_keys);
-    fc_hash_map_finish(&planner.planned);
+    fc_hash_map_finish(&planner.put_keys);
     return err;
 }

@@ -1,4 +1,6 @@
-/* Collects the operations and documents of a rewritten delta. */
+/* Collects the operations and documents of the delta that a write request is turned into
+ * (rewrite.h). They are appended to the batch in `rewrite->out`, which also owns any copies made
+ * here. */
 #include "node/control/restricted/rewrite.h"
 #include "store/util/list.h"
 

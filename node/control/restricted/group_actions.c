@@ -9,6 +9,8 @@
 #include "node/control/restricted/restricted_rule.h"
 #include "node/control/restricted/rewrite.h"
 
+/* Adds the request's members to the draft. Skips those that are listed already, and the group's
+ * owner, who can always read it. */
 static enum fc_err add_members(struct fc_group_rewrite *rewrite, struct fc_group_draft *draft)
 {
     const struct fc_audience *audience = &rewrite->request->audience;
@@ -41,6 +43,7 @@ static enum fc_err add_members(struct fc_group_rewrite *rewrite, struct fc_group
                                    group->member_count + 1);
     }
     draft->is_changed = draft->is_changed || group->member_count > old_count;
+    /* Look up the members' current reading keys. */
     enum fc_roster_change change;
     return fc_roster_update(&rewrite->roster, &rewrite->owner.participant, group, &change);
 }
@@ -67,9 +70,11 @@ static bool is_valid_group_name(const char *name)
     for (size_t i = 0; i < len; i++)
         if ((unsigned char)name[i] < ' ' || name[i] == '\x7f')
             return false;
+    /* A name must not start with a space, a dot or a hyphen, or end with a space. */
     return !strchr(" .-", name[0]) && name[len - 1] != ' ';
 }
 
+/* Checks that the name is valid and unused, and that the federation allows restricted offers. */
 static enum fc_err check_new_name(struct fc_group_rewrite *rewrite, const char *name)
 {
     struct fc_group_owner *owner = &rewrite->owner;
@@ -96,6 +101,7 @@ static enum fc_err check_new_name(struct fc_group_rewrite *rewrite, const char *
     return fc_restricted_check_allowed(&owner->context);
 }
 
+/* Adds the request's members to the named group. With `is_new`, creates the group first. */
 static enum fc_err create_or_add(struct fc_group_rewrite *rewrite, const char *name, bool is_new)
 {
     struct fc_group_draft *draft = NULL;
@@ -163,8 +169,8 @@ static enum fc_err delete_group(struct fc_group_rewrite *rewrite, const char *na
                                    "another group; fedcat group show lists them");
     }
 
-    /* The index has the form of a group, whose members are the key hashes of the groups'
-     * entries. */
+    /* Remove the group from the index. The index is stored like a group, but its list of members
+     * holds the key hashes of the groups' entries. */
     struct fc_restricted_id id = fc_restricted_group_id(&index->naming_secret, fc_span_str(name));
     struct fc_hash key_hash = fc_key_hash(fc_span_str(id.text));
     struct fc_restricted_member *row = fc_roster_member(index, &key_hash);
@@ -207,8 +213,9 @@ static enum fc_err discard_entry(void *ctx, const struct fc_entry *entry)
     return err == FC_OK && rewrite->out->op_count >= rewrite->ops_max ? FC_E_CLOSED : err;
 }
 
-/* Deletes as many groups and restricted offers as fit into a delta. The index goes last: while it
- * is there, no restricted offer is published in the clear. */
+/* Deletes as many groups and restricted offers as fit into a delta. The index is deleted last,
+ * because it is what lets the node recognise a restricted offer and refuse to publish it
+ * unencrypted. */
 static enum fc_err discard_all(struct fc_group_rewrite *rewrite)
 {
     struct fc_restricted_id index = fc_group_index_id();
@@ -216,11 +223,12 @@ static enum fc_err discard_all(struct fc_group_rewrite *rewrite)
                                              NULL, discard_entry, rewrite);
     if (err == FC_OK && rewrite->owner.has_index)
         err = fc_rewrite_delete(rewrite, fc_span_str(index.text));
+    /* Neither a full delta (FC_E_CLOSED) nor a missing feed is an error. */
     return err == FC_E_CLOSED || err == FC_E_MISSING ? FC_OK : err;
 }
 
 /* Accepts the keys that the governors have set for one member. The request names the reading key
- * that the provider has checked, which must still be the published one. */
+ * that the groups' owner has checked, which must still be the one that the member has published. */
 static enum fc_err confirm_member(struct fc_group_rewrite *rewrite)
 {
     const struct fc_audience *audience = &rewrite->request->audience;
@@ -248,6 +256,7 @@ enum fc_err fc_rewrite_action(struct fc_group_rewrite *rewrite)
 {
     const struct fc_audience *audience = &rewrite->request->audience;
     const char *name = audience->group ? audience->group : "";
+    /* A request with a group action cannot also change entries. */
     if (rewrite->request->author->op_count > 0)
         return FC_E_ARG;
     if (audience->action == FC_GROUP_DISCARD)

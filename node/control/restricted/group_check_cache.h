@@ -1,9 +1,12 @@
-/* Remembers whose groups were found up to date, so that a publish need not decrypt all of them. A
- * group is up to date if it is encrypted for exactly the current reading keys of those members who
- * may read. That remains true until the owner's feed or the roster (reader_roster.h) changes, so
- * a check records the state of both.
+/* Remembers which participants' groups were found up to date, so that a node need not decrypt all
+ * of a participant's groups whenever it publishes.
  *
- * A group that a delta encrypts for is always checked, whatever is remembered here. */
+ * A group is up to date if it is encrypted for exactly the current reading keys of those members
+ * who may read. That remains true until the owner's feed or the roster changes, so a check records
+ * the state of both. The roster (reader_roster.h) says which participants may read now, and with
+ * which keys.
+ *
+ * The group for which a document is about to be encrypted is always checked, whatever is cached. */
 #ifndef FC_NODE_CONTROL_RESTRICTED_GROUP_CHECK_CACHE_H
 #define FC_NODE_CONTROL_RESTRICTED_GROUP_CHECK_CACHE_H
 
@@ -16,15 +19,17 @@ struct fc_group_check {
     fc_version version;    /* of the participant's feed */
 };
 
-struct fc_group_checks { /* all zero is empty */
+/* The cache, with at most one check for each participant. A zeroed struct is an empty cache. */
+struct fc_group_checks {
     struct fc_group_check *list;
     size_t count;
 };
 
 void fc_group_checks_finish(struct fc_group_checks *checks);
 
-/* The cache also serves feeds without groups, to remember that a scan found no restricted offers in
- * them. Returns such a check, whose `roster` is zero, for the feed's current version. */
+/* Returns a check which records that the current version of the participant's feed has no
+ * restricted offers. Its `roster` is zero. Caching such a check saves scanning a feed without
+ * groups again. */
 struct fc_group_check fc_group_check_unrestricted(struct fc_replica *replica,
                                                   const struct fc_hash *participant);
 

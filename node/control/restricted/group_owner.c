@@ -96,12 +96,15 @@ enum fc_err fc_group_owner_find_key(struct fc_group_owner *owner)
     return fc_group_error_is_fatal(err) ? err : FC_OK;
 }
 
-/* An encrypted entry as read from the store. `place.key` points into `row`. */
+/* An encrypted entry as read from the store. `place` holds its participant and entry key, both of
+ * which are needed to decrypt it. `place.key` points into `row`. */
 struct stored_entry {
     struct fc_buf row, document;
     struct fc_restricted_place place;
 };
 
+/* Returns FC_E_MISSING if there is no such entry, and FC_E_AGAIN if its document has not arrived
+ * yet. */
 static enum fc_err read_stored(const struct fc_group_owner *owner, const struct fc_hash *key_hash,
                                struct stored_entry *out)
 {
@@ -257,6 +260,7 @@ static enum fc_err load_more_group_keys(struct fc_group_owner *owner)
          i++) {
         struct fc_restricted_group group;
         bool is_stale;
+        /* In the index, a member's `participant` holds the key hash of a group's entry. */
         const struct fc_hash *key_hash = &owner->index.members[owner->groups_loaded++].participant;
         enum fc_err err = fc_group_owner_load(owner, key_hash, &group, &is_stale);
         if (err == FC_OK)

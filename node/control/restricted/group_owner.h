@@ -1,13 +1,18 @@
-/* A participant's own groups and restricted offers, read back from its feed with its reading key.
- * The feed is the only state, so a restored node, or one that took the feed over, needs only the
+/* Decrypts a participant's own groups and restricted offers from its feed, using its reading key.
+ * The feed is the only state, so a restored node, or one that took the feed over, needs only that
  * key.
  *
- * The entry keys of groups and restricted offers are opaque. Each is a hash of the participant's
- * naming secret and of the group's name or the offer's real key (protocol.md, section 15).
+ * Groups and restricted offers are stored under entry keys that reveal nothing. Each such key is a
+ * hash of two things (protocol.md, section 15). One is the participant's naming secret, a random
+ * value. The other is the group's name, or the offer's real key, which is the key that its
+ * publisher chose.
  *
- * The group index is a group entry without readers, under the same key in every feed. It holds the
- * naming secret, and lists the key hash of each group's entry in place of members. One look-up
- * therefore tells whether a feed has groups, and none of them has to be searched for. */
+ * The group index is an encrypted entry that holds the naming secret and lists the participant's
+ * groups. It is stored like a group that only its owner can read, but its list of members holds the
+ * key hashes of the groups' entries. The index has the same key in every feed. One look-up
+ * therefore tells whether a feed has groups, and none of them has to be searched for.
+ *
+ * To open an entry means to decrypt it. */
 #ifndef FC_NODE_CONTROL_RESTRICTED_GROUP_OWNER_H
 #define FC_NODE_CONTROL_RESTRICTED_GROUP_OWNER_H
 
@@ -21,17 +26,20 @@
 struct fc_group_owner {
     struct fc_group_context context;
     struct fc_hash participant;
-    bool has_index;
+    bool has_index; /* the feed has a group index */
     /* Why the index cannot be opened; FC_OK if it is open or there is none. */
     enum fc_err index_err;
-    struct fc_restricted_group index;
-    bool index_is_stale;       /* it was encrypted with a reading key that has been replaced */
-    bool has_published_key;    /* the feed has a reading key */
-    bool has_key;              /* the home has its secret */
-    struct fc_reading_key key; /* the published reading key, if `has_key` */
-    struct fc_reading_keys home_keys; /* all of its keys in the home; loaded when `key` fails */
-    bool has_home_keys;
-    /* The group keys loaded so far, and the name of the group of each. */
+    struct fc_restricted_group index; /* the decrypted group index */
+    bool index_is_stale;    /* the index was encrypted with a reading key that has been replaced */
+    bool has_published_key; /* the feed has a reading key */
+    bool has_key;           /* the home has the secret half of that key */
+    struct fc_reading_key key; /* the published reading key, if the home has its secret half */
+    /* All of the participant's reading keys in the home, including replaced ones. They are loaded
+     * when `key` first fails to open a group. */
+    struct fc_reading_keys home_keys;
+    bool has_home_keys; /* `home_keys` has been loaded */
+    /* The keys that encrypt offers, from the groups opened so far. `keyring[i]` belongs to the
+     * group named `keyring_names[i]`. */
     struct fc_group_key *keyring;
     char **keyring_names;
     size_t keyring_count;
@@ -48,7 +56,8 @@ FC_MUST_USE enum fc_err fc_group_indexes_each(struct fc_replica *replica,
                                                                   const struct fc_entry *entry),
                                               void *ctx);
 
-/* Whether the error is the store's or a lack of memory, rather than a fact about one entry. */
+/* Whether the error means that the store failed or memory ran out. Other errors concern only the
+ * entry at hand. */
 bool fc_group_error_is_fatal(enum fc_err err);
 
 /* Opens the participant's group index, if it has one. Fails only with fatal errors; any other
@@ -58,7 +67,7 @@ FC_MUST_USE enum fc_err fc_group_owner_open(const struct fc_group_context *conte
                                             struct fc_group_owner *out);
 void fc_group_owner_finish(struct fc_group_owner *owner);
 
-/* Sets the response's text and returns `err`. */
+/* Formats an error message for the requester into `owner->context.text`, and returns `err`. */
 __attribute__((format(printf, 3, 4))) enum fc_err fc_group_owner_fail(
     const struct fc_group_owner *owner, enum fc_err err, const char *format, ...);
 
