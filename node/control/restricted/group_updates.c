@@ -92,8 +92,8 @@ enum fc_err fc_rewrite_rotate_key(struct fc_group_draft *draft)
     return prepend_new_key(&draft->group);
 }
 
-/* Moves `group`, whose members must be up to date, into a new draft. FC_ROSTER_SHRANK gives it a
- * new key. */
+/* Moves `group`, whose members must be up to date, into a new draft. If `change` is
+ * FC_ROSTER_SHRANK, the group also gets a new key. */
 static enum fc_err add_draft(struct fc_group_rewrite *rewrite, struct fc_restricted_group *group,
                              enum fc_roster_change change, struct fc_group_draft **out)
 {
@@ -131,7 +131,8 @@ static enum fc_err add_to_index(struct fc_group_rewrite *rewrite, const char *na
         if (err == FC_OK)
             err = prepend_new_key(index);
         owner->has_index = true;
-        /* The check that the feed has no restricted offers must no longer be cached. */
+        /* The feed may have been found free of restricted offers earlier in this request. It has a
+         * group now, so that result must not be cached. */
         rewrite->out->is_checked = false;
     }
 
@@ -261,6 +262,7 @@ enum fc_err fc_rewrite_refresh_groups(struct fc_group_rewrite *rewrite)
     const struct fc_group_context *context = &owner->context;
     struct fc_group_check *check = &rewrite->out->check;
     struct fc_feed feed;
+    /* Nothing can be refreshed unless the participant has groups and this node can decrypt them. */
     if (!owner->has_index || owner->index_err != FC_OK || !owner->has_key)
         return FC_OK;
 
@@ -297,6 +299,7 @@ enum fc_err fc_rewrite_refresh_groups(struct fc_group_rewrite *rewrite)
     bool is_cached = !owner->index_is_stale && fc_group_checks_has(context->checks, check);
     for (size_t i = 0; i < owner->index.member_count && !is_cached && err == FC_OK; i++)
         err = refresh_group(rewrite, &owner->index.members[i].participant, &usage);
+    /* The result may be cached only if this delta brings every group up to date. */
     rewrite->out->is_checked = usage.is_complete;
     return err;
 }
@@ -347,6 +350,7 @@ enum fc_err fc_rewrite_write_groups(struct fc_group_rewrite *rewrite)
     if (err != FC_OK || !rewrite->index_is_changed)
         return err;
     struct fc_restricted_id id = fc_group_index_id();
+    /* The index is deleted together with the last group. */
     if (index->member_count == 0)
         return fc_rewrite_delete(rewrite, fc_span_str(id.text));
     return write_group(rewrite, index, &id);

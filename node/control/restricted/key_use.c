@@ -1,21 +1,25 @@
-/* Finds out which group keys a feed's offers still use. One scan of the feed strikes each key that
- * is in use off a list of candidates, and ends as soon as the answer is known. */
+/* Finds out which group keys a feed's offers still use.
+ *
+ * A group gets a new key whenever a reader loses access, but keeps its older keys for as long as
+ * offers are encrypted with them. The keys in question start as candidates for being unused. One
+ * scan of the feed removes each offer's key from the candidates, and ends as soon as the answer is
+ * known. */
 #include <stdlib.h>
 
 #include "node/control/restricted/rewrite.h"
 
 struct search {
     struct fc_group_owner *owner;
-    /* the first `unused_count` of them have not been seen in any offer yet */
+    /* The candidates are the first `unused_count` keys. No offer seen so far uses them. */
     struct fc_group_key *keys;
     size_t unused_count;
-    size_t stop_at; /* the value of `unused_count` that ends the pass */
+    size_t stop_at; /* the value of `unused_count` that ends the scan */
     struct fc_buf document;
     bool is_incomplete; /* an offer's document is not here, so any key may be in use */
 };
 
-/* Whether a withheld document lacks a takedown by the governors, so that other nodes may still have
- * it. */
+/* Whether a document is withheld by this node alone, and not by a takedown of the governors. Other
+ * nodes may then still have it, so its key is still needed. */
 static bool is_withheld_only_here(const struct fc_group_owner *owner, const struct fc_entry *entry)
 {
     return !fc_ledger_takedown(fc_replica_ledger(owner->context.replica), &owner->participant,
@@ -24,7 +28,7 @@ static bool is_withheld_only_here(const struct fc_group_owner *owner, const stru
 
 /* Removes the group key that the offer is encrypted with from the candidates. Returns FC_E_CLOSED
  * to stop the scan once the answer is known. */
-static enum fc_err strike_key_of_offer(void *ctx, const struct fc_entry *entry)
+static enum fc_err eliminate_offer_key(void *ctx, const struct fc_entry *entry)
 {
     struct search *search = ctx;
     if (fc_restricted_kind(entry->key) != FC_RESTRICTED_OFFER)
@@ -55,7 +59,7 @@ static enum fc_err scan_offers(struct search *search)
 {
     enum fc_err err =
         fc_replica_entries_all(search->owner->context.replica, &search->owner->participant, NULL,
-                               strike_key_of_offer, search);
+                               eliminate_offer_key, search);
     fc_buf_finish(&search->document);
     return err == FC_E_CLOSED || err == FC_E_MISSING ? FC_OK : err;
 }
@@ -65,8 +69,8 @@ static int compare_keys(const void *a, const void *b)
     return memcmp(a, b, sizeof(struct fc_group_key));
 }
 
-/* Removes the keys that are still candidates after the scan, which must be sorted. The current key,
- * keys[0], is always kept. */
+/* Removes from the group those keys that are still candidates after the scan. The candidates must
+ * be sorted. The group's current key, keys[0], is always kept. */
 static void drop_unused_keys(struct fc_restricted_group *group, const struct search *search)
 {
     size_t kept = 1;
@@ -84,6 +88,7 @@ enum fc_err fc_rewrite_drop_unused_keys(struct fc_group_rewrite *rewrite)
 {
     struct search search = {.owner = &rewrite->owner};
     size_t count = 0;
+    /* The candidates are all keys but the current one, of each group that this delta writes. */
     for (const struct fc_group_draft *draft = rewrite->drafts; draft; draft = draft->next)
         if (draft->is_changed)
             count += draft->group.key_count - 1;

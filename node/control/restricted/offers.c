@@ -1,4 +1,5 @@
-/* Rewrites a request's operations into those of the delta.
+/* Rewrites a request's operations into those of the delta. The work starts at fc_rewrite_offers, at
+ * the end of this file.
  *
  * A request names an offer by its real key, the one that its publisher chose. A public entry is
  * stored under that key (`target->op->key`), and a restricted offer under an opaque key derived
@@ -6,7 +7,10 @@
  * operations: a put under one key and a deletion of the other. The second is counted in
  * `extra_count`, so that the user is told of only one change.
  *
- * A draft is the decrypted group for which documents are encrypted. */
+ * A target is one operation together with what the feed has under its key now. `target->group`
+ * names the group of the existing offer, and is NULL unless that offer could be decrypted. A draft
+ * is the decrypted group for which documents are encrypted. Parts are the further entries over
+ * which a large dataset is spread. */
 #include <stdlib.h>
 
 #include "node/control/restricted/dataset_parts.h"
@@ -22,6 +26,8 @@ static enum fc_err refuse(const struct fc_group_rewrite *rewrite, enum fc_err er
     return fc_group_owner_fail(&rewrite->owner, err, "%s", message);
 }
 
+/* Refuses to encrypt while a marker file in the home says that the operator has yet to check the
+ * groups after a recovery. */
 static enum fc_err check_groups_confirmed(const struct fc_group_rewrite *rewrite)
 {
     const struct fc_group_owner *owner = &rewrite->owner;
@@ -177,7 +183,8 @@ static const struct fc_content *find_content(const struct fc_author *author, con
     return NULL;
 }
 
-/* For a request without documents: whether the group could be used, without creating anything. */
+/* Checks that the group could be used, without creating anything. The built-in group need not
+ * exist, because it is created on first use. */
 static enum fc_err check_group(struct fc_group_rewrite *rewrite, const char *name)
 {
     struct fc_restricted_group group = {0};
@@ -194,6 +201,8 @@ static enum fc_err open_group(struct fc_group_rewrite *rewrite, const char *name
                               struct fc_group_draft **draft)
 {
     enum fc_err err = FC_OK;
+    /* These checks apply to a request that publishes, and to an empty one, which only tests whether
+     * publishing would work. */
     if (rewrite->has_puts || rewrite->request->author->op_count == 0) {
         err = fc_restricted_check_allowed(&rewrite->owner.context);
         if (err == FC_OK)
@@ -278,6 +287,7 @@ static enum fc_err change_parts(struct fc_group_rewrite *rewrite, const struct f
     return err;
 }
 
+/* Rewrites one requested operation, and those that it implies for the parts of its dataset. */
 static enum fc_err change_with_parts(struct fc_group_rewrite *rewrite,
                                      struct fc_rewrite_target *target, struct fc_group_draft *draft)
 {

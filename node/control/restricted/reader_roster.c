@@ -29,9 +29,10 @@ static enum fc_reader_state state_by_ledger(const struct fc_ledger *ledger,
 {
     if (member->revocation)
         return FC_READER_REVOKED;
-    /* Treat as contested a member with conflicting key recoveries, and one that may lose its
-     * membership when a dispute between charters is settled by a pin. Retired governors can start
-     * such a dispute, and the pin does not undo what was read during it. */
+    /* Two more cases count as contested. One is a member with conflicting key recoveries
+     * (`recovery_frozen`). The other is a member that may lose its membership when a dispute
+     * between charters is settled by pinning one of them. Retired governors can start such a
+     * dispute, and settling it would not undo what the member had read by then. */
     if (member->contested || member->recovery_frozen ||
         fc_ledger_pin_may_expel(ledger, &member->id))
         return FC_READER_CONTESTED;
@@ -66,6 +67,7 @@ struct fingerprint {
     uint64_t now_ms;
 };
 
+/* Adds an imposition, which is a certificate with imposed keys, to the hasher in `ctx`. */
 static enum fc_err hash_imposition(void *ctx, const struct fc_imposition *imposition)
 {
     const struct fc_hash *hash = &imposition->certificate->record.hash;
@@ -99,12 +101,16 @@ enum fc_err fc_roster_fingerprint(struct fc_replica *replica, const struct fc_ho
     struct fingerprint fingerprint = {
         .replica = replica, .ledger = fc_replica_ledger(replica), .now_ms = now_ms};
     fc_hasher_init(&fingerprint.hasher, "fedcat.roster.1");
+
+    /* Participants whose feeds wait for disk space cannot read (FC_READER_BEHIND), so they affect
+     * the result too. */
     struct fc_waiting_feeds waiting;
     enum fc_err err = fc_waiting_feeds_read(home, &waiting);
     for (size_t i = 0; i < waiting.count; i++)
         fc_hasher_add(&fingerprint.hasher,
                       fc_span(waiting.list[i].participant.b, sizeof(struct fc_hash)));
     free(waiting.list);
+
     /* Visit the reading key's entry in every feed that has one. */
     if (err == FC_OK)
         err = fc_replica_holders(replica, &key_hash, hash_key_entry, &fingerprint);
@@ -264,7 +270,8 @@ void fc_roster_sort(struct fc_restricted_group *group)
         qsort(group->members, group->member_count, sizeof *group->members, fc_compare_hashes);
 }
 
-/* The built-in group lists only those who can read. */
+/* Replaces the members of the built-in group with all participants who can read, except the
+ * provider. Sets `*grew` if one of them is new. */
 static enum fc_err rebuild_built_in_group(struct fc_roster *roster, const struct fc_hash *provider,
                                           struct fc_restricted_group *group, bool *grew)
 {
@@ -301,8 +308,8 @@ enum fc_err fc_roster_update(struct fc_roster *roster, const struct fc_hash *pro
         enum fc_reader_state state;
         struct fc_key key;
         err = fc_roster_find(roster, provider, group, &member->participant, &state, &key);
-        /* A zero key means no access. Any change from a non-zero key takes access away from that
-         * key, and this outweighs `grew` below. */
+        /* A zero key means no access. If the old key was not zero, it loses its access, so the
+         * group has shrunk. `grew` is ignored in that case. */
         if (!fc_key_eq(&key, &member->reading_key)) {
             grew = true;
             shrank = shrank || !fc_key_is_zero(&member->reading_key);

@@ -12,17 +12,19 @@
 #include "node/state/home/home.h"
 #include "store/core/replica/replica.h"
 
-/* The numbers are part of the response to GROUP. */
+/* Whether a participant can read a group's offers, or else why not. The numbers are part of the
+ * response to the control request GROUP. */
 enum fc_reader_state {
     FC_READER_READS = 0,
-    FC_READER_NO_KEY = 1,
+    FC_READER_NO_KEY = 1, /* it has published no usable reading key */
     FC_READER_REVOKED = 2,
     FC_READER_EXPIRED = 3,
     FC_READER_CONTESTED = 4,
     FC_READER_UNKNOWN = 5,     /* it has no certificate */
     FC_READER_PENDING = 6,     /* it could read, but the group's entry does not include it yet */
     FC_READER_UNCONFIRMED = 7, /* the governors set its keys, and the provider has not agreed */
-    /* this node lacks the disk space for its feed, which may have a new key */
+    /* This node lacks the disk space to update the participant's feed, which may have a newer
+     * reading key. */
     FC_READER_BEHIND = 8,
 };
 
@@ -51,10 +53,11 @@ struct fc_roster {
 
 void fc_roster_finish(struct fc_roster *roster);
 
-/* Finds out whether a participant can read a provider's group. `key` is zero unless the state is
- * FC_READER_READS. In a named group, a member whose keys the governors have set keeps the reading
- * key that it has there, and gets no other until the provider confirms. Returns the store's
- * errors. */
+/* Finds out whether a participant can read a provider's group, and with which reading key. `*key`
+ * is zero unless `*state` is FC_READER_READS. Returns the store's errors.
+ *
+ * In a named group, a member with imposed keys is FC_READER_UNCONFIRMED until the provider confirms
+ * them. The exception is a member whose reading key is still the one that the group lists. */
 FC_MUST_USE enum fc_err fc_roster_find(struct fc_roster *roster, const struct fc_hash *provider,
                                        const struct fc_restricted_group *group,
                                        const struct fc_hash *participant,
@@ -72,8 +75,8 @@ enum fc_roster_change {
     FC_ROSTER_SHRANK, /* a reading key lost its access, so the group needs a new key */
 };
 
-/* Brings the reading keys of a group's members up to date; for the built-in group, the members too.
- */
+/* Sets each member's reading key to its current one, or to zero if the member cannot read. For the
+ * built-in group, also rebuilds the list of members. */
 FC_MUST_USE enum fc_err fc_roster_update(struct fc_roster *roster, const struct fc_hash *provider,
                                          struct fc_restricted_group *group,
                                          enum fc_roster_change *change);
@@ -81,6 +84,7 @@ FC_MUST_USE enum fc_err fc_roster_update(struct fc_roster *roster, const struct 
 /* The member with this id, or NULL. Members are sorted by id. */
 struct fc_restricted_member *fc_roster_member(const struct fc_restricted_group *group,
                                               const struct fc_hash *participant);
+/* Sorts the group's members by id. */
 void fc_roster_sort(struct fc_restricted_group *group);
 
 #endif

@@ -1,6 +1,11 @@
-/* The section of the governors' rules that can forbid restricted offers. Its two values are told
- * apart by their manifests' hashes, so the ledger alone decides. The rule binds what a node signs
- * or prepares, and never makes it refuse another node's delta. */
+/* The governors' rule that allows or forbids restricted offers.
+ *
+ * The rules consist of named sections, and this section's data is either "allow" or "forbid". The
+ * ledger holds a hash that identifies the data, so a node can tell which of the two is in force
+ * without fetching anything.
+ *
+ * The rule limits what a node signs or prepares for signing. It never makes a node refuse another
+ * node's delta. */
 #ifndef FC_NODE_CONTROL_RESTRICTED_RESTRICTED_RULE_H
 #define FC_NODE_CONTROL_RESTRICTED_RESTRICTED_RULE_H
 

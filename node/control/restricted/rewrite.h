@@ -14,9 +14,11 @@
 #include "store/util/hash_map.h"
 
 enum {
-    /* The group index lists a provider's groups in place of members. */
+    /* The most groups that one participant can have. The group index (group_owner.h) keeps them in
+     * a list of members, so it has that list's limit. */
     FC_PROVIDER_GROUPS_MAX = FC_RESTRICTED_MEMBERS_MAX - 1,
-    /* The documents of a delta, which must fit the response to PREPARE beside its operations. */
+    /* The limit on the total size of a delta's documents. Together with the operations, they must
+     * fit into the response to a PREPARE request. */
     FC_REWRITE_BYTES_MAX = 6 * 1024 * 1024,
 };
 
@@ -37,9 +39,10 @@ struct fc_group_rewrite {
     bool is_forced;   /* the request deletes encrypted entries directly, without decrypting them */
     uint32_t ops_max; /* the most operations that the delta may have */
     size_t bytes;     /* of the documents in `out` */
-    struct fc_group_draft *drafts;
-    bool index_is_changed;
-    struct fc_hash_map requested_keys; /* H(key) of the request's operations; filled when needed */
+    struct fc_group_draft *drafts; /* a linked list, owned by the rewrite */
+    bool index_is_changed;         /* the group index has to be written */
+    /* the key hashes of the request's operations; filled when needed */
+    struct fc_hash_map requested_keys;
 };
 
 #define FC_OFFER_NEEDS_AUDIENCE                                                                    \
@@ -49,8 +52,11 @@ struct fc_group_rewrite {
 /* An operation, and what the feed has under its key now. */
 struct fc_rewrite_target {
     const struct fc_op *op;
-    const struct fc_content *content;
-    bool follows_dataset; /* it is on a part, and was added for an operation on its dataset */
+    const struct fc_content *content; /* the document of a put */
+    /* The operation was not requested. It changes a part of a large dataset because the dataset
+     * changes (dataset_parts.h). */
+    bool follows_dataset;
+    /* Whether the feed has a public entry, and whether it has a restricted offer, for this key. */
     bool is_public, is_restricted;
     bool is_withheld;           /* a takedown has erased its document */
     enum fc_status status;      /* of the entry; 0 if there is none, or it cannot be opened */
@@ -76,6 +82,7 @@ FC_MUST_USE enum fc_err fc_rewrite_put(struct fc_group_rewrite *rewrite, struct 
 
 /* Replaces `*bytes` with a copy that lasts as long as the batch. */
 FC_MUST_USE enum fc_err fc_rewrite_retain(struct fc_group_rewrite *rewrite, struct fc_span *bytes);
+/* Adds a deletion. Copies `key`. */
 FC_MUST_USE enum fc_err fc_rewrite_delete(struct fc_group_rewrite *rewrite, struct fc_span key);
 
 /* Groups (group_updates.c). */
@@ -98,7 +105,8 @@ FC_MUST_USE enum fc_err fc_rewrite_new_group(struct fc_group_rewrite *rewrite, c
 /* Gives the group a new key, once per delta. */
 FC_MUST_USE enum fc_err fc_rewrite_rotate_key(struct fc_group_draft *draft);
 
-/* Adds drafts for all other groups that are out of date, as far as they fit the delta. */
+/* Adds a draft for each group that has none and whose readers have changed. Groups that do not fit
+ * into this delta are left for a later one. */
 FC_MUST_USE enum fc_err fc_rewrite_refresh_groups(struct fc_group_rewrite *rewrite);
 
 /* Adds the entries of changed groups and of the index to the delta. */

@@ -18,9 +18,10 @@ enum fc_err fc_rewrite_look_up(struct fc_group_rewrite *rewrite, struct fc_rewri
     if (!owner->has_index || owner->index_err != FC_OK)
         return FC_OK;
 
-    /* An operation usually has the offer's real key, from which the encrypted entry's key is
-     * derived. It may also have the latter, and then the entry found above is the encrypted one. A
-     * forced deletion treats that entry like a public one, without decrypting it. */
+    /* Work out `target->id`, the key of the encrypted entry. Usually the operation has the key that
+     * the publisher chose, from which the id is derived. If the operation names the encrypted entry
+     * directly, the entry found above is that one, and is not public after all. The exception is a
+     * forced deletion, which treats the entry as a public one so as not to decrypt it. */
     if (fc_restricted_kind(target->op->key) == FC_RESTRICTED_OFFER && !rewrite->is_forced) {
         target->is_public = false;
         memcpy(target->id.text, target->op->key.data, target->op->key.len);
