@@ -29,6 +29,9 @@ static uint64_t reached_ms(struct fc_core *core, const struct fc_key *key)
     return open ? core->wall_ms : peer->synced_ms;
 }
 
+/* Writes a contact for each other node that has an endpoint, and returns their number. The ledger's
+ * nodes are sorted by key. A contact's distance is counted from the first node after `self`, and
+ * wraps around at the end of the list. */
 static size_t list_dialable(struct fc_core *core, const struct fc_ledger *ledger,
                             const struct fc_key *self, struct contact *out)
 {

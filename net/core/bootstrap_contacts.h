@@ -5,9 +5,9 @@
 #include "net/core/core.h"
 #include "store/core/ledger/ledger.h"
 
-/* Selects up to `max` dialable nodes other than `self`: recently reached ones first, and one per
- * participant before a second of any. Their spans point into the ledger. If `core` is NULL, none
- * counts as reached. Can fail with FC_E_NOMEM. */
+/* Selects up to `max` nodes that have an endpoint, other than `self`. Recently reached nodes come
+ * first, and every participant gets one node before any gets a second. If `core` is NULL, no node
+ * counts as reached. The spans in `out` point into the ledger. Can fail with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_contacts(struct fc_core *core, const struct fc_ledger *ledger,
                                     const struct fc_key *self, struct fc_node *out, uint32_t max,
                                     uint32_t *count);

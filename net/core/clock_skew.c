@@ -30,7 +30,9 @@ struct peer_times {
     bool has_current;                /* some peer signed at about this clock's time */
 };
 
-/* Checkpoints are one interval apart, plus at most a quarter; twice that counts as long. */
+/* Classifies a signed time as in the future, old or current. FC_SKEW_MS is the tolerated difference
+ * between clocks. A running node signs a checkpoint at least every 1.25 intervals, so a time counts
+ * as old after two intervals. */
 static void classify_time(struct peer_times *times, const struct fc_hash *signer, uint64_t time_ms,
                           uint64_t wall_ms, uint64_t interval_ms)
 {
@@ -43,13 +45,13 @@ static void classify_time(struct peer_times *times, const struct fc_hash *signer
 }
 
 /* Classifies the latest checkpoint or head of each connected peer that has another operator. */
-static void collect_peer_times(struct fc_core *core, uint64_t least_ms, uint64_t wall_ms,
+static void collect_peer_times(struct fc_core *core, uint64_t min_interval_ms, uint64_t wall_ms,
                                struct peer_times *times)
 {
     const struct fc_ledger *ledger = fc_replica_ledger(core->config.replica);
     uint64_t interval_ms = fc_checkpoint_interval_ms(
         fc_ledger_node_count(ledger),
-        least_ms > FC_CHECKPOINT_LEAST_MS ? least_ms : FC_CHECKPOINT_LEAST_MS);
+        min_interval_ms > FC_CHECKPOINT_LEAST_MS ? min_interval_ms : FC_CHECKPOINT_LEAST_MS);
     struct fc_node self = {0};
     if (fc_ledger_node(ledger, &core->config.node_key, &self) != FC_OK)
         self.participant = (struct fc_hash){{0}};
@@ -84,8 +86,12 @@ static bool is_still_trusted(const struct fc_clock_watch *watch, int64_t offset_
     return watch->believed && jumped_ms < FC_SKEW_MS / 2 && jumped_ms > -FC_SKEW_MS / 2;
 }
 
-/* The peers' times are old. This clock is certainly ahead if two of them, or the only one, have
- * signed again since that was noticed. Otherwise it is presumed ahead for FC_CLOCK_DOUBT_US. */
+/* Handles the case that the peers' times look old. The first call notes in `watch` when this was
+ * noticed, and the newest time that had been signed by then.
+ *
+ * If two peers, or the only peer, have signed again since, they are running, so this clock is
+ * certainly ahead. `out->until_us` is then 0. Otherwise the clock is only presumed to be ahead, for
+ * FC_CLOCK_DOUBT_US. */
 static void check_if_ahead(struct fc_clock_watch *watch, const struct latest_two *before,
                            uint64_t now_us, struct fc_core_clock *out)
 {
@@ -101,8 +107,8 @@ static void check_if_ahead(struct fc_clock_watch *watch, const struct latest_two
                                       .others_ms = before->top[0].time_ms};
 }
 
-void fc_core_clock(struct fc_core *core, uint64_t least_ms, uint64_t now_us, uint64_t wall_ms,
-                   struct fc_core_clock *out)
+void fc_core_clock(struct fc_core *core, uint64_t min_interval_ms, uint64_t now_us,
+                   uint64_t wall_ms, struct fc_core_clock *out)
 {
     struct peer_times times = {0};
     struct fc_clock_watch *watch = &core->clock;
@@ -111,10 +117,11 @@ void fc_core_clock(struct fc_core *core, uint64_t least_ms, uint64_t now_us, uin
     if (is_still_trusted(watch, offset_ms))
         return;
 
-    collect_peer_times(core, least_ms, wall_ms, &times);
+    collect_peer_times(core, min_interval_ms, wall_ms, &times);
     if (times.has_current) {
         *watch = (struct fc_clock_watch){.believed = true, .offset_ms = offset_ms};
     } else if (times.after.top[1].time_ms != 0) {
+        /* Two different operators have signed times that lie in this clock's future. */
         *watch = (struct fc_clock_watch){0};
         out->view = FC_CLOCK_BEHIND;
         out->others_ms = times.after.top[1].time_ms;

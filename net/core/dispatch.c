@@ -9,8 +9,12 @@
 #include "net/exchange/sync.h"
 #include "net/exchange/want.h"
 
-/* Requests are small and responses are not. All responses of one batch of steps stay in memory
- * until the batch is committed, so their size is limited. */
+/* Closes the session and returns false if the peer has been sent too many response bytes in the
+ * current batch. A batch is a series of events that the core handles in one store transaction. Its
+ * responses stay in memory until the commit, and a small request can cause a large response.
+ *
+ * `session->answered` counts the bytes, and `answered_in` is the batch that the count belongs
+ * to. */
 static bool check_response_budget(struct fc_core *core, struct fc_session *session)
 {
     if (session->answered_in != core->batch) {
@@ -30,6 +34,8 @@ static void dispatch_request(struct fc_core *core, struct fc_session *session,
     bool scans_all_records = message->kind == FC_WIRE_FETCH || message->kind == FC_WIRE_COMPARE;
     if (!check_response_budget(core, session))
         return;
+    /* These expensive requests have a token bucket of their own. fc_core_limit only reports that a
+     * limit was reached. */
     if (scans_all_records && !fc_bucket_take(&session->questions, 1, core->now_us)) {
         fc_core_limit(core, "request-rate-limit", FC_QUESTIONS_PER_S);
         fc_session_close(core, session, FC_GOODBYE_BUSY, "asks too often");
@@ -49,6 +55,7 @@ static void dispatch_request(struct fc_core *core, struct fc_session *session,
     session->answered += session->bytes_out - before;
 }
 
+/* Passes a message to its handler, for a session that has finished its handshake. */
 static void dispatch_open(struct fc_core *core, struct fc_session *session,
                           const struct fc_wire *message)
 {
@@ -114,7 +121,7 @@ static void dispatch_open(struct fc_core *core, struct fc_session *session,
     case FC_WIRE_HELLO:
     case FC_WIRE_GOODBYE:
     case FC_WIRE_CHARTERS:
-        break;
+        break; /* handled by dispatch() */
     }
 }
 
@@ -151,14 +158,17 @@ static bool check_rate_limits(struct fc_core *core, struct fc_session *session, 
                        fc_short_key(&session->key).text);
     if (!fc_bucket_take(&session->dropped, 1, core->now_us))
         fc_session_close(core, session, FC_GOODBYE_BUSY, "kept exceeding its rate limit");
+    /* The dropped message may have been an update or a response. Schedule a sync, and abandon the
+     * feed transfers and content requests with this peer as if its session had closed. */
     session->sync.needed = true;
-    fc_catchup_closed(core, session); /* a sync block may have been dropped */
+    fc_catchup_closed(core, session);
     fc_want_closed(core, session);
     return false;
 }
 
-/* Pushes are dropped if a peer sends faster than this node can apply them: the newest is then
- * fetched by anti-entropy, in one piece. */
+/* Drops a pushed record or delta if much more input from the peer is waiting (`crowded`), which
+ * means that it sends faster than this node can apply. One sync later fetches all that was dropped.
+ * Returns true if the message was dropped. */
 static bool drop_push_if_overloaded(struct fc_session *session, const struct fc_event *event,
                                     const struct fc_wire *message)
 {
@@ -169,8 +179,9 @@ static bool drop_push_if_overloaded(struct fc_session *session, const struct fc_
     return true;
 }
 
-/* Whether the message shows that the peer has processed the previous blocks: it asks for more, or
- * for small feeds the next feed. */
+/* Feeds are sent in blocks. Returns whether the message shows that the peer has processed the
+ * blocks sent so far. MORE, the request for further blocks, always does. Small feeds need no MORE,
+ * so a request for another FEED counts too, once a block's worth of bytes has been sent. */
 static bool acknowledges_blocks(const struct fc_session *session, const struct fc_wire *message)
 {
     return message->kind == FC_WIRE_MORE ||
@@ -194,7 +205,8 @@ static bool is_denied_to_unproven(const struct fc_session *session, enum fc_wire
     return true;
 }
 
-/* An honest peer waits for the answer to its sync request, so that one is kept. */
+/* Saves an unproven peer's latest SYNC or COMPARE request, to be answered if the peer turns out to
+ * be a member. An honest peer waits for that answer. Other requests are dropped. */
 static void postpone(struct fc_core *core, struct fc_session *session, enum fc_wire_kind kind,
                      struct fc_span bytes)
 {
@@ -219,7 +231,9 @@ void fc_dispatch_message(struct fc_core *core, const struct fc_event *event)
 {
     struct fc_session *session = fc_session_find(core, event->link);
     struct fc_wire message;
-    if (!session) { /* closed in an aborted batch, whose effects were lost */
+    if (!session) {
+        /* The session was closed in a batch that was then aborted, so the order to close its link
+         * was lost. Repeat the order. */
         fc_effects_close(core->effects, event->link);
         return;
     }

@@ -45,6 +45,7 @@ static bool host_same_country(void *ctx, const struct fc_view_node *a, const str
                       second.certificate->certificate.country);
 }
 
+/* Marks the peer as one that the view wants a link to. fc_peer_run dials it at `dial_at_us`. */
 static void host_dial(void *ctx, const struct fc_key *key)
 {
     struct fc_core *core = ctx;
@@ -53,9 +54,10 @@ static void host_dial(void *ctx, const struct fc_key *key)
         return;
     peer->wanted = true;
     core->peers_changed = true;
-    /* Dial as soon as any ban ends, unless a backoff after failed attempts is running. */
-    bool idle = peer->dial_at_us == FC_NEVER || peer->dial_at_us <= core->now_us;
-    if (!peer->session && !peer->dialling && (idle || peer->attempts == 0))
+    /* Dial now, or when the peer's ban ends (`avoid_until_us`). A later dial that was scheduled
+     * after failed attempts keeps its time. */
+    bool no_dial_scheduled = peer->dial_at_us == FC_NEVER || peer->dial_at_us <= core->now_us;
+    if (!peer->session && !peer->dialling && (no_dial_scheduled || peer->attempts == 0))
         peer->dial_at_us =
             core->now_us > peer->avoid_until_us ? core->now_us : peer->avoid_until_us;
 }
@@ -74,6 +76,8 @@ static void host_drop(void *ctx, const struct fc_key *key)
     peer->attempts = 0;
 }
 
+/* Starts to use the link for broadcasts, by introducing the peer to the broadcast module
+ * (`spread`). */
 static void host_activate(void *ctx, const struct fc_key *key)
 {
     struct fc_core *core = ctx;
@@ -84,6 +88,7 @@ static void host_activate(void *ctx, const struct fc_key *key)
     core->spread_ops->on_open(core->spread, key, core->now_us);
 }
 
+/* Warns the broadcast module that the link will soon be dropped. */
 static void host_retire(void *ctx, const struct fc_key *key)
 {
     struct fc_core *core = ctx;
@@ -95,6 +100,7 @@ static void host_retire(void *ctx, const struct fc_key *key)
         core->spread_ops->on_leaving(core->spread, key, core->now_us);
 }
 
+/* Whether this node has caught up with a bootstrap peer since their session opened. */
 static bool host_has_synced(void *ctx, const struct fc_key *key)
 {
     const struct fc_session *session = fc_session_of(ctx, key);
@@ -109,6 +115,9 @@ static void host_send_view(void *ctx, const struct fc_key *key, struct fc_span b
         fc_session_send(ctx, session, &message);
 }
 
+/* Reports that the view has reached the limit named `code`. The two limits that an operator can act
+ * on are also logged. For those, `value` is the number of dial-only nodes served, or of this node's
+ * links. */
 static void host_limit(void *ctx, const char *code, uint64_t value)
 {
     struct fc_core *core = ctx;
@@ -126,7 +135,8 @@ static void host_limit(void *ctx, const char *code, uint64_t value)
     fc_core_limit(core, code, value);
 }
 
-/* An eighth of the links is left for reachable nodes, audits and newcomers. */
+/* Returns how many dial-only nodes this hub serves at most. They may take seven eighths of its
+ * links. The rest is left for reachable nodes, comparisons of data and joining nodes. */
 static uint32_t dial_only_max(const struct fc_core_config *config)
 {
     uint32_t links = config->links_max ? config->links_max : FC_LINKS_MAX;

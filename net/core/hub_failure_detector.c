@@ -22,8 +22,9 @@ void fc_probe_heard(struct fc_core *core, struct fc_session *session)
     session->probe_waits = 0;
 }
 
-/* A slow line or an overloaded hub looks like a dead one. Each recent timeout doubles the next, so
- * that such a link is not closed again and again. */
+/* Returns how often the peer has timed out, or 0 if the last time was long ago. A slow line or an
+ * overloaded hub looks like a dead one. Each recent timeout therefore doubles the waits, so that
+ * such a link is not closed again and again. */
 static uint32_t recent_timeouts(const struct fc_core *core, const struct fc_peer *peer)
 {
     return core->now_us - peer->timed_out_us < FC_PROBE_MEMORY_US ? peer->timeouts : 0;
@@ -42,7 +43,8 @@ void fc_probe_run(struct fc_core *core, struct fc_session *session)
         fc_session_close(core, session, FC_GOODBYE_SILENT, "no answer to a ping");
         return;
     }
-    /* A full link takes no ping: wait long enough for the hub's regular one. */
+    /* No ping can be sent while the link's send queue is full (`blocked`). In that case, use the
+     * longest waits, which leave time for the hub's own regular ping to arrive. */
     uint32_t doublings = session->blocked ? FC_PROBE_DOUBLINGS : timeouts;
     session->probe_at_us =
         core->now_us + ((uint64_t)FC_PROBE_WAIT_US << doublings) + session->round_trip_us;

@@ -10,7 +10,9 @@ enum {
     FC_PROBE_QUIET_US = 3 * FC_SECOND_US, /* silence before the ping is sent */
     FC_PROBE_WAIT_US = FC_SECOND_US,      /* one wait for the answer, plus a round trip */
     FC_PROBE_WAITS = 3,                   /* waits before the link is closed */
-    FC_PROBE_DOUBLINGS = 4,               /* most doublings of a wait; then regular pings decide */
+    /* Each recent timeout with a hub doubles the length of the waits, up to this many times. A link
+     * that is slower still is left to the regular pings (ping.h). */
+    FC_PROBE_DOUBLINGS = 4,
     FC_PROBE_MEMORY_US = 600 * FC_SECOND_US, /* how long a timeout lengthens later waits */
 };
 

@@ -1,4 +1,10 @@
-/* What the files of net/core share with each other only. */
+/* Functions that only the files of net/core call.
+ *
+ * The core runs two exchangeable modules. The membership module ("view") chooses the peers to stay
+ * connected to. The broadcast module ("spread") decides which of them is sent a new record. Each
+ * module calls back into the core through a table of functions, which is called its host.
+ *
+ * An "unproven" peer is one from the bootstrap list that is not yet known to be a member. */
 #ifndef FC_NET_CORE_INTERNAL_H
 #define FC_NET_CORE_INTERNAL_H
 
@@ -7,6 +13,7 @@
 
 /* -- dispatch.c -------------------------------------------------------------------------------- */
 
+/* decodes and handles a received message */
 void fc_dispatch_message(struct fc_core *core, const struct fc_event *event);
 
 /* Answers the request that a peer sent while it was unproven. */
@@ -14,7 +21,9 @@ void fc_dispatch_postponed(struct fc_core *core, struct fc_session *session);
 
 /* -- greet.c ----------------------------------------------------------------------------------- */
 
-/* Session handshake: hellos, then charters if the two ends know different ones. */
+/* These functions run a session's handshake. The two ends exchange HELLO messages, and then
+ * CHARTERS if they know different charters. The first function handles a new link, and each of the
+ * others handles the message that it is named after. */
 void fc_greet_link_up(struct fc_core *core, const struct fc_event *event);
 void fc_greet_hello(struct fc_core *core, struct fc_session *session,
                     const struct fc_wire_hello *hello);
@@ -28,7 +37,7 @@ bool fc_greet_is_member(const struct fc_core *core, const struct fc_key *key);
 /* Whether a peer that is not known to be a member may be read from (see unproven.c). */
 bool fc_greet_may_prove(const struct fc_core *core, const struct fc_session *session);
 
-/* Hands an open session with a member to the view. */
+/* Tells the membership module that a session with a member is now open. */
 void fc_greet_member(struct fc_core *core, struct fc_session *session);
 
 /* -- host_view.c, host_spread.c ---------------------------------------------------------------- */
@@ -45,7 +54,9 @@ void fc_host_punish(void *ctx, const struct fc_key *key, const char *why);
 
 /* -- named_hubs.c ------------------------------------------------------------------------------ */
 
-/* The view host's `named`; `ctx` is the core. Logs the names that cannot be used. */
+/* Implements the `named` callback of struct fc_view_host; `ctx` is the core. Writes the node keys
+ * of the hubs that the operator has configured, and returns their number. Logs the names that
+ * cannot be used. */
 uint32_t fc_named_hubs_resolve(void *ctx, struct fc_key keys[FC_VIEW_NAMED_MAX]);
 void fc_named_hubs_destroy(struct fc_named_hubs *hubs); /* NULL is fine */
 
@@ -53,8 +64,10 @@ void fc_named_hubs_destroy(struct fc_named_hubs *hubs); /* NULL is fine */
 
 enum { FC_EFFECTS_BYTES_MAX = 32 * 1024 * 1024 }; /* limit on the pushes of one step */
 
-/* The spread host's `push`. Returns false if the record was not sent, because the link is closed or
- * blocked, or the record is not stored. */
+/* Implements the `push` callback of struct fc_spread_host: sends an accepted record to the peer
+ * with this key. `tag` is a value of the broadcast module's that travels with the record. Returns
+ * false if the record was not sent, because the link is closed or blocked, or the record is not
+ * stored. */
 bool fc_push_one(void *ctx, const struct fc_key *key, const struct fc_arrival *arrival,
                  uint32_t tag);
 

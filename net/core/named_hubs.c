@@ -1,4 +1,9 @@
-/* Resolves the hubs that the operator named to node keys, for the view. */
+/* Resolves the `hubs` setting, in which an operator names the hubs to stay connected to, into node
+ * keys. A name is a node's key, a member's id, a prefix of either, or a member's name.
+ *
+ * The result is a table with one row for each node found and one for each name that has a problem.
+ * A usable node is stored as FC_NAMED_HUB_CONNECTING. fc_core_hub_at reports it as
+ * FC_NAMED_HUB_LINKED while it has an active link. */
 #include "net/core/internal.h"
 
 #include <stdlib.h>
@@ -18,7 +23,7 @@ struct fc_named_hubs {
     uint32_t name_count;
     struct fc_named_hub rows[2 * FC_VIEW_NAMED_MAX]; /* one per node, and one per problem */
     uint32_t row_count, node_count;
-    struct fc_ledger_id resolved_with;
+    struct fc_ledger_id resolved_with; /* the state of the ledger at the last check */
 };
 
 static const struct {
@@ -73,6 +78,7 @@ enum fc_err fc_core_set_hubs(struct fc_core *core, const char *const *names, uin
         return FC_E_NOMEM;
     fc_named_hubs_destroy(core->named_hubs);
     core->named_hubs = hubs;
+    /* Have the core run at once, so that the view asks for the new hubs. */
     core->membership_changed = true;
     core->deadline_us = core->now_us;
     return FC_OK;
@@ -104,7 +110,8 @@ static bool add_node(struct fc_core *core, const char *name, const struct fc_key
     return true;
 }
 
-/* A member stands for all of its nodes that have an endpoint. */
+/* Adds all of the member's nodes that have an endpoint. Returns FC_NAMED_HUB_CONNECTING on success,
+ * or else the problem. */
 static enum fc_named_hub_state add_member(struct fc_core *core, const char *name,
                                           const struct fc_hash *id)
 {
@@ -123,7 +130,8 @@ static enum fc_named_hub_state add_member(struct fc_core *core, const char *name
     return state;
 }
 
-/* Returns FC_NAMED_HUB_CONNECTING, or the problem with the name. */
+/* Adds the nodes that a name stands for. The name must match exactly one node or one member.
+ * Returns FC_NAMED_HUB_CONNECTING on success, or else the problem. */
 static enum fc_named_hub_state add_name(struct fc_core *core, const char *name)
 {
     const struct fc_ledger *ledger = fc_replica_ledger(core->config.replica);
@@ -165,7 +173,8 @@ static bool may_be_named(const struct fc_named_hubs *hubs, const struct fc_ledge
                          const struct fc_hash *id)
 {
     struct fc_participant member;
-    /* A member with any trait (traits.h) may have been renamed or revoked. */
+    /* Traits are flags for unusual events in a member's history. A member that has any may have
+     * been renamed or revoked. */
     if (fc_ledger_traits(ledger, id) != 0 || fc_ledger_participant(ledger, id, &member) != FC_OK)
         return true;
     for (uint32_t i = 0; i < hubs->name_count; i++) {
@@ -183,7 +192,9 @@ static bool may_be_named(const struct fc_named_hubs *hubs, const struct fc_ledge
     return false;
 }
 
-/* Resolving reads all members, so it is skipped if the names were fine and only others changed. */
+/* Whether the names must be resolved again, which reads all members. That is unnecessary if no name
+ * had a problem, all nodes found still exist, and the ledger has changed only for unrelated
+ * members. Also advances `hubs->resolved_with` to the ledger's current state. */
 static bool needs_resolving(struct fc_named_hubs *hubs, const struct fc_ledger *ledger)
 {
     struct fc_ledger_updates updates;

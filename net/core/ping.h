@@ -1,4 +1,6 @@
-/* Keep-alive pings, which also report the end of this node's arrival log. */
+/* Keep-alive pings. A ping also carries the end of the sender's arrival log, the numbered list of
+ * the records that it has accepted. The receiver compares that with its sync cursor, its own
+ * position in that log, and so notices records that it has missed. */
 #ifndef FC_NET_PING_H
 #define FC_NET_PING_H
 
@@ -9,7 +11,8 @@ enum { FC_PINGS_LOST_MAX = 3 };
 /* Sends a ping if one is due, or closes the session after FC_PINGS_LOST_MAX unanswered ones. */
 void fc_ping_run(struct fc_core *core, struct fc_session *session);
 
-/* An extra ping, with the last nonce: it leaves the schedule of regular pings as it is. */
+/* Sends an extra ping, which repeats the last nonce and does not affect the schedule of regular
+ * pings. */
 void fc_ping_probe(struct fc_core *core, struct fc_session *session);
 
 /* Handles a received PING: answers it, and updates the sync cursor. */

@@ -1,5 +1,6 @@
-/* Members that refuse this node as a non-member. A revoked node is cut off before the revocation
- * reaches it, so this is usually its only sign of it. Used for reports only. */
+/* Remembers which members' nodes have refused this node as a non-member. A revoked node is cut off
+ * before the revocation reaches it, so these refusals are usually the only sign that it was
+ * revoked. The list is used only for reports. */
 #include "net/core/internal.h"
 
 #include "net/session/core_state.h"

@@ -16,22 +16,29 @@ enum {
     LEASE_US = 5 * FC_SECOND_US,   /* the survey ends this long after the last fc_core_survey */
 };
 
+/* A survey asks a random sample of the nodes. Each node gets a pseudo-random rank, computed from
+ * its key, and those of lowest rank are chosen. */
 struct fc_survey {
     struct fc_survey_node nodes[FC_SURVEY_NODES_MAX]; /* ascending by rank */
     uint32_t count;
     uint64_t secret; /* randomises the ranks */
-    /* The next step sets `begun_us` and `until_us` if they are 0. */
+    /* When the survey began, when it ends, when the nodes' states are next updated, and when
+     * requests are next repeated. fc_survey_run sets the first two if they are 0. */
     uint64_t begun_us, until_us, poll_at_us, ask_at_us;
-    uint64_t listed_index; /* the last arrival when the nodes were chosen */
+    /* The number of the replica's newest record when the nodes were chosen. They are chosen again
+     * when it changes. */
+    uint64_t listed_index;
 };
 
+/* Whether the node has an address, either in the ledger or in the bootstrap list. */
 static bool can_dial(const struct fc_core *core, const struct fc_node *node)
 {
     return node->endpoint_count > 0 || fc_listed_find(core, &node->key);
 }
 
-/* Whether this hub must also survey dial-only nodes. Each of them links to FC_REGISTRY_HUBS hubs.
- * If there are that many others, it has passed its data on and may never connect here. */
+/* Whether this node is a hub that must also survey dial-only nodes. A dial-only node links to
+ * FC_REGISTRY_HUBS hubs. If the federation has that many other hubs, such a node has passed its
+ * data on to them, and may never connect to this one. */
 static bool awaits_dial_only(const struct fc_core *core, const struct fc_ledger *ledger)
 {
     uint32_t hubs = 0;
@@ -86,6 +93,7 @@ static void choose_nodes(struct fc_core *core, struct fc_survey *survey)
                 survey->nodes[i].state = before.nodes[j].state;
 }
 
+/* Whether the peer has sent a head whose feed this node has yet to fetch. */
 static bool has_newer_heads(const struct fc_session *session)
 {
     for (uint32_t i = 0; i < session->pending_count; i++)
@@ -101,7 +109,9 @@ static void poll_node(struct fc_core *core, struct fc_survey_node *node, bool as
     struct fc_session *session = fc_session_of(core, &node->key);
     const bool may_answer = session || core->now_us < survey->begun_us + CONNECT_US;
     /* A node has answered once a comparison with it has ended during this survey, and all that it
-     * had has arrived. Without a new answer, only SILENT and ASKED can change. */
+     * had has arrived. No answer counts while a pinned charter is missing here, because the
+     * governors in force may then be retired ones. Without a new answer, only the states SILENT and
+     * ASKED can change. */
     if (session && session->sync.compared_us >= survey->begun_us && fc_cursor_is_synced(session) &&
         !fc_replica_lacks_pinned_charter(core->config.replica))
         node->state = session->sync.is_current ? FC_SURVEY_CURRENT : FC_SURVEY_BEHIND;
@@ -112,7 +122,7 @@ static void poll_node(struct fc_core *core, struct fc_survey_node *node, bool as
 
     if (session && node->state != FC_SURVEY_CURRENT &&
         (ask_again || session->sync.compared_us < survey->begun_us)) {
-        session->sync.audit = true;
+        session->sync.audit = true; /* requests a comparison */
         fc_session_wake(session);
     } else if (!session && ask_again) {
         fc_peer_dial_now(core, &node->key);
@@ -128,8 +138,9 @@ void fc_survey_run(struct fc_core *core)
     if (survey->begun_us == 0) {
         survey->begun_us = core->now_us;
         survey->secret = fc_rng_next(&core->rng);
-        /* The survey asks about the heads accepted up to this time: now, or the time given to
-         * fc_core_withhold. */
+        /* The survey asks about the heads accepted up to `surveyed_ms`. That is normally now. A
+         * node that withholds restored feeds (fc_core_withhold) asks only about the heads of
+         * those. */
         core->surveyed_ms = core->withheld_ms ? core->withheld_ms : core->wall_ms;
         for (uint32_t i = 0; i < core->session_count; i++)
             core->sessions[i]->sync.is_current = false;
@@ -151,7 +162,9 @@ void fc_survey_run(struct fc_core *core)
     survey->poll_at_us = core->now_us + POLL_US;
 
     bool ask_again = core->now_us >= survey->ask_at_us;
-    if (ask_again) /* less and less often, because a restored node may wait for days */
+    /* Requests are repeated less and less often, because a restored node may wait for days. The
+     * interval grows by a sixteenth of the survey's age, up to a limit. */
+    if (ask_again)
         survey->ask_at_us = core->now_us + FC_DIAL_MIN_US +
                             fc_earlier((core->now_us - survey->begun_us) / 16, FC_DIAL_MAX_US);
     for (uint32_t i = 0; i < survey->count; i++)
@@ -170,10 +183,10 @@ uint32_t fc_core_survey(struct fc_core *core, bool restart,
     if (!core->survey || restart) {
         free(core->survey);
         core->survey = calloc(1, sizeof *core->survey); /* on failure, the next call tries again */
-        core->deadline_us = 0;
+        core->deadline_us = 0;                          /* run the core at once */
         return 0;
     }
-    core->survey->until_us = 0;
+    core->survey->until_us = 0; /* makes fc_survey_run extend the survey */
     memcpy(out, core->survey->nodes, sizeof core->survey->nodes);
     return core->survey->count;
 }

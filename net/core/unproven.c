@@ -6,6 +6,8 @@
 #include "net/session/listed_peers.h"
 #include "net/session/table.h"
 
+/* Starts to serve a peer that has turned out to be a member. Tells the view about it, and answers
+ * the request that it sent meanwhile. */
 static void promote(struct fc_core *core, struct fc_session *session)
 {
     session->unproven = false;
@@ -16,6 +18,9 @@ static void promote(struct fc_core *core, struct fc_session *session)
         fc_dispatch_postponed(core, session);
 }
 
+/* Whether a session with a peer that is not a known member may continue. During the handshake, the
+ * peer only has to be on the bootstrap list. After it, the peer must be unproven and still be
+ * allowed to prove its membership. */
 static bool may_stay(struct fc_core *core, const struct fc_session *session)
 {
     if (session->state != FC_SESSION_OPEN)

@@ -4,14 +4,17 @@
 
 #include "net/session/pending.h"
 
-/* Validates a received record, and stores it or adds it to the pending ones. `index` is a lower
- * bound on its position in the peer's arrival log, or 0 if it is not from there. Returns false if
- * the session was closed. */
+/* Validates a received record and stores it. A record that cannot be accepted yet is added to the
+ * session's pending list (pending.h). Returns false if the session was closed.
+ *
+ * The peer numbers the records that it accepts in its arrival log. `index` is a lower bound on this
+ * record's number there, or 0 if the record was not read from that log. */
 bool fc_accept_record(struct fc_core *core, const struct fc_pending_source *from, uint64_t index,
                       struct fc_span bytes);
 
-/* Accepts requested records: heads last, with their signatures verified in one batch. Returns false
- * if the session was closed or core->err is set. */
+/* Accepts `count` records that this node has requested. `indexes` has the `index` of each. Heads
+ * are processed last, and their signatures are verified in one batch. Returns false if the session
+ * was closed or core->err is set. */
 bool fc_accept_records(struct fc_core *core, struct fc_session *session, const uint64_t *indexes,
                        const struct fc_span *records, uint32_t count);
 
@@ -20,7 +23,9 @@ bool fc_accept_records(struct fc_core *core, struct fc_session *session, const u
 bool fc_accept_delta(struct fc_core *core, const struct fc_pending_source *from, uint64_t index,
                      const struct fc_delta *delta, const struct fc_wire_list *contents);
 
-/* Only validates: FC_OK or FC_E_GAP if the feed can be caught up to this head, else the reason. */
+/* Parses the head in `bytes` into `record` and `head`, and validates it without storing it. Returns
+ * FC_OK if it is valid, or FC_E_GAP if it is valid but does not directly follow the stored head. In
+ * both cases the feed can be caught up to it. Any other result says why it cannot. */
 enum fc_err fc_accept_judge(struct fc_core *core, struct fc_span bytes, struct fc_record *record,
                             struct fc_head *head);
 

@@ -22,7 +22,8 @@ struct fc_relayed {
     struct fc_bucket bucket;
 };
 
-/* Doubles the table. A full token bucket equals a new one, and is dropped. */
+/* Doubles the table. Slots with a full token bucket are not copied, because a new bucket starts
+ * full anyway. */
 static bool grow_relay_table(struct fc_core *core)
 {
     uint32_t cap = core->relayed_cap ? 2 * core->relayed_cap : FC_RELAYED_LEAST;
@@ -40,9 +41,9 @@ static bool grow_relay_table(struct fc_core *core)
     return true;
 }
 
-/* Each participant's heads are forwarded at a limited rate; above it, peers fetch them by
- * anti-entropy. */
-static bool may_relay(struct fc_core *core, const struct fc_hash *participant)
+/* Returns whether another head of this participant may be forwarded now, and counts it against the
+ * participant's rate. Peers get the heads that are not forwarded when they next sync. */
+static bool take_relay_token(struct fc_core *core, const struct fc_hash *participant)
 {
     struct fc_relayed *slot;
     /* Find the participant's slot, or take over an idle one. If another participant is using it,
@@ -80,8 +81,9 @@ static enum fc_err collect_arrival(void *ctx, const struct fc_arrival *arrival)
     return FC_OK;
 }
 
-/* Whether the arrival is a rule that ends the block of an entry. */
-static bool is_lift(const struct fc_core *core, const struct fc_arrival *arrival)
+/* Whether the arrival ends the governors' block of an entry. Such a "lift" is encoded in the reason
+ * of a takedown record. */
+static bool unblocks_entry(const struct fc_core *core, const struct fc_arrival *arrival)
 {
     struct fc_rule rule;
     const struct fc_held *held =
@@ -91,8 +93,8 @@ static bool is_lift(const struct fc_core *core, const struct fc_arrival *arrival
     return held && fc_rule_read(held->takedown.reason, &rule) && rule.kind == FC_RULE_LIFT;
 }
 
-/* `is_from_peer` is set for the record that `from` sent, and not for others that arrived
- * meanwhile. */
+/* Reports one new record to all parts of the core that depend on it. `is_from_peer` is set for the
+ * record that `from` sent, and not for others that arrived meanwhile. */
 static void report_arrival(struct fc_core *core, const struct fc_pending_source *from,
                            const struct fc_arrival *arrival, bool is_from_peer)
 {
@@ -109,38 +111,43 @@ static void report_arrival(struct fc_core *core, const struct fc_pending_source 
         observer->accepted(observer->ctx, key, arrival);
     if (arrival->type == FC_RECORD_REVOCATION || arrival->type == FC_RECORD_CERTIFICATE)
         fc_best_head_review(core, arrival);
-    /* These may make records acceptable that were declined. A charter or its carry list also starts
-     * a comparison with the peers that had them. */
+    /* This node may now accept records that it has declined before (declined.h). After a charter or
+     * its carry list, which names the earlier decisions that stay in force, it also compares at
+     * once with the peers that offered them. */
     if (arrival->type == FC_RECORD_CHARTER || arrival->type == FC_RECORD_CARRY ||
         arrival->type == FC_RECORD_CERTIFICATE)
         fc_declined_forget(core, arrival->type != FC_RECORD_CERTIFICATE);
-    if (is_lift(core, arrival))
-        core->want_due = true; /* a peer may still have the content */
+    if (unblocks_entry(core, arrival))
+        core->want_due = true; /* request the unblocked content, which a peer may still have */
 
-    bool relayed = !from || arrival->type != FC_RECORD_HEAD || may_relay(core, &arrival->subject);
+    /* Only heads that came from peers are subject to the rate limit. */
+    bool relayed =
+        !from || arrival->type != FC_RECORD_HEAD || take_relay_token(core, &arrival->subject);
     if (!relayed)
         fc_core_limit(core, "relay-rate-limit", FC_RELAYED_PER_S);
     if (relayed && core->view_ops->on_news)
         core->view_ops->on_news(core->view, core->now_us);
 
     struct fc_spread_item item = fc_spread_item_of(arrival);
-    /* Feeds that were fetched together arrive at once; this node is the source of none of them. */
-    bool own = !is_from_peer && (!from || arrival->type != FC_RECORD_HEAD);
+    /* A record that the peer did not send was created on this node. The exception is a head that
+     * arrives along with a peer's record: its feed was fetched in the same batch. */
+    bool is_local = !is_from_peer && (!from || arrival->type != FC_RECORD_HEAD);
     enum fc_spread_way way = pushed ? FC_SPREAD_PUSHED : FC_SPREAD_FETCHED;
-    if (own)
+    if (is_local)
         way = FC_SPREAD_OWN;
     core->telling = arrival->index; /* read by the module's callbacks */
     if (relayed)
         core->spread_ops->on_accepted(core->spread, arrival, way, key, pushed ? from->tag : 0,
                                       core->now_us);
 
-    /* The broadcast module skips a peer that has a higher version. If this head may be better all
-     * the same, every peer is shown a gap. */
-    bool by_cursor = fc_best_head_may_replace_newer(core, arrival);
+    /* The broadcast module skips a peer that has a higher version of the feed. After a freeze or a
+     * rollback, however, a lower version can replace a higher one (best_head.h). Every peer but the
+     * sender is then treated as if it had not been sent the head. */
+    bool show_gap_to_all = fc_best_head_may_replace_newer(core, arrival);
     for (uint32_t i = 0; i < core->session_count; i++) {
         struct fc_session *session = core->sessions[i];
-        fc_pending_drop_news(core, session, &item);
-        if ((session->pushed >= arrival->index && !by_cursor) || session == sender)
+        fc_pending_drop_news(core, session, &item); /* stop waiting for it, if it was announced */
+        if ((session->pushed >= arrival->index && !show_gap_to_all) || session == sender)
             continue;
         /* The peer was not sent this record. The next ping shows it the gap (`hole`), so that it
          * asks. */

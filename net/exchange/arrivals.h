@@ -6,15 +6,17 @@
 #include "net/session/pending.h"
 
 enum {
-    FC_RELAYED_PER_S = 10, /* sustained rate of forwarded heads per participant */
-    FC_RELAYED_BURST = 2048,
-    FC_RELAYED_LEAST = 8,   /* initial size of the table of per-participant rates */
-    FC_RELAYED_KEPT = 1024, /* its maximum size */
+    FC_RELAYED_PER_S = 10,   /* sustained rate of forwarded heads per participant */
+    FC_RELAYED_BURST = 2048, /* heads of one participant that may be forwarded in a burst */
+    FC_RELAYED_LEAST = 8,    /* initial size of the table of per-participant rates */
+    FC_RELAYED_KEPT = 1024,  /* its maximum size */
 };
 
-/* Reports everything that arrived since the last call. `hash` identifies the record that came from
- * the peer `from`. Any other heads were fetched with it, and other records originate here. If both
- * are NULL, all originate here. */
+/* Reports every record that the replica has accepted since the last call.
+ *
+ * After accepting a peer's record, pass the peer as `from` and the record's hash as `hash`. Other
+ * new heads are then taken to have been fetched along with it, and other new records to have been
+ * created on this node. If both are NULL, everything counts as created on this node. */
 void fc_arrivals_tell(struct fc_core *core, const struct fc_pending_source *from,
                       const struct fc_hash *hash);
 
