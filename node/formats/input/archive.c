@@ -17,9 +17,12 @@ struct unpacker {
     enum fc_err (*each)(void *ctx, const struct fc_unpacked *file);
     void *ctx;
     struct fc_error *error;
+    /* The bytes unpacked so far, their limit, and the members seen so far, over all nested
+     * archives. */
     uint64_t bytes, bytes_max, files;
 };
 
+/* Collects one unpacked file. */
 struct output {
     struct unpacker *unpacker;
     struct fc_spill_text text;
@@ -30,7 +33,8 @@ static bool is_gzip(struct fc_span bytes)
     return fc_span_has_at(bytes, 0, "\x1f\x8b");
 }
 
-/* Office documents are zip files too, which their first member shows. */
+/* Office documents are zip files too, but do not count. They are recognised by the name of their
+ * first member. */
 static bool is_zip(struct fc_span bytes)
 {
     enum { FIRST_NAME_OFFSET = 30 };
@@ -39,7 +43,8 @@ static bool is_zip(struct fc_span bytes)
            !fc_span_has_at(bytes, FIRST_NAME_OFFSET, "mimetypeapplication/vnd.oasis");
 }
 
-/* A text could have the magic word there too, but it has no NUL bytes unless it is UTF-16. */
+/* A text file could have "ustar" at the same offset. Unlike a tar header, it has no NUL bytes,
+ * unless it is UTF-16, which its byte order mark shows. */
 static bool is_tar(struct fc_span bytes)
 {
     enum { MAGIC_OFFSET = 257 };
@@ -105,7 +110,9 @@ static enum fc_err report_archive_error(struct unpacker *unpacker, struct archiv
     return FC_E_FORMAT;
 }
 
-/* The name goes into messages and reports, whatever its encoding. Returns NULL if out of memory. */
+/* Returns "ARCHIVE/PATH", which the caller frees, or NULL if out of memory. The name is shown in
+ * messages, so control characters become "?", as do all non-ASCII bytes if the path is not
+ * UTF-8. */
 static char *member_name(const char *archive, struct archive_entry *entry)
 {
     const char *path = archive_entry_pathname(entry);
@@ -192,6 +199,7 @@ static enum fc_err read_archive(struct unpacker *unpacker, const struct fc_unpac
     return err;
 }
 
+/* Passes a plain file to the callback, and unpacks an archive recursively. */
 static enum fc_err unpack(struct unpacker *unpacker, const struct fc_unpacked *file, unsigned depth)
 {
     if (!fc_archive_detect(file->bytes))

@@ -18,7 +18,8 @@ enum {
 struct fc_unpacked {
     const char *name; /* "all.zip/folder/file.xml"; for "file.ttl.gz", "file.ttl" */
     struct fc_span bytes;
-    bool is_member; /* of a zip or tar file; else it is all that a gzip file has */
+    /* True for a file from a zip or tar archive, and false for the content of a plain gzip file. */
+    bool is_member;
 };
 
 /* Whether the bytes start like a zip, tar or gzip file. */

@@ -31,7 +31,7 @@ char *fc_file_format_names(char *out, size_t size)
     return out;
 }
 
-static const struct fc_converter *converter_of(struct fc_span text)
+static const struct fc_converter *detect_converter(struct fc_span text)
 {
     for (const struct fc_converter *const *each = fc_converters; *each && text.len > 0; each++)
         if ((*each)->is(text))
@@ -43,12 +43,16 @@ bool fc_catalogue_file_is_converted(struct fc_span bytes)
 {
     struct fc_buf decode_buffer = {0};
     struct fc_span text;
-    bool is_converted = fc_archive_detect(bytes) ||
-                        (fc_decode(bytes, &decode_buffer, &text) == FC_OK && converter_of(text));
+    bool is_converted =
+        fc_archive_detect(bytes) ||
+        (fc_decode(bytes, &decode_buffer, &text) == FC_OK && detect_converter(text));
     fc_buf_finish(&decode_buffer);
     return is_converted;
 }
 
+/* Runs the converter, which adds statements to the catalogue's graph. Warnings are collected in
+ * `catalogue->odds`, and are an error in strict mode. `catalogue->lines` records where each
+ * statement came from. */
 static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_converter *converter,
                            const struct fc_catalogue_file *file, struct fc_error *error)
 {
@@ -89,15 +93,17 @@ static enum fc_err read_rdf(struct fc_catalogue *catalogue, const struct fc_cata
     return err;
 }
 
-static enum fc_err add_plain(struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
-                             const struct fc_file_format *format, struct fc_error *error)
+/* Adds a file that is not an archive. fc_decode converts its text to UTF-8. */
+static enum fc_err add_single_file(struct fc_catalogue *catalogue,
+                                   const struct fc_catalogue_file *file,
+                                   const struct fc_file_format *format, struct fc_error *error)
 {
     struct fc_buf decode_buffer = {0};
     struct fc_catalogue_file decoded = *file;
     const struct fc_converter *converter = format->converter;
     enum fc_err err = fc_decode(file->bytes, &decode_buffer, &decoded.bytes);
     if (err == FC_OK && !format->syntax && !converter)
-        converter = converter_of(decoded.bytes);
+        converter = detect_converter(decoded.bytes);
     if (err == FC_OK && converter)
         err = convert(catalogue, converter, &decoded, error);
     else if (err == FC_OK)
@@ -113,7 +119,7 @@ struct archive_import {
     struct fc_error *error;
     uint64_t files_read;
     struct fc_error first_problem; /* why a member was not read */
-    bool first_is_error;
+    bool first_is_error;           /* that member was invalid, and not merely skipped */
 };
 
 /* Reports a member of the archive that was not read, either because it is invalid (`is_error`) or
@@ -123,6 +129,7 @@ static void report_unread(struct archive_import *import, const char *name,
 {
     struct fc_rdf_diagnostics *diagnostics = &import->catalogue->odds;
     size_t archive_name_len = strlen(import->archive->name);
+    /* `name` is "ARCHIVE/MEMBER". Messages show only the second part. */
     const char *member = strlen(name) > archive_name_len ? name + archive_name_len : name;
     if (*member == '/')
         member++;
@@ -139,6 +146,7 @@ static void report_unread(struct archive_import *import, const char *name,
         import->first_is_error = is_error;
     }
 
+    /* A skipped file is not reported in strict mode, where any diagnostic would be an error. */
     diagnostics->file = import->archive->name;
     if (is_error) {
         import->catalogue->unread_files++;
@@ -173,7 +181,9 @@ static bool member_is_catalogue(const char *name, struct fc_span text)
     return by_name != 0;
 }
 
-/* A parser that fails leaves some statements behind, so a member is first read on its own. */
+/* Sets `*usable` if a member of the archive is a valid catalogue, and otherwise reports why it is
+ * not. The member is parsed into a temporary catalogue, because a parser that fails leaves some
+ * statements behind. The only error returned is FC_E_NOMEM. */
 static enum fc_err try_member(struct archive_import *import, const struct fc_catalogue_file *file,
                               bool *usable)
 {
@@ -184,17 +194,18 @@ static enum fc_err try_member(struct archive_import *import, const struct fc_cat
     enum fc_err err = fc_decode(file->bytes, &decode_buffer, &text);
 
     /* Tables in an archive are far more often its data than its catalogue. */
-    const struct fc_converter *converter = err == FC_OK ? converter_of(text) : NULL;
+    const struct fc_converter *converter = err == FC_OK ? detect_converter(text) : NULL;
     *usable = err == FC_OK && ((converter && converter != &fc_sheet_converter) ||
                                member_is_catalogue(file->name, text));
     if (*usable) {
-        err = add_plain(&trial, file, &import->format, &error);
+        err = add_single_file(&trial, file, &import->format, &error);
         if (err == FC_OK && text.len == 0)
             fc_rdf_say(&error, 0, 0, "it is empty");
         *usable = err == FC_OK && text.len > 0;
         if (!*usable && err != FC_E_NOMEM)
             report_unread(import, file->name, &error, true);
     } else if (err == FC_OK) {
+        /* These calls only put a description of the file into `error`. */
         if (!fc_cause_not_rdf(text, &error))
             (void)fc_cause_unparsed(text, &error);
         report_unread(import, file->name, &error, false);
@@ -220,7 +231,7 @@ static enum fc_err add_unpacked(void *ctx, const struct fc_unpacked *unpacked)
             return err;
     }
     import->files_read++;
-    return add_plain(import->catalogue, &file, &import->format, import->error);
+    return add_single_file(import->catalogue, &file, &import->format, import->error);
 }
 
 enum fc_err fc_catalogue_file_add(struct fc_catalogue *catalogue,
@@ -230,7 +241,7 @@ enum fc_err fc_catalogue_file_add(struct fc_catalogue *catalogue,
     if (fc_workbook_detect(file->bytes))
         return convert(catalogue, &fc_sheet_converter, file, error);
     if (!fc_archive_detect(file->bytes))
-        return add_plain(catalogue, file, format, error);
+        return add_single_file(catalogue, file, format, error);
 
     struct archive_import import = {.catalogue = catalogue,
                                     .archive = file,

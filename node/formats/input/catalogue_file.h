@@ -7,11 +7,13 @@
 
 /* The format in which to read a file. A zeroed struct asks for it to be detected. */
 struct fc_file_format {
-    enum fc_rdf_syntax syntax;
-    const struct fc_converter *converter;
+    enum fc_rdf_syntax syntax;            /* the RDF syntax to use, or 0 */
+    const struct fc_converter *converter; /* the converter to use, or NULL */
     /* The syntax to use if the file is detected to be RDF; 0 to go by its name and content. */
     enum fc_rdf_syntax otherwise;
-    bool connectors; /* read a connector's saved catalogue as its harvester does */
+    /* If set, a catalogue saved from a Dataspace Protocol (DSP) connector is recognised, and
+     * converted as if it had been harvested. */
+    bool connectors;
 };
 
 /* Looks up an RDF syntax or a converter by name. Returns false if there is none. */
@@ -20,12 +22,13 @@ bool fc_file_format_named(const char *name, struct fc_file_format *format);
 /* Writes all names, as "a, b or c"; returns `out`. */
 char *fc_file_format_names(char *out, size_t size);
 
-/* Whether the bytes, which may be only the start of a file, are compressed or have a converter. */
+/* Whether the file needs unpacking or converting before it is RDF. `bytes` may be only its
+ * start. */
 bool fc_catalogue_file_is_converted(struct fc_span bytes);
 
-/* Adds the file's statements. An invalid file in an archive is skipped, reported and counted in
- * `unread_files`. Returns FC_E_ARG if its format cannot be detected. Otherwise like
- * fc_catalogue_add. */
+/* Adds the file's statements to the catalogue. An invalid file in an archive is skipped, reported
+ * and counted in `catalogue->unread_files`. Returns FC_E_ARG if the format cannot be detected;
+ * other results are those of fc_catalogue_add. */
 FC_MUST_USE enum fc_err fc_catalogue_file_add(struct fc_catalogue *catalogue,
                                               const struct fc_catalogue_file *file,
                                               const struct fc_file_format *format,

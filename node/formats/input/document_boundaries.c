@@ -44,7 +44,7 @@ static size_t string_end(struct fc_span text, size_t pos)
 size_t fc_elements_value_end(struct fc_span text, size_t pos)
 {
     enum { OPEN_MAX = 64 };
-    uint8_t open[OPEN_MAX]; /* the expected closing brackets */
+    uint8_t closers[OPEN_MAX]; /* the expected closing brackets */
     size_t depth = 0;
     while (pos < text.len) {
         uint8_t c = text.data[pos];
@@ -54,12 +54,13 @@ size_t fc_elements_value_end(struct fc_span text, size_t pos)
         }
         if (c == '{' || c == '[') {
             if (depth < OPEN_MAX)
-                open[depth] = c == '{' ? '}' : ']';
+                closers[depth] = c == '{' ? '}' : ']';
             depth++;
         } else if (c == '}' || c == ']') {
-            /* Find the depth of the innermost bracket that this one closes; 0 if there is none. */
+            /* Find the depth of the innermost bracket that this one closes; 0 if there is none.
+             * Brackets deeper than OPEN_MAX were not recorded, and are assumed to match. */
             size_t matching = depth;
-            while (matching > 0 && matching <= OPEN_MAX && open[matching - 1] != c)
+            while (matching > 0 && matching <= OPEN_MAX && closers[matching - 1] != c)
                 matching--;
             if (matching == 0 && c == ']')
                 return pos; /* closes an enclosing array */

@@ -5,14 +5,15 @@
 
 #include "store/util/bytes.h"
 
-/* Skips white space and the byte order marks between concatenated files. */
+/* Returns the first position from `pos` on that is neither white space nor a byte order mark. Such
+ * marks occur between concatenated files. */
 size_t fc_elements_skip_blanks(struct fc_span text, size_t pos);
 
 /* Removes trailing white space. */
 struct fc_span fc_elements_trim(struct fc_span text);
 
-/* Skips the object or array that begins at `pos`. A missing inner bracket is implied when an outer
- * one closes. */
+/* Returns the position after the JSON object or array that begins at `pos`. If an outer bracket
+ * closes, the inner ones that are still open count as closed. */
 size_t fc_elements_value_end(struct fc_span text, size_t pos);
 
 /* Iterator over the raw elements of an array, even a malformed one. */

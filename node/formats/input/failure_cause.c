@@ -16,6 +16,8 @@
 #define HINT_TEMPLATE "use the headings of fedcat import --template, or the portal's DCAT export"
 #define BYTES(text)   {(const uint8_t *)(text), sizeof(text) - 1}
 
+/* HEAD_BYTES is how much of a file most checks examine. A JSON error response is assumed to be
+ * shorter than ERROR_BYTES. QUOTE_BYTES is the size of an excerpt in a message. */
 enum { HEAD_BYTES = 64 * 1024, ERROR_BYTES = 8 * 1024, QUOTE_BYTES = 80 };
 
 static const struct {
@@ -37,7 +39,7 @@ static const struct {
      "it is a Git LFS pointer, not the file itself: run git lfs pull"},
 };
 
-/* By the local name of the root element. */
+/* Responses of catalogue services, recognised by the local name of their root element. */
 static const struct {
     const char *root, *text;
 } services[] = {
@@ -103,6 +105,7 @@ static struct fc_span root_of(struct fc_span text)
     while (fc_ascii_begins(text, "<?") || fc_ascii_begins(text, "<!"))
         text = skip_space(text_after(text, fc_ascii_begins(text, "<!--") ? "-->" : ">"));
     struct fc_span name = text_until(fc_span_from(text, 1), " \t\r\n>");
+    /* A "/" or "#" suggests an IRI in angle brackets, as in Turtle, and not a tag. */
     if (!fc_ascii_begins(text, "<") || fc_span_contains(name, "/") || fc_span_contains(name, "#"))
         return fc_span("", 0);
     return fc_span_contains(name, ":") ? text_after(name, ":") : name;
@@ -134,8 +137,9 @@ static bool is_json_error(struct fc_span text)
 
 const char *fc_cause_bot_check(struct fc_span text)
 {
-    /* Cloudflare, Anubis, Imperva, AWS, DataDome, F5, Akamai and DDoS-Guard. Their scripts are in
-     * ordinary pages too, so those prove nothing. */
+    /* Strings from the challenge pages of Cloudflare, Anubis, Imperva, AWS, DataDome, F5, Akamai
+     * and DDoS-Guard. The addresses of their usual scripts are not listed, because ordinary pages
+     * load them too. */
     static const char *const marks[] = {
         "_cf_chl_opt",           "<title>Just a moment...", "<title>Attention Required!",
         "anubis_challenge",      "Incapsula incident ID",   "window.gokuProps",
@@ -170,6 +174,7 @@ static bool explain_other_xml(struct fc_span head, struct fc_error *error)
                (fc_span_contains(head, "</") && !fc_span_contains(head, "> ."));
     bool rdf = fc_span_contains(head, "rdf-syntax-ns") || fc_span_contains(head, "rdf:") ||
                fc_span_contains(head, "ns/dcat");
+    /* An OAI-PMH response may contain RDF records, but is not RDF itself. */
     if (!xml || root.len == 0 || (rdf && !fc_ascii_eq(root, "OAI-PMH")))
         return false;
     if (is_xml_error(head))
@@ -187,8 +192,9 @@ static bool explain_other_xml(struct fc_span head, struct fc_error *error)
     return true;
 }
 
-/* Sets the explanation and returns true if the text is JSON but not JSON-LD, which has keywords or
- * IRIs as keys. An empty list is a valid page. */
+/* Sets the explanation and returns true if the text is a JSON object, or an array of objects, that
+ * is not JSON-LD. JSON-LD has keywords or IRIs as keys. An empty array passes, because it is a
+ * valid page of results. */
 static bool explain_other_json(struct fc_span text, struct fc_error *error)
 {
     struct fc_span first = fc_ascii_begins(text, "[") ? skip_space(fc_span_from(text, 1)) : text;
@@ -244,6 +250,7 @@ bool fc_cause_unparsed(struct fc_span text, struct fc_error *error)
     struct fc_span line = text_until(head, "\r\n"), rest = skip_space(fc_span_from(head, line.len));
     if (line.len == 0 || memchr(head.data, 0, head.len)) /* empty or binary */
         return false;
+    /* RDF starts with punctuation or a prefixed name, or has an IRI on its first line. */
     const bool may_be_rdf = strchr("<@#{[", line.data[0]) || fc_span_contains(line, "<") ||
                             fc_span_contains(text_until(line, " \t,;"), ":");
     if (may_be_rdf)
@@ -311,10 +318,13 @@ char *fc_cause_no_entries(const struct fc_catalogue *catalogue, char *out, size_
     fc_rdf_id class = commonest_class(rdf);
     size_t count, listed = 0;
     const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);
+    /* Count the statements with which a catalogue lists an entry, such as dcat:dataset. */
     for (size_t i = 0; i < count; i++)
         if (fc_dcat_lists(&lists, &triples[i]))
             listed++;
 
+    /* `catalogue->odds` holds the parser's diagnostics, and its member `kept` has examples of each
+     * kind. */
     if (fc_catalogue_lacks_context(catalogue))
         fc_rdf_format(out, size,
                       "%s that could be read: the JSON-LD context %.120s is unavailable; save it "

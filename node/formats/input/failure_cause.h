@@ -9,7 +9,8 @@
  * explanation. */
 bool fc_cause_not_rdf(struct fc_span text, struct fc_error *error);
 
-/* The same for a file that could not be parsed: a table, or a plain-text error message. */
+/* Call this after parsing has failed. Returns true if the file looks like a CSV table or plain
+ * text, and then replaces `error` with the explanation. */
 bool fc_cause_unparsed(struct fc_span text, struct fc_error *error);
 
 /* Whether it is a web page or an error response. */
@@ -18,7 +19,7 @@ bool fc_cause_is_failed_download(struct fc_span text);
 /* The explanation for a page with which a firewall turns programs away; NULL for any other text. */
 const char *fc_cause_bot_check(struct fc_span text);
 
-/* Says what a closed catalogue without entries has instead; returns `out`. */
+/* Writes why the catalogue has no entries, and returns `out`. Call it after fc_catalogue_close. */
 char *fc_cause_no_entries(const struct fc_catalogue *catalogue, char *out, size_t size);
 
 #endif

@@ -25,7 +25,8 @@ static const char *file_url(struct fc_shape_paths *out, const char *path)
     return kept;
 }
 
-/* Reads the file that `file.name` names. */
+/* Reads the file called `file.name`, and appends it to `out->files`. A file that is marked
+ * `optional` will be loaded only if another imports it. */
 static enum fc_err add_file(struct fc_shape_paths *out, struct fc_shape_file file)
 {
     struct fc_buf bytes = {0};
@@ -63,7 +64,7 @@ static enum fc_err add_mapped(struct fc_shape_paths *out, const char *mapping)
     return add_file(out, file);
 }
 
-static bool is_listed(const struct fc_shape_paths *out, const char *path)
+static bool is_already_read(const struct fc_shape_paths *out, const char *path)
 {
     for (size_t i = 0; i < out->count; i++)
         if (strcmp(out->files[i].name, path) == 0)
@@ -82,7 +83,7 @@ static bool has_rdf_extension(const char *path)
 static enum fc_err add_candidate(struct fc_shape_paths *out, const char *path, size_t *bytes_left)
 {
     struct stat status;
-    if (!has_rdf_extension(path) || is_listed(out, path) || stat(path, &status) != 0 ||
+    if (!has_rdf_extension(path) || is_already_read(out, path) || stat(path, &status) != 0 ||
         !S_ISREG(status.st_mode) || (uint64_t)status.st_size > *bytes_left)
         return FC_OK;
     *bytes_left -= (size_t)status.st_size;
@@ -90,7 +91,8 @@ static enum fc_err add_candidate(struct fc_shape_paths *out, const char *path, s
     return err == FC_E_NOMEM ? err : FC_OK;
 }
 
-/* Offers the file of a file: URL. Its path is also tried as written, for a "%" left unescaped. */
+/* Adds the file at a file: URL as a candidate. The path is tried both decoded and as written, in
+ * case its author left a "%" unescaped. */
 static enum fc_err add_candidate_url(struct fc_shape_paths *out, const char *url,
                                      size_t *bytes_left)
 {
@@ -108,6 +110,7 @@ static enum fc_err add_candidate_url(struct fc_shape_paths *out, const char *url
     return add_candidate(out, written, bytes_left);
 }
 
+/* Adds the files in the same folder as `path` as candidates. */
 static enum fc_err add_neighbours(struct fc_shape_paths *out, const char *path, size_t *bytes_left)
 {
     const char *slash = strrchr(path, '/');
@@ -126,8 +129,8 @@ static enum fc_err add_neighbours(struct fc_shape_paths *out, const char *path, 
     return err;
 }
 
-/* Offers the files that may resolve the missing imports: those that a relative import points at,
- * and the neighbours of the files in use. */
+/* Adds candidates for the missing imports: the files that file: URLs point at (relative imports
+ * resolve to those), and the files in the same folders as the loaded ones. */
 static enum fc_err add_candidates(struct fc_shape_paths *out, size_t *bytes_left)
 {
     const size_t count = out->count;

@@ -12,23 +12,26 @@ enum {
 };
 
 struct fc_shape_request {
-    const char *const *paths;
+    const char *const *paths; /* the files that the user named */
     size_t path_count;
     const char *const *mappings; /* "IRI=FILE" */
     size_t mapping_count;
-    const char *base; /* of the named files; NULL: their file: URLs */
-    const struct fc_contexts *contexts;
+    const char *base; /* the base IRI for `paths`; if NULL, each file's own file: URL */
+    const struct fc_contexts *contexts; /* the available JSON-LD contexts */
 };
 
 struct fc_shape_paths {          /* all zero is empty */
     struct fc_shape_file *files; /* all that were read; `used` marks those that were loaded */
     size_t count;
-    struct fc_shape_files loaded;
-    struct fc_arena memory;
+    struct fc_shape_files loaded; /* the result of parsing them */
+    struct fc_arena memory;       /* owns the names and contents of `files` */
 };
 
-/* Always finish `out`. After an error, `loaded.failed_file` names the file, and `loaded.error` says
- * why unless it is one of fc_file_read's errors. Returns FC_E_ARG if a mapping has no "=". */
+/* Reads and parses the requested files and their imports. Call fc_shape_paths_finish afterwards,
+ * even on failure.
+ *
+ * After an error, `out->loaded.failed_file` names the file. `out->loaded.error` explains it, unless
+ * the error came from fc_file_read. Returns FC_E_ARG if a mapping has no "=". */
 FC_MUST_USE enum fc_err fc_shape_paths_load(const struct fc_shape_request *request,
                                             struct fc_shape_paths *out);
 void fc_shape_paths_finish(struct fc_shape_paths *paths);

@@ -15,7 +15,7 @@
 struct splitter {
     const struct fc_split *split;
     struct fc_span text;
-    const uint8_t *at; /* the position of line and column */
+    const uint8_t *at; /* the byte that `line` and `column` refer to */
     unsigned line, column;
 };
 
@@ -73,17 +73,20 @@ static enum fc_err emit_document(struct splitter *splitter, const uint8_t *begin
 
 enum { STEPS_MAX = 1 << 20 }; /* references followed, over all subjects */
 
+/* One element of an array of expanded JSON-LD. */
 struct node {
     struct fc_span text;
     const struct fc_json_view *tree;
     const char *id;         /* NULL: it has none */
-    uint32_t mark;          /* number of the last subject that reached it */
+    uint32_t reached_by;    /* number of the last subject that reached it */
     bool referred, emitted; /* referenced by another node; already emitted */
 };
 
 /* Expanded JSON-LD is an array of nodes that refer to one another. Each unreferenced node is the
  * subject of a document that includes the nodes it reaches. */
 struct graph {
+    /* `nodes` has all `count` nodes in input order. `by_id` points to the `id_count` nodes that
+     * have an id, sorted by it. */
     struct node *nodes, **by_id;
     size_t count, id_count;
     struct node **found; /* the nodes of the current subject */
@@ -133,11 +136,14 @@ typedef void reference_visitor(struct graph *graph, const struct node *from, str
 static void visit_nodes_with_id(struct graph *graph, const struct node *from, const char *id,
                                 reference_visitor *each)
 {
+    /* The macro declares `i`, and finds the first index for which the condition is false. */
     size_t low = fc_lower_bound(i, graph->id_count, strcmp(graph->by_id[i]->id, id) < 0);
     for (; low < graph->id_count && strcmp(graph->by_id[low]->id, id) == 0; low++)
         each(graph, from, graph->by_id[low]);
 }
 
+/* Calls `each` for every node whose id is that of an object in `value`, at any depth. `value` is
+ * part of the node `from`. */
 static void visit_references(struct graph *graph, const struct node *from,
                              const struct fc_json_view *value, reference_visitor *each)
 {
@@ -155,12 +161,13 @@ static void mark_referred(struct graph *graph, const struct node *from, struct n
     to->referred = to->referred || to != from;
 }
 
+/* Adds `to` to the current subject's nodes, unless it is among them already. */
 static void collect_node(struct graph *graph, const struct node *from, struct node *to)
 {
     (void)from;
     graph->steps++;
-    if (to->mark != graph->subject) {
-        to->mark = graph->subject;
+    if (to->reached_by != graph->subject) {
+        to->reached_by = graph->subject;
         graph->found[graph->found_count++] = to;
     }
 }
@@ -216,8 +223,8 @@ static enum fc_err emit_subjects(struct graph *graph, struct fc_span array,
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < graph->count; i++)
         visit_references(graph, &graph->nodes[i], graph->nodes[i].tree, mark_referred);
-    /* The first pass takes the unreferenced nodes. What remains hangs on reference cycles, where
-     * the first node becomes the subject. */
+    /* The first pass emits the unreferenced nodes. Any node that remains is reachable only from a
+     * cycle of references, so the second pass makes subjects of those nodes in input order. */
     for (unsigned pass = 0; pass < 2; pass++) {
         for (size_t i = 0; i < graph->count && err == FC_OK; i++) {
             struct node *node = &graph->nodes[i];
@@ -302,12 +309,13 @@ enum fc_err fc_split_text(const struct fc_split *split, struct fc_span text)
 {
     struct splitter splitter = {
         .split = split, .text = text, .at = text.data, .line = 1, .column = 1};
+    /* `pos` is the start of the first value, and `next` that of whatever follows it. */
     size_t pos = fc_elements_skip_blanks(text, 0);
     size_t next = opens_container(text, pos)
                       ? fc_elements_skip_blanks(text, fc_elements_value_end(text, pos))
                       : text.len;
     enum fc_err err = FC_OK;
-    /* A single value keeps the whole text. */
+    /* Unless a second object or array follows, the whole text is treated as one value. */
     if (next == text.len || !opens_container(text, next)) {
         if (pos < text.len && text.data[pos] == '[')
             return split_array(&splitter, text);
