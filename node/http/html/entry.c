@@ -1,9 +1,12 @@
-/* Entry page: title, description, files and facts.
+/* The web page of one entry: its title, description, files and facts.
  *
- * A restricted offer has two URLs. That of its encrypted entry shows only a generic title, or
- * redirects a caller who may read the offer. That of its real key is served from the caller's
- * private view. An entry that is `hidden`, because the governors froze its feed, is shown without
- * its document. */
+ * A restricted offer has two URLs, because it is published encrypted under a key that differs from
+ * its real key. The URL of the encrypted entry shows only a generic title; a caller who may read
+ * the offer is redirected from there to the URL of the real key. That URL is served from a "private
+ * view", a separate replica that holds decrypted offers.
+ *
+ * An entry is `hidden` if the governors have frozen its feed. It is then shown without its
+ * document. */
 #include <string.h>
 
 #include "node/control/render/citation.h"
@@ -26,16 +29,17 @@
 
 struct entry_page {
     struct fc_html_page page;
-    struct fc_offer_extras extras; /* linked statements and attestations from other entries */
-    struct fc_readable readable;
+    struct fc_offer_extras extras;    /* linked statements and attestations from other entries */
+    struct fc_readable readable;      /* the public replica, and the caller's private views */
     struct fc_replica *entry_replica; /* the replica or view in `readable` that has the entry */
     struct fc_hash participant, key_hash;
     struct fc_span member, country; /* the participant's name and country, from its certificate */
     struct fc_buf entry_buf;        /* the memory that `entry` points into */
     struct fc_entry entry;
-    struct fc_buf content;
-    struct fc_document document;    /* zeroed if the content is missing or unreadable */
-    struct fc_query_result *result; /* a single hit, for the provider's name */
+    struct fc_buf content;       /* the document's bytes */
+    struct fc_document document; /* zeroed if the content is missing or unreadable */
+    /* the memory that the result of search_provider_name points into */
+    struct fc_query_result *result;
 };
 
 static void finish_entry_page(struct entry_page *self)
@@ -99,7 +103,7 @@ static void load_document(struct entry_page *self)
 
 /* Returns the provider's name, or an empty span if the entry names none. The name may be in a
  * separate entry, which the search index resolves. */
-static struct fc_span provider_of(struct entry_page *self)
+static struct fc_span search_provider_name(struct entry_page *self)
 {
     struct fc_query query;
     fc_query_init(&query);
@@ -134,8 +138,8 @@ static void put_paragraphs(struct fc_buf *out, const char *text, const char *lan
     fc_markup(out, NULL, "</section>\n");
 }
 
-/* The text in the reader's language, else in the document's own; its members are NULL if there is
- * none. */
+/* Chooses among the translations in `texts`. The reader's language is preferred, and then the
+ * document's own. The members of the result are NULL if there is no text. */
 static struct fc_desc_text best_text(const struct entry_page *self, struct fc_desc_texts texts)
 {
     const char *document_language = self->document.about.language;
@@ -146,6 +150,8 @@ static struct fc_desc_text best_text(const struct entry_page *self, struct fc_de
     return (struct fc_desc_text){text->text, text->language ? text->language : document_language};
 }
 
+/* Appends the warnings about the entry's status, its description and its signature. Also keeps
+ * search engines from indexing an entry that is hidden, inactive or without content. */
 static void put_warnings(struct entry_page *self, bool hidden)
 {
     struct fc_replica *replica = self->readable.replica;
@@ -164,7 +170,8 @@ static void put_warnings(struct entry_page *self, bool hidden)
         self->page.noindex = true;
 }
 
-static void put_restricted(struct entry_page *self)
+/* Marks the page as showing a restricted offer, and appends a badge and a notice that say so. */
+static void put_restricted_notice(struct entry_page *self)
 {
     struct fc_html_page *page = &self->page;
     const char *text = fc_word(page->words, "restricted.notice");
@@ -179,6 +186,8 @@ static void put_restricted(struct entry_page *self)
     fc_markup(&page->main, NULL, "</p>\n");
 }
 
+/* Appends the identifiers that a Dataspace Protocol connector needs to negotiate a contract for
+ * this offer. */
 static void put_negotiation(struct entry_page *self)
 {
     struct fc_buf text = {0};
@@ -207,7 +216,9 @@ static void put_citation(struct entry_page *self)
     fc_buf_finish(&text);
 }
 
-/* A dataset's key facts stand beside its description and files, or on a phone between them. */
+/* Appends three blocks: the description, a side column, and the files with the remaining facts. On
+ * a phone, the side column appears between the other two. The most important facts go into the side
+ * column for a dataset, and below the description for any other entry. */
 static void put_body(struct entry_page *self, struct fc_desc_text abstract, struct fc_span provider)
 {
     struct fc_html_page *page = &self->page;
@@ -255,7 +266,7 @@ static void put_entry(struct entry_page *self, bool hidden)
     const struct fc_description *description = &self->document.about;
     struct fc_desc_text name = best_text(self, description->titles),
                         abstract = best_text(self, description->descriptions);
-    struct fc_span provider = description->kind ? provider_of(self) : fc_span(NULL, 0);
+    struct fc_span provider = description->kind ? search_provider_name(self) : fc_span(NULL, 0);
     const struct fc_title title = {.name = fc_span_str(name.text ? name.text : ""),
                                    .kind = fc_span_str(description->kind ? description->kind : ""),
                                    .provider = provider,
@@ -274,7 +285,7 @@ static void put_entry(struct entry_page *self, bool hidden)
     if (self->entry_replica == self->readable.replica)
         fc_page_entry_verdict(page, self->entry_replica, &self->participant, &self->key_hash);
     else
-        put_restricted(self);
+        put_restricted_notice(self);
 
     fc_buf_append(&page->path, path, strlen(path));
     if (abstract.text)
@@ -323,6 +334,8 @@ void fc_page_entry(struct fc_http_call *call)
 
     bool hidden = fc_replica_hidden(self.readable.replica, &self.participant, self.entry.version);
     fc_page_begin(call, &self.page);
+    /* An entry with a restricted key is an encrypted offer, a group or a reading key, and has no
+     * document to show. */
     if (fc_restricted_is(self.entry.key))
         self.page.noindex = true;
     else if (!hidden)

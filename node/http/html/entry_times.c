@@ -9,8 +9,9 @@ uint64_t fc_entry_times_changed_ms(struct fc_entry_times *times, struct fc_repli
         times->participant = *participant;
         times->known = fc_feed_times_read(heads, replica, participant) == FC_OK;
     }
-    /* The heads are sorted newest first. An entry older than the last of them would get that head's
-     * time, and would seem newer each time a head is dropped. */
+    /* The replica keeps only a feed's recent heads, which are listed newest first. The time of an
+     * entry that is older than all of them is reported as unknown. Using the oldest head's time
+     * instead would make the entry seem newer each time a head is dropped. */
     bool is_covered =
         times->known && heads->count > 0 && version >= heads->versions[heads->count - 1];
     return is_covered ? fc_feed_times_of(heads, version) : 0;

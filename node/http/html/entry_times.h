@@ -4,7 +4,8 @@
 
 #include "node/control/rpc/feed_times.h"
 
-/* Caches the head times of the last feed used. Zero-initialise it. */
+/* Caches when the heads of one participant's feed were signed, so that consecutive look-ups in the
+ * same feed read them only once. Zero-initialise it. */
 struct fc_entry_times {
     struct fc_hash participant;
     struct fc_feed_times heads;

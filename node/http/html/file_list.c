@@ -9,7 +9,7 @@
 
 enum { FILES_PER_PAGE = 100, ABSTRACT_BYTES = 300 };
 
-/* The last segment of the URL's path, else its host. */
+/* Returns the last segment of the URL's path, or its host if the path is empty. */
 static struct fc_span file_name(const char *url)
 {
     const char *end = url + strcspn(url, "?#");
@@ -26,6 +26,7 @@ struct file_list {
     struct fc_value_writer writer;
 };
 
+/* Appends one line with the file's status, formats, licences, size and the like. */
 static void put_file_details(const struct file_list *list, const struct fc_desc_distribution *file)
 {
     const struct fc_value_writer *writer = &list->writer;
@@ -93,6 +94,7 @@ void fc_page_file_list(struct fc_html_page *page, struct fc_files files)
     struct fc_buf items = {0}, *out = &page->main;
     struct file_list list = {page, {&items, page->words, page->languages, files.about->language}};
     struct fc_span after;
+    /* An invalid cursor restarts the list at the first file. */
     if (fc_http_query(page->call, "files", &after) && !fc_files_cursor_parse(after, &files.at))
         files.at = (struct fc_files_position){0};
     files.limit = FILES_PER_PAGE;

@@ -5,8 +5,9 @@
 #include "node/control/render/dataset_files.h"
 #include "node/http/html/page_layout.h"
 
-/* Appends one page of files to the page's main part, with a link to the next; nothing if there are
- * none. The query parameter "files" selects the page. */
+/* Appends a section that lists a dataset's files, or nothing if it has none. A long list is shown
+ * in portions, each with a link to the next. The query parameter "files" says where the portion
+ * starts. */
 void fc_page_file_list(struct fc_html_page *page, struct fc_files files);
 
 #endif

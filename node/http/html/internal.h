@@ -11,7 +11,8 @@
 /* -- search_filter_form.c ---------------------------------------------------------------------- */
 
 enum {
-    /* The facets that the form lists. */
+    /* The facets for which the search form shows checkboxes, as a bit mask for fc_query.facets. A
+     * facet is a property, such as the licence, whose values a search counts among its hits. */
     FC_FORM_FACETS = 1 << FC_FACET_OPEN | 1 << FC_FACET_LICENSE | 1 << FC_FACET_FORMAT |
                      1 << FC_FACET_PLACE | 1 << FC_FACET_CONFORMS | 1 << FC_FACET_RESTRICTED |
                      1 << FC_FACET_CATEGORY | 1 << FC_FACET_CERTIFIED | 1 << FC_FACET_HOSTING_ONLY |
@@ -26,7 +27,8 @@ void fc_page_filter_form(struct fc_html_page *page, const struct fc_query_result
 
 /* -- search.c ---------------------------------------------------------------------------------- */
 
-/* Adds the text and the filters to `query`, as fc_search_filters_read does for the filters. */
+/* Adds the request's search text (the parameter "q") and its filters to `query`. Returns false if
+ * one of them is invalid; `filters` then holds the error message. */
 bool fc_search_params_read(const struct fc_http_call *call, struct fc_query *query,
                            struct fc_search_filters *filters);
 

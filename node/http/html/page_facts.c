@@ -1,4 +1,6 @@
-/* Lays out an entry's rows (node/http/rows) and warnings as markup. */
+/* Lays out an entry's rows and warnings as HTML. An "item" is one value of a row. A "certificate"
+ * here is a certification such as ISO 27001, and its "standing" says how far it can be relied on:
+ * attested, merely claimed, ended and so on. Other items have FC_ROW_NO_STANDING. */
 #include "node/http/html/page_facts.h"
 
 #include <stdio.h>
@@ -34,7 +36,7 @@ static void put_warning(const struct fc_row_item *item, struct fc_buf *out)
         fc_markup(out, NULL, " <span class=\"badge warn\">%s</span>", item->warning);
 }
 
-/* Who attested a certificate and until when, and the link to the evidence. */
+/* Appends who attested a certificate and until when, and the link to the evidence. */
 static void put_source(const struct fc_html_page *page, const struct fc_row_item *item,
                        struct fc_buf *out)
 {
@@ -174,14 +176,17 @@ static void put_section(struct definition_list *list, const struct fc_fact_rows 
         put_items(list->page, row,
                   row->layout == FC_ROW_LIST || row->layout == FC_ROW_TAGS ? ", " : "<br>",
                   &list->value);
+        /* The basis is a sentence that says what the row rests on, so that a claim is not mistaken
+         * for a checked fact. */
         if (row->basis)
             fc_markup(&list->value, NULL, "<div class=\"small muted basis\">%s</div>", row->basis);
         end_row(list, row->label);
     }
 }
 
-/* Adds the provider, with a link to all its offers, and its country. Many documents give the
- * provider no IRI; its name then identifies it. */
+/* Adds a row for the provider, with a link to all its offers, and a row for its country. The link
+ * identifies the provider by its IRI or, as many documents give none, by its name in the document's
+ * own language. `name` is shown if the document does not name the provider. */
 static void put_provider_rows(struct definition_list *list,
                               const struct fc_description *description, struct fc_span name,
                               struct fc_span member)
@@ -194,7 +199,7 @@ static void put_provider_rows(struct definition_list *list,
     if (!id && original_name)
         id = original_name->text;
     const char *country = description->country ? description->country : provider->country;
-    /* The link uses the name in the document's own language, and the text that in the reader's. */
+    /* If the document names the provider, show that name in the reader's language. */
     if (original_name)
         name = fc_title_provider(
             fc_span_str(

@@ -71,8 +71,8 @@ static void put_languages(struct fc_buf *out, const struct fc_html_page *page)
               page->catalogue, FC_SPAN_ARGS(page->path));
 }
 
-/* Writes the canonical URL. A page requested in a specific language is its own canonical version.
- */
+/* Writes the canonical URL. If a translated page was requested with a supported "lang" parameter,
+ * the canonical URL keeps that parameter. */
 static void put_canonical(struct fc_buf *out, const struct fc_html_page *page)
 {
     struct fc_span requested;
@@ -210,6 +210,7 @@ static void expand_placeholder(struct fc_buf *out, const struct fc_html_page *pa
     }
 }
 
+/* Copies the HTML template of all pages to `out`, and expands its "{key}" placeholders. */
 static void put_document(struct fc_buf *out, const struct fc_html_page *page)
 {
     struct fc_span rest = fc_page_document();

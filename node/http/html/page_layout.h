@@ -9,18 +9,25 @@
 
 struct fc_html_page {
     struct fc_http_call *call;
-    char languages[FC_LANGUAGE_LIST_BYTES]; /* the reader's; selects among an entry's texts */
-    const struct fc_words *words;           /* messages in the first supported one of those */
-    const char *root;                       /* prefix of internal links (fc_http_root) */
-    const char *catalogue;                  /* prefix of canonical links */
-    char base[FC_HTTP_BASE_BYTES];          /* storage for `catalogue` */
-    struct fc_buf title, summary;           /* plain text; the second is a sentence or two */
-    struct fc_buf path;                     /* canonical, with the query: "/search?q=a" */
-    /* the search ("q=a") for the links to Atom and JSON feeds, if `has_feed` */
+    /* The reader's language tags, the preferred one first, such as "de,fr-CH". They select among
+     * the translations of an entry's texts. */
+    char languages[FC_LANGUAGE_LIST_BYTES];
+    /* The messages of the user interface, in the first of `languages` that is supported. */
+    const struct fc_words *words;
+    const char *root;              /* prefix of internal links (fc_http_root) */
+    const char *catalogue;         /* prefix of canonical links */
+    char base[FC_HTTP_BASE_BYTES]; /* storage for `catalogue` */
+    /* The page's title, and a description of a sentence or two. Both are plain text. */
+    struct fc_buf title, summary;
+    struct fc_buf path; /* canonical, with the query: "/search?q=a" */
+    /* A search as a query string, such as "q=a". If `has_feed` is set, the page links to the Atom
+     * and JSON feeds of this search. */
     struct fc_buf feed_query;
-    struct fc_buf head, main; /* markup */
+    struct fc_buf head, main; /* HTML to insert into <head> and <main> */
     bool has_feed;
-    bool has_results;   /* an element with the id "results", for the skip link */
+    /* The page has an element with the id "results", to which the "skip to content" link then
+     * leads. */
+    bool has_results;
     bool noindex;       /* search engines skip it but follow its links */
     bool restricted;    /* shows a restricted offer, so <head> must reveal nothing */
     bool is_translated; /* the text is our own and exists in all languages */
@@ -29,6 +36,8 @@ struct fc_html_page {
 /* The canonical base URL of entries: http.catalogue_url, else this server's. Returns `base`, or a
  * string that lives as long as the server. */
 const char *fc_page_catalogue_url(const struct fc_http_call *call, char base[FC_HTTP_BASE_BYTES]);
+/* Initialises `page`, and chooses its language from the parameter "lang" and the Accept-Language
+ * header. */
 void fc_page_begin(struct fc_http_call *call, struct fc_html_page *page);
 
 /* Sends the response and frees the page. */

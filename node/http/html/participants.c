@@ -28,6 +28,7 @@ static void put_next_link(struct fc_html_page *page, const struct fc_hash *last)
               page->root, FC_SPAN_ARGS(page->path), fc_hex_of(last));
 }
 
+/* Appends a warning if the governors have set the member's keys. */
 static void put_key_warning(struct fc_html_page *page, struct fc_replica *replica,
                             const struct fc_participant *member)
 {
@@ -52,6 +53,8 @@ void fc_page_participants(struct fc_http_call *call)
     page.is_translated = !has_cursor;
     page.noindex = has_cursor;
 
+    /* The ledger lists the participants in order of id. `after` starts as the request's cursor and
+     * then follows the last participant shown, so that it ends as the next page's cursor. */
     fc_markup(&page.main, NULL, "<ul class=\"lines\">\n");
     for (size_t i = 0; i < fc_ledger_participant_count(ledger); i++) {
         fc_ledger_participant_at(ledger, i, &member);
@@ -84,7 +87,7 @@ struct entry_list {
     struct fc_replica *replica;
     const struct fc_hash *participant;
     struct fc_hash last; /* the cursor for the next page */
-    size_t remaining;
+    size_t remaining;    /* how many more entries fit on this page */
 };
 
 /* Appends a link to one entry. Stops the listing with FC_E_AGAIN when the page is full. */
@@ -99,6 +102,8 @@ static enum fc_err put_entry(void *ctx, const struct fc_entry *entry)
     if (list->remaining == 0)
         return FC_E_AGAIN;
     list->remaining--;
+    /* An encrypted offer, a group or a reading key gets a generic label. Any other entry is shown
+     * by its document's name, or else by its key. */
     const char *label = fc_title_restricted(list->page->words, entry->key);
     bool has_document =
         !label &&
@@ -114,6 +119,7 @@ static enum fc_err put_entry(void *ctx, const struct fc_entry *entry)
     return FC_OK;
 }
 
+/* Appends what registers attest about the participant itself, rather than about its offers. */
 static void put_attestations(struct fc_html_page *page, struct fc_replica *replica,
                              const struct fc_hash *participant)
 {
@@ -121,7 +127,7 @@ static void put_attestations(struct fc_html_page *page, struct fc_replica *repli
     struct fc_holder_rows holder;
     if (fc_holder_rows_read(replica, participant, &reader, &holder) != FC_OK)
         page->main.failed = true;
-    /* The participant's one row is in the section of the key facts. */
+    /* The attestations form a single row in the section FC_ROW_KEY, which this call renders. */
     fc_page_key_facts(page, &holder.rows);
     fc_holder_rows_finish(&holder);
 }
