@@ -1,11 +1,12 @@
-/* Routes of the web page. Views that depend on streamed updates or the reader's own files only
- * describe themselves and ask for JavaScript. */
+/* Routes of the web pages. Some pages need streamed updates or the reader's own files, so the
+ * server cannot render them. For those it sends only a heading and a request to enable
+ * JavaScript. */
 
 #include "node/http/html/page_layout.h"
 #include "node/http/html/pages.h"
 #include "store/util/append.h"
 
-/* Sends a view that only describes itself and asks for JavaScript. */
+/* Sends a page whose content the browser's script fills in. `title` and `lead` are message keys. */
 static void reply_script_only_page(struct fc_http_call *call, const char *path, const char *title,
                                    const char *lead)
 {

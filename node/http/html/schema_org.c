@@ -49,6 +49,7 @@ static void end_values(struct fc_json *json, size_t count)
         fc_json_end(json);
 }
 
+/* Begins an object of a schema.org type; schema.org calls every such object a Thing. */
 static void begin_thing(struct fc_json *json, const char *key, const char *type)
 {
     fc_json_object(json, key);
@@ -210,6 +211,8 @@ static void put_distributions(struct fc_json *json, const struct fc_description 
     for (uint32_t i = 0; i < description->distribution_count; i++)
         put_download(json, key, &description->distributions[i]);
     end_values(json, description->distribution_count);
+    /* A dataset without files that has an endpoint is described as one download from that
+     * endpoint. */
     if (description->distribution_count == 0 && first_link(description->endpoints)) {
         put_download(json, key,
                      &(struct fc_desc_distribution){.access_urls = description->endpoints,
@@ -217,8 +220,9 @@ static void put_distributions(struct fc_json *json, const struct fc_description 
     }
 }
 
-/* A file's licence is the dataset's only if every file has it. `licenses` includes those of all
- * files, and `own_licenses` does not. */
+/* Returns the licences to state for the dataset as a whole. `own_licenses` are those that the
+ * dataset itself declares, and `licenses` also includes those of its files. A file's licence is
+ * stated for the dataset only if it is the sole licence and every file has it. */
 static struct fc_desc_values dataset_licenses(const struct fc_description *description)
 {
     bool shared = description->licenses.count == 1;
@@ -277,6 +281,8 @@ static void put_service(struct fc_json *json, const struct fc_schema_org *entry)
     }
 }
 
+/* Maps each kind of entry to a schema.org type. `put` writes the properties specific to that type.
+ * It is NULL for an organisation, which gets its contacts instead of a provider. */
 static const struct {
     const char *kind, *type;
     void (*put)(struct fc_json *json, const struct fc_schema_org *entry);

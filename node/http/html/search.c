@@ -21,7 +21,8 @@
 #include "store/util/append.h"
 #include "store/util/url.h"
 
-/* Leaves the form open for the filters, which need the result. */
+/* Appends the heading and the start of the search form. end_form adds the filters after the search
+ * has run, because they show counts from its result. */
 static void begin_form(struct fc_html_page *page, struct fc_span text)
 {
     fc_markup(&page->main, page->words,
@@ -40,7 +41,9 @@ static void end_form(struct fc_html_page *page, const struct fc_query_result *re
     fc_markup(&page->main, NULL, "</form>\n");
 }
 
-/* Lists starting points: the EU data themes, whose codes have four letters. */
+/* Appends a search link for each of the EU's data themes that occurs in the result. Their codes
+ * have four letters, and their names are messages such as "theme.ENVI". Other themes are
+ * skipped. */
 static void put_themes(struct fc_html_page *page, const struct fc_query_facet *themes)
 {
     char key[64];
@@ -73,6 +76,7 @@ static void summarise_hits(struct fc_html_page *page, const struct fc_query_resu
     }
 }
 
+/* Appends the list of hits, each with its warnings, and the link to the next page. */
 static void put_result(struct fc_html_page *page, const struct fc_readable *readable,
                        const struct fc_query_result *result)
 {
@@ -115,6 +119,7 @@ static void set_query_languages(struct fc_query *query, const struct fc_html_pag
     memcpy(query->languages, page->languages, sizeof query->languages);
 }
 
+/* Runs the query, completes the form that begin_form started, and appends the result. */
 static void search_and_render(struct fc_html_page *page, const struct fc_readable *readable,
                               struct fc_query *query)
 {
@@ -139,8 +144,8 @@ static void search_and_render(struct fc_html_page *page, const struct fc_readabl
     }
 
     end_form(page, result);
-    /* Facets are returned in the order of their enum, where the theme precedes those of the
-     * form. */
+    /* The front page lists the themes. They are facets[0], because facets are returned in the order
+     * of their enum, and FC_FACET_THEME precedes all of FC_FORM_FACETS. */
     if (err == FC_OK && page->feed_query.len == 0)
         put_themes(page, &result->facets[0]);
     if (err == FC_OK) {
@@ -183,6 +188,7 @@ void fc_page_search(struct fc_http_call *call)
         return;
     fc_page_begin(call, &page);
     fc_query_init(&query);
+    /* Reading the parameters also writes them, as a query string, to `page.feed_query`. */
     struct fc_search_filters filters = {.from_form = true, .address = &page.feed_query};
     bool is_valid = fc_search_params_read(call, &query, &filters);
     bool has_query = page.feed_query.len > 0;

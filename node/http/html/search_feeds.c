@@ -24,18 +24,19 @@ enum {
     ADDRESS_BYTES = FC_HTTP_BASE_BYTES + 64,
 };
 
+/* The Atom or JSON feed being built. It is unrelated to a participant's feed of entries. */
 struct feed {
     struct fc_http_call *call;
     struct fc_replica *replica;
-    char base[FC_HTTP_BASE_BYTES], id[192];
-    const char *path;    /* of the route, which depends on the format */
-    struct fc_buf query; /* "q=storage&country=FR" */
+    char base[FC_HTTP_BASE_BYTES], id[192]; /* this server's base URL, and the feed's URN */
+    const char *path;                       /* of the route, which depends on the format */
+    struct fc_buf query;                    /* "q=storage&country=FR" */
     struct fc_buf title;
     struct fc_buf self, next; /* URLs; next is empty on the last page */
-    uint64_t limit;
+    uint64_t limit;           /* the most hits on one page */
     struct fc_query_result *result;
-    uint32_t count;       /* the hits to list: the full matches, which come first */
-    uint64_t *changed_ms; /* per hit */
+    uint32_t count;       /* how many of the result's hits are listed; see run_query */
+    uint64_t *changed_ms; /* for each listed hit, when its entry last changed */
 };
 
 static void finish_feed(struct feed *feed)
@@ -226,8 +227,9 @@ static void put_json(const struct feed *feed, struct fc_buf *out)
 
 /* -- responding -------------------------------------------------------------------------------- */
 
-/* When the page's newest entry arrived at this node. If the arrival of an entry's version is no
- * longer logged, that of its feed's head is used. */
+/* Returns the latest time at which one of the listed entries arrived at this node. The replica logs
+ * only recent arrivals. For an entry that is no longer in that log, the time at which its
+ * participant's head was accepted is used. */
 static uint64_t last_arrival_ms(const struct feed *feed)
 {
     uint64_t last_ms = 0;

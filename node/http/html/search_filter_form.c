@@ -1,4 +1,7 @@
-/* The filters of the server-rendered search page, as fields of its search form. */
+/* The filters of the server-rendered search page, as fields of its search form. Most filters are
+ * facets. A facet is a property, such as the licence, whose values the search counts among its
+ * hits. Each value becomes a checkbox, which submits its code (`value`) and shows its name and
+ * count. */
 #include "node/http/html/internal.h"
 
 #include <inttypes.h>
@@ -15,7 +18,8 @@ static struct fc_span query_value(const struct fc_html_page *page, const char *n
     return fc_http_query(page->call, name, &value) ? value : fc_span_str("");
 }
 
-/* The index stores URLs without their scheme: "example.org/terms". */
+/* Whether `name` has a host name before its first slash, as in "example.org/terms". There is no
+ * scheme to test for, because the index stores URLs without one. */
 static bool looks_like_url(struct fc_span name)
 {
     const uint8_t *slash = memchr(name.data, '/', name.len);
@@ -36,6 +40,8 @@ static struct fc_span label_of(const struct fc_html_page *page, enum fc_facet fa
     if (facet == FC_FACET_PLACE || fc_facets[facet].form == FC_FACET_AS_SET)
         return fc_value_place_name(page->words, value->name);
 
+    /* The key of a value's translation is "<facet>.<value>". Two facets use the messages of
+     * verdicts and of entry states instead. */
     const char *prefix = fc_facet_name(facet);
     if (facet == FC_FACET_CONFORMS)
         prefix = "verdict";
@@ -84,7 +90,9 @@ static bool is_listed(const struct fc_query_facet *counts, struct fc_span value)
     return false;
 }
 
-/* The selected values that are not among the counted ones come first. */
+/* Appends a facet's checkboxes. Values that the request selects but the result does not list come
+ * first, so that the user can still untick them. A listed value without a label is shown only if it
+ * is ticked. */
 static void put_checkboxes(struct fc_html_page *page, const struct fc_query_facet *counts)
 {
     struct fc_span value;
@@ -172,6 +180,7 @@ static bool is_sorted_by(struct fc_html_page *page, const char *name)
 
 static void put_sort(struct fc_html_page *page)
 {
+    /* Each pair is a value of the "sort" parameter and the message key of its label. */
     static const char *const sorts[][2] = {{"", "sort.best"},         {"modified", "sort.modified"},
                                            {"newest", "sort.newest"}, {"oldest", "sort.oldest"},
                                            {"name", "sort.name"},     {"price", "sort.price"}};
@@ -191,6 +200,8 @@ static void put_sort(struct fc_html_page *page)
 static bool put_hidden_fields(struct fc_html_page *page)
 {
     static const char *const names[] = {FC_SEARCH_FILTER_NAMES};
+    /* The filters that have a visible field. Each name has a space on both sides, so that strstr
+     * can match whole names. */
     static const char with_field[] =
         " open license format place place_name modified_from modified_to "
         "time_from time_to conforms restricted category certified "

@@ -15,6 +15,8 @@
 #include "node/http/v1/v1.h"
 #include "store/search/read/query_result.h"
 
+/* A "reason" records how one word of the query matched a hit: `typed` is the query's word, `word`
+ * is what it matched, `field` says where, and `via` says how. */
 static bool is_field(const struct fc_query_reason *reason, const char *field)
 {
     return fc_span_eq(reason->field, fc_span_str(field));
@@ -24,6 +26,8 @@ static bool is_field(const struct fc_query_reason *reason, const char *field)
 static struct fc_span field_label(const struct fc_html_page *page,
                                   const struct fc_query_reason *reason)
 {
+    /* Each pair is a text field and the message key of its label. Any other field is labelled as a
+     * facet. */
     static const char *const keys[][2] = {
         {"name", "field.name"},         {"keyword", "field.keywords"},
         {"provider", "field.provider"}, {"description", "field.description"},
@@ -146,6 +150,8 @@ static void put_card_facts(struct fc_html_page *page, const struct fc_readable *
 void fc_page_search_hit(struct fc_html_page *page, const struct fc_readable *readable,
                         const struct fc_query_hit *hit, uint32_t warnings)
 {
+    /* `provider` falls back to the participant's name. The title uses it only if the entry states a
+     * provider at all. */
     struct fc_span provider = fc_title_provider(hit->provider, hit->member);
     const struct fc_title title = {hit->name.text, hit->kind,
                                    hit->provider.len ? provider : hit->provider, hit->key};
@@ -174,11 +180,10 @@ void fc_page_search_hit(struct fc_html_page *page, const struct fc_readable *rea
     }
     fc_page_verdict_badge(page, hit->verdict);
 
-    /* FC_SAID_MEMBER means that the country is that of the publishing participant, which says
-     * nothing about another provider. */
-    bool is_members_country =
-        hit->country_from == FC_SAID_MEMBER && !fc_span_eq(provider, hit->member);
-    struct fc_span country = is_members_country ? fc_span_str("") : hit->country;
+    /* With FC_SAID_MEMBER, the hit's country is merely that of the publishing participant. It is
+     * not shown beside the name of a different provider. */
+    bool hide_country = hit->country_from == FC_SAID_MEMBER && !fc_span_eq(provider, hit->member);
+    struct fc_span country = hide_country ? fc_span_str("") : hit->country;
     fc_markup(&page->main, NULL, "<p class=\"origin\">%.*s%s%.*s</p>", FC_SPAN_ARGS(provider),
               provider.len && country.len ? " · " : "",
               FC_SPAN_ARGS(fc_locale_country_name(page->words, country)));
