@@ -29,9 +29,9 @@ static bool has_hits_without(const struct fc_readable *readable, const struct fc
 static void put_blocking_filters(struct fc_html_page *page, const struct fc_readable *readable,
                                  const struct fc_query *query)
 {
-    enum { TRIED = 8 }; /* each costs a search */
+    enum { TRIED_MAX = 8 }; /* each filter that is tried costs a search */
     unsigned tried = 0, named = 0;
-    for (uint16_t i = 0; i < query->clause_count && tried < TRIED; i++) {
+    for (uint16_t i = 0; i < query->clause_count && tried < TRIED_MAX; i++) {
         const struct fc_query_clause *clause = &query->clauses[i];
         /* Search words (`typed`) and alternatives (`instead`) are not filters. */
         if (clause->typed || clause->instead || clause->count == 0)
@@ -39,6 +39,8 @@ static void put_blocking_filters(struct fc_html_page *page, const struct fc_read
         tried++;
         if (!has_hits_without(readable, query, i))
             continue;
+        /* Show the clause's first term in the query syntax, such as "-country:FR". The term's value
+         * is the `len` bytes at offset `at` of the query's text. */
         const struct fc_query_term *term = &query->terms[clause->first];
         const char *field = fc_query_field_name(term->field);
         fc_markup(&page->main, page->words, named > 0 ? ", " : "<p>{search.blocking} ");

@@ -6,12 +6,15 @@
 #include "node/http/server/readable.h"
 #include "store/search/read/query_result.h"
 
-/* For an empty result, names the filters without which there would be hits. Also says how many
- * entries are searched only in part, if any. */
+/* Appends the notices that follow the hits. For an empty result, they name each filter whose
+ * removal would give hits. They also say how many weak matches were left out, and how many entries
+ * are too long to be indexed in full. */
 void fc_page_search_notes(struct fc_html_page *page, const struct fc_readable *readable,
                           const struct fc_query *query, const struct fc_query_result *result);
 
-/* Says why a search by attestation finds nothing, and that results may be incomplete. */
+/* Appends a notice if the search filters by attestation but the list of trusted issuers is absent
+ * or unreadable. Appends another if more than a few offers are still waiting to be processed, so
+ * that results may be incomplete. */
 void fc_page_attestation_notes(struct fc_html_page *page, const struct fc_query_result *result);
 
 #endif

@@ -13,7 +13,7 @@
 enum {
     ADDRESSES_MAX = 50000, /* URLs per list, and lists in the index */
     PART_ENTRIES = 4096,   /* the approximate size of a list: quick enough for one handler run */
-    BITS_MAX = 24,
+    BITS_MAX = 24,         /* the longest hash prefix */
 };
 
 static const char xml[] = "application/xml; charset=utf-8";
@@ -24,13 +24,13 @@ static const char xml[] = "application/xml; charset=utf-8";
 /* A list or the index, while it is written. */
 struct sitemap {
     struct fc_http_call *call;
-    const char *catalogue;
+    const char *catalogue; /* the base URL of the links */
     struct fc_replica *replica;
     struct fc_buf body;
-    size_t count; /* URLs so far */
+    size_t count; /* URLs so far; starts at 1, for the fixed URL that comes first */
     struct fc_hash participant;
     struct fc_entry_times times;
-    uint32_t part; /* the hash prefix, `bits` bits long */
+    uint32_t part; /* the prefix, `bits` bits long, that this list's key hashes share */
     unsigned bits;
 };
 
@@ -52,6 +52,7 @@ static unsigned prefix_bits(uint64_t entries)
 
 /* -- the index --------------------------------------------------------------------------------- */
 
+/* Adds to the index one link for each list of the feed. */
 static enum fc_err put_feed_sitemaps(void *ctx, const struct fc_feed *feed)
 {
     struct sitemap *sitemap = ctx;

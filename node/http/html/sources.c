@@ -10,6 +10,7 @@
 #include "store/util/append.h"
 #include "store/util/date.h"
 
+/* The message key for each outcome of a harvest, indexed by the outcome. */
 static const char *const result_keys[] = {
 #define RESULT(id, name) "source." name,
     FC_SOURCE_OUTCOME_TABLE(RESULT)
@@ -81,8 +82,9 @@ static void put_facts(struct fc_html_page *page, const struct fc_source *source)
     put_count(page, "source.new", counts->fresh);
     put_count(page, "source.changed", counts->changed);
     put_count(page, "source.deleted", counts->deleted);
-    /* Both count entries that left the source but were not deleted: `missing` for any reason, and
-     * `kept` because they were suspiciously many. */
+    /* Show how many entries have vanished from the source but were not deleted here. `missing`
+     * counts these whatever the reason. `kept` counts only those that were spared because
+     * suspiciously many had vanished. */
     put_count(page, "source.kept", counts->missing > 0 ? counts->missing : counts->kept);
     fc_markup(&page->main, NULL, "</dl>\n");
 }
@@ -111,6 +113,7 @@ static void put_problems(struct fc_html_page *page, const char *title,
     fc_markup(&page->main, NULL, "</ul>\n");
 }
 
+/* Lists the entries that have vanished from the source but were not deleted here, and says why. */
 static void put_missing(struct fc_html_page *page, const struct fc_json_value *harvest)
 {
     const struct fc_json_value *keys = fc_json_get(harvest, "missing_entries");
@@ -126,6 +129,8 @@ static void put_missing(struct fc_html_page *page, const struct fc_json_value *h
     fc_markup(&page->main, NULL, "</ul>\n");
 }
 
+/* Appends the problems of the latest harvest: the entries that were left out, the problems with
+ * single values, and the entries that have vanished. */
 static void put_report(struct fc_html_page *page, const struct fc_source *source)
 {
     struct fc_json_value *report = NULL;

@@ -3,6 +3,8 @@
 #include "node/http/html/page_layout.h"
 #include "node/http/html/pages.h"
 
+/* Appends the section on becoming a hosted participant. It links to the application form if the
+ * operator has enabled that form (`apply`). */
 static void put_hosted(struct fc_html_page *page, const struct fc_config_sign_in *config)
 {
     fc_markup(
@@ -27,6 +29,8 @@ static void put_own_node(struct fc_html_page *page, const struct fc_hash *federa
               fc_http_base(page->call, base), fc_hex_of(federation));
 }
 
+/* Appends the section on publishing. It links to the browser's editor of offers if the operator has
+ * enabled that editor (`offers`). */
 static void put_publishing(struct fc_html_page *page, const struct fc_config_sign_in *config)
 {
     fc_markup(

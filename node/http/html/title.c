@@ -30,6 +30,7 @@ const char *fc_title_restricted(const struct fc_words *words, struct fc_span key
 void fc_title_put(struct fc_buf *out, const struct fc_words *words, const struct fc_title *title)
 {
     static const char separator[] = " · ";
+    /* Build the message key of the kind: "kind.data_service" for "data service". */
     char key[64];
     snprintf(key, sizeof key, "kind.%.*s", (int)title->kind.len,
              title->kind.len ? (const char *)title->kind.data : "");

@@ -27,7 +27,9 @@ void fc_html_size(const struct fc_value_writer *writer, uint64_t bytes)
     for (; bytes / scale >= 1000; unit++)
         scale *= 1000;
 
-    /* Round to one decimal, or to a whole number from 10 upwards. */
+    /* Compute the size in tenths of the unit. A size below 10 units is rounded to one decimal, and
+     * a larger one to a whole number. Both formulas compute one digit more than they need, and
+     * round it off with (x + 5) / 10. */
     uint64_t tenths;
     if (unit == 0)
         tenths = bytes * 10;

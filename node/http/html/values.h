@@ -7,6 +7,7 @@
 #include "store/core/replica/replica.h"
 #include "store/model/description/description.h"
 
+/* Where to append a value, and in which language. */
 struct fc_value_writer {
     struct fc_buf *out;
     const struct fc_words *words;

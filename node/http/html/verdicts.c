@@ -1,5 +1,10 @@
-/* Verdicts on server-rendered pages; node/web/js/verdict_view.js shows the same. Without rules in
- * force, these append nothing. */
+/* Shows whether entries conform to the rule set, and which rules they violate. The functions obtain
+ * the JSON that the API would return, parse it, and render it as HTML. An "explanation" lists the
+ * violations of one entry. A "report" covers many entries, and each of its rows has one violation,
+ * the number of entries affected, and examples. "Advice" is a result whose severity is less than a
+ * violation.
+ *
+ * node/web/js/verdict_view.js shows the same in the browser. */
 #include "node/http/html/internal.h"
 
 #include <inttypes.h>
@@ -62,6 +67,7 @@ static int64_t number_of(const struct fc_json_value *object, const char *member)
     return fc_json_as_int(fc_json_get(object, member));
 }
 
+/* Opens a list item and describes the violation in it. The caller closes the item. */
 static void put_violation(struct fc_html_page *page, const struct fc_json_value *violation,
                           bool is_advice)
 {
@@ -99,8 +105,11 @@ static void put_examples(struct fc_html_page *page, const char *participant,
     fc_markup(&page->main, NULL, "</p>");
 }
 
-/* Lists an entry's violations or, if `participant` is not NULL, the rows of that participant's
- * report. Recommendations come last, in a collapsed <details> element. */
+/* Appends a list of violations. For an explanation, `participant` is NULL and each of `rows` is a
+ * violation. For a report, `participant` is the id in hexadecimal, which the links to each row's
+ * examples need.
+ *
+ * Advice comes last in `rows`. It goes into a second list, inside a collapsed <details> element. */
 static void put_violations(struct fc_html_page *page, const struct fc_json_value *rows,
                            const char *participant)
 {
@@ -157,6 +166,7 @@ void fc_page_entry_verdict(struct fc_html_page *page, struct fc_replica *replica
     if (detail)
         fc_markup(&page->main, NULL, "<p lang=\"en\">%s</p>\n", detail);
     put_violations(page, results, NULL);
+    /* The list may have been cut short, so say how many results it leaves out. */
     put_count_message(page, "verdict.more",
                       number_of(explanation, "violations") + number_of(explanation, "warnings") -
                           (int64_t)fc_json_count(results));
@@ -173,6 +183,8 @@ static void put_report(struct fc_html_page *page, struct fc_json_value *report)
     const struct fc_json_value *entries = fc_json_get(report, "entries");
     fc_markup(&page->main, page->words, section_start);
     fc_markup(&page->main, NULL, "<p class=\"row\">");
+    /* Show how many entries have each final verdict. Only the count of conforming entries is shown
+     * even if it is 0. */
     for (enum fc_verdict verdict = FC_VERDICT_YES; verdict < FC_VERDICT_PENDING; verdict++) {
         int64_t count = number_of(entries, fc_verdict_name(verdict));
         char digits[24];

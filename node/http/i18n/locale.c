@@ -10,6 +10,8 @@
 #include "store/util/append.h"
 #include "store/util/date.h"
 
+/* Looks up a two-letter code in the table `kind` of the locale data. Returns `code` if it is not
+ * there. */
 static struct fc_span look_up_name(const struct fc_words *words, const char *kind,
                                    struct fc_span code)
 {
@@ -59,7 +61,9 @@ void fc_locale_append_duration(const struct fc_words *words, const char *text, s
         return;
     }
 
-    /* Hours are the only unit supported after "PT", where "M" means minutes and not months. */
+    /* A duration is "P<number><unit>" or, for units below a day, "PT<number><unit>". After "PT"
+     * only hours are supported, because "M" there means minutes and would be mistaken for months.
+     * So the unit must be "H" exactly if there is a "T". */
     const bool is_time = text[1] == 'T';
     const char *number = text + (is_time ? 2 : 1);
     const size_t digits = strspn(number, "0123456789");
@@ -107,6 +111,8 @@ static const struct fc_json_value *find_date_format(const struct fc_words *words
             tag++;
     }
 
+    /* Each element of "regional" is a format with the list of regions that use it. All other
+     * regions use the language's default format, which is at the top level of the locale data. */
     for (size_t i = 0; region[0] && i < fc_json_count(regional); i++)
         if (strstr(fc_json_get_text(fc_json_at(regional, i), "regions"), region))
             return fc_json_at(regional, i);
@@ -207,7 +213,9 @@ void fc_locale_append_money(const struct fc_words *words, double amount, const c
         return;
     }
 
-    while (*pattern) { /* "{amount} {currency}" */
+    /* Expand a pattern such as "{amount} {currency}". A placeholder is recognised by its first
+     * letter. */
+    while (*pattern) {
         size_t literal_len = strcspn(pattern, "{");
         fc_buf_append(out, pattern, literal_len);
         pattern += literal_len;

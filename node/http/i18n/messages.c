@@ -112,6 +112,7 @@ static void add_tag(char out[FC_LANGUAGE_LIST_BYTES], struct fc_span tag)
     while (len < tag.len && (tag.data[len] == '-' || fc_ascii_letter((char)tag.data[len]) ||
                              fc_ascii_digit((char)tag.data[len])))
         len++;
+    /* The two extra bytes are for the comma and the terminating NUL. */
     if (len >= 2 && used + len + 2 <= FC_LANGUAGE_LIST_BYTES)
         snprintf(out + used, len + 2, "%s%.*s", used ? "," : "", (int)len, (const char *)tag.data);
 }
