@@ -19,6 +19,7 @@ bool fc_asset_index_waits(struct fc_http_call *call, struct fc_replica *replica,
         fc_clock_wall_ms() >= fc_http_now_ms(call) + timeout_ms) {
         return false;
     }
+    /* Resume when the replica changes, or after POLL_MS at the latest. */
     fc_http_wait(call, fc_replica_arrival_mark(replica), POLL_MS, resume);
     return true;
 }
@@ -31,9 +32,9 @@ struct lookup {
     fc_asset_found *each;
     void *ctx;
     struct fc_query query;
-    struct fc_query_matches matches;
-    struct fc_buf entry_buf, content;
-    uint64_t read_bytes;
+    struct fc_query_matches matches;  /* the indexed entries among which to look */
+    struct fc_buf entry_buf, content; /* those of the current candidate */
+    uint64_t read_bytes;              /* the total size of the documents read so far */
 };
 
 /* Opens `lookup->matches` on the entries of the participant, or on all entries. */
@@ -96,6 +97,8 @@ static enum fc_err verify_candidate(struct lookup *lookup, size_t identifier_ind
     return no_content ? FC_OK : err;
 }
 
+/* Verifies the candidates for one identifier in order of (participant, H(key)), up to
+ * FC_ASSETS_FOUND_MAX of them. `docs` is the set of their numbers in the index. */
 static enum fc_err verify_candidates(struct lookup *lookup, size_t identifier_index,
                                      const struct fc_docs *docs)
 {
@@ -112,7 +115,9 @@ static enum fc_err verify_candidates(struct lookup *lookup, size_t identifier_in
     return err;
 }
 
-/* `values` are the short hashes of the identifiers, as `column` of the index holds them. */
+/* Looks up `count` identifiers, and frees the buffers of `lookup`. `values` are their 32-bit
+ * hashes, and `column` is the field of the index that holds such hashes. docs[i] receives the
+ * candidates for identifier i. */
 static enum fc_err run_lookup(struct lookup *lookup, enum fc_column column, const uint32_t *values,
                               size_t count)
 {

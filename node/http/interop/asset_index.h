@@ -1,5 +1,6 @@
-/* Finds entries by the XFSC catalogue's secondary identifiers, the SHA-256 of the content and the
- * IRI of the document's subject, in the search index. */
+/* Finds entries by the SHA-256 of their content, or by the IRI of the subject that their document
+ * describes. The API of the Eclipse XFSC catalogue, which fedcat also serves, calls entries
+ * "assets" and identifies them in these two ways. The look-ups use the search index. */
 #ifndef FC_NODE_HTTP_INTEROP_ASSET_INDEX_H
 #define FC_NODE_HTTP_INTEROP_ASSET_INDEX_H
 

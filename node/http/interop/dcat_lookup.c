@@ -30,11 +30,12 @@ bool fc_dcat_http_shows(const struct fc_replica *replica, const struct fc_hash *
            !fc_replica_hidden(replica, participant, entry->version);
 }
 
-/* A key's "holders" are the participants that publish an entry under it. */
+/* The state of find_holder. A key's "holders" are the participants that publish an entry under
+ * it. */
 struct holder_search {
     const struct fc_dcat_http_others *others;
     const char *key;
-    struct fc_hash *best;
+    struct fc_hash *best; /* the holder that takes precedence so far; valid if `found` */
     bool found;
 };
 
@@ -83,6 +84,7 @@ static enum fc_err report_if_exported(void *ctx, const struct fc_hash *participa
     return err;
 }
 
+/* Calls `each` for the exported entries whose document is about `iri`. */
 static enum fc_err find_by_subject(void *ctx, const char *iri, fc_dcat_entry_visitor *each,
                                    void *each_ctx)
 {

@@ -8,7 +8,8 @@
 #include "store/derived/changelog/activity_tail.h"
 #include "store/search/run/query.h"
 
-enum { SKIPPED_PER_PAGE = 3000 }; /* entries that do not qualify: about 15 ms of look-ups */
+/* A page ends after skipping this many entries that the filters reject, which takes about 15 ms. */
+enum { SKIPPED_PER_PAGE = 3000 };
 
 /* A position's text is these bytes in hexadecimal, with big-endian numbers. The length identifies
  * the order.
@@ -78,6 +79,8 @@ struct walker {
     uint32_t skipped;
 };
 
+/* Passes the current entry to the caller if an export may show it, and then moves the position past
+ * it. */
 static enum fc_err take_if_exported(struct walker *walker, const struct fc_entry *entry)
 {
     enum fc_err err = FC_OK;
@@ -88,6 +91,8 @@ static enum fc_err take_if_exported(struct walker *walker, const struct fc_entry
     return err;
 }
 
+/* Moves the position past an entry that is not selected, or ends the page if too many have been
+ * skipped. */
 static enum fc_err skip_entry(struct walker *walker)
 {
     if (walker->skipped++ == SKIPPED_PER_PAGE)
@@ -117,9 +122,9 @@ static enum fc_err visit_feed(void *ctx, const struct fc_feed *feed)
                               visit_entry, walker);
 }
 
-/* Visits one participant's entry under an activity's key. An activity is the changelog's record of
- * a key's last change. There is only one per key, so all these entries share its time, and are
- * ordered by participant. */
+/* Visits one of the entries that have the current activity's key. An activity is the changelog's
+ * record of a key's last change. Several participants may publish under the same key, but the key
+ * has only one activity. Their entries therefore share its time, and are ordered by participant. */
 static enum fc_err visit_holder(void *ctx, const struct fc_hash *participant,
                                 const struct fc_entry *entry)
 {
@@ -141,6 +146,8 @@ static enum fc_err visit_holder(void *ctx, const struct fc_hash *participant,
 static enum fc_err visit_activity(void *ctx, const struct fc_activity *activity)
 {
     struct walker *walker = ctx;
+    /* The range that is read starts at a whole millisecond, so it may include activities before the
+     * position. */
     if (activity->time_us < walker->walk->at.time_us)
         return FC_OK;
     walker->current =
@@ -157,6 +164,8 @@ static enum fc_err walk_by_time(struct walker *walker)
     return fc_activity_each(walker->replica, &range, visit_activity, walker);
 }
 
+/* Visits one match of the query, and applies the time filter if there is one. `row_buf` is scratch
+ * space. */
 static enum fc_err visit_document(struct walker *walker, const struct fc_query_document *document,
                                   struct fc_buf *row_buf)
 {
@@ -202,6 +211,7 @@ static enum fc_err walk_by_arrival(struct walker *walker)
         from = (uint64_t)document.number + 1;
     }
     fc_buf_finish(&row_buf);
+    /* FC_E_MISSING means that there are no more matches. */
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
@@ -254,6 +264,8 @@ enum fc_err fc_dcat_selection_lags(struct fc_replica *replica, uint64_t index, b
     enum fc_err err = fc_activity_end(replica, &end);
     if (err != FC_OK)
         return err;
+    /* `end.arrival` is the last update that the changelog has processed. Look for the first one
+     * after it. */
     err = fc_replica_arrivals(replica, end.arrival.index, copy_first_index, &first_unread);
     *lags = err == FC_E_AGAIN && first_unread <= index;
     return err == FC_E_AGAIN ? FC_OK : err;

@@ -1,9 +1,14 @@
-/* Which entries the pages of /dcat have, and in what order.
+/* Selects and orders the entries for the paginated DCAT export at /dcat. The order depends on the
+ * request's parameters:
+ * - Without a filter, entries are ordered "by key": by participant, and then by the hash of their
+ *   key.
+ * - With a search (`q`), they are ordered "by arrival": as they were added to the search index.
+ * - With `modified_since`, they are ordered "by time": by their last change in this node's
+ *   changelog.
+ * - With both, the first page chooses one of the last two orders.
  *
- * The whole catalogue is in order of (participant, H(key)). With `q` it is in the search index's
- * order of arrival, and with `modified_since` in the changelog's order of time. In each, an entry
- * that does not change keeps its position, and one that changes stays or moves to the end. So a
- * client that continues from a position misses nothing. */
+ * In each order, an entry that does not change keeps its position, and one that changes stays or
+ * moves to the end. So a client that continues from a position misses nothing. */
 #ifndef FC_NODE_HTTP_INTEROP_DCAT_SELECTION_H
 #define FC_NODE_HTTP_INTEROP_DCAT_SELECTION_H
 
@@ -29,7 +34,7 @@ struct fc_dcat_position {
     uint32_t document;          /* by arrival: the entry's number in the search index */
 };
 
-enum { FC_DCAT_POSITION_BYTES = 129 };
+enum { FC_DCAT_POSITION_BYTES = 129 }; /* at most two hashes in hexadecimal, and a NUL */
 
 /* Formats a position for the `page` query parameter. The start is an empty string. */
 void fc_dcat_position_write(const struct fc_dcat_position *position,
@@ -60,8 +65,10 @@ FC_MUST_USE enum fc_err fc_dcat_selection_walk(const struct fc_dcat_selection *s
                                                struct fc_replica *replica,
                                                struct fc_dcat_walk *walk);
 
-/* The changelog follows the replica's numbered log of arrivals with some delay. Sets `*lags` if it
- * has yet to read an arrival numbered `index` or lower. Returns the store's errors. */
+/* Tells whether a selection by time could still miss recent changes. The replica numbers the
+ * updates that arrive, and the changelog processes them in that order with some delay. Sets `*lags`
+ * if the changelog has yet to process an update numbered `index` or lower. Returns the store's
+ * errors. */
 FC_MUST_USE enum fc_err fc_dcat_selection_lags(struct fc_replica *replica, uint64_t index,
                                                bool *lags);
 

@@ -1,7 +1,10 @@
-/* HTTP routes of the Linked Data Event Stream (ldes_stream.h). Its pages form a tree of time
- * ranges: the root links to volumes, volumes link to parts, and parts contain the members, one for
- * each activity in the changelog. Finished pages can be cached for ever; growing pages have an
- * ETag. */
+/* HTTP routes of the Linked Data Event Stream (ldes_stream.h), which publishes this node's
+ * changelog. The changelog has one "activity" for the last change of each entry, and each activity
+ * becomes a "member" of the stream.
+ *
+ * The stream's pages form a tree of time ranges. The root links to long ranges, called volumes. A
+ * volume links to shorter ranges, called parts, and a part contains the members. A page whose range
+ * has ended can be cached for ever; a page that still grows is revalidated by its ETag. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -27,11 +30,12 @@ struct page {
     struct fc_http_call *call;
     struct fc_replica *replica;
     enum format format;
-    enum fc_activity_level level; /* 0 for the root */
+    enum fc_activity_level level; /* volume or part; 0 for the root */
     struct fc_activity_range range;
     char base[FC_HTTP_BASE_BYTES], url[FC_LDES_URL_BYTES];
     struct fc_ldes_stream stream;
-    struct fc_contexts contexts;
+    struct fc_contexts contexts; /* resolves the JSON-LD contexts that documents refer to */
+    /* the bytes hashed for the ETag; the current member's document */
     struct fc_buf etag_input, content;
     uint64_t after_us;      /* the time of the last member processed */
     uint64_t deadline_us;   /* the end of this time slice, on the monotonic clock */
@@ -97,7 +101,8 @@ static enum fc_err read_member_content(struct page *page, const struct fc_activi
     struct fc_entry current;
     enum fc_err err = fc_replica_entry(page->replica, &activity->participant, &activity->key_hash,
                                        &entry_buf, &current);
-    /* The entry has changed again, and a later member will report it: members are immutable. */
+    /* A member must never change. If the entry has changed since this activity, leave the member
+     * out; a later member will report the new version. */
     if (err == FC_OK && current.version != activity->version)
         err = FC_E_MISSING;
 
@@ -145,7 +150,9 @@ static enum fc_err add_member(void *ctx, const struct fc_activity *activity)
     return err == FC_E_MISSING || err == FC_E_WITHHELD || err == FC_E_CORRUPT ? FC_OK : err;
 }
 
-/* Writes members in batches, yielding to other requests in between. */
+/* Adds members for one time slice. If some remain, pauses the request so that others can run, and
+ * is then called again. The page is kept with the call in between, but the replica must be obtained
+ * anew each time. */
 static void continue_members(struct fc_http_call *call)
 {
     struct page *page = fc_http_kept(call);
@@ -233,6 +240,7 @@ static bool reply_if_not_modified(struct page *page)
     struct fc_hash hash = fc_hash("fedcat.ldes.1", fc_buf_span(&page->etag_input));
     fc_hex(hash.b, 16, digits);
     fc_http_etag(page->call, digits);
+    /* This sends 304 and returns true if the client already has that ETag. */
     return fc_http_spared(page->call);
 }
 

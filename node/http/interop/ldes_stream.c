@@ -175,7 +175,8 @@ static enum fc_err check_class(struct fc_rdf *rdf, const char *key, bool *suppor
     return err;
 }
 
-/* Copies a term from another graph. Blank nodes are scoped to their member and named after it. */
+/* Copies a term from another graph. A blank node gets a label that includes the current member's
+ * number, so that the blank nodes of different members stay distinct. */
 static enum fc_err copy_term(struct fc_ldes_stream *stream, const struct fc_rdf *from, fc_rdf_id id,
                              fc_rdf_id *out)
 {

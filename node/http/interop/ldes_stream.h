@@ -1,5 +1,11 @@
-/* Linked Data Event Stream of this node's catalogue, following DCAT-AP Feeds: each member is an
- * activity (Create, Update, Delete) with an IRI, and the entry is in the graph of that name.
+/* Builds the RDF of a Linked Data Event Stream (LDES), through which clients follow the changes to
+ * this node's catalogue. As DCAT-AP Feeds prescribes, each "member" of the stream is an activity
+ * (Create, Update or Delete) with an IRI. The changed entry is in the named graph with that IRI.
+ *
+ * The stream's pages form a tree of time ranges, with two levels below the root: "volumes", which
+ * link to "parts", which contain the members. A range is identified by its level and its start,
+ * `from_ms`. Each parameter `page` is the URL of the page being built.
+ *
  * https://semiceu.github.io/LDES-DCAT-AP-feeds/ and https://w3id.org/ldes/specification */
 #ifndef FC_NODE_HTTP_INTEROP_LDES_STREAM_H
 #define FC_NODE_HTTP_INTEROP_LDES_STREAM_H
@@ -11,12 +17,12 @@ enum { FC_LDES_URL_BYTES = 512 };
 
 /* One page of the stream while it is being built. The caller owns everything that it points to. */
 struct fc_ldes_stream {
-    struct fc_rdf *rdf;    /* the graph that the functions below add to */
-    const char *base;      /* base URL, without a trailing slash */
-    const char *extension; /* page extension: "trig", "jsonld" */
-    const struct fc_contexts *contexts;
-    struct fc_hash federation; /* the federation's id; if zero, it is not mentioned */
-    uint32_t member_count;     /* members so far */
+    struct fc_rdf *rdf;                 /* the graph that the functions below add to */
+    const char *base;                   /* base URL, without a trailing slash */
+    const char *extension;              /* page extension: "trig", "jsonld" */
+    const struct fc_contexts *contexts; /* resolves the JSON-LD contexts that documents refer to */
+    struct fc_hash federation;          /* the federation's id; if zero, it is not mentioned */
+    uint32_t member_count;              /* members so far */
 };
 
 /* Describes the stream itself. `title` may be empty. Like the functions below, it returns
