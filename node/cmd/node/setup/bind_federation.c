@@ -17,6 +17,7 @@ static enum fc_err add_charter(struct fc_replica *replica, struct fc_span charte
     if (err == FC_OK)
         return fc_replica_commit(replica);
     fc_replica_abort(replica);
+    /* It is no error if the store already has this charter or a later one. */
     return err == FC_E_KNOWN || err == FC_E_STALE ? FC_OK : err;
 }
 
@@ -52,6 +53,7 @@ static enum fc_exit make_store(struct fc_cli *cli, const char *source,
 
     if (err == FC_OK)
         return FC_EXIT_OK;
+    /* If the store could not be recovered from a crash, this prints why and sets `cli->status`. */
     if (fc_journal_error_print(cli, err, &damage))
         return cli->status;
     if (err == FC_E_FEDERATION)
@@ -91,6 +93,8 @@ static enum fc_exit update_running_node(struct fc_cli *cli, struct fc_client *cl
     enum fc_err err = fc_client_call(client, FC_VERB_BOOTSTRAP, NULL, &in);
     if (err != FC_OK)
         return fc_client_fail(cli, client, err, "cannot ask the running node");
+    /* The reply has three elements, of which only the first, the federation's id, is needed
+     * here. */
     fc_unpack_array(&in, 3, 3);
     struct fc_hash federation = fc_message_get_hash(&in);
     if (!fc_hash_eq(&federation, &boot->federation))

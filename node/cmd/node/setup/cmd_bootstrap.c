@@ -11,6 +11,8 @@
 enum { TXT_STRING_BYTES = 255, TTL_SECONDS = 300 };
 
 struct input {
+    /* `out` is the output file, and `txt` is the name of the DNS seed whose records to print. Each
+     * is NULL if its option was not given. */
     const char *out, *txt;
     char *seeds[FC_BOOTFILE_SEEDS_MAX];
     uint32_t seed_count;
@@ -105,8 +107,8 @@ static void print_zone_line(FILE *out, const char *name, struct fc_span text)
     fputc('\n', out);
 }
 
-/* Prints a TXT record for each endpoint. This node's own records also get `url`, its public
- * page. */
+/* Prints a TXT record of the DNS seed `name` for each endpoint in `boot`. `self` is this node's
+ * key. The records of this node also contain `url`, the address of its public page. */
 static enum fc_err print_records(const struct fc_cli *cli, const char *name, const char *url,
                                  const struct fc_key *self, const struct fc_bootfile *boot,
                                  FILE *out)
@@ -193,6 +195,8 @@ static enum fc_exit write_output(struct fc_cli *cli, struct fc_client *client,
                                       boot, draft.stream);
         else
             print_err = fc_bootfile_print(boot, draft.stream);
+        /* The draft is a temporary file. It replaces the output file only if everything was
+         * printed. */
         err = fc_file_draft_close(&draft, 0644, print_err == FC_OK);
         if (print_err != FC_OK)
             err = print_err;

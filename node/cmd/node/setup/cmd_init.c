@@ -29,6 +29,8 @@ static const struct fc_option options[] = {
      FC_FLAG(sealed)},
     {0}};
 
+/* Rejects the endpoints that do not have the syntax `form`, or whose host is a word such as "none"
+ * or "yes". Endpoints to announce must also be valid public addresses. */
 static void check_endpoints(struct argp_state *state, const struct fc_config_form *form,
                             const char *const *list, uint32_t count)
 {
@@ -45,6 +47,7 @@ static void check_endpoints(struct argp_state *state, const struct fc_config_for
 static void check(struct argp_state *state)
 {
     struct input *input = state->input;
+    /* A single value such as "none" stands for an empty list. */
     if (input->listen_count == 1 && fc_address_is_none(input->listen[0]))
         input->listen_count = 0;
     if (input->announce_count == 1 && fc_address_is_none(input->announce[0]))
@@ -60,6 +63,8 @@ static void participant_json(struct fc_cli *cli, struct fc_json *json,
 {
     struct fc_ledger *ledger = NULL;
     struct fc_participant member = {.id = fc_participant_id(&keys->feed, &keys->recovery)};
+    /* Load the ledger if the home has one; otherwise it stays NULL. The id is known if the ledger
+     * has a member with these keys, or else if both keys are on this machine. */
     fc_governance_try(cli, NULL, &ledger);
     if (fc_identity_by_keys(ledger, &keys->feed, &keys->recovery, &member) ||
         (!fc_key_is_zero(&keys->feed) && !fc_key_is_zero(&keys->recovery))) {

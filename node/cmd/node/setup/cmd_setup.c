@@ -22,11 +22,13 @@
 #include "store/core/proof/proof.h"
 
 struct input {
-    /* `copy` is the FILE argument: a copy of the draft that other governors have signed. */
-    const char *federation, *governor, *key, *copy;
-    char *others[FC_GOVERNORS_MAX - 1];
+    /* `federation` and `governor` are the names of the federation and of the founding governor, and
+     * `key` is the value of --key. `signed_copy` is the FILE argument: a copy of the draft that
+     * other governors have signed. */
+    const char *federation, *governor, *key, *signed_copy;
+    char *other_governors[FC_GOVERNORS_MAX - 1]; /* each is NAME,COUNTRY,KEY */
     uint32_t other_count;
-    uint64_t quorum, admit;
+    uint64_t quorum, admit; /* 0 if the option was not given */
     struct fc_operator operator;
 };
 
@@ -39,16 +41,19 @@ static const struct fc_option options[] = {
      FC_TEXT(key)},
     {"governor", 'g', "NAME,COUNTRY,KEY",
      "Another governor; KEY is 64 hexadecimal digits or a key file (may be repeated)",
-     FC_TEXTS(others, other_count)},
+     FC_TEXTS(other_governors, other_count)},
     {"quorum", 0, "N", "Signatures required for the next charter (default: more than half)",
      FC_NUMBER(quorum, FC_GOVERNORS_MAX)},
     {"admit", 0, "N", "Signatures required to admit, revoke and take down (default: the quorum)",
      FC_NUMBER(admit, FC_GOVERNORS_MAX)},
-    FC_ARGUMENT(copy, NULL),
+    FC_ARGUMENT(signed_copy, NULL),
     {0}};
 
 /* -- prompts ----------------------------------------------------------------------------------- */
 
+/* Prompts for the founder's name as a governor and, unless --governor was given, for the other
+ * governors. A struct fc_question lists the option, the prompt, the default answer and a
+ * validator. */
 static void ask_governors(struct fc_ask *ask, struct input *input)
 {
     static const struct fc_question more = {
@@ -64,14 +69,16 @@ static void ask_governors(struct fc_ask *ask, struct input *input)
         fc_ask_text(ask, &more, &text);
         if (!text || !*text)
             break;
-        char *copy = strdup(text); /* parsing modifies it */
+        char *scratch = strdup(text); /* parsing modifies it */
+        /* fc_governance_governor parses the answer. It reports an invalid one, and the loop asks
+         * again. */
         struct fc_governor governor;
-        if (copy && fc_governance_governor(ask->cli, copy, &governor) == FC_EXIT_OK) {
+        if (scratch && fc_governance_governor(ask->cli, scratch, &governor) == FC_EXIT_OK) {
             /* `text` points into the last answer; derive a writable pointer to it. */
             char *answer = ask->answers[ask->count - 1];
-            input->others[input->other_count++] = answer + (text - answer);
+            input->other_governors[input->other_count++] = answer + (text - answer);
         }
-        free(copy);
+        free(scratch);
     }
 }
 
@@ -97,14 +104,16 @@ static enum fc_exit ask_all(struct fc_ask *ask, struct input *input)
 
 /* -- founding ---------------------------------------------------------------------------------- */
 
-static enum fc_exit write_charter(struct fc_cli *cli, const struct input *input, const char *key,
-                                  struct fc_buf *body)
+/* Appends the unsigned body of the first charter to `body`. The founder, whose key is in the file
+ * `key_path`, is listed as the first governor. */
+static enum fc_exit build_charter_body(struct fc_cli *cli, const struct input *input,
+                                       const char *key_path, struct fc_buf *body)
 {
     char *governors[FC_GOVERNORS_MAX] = {NULL};
-    struct fc_keyfile own;
-    enum fc_err err = fc_keyfile_read(key, &own);
+    struct fc_keyfile governor_key;
+    enum fc_err err = fc_keyfile_read(key_path, &governor_key);
     if (err != FC_OK)
-        return fc_cli_fail(cli, err, "%s", key);
+        return fc_cli_fail(cli, err, "%s", key_path);
 
     const struct fc_founding terms = {.name = input->federation,
                                       .governors = governors,
@@ -117,10 +126,10 @@ static enum fc_exit write_charter(struct fc_cli *cli, const struct input *input,
                                       .ops = FC_OPS_MAX,
                                       .nodes = FC_FOUNDING_NODES};
     if (asprintf(&governors[0], "%s,%s,%s", input->governor, input->operator.country,
-                 fc_hex_of(&own.public_key)) < 0)
+                 fc_hex_of(&governor_key.public_key)) < 0)
         return fc_cli_fail(cli, FC_E_NOMEM, "cannot create the charter");
     for (uint32_t i = 0; i < input->other_count; i++)
-        governors[i + 1] = input->others[i];
+        governors[i + 1] = input->other_governors[i];
     enum fc_exit status = fc_founding_body(cli, &terms, body);
     free(governors[0]);
     return status;
@@ -152,6 +161,8 @@ static enum fc_exit find_or_create_governor_key(struct fc_cli *cli, const struct
     return fc_cli_key_path(cli, "governor", name, path);
 }
 
+/* Creates the node and the governor key, builds the charter and the operator's application, and
+ * writes the draft with the founder's signature. The charter's hash is the federation's id. */
 static enum fc_exit create_draft(struct fc_cli *cli, struct input *input, const char *draft_path)
 {
     struct fc_buf charter = {0}, application = {0};
@@ -161,7 +172,7 @@ static enum fc_exit create_draft(struct fc_cli *cli, struct input *input, const 
     if (status == FC_EXIT_OK)
         status = find_or_create_governor_key(cli, input, &key);
     if (status == FC_EXIT_OK)
-        status = write_charter(cli, input, key, &charter);
+        status = build_charter_body(cli, input, key, &charter);
     if (status == FC_EXIT_OK) {
         struct fc_hash federation = fc_record_hash(FC_RECORD_CHARTER, fc_buf_span(&charter));
         status = fc_operator_apply(cli, &input->operator, & federation, &application, &participant);
@@ -212,14 +223,16 @@ static enum fc_exit report_json(struct fc_cli *cli, const char *path,
     return fc_cli_print_json(cli, json);
 }
 
+/* Prints which governors have not signed the draft yet, and how to get their signatures. */
 static void report_waiting(const char *path, const struct fc_founding_draft *draft)
 {
     const struct fc_charter *terms = draft->terms;
-    uint32_t charter = fc_tally_missing(&draft->charter_tally);
-    uint32_t certificate = fc_tally_missing(&draft->certificate_tally);
+    uint32_t charter_missing = fc_tally_missing(&draft->charter_tally);
+    uint32_t certificate_missing = fc_tally_missing(&draft->certificate_tally);
     const char *name = strrchr(path, '/') ? strrchr(path, '/') + 1 : path;
     printf("%.*s needs signatures from %u more of its governors:", (int)terms->name.len,
-           (const char *)terms->name.data, charter > certificate ? charter : certificate);
+           (const char *)terms->name.data,
+           charter_missing > certificate_missing ? charter_missing : certificate_missing);
     for (uint32_t i = 0; i < terms->governor_count; i++)
         if (!fc_record_signed_by(draft->charter, &terms->governors[i].key))
             printf("\n  %.*s", (int)terms->governors[i].name.len,
@@ -275,8 +288,9 @@ static enum fc_exit finish_if_signed(struct fc_cli *cli, const char *path)
 
 /* -- the command ------------------------------------------------------------------------------- */
 
-/* Refuses a --key that is not in the charter. An unreadable one only causes a warning, because a
- * resumed setup signs nothing, and the key may have been moved off the machine. */
+/* Checks --key when a setup is resumed, and refuses a key that is not a governor's in the charter.
+ * An unreadable key only causes a warning, because a resumed setup signs nothing, and the key may
+ * have been moved off the machine. */
 static enum fc_exit check_same_key(struct fc_cli *cli, const struct input *input,
                                    const struct fc_charter *terms)
 {
@@ -307,7 +321,8 @@ static bool has_governor_named(const struct fc_charter *terms, const char *name)
     return false;
 }
 
-/* `text` is NAME,COUNTRY,KEY. Parsing modifies it, and prints the reason if it is invalid. */
+/* Whether the charter lists the governor that `text` describes as NAME,COUNTRY,KEY. Parsing
+ * modifies `text`, and prints the reason if it is invalid. */
 static bool has_governor(struct fc_cli *cli, const struct fc_charter *terms, char *text)
 {
     struct fc_governor given;
@@ -347,7 +362,7 @@ static enum fc_exit check_same_charter(struct fc_cli *cli, struct input *input, 
     if (input->governor && !has_governor_named(terms, input->governor))
         warn_ignored(cli, "--governor-name");
     for (uint32_t i = 0; i < input->other_count; i++) {
-        if (!has_governor(cli, terms, input->others[i])) {
+        if (!has_governor(cli, terms, input->other_governors[i])) {
             warn_ignored(cli, "--governor");
             break;
         }
@@ -369,10 +384,10 @@ static enum fc_exit set_up(struct fc_cli *cli, struct input *input, const char *
                     cli->home.path);
         return FC_EXIT_REFUSED;
     }
-    if (!has_draft && input->copy) {
+    if (!has_draft && input->signed_copy) {
         fc_cli_warn(cli,
                     "%s: no federation is being founded in %s; name the founder's home with --home",
-                    input->copy, cli->home.path);
+                    input->signed_copy, cli->home.path);
         return FC_EXIT_MISSING;
     }
 
@@ -387,8 +402,8 @@ static enum fc_exit set_up(struct fc_cli *cli, struct input *input, const char *
         if (status == FC_EXIT_OK)
             status = create_draft(cli, input, draft_path);
         fc_ask_finish(&ask);
-    } else if (input->copy) {
-        status = fc_founding_draft_merge(cli, draft_path, input->copy);
+    } else if (input->signed_copy) {
+        status = fc_founding_draft_merge(cli, draft_path, input->signed_copy);
     }
     if (status != FC_EXIT_OK)
         return status;
@@ -405,6 +420,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     char *draft_path = fc_home_path(&cli->home, "founding.fcr");
     if (!draft_path)
         return fc_cli_fail(cli, FC_E_NOMEM, "cannot start");
+    /* Remember a typed passphrase, so that it is not asked for again for each key. */
     fc_passphrase_keep(cli, &passphrase);
     status = set_up(cli, &input, draft_path);
     fc_passphrase_forget(cli);

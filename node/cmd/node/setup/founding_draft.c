@@ -19,7 +19,8 @@ void fc_founding_draft_finish(struct fc_founding_draft *draft)
     *draft = (struct fc_founding_draft){0};
 }
 
-/* Returns FC_E_ARG if the file is not a first charter with a certificate under it. */
+/* Finds and parses the two records in `draft->file`. Returns FC_E_ARG unless they are a first
+ * charter and a certificate that was issued under that charter. */
 static enum fc_err parse_draft(struct fc_founding_draft *draft)
 {
     draft->charter = fc_record_file_last(&draft->file, FC_RECORD_CHARTER);
@@ -54,6 +55,7 @@ enum fc_exit fc_founding_draft_read(struct fc_cli *cli, const char *path,
 
     fc_founding_draft_finish(out);
     if (err != FC_E_ARG) {
+        /* Print why the file could not be read. */
         enum fc_exit status = fc_governance_unread(cli, err, path);
         assert(status != FC_EXIT_OK);
         return status;
@@ -70,7 +72,8 @@ bool fc_founding_draft_is_complete(const struct fc_founding_draft *draft)
     return fc_tally_complete(&draft->charter_tally) && fc_tally_complete(&draft->certificate_tally);
 }
 
-/* Writes both records unsigned. */
+/* Fills `out` with two unsigned records: the charter, and a certificate that admits the
+ * applicant. */
 static enum fc_exit write_unsigned(struct fc_cli *cli, struct fc_span charter_body,
                                    struct fc_span application, struct fc_record_file *out)
 {

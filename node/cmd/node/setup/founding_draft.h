@@ -11,6 +11,7 @@ struct fc_founding_draft {
     const struct fc_record *charter, *certificate; /* point into the file */
     struct fc_charter *terms;                      /* the parsed `charter`; owned */
     struct fc_certificate *operator_certificate;   /* the parsed `certificate`; owned */
+    /* How many signatures each of the two records has, and how many it needs. */
     struct fc_signature_tally charter_tally, certificate_tally;
 };
 
@@ -23,12 +24,15 @@ enum fc_exit fc_founding_draft_read(struct fc_cli *cli, const char *path,
 /* Whether both records have enough signatures. */
 bool fc_founding_draft_is_complete(const struct fc_founding_draft *draft);
 
-/* Writes both records, signed with the governor's key (a file or a name in keys/). */
+/* Writes a new draft to `path`. The certificate is made from `application`, the operator's
+ * application record. Both records are signed with the governor's `key`, which is a file or a name
+ * in keys/. `choice` says whether the user named that key or it is the default one. */
 enum fc_exit fc_founding_draft_write(struct fc_cli *cli, const char *path,
                                      struct fc_span charter_body, struct fc_span application,
                                      const char *key, enum fc_key_choice choice);
 
-/* Merges the signatures of a circulated copy into the file at `path`. */
+/* Adds the signatures in the file `copy`, which other governors have signed, to the draft at
+ * `path`. Refuses a copy that has different records. */
 enum fc_exit fc_founding_draft_merge(struct fc_cli *cli, const char *path, const char *copy);
 
 #endif

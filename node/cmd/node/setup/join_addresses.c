@@ -23,7 +23,8 @@ enum fc_join_kind fc_join_kind_of(const char *text)
     return strncmp(text, "dns:", 4) == 0 ? FC_JOIN_SEED : FC_JOIN_FILE;
 }
 
-/* FC_EXIT_OK while any address is left; otherwise the status of the first. */
+/* Returns FC_EXIT_OK if at least one address has not failed, and otherwise the first one's
+ * status. */
 static enum fc_exit overall_status(const struct fc_join_request *join)
 {
     for (size_t i = 0; i < join->count; i++)
@@ -32,6 +33,8 @@ static enum fc_exit overall_status(const struct fc_join_request *join)
     return join->addresses[0].status;
 }
 
+/* Gets the id of the federation that this home has already joined. Returns false if there is
+ * none. */
 static bool home_federation(const struct fc_cli *cli, struct fc_hash *out)
 {
     struct fc_bootfile stored;
@@ -41,7 +44,7 @@ static bool home_federation(const struct fc_cli *cli, struct fc_hash *out)
     return joined;
 }
 
-/* An IPv4 address or HOST:PORT, with or without a path. */
+/* Whether the text looks like an IPv4 address or HOST:PORT, with or without a path. */
 static bool looks_like_host(const char *text)
 {
     size_t len = strcspn(text, "/");
@@ -72,7 +75,9 @@ static enum fc_exit read_file(struct fc_cli *cli, const char *path, struct fc_bo
     return fc_cli_exit(err);
 }
 
-/* A seed is only parsed here: it is looked up once the other addresses have named a federation. */
+/* Fills `address->boot` from a file, a member's page or an endpoint. A DNS seed is only parsed
+ * here. It is looked up later, once the other addresses have had a chance to name the
+ * federation. */
 static enum fc_exit read_address(struct fc_cli *cli, struct fc_join_address *address)
 {
     const char *text = address->text;
@@ -146,13 +151,17 @@ static void look_up_seed(const struct fc_join_request *join, const struct fc_see
         snprintf(out->summary, sizeof out->summary,
                  "lists several federations; choose one with --federation");
     } else if (out->peers.node_count > 0 && out->malformed + out->excess > 0) {
+        /* The seed is usable, but some of its records were malformed or over the limit. */
         fc_cli_note(join->cli, "%s: %s", seed->text, out->summary);
     }
     if (out->peers.node_count == 0)
         fc_cli_warn(join->cli, "%s: %s", seed->text, out->summary);
 }
 
-/* Adds the peers of the address's seeds. A file stays valid even if its seeds are gone. */
+/* Looks up the DNS seeds of one address and adds their peers to it. An address that is itself a
+ * seed fails if it gives no peers, whereas a file stays valid even if its seeds are gone. Such a
+ * failure goes into `address->status`. The return value is an error only if the whole join must be
+ * refused. */
 static enum fc_exit resolve_seeds(struct fc_join_request *join, struct fc_join_address *address)
 {
     enum fc_exit status = FC_EXIT_OK;
@@ -203,6 +212,7 @@ enum fc_exit fc_join_open(struct fc_join_request *join, struct fc_cli *cli, char
             fc_bootfile_finish(&address->boot);
         else if (address->kind != FC_JOIN_SEED)
             status = check_same_federation(join, address->text, &address->boot.federation);
+        /* Keep the federation's first charter from the first address that supplies it. */
         if (join->boot.charter.len == 0)
             fc_buf_put(&join->boot.charter, fc_buf_span(&address->boot.charter));
     }
@@ -214,7 +224,8 @@ enum fc_exit fc_join_open(struct fc_join_request *join, struct fc_cli *cli, char
     return overall_status(join);
 }
 
-/* The name is as trustworthy as the id, because the charter hashes to the id. */
+/* Prints the federation's id and, if the first charter is at hand, its name. The name is as
+ * trustworthy as the id, because the charter hashes to the id. */
 static void show_federation(const struct fc_bootfile *boot, const char *source)
 {
     struct fc_record record;
@@ -230,7 +241,7 @@ static void show_federation(const struct fc_bootfile *boot, const char *source)
 }
 
 /* Whether the user supplied the id, in a file or an endpoint, or has joined with it before. */
-static bool is_trusted(const struct fc_join_request *join)
+static bool is_federation_id_trusted(const struct fc_join_request *join)
 {
     struct fc_hash joined;
     for (size_t i = 0; i < join->count; i++) {
@@ -252,7 +263,8 @@ enum fc_exit fc_join_confirm(const struct fc_join_request *join, struct fc_ask *
             join->expected);
         return FC_EXIT_USAGE;
     }
-    if (join->expected ? fc_hash_eq(&expected, &join->boot.federation) : is_trusted(join))
+    if (join->expected ? fc_hash_eq(&expected, &join->boot.federation)
+                       : is_federation_id_trusted(join))
         return FC_EXIT_OK;
 
     show_federation(&join->boot, join->source);
@@ -273,6 +285,7 @@ enum fc_exit fc_join_confirm(const struct fc_join_request *join, struct fc_ask *
     return FC_EXIT_REFUSED;
 }
 
+/* Asks the member at a URL for the peers that this node should dial. */
 static enum fc_exit fetch_peers(struct fc_cli *cli, struct fc_join_address *address)
 {
     struct fc_keyfile key;
@@ -318,27 +331,28 @@ static void merge_peers(struct fc_join_request *join)
                     FC_BOOTFILE_NODES_MAX, FC_BOOTFILE_SEEDS_MAX);
 }
 
-/* Asks the URLs for their charters, and looks for --charter among those of all addresses. Its
- * absence is an error only if every address gave its current list, because a file may just be
+/* Fetches the list of charters from each URL, and checks that some address has the charter given
+ * with --charter, if any. A missing charter is an error only if every address is a URL that
+ * returned its whole list. Otherwise it is a warning, because a file, for example, may just be
  * old. */
 static enum fc_exit check_charters(struct fc_join_request *join)
 {
     const char *source = NULL;
-    bool is_found = fc_hash_is_zero(&join->charter), are_complete = true;
+    bool is_found = fc_hash_is_zero(&join->charter), all_lists_current = true;
     struct fc_hash last = {{0}};
     for (size_t i = 0; i < join->count; i++) {
         struct fc_join_address *address = &join->addresses[i];
         if (address->status != FC_EXIT_OK)
             continue;
         if (address->kind != FC_JOIN_URL || !fc_member_charters(address->member, &address->boot))
-            are_complete = false;
+            all_lists_current = false;
         is_found = is_found || fc_newcomer_charters_have(&address->boot, &join->charter, &last);
         source = address->text;
     }
 
     if (is_found)
         return FC_EXIT_OK;
-    if (!are_complete) {
+    if (!all_lists_current) {
         fc_cli_warn(join->cli,
                     "%s does not show the charter given with --charter; the node will not be ready "
                     "until a peer sends it",

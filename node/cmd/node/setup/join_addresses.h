@@ -14,31 +14,36 @@ enum fc_join_kind { FC_JOIN_FILE, FC_JOIN_ENDPOINT, FC_JOIN_URL, FC_JOIN_SEED };
 enum fc_join_kind fc_join_kind_of(const char *text);
 
 struct fc_join_address {
-    const char *text;
+    const char *text; /* as given on the command line */
     enum fc_join_kind kind;
-    enum fc_exit status; /* FC_EXIT_OK until it fails */
-    struct fc_bootfile boot;
+    enum fc_exit status;             /* FC_EXIT_OK until it fails */
+    struct fc_bootfile boot;         /* the federation, peers and seeds that this address gave */
     struct fc_member_client *member; /* the connection to a URL; otherwise NULL */
 };
 
+/* The state of one run of `join`. */
 struct fc_join_request {
     struct fc_cli *cli;
-    const char *expected;   /* --federation; or NULL */
-    struct fc_hash charter; /* --charter; or zero */
+    /* The federation's id as given with --federation, or NULL. */
+    const char *expected;
+    /* The hash of the charter to pin, as given with --charter, or all zero. */
+    struct fc_hash charter;
     struct fc_join_address *addresses;
     size_t count;
     struct fc_bootfile boot; /* merged from all addresses */
     /* The first address that named the federation, for messages; NULL until one has. */
     const char *source;
-    char url[FC_TEXT_BYTES_MAX + 1]; /* a member's page according to a seed; or "" */
+    /* The URL of a member's page if a DNS seed lists one; otherwise empty. */
+    char url[FC_TEXT_BYTES_MAX + 1];
 };
 
 #define FC_JOIN_CHARTER_OPTION                                                                     \
     {"charter", 0, "HASH", "Pin this charter, whose hash you obtained through another channel",    \
      FC_TEXT(charter)}
 
-/* Reads or queries each address, and refuses addresses of different federations. The strings are
- * borrowed. Call fc_join_close even on failure. */
+/* Initialises `join`, and reads or queries each of the addresses in `texts`. Refuses addresses of
+ * different federations. `expected` and `charter` are the values of --federation and --charter, or
+ * NULL. The strings are borrowed. Call fc_join_close even on failure. */
 enum fc_exit fc_join_open(struct fc_join_request *join, struct fc_cli *cli, char *const *texts,
                           size_t count, const char *expected, const char *charter);
 
@@ -46,14 +51,14 @@ enum fc_exit fc_join_open(struct fc_join_request *join, struct fc_cli *cli, char
  * the network. */
 enum fc_exit fc_join_confirm(const struct fc_join_request *join, struct fc_ask *ask);
 
-/* Asks the URLs for peers, merges the peers of all addresses, and stores them in the home. A
- * new store also gets their charters. */
+/* Binds the home to the federation. It asks each URL for peers, merges the peers of all addresses,
+ * and saves them. If the store is new, the charters that the addresses gave are added to it. */
 enum fc_exit fc_join_enter(struct fc_join_request *join);
 
 /* Submits the application to every URL. */
 enum fc_exit fc_join_submit(struct fc_join_request *join, struct fc_span application);
 
-/* Adds the members that all JSON results of `join` have. */
+/* Adds the JSON fields that are common to all results of `join`. */
 void fc_join_json(const struct fc_join_request *join, struct fc_json *json);
 void fc_join_close(struct fc_join_request *join);
 
