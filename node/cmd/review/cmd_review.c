@@ -29,18 +29,18 @@
 #include "store/core/ledger/lapse.h"
 #include "store/core/proof/proof.h"
 
-enum { ONLY_MAX = 256, MEMBERS_MAX = 32 };
+enum { IDS_MAX = 256, SEND_URLS_MAX = 32 };
 static const struct fc_admission default_terms = FC_ADMISSION_DEFAULT;
 
 struct input {
     struct fc_governance_input common; /* its keys, records and output file */
     struct fc_admission terms;
-    /* `members` holds the URLs of --send. */
-    const char *only[ONLY_MAX], *dismiss[ONLY_MAX], *drop[ONLY_MAX], *members[MEMBERS_MAX];
-    uint32_t only_count, dismiss_count, drop_count, member_count;
-    const char *hash, *decline;
+    /* The values of --only, --dismiss, --drop and --send. */
+    const char *only[IDS_MAX], *dismiss[IDS_MAX], *drop[IDS_MAX], *send_urls[SEND_URLS_MAX];
+    uint32_t only_count, dismiss_count, drop_count, send_count;
+    const char *hash, *decline; /* --hash, and the reason given with --decline */
     bool yes;
-    char **paths;
+    char **paths; /* the FILE arguments */
     int path_count;
 };
 
@@ -78,7 +78,7 @@ static const struct fc_option options[] = {
     {"send", 's', "URL",
      "Send the signed records to the node at this URL now; its governors find those that need more "
      "signatures with fedcat review (may be repeated, or several URLs)",
-     FC_TEXTS(members, member_count)},
+     FC_TEXTS(send_urls, send_count)},
     FC_ADMISSION_OPTIONS,
     FC_ARGUMENTS(paths, path_count, NULL),
     {0}};
@@ -89,12 +89,12 @@ static void check(struct argp_state *state)
     int files = 0;
     /* After --send, arguments that are URLs are further recipients, not files. */
     for (int i = 0; i < input->path_count; i++)
-        if (input->member_count == 0 || !fc_member_is_url(input->paths[i]))
+        if (input->send_count == 0 || !fc_member_is_url(input->paths[i]))
             input->paths[files++] = input->paths[i];
-        else if (input->member_count < MEMBERS_MAX)
-            input->members[input->member_count++] = input->paths[i];
+        else if (input->send_count < SEND_URLS_MAX)
+            input->send_urls[input->send_count++] = input->paths[i];
         else
-            argp_error(state, "--send takes at most %d URLs", MEMBERS_MAX);
+            argp_error(state, "--send takes at most %d URLs", SEND_URLS_MAX);
     input->path_count = files;
 
     if (input->hash && (input->only_count > 0 || input->yes))
@@ -202,8 +202,8 @@ static enum fc_exit prompt_for_choice(struct fc_cli *cli, struct fc_review *revi
     return status;
 }
 
-/* Deselects the proposals for the federation's rules whose data cannot be loaded. Returns whether
- * there were any. */
+/* Deselects each chosen item that would change the federation's rules, such as its shapes, if the
+ * proposed data cannot be loaded. Returns whether any item was deselected. */
 static bool skip_unloadable(const struct fc_cli *cli, struct fc_review *review)
 {
     bool skipped = false;
@@ -217,7 +217,8 @@ static bool skip_unloadable(const struct fc_cli *cli, struct fc_review *review)
     return skipped;
 }
 
-/* Leaves the item unchanged on failure. */
+/* Replaces the item's record by a copy with the governor's signatures added. Leaves the item
+ * unchanged on failure. */
 static enum fc_exit sign_item(struct fc_cli *cli, const struct fc_signing *signing,
                               struct fc_review_item *item)
 {
@@ -239,8 +240,9 @@ static enum fc_exit sign_item(struct fc_cli *cli, const struct fc_signing *signi
     return FC_EXIT_OK;
 }
 
-/* Signs the chosen decisions, and then the chosen charters, which must carry those decisions
- * over. */
+/* Signs the chosen decisions first and the chosen charters second. A new charter must list every
+ * decision that is to stay in force, so it can be checked only once the decisions are signed. Sets
+ * `*refused` if a charter fails that check. */
 static enum fc_exit sign_chosen(struct fc_cli *cli, const struct fc_own_keys *own_keys,
                                 const struct fc_rotation_guard *guard, struct fc_review *review,
                                 bool *refused)
@@ -249,7 +251,9 @@ static enum fc_exit sign_chosen(struct fc_cli *cli, const struct fc_own_keys *ow
     struct fc_signing signing;
     enum fc_exit status =
         fc_signing_open(cli, own_keys->names, own_keys->count, own_keys->choice, &signing);
-    bool warned = false, signed_decision = false; /* warn once, not for every item */
+    /* Two warnings are given at most once: that a key is not a governor's, and that the charter is
+     * about to be replaced. */
+    bool warned = false, signed_decision = false;
     for (size_t i = 0; i < review->count && status == FC_EXIT_OK; i++) {
         struct fc_review_item *item = &review->items[i];
         if (!item->chosen)
@@ -268,6 +272,7 @@ static enum fc_exit sign_chosen(struct fc_cli *cli, const struct fc_own_keys *ow
 
     if (status == FC_EXIT_OK)
         status = fc_review_sign_charters(cli, guard, &signing, review, refused);
+    /* Remember for each key which decisions it has signed. */
     if (status == FC_EXIT_OK && signed_decision)
         fc_signed_decisions_add(cli, &signing, ledger, fc_buf_span(&signing.decisions));
     fc_signing_close(&signing);
@@ -280,27 +285,31 @@ static enum fc_exit sign_chosen(struct fc_cli *cli, const struct fc_own_keys *ow
 static enum fc_exit save_and_submit(struct fc_cli *cli, const struct input *input, const char *path,
                                     const struct fc_ledger *ledger, const struct fc_review *review)
 {
-    size_t kept = 0, complete = 0, written = 0;
-    /* Write the file first, so that no signature is lost if the node rejects a record. */
-    enum fc_exit status =
-        fc_outcome_save(cli, path, true, input->common.records ? ledger : NULL, review, &written);
-    kept = written;
+    size_t records_in_file = 0, submitted = 0, first_written = 0;
+    /* Write the file first, including the complete records, so that no signature is lost if the
+     * node rejects a record. With --records, the file's old contents are not part of the review;
+     * passing the ledger has them backed up. */
+    enum fc_exit status = fc_outcome_save(cli, path, true, input->common.records ? ledger : NULL,
+                                          review, &first_written);
+    records_in_file = first_written;
     if (status == FC_EXIT_OK && !input->common.records)
-        status = fc_outcome_submit(cli, review, &complete);
+        status = fc_outcome_submit(cli, review, &submitted);
     if (status == FC_EXIT_OK && !input->common.records) {
-        /* Now rewrite the file without the complete records, or delete it if nothing is left. */
+        /* Remove the handled items from HOME/applications. Then rewrite the file without the
+         * complete records, or delete it if nothing is left. */
         fc_outcome_drop(cli, review);
-        status = fc_outcome_save(cli, path, false, NULL, review, &kept);
-        if (status == FC_EXIT_OK && kept == 0 && written > 0)
+        status = fc_outcome_save(cli, path, false, NULL, review, &records_in_file);
+        if (status == FC_EXIT_OK && records_in_file == 0 && first_written > 0)
             unlink(path);
         fc_contacts_prune(&cli->home, ledger);
     }
-    if (status == FC_EXIT_OK && complete > 0)
-        status = fc_outcome_report(cli, ledger, review, complete);
+    if (status == FC_EXIT_OK && submitted > 0)
+        status = fc_outcome_report(cli, ledger, review, submitted);
 
     bool saved = status == FC_EXIT_OK;
-    for (uint32_t i = 0; i < input->member_count && saved; i++) {
-        enum fc_exit sent = fc_outcome_send(cli, input->members[i], !input->common.records, review);
+    for (uint32_t i = 0; i < input->send_count && saved; i++) {
+        enum fc_exit sent =
+            fc_outcome_send(cli, input->send_urls[i], !input->common.records, review);
         if (status == FC_EXIT_OK)
             status = sent;
     }
@@ -308,20 +317,20 @@ static enum fc_exit save_and_submit(struct fc_cli *cli, const struct input *inpu
     if (status != FC_EXIT_OK)
         return status;
     if (cli->json)
-        return fc_review_print_json(cli, review, ledger, kept > 0 ? path : NULL);
-    if (kept == 0 || input->member_count > 0)
+        return fc_review_print_json(cli, review, ledger, records_in_file > 0 ? path : NULL);
+    if (records_in_file == 0 || input->send_count > 0)
         return status;
     if (input->common.records)
         printf("%zu written to %s: send it to a node's operator, who runs fedcat review on it\n",
-               kept, path);
+               records_in_file, path);
     else if (!input->common.out && fc_outbox_forwards(&cli->home))
         printf("%zu need more signatures: the running node forwards them to the other governors; "
                "see fedcat status\n",
-               kept);
+               records_in_file);
     else
         printf("%zu need more signatures: send %s to another governor to pass to fedcat review, or "
                "use --send with a governor's node\n",
-               kept, path);
+               records_in_file, path);
     return status;
 }
 
@@ -356,6 +365,7 @@ static enum fc_exit collect_items(struct fc_cli *cli, const struct input *input,
         status = fc_review_add_applications(cli, ledger, review);
     if (status == FC_EXIT_OK)
         status = fc_review_add_drafts(cli, ledger, review);
+    /* Older releases ignore a block on an entry's key, so its new versions need takedowns too. */
     if (status == FC_EXIT_OK)
         status = fc_review_add_blocked(cli, ledger, review);
     if (status != FC_EXIT_OK)
@@ -371,6 +381,7 @@ static bool has_incomplete_item(const struct fc_review *review)
     return false;
 }
 
+/* Marks items as `chosen`, according to --hash, --only or --yes, or else by prompting. */
 static enum fc_exit choose(struct fc_cli *cli, const struct input *input,
                            const struct fc_own_keys *own_keys, struct fc_review *review)
 {
@@ -391,9 +402,9 @@ static enum fc_exit choose(struct fc_cli *cli, const struct input *input,
     return FC_EXIT_OK;
 }
 
-/* Refuses a choice that includes an item to which the given terms were not applied. Terms apply
- * only to the certificates that this run drafts from an application or as a renewal, and if there
- * are FILE arguments, only to theirs. */
+/* Fails if the user gave terms (--days, --quota-*, --restart-after) and chose an item that does not
+ * have them. Terms apply only to the certificates that this run drafts, from an application or as a
+ * renewal. If there are FILE arguments, they apply only to the applications in those files. */
 static enum fc_exit check_terms(const struct fc_cli *cli, const struct input *input,
                                 const struct fc_review *review)
 {
@@ -425,18 +436,19 @@ static bool would_count(const struct fc_own_keys *own_keys, const struct fc_ledg
 {
     struct fc_charter next;
     bool is_charter = record->type == FC_RECORD_CHARTER && fc_charter_parse(record, &next) == FC_OK;
-    const struct fc_held *held =
+    const struct fc_held *signers_charter =
         is_charter ? fc_ledger_find(ledger, &next.previous) : fc_ledger_charter_of(ledger, record);
-    bool counts = !held || held->record.type != FC_RECORD_CHARTER;
+    bool counts = !signers_charter || signers_charter->record.type != FC_RECORD_CHARTER;
     for (uint32_t i = 0; i < own_keys->count && !counts; i++)
-        counts = fc_proof_governs(&held->charter, &own_keys->keys[i]) ||
+        counts = fc_proof_governs(&signers_charter->charter, &own_keys->keys[i]) ||
                  (is_charter && fc_proof_governs(&next, &own_keys->keys[i]));
     return counts;
 }
 
-/* Deselects what the keys cannot sign. Returns true if that leaves nothing of the choice. */
-static bool skip_uncounted(const struct fc_cli *cli, const struct fc_own_keys *own_keys,
-                           const struct fc_ledger *ledger, struct fc_review *review)
+/* Deselects the items on which a signature by these keys would not count, and warns if any of them
+ * still needs signatures. Returns true if it warned and no item remains chosen. */
+static bool skip_unsignable(const struct fc_cli *cli, const struct fc_own_keys *own_keys,
+                            const struct fc_ledger *ledger, struct fc_review *review)
 {
     size_t skipped = 0, still_chosen = 0;
     for (size_t i = 0; i < review->count; i++) {
@@ -461,8 +473,8 @@ static bool skip_uncounted(const struct fc_cli *cli, const struct fc_own_keys *o
 
 /* Warns and returns true if none of the keys is a current governor's, so that a retired governor's
  * script does not keep succeeding. */
-static bool is_retired(const struct fc_cli *cli, const struct fc_own_keys *own_keys,
-                       const struct fc_ledger *ledger)
+static bool warn_if_retired(const struct fc_cli *cli, const struct fc_own_keys *own_keys,
+                            const struct fc_ledger *ledger)
 {
     for (uint32_t i = 0; i < own_keys->count; i++)
         if (fc_proof_governs(&fc_ledger_charter(ledger, NULL)->charter, &own_keys->keys[i]))
@@ -481,12 +493,14 @@ static enum fc_exit run_review(struct fc_cli *cli, const struct input *input, co
      * nothing to sign here. */
     bool must_forward = input->yes && input->path_count > 0 && !input->common.records;
     bool refused = false; /* the review goes on, but ends in FC_EXIT_REFUSED */
+    /* The guard is the context for checking drafts of the next charter (see review_charters.c). */
     struct fc_rotation_guard guard = {.ledger = ledger, .from_file = input->common.records != NULL};
 
     /* Build and annotate the list. */
     if (!input->common.records)
         fc_review_warn_unsubmitted(cli, ledger);
     enum fc_exit status = collect_items(cli, input, path, ledger, &review);
+    /* Offer again the decisions that lost their force when the charter was replaced. */
     if (status == FC_EXIT_OK)
         status = fc_review_add_lapsed(cli, ledger, !input->common.records, &review);
     fc_review_assign_ids(&review);
@@ -498,9 +512,12 @@ static enum fc_exit run_review(struct fc_cli *cli, const struct input *input, co
     if (status == FC_EXIT_OK)
         status = fc_review_find_duplicates(cli, ledger, input->common.records, &review);
     fc_review_count_signatures(&review, ledger, own_keys->keys, own_keys->count);
+    /* Of certificates that differ only in their start time, keep the one with the most
+     * signatures. */
     fc_review_keep_one_certificate(&review);
     fc_review_assign_ids(&review); /* fewer items may share an id now */
     fc_review_find_declined(cli, own_keys, ledger, &review);
+    /* A large dataset has one takedown for each of its parts. List them as a single item. */
     fc_review_find_parts(cli, &review);
 
     /* Let the governor choose, and deselect what cannot be signed. */
@@ -511,8 +528,9 @@ static enum fc_exit run_review(struct fc_cli *cli, const struct input *input, co
     fc_review_choose_parts(&review);
     if (status == FC_EXIT_OK)
         status = check_terms(cli, input, &review);
+    /* `named_has_no_effect` means that a record in a FILE argument cannot take effect. */
     if (status == FC_EXIT_OK &&
-        (skip_uncounted(cli, own_keys, ledger, &review) || review.named_has_no_effect))
+        (skip_unsignable(cli, own_keys, ledger, &review) || review.named_has_no_effect))
         refused = true;
     if (status == FC_EXIT_OK && input->decline)
         status = fc_review_decline(cli, own_keys, ledger, input->decline, &review);
@@ -525,11 +543,11 @@ static enum fc_exit run_review(struct fc_cli *cli, const struct input *input, co
         any_complete = any_complete || fc_tally_complete(&review.items[i].tally);
     }
     if (status == FC_EXIT_OK && input->yes && !any_chosen && !any_complete && !refused)
-        refused = is_retired(cli, own_keys, ledger);
+        refused = warn_if_retired(cli, own_keys, ledger);
     if (status == FC_EXIT_OK && any_chosen)
         status = sign_chosen(cli, own_keys, &guard, &review, &refused);
     if (status == FC_EXIT_OK &&
-        (any_chosen || any_complete || must_forward || input->member_count > 0))
+        (any_chosen || any_complete || must_forward || input->send_count > 0))
         status = save_and_submit(cli, input, path, ledger, &review);
     else if (status == FC_EXIT_OK && cli->json)
         status = fc_review_print_json(cli, &review, ledger, NULL);
@@ -540,13 +558,16 @@ static enum fc_exit run_review(struct fc_cli *cli, const struct input *input, co
     return status == FC_EXIT_OK && refused ? FC_EXIT_REFUSED : status;
 }
 
+/* Loads the ledger, submits the files that need no signature, finds the governor's keys, and runs
+ * the review. */
 static enum fc_exit review_all(struct fc_cli *cli, struct input *input)
 {
     const struct fc_governance_input *common = &input->common;
     struct fc_ledger *ledger = NULL;
     struct fc_own_keys own_keys = {0};
     const int files = input->path_count;
-    /* This may switch to the system-wide node. */
+    /* Load the ledger before using `cli->home`, which this call may change to the home of the
+     * system-wide node. */
     enum fc_exit status = fc_governance_open(cli, common->records, &ledger);
     if (status == FC_EXIT_MISSING && files > 0 && !common->records)
         fc_cli_warn(cli, "without a node, add --records FILE (from fedcat records URL) and --out");
@@ -560,7 +581,7 @@ static enum fc_exit review_all(struct fc_cli *cli, struct input *input)
     /* If every FILE was simply submitted, stop here, unless an option asks for a review. */
     const bool all_files_submitted = files > 0 && input->path_count == 0;
     const bool wants_review = cli->json || input->yes || input->hash || input->only_count > 0 ||
-                              input->member_count > 0 || input->dismiss_count > 0;
+                              input->send_count > 0 || input->dismiss_count > 0;
     const struct fc_held *charter = NULL;
     if (status == FC_EXIT_OK && (!all_files_submitted || wants_review))
         charter = fc_governance_charter(cli, ledger, &status);
@@ -589,6 +610,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
         return fc_review_drop(cli, input.drop, input.drop_count);
     if (input.path_count == 1 && fc_review_is_founding(input.paths[0]))
         return fc_review_sign_founding(cli, &input.common, input.paths[0], input.yes);
+    /* Remember a typed passphrase, so that it is not asked for again for each key. */
     fc_passphrase_keep(cli, &passphrase);
     status = review_all(cli, &input);
     fc_passphrase_forget(cli);

@@ -1,5 +1,11 @@
-/* Internal interfaces of `fedcat review`. A review (node/governance/review_queue.h) is the list of
- * pending items; those that are `chosen` get signed. */
+/* Internal interfaces of `fedcat review`, with which a governor signs what is pending.
+ *
+ * A review (node/governance/review_queue.h) is a list of items, and those marked `chosen` get
+ * signed. Each item is one record: a draft of the next charter, or a "decision", which is a
+ * certificate, revocation or takedown. A record is "complete" when it has enough signatures.
+ *
+ * Replacing the charter is called a rotation. The new charter lists the decisions that stay in
+ * force, and those that it omits "lapse". Two successors of the same charter are "rivals". */
 #ifndef FC_NODE_CMD_REVIEW_INTERNAL_H
 #define FC_NODE_CMD_REVIEW_INTERNAL_H
 
@@ -12,7 +18,8 @@
 /* Discards the pending items with these id prefixes on this node. Prints the outcome. */
 enum fc_exit fc_applications_drop(struct fc_cli *cli, const char *const *ids, size_t count);
 
-/* Hands a file of signed records, or a signed delta, to this node. Prints the outcome. */
+/* Submits a file of signed records, or a signed delta, to this node. Prints the outcome. A rival
+ * charter is refused unless `allow_rival` is set. */
 enum fc_exit fc_submit_file(struct fc_cli *cli, const char *path, bool allow_rival);
 
 /* -- review_files.c ---------------------------------------------------------------------------- */
@@ -20,7 +27,8 @@ enum fc_exit fc_submit_file(struct fc_cli *cli, const char *path, bool allow_riv
 /* Whether the file founds a federation, and still needs signatures. */
 bool fc_review_is_founding(const char *path);
 
-/* Shows such a file, asks unless `yes`, and signs it. It needs no node. */
+/* Shows a founding file, asks for confirmation unless `yes` is set, and signs the file. It needs no
+ * node. */
 enum fc_exit fc_review_sign_founding(struct fc_cli *cli, const struct fc_governance_input *input,
                                      const char *path, bool yes);
 
@@ -31,14 +39,17 @@ enum fc_exit fc_review_submit_finished_files(struct fc_cli *cli, const struct fc
 
 /* -- review_charters.c ------------------------------------------------------------------------- */
 
-/* Removes the charter drafts that are rivals, or that omit a decision which is in force or is
- * complete in this review. Sets `*refused` only if the governor named the draft's file, chose it,
- * or is signing everything (`signs_all`). Superseded drafts that were not named are removed
- * silently. */
+/* Removes the charter drafts that must not be signed: rivals, drafts that have been superseded, and
+ * drafts that would let a decision lapse. That covers the decisions in force, and the complete ones
+ * in this review.
+ *
+ * Sets `*refused` if the governor had asked for a removed draft, by naming its file or by choosing
+ * it. With `signs_all` (--yes), the governor has asked for every draft that is not superseded. */
 enum fc_exit fc_review_check_charters(struct fc_cli *cli, const struct fc_rotation_guard *guard,
                                       bool signs_all, struct fc_review *review, bool *refused);
 
-/* Signs the chosen charters. Call it after the other items were signed. */
+/* Signs the chosen charters. Call it after the decisions were signed. A draft that must not be
+ * signed is removed from the review, and `*refused` is set. */
 enum fc_exit fc_review_sign_charters(struct fc_cli *cli, const struct fc_rotation_guard *guard,
                                      const struct fc_signing *signing, struct fc_review *review,
                                      bool *refused);
@@ -48,7 +59,8 @@ void fc_review_warn_unsubmitted(struct fc_cli *cli, const struct fc_ledger *ledg
 
 /* -- review_declines.c ------------------------------------------------------------------------- */
 
-/* Declines the chosen items with these keys, and leaves none chosen. Prints any error. */
+/* Stores a signed refusal of each chosen item by the governor's `own` keys, and deselects all
+ * items. Prints any error. */
 enum fc_exit fc_review_decline(struct fc_cli *cli, const struct fc_own_keys *own,
                                const struct fc_ledger *ledger, const char *reason,
                                struct fc_review *review);
@@ -59,6 +71,7 @@ void fc_review_find_declined(const struct fc_cli *cli, const struct fc_own_keys 
 
 /* Deselects the items that are `declined_here`. */
 void fc_review_skip_declined(const struct fc_cli *cli, struct fc_review *review);
+/* These two show who has declined the item and why, as text and as JSON. */
 void fc_review_declines_print(const struct fc_cli *cli, const struct fc_ledger *ledger,
                               const struct fc_review_item *item);
 void fc_review_declines_json(const struct fc_cli *cli, const struct fc_ledger *ledger,
@@ -66,8 +79,11 @@ void fc_review_declines_json(const struct fc_cli *cli, const struct fc_ledger *l
 
 /* -- review_lapsed.c --------------------------------------------------------------------------- */
 
-/* Adds the decisions that lapsed in a charter rotation. Call it when all other items are in the
- * review. It holds back applications and renewals of the participants concerned, because a newer
+/* Adds the lapsed decisions, so that they can be signed again under the current charter. Call it
+ * when all other items are in the review. `on_node` is false when the review runs on files alone
+ * (--records); HOME/lapsed.fcr is then neither read nor written.
+ *
+ * It also removes the applications and renewals of the participants concerned, because a newer
  * certificate would end a lapsed revocation. */
 enum fc_exit fc_review_add_lapsed(struct fc_cli *cli, const struct fc_ledger *ledger, bool on_node,
                                   struct fc_review *review);
@@ -82,8 +98,10 @@ enum fc_exit fc_review_dismiss(struct fc_cli *cli, const char *const *ids, uint3
 
 /* -- review_parts.c ---------------------------------------------------------------------------- */
 
-/* Finds the takedowns of parts that belong to a dataset's takedown, and moves them to the end of
- * the list. Only a node that has the entries can tell. Remove no item afterwards. */
+/* A dataset that is too large for one entry continues in further entries, its "parts", and each
+ * part has a takedown of its own. This links those items to the dataset's takedown and moves them
+ * to the end of the list, where they are not shown. It has no effect unless this node has the
+ * entries. Do not remove items afterwards. */
 void fc_review_find_parts(const struct fc_cli *cli, struct fc_review *review);
 
 /* Applies the choice of each dataset's takedown to those of its parts. */
@@ -94,7 +112,9 @@ enum fc_exit fc_review_drop(struct fc_cli *cli, const char *const *ids, size_t c
 
 /* -- review_warnings.c ------------------------------------------------------------------------- */
 
-/* Fills in each item's `duplicates`. `records` is the file that `ledger` is from, or NULL. */
+/* Fills in each item's `duplicates`: the other participants that have the same name, URL or key. If
+ * `ledger` was read from a file, `records` is its path, and a warning is printed if the file is out
+ * of date. Otherwise `records` is NULL. */
 enum fc_exit fc_review_find_duplicates(struct fc_cli *cli, const struct fc_ledger *ledger,
                                        const char *records, struct fc_review *review);
 void fc_review_duplicates_print(const struct fc_review_item *item);

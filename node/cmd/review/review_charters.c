@@ -14,7 +14,9 @@
 
 #include "store/core/ledger/lapse.h"
 
-/* Appends the fully signed decisions that this review is about to submit. */
+/* Appends the decisions that this review is about to submit: those that are complete, which means
+ * that they have enough signatures. A readmission that the governor did not choose is "on hold",
+ * and is not submitted. */
 static enum fc_err collect_complete(const struct fc_review *review, const struct fc_ledger *ledger,
                                     struct fc_buf *out)
 {
@@ -28,15 +30,18 @@ static enum fc_err collect_complete(const struct fc_review *review, const struct
     return fc_buf_check(out);
 }
 
+/* Returns FC_EXIT_REFUSED, after printing why, if the draft must not be signed or submitted. */
 static enum fc_exit check_item(struct fc_cli *cli, const struct fc_rotation_guard *guard,
                                const struct fc_review_item *item,
                                const struct fc_next_charter *draft)
 {
     struct fc_signature_tally tally = fc_tally_of(draft->record, guard->ledger, NULL);
-    /* The draft became complete only now, by merging the signatures of several copies. */
+    /* `came_complete` means that a single copy had enough signatures. Without it, a complete draft
+     * became so only now, by merging the signatures of several copies. */
     if (fc_tally_complete(&tally) && !item->came_complete)
         return fc_rotation_check_merged(cli, guard, draft);
-    /* Remember a draft that current governors have signed, for `fedcat charter refresh` and for the
+    /* `have_before` counts the signatures by governors of the charter that the draft would replace.
+     * If there are any, save the draft in the home, for `fedcat charter refresh` and for the
      * warning of a pending rotation. */
     if (tally.have_before > 0) {
         char *path = fc_drafts_path(cli, NULL);
@@ -65,6 +70,7 @@ static bool is_superseded(const struct fc_review *review, const struct fc_ledger
             other.charter.carried_count > draft->charter.carried_count;
     }
 
+    /* `draft->hashes` lists the decisions that the draft carries over. */
     if (!has_fuller_draft || item->came_complete ||
         fc_ledger_omitted(ledger, draft->hashes, &omitted) != FC_OK)
         return false;
@@ -75,12 +81,14 @@ static bool is_superseded(const struct fc_review *review, const struct fc_ledger
 enum fc_exit fc_review_check_charters(struct fc_cli *cli, const struct fc_rotation_guard *guard,
                                       bool signs_all, struct fc_review *review, bool *refused)
 {
+    /* A draft must also carry over the decisions that this review is about to submit. */
     struct fc_rotation_guard with_pending = *guard;
     struct fc_buf pending = {0};
     enum fc_err err = collect_complete(review, guard->ledger, &pending);
     enum fc_exit status = err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "review");
     with_pending.pending = fc_buf_span(&pending);
 
+    /* Go backwards, because items are removed. Items that are not charters are skipped. */
     for (size_t i = review->count; i-- > 0 && status == FC_EXIT_OK;) {
         const struct fc_review_item *item = &review->items[i];
         struct fc_next_charter draft;

@@ -17,6 +17,8 @@ static char **copy_list(const char *const *list, uint32_t count)
     return copy;
 }
 
+/* Writes fedcat.yaml with the defaults and the plan's settings. An existing file is not replaced;
+ * fc_file_write then returns FC_E_KNOWN. */
 static enum fc_exit write_config(struct fc_cli *cli, const struct fc_new_node *plan)
 {
     struct fc_config *config = NULL;
@@ -78,7 +80,9 @@ enum fc_exit fc_new_node_key(struct fc_cli *cli, enum fc_key_kind kind, const ch
     return status;
 }
 
-/* Whether this home has had keys for this operator. The configuration is written after them. */
+/* Whether keys for the operator `name` were ever created in this home. The configuration is written
+ * after the keys, so a configuration that names this operator proves it even if the keys have since
+ * been moved away. */
 static bool had_keys(const struct fc_home *home, const char *name)
 {
     struct fc_config *config = NULL;

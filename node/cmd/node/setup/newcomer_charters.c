@@ -38,8 +38,9 @@ bool fc_newcomer_charters_have(const struct fc_bootfile *boot, const struct fc_h
     return fc_hash_eq(last, charter);
 }
 
-/* Saves a placeholder "private on" rule, unless the node has a privacy state already. Any real "on"
- * rule replaces it, and a later "off" rule ends it. */
+/* Makes the new node private until it has synced the federation's real rules. This is done by
+ * saving a placeholder "private on" rule with the lowest serial number. Any real "on" rule replaces
+ * it, and a later "off" rule ends it. A node that already has a privacy state is left alone. */
 static enum fc_exit stay_private(struct fc_cli *cli)
 {
     struct fc_privacy_state state;
@@ -52,6 +53,8 @@ static enum fc_exit stay_private(struct fc_cli *cli)
     return fc_cli_fail(cli, err, "%s/privacy.json", cli->home.path);
 }
 
+/* Submits the concatenated charter records to this node, and sets `*last` to the last one's
+ * hash. */
 static enum fc_exit submit_charters(struct fc_cli *cli, const char *source, struct fc_span records,
                                     struct fc_hash *last)
 {

@@ -1,9 +1,14 @@
-/* Passes the charters and the privacy rule from a member to a new node.
+/* Passes the charters from an existing member to a new node, together with the privacy rule, which
+ * says whether the federation is private. Both travel in a struct fc_bootfile.
  *
- * The new node stores the member's charters, so that nobody can later show it only a rival charter.
- * It does not pin them on one member's word: a rival causes a dispute until the user confirms the
- * hash, or the node's own settling period ends. Nor does it trust a member's claim that the
- * federation is public. */
+ * Retired governors could sign a "rival": a second successor of their own old charter. The new node
+ * stores the member's charters, so that nobody can later show it the rival alone. To "pin" a
+ * charter is to choose it over any rival. The node does not do that on one member's word, so a
+ * rival causes a dispute until the user confirms the charter's hash, or the node pins it by itself
+ * after 14 days.
+ *
+ * A member's claim that the federation is private is obeyed. A claim that it is public is not
+ * trusted. */
 #ifndef FC_NODE_CMD_NODE_SETUP_NEWCOMER_CHARTERS_H
 #define FC_NODE_CMD_NODE_SETUP_NEWCOMER_CHARTERS_H
 
@@ -14,12 +19,14 @@
 FC_MUST_USE enum fc_err fc_newcomer_charters_write(struct fc_cli *cli, struct fc_client *client,
                                                    struct fc_bootfile *boot);
 
-/* Whether the file has that charter. If not, `*last` is its latest. */
+/* Whether `boot` contains the charter with this hash. If it does not, `*last` is the hash of the
+ * latest charter in `boot`. */
 bool fc_newcomer_charters_have(const struct fc_bootfile *boot, const struct fc_hash *charter,
                                struct fc_hash *last);
 
-/* Stores the charters and privacy rule of the member at `source`. Unless the user has `confirmed`
- * a charter, prints the hash to compare. The home must have a store. Prints its errors. */
+/* Adds the charters and the privacy rule in `boot` to this home, which must have a store. `source`
+ * names the member in messages. `confirmed` means that the user gave a charter's hash; if not, the
+ * latest hash is printed for the user to compare. Prints its errors. */
 enum fc_exit fc_newcomer_charters_store(struct fc_cli *cli, const char *source,
                                         const struct fc_bootfile *boot, bool confirmed);
 

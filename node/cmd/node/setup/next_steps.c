@@ -16,6 +16,7 @@ void fc_next_start(const struct fc_cli *cli, bool is_running)
         puts("\nNext:");
     if (is_running)
         fc_next_line("status", "check the node, which is already running");
+    /* This is the home of the system-wide service. */
     else if (strcmp(cli->home.path, "/var/lib/fedcat") == 0)
         puts("  sudo systemctl enable --now fedcat    start the node");
     else

@@ -17,6 +17,7 @@ bool fc_operator_endpoint(const char *address, char out[FC_OPERATOR_ENDPOINT_BYT
 {
     bool has_scheme = strncmp(address, "tcp://", 6) == 0;
     const char *host = has_scheme ? address + 6 : address;
+    /* In an IPv6 address such as [::1]:7400, only a colon after the bracket starts the port. */
     const char *last_colon = strrchr(host, ':'), *bracket = strrchr(host, ']');
     bool has_port = last_colon && (!bracket || last_colon > bracket);
     int len =
@@ -56,8 +57,8 @@ static enum fc_exit check_listen(struct fc_cli *cli, const char *text)
     return FC_EXIT_USAGE;
 }
 
-/* Turns the value of --http into one of http.listen. False if it is neither a port nor HOST:PORT.
- */
+/* Converts the value of --http to the HOST:PORT form of the setting http.listen. A port alone gets
+ * the host 127.0.0.1. Returns false if the text is neither a port nor HOST:PORT. */
 static bool http_address(const char *text, char out[FC_OPERATOR_ENDPOINT_BYTES])
 {
     const char *host = strchr(text, ':') ? "" : "127.0.0.1:";
@@ -80,6 +81,7 @@ static enum fc_exit check_http(struct fc_cli *cli, const char *text)
 
 void fc_operator_ask(struct fc_ask *ask, struct fc_operator *details, bool needs_address)
 {
+    /* A question lists its option, its prompt, its default answer and a validator. */
     static const struct fc_question name = {"--name", "Legal name of your company or authority",
                                             NULL, fc_governance_text};
     static const struct fc_question country = {
@@ -102,6 +104,7 @@ void fc_operator_ask(struct fc_ask *ask, struct fc_operator *details, bool needs
     fc_ask_text(ask, &name, &details->name);
     fc_ask_text(ask, &country, &details->country);
     fc_ask_text(ask, &url, &details->url);
+    /* Do not prompt for the address of a node that is already configured. */
     if (details->address || !fc_home_has(&ask->cli->home, "fedcat.yaml"))
         fc_ask_text(ask, &address, &details->address);
 }
@@ -121,6 +124,7 @@ enum fc_exit fc_operator_make(struct fc_cli *cli, const struct fc_operator *deta
     if (fc_cli_config(cli, &config) != FC_OK)
         return cli->status;
 
+    /* An existing fedcat.yaml is never changed, so warn about options that differ from it. */
     bool has_address = details->address && fc_operator_endpoint(details->address, announced);
     const char *configured = config->announce_count > 0 ? config->announce[0] : "";
     if (details->address && fc_home_has(&cli->home, "fedcat.yaml") &&
@@ -182,6 +186,7 @@ enum fc_exit fc_operator_apply(struct fc_cli *cli, const struct fc_operator *det
     if (fc_cli_config(cli, &config) != FC_OK)
         return cli->status;
     struct fc_ledger *ledger = NULL;
+    /* Load the ledger if the home has one; otherwise it stays NULL. */
     fc_governance_try(cli, NULL, &ledger);
     struct fc_applicant applicant = {
         .name = details->name,

@@ -5,12 +5,12 @@
 #include "node/cmd/node/setup/new_node.h"
 #include "node/control/cli/prompt.h"
 
-/* To use FC_OPERATOR_OPTIONS, a command's `struct input` must have this as its member `operator`.
- */
+/* The values of the options below; a string is NULL if its option was not given. To use
+ * FC_OPERATOR_OPTIONS, a command's `struct input` must have this as its member `operator`. */
 struct fc_operator {
     const char *name, *country, *url, *address, *listen, *http, *region;
     const char *recovery; /* key file; NULL: the one in keys/ */
-    bool sealed;
+    bool sealed;          /* protect new recovery and governor keys with a passphrase */
 };
 
 #define FC_OPERATOR_OPTIONS                                                                        \
@@ -47,8 +47,9 @@ enum fc_exit fc_operator_make(struct fc_cli *cli, const struct fc_operator *deta
 
 struct fc_hash;
 
-/* Appends the operator's application, with the endpoints that the configuration announces. If the
- * node knows the operator as a member, it is a renewal. */
+/* Appends the operator's application for admission to `record`, and sets `*participant` to its id.
+ * The application lists the endpoints that the configuration announces. If the node knows the
+ * operator as a member, it asks for a renewal. */
 enum fc_exit fc_operator_apply(struct fc_cli *cli, const struct fc_operator *details,
                                const struct fc_hash *federation, struct fc_buf *record,
                                struct fc_hash *participant);
