@@ -49,6 +49,7 @@ static enum fc_err print_status_line(void *ctx, const struct fc_block *block)
 
 void fc_status_blocks_print(struct fc_client *client)
 {
+    /* The argument `true` selects only the participants whose feed keys are on this node. */
     enum fc_err err = fc_client_blocks(client, NULL, true, print_status_line, NULL);
     if (err != FC_OK)
         printf("%-12sunknown: %s\n", "blocked", fc_client_explain(client, err));

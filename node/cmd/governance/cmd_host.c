@@ -1,4 +1,6 @@
-/* `fedcat host`: hosts many participants on this node, from a CSV file. */
+/* `fedcat host`: prepares many participants for hosting on this node, from a spreadsheet. For each
+ * row that is not yet a member, it creates a feed key, a recovery key and an application. All
+ * applications go into one file, for the governors to sign. */
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -28,7 +30,8 @@ static const struct fc_option options[] = {
 
 /* -- keys -------------------------------------------------------------------------------------- */
 
-/* Creates the key unless it exists. Sets `*created` only for a new key. */
+/* Creates keys/KIND-NAME.key unless it exists. A `sealed` key is protected by a passphrase. Sets
+ * `*created` only for a new key. */
 static enum fc_exit ensure_key(struct fc_cli *cli, enum fc_key_kind kind, const char *name,
                                bool sealed, bool *created)
 {
@@ -83,7 +86,9 @@ static enum fc_exit append_application(struct fc_cli *cli, const struct fc_ledge
     return status;
 }
 
-/* Hosts all rows or none. */
+/* Creates the keys and the application of each row that is not yet a member, and writes the
+ * applications. An item's `key` is the name of its key files. After any failure, all new keys are
+ * deleted again. */
 static enum fc_exit host_all(struct fc_cli *cli, const struct input *input,
                              const struct fc_ledger *ledger, struct fc_hosted_list *list)
 {
@@ -119,6 +124,7 @@ static enum fc_exit host_all(struct fc_cli *cli, const struct input *input,
 static enum fc_exit report(struct fc_cli *cli, const struct input *input,
                            const struct fc_hosted_list *list)
 {
+    /* Without --json, `json` is NULL and the fc_json calls do nothing. */
     struct fc_json *json = cli->json ? fc_json_create() : NULL;
     size_t applied = 0;
     fc_json_object(json, NULL);
@@ -184,10 +190,12 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     if (status != FC_EXIT_OK)
         return status;
 
+    /* Cache the passphrase, so that --seal asks only once for all keys. */
     fc_passphrase_keep(cli, &passphrase);
     status = read_table(cli, input.path, input.encoding, &table);
     if (status == FC_EXIT_OK)
         status = fc_governance_open(cli, NULL, &ledger);
+    /* This call only checks that there is a charter, and sets `status` if there is none. */
     if (status == FC_EXIT_OK)
         (void)fc_governance_charter(cli, ledger, &status);
     if (status == FC_EXIT_OK)

@@ -42,11 +42,13 @@ struct input {
     uint32_t kind_count;
     char **arguments;
     int argument_count;
+
+    /* The check functions below derive the remaining members from the command line. */
     enum action action;
     const char *name; /* of the section */
     bool makes_private, forbids_restricted;
-    struct fc_ruleset_edit edit;
-    struct fc_issuer_edit issuer;
+    struct fc_ruleset_edit edit;  /* for add, remove and try */
+    struct fc_issuer_edit issuer; /* for issuer */
 };
 
 static const struct fc_option options[] = {
@@ -162,6 +164,7 @@ static void check_issuer(struct argp_state *state, struct input *input)
 
 static void check(struct argp_state *state)
 {
+    /* How many arguments each subcommand takes. */
     static const struct {
         int min, max;
         const char *usage;
@@ -180,6 +183,8 @@ static void check(struct argp_state *state)
         argp_error(state, "expected %s", forms[input->action].usage);
     check_edit(state, input);
 
+    /* Choose the section. `set` and `get` name it, and the default is the rule set. The three calls
+     * at the end replace that default for `private`, `restricted` and `issuer`. */
     const bool names_section = input->action == SET || input->action == GET;
     input->name = names_section ? input->arguments[0] : FC_RULESET_SECTION;
     const char *name = input->name;
@@ -191,7 +196,9 @@ static void check(struct argp_state *state)
     check_issuer(state, input);
 }
 
-static struct fc_ruling section_ruling(const struct fc_ledger *ledger, const char *name)
+/* Returns the rule in force for the section `name`. The result's `held` is the rule's record, or
+ * NULL if there is none. The hash of charter 1 is the federation's id. */
+static struct fc_ruling find_ruling(const struct fc_ledger *ledger, const char *name)
 {
     struct fc_hash name_hash = fc_key_hash(fc_span_str(name));
     return fc_ledger_ruling(ledger, &fc_ledger_charter_version(ledger, 1)->record.hash, &name_hash);
@@ -239,6 +246,7 @@ static enum fc_exit publish_section(struct fc_cli *cli, struct fc_client *client
     return status;
 }
 
+/* Returns the serial with which a new rule supersedes the earlier ones for its section. */
 static uint64_t next_serial(const struct fc_cli *cli, const struct fc_ledger *ledger,
                             const struct input *input)
 {
@@ -247,17 +255,23 @@ static uint64_t next_serial(const struct fc_cli *cli, const struct fc_ledger *le
         fc_ledger_next_serial(ledger, &fc_ledger_charter_version(ledger, 1)->record.hash, &name);
     if (input->action != PRIVATE)
         return serial;
-    /* Nodes remember the serial of a "private on" rule even if the ledger has lost it. Go past that
-     * serial, unless it is too far ahead. */
+    /* Nodes keep obeying a "private on" rule even if their ledger has lost it, so the new serial
+     * must also exceed the one that this node remembers. The remembered serial is ignored if that
+     * would skip more than FC_SKIPPED_NUMBERS_MAX numbers. */
     const uint64_t last = fc_privacy_rule_of_home(&cli->home, ledger).last.serial;
     return last >= serial && last - serial < FC_SKIPPED_NUMBERS_MAX ? last + 1 : serial;
 }
 
-/* Appends the unsigned record of the rule. A rule is encoded as a takedown record whose participant
- * is the federation, whose key is the section and whose commitment is the manifest's hash. */
-static enum fc_exit write_rule(struct fc_cli *cli, const struct input *input,
-                               const struct fc_ledger *ledger, struct fc_span manifest,
-                               struct fc_buf *record)
+/* Appends the unsigned record of the rule. Rules reuse the format of a takedown record, with these
+ * meanings:
+ *
+ * - `participant` is the federation's id;
+ * - `key` is the hash of the section's name;
+ * - `commitment` is the manifest's hash;
+ * - `reason` is the encoded struct fc_rule. */
+static enum fc_exit build_rule_record(struct fc_cli *cli, const struct input *input,
+                                      const struct fc_ledger *ledger, struct fc_span manifest,
+                                      struct fc_buf *record)
 {
     struct fc_rule rule = {.kind = FC_RULE_SECTION,
                            .serial = next_serial(cli, ledger, input),
@@ -278,7 +292,8 @@ static enum fc_exit write_rule(struct fc_cli *cli, const struct input *input,
     return status;
 }
 
-/* Signs before it publishes, so that a key that fails leaves no entries behind. */
+/* Appends the signed rule for `data` to `out`, and publishes the data. Signing comes first, so that
+ * an unusable key leaves no entries behind. */
 static enum fc_exit sign_and_publish(struct fc_cli *cli, struct fc_client *client,
                                      const struct input *input, const struct fc_ledger *ledger,
                                      const struct fc_signing *signing, struct fc_span data,
@@ -289,7 +304,7 @@ static enum fc_exit sign_and_publish(struct fc_cli *cli, struct fc_client *clien
     enum fc_err err = fc_manifest_write(data, &manifest);
     enum fc_exit status;
     if (err == FC_OK)
-        status = write_rule(cli, input, ledger, fc_buf_span(&manifest), &unsigned_record);
+        status = build_rule_record(cli, input, ledger, fc_buf_span(&manifest), &unsigned_record);
     else
         status = fc_cli_fail(cli, err, "cannot publish the section");
     if (status == FC_EXIT_OK) {
@@ -342,7 +357,7 @@ static enum fc_exit print_section(struct fc_cli *cli, struct fc_client *client,
     enum fc_exit status = fc_governance_from(cli, client, &ledger);
     if (status != FC_EXIT_OK)
         return status;
-    struct fc_ruling ruling = section_ruling(ledger, input->name);
+    struct fc_ruling ruling = find_ruling(ledger, input->name);
     enum fc_err err = FC_E_MISSING;
     if (ruling.rule.kind == FC_RULE_SECTION)
         err = fc_client_section(client, &ruling.held->takedown.commitment, &data);
@@ -422,6 +437,8 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     if (status != FC_EXIT_OK)
         return status;
 
+    /* A subcommand that changes a section puts the new content into `draft.data`. The last branch
+     * is for add, remove and try, which alone use the rest of the draft. */
     const enum action action = input.action;
     if (action == GET)
         status = print_section(cli, client, &input);

@@ -1,5 +1,6 @@
-/* Warnings about unknown JSON-LD contexts: collects the contexts that published documents
- * reference. The documents are published regardless. */
+/* Warns of unknown JSON-LD contexts. A command collects the context URLs in the documents that it
+ * publishes, and afterwards reports those that the node cannot resolve. The documents are published
+ * regardless. */
 #ifndef FC_NODE_CMD_CATALOGUE_INGEST_UNKNOWN_CONTEXTS_H
 #define FC_NODE_CMD_CATALOGUE_INGEST_UNKNOWN_CONTEXTS_H
 
@@ -19,13 +20,14 @@ struct fc_named_contexts {
 /* Records the contexts of a document, if it is JSON. */
 void fc_named_contexts_note(struct fc_named_contexts *contexts, struct fc_span document);
 
-/* Prints a note for each context that is unavailable for a participant's documents. */
+/* Prints a note for each collected URL that cannot be resolved. The publisher of the documents is
+ * `participant`, whose own entries can also supply contexts. */
 void fc_named_contexts_tell(const struct fc_named_contexts *contexts, struct fc_cli *cli,
                             struct fc_client *client, const struct fc_hash *participant);
 void fc_named_contexts_finish(struct fc_named_contexts *contexts);
 
-/* Callback for store/rdf/contexts/contexts.h: reads a participant's entry through `client`, a
- * struct fc_client. */
+/* Reads the document of the entry `key` in the feed of `publisher`. A struct fc_contexts uses this
+ * callback to find contexts that were published as entries. `client` is a struct fc_client. */
 FC_MUST_USE enum fc_err fc_context_entry(void *client, const struct fc_hash *publisher,
                                          struct fc_span key, struct fc_buf *content);
 

@@ -1,4 +1,6 @@
-/* `register`: a participant's list of the certificates that others hold. */
+/* `fedcat register`: publishes an issuer's list of certifications. Each row of this register says
+ * that a participant (the holder) is certified under a scheme, such as ISO 27001. This file has the
+ * options and the subcommand `withdraw`. */
 #include <inttypes.h>
 #include <limits.h>
 
@@ -8,6 +10,7 @@
 #include "node/cmd/catalogue/register/internal.h"
 #include "node/control/cli/faults.h"
 
+/* The subcommands. The tables `verbs` and `forms` follow this order. */
 enum verb { IMPORT, WITHDRAW, LIST };
 static const char *const verbs[] = {"import", "withdraw", "list", NULL};
 
@@ -60,6 +63,7 @@ static void check_sheet_options(struct argp_state *state, struct input *input)
 
 static void check(struct argp_state *state)
 {
+    /* How many arguments each subcommand takes. */
     static const struct {
         int min, max;
         const char *usage;
@@ -121,6 +125,7 @@ static enum fc_exit print_withdrawal(struct fc_cli *cli, const struct fc_withdra
     return fc_cli_print_json(cli, json);
 }
 
+/* Publishes the rows with the given keys again, with the status "withdrawn". */
 static enum fc_exit withdraw(struct fc_cli *cli, struct fc_publisher *publisher,
                              const struct input *input)
 {
@@ -166,6 +171,8 @@ static enum fc_exit run_subcommand(struct fc_cli *cli, struct fc_client *client,
     struct fc_publisher publisher;
     struct fc_hash participant;
     if (input->verb == LIST) {
+        /* Listing signs nothing, so it needs only the id of the participant that the options
+         * select. */
         const enum fc_exit status = fc_provider_find(cli, client, &input->key, &participant);
         if (status != FC_EXIT_OK)
             return status;

@@ -19,9 +19,12 @@ struct output {
     struct fc_cli *cli;
     const char *path;
     const struct fc_register_import *import;
+    /* The number of rows with each outcome, and the numbers of errors and warnings. */
     uint64_t changes[FC_REGISTER_CHANGES], errors, warnings;
-    struct fc_faults faults;                  /* for JSON */
-    struct fc_json *problems, *rows, *absent; /* open arrays; NULL without --json */
+    struct fc_faults faults; /* for JSON */
+    /* Open JSON arrays, which the callbacks append to. Without --json they are NULL, and the
+     * fc_json functions then do nothing. */
+    struct fc_json *problems, *rows, *absent;
 };
 
 /* Counts and reports a problem. It is an error unless `warning` is set, and merely a note if `note`
@@ -49,6 +52,7 @@ static void on_problem(void *ctx, const struct fc_sheet_problem *problem)
     }
 }
 
+/* Called for each row of the sheet, with what the import did to it, or would do in a dry run. */
 static void on_line(void *ctx, const struct fc_register_line *line, enum fc_register_change change)
 {
     struct output *output = ctx;
@@ -99,6 +103,7 @@ static enum fc_exit print_json(const struct output *output, const char *version)
     fc_json_text(json, "name", publisher->name);
     fc_json_text(json, "version", version);
     fc_json_bool(json, "dry_run", output->import->dry_run);
+    /* FC_REGISTER_FAILED is skipped, because fc_faults_json writes "failed" as a list. */
     for (int change = FC_REGISTER_NEW; change < FC_REGISTER_CHANGES; change++)
         fc_json_uint(json, change_names[change], output->changes[change]);
     fc_faults_json(json, &output->faults, "entry");
@@ -151,6 +156,8 @@ static enum fc_exit import_and_report(struct fc_cli *cli, const char *path,
     import->line = on_line;
     import->absent = on_absent;
     const enum fc_err err = fc_register_import(import, &unreadable);
+    /* If the whole file is `unreadable`, on_problem has already been given the reason. Text output
+     * has printed it, but JSON output must still be written. */
     if (err == FC_OK || (unreadable && cli->json))
         status = print_summary(&output);
     else if (!unreadable)
@@ -164,6 +171,8 @@ static enum fc_exit import_and_report(struct fc_cli *cli, const char *path,
     return status;
 }
 
+/* Fetches and parses the list of issuers that the hash `manifest` identifies. A failure is recorded
+ * in `issuers->state`. */
 static void read_section(struct fc_client *client, const struct fc_hash *manifest,
                          struct fc_issuers *issuers)
 {
@@ -184,8 +193,9 @@ static enum fc_exit read_issuers(struct fc_cli *cli, struct fc_client *client,
     const enum fc_exit status = fc_governance_from(cli, client, &ledger);
     if (status != FC_EXIT_OK)
         return status;
-    /* The list is a section of the governors' rules. The rule in force for it (the "ruling") is
-     * stored as a takedown record, whose commitment is the hash of the section's manifest. */
+    /* The list is one named section of the federation's rules. fc_ledger_ruling finds the
+     * governors' current decision about that section. Such a decision has the format of a takedown
+     * record, and its `commitment` field is the hash by which the section's data is fetched. */
     const struct fc_hash *federation = &fc_ledger_charter_version(ledger, 1)->record.hash;
     const struct fc_ruling ruling = fc_ledger_ruling(ledger, federation, &name);
     if (ruling.rule.kind == FC_RULE_SECTION)

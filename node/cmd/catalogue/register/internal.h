@@ -1,4 +1,8 @@
-/* The subcommands of `fedcat register`. Each prints its result or error. */
+/* The subcommands of `fedcat register`. Each prints its result or error.
+ *
+ * A register is an issuer's list of certifications. Each row says that a participant (the holder)
+ * is certified under a scheme, such as ISO 27001, and is published as an entry in the issuer's
+ * feed. */
 #ifndef FC_NODE_CMD_CATALOGUE_REGISTER_INTERNAL_H
 #define FC_NODE_CMD_CATALOGUE_REGISTER_INTERNAL_H
 
@@ -12,7 +16,7 @@ enum fc_exit fc_register_run_import(struct fc_cli *cli, const char *path,
 enum fc_exit fc_register_run_list(struct fc_cli *cli, struct fc_client *client,
                                   const struct fc_hash *participant, const char *out);
 
-/* Prints a line: the label, and then the row's key, scheme, holder and service. */
+/* Prints the row on one line, after `label`, a word such as "new" or "withdrawn". */
 void fc_register_print_row(const char *label, const struct fc_register_row *row);
 
 #endif

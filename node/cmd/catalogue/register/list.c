@@ -1,4 +1,6 @@
-/* `fedcat register list`: one's own rows as text, JSON or a sheet. */
+/* `fedcat register list`: prints the rows that a participant has published in its register, as text
+ * or JSON, or writes them to a spreadsheet. Each row says that another participant (the holder) is
+ * certified under a scheme. */
 #include "node/cmd/catalogue/export/export_sheet.h"
 #include "node/cmd/catalogue/register/internal.h"
 #include "node/ingest/register/holders.h"
@@ -90,6 +92,8 @@ static bool has_unambiguous_name(const struct fc_holders *holders,
            fc_hash_eq(&found[0]->id, &row->holder);
 }
 
+/* Writes the rows so that they can be imported again. A holder is written by name if that is
+ * unambiguous, and otherwise by id. */
 static enum fc_err write_rows(const struct fc_cli *cli, struct fc_client *client,
                               const struct fc_own_rows *rows, struct fc_table_writer *writer)
 {
