@@ -1,4 +1,8 @@
-/* Reads the command line of `fedcat rules issuer`, and the key files that it names. */
+/* Reads the command line of `fedcat rules issuer`, and the key files that it names.
+ *
+ * An issuer is trusted to attest certification schemes, such as ISO 27001. It is either a DID
+ * (decentralised identifier), whose keys sign labels, or a participant, which publishes a register
+ * in its feed and needs no other keys. */
 #include <unistd.h>
 
 #include "node/cmd/governance/issuers.h"
@@ -43,6 +47,7 @@ static void add_extra_argument(struct fc_issuer_edit *edit, const char *word,
                    FC_ISSUER_SCHEMES_MAX);
 }
 
+/* Checks that --name and --keys suit the kind of issuer that is added. */
 static void check_add(const struct fc_issuer_edit *edit, struct argp_state *state)
 {
     const char *id = edit->issuer;
@@ -126,6 +131,7 @@ struct key_reader {
     struct fc_error error;
 };
 
+/* Adds a key to the issuer, unless the issuer already has it. */
 static enum fc_err add_key(void *ctx, const struct fc_json_view *jwk)
 {
     struct key_reader *reader = ctx;
@@ -160,6 +166,8 @@ static enum fc_err read_key_file(const struct fc_public_keys *keys, const char *
     return err;
 }
 
+/* Reads the issuer's keys from the --keys files. If there are none, check_add has made sure that
+ * the DID itself contains the key, as a did:key does. */
 static enum fc_exit read_keys(const struct fc_issuer_edit *edit, struct fc_cli *cli,
                               struct fc_arena *arena, struct fc_issuer *issuer)
 {
@@ -181,6 +189,8 @@ static enum fc_exit read_keys(const struct fc_issuer_edit *edit, struct fc_cli *
     return FC_EXIT_USAGE;
 }
 
+/* Finds the participant that the user's text in `issuer->id` names, and replaces that text with the
+ * full id. */
 static enum fc_exit read_participant(struct fc_cli *cli, const struct fc_ledger *ledger,
                                      struct fc_arena *arena, struct fc_issuer *issuer)
 {

@@ -1,5 +1,6 @@
-/* `fedcat rules issuer`: drafts and prints the list of trusted issuers. All functions print their
- * errors. */
+/* `fedcat rules issuer`: drafts and prints the list of trusted issuers. The list is one section of
+ * the rules that the governors sign. It says which certification schemes, such as ISO 27001, each
+ * issuer may attest. All functions that take `cli` print their errors. */
 #ifndef FC_NODE_CMD_GOVERNANCE_ISSUERS_H
 #define FC_NODE_CMD_GOVERNANCE_ISSUERS_H
 
@@ -7,10 +8,11 @@
 
 enum fc_issuer_action { FC_ISSUER_ADD, FC_ISSUER_REMOVE, FC_ISSUER_LIST };
 
+/* The command line of `fedcat rules issuer`. */
 struct fc_issuer_edit {
     enum fc_issuer_action action;
-    const char *issuer;                         /* as it was typed */
-    const char *name;                           /* may be NULL */
+    const char *issuer;                         /* a DID or a participant, as it was typed */
+    const char *name;                           /* the display name; may be NULL */
     const char *schemes[FC_ISSUER_SCHEMES_MAX]; /* each may list several, with commas */
     uint32_t scheme_count;
     const char *key_files[FC_ISSUER_KEYS_MAX];
@@ -24,23 +26,25 @@ struct fc_issuer_edit {
 void fc_issuer_edit_check(struct fc_issuer_edit *edit, char *const *words, int count,
                           struct argp_state *state);
 
-/* The issuer that the options of `add` describe. It points into the edit and the arena. */
+/* Builds the issuer that the options of `add` describe. `*out` points into `edit` and `arena`. */
 enum fc_exit fc_issuer_edit_read(const struct fc_issuer_edit *edit, struct fc_cli *cli,
                                  const struct fc_ledger *ledger, struct fc_arena *arena,
                                  struct fc_issuer *out);
 
 /* issuers_draft.c */
-/* Appends the new section, or nothing if there is nothing to propose. */
+/* Applies the edit, and appends the encoded new list to `data`. Appends nothing if the same list is
+ * already in force. */
 enum fc_exit fc_issuers_draft(struct fc_cli *cli, struct fc_client *client,
                               const struct fc_issuer_edit *edit, struct fc_buf *data);
 
-/* Validates a whole section, which was read from `path`. */
+/* Checks that `data`, the content of the file `path`, is a valid list of issuers. */
 enum fc_exit fc_issuers_check_file(struct fc_cli *cli, const char *path, struct fc_span data);
 
 /* issuers_list.c */
 enum fc_exit fc_issuers_list(struct fc_cli *cli, struct fc_client *client);
 
-/* The exit status for a list that is needed and not ready. */
+/* Returns the exit status for a list that cannot be used: FC_EXIT_BUSY if this node has not
+ * received it yet, and otherwise FC_EXIT_FAILED. */
 enum fc_exit fc_issuers_exit_status(const struct fc_issuers *issuers);
 
 #endif

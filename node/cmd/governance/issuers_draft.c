@@ -1,4 +1,9 @@
-/* Makes a new list of trusted issuers from the one in force, or from another proposal. */
+/* Makes a new list of trusted issuers from the one in force, or from another proposal. Also
+ * validates a list that is given as a file.
+ *
+ * The list is one "section" of the rules that the governors sign. Its text starts with a summary,
+ * one line per issuer, which governors must read before they sign. The public keys follow. The text
+ * is published in fixed-size "pieces", each as an entry (a "carrier"). */
 #include "node/cmd/governance/issuers.h"
 #include "node/formats/vc_jwt/public_keys.h"
 #include "node/governance/governance.h"
@@ -6,18 +11,22 @@
 #include "node/governance/issuers_text.h"
 #include "store/core/rules/section.h"
 
-enum { RELEASED_PREVIEW_BYTES = 2000 }; /* what `review` of 0.3 and 0.4 shows of a section */
+/* How much of a proposed list `fedcat review` shows in releases 0.3 and 0.4. */
+enum { RELEASED_PREVIEW_BYTES = 2000 };
 
 struct draft {
     struct fc_cli *cli;
     const struct fc_issuer_edit *edit;
     struct fc_ledger *ledger;
+    /* The list in force, and that of the proposal which --amend names. */
     struct fc_issuers in_force, amended;
-    struct fc_issuers list; /* points into the two above, and into its own arena */
+    /* The new list. It points into the two above, and into its own arena. */
+    struct fc_issuers list;
 };
 
-/* Gets the hash of the proposal that --amend names, either directly or as a record file. A proposal
- * is encoded as a takedown record, whose commitment is that hash. */
+/* Gets the hash of the proposed list that --amend names. `path` is either that hash in hexadecimal,
+ * or a file with the proposal. Proposals reuse the format of a takedown record, and have the hash
+ * in its `commitment` field. */
 static enum fc_exit proposal_hash(struct fc_cli *cli, const char *path, struct fc_hash *out)
 {
     struct fc_record_file file = {0};
@@ -66,6 +75,8 @@ static enum fc_exit copy_base_list(struct draft *draft, const struct fc_issuers 
     return FC_EXIT_OK;
 }
 
+/* Starts the draft from an empty list (--fresh), from another proposal (--amend), or else from the
+ * list in force. Only in the last case is it an error if the list in force cannot be loaded. */
 static enum fc_exit load_base_list(struct draft *draft, struct fc_client *client)
 {
     struct fc_error error;
@@ -110,7 +121,8 @@ static enum fc_exit add_issuer(struct draft *draft)
     return FC_EXIT_OK;
 }
 
-/* A participant also goes by its certified name, and by the start of its id. */
+/* Whether `text` is the issuer's name in the list. An issuer that is a participant also matches by
+ * the name in its certificate, and by a prefix of its id. */
 static bool matches_name(const struct fc_issuer *issuer, const struct fc_ledger *ledger,
                          const char *text)
 {
@@ -124,7 +136,8 @@ static bool matches_name(const struct fc_issuer *issuer, const struct fc_ledger 
            fc_span_eq(fc_record_name(ledger, &issuer->participant), fc_span_str(text));
 }
 
-/* Returns the number of matches. An id outranks names, which anyone may choose. */
+/* Returns how many issuers match `text`, and sets `*index` to one of them. A full id counts as the
+ * only match, because another issuer could have chosen that id as its name. */
 static uint32_t find_issuer(const struct draft *draft, const char *text, uint32_t *index)
 {
     uint32_t found = 0;
@@ -172,9 +185,9 @@ static bool is_in_force(const struct draft *draft)
     return true;
 }
 
-/* Warns if releases 0.3 and 0.4 would not show all the `bytes` of the section that a governor must
- * read. Those releases can print only the section in force, so this lists the commands that fetch
- * the proposed one piece by piece. */
+/* A governor must read the first `bytes` of `data`. Warns if releases 0.3 and 0.4 would show less
+ * than that. Those releases have no command that prints a proposed list, so the warning lists the
+ * commands that fetch its pieces. */
 static void warn_if_long(const struct fc_cli *cli, struct fc_span data, size_t bytes)
 {
     if (bytes <= RELEASED_PREVIEW_BYTES)

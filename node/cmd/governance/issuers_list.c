@@ -1,4 +1,4 @@
-/* `fedcat rules issuer list`: the trusted issuers that count now. */
+/* `fedcat rules issuer list`: prints the issuers that the federation currently trusts. */
 #include "node/cmd/governance/issuers.h"
 #include "node/governance/governance.h"
 #include "node/governance/issuers_text.h"
@@ -45,6 +45,8 @@ static void print_text(const struct fc_issuers *issuers, const struct fc_ledger 
 static enum fc_exit report(struct fc_cli *cli, const struct fc_issuers *issuers,
                            const struct fc_ledger *ledger, const struct fc_error *error)
 {
+    /* FC_ISSUERS_NONE means that the governors have signed no list, which is shown as an empty
+     * one. */
     const bool usable = issuers->state == FC_ISSUERS_READY || issuers->state == FC_ISSUERS_NONE;
     enum fc_exit status = FC_EXIT_OK;
     bool disputed = false;

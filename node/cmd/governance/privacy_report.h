@@ -1,6 +1,8 @@
-/* Reports on privacy: of this node for `status`, and of all nodes for governors. The governors'
- * "privacy rule" asks every node to require a sign-in for reading. A node's own setting is to
- * follow the rule, or to be always or never private. */
+/* Reports whether nodes require a sign-in for reading, in which case they are "private". The
+ * governors' "privacy rule" asks every node to be private. Each node's configuration says whether
+ * it follows the rule, is always private, or is never private.
+ *
+ * `fedcat status` reports on this node, and governors get a report on all nodes. */
 #ifndef FC_NODE_CMD_GOVERNANCE_PRIVACY_REPORT_H
 #define FC_NODE_CMD_GOVERNANCE_PRIVACY_REPORT_H
 
@@ -11,10 +13,11 @@
 /* Prints the privacy state in which the node last ran, or nothing for an ordinary public node. */
 void fc_status_privacy_print(const struct fc_home *home);
 
-/* Writes the member "privacy". */
+/* Adds the member "privacy" to the open JSON object. */
 void fc_status_privacy_json(struct fc_json *json, const struct fc_home *home);
 
-/* Returns what this node has saved about the privacy rule, which the ledger may have lost. */
+/* Returns what this node has saved in its home about the privacy rule. A node saves the rule so
+ * that it stays private even if the rule's record drops out of the ledger. */
 struct fc_privacy_memory fc_privacy_memory_of_home(const struct fc_home *home,
                                                    const struct fc_ledger *ledger);
 

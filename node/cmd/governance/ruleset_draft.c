@@ -23,8 +23,9 @@ static enum fc_exit refuse(struct fc_cli *cli, enum fc_err err, const struct fc_
     return err == FC_E_NOMEM ? FC_EXIT_FAILED : FC_EXIT_USAGE;
 }
 
-/* Loads the rule set that --amend names. `path` is its hash, or a record file with the proposal: a
- * takedown record whose commitment is that hash. */
+/* Loads the proposed rule set that --amend names. `path` is either its hash in hexadecimal, or a
+ * file with the proposal. Proposals reuse the format of a takedown record, and have the hash in its
+ * `commitment` field. */
 static enum fc_exit load_proposal(struct fc_cli *cli, struct fc_client *client, const char *path,
                                   struct fc_ruleset **out)
 {
@@ -58,6 +59,7 @@ static void make_name(const char *path, char name[FC_RULESET_NAME_BYTES_MAX + 1]
     const char *slash = strrchr(path, '/');
     size_t len = 0;
     for (const char *at = slash ? slash + 1 : path; *at && len < FC_RULESET_NAME_BYTES_MAX; at++) {
+        /* Append the character, and keep it only if the name is still valid. */
         name[len] = *at;
         if (fc_ruleset_name_ok(fc_span(name, len + 1)))
             len++;
@@ -80,6 +82,8 @@ static const char *split_url(const char *argument, struct fc_span *url)
     return equals + 1;
 }
 
+/* Reads a file into `added`, and sets the name, content and media type of `file`. The content is
+ * converted to UTF-8, unless it is XML. */
 static enum fc_exit read_file(struct fc_cli *cli, const char *path, struct added_file *added,
                               struct fc_ruleset_file *file)
 {
@@ -110,9 +114,10 @@ static enum fc_exit read_file(struct fc_cli *cli, const char *path, struct added
     return FC_EXIT_USAGE;
 }
 
-/* Checks that `file` may replace `old`, the file of the same name (or NULL). Many profiles call
- * their file shapes.ttl, so the name is taken as a coincidence if the two apply to different
- * kinds. */
+/* Checks that `file` may replace `old`, the file of the same name, which may be NULL. Unrelated
+ * files often share a name such as shapes.ttl. The replacement is therefore refused if --kind names
+ * none of the entry kinds that `old` applies to. A context always applies to every kind, so it
+ * needs no check. */
 static enum fc_exit check_replacement(struct fc_cli *cli, const struct fc_ruleset_edit *edit,
                                       const char *name, const struct fc_ruleset_file *old,
                                       const struct fc_ruleset_file *file)
@@ -183,6 +188,7 @@ static enum fc_exit add_file(struct fc_cli *cli, const struct fc_ruleset_edit *e
     return fc_cli_fail(cli, err, "%s", path);
 }
 
+/* Copies the files of `base`, which may be NULL, except those that the edit removes. */
 static enum fc_exit copy_remaining_files(struct fc_cli *cli, const struct fc_ruleset *base,
                                          const struct fc_ruleset_edit *edit,
                                          struct fc_ruleset_files *files)

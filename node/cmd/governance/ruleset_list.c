@@ -58,8 +58,9 @@ static enum fc_exit export_files(struct fc_cli *cli, const struct fc_ruleset_fil
     return status;
 }
 
-/* Prints the rule set or why it is unavailable. Having none is an error only if it is
- * `required`. */
+/* Prints the rule set, or why it is unavailable. `status->err` is FC_E_AGAIN if this node has not
+ * received all of it yet. It is FC_E_MISSING if the federation has none, which is an error only if
+ * the rule set is `required`. */
 static enum fc_exit report_ruleset(struct fc_cli *cli, const struct fc_ruleset_status *status,
                                    bool required)
 {
@@ -88,6 +89,7 @@ enum fc_exit fc_ruleset_list(struct fc_cli *cli, struct fc_client *client, const
     struct fc_ruleset_status status = {.err = FC_E_MISSING,
                                        .error = {.text = "the federation has no rule set"}};
     enum fc_exit result = fc_governance_from(cli, client, &ledger);
+    /* The "ruling" is the governors' decision that names the rule set in force, by its hash. */
     if (result == FC_EXIT_OK && fc_ruleset_ruling(ledger, &status.ruling))
         status.err = fc_client_ruleset(client, &status.ruling.hash, &status.rules, &status.error);
     if (folder && status.rules)

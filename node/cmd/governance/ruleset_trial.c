@@ -13,7 +13,9 @@
 
 enum {
     CAUSES_SHOWN = 10,
-    TOTAL = 0, /* the index in `counts` that no outcome uses */
+    /* The `counts` arrays are indexed by enum fc_conformance_outcome. That starts at 1, so index 0
+     * is free for the total. */
+    TOTAL = 0,
     OUTCOMES = FC_CONFORMANCE_UNCHECKED + 1,
 };
 
@@ -24,6 +26,7 @@ struct feed {
 };
 
 struct cause { /* a violation, or a reason why entries cannot be checked */
+    /* The description of the cause, and the key of the first entry that had it. */
     char *text, *example;
     /* `last_entry` is the number of the entry counted last, so that each entry counts only once. */
     uint64_t entries, last_entry;
@@ -36,7 +39,8 @@ struct trial {
     struct feed *feeds, *feed; /* all feeds, and the one being validated */
     size_t feed_count, cause_count;
     struct cause *causes;
-    struct fc_hash_map cause_index; /* by the hash of the text */
+    /* Maps the hash of a cause's text to its index in `causes`. */
+    struct fc_hash_map cause_index;
     uint64_t counts[OUTCOMES];
 };
 
@@ -73,6 +77,7 @@ static enum fc_err count_cause(struct trial *trial, const char *text, struct fc_
             return FC_E_NOMEM;
     }
 
+    /* The running total serves as the current entry's number. */
     struct cause *cause = &trial->causes[index];
     if (cause->last_entry != trial->counts[TOTAL])
         cause->entries++;
@@ -89,6 +94,7 @@ static enum fc_err count_causes(struct trial *trial, const struct fc_conformance
         (void)snprintf(text, sizeof text, "cannot be checked: %s", result->detail);
         return count_cause(trial, text, key);
     }
+    /* The results start with the violations. The warnings that follow are not counted. */
     for (uint32_t i = 0; i < result->result_count && i < result->violations && err == FC_OK; i++) {
         const struct fc_violation *violation = &result->results[i];
         (void)snprintf(text, sizeof text, "%s%s%s: expected %s",
@@ -100,6 +106,7 @@ static enum fc_err count_causes(struct trial *trial, const struct fc_conformance
     return err;
 }
 
+/* Fetches one part of a large dataset, which is split over several entries, for the validator. */
 static enum fc_err read_part(void *ctx, struct fc_span key, struct fc_buf *content)
 {
     const struct trial *trial = ctx;
@@ -107,7 +114,9 @@ static enum fc_err read_part(void *ctx, struct fc_span key, struct fc_buf *conte
     return fc_client_content(trial->client, &trial->feed->participant, &key_hash, content);
 }
 
-static bool is_listed(const struct fc_message_entry *entry)
+/* Skips entries that the governors have hidden by freezing the feed. Also skips the parts of large
+ * datasets, which are validated with their main entry. */
+static bool should_validate(const struct fc_message_entry *entry)
 {
     return !entry->hidden && !fc_part_is(entry->entry.key);
 }
@@ -119,6 +128,7 @@ static enum fc_err validate_entry(void *ctx, const struct fc_message_entry *entr
     struct fc_conformance result = {.outcome = FC_CONFORMANCE_UNCHECKED,
                                     .detail = "the document is not on this node"};
     const struct fc_judge_input input = {content, entry->entry.key, read_part, trial};
+    /* An entry whose document is missing or was taken down is no error. It counts as unchecked. */
     enum fc_err err =
         content_err == FC_E_MISSING || content_err == FC_E_WITHHELD ? FC_OK : content_err;
     if (content_err == FC_OK)
@@ -217,8 +227,8 @@ static enum fc_err validate_all(struct trial *trial)
     enum fc_err err = fc_client_participants(trial->client, add_feed, trial);
     for (size_t i = 0; i < trial->feed_count && err == FC_OK; i++) {
         trial->feed = &trial->feeds[i];
-        const struct fc_client_documents wanted = {&trial->feed->participant, is_listed, trial,
-                                                   validate_entry};
+        const struct fc_client_documents wanted = {&trial->feed->participant, should_validate,
+                                                   trial, validate_entry};
         err = fc_client_documents(trial->client, &wanted);
         err = err == FC_E_MISSING ? FC_OK : err; /* it has published nothing */
     }

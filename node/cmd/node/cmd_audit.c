@@ -1,4 +1,5 @@
-/* `audit`: who changed what over HTTP. */
+/* `fedcat audit`: prints the audit log, which records who changed what over HTTP. Each line of the
+ * log is one event, as a JSON object. */
 #include "node/control/cli/client.h"
 #include "node/state/access/audit_log.h"
 #include "store/util/date.h"
@@ -11,9 +12,9 @@ struct input {
 
 struct listing {
     struct fc_cli *cli;
-    struct fc_client *client;
+    struct fc_client *client; /* only for looking up participants' names; may be NULL */
     struct input input;
-    size_t damaged;
+    size_t damaged; /* the number of lines that could not be parsed */
 };
 
 static const struct fc_option options[] = {
@@ -47,6 +48,8 @@ static const char *text_of(const struct fc_json_value *event, const char *key)
 /* Matches the user's subject, name, id, or an id prefix of at least SHORT_ID_DIGITS. */
 static bool is_by_user(const struct fc_json_value *event, const char *user)
 {
+    /* Text that is too short for a prefix is compared with the whole id, so that it cannot match
+     * one. */
     const size_t compared = strlen(user) < SHORT_ID_DIGITS ? ID_DIGITS : strlen(user);
     return strncmp(text_of(event, "user"), user, compared) == 0 ||
            strcmp(text_of(event, "subject"), user) == 0 ||
@@ -99,6 +102,8 @@ static void print_event(struct fc_client *client, const struct fc_json_value *ev
         if (fc_json_as_bool(fc_json_get(access, fc_grant_role_names[i])))
             printf(" %s", fc_grant_role_names[i]);
 
+    /* Append the participant's name. If the event has no valid id, fc_client_name gets a NULL
+     * client and returns an empty name. */
     struct fc_hash id;
     const struct fc_name_suffix participant_name =
         fc_client_name(fc_cli_hash(participant, &id) == FC_OK ? client : NULL, &id);
