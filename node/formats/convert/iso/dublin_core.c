@@ -4,8 +4,9 @@
 
 #include "node/formats/convert/iso/internal.h"
 
-/* The first element that names a licence gives the record's licence, and the first that names an
- * access level its access rights. All but the latter are also kept as statements of rights. */
+/* Handles one <license>, <accessRights> or <rights> element. The first element that names a licence
+ * sets the record's licence. The first that names an access level becomes dct:accessRights. Every
+ * element except that one is also kept as a statement of rights. */
 static void add_rights(struct fc_xml_map *map, struct fc_xml_subject *subject,
                        const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
@@ -36,9 +37,12 @@ static void add_link(struct fc_xml_map *map, struct fc_xml_subject *subject,
     fc_iso_add_link(map, subject, &link);
 }
 
-/* Adds a box from its two corners. They are "longitude latitude", except in EPSG:4326, which has
- * the latitude first. GeoNetwork names that system but writes "east south" and "west north"; it is
- * recognised by the lower corner's first number being the larger. */
+/* Adds a box from its lower and upper corner. fc_iso_add_box expects west, south, east and north,
+ * and records use three orders:
+ * 1. Normally each corner is "longitude latitude".
+ * 2. GeoNetwork claims EPSG:4326, but writes "east south" and "west north". It is recognised by the
+ * lower corner's first number being the larger.
+ * 3. Otherwise, in EPSG:4326, each corner is "latitude longitude". */
 static void add_box(struct fc_xml_map *map, struct fc_xml_subject *subject,
                     const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
@@ -56,6 +60,9 @@ static void add_box(struct fc_xml_map *map, struct fc_xml_subject *subject,
         fc_iso_add_box(map, subject, (const char *[]){lower[1], lower[0], upper[1], upper[0]});
 }
 
+/* Each row maps the elements at a path to a property. In a path, "." is the record itself, "a|b"
+ * matches either name, and "a,b" matches all of a before b. A row with `once` applies only while
+ * the property has no value. */
 const struct fc_xml_rule fc_iso_dublin_core_rules[] = {
     FC_ISO_CALL(".", NULL, fc_xml_map_titles, .type = "title"),
     FC_XML_RULE("alternative", FC_DCT "alternative", FC_XML_TEXT),

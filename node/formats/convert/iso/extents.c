@@ -7,7 +7,8 @@ void fc_iso_add_box(struct fc_xml_map *map, struct fc_xml_subject *subject,
 {
     struct fc_xml_subject place = fc_xml_child(subject, FC_DCT "spatial", FC_DCT "Location");
     const char *numbers[4];
-    for (size_t i = 0; i < 4; i++) { /* some have a decimal comma */
+    /* Some records write a decimal comma. Replace it with a point. */
+    for (size_t i = 0; i < 4; i++) {
         const char *text = sides[i], *comma = strchr(text, ',');
         numbers[i] =
             comma ? fc_xml_format(map, "%.*s.%s", (int)(comma - text), text, comma + 1) : text;
@@ -52,6 +53,7 @@ static void add_box(struct fc_xml_map *map, struct fc_xml_subject *subject,
     fc_iso_add_box(map, subject, sides);
 }
 
+/* Adds a place that is given by name. If the name is a URL, it is used as the place's IRI. */
 static void add_place(struct fc_xml_map *map, struct fc_xml_subject *subject,
                       const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
@@ -64,6 +66,7 @@ static void add_place(struct fc_xml_map *map, struct fc_xml_subject *subject,
     fc_xml_add_iri(map, &place, FC_ISO_SKOS "exactMatch", fc_iso_href(node));
 }
 
+/* The ends of a period. A single instant, <timePosition>, is both the start and the end. */
 static const struct fc_xml_rule period[] = {
     FC_XML_RULE("beginPosition,begin/*/timePosition,timePosition", FC_DCAT "startDate", FC_XML_DATE,
                 .once = true),
@@ -71,8 +74,11 @@ static const struct fc_xml_rule period[] = {
                 .once = true),
     FC_XML_END};
 
-/* The geographic elements that are part of the extent: an extent type of "false" excludes the area.
- * xml_map/xml_tree.h explains the paths. */
+/* The path of the geographic elements that belong to the extent. An extent type of "false" would
+ * exclude the area.
+ *
+ * In these paths, "[./a]" requires a child a, "[!./a]" forbids one, "|" separates alternatives, and
+ * "," separates whole paths. xml_map/xml_tree.h has the full syntax. */
 #define INCLUDED "geographicElement/*[!./extentTypeCode/*=false|0]"
 const struct fc_xml_rule fc_iso_extent_rules[] = {
     FC_ISO_CALL(INCLUDED "[./westBoundLongitude]", NULL, add_box),

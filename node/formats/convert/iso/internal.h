@@ -1,5 +1,11 @@
-/* Shared by the files of the ISO mapping. One table serves both encodings: ISO alternates between
- * property elements and class elements, and paths step over the latter with a wildcard. */
+/* Declarations shared by the files that convert ISO metadata records to GeoDCAT-AP.
+ *
+ * ISO's XML alternates between property elements, such as <title>, and class elements, such as the
+ * <CharacterString> inside it. The rules' paths step over class elements with a wildcard, which
+ * lets one table serve both ISO 19139 and ISO 19115-3.
+ *
+ * The fc_iso_add_ functions add RDF statements about `subject` through the mapper `map`
+ * (xml_map.h). */
 #ifndef FC_NODE_FORMATS_CONVERT_ISO_INTERNAL_H
 #define FC_NODE_FORMATS_CONVERT_ISO_INTERNAL_H
 
@@ -23,11 +29,12 @@ struct fc_iso_record {
     const struct fc_iso_origin *origin;
     const struct fc_xml_node *const *locales; /* the declared locales, ending with NULL */
     bool is_service;
-    const char *license; /* an IRI, or NULL */
+    const char *license; /* the IRI of the licence that the distributions get, or NULL */
 };
 
-/* Return the text or code of a property element, which may be NULL, or of the first one at a path.
- * An absent value is "". The results point into the tree. */
+/* These return the text or code in a property element. The first takes the element itself, which
+ * may be NULL, and the second takes the first element at `path`. An absent value is "". The results
+ * point into the tree. */
 const char *fc_iso_value(const struct fc_xml_node *property);
 const char *fc_iso_value_at(const struct fc_xml_node *node, const char *path);
 
@@ -37,18 +44,20 @@ const char *fc_iso_href(const struct fc_xml_node *property);
 /* Looks up a language. Returns NULL if it is unknown. */
 const struct fc_code *fc_iso_language(const char *text);
 
-/* Adds the text in each of its languages. */
+/* Adds the text of the property element `node` and its translations, each with its language tag. */
 void fc_iso_add_texts(struct fc_xml_map *map, struct fc_xml_subject *subject, const char *property,
                       const struct fc_xml_node *node);
 
-/* Adds the preferred IRI of a code, and returns whether the list has one for the text. */
+/* Looks `text` up in a code list, and adds the code's preferred IRI. Returns false, having added
+ * nothing, if the list has no IRI for it. */
 bool fc_iso_add_code(struct fc_xml_map *map, struct fc_xml_subject *subject, const char *property,
                      enum fc_code_list list, const char *text);
 
-/* The decoded value of a URL's query parameter, whose name may be in any case. */
+/* Returns the decoded value of a URL's query parameter, or "". The name is compared without regard
+ * to case. */
 const char *fc_iso_parameter(struct fc_xml_map *map, const char *url, const char *name);
 
-/* The key of the record with this identifier; NULL if that is empty. */
+/* Returns the entry key for the record with this identifier, or NULL if `id` is empty. */
 const char *fc_iso_key(struct fc_xml_map *map, const char *id);
 
 /* Rule callbacks for simple values, described in values.c. */
@@ -65,7 +74,7 @@ const char *fc_iso_license_in(const char *text);
 /* An online resource of a record. Absent strings are "". */
 struct fc_iso_link {
     const char *url, *protocol, *function;
-    const char *format;                            /* if neither protocol nor URL shows it */
+    const char *format; /* the default, used if neither protocol nor URL shows a format */
     const struct fc_xml_node *title, *description; /* may be NULL */
 };
 

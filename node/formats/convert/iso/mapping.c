@@ -1,12 +1,21 @@
-/* The mapping from ISO 19139 and ISO 19115-3 to GeoDCAT-AP. It starts at fc_iso_rules, at the end.
- * xml_map/xml_map.h and xml_map/xml_tree.h explain the rules and their paths. */
+/* The mapping from ISO 19139 and ISO 19115-3 to GeoDCAT-AP. Start reading at fc_iso_rules, at the
+ * end.
+ *
+ * A row FC_ISO_CALL(path, property, callback) calls the callback for each XML element at the path.
+ * `type` is an extra argument for the callback. A row with `once` applies only while the property
+ * has no value. Paths resemble XPath, except that "a|b" matches either name and "," separates whole
+ * paths (xml_map/xml_tree.h).
+ *
+ * fc_xml_child prepares a blank node, which enters the graph only if something is stated about
+ * it. */
 #include "node/formats/convert/iso/internal.h"
 #include "store/util/ascii.h"
 
 #define CODE_LIST FC_ISO_INSPIRE "metadata-codelist/"
 
-/* DCAT-AP allows one date of each kind: the last revision, and the first of any other. The rule's
- * `type` is the ISO date type. */
+/* Adds the citation's date whose ISO date type is `rule->type`. DCAT-AP allows only one, so this
+ * picks the latest for dct:modified, and the earliest for other properties. ISO dates can be
+ * compared as strings. */
 static void add_date(struct fc_xml_map *map, struct fc_xml_subject *subject,
                      const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
@@ -38,12 +47,14 @@ static void add_identifier(struct fc_xml_map *map, struct fc_xml_subject *subjec
     fc_xml_add_text(map, subject, rule->property, code[0] ? code : href, NULL);
 }
 
+/* Adds an update frequency by its IRI. An unknown one becomes a blank node with a label. */
 static void add_frequency(struct fc_xml_map *map, struct fc_xml_subject *subject,
                           const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
-    struct fc_xml_subject other = fc_xml_child(subject, rule->property, FC_DCT "Frequency");
+    struct fc_xml_subject labelled = fc_xml_child(subject, rule->property, FC_DCT "Frequency");
     if (!fc_iso_add_code(map, subject, rule->property, FC_CODES_FREQUENCY, fc_iso_value(node)))
-        fc_xml_add_text(map, &other, FC_ISO_LABEL, fc_xml_text(node, "*,*/@codeListValue"), NULL);
+        fc_xml_add_text(map, &labelled, FC_ISO_LABEL, fc_xml_text(node, "*,*/@codeListValue"),
+                        NULL);
 }
 
 /* Maps an ISO progress code to an EU dataset status. The rule's `type` is the start of its IRI. */
@@ -105,7 +116,7 @@ static void add_scale(struct fc_xml_map *map, struct fc_xml_subject *subject,
 #define DCAT_AP    "http://data.europa.eu/r5r/"
 
 /* The code of each INSPIRE theme, and its names in the form "|name|name|". */
-static const char *const themes[][2] = {
+static const char *const inspire_themes[][2] = {
 #include "inspire_themes.inc"
 };
 
@@ -130,19 +141,22 @@ static const char *const topics[][2] = {{"farming", "AGRI"},
                                         {"transportation", "TRAN"},
                                         {"utilitiesCommunication", "ENER"}};
 
-static const char *theme_named(const char *name)
+/* Returns the code of the INSPIRE theme that has this name in any language, or NULL. */
+static const char *find_inspire_theme(const char *name)
 {
-    for (size_t i = 0; i < sizeof themes / sizeof themes[0]; i++) {
-        for (const char *at = themes[i][1] + 1; *at;) {
+    for (size_t i = 0; i < sizeof inspire_themes / sizeof inspire_themes[0]; i++) {
+        for (const char *at = inspire_themes[i][1] + 1; *at;) {
             size_t len = strcspn(at, "|");
             if (fc_ascii_eq(fc_span(at, len), name))
-                return themes[i][0];
+                return inspire_themes[i][0];
             at += len + 1;
         }
     }
     return NULL;
 }
 
+/* Chooses the property for a keyword's IRI by its vocabulary. "bna" holds the categories of
+ * high-value datasets, and "eli" holds European legislation. */
 static const char *property_of(const char *concept)
 {
     if (strstr(concept, "data.europa.eu/bna/"))
@@ -157,11 +171,13 @@ static const char *property_of(const char *concept)
 static void add_keywords(struct fc_xml_map *map, struct fc_xml_subject *subject,
                          const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
-    bool inspire = strcasestr(fc_iso_value_at(node, "thesaurusName/*/title"), "INSPIRE");
+    bool is_inspire_thesaurus =
+        strcasestr(fc_iso_value_at(node, "thesaurusName/*/title"), "INSPIRE");
     (void)rule;
     for (const struct fc_xml_node *const *at = fc_xml_select(map, node, "keyword"); *at; at++) {
-        /* The keyword's concept is its IRI in a thesaurus: its text if that is a URL, else its
-         * link. Only in the second case is the text a keyword too. */
+        /* A keyword may have an IRI in a thesaurus, its concept. That is the keyword's text if the
+         * text is a URL, and otherwise its link. The pointer comparison tells which: a text that is
+         * not the concept is added as a keyword. */
         const char *concept =
             fc_xml_is_url(fc_iso_value(*at)) ? fc_iso_value(*at) : fc_iso_href(*at);
         if (concept != fc_iso_value(*at))
@@ -179,8 +195,8 @@ static void add_keywords(struct fc_xml_map *map, struct fc_xml_subject *subject,
 
         /* Without a link to INSPIRE, recognise a theme by its name in any language. */
         const struct fc_xml_node *const *name = fc_xml_select(map, *at, "*,*/textGroup/*");
-        for (; inspire && *name && !strstr(concept, "inspire.ec.europa.eu/"); name++) {
-            const char *theme = theme_named((*name)->text);
+        for (; is_inspire_thesaurus && *name && !strstr(concept, "inspire.ec.europa.eu/"); name++) {
+            const char *theme = find_inspire_theme((*name)->text);
             if (theme) {
                 fc_xml_add_iri(map, subject, FC_DCAT "theme",
                                fc_xml_format(map, FC_ISO_INSPIRE "theme/%s", theme));
@@ -244,12 +260,13 @@ static const struct fc_xml_rule identification[] = {
     FC_ISO_CALL("serviceType[./*=discovery|view|download|transformation|invoke|other]",
                 FC_ISO_GEODCAT "serviceType", fc_iso_map_code,
                 .type = CODE_LIST "SpatialDataServiceType/"),
+    /* A service's endpoint comes from its GetCapabilities operation, or else from the first
+     * operation that has a URL. */
     FC_ISO_CALL("containsOperations/*[./operationName/*=GetCapabilities]", NULL,
                 fc_iso_map_operation),
     FC_ISO_CALL("containsOperations/*", FC_DCAT "endpointURL", fc_iso_map_operation, .once = true),
     FC_ISO_CALL("operatesOn", FC_DCAT "servesDataset", fc_iso_map_served_dataset),
-    FC_ISO_CALL("resourceFormat/*", FC_DCT "format", fc_iso_map_format),
-    FC_XML_END};
+    FC_ISO_CALL("resourceFormat/*", FC_DCT "format", fc_iso_map_format), FC_XML_END};
 
 /* Maps only the first identification section; further ones describe other forms of the resource. */
 static void add_identification(struct fc_xml_map *map, struct fc_xml_subject *subject,

@@ -2,8 +2,9 @@
 #include "node/formats/convert/iso/internal.h"
 #include "store/util/ascii.h"
 
-/* The property for each role, in the order in which the roles stand in for a missing publisher.
- * Publishers and points of contact get special treatment. The last row is for any other role. */
+/* The property for each role. The order matters: if no party is a publisher, the party with the
+ * earliest role here stands in. The two roles without a property are handled in fc_iso_map_parties.
+ * The last row matches any other role. */
 static const struct role {
     const char *code, *property;
 } roles[] = {{"publisher", NULL},
@@ -38,7 +39,8 @@ static bool stop_at_name(void *ctx, const struct fc_xml_node *name)
     return !named;
 }
 
-/* The organisation, else the person, else the position. */
+/* Returns the element that names a party, or NULL. It prefers the organisation, then the person,
+ * then the position. */
 static const struct fc_xml_node *name_of(const struct fc_xml_node *party)
 {
     const struct fc_xml_node *name = NULL;
@@ -82,6 +84,7 @@ static void add_agent(struct fc_xml_map *map, struct fc_xml_subject *subject, co
 {
     struct fc_xml_subject node = fc_xml_child(subject, property, FC_FOAF "Agent");
     fc_iso_add_texts(map, &node, FC_FOAF "name", name_of(party));
+    /* `added` is set once the node has a statement. An agent without a name is left out. */
     if (node.added)
         fc_xml_map(map, &node, party, agent);
 }
@@ -112,7 +115,7 @@ void fc_iso_map_parties(struct fc_xml_map *map, struct fc_xml_subject *subject,
         if (name_of(*parties) && (!best_so_far || role < best_so_far)) {
             publisher = *parties;
             best_so_far = role;
-        } else if (is_publisher) { /* DCAT-AP allows only one */
+        } else if (is_publisher) { /* DCAT-AP allows only one publisher */
             add_agent(map, subject, FC_DCT "contributor", *parties);
         }
         if (role->property)

@@ -20,6 +20,7 @@ static bool is_iso_record(const char *name)
     return fc_span_ends(text, "MD_Metadata") || fc_span_ends(text, "MI_Metadata");
 }
 
+/* Returns the DCAT class for the kind of resource that the record describes. */
 static const char *class_of(const struct fc_iso_record *record, bool dublin_core)
 {
     static const char *const classes[][2] = {
@@ -31,6 +32,7 @@ static const char *class_of(const struct fc_iso_record *record, bool dublin_core
         record->root, dublin_core ? "type" : "hierarchyLevel,metadataScope/*/resourceScope");
     if (record->resource && strstr(record->resource->name, "ServiceIdentification"))
         return FC_DCAT "DataService";
+    /* The kind may be given as a URL, whose last segment is the code. */
     level = strrchr(level, '/') ? strrchr(level, '/') + 1 : level;
     for (size_t i = 0; i < sizeof classes / sizeof classes[0]; i++)
         if (strcasecmp(level, classes[i][0]) == 0)
@@ -68,7 +70,8 @@ static void describe_record(struct fc_xml_map *map, const char *key, const char 
     struct fc_xml_subject subject = {.iri = key, .type = class_of(record, dublin_core)};
     const struct fc_code *language =
         fc_iso_language(fc_iso_value_at(record->root, "language,defaultLocale/*/language"));
-    /* In Dublin Core, it is the language of the resource and not of the record. */
+    /* Texts default to the record's language. Dublin Core states only the language of the resource,
+     * so its texts get none. */
     map->language = language && !dublin_core ? language->code : NULL;
     record->is_service = strcmp(subject.type, FC_DCAT "DataService") == 0;
     record->locales = fc_xml_select(map, record->root, "locale|defaultLocale|otherLocale/*");
@@ -111,7 +114,9 @@ enum fc_err fc_iso_add(struct fc_catalogue *catalogue, const struct fc_xml_node 
                                      fc_span_str(id[0] ? id : record->name), fc_span_str(problem));
     }
 
-    /* Tell the inventory, so that the entry of a skipped record is not taken for deleted. */
+    /* A harvest uses the inventory to decide which entries were deleted at the source. Note skipped
+     * records there too, with a NULL key or at least by their number, so that their entries are not
+     * taken for deleted. */
     if (origin->service && id[0])
         fc_inventory_record(&catalogue->inventory, id, problem ? NULL : key);
     else if (problem && !origin->key)
@@ -158,7 +163,8 @@ enum fc_err fc_iso_add_bytes(struct fc_catalogue *catalogue, const char *key, st
     return err == FC_E_FORMAT ? FC_OK : err;
 }
 
-/* The first element that is a record or RDF decides. */
+/* The start of the text must mention an ISO or CSW namespace, and have a record's element before
+ * any <RDF> or <html>. */
 bool fc_iso_is_file(struct fc_span text)
 {
     enum { HEAD_BYTES = 64 * 1024 };

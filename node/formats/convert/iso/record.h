@@ -7,26 +7,31 @@
 #include "node/formats/dcat_import/catalogue.h"
 #include "node/formats/dcat_import/source_file.h"
 
-/* Keys come from the record's identifier. A UUID becomes urn:uuid:..., an IRI stays, and any other
- * is appended to the service's URL after "#", or without a service to this prefix. */
+/* An entry's key is made from the record's identifier. A UUID becomes "urn:uuid:...", and an IRI is
+ * used as it is. Any other identifier is appended to the URL of the catalogue service (CSW) after a
+ * "#", or to this prefix if the record is not from a service. */
 #define FC_ISO_KEY_PREFIX "urn:x-iso19115:"
 
-struct fc_iso_origin {   /* each may be NULL */
+/* Where a record came from. Each member may be NULL. */
+struct fc_iso_origin {
     const char *service; /* URL of the CSW that has the record, without a query */
-    const char *schema;  /* its output schema there */
+    const char *schema;  /* the outputSchema with which the CSW serves it */
     const char *file;    /* URL of the file that has it */
-    const char *key;     /* instead of the key made from its identifier */
+    const char *key;     /* overrides the key made from its identifier */
 };
 
-const char *fc_iso_identifier(const struct fc_xml_node *record); /* "": it has none */
+/* Returns a record's identifier, or "" if it has none. */
+const char *fc_iso_identifier(const struct fc_xml_node *record);
 
-/* Adds a record to `catalogue->rdf`, which exists. Records that describe no resource are skipped
- * and reported; of two with one key, the first stays. With a service, the record is also added to
- * the inventory. May return FC_E_BOUND or FC_E_NOMEM. */
+/* Converts a record and adds it to `catalogue->rdf`, which must exist. A record that describes no
+ * resource is skipped and reported. If two records have the same key, the first wins. If
+ * `origin->service` is set, the record is also noted in `catalogue->inventory`, which a harvest
+ * uses to detect deletions. May return FC_E_BOUND or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_iso_add(struct fc_catalogue *catalogue, const struct fc_xml_node *record,
                                    const struct fc_iso_origin *origin);
 
-/* The same for a document that is one record. Invalid XML is reported in `catalogue->odds`. */
+/* Like fc_iso_add, for an XML document that consists of one record. Invalid XML is not an error; it
+ * is reported in the catalogue's diagnostics, `catalogue->odds`. */
 FC_MUST_USE enum fc_err fc_iso_add_bytes(struct fc_catalogue *catalogue, const char *key,
                                          struct fc_span bytes);
 

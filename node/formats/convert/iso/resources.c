@@ -87,7 +87,8 @@ static bool is_word_of(const char *words, const char *word)
     return at && at > words && at[-1] == ' ' && at[len] == ' ';
 }
 
-/* Any scheme but "file", whose paths mean nothing elsewhere. */
+/* Whether the text is a usable URL. Any scheme will do except "file", whose paths mean nothing on
+ * other machines. */
 static bool is_link(const char *url)
 {
     size_t len = strspn(url, "abcdefghijklmnopqrstuvwxyz0123456789");
@@ -95,8 +96,9 @@ static bool is_link(const char *url)
                                   strncmp(url, "file:", 5) != 0 && fc_iri_ok(url));
 }
 
-/* The format of a file that the URL's path, the last value of its query or the link's name shows.
- */
+/* Returns the code of a file's format, or NULL. It looks for a file extension in the URL's path,
+ * then in the last value of the query ("?file=a.csv"), and then in the link's name. The last two
+ * get a leading slash, because fc_xml_file_format expects a URL's path. */
 static const char *file_format_of(struct fc_xml_map *map, const char *url, const char *name)
 {
     const char *format = fc_xml_file_format(url), *value = strrchr(url, '=');
@@ -152,6 +154,7 @@ static const char *detect_service(struct fc_xml_map *map, const char *protocol, 
     const struct fc_span path = fc_url_split(fc_span_str(url)).path;
     if (!is_file && fc_span_contains(path, "/rest/services/") && fc_span_contains(path, "Server"))
         return "REST"; /* ArcGIS */
+    /* An OGC request may name its protocol only in the path, as in "/wms?request=...". */
     if (path.len > 0 && fc_iso_parameter(map, url, "request")[0])
         service =
             service_format(fc_xml_format(map, "%.*s", (int)path.len, (const char *)path.data));
@@ -177,31 +180,32 @@ void fc_iso_add_link(struct fc_xml_map *map, struct fc_xml_subject *subject,
 
     const char *name = fc_iso_value(fc_iso_value(link->title)[0] ? link->title : link->description);
     const char *file_format = file_format_of(map, url, name);
-    const char *service = detect_service(map, link->protocol, url, file_format != NULL);
+    const char *service_type = detect_service(map, link->protocol, url, file_format != NULL);
     const char *output = fc_iso_parameter(map, url, "outputFormat");
     const struct fc_code *output_format = fc_code_find(FC_CODES_FORMAT, fc_span_str(output));
     if (output_format && !record->is_service && strcasestr(url, "request=GetFeature")) {
         file_format = output_format->code; /* a complete WFS query gives a file */
-        service = NULL;
+        service_type = NULL;
     }
 
     /* A service's record gets endpoints and pages. In any other record, a link to a service or to
      * data is a distribution, and the rest are pages. */
-    if (record->is_service && service) {
+    if (record->is_service && service_type) {
         if (!fc_xml_has_property(subject, FC_DCAT "endpointURL"))
             add_endpoint(map, subject, url);
-        add_format(map, subject, service);
+        add_format(map, subject, service_type);
     } else if (record->is_service ||
-               !(service || output_format || is_download(link, file_format, name))) {
+               !(service_type || output_format || is_download(link, file_format, name))) {
         add_page(map, subject, url, file_format);
     } else {
         struct fc_xml_subject node =
             fc_xml_child(subject, FC_DCAT "distribution", FC_DCAT "Distribution");
         fc_xml_add_iri(map, &node, FC_DCAT "accessURL", url);
-        fc_xml_add_iri(map, &node, FC_DCAT "downloadURL", file_format && !service ? url : NULL);
+        fc_xml_add_iri(map, &node, FC_DCAT "downloadURL",
+                       file_format && !service_type ? url : NULL);
         fc_iso_add_texts(map, &node, FC_DCT "title", link->title);
         fc_iso_add_texts(map, &node, FC_DCT "description", link->description);
-        const char *format = service ? service : file_format;
+        const char *format = service_type ? service_type : file_format;
         add_format(map, &node, format ? format : link->format);
         fc_xml_add_iri(map, &node, FC_DCT "license", record->license);
     }
@@ -215,7 +219,8 @@ void fc_iso_map_links(struct fc_xml_map *map, struct fc_xml_subject *subject,
         fc_xml_select(map, node, "distributionInfo/**/distributionFormat|distributorFormat/*");
     const struct fc_xml_node *const *links = fc_xml_select(
         map, node, "distributionInfo/**/onLine/*,identificationInfo/*/citation/*/onlineResource/*");
-    /* Formats are listed apart from the links, so only a single one can serve as their default. */
+    /* A record lists its formats apart from its links. If it lists exactly one, that is the default
+     * for all links. */
     const char *format = formats[0] && !formats[1] ? format_name(formats[0]) : "";
     (void)rule;
     for (const struct fc_xml_node *const *at = links; *at; at++) {
@@ -241,7 +246,9 @@ void fc_iso_map_served_dataset(struct fc_xml_map *map, struct fc_xml_subject *su
                                const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
     const char *href = fc_xml_text(node, "@href"), *id = fc_iso_parameter(map, href, "id");
-    if (!id[0] && (!fc_xml_is_url(href) || strstr(href, "/srv/"))) /* GeoNetwork's own links */
+    /* A CSW link has the record's identifier in its "id" parameter. If the link is not a URL, or is
+     * one of GeoNetwork's own ("/srv/"), use the "uuidref" attribute instead. */
+    if (!id[0] && (!fc_xml_is_url(href) || strstr(href, "/srv/")))
         id = fc_xml_text(node, "@uuidref");
     fc_xml_add_iri(map, subject, rule->property, id[0] ? fc_iso_key(map, id) : href);
 }

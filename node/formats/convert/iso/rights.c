@@ -8,23 +8,25 @@
 #define STATEMENTS                                                                                 \
     "resourceConstraints/*/otherConstraints|useLimitation,resourceConstraints/*/reference/*/title"
 
-/* Returns the IRI of the one licence that a distribution can have: the first closed one with an
- * IRI, else the first open one. Returns NULL instead of an open one if the text also has a
- * restriction or a closed licence. The others remain in the statements of rights. */
+/* Chooses one of the mentioned licences, because a distribution can have only one, and returns its
+ * IRI. The first closed (that is, not open) licence with an IRI wins. Failing that, the first open
+ * licence wins, but only if the text has neither a closed licence nor a restriction such as "all
+ * rights reserved". Otherwise the result is NULL. The other licences remain in the statements of
+ * rights. */
 
 static const char *strictest_license(const struct fc_license_mentions *found)
 {
-    const char *open = NULL;
-    bool closed = found->restriction != NULL;
+    const char *first_open_iri = NULL;
+    bool is_restricted = found->restriction != NULL;
     for (unsigned i = 0; i < found->count; i++) {
         const struct fc_code *code = found->codes[i];
         if (!code->open && code->iri)
             return code->iri;
-        closed = closed || !code->open;
-        if (!open)
-            open = code->iri;
+        is_restricted = is_restricted || !code->open;
+        if (!first_open_iri)
+            first_open_iri = code->iri;
     }
-    return closed ? NULL : open;
+    return is_restricted ? NULL : first_open_iri;
 }
 
 const char *fc_iso_license_in(const char *text)
@@ -34,10 +36,11 @@ const char *fc_iso_license_in(const char *text)
     return strictest_license(&found);
 }
 
-/* Returns the link of a condition of use that is not a known licence, or NULL. If the record has a
- * known licence too, the link counts only if its text calls it a licence. */
-static const char *find_other_license(struct fc_xml_map *map, const struct fc_xml_node *resource,
-                                      bool has_known_license)
+/* Returns the URL of a licence that is not in our code list, or NULL. Any link among the conditions
+ * of use counts, except one to INSPIRE's own site. If the record also has a known licence, a link
+ * counts only if its text calls it a licence. */
+static const char *find_unknown_license(struct fc_xml_map *map, const struct fc_xml_node *resource,
+                                        bool has_known_license)
 {
     const struct fc_xml_node *const *at = fc_xml_select(
         map, resource,
@@ -74,18 +77,20 @@ static void add_licenses(struct fc_xml_map *map, struct fc_xml_subject *subject,
         if (!fc_xml_first(*at, "@codeListValue") || !strstr((*at)->name, "Code"))
             fc_license_mentions_add(fc_span_str((*at)->text), &found);
     }
-    const char *other = find_other_license(map, resource, found.count > 0);
-    record->license = other ? other : strictest_license(&found);
-    fc_xml_add_iri(map, subject, FC_DCT "license", other);
+    const char *unknown_license = find_unknown_license(map, resource, found.count > 0);
+    record->license = unknown_license ? unknown_license : strictest_license(&found);
+    fc_xml_add_iri(map, subject, FC_DCT "license", unknown_license);
     /* If no licence was chosen, leave out the open ones: something restricts them. */
     for (unsigned i = 0; i < found.count; i++)
         if (record->license || !found.codes[i]->open)
             fc_xml_add_iri(map, subject, FC_DCT "license", found.codes[i]->iri);
 }
 
-/* Returns the code of the access level, or "". A secret classification decides, then the first
- * statement that limits access, then the code "restricted". "PUBLIC" needs a statement that says
- * so, and none of those. */
+/* Returns the code of the access level, or "". The first rule that applies decides:
+ * 1. A confidential or secret classification means NON_PUBLIC.
+ * 2. The first written constraint that limits access gives the level.
+ * 3. The ISO code "restricted" means RESTRICTED.
+ * 4. A written constraint that declares the resource public means PUBLIC. */
 static const char *find_access(struct fc_xml_map *map, const struct fc_xml_node *resource)
 {
     const char *access = "";
