@@ -53,16 +53,16 @@ void fc_iso_add_texts(struct fc_xml_map *map, struct fc_xml_subject *subject, co
                       const struct fc_xml_node *node)
 {
     const char *text = fc_xml_text(node, "*,.,Anchor/@title");
-    bool translated = false; /* into the record's own language */
+    bool has_record_language = false;
     const struct fc_xml_node *const *at = fc_xml_select(map, node, "PT_FreeText/textGroup/*");
     for (; *at; at++) {
         const char *language = language_of(map, *at);
         bool is_record_language = language && map->language && strcmp(language, map->language) == 0;
-        translated = translated || (is_record_language && (*at)->text[0]);
+        has_record_language = has_record_language || (is_record_language && (*at)->text[0]);
         fc_xml_add_text(map, subject, property, (*at)->text, language);
     }
     /* The main text is needed only if no translation is in the record's language. */
-    if (!translated)
+    if (!has_record_language)
         fc_xml_add_text(map, subject, property, text, map->language);
 }
 
@@ -101,6 +101,8 @@ const char *fc_iso_key(struct fc_xml_map *map, const char *id)
         return NULL;
     if (fc_ascii_is_uuid(id))
         return fc_xml_format(map, "urn:uuid:%s", id);
+    /* A URN or URL is used as it is, unless it is in fedcat's own namespace. record.h describes the
+     * other forms. */
     bool urn = fc_ascii_begins(text, "urn:") && !fc_ascii_begins(text, "urn:fedcat:");
     if ((urn || fc_xml_is_url(id)) && fc_iri_ok(id))
         return id;

@@ -14,6 +14,7 @@ static bool is_date(const char *text)
     return text[0] && fc_dcat_value_fit(FC_DCAT_DATE, &given, &fitted, buffer) != FC_DCAT_UNFIT;
 }
 
+/* Whether one end of an interval is left open, that is, empty or "..". */
 static bool is_open_end(const char *text)
 {
     return !text[strspn(text, ". ")];
@@ -22,7 +23,9 @@ static bool is_open_end(const char *text)
 void fc_coverage_add_period(struct fc_json_map *map, fc_rdf_id dataset, const char *text)
 {
     const char *slash = strchr(text, '/'), *from = text;
-    if (text[0] == 'R' && slash) { /* a repeating interval */
+    /* Skip the "R/" or "R5/" of a repeating interval. The rest is "start/end", or one date that is
+     * both. */
+    if (text[0] == 'R' && slash) {
         from = slash + 1;
         slash = strchr(from, '/');
     }
@@ -74,7 +77,8 @@ bool fc_coverage_add_coordinates(struct fc_json_map *map, fc_rdf_id dataset, con
     if (*text || (count != 2 && count != 4))
         return false;
 
-    /* If a second number is too large for a latitude, the latitude must come first. */
+    /* `first` and `last` are the two corners, which coincide for a point. If the second number of
+     * either is too large for a latitude, the text has the latitude first. */
     const double *first = numbers, *last = numbers + count - 2;
     const bool swapped = fabs(first[1]) > 91 || fabs(last[1]) > 91;
     const size_t lon = swapped ? 1 : 0;

@@ -4,22 +4,25 @@
 #include "store/rdf/graph/names.h"
 #include "store/util/ascii.h"
 
-/* A walk over the values at a path. Without a rule it only finds the first. */
+/* A walk over the values at a path. It applies `rule` to each, adding statements about `subject`.
+ * If `rule` is NULL, it only looks for the first value. */
 struct walk {
     struct fc_json_map *map;
     const struct fc_json_rule *rule;
     fc_rdf_id subject;
-    const struct fc_json_view *first;
+    const struct fc_json_view *first; /* the first value reached, or NULL */
 };
 
-static bool is_blank(const struct fc_json_view *value)
+/* Whether a value counts as absent: it is missing, null, white space, or a container of only such
+ * values. */
+static bool is_empty(const struct fc_json_view *value)
 {
     if (!value)
         return true;
     const char *text = fc_json_view_text(value);
     if (fc_json_view_is_array(value) || fc_json_view_is_object(value)) {
         const struct fc_json_view *item = value->first;
-        while (item && is_blank(item))
+        while (item && is_empty(item))
             item = item->next;
         return !item;
     }
@@ -87,7 +90,8 @@ static void add_text(const struct walk *walk, const char *text)
     fc_json_map_add(walk->map, walk->subject, rule->property, rule->form, text);
 }
 
-/* Accepts "de", "pt_BR" and "sr-Latn", but not a member such as "name" or "url". */
+/* Returns a member's name as a language tag, with "-" in place of "_", or NULL if it is not one. It
+ * accepts "de", "pt_BR" and "sr-Latn", but not "name" or "url". */
 static const char *language_tag(struct fc_json_map *map, struct fc_span name)
 {
     const char *text = (const char *)name.data;
@@ -103,19 +107,19 @@ static const char *language_tag(struct fc_json_map *map, struct fc_span name)
 static bool add_language_map(const struct walk *walk, const struct fc_json_view *object)
 {
     struct fc_json_map *map = walk->map;
-    const char *language = map->language;
-    for (const struct fc_json_view *list = object->first; list; list = list->next)
-        if (!language_tag(map, list->name))
+    const char *saved_language = map->language;
+    for (const struct fc_json_view *member = object->first; member; member = member->next)
+        if (!language_tag(map, member->name))
             return false;
-    for (const struct fc_json_view *list = object->first; list; list = list->next) {
-        map->language = language_tag(map, list->name);
-        for (const struct fc_json_view *item = fc_json_view_first(list); item;
-             item = fc_json_view_after(list, item)) {
+    for (const struct fc_json_view *member = object->first; member; member = member->next) {
+        map->language = language_tag(map, member->name);
+        for (const struct fc_json_view *item = fc_json_view_first(member); item;
+             item = fc_json_view_after(member, item)) {
             const char *text = scalar_text(map, item);
             add_text(walk, text ? text : "");
         }
     }
-    map->language = language;
+    map->language = saved_language;
     return true;
 }
 
@@ -180,7 +184,7 @@ static void follow_path(struct walk *walk, const struct fc_json_view *value, str
     if (value && fc_json_view_is_array(value)) {
         for (const struct fc_json_view *item = value->first; item; item = item->next)
             follow_path(walk, item, filter, path);
-    } else if (is_blank(value) || !passes_filter(value, filter)) {
+    } else if (is_empty(value) || !passes_filter(value, filter)) {
         return;
     } else if (!*path || *path == '|') { /* the end of this alternative */
         if (!walk->first)
@@ -188,9 +192,10 @@ static void follow_path(struct walk *walk, const struct fc_json_view *value, str
         if (rule)
             add_value(walk, value);
     } else {
+        /* Take one step, "name" or "name[filter]", off the path and descend into that member. */
         const struct fc_span name = fc_span(path, strcspn(path, ".[|"));
         const struct fc_json_view *next = find_member(value, name);
-        if (is_blank(next) && walk->map->fallback && fc_json_view_is_object(value))
+        if (is_empty(next) && walk->map->fallback && fc_json_view_is_object(value))
             next = walk->map->fallback(value, name);
         path += name.len;
         filter = fc_span(NULL, 0);

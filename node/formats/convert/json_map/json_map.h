@@ -1,8 +1,13 @@
-/* Table-driven conversion of a JSON record to RDF statements.
+/* Table-driven conversion of a JSON record to RDF statements. A converter defines a shape, which is
+ * a table of rules, and applies it to each record with fc_json_map_describe. A rule selects values
+ * by a path, and adds them under one RDF property.
  *
- * A path names members from the current object: "publisher.name". Arrays are flattened at every
- * step, "links[rel=license].href" keeps the items with that member, and "" is the current value.
- * "a|b" takes the first alternative that has a value, so "name|" falls back on the current value.
+ * Paths start at the current value, and arrays are flattened at every step:
+ * - "publisher.name" is a member of a member.
+ * - "links[rel=license].href" uses only the links whose "rel" is "license".
+ * - "" is the current value itself.
+ * - "a|b" is the first alternative that has a value, so "name|" falls back on the current value.
+ *
  * null and blank strings count as absent. */
 #ifndef FC_NODE_FORMATS_CONVERT_JSON_MAP_JSON_MAP_H
 #define FC_NODE_FORMATS_CONVERT_JSON_MAP_JSON_MAP_H
@@ -12,7 +17,7 @@
 
 /* How a JSON value is converted to an RDF term. */
 enum fc_json_form {
-    FC_JSON_AS_TEXT,  /* an object is a language map: {"de": "...", "fr": ["..."]} */
+    FC_JSON_AS_TEXT,  /* text; may be a language map such as {"de": "...", "fr": ["..."]} */
     FC_JSON_AS_PLAIN, /* text that never has a language, such as an identifier */
     FC_JSON_AS_IRI,   /* repaired or resolved if need be; else reported and skipped */
     FC_JSON_AS_MAILTO,
@@ -39,7 +44,7 @@ enum fc_json_form {
 
 enum fc_json_rule_flag {
     FC_JSON_RULE_ONE = 1,      /* only the first value */
-    FC_JSON_RULE_REQUIRED = 2, /* a nested node is left out without it */
+    FC_JSON_RULE_REQUIRED = 2, /* a nested node is left out if this rule finds no value */
     FC_JSON_RULE_COMMAS = 4,   /* a string is a comma-separated list */
     FC_JSON_RULE_ENCODED = 8,  /* a string may hold a JSON array or object */
 };
@@ -52,8 +57,9 @@ struct fc_json_rule {
     const char *path;     /* NULL ends a table */
     const char *property; /* a full IRI */
     enum fc_json_form form;
-    unsigned flags;
-    const struct fc_json_shape *shape;
+    unsigned flags;                    /* from enum fc_json_rule_flag */
+    const struct fc_json_shape *shape; /* only for FC_JSON_AS_NODE */
+    /* Only for FC_JSON_AS_CUSTOM: adds the statements for one value. */
     void (*convert)(struct fc_json_map *map, fc_rdf_id subject, const char *property,
                     const struct fc_json_view *value);
 };
@@ -86,9 +92,9 @@ struct fc_json_shape {
     static const struct fc_json_rule name##_rules[] = {__VA_ARGS__, FC_JSON_END};                  \
     static const struct fc_json_shape name = {type, name##_rules}
 
-/* Set `catalogue` and any of the options; the rest starts as zero. The first error sticks, and
- * later calls do nothing. A bad value is no error: it is reported in the catalogue's diagnostics.
- */
+/* The state of a conversion. Set `catalogue`, which receives the statements, and optionally the
+ * next four members. The rest starts as zero. After the first error, later calls do nothing. A bad
+ * value is not an error: it is reported in the catalogue's diagnostics. */
 struct fc_json_map {
     struct fc_catalogue *catalogue;
     const char *base;     /* for relative IRIs; may be NULL */
@@ -98,7 +104,7 @@ struct fc_json_map {
     void *ctx; /* for `convert` functions */
 
     const char *record;    /* names the record in reports */
-    struct fc_arena arena; /* the current record */
+    struct fc_arena arena; /* memory for the current record and temporary strings */
     uint64_t statements;   /* how many have been added; shows whether a call added any */
     enum fc_err err;
 };
@@ -133,7 +139,8 @@ __attribute__((format(printf, 2, 3))) const char *fc_json_map_format(struct fc_j
 /* Percent-encodes a text for use in a URL, with the same lifetime. */
 const char *fc_json_map_escape(struct fc_json_map *map, const char *text);
 
-/* Adds a text in any form but NODE and CUSTOM; NULL adds nothing. */
+/* Converts `text` according to `form`, which is neither NODE nor CUSTOM, and adds it as a value of
+ * `property`. A NULL or blank text adds nothing. */
 void fc_json_map_add(struct fc_json_map *map, fc_rdf_id subject, const char *property,
                      enum fc_json_form form, const char *text);
 

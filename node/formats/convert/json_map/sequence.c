@@ -14,6 +14,8 @@ const struct fc_json_view *fc_json_sequence_load(struct fc_json_sequence *sequen
     (void)snprintf(place, sizeof place, "record %" PRIu64, ++sequence->records);
     const struct fc_json_view *record = fc_json_map_load(map, text, place);
     if (!record) {
+        /* Note the invalid record in the inventory, so that a harvest does not take its entry for
+         * deleted. */
         char id[256];
         fc_json_skim_text(fc_json_skim_member(text, "id"), id, sizeof id);
         fc_inventory_record(&map->catalogue->inventory, id[0] ? id : place, NULL);
@@ -55,6 +57,7 @@ enum fc_err fc_json_sequence_convert(
     struct fc_json_sequence sequence = {0};
     const struct fc_span input = file->bytes;
     const bool is_json_lines = fc_json_skim_is_complete(first_line(input));
+    /* Each round consumes `len` bytes: one of white space, a whole value, or a broken line. */
     for (size_t at = 0, len; at < input.len && map.err == FC_OK; at += len) {
         struct fc_span rest = fc_span(input.data + at, input.len - at);
         len = 1;
@@ -71,10 +74,10 @@ enum fc_err fc_json_sequence_convert(
                     fc_error_set(error, FC_E_FORMAT,
                                  "the list of records is malformed here: save the file again");
             }
-        } else if (is_json_lines &&
-                   at + rest.len < input.len) { /* a cut-off file has no final line end */
+        } else if (is_json_lines && at + rest.len < input.len) {
             len = rest.len;
-            /* The line is malformed, so loading it only reports it as an invalid record. */
+            /* A broken line that has its line end is skipped; one without means that the file was
+             * cut off. Loading the line fails, which reports it as an invalid record. */
             (void)fc_json_sequence_load(&sequence, &map, rest);
         } else {
             fc_json_view_place(input, rest.data, &error->line, &error->column);

@@ -6,9 +6,11 @@
 #include "node/formats/dcat_import/catalogue.h"
 #include "node/formats/dcat_import/source_file.h"
 
+/* The progress through one file, which fc_json_sequence_convert shares with its callback `add`. */
 struct fc_json_sequence {
     uint64_t records; /* how many have been loaded */
-    /* Set by `add` to where a list is malformed, so that the rest of it is lost; else NULL. */
+    /* If `add` finds that its list of records is malformed, it points this at the place, and the
+     * conversion fails. Otherwise it is NULL. */
     const uint8_t *malformed_at;
 };
 

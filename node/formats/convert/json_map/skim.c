@@ -56,7 +56,7 @@ bool fc_json_skim_open(struct fc_json_skim *skim, struct fc_span text)
 bool fc_json_skim_next(struct fc_json_skim *skim, struct fc_span *name, struct fc_span *value)
 {
     const uint8_t close = skim->is_object ? '}' : ']';
-    struct fc_span quoted = fc_span_str("\"\"");
+    struct fc_span quoted_name = fc_span_str("\"\""); /* an array's items have an empty name */
     if (skim->broken)
         return false;
     if (peek(skim) == close) {
@@ -64,16 +64,17 @@ bool fc_json_skim_next(struct fc_json_skim *skim, struct fc_span *name, struct f
         return false;
     }
     if (skim->is_object) {
-        quoted = skip_value(skim);
-        if (skim->broken || quoted.len < 2 || quoted.data[0] != '"' || peek(skim) != ':') {
+        quoted_name = skip_value(skim);
+        if (skim->broken || quoted_name.len < 2 || quoted_name.data[0] != '"' ||
+            peek(skim) != ':') {
             skim->broken = true;
             return false;
         }
         skim->at++;
-        (void)peek(skim);
+        (void)peek(skim); /* skips white space */
     }
     if (name)
-        *name = fc_span(quoted.data + 1, quoted.len - 2);
+        *name = fc_span(quoted_name.data + 1, quoted_name.len - 2);
     *value = skip_value(skim);
     if (peek(skim) == ',')
         skim->at++;

@@ -31,6 +31,7 @@ static void add_literal(const struct target *target, const char *text, const cha
     fc_json_map_add_term(target->map, target->subject, target->property, &term);
 }
 
+/* Reports a problem with a value, quoting the property's local name and the start of the value. */
 static void report_value(const struct target *target, const char *text, const char *problem)
 {
     const char *name = target->property + strlen(target->property);
@@ -81,8 +82,9 @@ static void add_mailto(const struct target *target, const char *text)
     }
 }
 
-/* Adds the value as DCAT-AP wants it; false if it has no such form. */
-static bool add_fitted(const struct target *target, enum fc_dcat_value kind, const char *text)
+/* Adds a text in the normal form that DCAT-AP requires for this kind of value. Returns false if it
+ * cannot be converted. */
+static bool add_normalised(const struct target *target, enum fc_dcat_value kind, const char *text)
 {
     char buffer[FC_DCAT_ROOM_BYTES];
     const struct fc_rdf_term given = {.kind = FC_RDF_LITERAL, .text = fc_span_str(text)};
@@ -96,7 +98,7 @@ static bool add_fitted(const struct target *target, enum fc_dcat_value kind, con
 static void add_typed(const struct target *target, enum fc_dcat_value kind, const char *text,
                       const char *problem)
 {
-    if (!add_fitted(target, kind, text)) {
+    if (!add_normalised(target, kind, text)) {
         report_value(target, text, problem);
         add_literal(target, text, "", NULL);
     }
@@ -108,6 +110,7 @@ static bool is_iri(const char *text)
     return !strpbrk(text, " \n") && (fc_url_is_web(span) || fc_ascii_begins(span, "urn:"));
 }
 
+/* Adds an IRI as it is, and any other text as a blank node with that label. */
 static void add_resource(const struct target *target, const char *text)
 {
     if (is_iri(text)) {
@@ -131,6 +134,8 @@ static void add_theme(const struct target *target, const char *text)
     if (is_iri(text)) {
         add_iri(target, text);
     } else if (code) {
+        /* The IRI has the theme's code in upper case. Clearing bit 0x20 converts an ASCII
+         * letter. */
         char upper[16] = "";
         for (size_t i = 0; code[i] && i + 1 < sizeof upper; i++)
             upper[i] = (char)(fc_ascii_letter((uint8_t)code[i]) ? code[i] & ~0x20 : code[i]);
@@ -191,7 +196,7 @@ static void add_form(const struct target *target, enum fc_json_form form, const 
         add_code(target, FC_CODES_FORMAT, text);
         break;
     case FC_JSON_AS_MEDIA_TYPE:
-        if (!add_fitted(target, FC_DCAT_MEDIA, text))
+        if (!add_normalised(target, FC_DCAT_MEDIA, text))
             add_resource(target, text);
         break;
     case FC_JSON_AS_LANGUAGE:

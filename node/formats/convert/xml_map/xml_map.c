@@ -99,7 +99,8 @@ bool fc_xml_has_property(const struct fc_xml_subject *subject, const char *prope
     return used != NULL;
 }
 
-/* A value that the graph refuses is reported and skipped. */
+/* Gets a term's id in the graph, adding the term if it is new. Returns false on failure. A term
+ * that the graph refuses is only reported; other errors are stored in the map. */
 static bool intern(struct fc_xml_map *map, const struct fc_rdf_term *term, fc_rdf_id *id)
 {
     if (map->err != FC_OK)
@@ -124,6 +125,7 @@ static void add_statement(struct fc_xml_map *map, struct fc_xml_subject *subject
 static bool add_subject(struct fc_xml_map *map, struct fc_xml_subject *subject)
 {
     char label[24];
+    /* The term count grows with each new term, so it makes a blank node's label unique. */
     fc_rdf_format(label, sizeof label, "xml/%u", fc_rdf_term_count(map->rdf));
     const struct fc_rdf_term term = subject->iri ? fc_rdf_iri(subject->iri) : fc_rdf_blank(label);
     subject->added = intern(map, &term, &subject->id);
@@ -182,6 +184,8 @@ void fc_xml_add_date(struct fc_xml_map *map, struct fc_xml_subject *subject, con
 {
     struct fc_date date;
     const char *datatype = NULL;
+    /* A date in XML Schema's form is used as it is. Of the other ISO 8601 forms, a day is
+     * rewritten, and a time gets no datatype. */
     if (fc_date_parse(fc_span_str(text), FC_DATE_XSD, &date)) {
         datatype = date.precision == FC_DATE_TIME ? FC_XSD "dateTime" : FC_XSD "date";
     } else if (fc_date_parse(fc_span_str(text), FC_DATE_ISO8601, &date)) {
@@ -227,7 +231,8 @@ const char *fc_xml_file_format(const char *url)
     return code && !strstr(code->code, "HTML") ? code->code : NULL;
 }
 
-/* Marks a key as described, with a blank node that no statement uses. */
+/* The mark must outlast the map, which serves only one record. So it is kept in the graph's table
+ * of terms, as a blank node "described/<id of the key>" that no statement uses. */
 bool fc_xml_is_repeated(struct fc_xml_map *map, const char *key)
 {
     char label[24];
@@ -251,6 +256,7 @@ void fc_xml_add_box(struct fc_xml_map *map, struct fc_xml_subject *location,
     struct fc_bbox box;
     const char *text =
         fc_xml_format(map, "BOX(%s %s,%s %s)", sides[0], sides[1], sides[2], sides[3]);
+    /* Skip a box without a report if all four sides are empty. */
     if (!sides[0][0] && !sides[1][0] && !sides[2][0] && !sides[3][0])
         return;
     if (!sides[0][0] || !sides[2][0] || !fc_bbox_parse(fc_span_str(text), &box)) {
@@ -290,6 +296,7 @@ void fc_xml_map_credit(struct fc_xml_map *map, struct fc_xml_subject *subject,
 {
     enum { CREDIT_BYTES_MAX = 1024 };
     const struct fc_xml_node *const *names = fc_xml_select(map, node, rule->type);
+    /* A single name has no order to keep. The text then stays empty, and nothing is added. */
     const char *text = names[0] && names[1] ? names[0]->text : "";
     for (size_t i = 1; text[0] && names[i] && strlen(text) < CREDIT_BYTES_MAX; i++)
         text = fc_xml_format(map, "%s; %s", text, names[i]->text);

@@ -7,17 +7,18 @@
 #include "store/rdf/graph/rdf.h"
 #include "store/util/arena.h"
 
-/* Set `iri` for a named subject. Any subject is added to the graph, with its class and the link
- * from its parent, only when it gets a statement, so that empty elements leave no empty nodes. */
+/* An RDF node that statements are made about. It is created lazily: its class and the link from its
+ * parent enter the graph only with its first statement. Empty XML elements therefore leave no empty
+ * nodes. */
 struct fc_xml_subject {
-    const char *iri; /* NULL: a blank node */
-    const char *type;
+    const char *iri;  /* NULL: a blank node */
+    const char *type; /* the IRI of its class; may be NULL */
     struct fc_xml_subject *parent;
-    const char *property; /* from the parent */
-    /* Private; initially zero. */
-    bool added;
-    fc_rdf_id id;
-    struct fc_xml_used *used;
+    const char *property; /* the property that links the parent to it */
+    /* The mapper maintains the rest, which starts as zero. */
+    bool added;               /* whether it is in the graph yet */
+    fc_rdf_id id;             /* its term in the graph, once added */
+    struct fc_xml_used *used; /* the properties for which it has a value */
 };
 
 /* A blank node of class `type` that is the parent's value of `property`. */
@@ -34,6 +35,7 @@ struct fc_xml_rule;
 typedef void fc_xml_callback(struct fc_xml_map *map, struct fc_xml_subject *subject,
                              const struct fc_xml_node *node, const struct fc_xml_rule *rule);
 
+/* What a rule makes of each element or attribute that its path matches. */
 enum fc_xml_form {
     FC_XML_TEXT,  /* a literal in the language of xml:lang, else in that of the map */
     FC_XML_PLAIN, /* a literal without a language; `type` is its datatype, if any */
@@ -41,8 +43,10 @@ enum fc_xml_form {
     FC_XML_IRI,   /* an IRI; other values are skipped */
     FC_XML_LINK,  /* an IRI if the value is a URL, else as FC_XML_TEXT */
     FC_XML_AGENT, /* a foaf:Agent with this name */
-    FC_XML_NODE,  /* a blank node of class `type` with `rules`; no property: the same subject */
-    FC_XML_CALL,  /* whatever `call` adds */
+    /* A blank node of class `type`, which the nested `rules` describe. If the rule has no property,
+     * they describe the current subject instead. */
+    FC_XML_NODE,
+    FC_XML_CALL, /* whatever `call` adds */
 };
 
 /* Maps the matches of a path (xml_tree.h has the syntax) to a property. A table of rules ends with
@@ -51,7 +55,9 @@ struct fc_xml_rule {
     const char *path;
     const char *property;
     enum fc_xml_form form;
-    bool once;        /* only while the subject lacks the property: earlier rules and matches win */
+    /* If set, the rule applies only while the subject has no value for the property, so earlier
+     * rules and matches win. */
+    bool once;
     const char *type; /* a class or datatype, or an argument for `call` */
     const struct fc_xml_rule *rules;
     fc_xml_callback *call;
@@ -61,10 +67,11 @@ struct fc_xml_rule {
 #define FC_XML_RULE(from, to, ...) {.path = (from), .property = (to), .form = __VA_ARGS__}
 #define FC_XML_END                 {.path = NULL}
 
-struct fc_xml_map { /* for one record; set the first four members, the rest is zero */
+/* The state of one record's conversion. Set the first four members; the rest starts as zero. */
+struct fc_xml_map {
     struct fc_rdf *rdf;
     struct fc_rdf_diagnostics *diagnostics; /* for values that the graph refuses */
-    const char *language;                   /* may be NULL */
+    const char *language;                   /* the default language of texts; may be NULL */
     void *ctx;                              /* for callbacks */
     struct fc_arena arena;
     enum fc_err err;
@@ -94,7 +101,8 @@ void fc_xml_add_iri(struct fc_xml_map *map, struct fc_xml_subject *subject, cons
 bool fc_xml_has_property(const struct fc_xml_subject *subject, const char *property);
 bool fc_xml_is_url(const char *text); /* http, https, ftp, ftps or sftp */
 
-/* Adds a box, or a point, to a location: west, south, east and north. Other texts are reported. */
+/* Adds a bounding box, or a point, to a location. `sides` are west, south, east and north in
+ * degrees. An invalid box is reported and skipped. */
 void fc_xml_add_box(struct fc_xml_map *map, struct fc_xml_subject *location,
                     const char *const sides[4]);
 
@@ -102,17 +110,19 @@ void fc_xml_add_box(struct fc_xml_map *map, struct fc_xml_subject *location,
  * translation if it is the first in another language, and otherwise an alternative title. */
 fc_xml_callback fc_xml_map_titles;
 
-/* A callback for the authors' names at the path `rule->type`. It keeps their order, as
- * schema:creditText "A; B". */
+/* A callback for the authors' names at the path `rule->type`. RDF does not order values, so if
+ * there are several names, this records their order as schema:creditText "A; B". */
 fc_xml_callback fc_xml_map_credit;
 
 /* Marks a key as described in this graph, and returns whether it was marked before. */
 bool fc_xml_is_repeated(struct fc_xml_map *map, const char *key);
 
-/* The code of a format, by the extension of a URL's path; NULL for web pages. */
+/* Returns the code of a file format, such as "CSV", from the extension in a URL's path. Returns
+ * NULL for a web page or an unknown extension. */
 const char *fc_xml_file_format(const char *url);
 
-/* These results are valid until the map is finished, and are empty after an error. */
+/* Formats a string like printf. The results of this and the next two functions are valid until the
+ * map is finished, and are empty after an error. */
 const char *fc_xml_format(struct fc_xml_map *map, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
