@@ -20,11 +20,12 @@ struct source {
     uint64_t checksum; /* checksum of its latest description */
 };
 
+/* Stands in for the feed of a node that nobody may describe. */
 #define RESERVED UINT64_MAX
 
 struct fc_dcat_described {
     const struct fc_dcat_others *others;
-    bool once;
+    bool once;                /* only one entry may describe each node, even within a feed */
     struct fc_hash_map nodes; /* struct iri_digest -> struct source */
 };
 
@@ -101,22 +102,22 @@ static enum fc_err find_holder(const struct fc_dcat_others *others, const char *
                                struct fc_hash *best)
 {
     struct fc_buf scratch[2] = {{0}};
-    const struct fc_span strict = fc_iri_strict(fc_span_str(iri), &scratch[0]);
+    const struct fc_span encoded = fc_iri_strict(fc_span_str(iri), &scratch[0]);
     /* Try the IRI as given, percent-encoded, and decoded. Both conversions return their input if
      * they change nothing, so comparing pointers finds the repeats. `err` stays FC_E_MISSING until
      * a holder is found. */
-    const char *const keys[] = {iri, (const char *)strict.data,
-                                (const char *)fc_iri_original(strict, &scratch[1]).data};
+    const char *const spellings[] = {iri, (const char *)encoded.data,
+                                     (const char *)fc_iri_original(encoded, &scratch[1]).data};
     enum fc_err err = scratch[0].failed || scratch[1].failed ? FC_E_NOMEM : FC_E_MISSING;
     for (size_t i = 0; i < 3 && others->holder && (err == FC_OK || err == FC_E_MISSING); i++) {
         struct fc_hash holder;
-        if (i > 0 && keys[i] == iri)
+        if (i > 0 && spellings[i] == iri)
             continue; /* the same spelling */
-        const enum fc_err found = others->holder(others->ctx, keys[i], &holder);
-        if (found == FC_E_MISSING)
+        const enum fc_err lookup_err = others->holder(others->ctx, spellings[i], &holder);
+        if (lookup_err == FC_E_MISSING)
             continue;
         const bool is_first = err == FC_E_MISSING;
-        err = found;
+        err = lookup_err;
         if (err != FC_OK)
             break;
         if (is_first ||

@@ -1,9 +1,12 @@
-/* Set of the RDF nodes that an export has described. An export merges the entries of all
- * participants into one graph, where anyone's statements about an IRI would mix with its owner's.
- * So each node is described once, by the publisher with authority over it:
- * - an entry, by the participant that has precedence among those with its key (its "holder");
- * - a participant, by itself;
- * - any other node, by the first feed that describes it.
+/* Set of the RDF nodes that an export has described, that is, made statements about.
+ *
+ * An export merges the entries of all participants into one graph, where anyone's statements about
+ * an IRI would mix with its owner's. So only one participant may describe each node:
+ * - If the IRI is an entry's key, that is its "holder". Of several participants with an entry under
+ *   that key, the holder is the one with precedence (precedence.h).
+ * - If the IRI is a participant's URL, it is that participant.
+ * - For any other IRI, it is the first participant to describe it.
+ *
  * Statements about one node in several entries of the same feed are merged. */
 #ifndef FC_NODE_FORMATS_DCAT_AP_DESCRIBED_H
 #define FC_NODE_FORMATS_DCAT_AP_DESCRIBED_H
@@ -39,8 +42,9 @@ void fc_dcat_described_destroy(struct fc_dcat_described *described); /* NULL is 
 FC_MUST_USE enum fc_err fc_dcat_described_reserve(struct fc_dcat_described *described,
                                                   const char *iri);
 
-/* Adds `iri` to the set named `list`, and sets `*first` if it was not in it yet. These sets are
- * independent of the described nodes. Fails only with FC_E_NOMEM. */
+/* Lets the caller do something only once per IRI in an export. Adds `iri` to an auxiliary set, for
+ * which the caller chooses any non-empty name, `list`. Sets `*first` if the IRI was not in that set
+ * yet. The described nodes are not affected. Fails only with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_dcat_described_first(struct fc_dcat_described *described,
                                                 const char *list, const char *iri, bool *first);
 

@@ -56,6 +56,8 @@ const struct fc_dcat_member *fc_dcat_members_find_by_url(struct fc_dcat_members 
     if (!members->sorted && members->count > 0)
         qsort(members->list, members->count, sizeof *members->list, by_url);
     members->sorted = true;
+    /* Binary search for the first member whose URL is not less than `iri`. The macro declares the
+     * index `i`. */
     size_t from = fc_lower_bound(i, members->count, strcmp(members->list[i].url, iri) < 0);
     bool found = from < members->count && iri[0] && strcmp(members->list[from].url, iri) == 0;
     return found ? &members->list[from] : NULL;

@@ -1,6 +1,7 @@
-/* Participant list, built from certificates. It decides precedence when several participants
- * describe one IRI: the owner of the IRI according to the certificates comes first, then the
- * participant admitted earliest. Published content cannot change this order. */
+/* Decides whose statements count when several participants describe one IRI. The owner of the IRI
+ * comes first: the participant whose certified URL has the IRI in its domain. Next comes the
+ * participant that was admitted earliest. The list of participants is built only from certificates,
+ * so published content cannot change this order. */
 #ifndef FC_NODE_FORMATS_DCAT_AP_PRECEDENCE_H
 #define FC_NODE_FORMATS_DCAT_AP_PRECEDENCE_H
 

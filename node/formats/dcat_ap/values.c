@@ -27,6 +27,8 @@ static const char *normalise_date(const char *text, char buffer[FC_DCAT_ROOM_BYT
     char time[32] = "", zone[8] = "";
     if (!fc_date_parse(fc_span_str(text), FC_DATE_ISO8601, &date))
         return NULL;
+    /* Fractional seconds are kept, but cut to 15 characters. A year or a month is copied
+     * unchanged. */
     if (date.precision == FC_DATE_TIME)
         fc_rdf_format(time, sizeof time, "T%02u:%02u:%02u%.*s", date.hour, date.minute, date.second,
                       date.fraction.len < 15 ? (int)date.fraction.len : 15,
@@ -60,6 +62,8 @@ static bool is_duration(const char *at)
             at++;
             continue;
         }
+        /* Read a number and its designator, such as "2H". Designators must be in order, and only
+         * seconds may have a fraction. */
         size_t len = strspn(at, digits);
         bool fraction = in_time && len > 0 && at[len] == '.';
         if (fraction)
@@ -168,6 +172,7 @@ static bool is_media_type(struct fc_span text)
     if (prefix_len == 0 || len <= prefix_len || len >= 128)
         return false;
     const size_t subtype_len = len - prefix_len;
+    /* The subtype must have no slash, and nothing that an IRI would have to escape. */
     return strcspn(start + prefix_len, "/<>\"{}|\\^`% ") >= subtype_len;
 }
 

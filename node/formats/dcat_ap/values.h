@@ -7,8 +7,8 @@
 
 enum fc_dcat_verdict {
     FC_DCAT_FITS,      /* the value is valid as it is */
-    FC_DCAT_REPLACED,  /* the replacement is equivalent */
-    FC_DCAT_SHORTENED, /* lossy: a media type without its parameters */
+    FC_DCAT_REPLACED,  /* it was converted to a valid replacement without loss */
+    FC_DCAT_SHORTENED, /* it was converted, but lost a media type's parameters */
     FC_DCAT_UNFIT,     /* it is invalid and cannot be converted */
 };
 

@@ -26,9 +26,11 @@ static bool is_agent_property(const struct fc_rdf *rdf, fc_rdf_id property)
 }
 
 struct agent_adder {
-    struct fc_rdf *rdf;
-    struct fc_dcat_described *described;
-    const struct fc_dcat_others *others;
+    struct fc_rdf *rdf;                  /* the graph of the entry that is being exported */
+    struct fc_dcat_described *described; /* the nodes that the export has described so far */
+    const struct fc_dcat_others *others; /* finds participants and other entries */
+    /* Its callback `entry` loads another entry's content. Its `publisher` is the participant whose
+     * entry is being exported. */
     const struct fc_contexts *contexts;
     unsigned count; /* copies made so far */
 };
@@ -140,6 +142,7 @@ static bool is_better(const struct credential_search *search, const struct fc_ha
         return false;
     if (!search->found)
         return true;
+    /* Keep the best so far if it is from the same participant, or from the referrer. */
     if (fc_hash_eq(search->participant, participant) || fc_hash_eq(search->participant, referrer))
         return false;
     return fc_hash_eq(participant, referrer) ||
@@ -182,6 +185,8 @@ static enum fc_err read_entry(struct agent_adder *adder, const char *iri, struct
     struct credential_search search = {adder, iri, agent, participant, false};
     if (!others->holder || !adder->contexts->entry)
         return FC_OK;
+    /* `holder` finds the participant whose entry has this key. `about` visits the entries, such as
+     * credentials, that have the IRI as their subject. */
     enum fc_err err = others->holder(others->ctx, iri, participant);
     if (err == FC_OK)
         return read_agent_from(adder, participant, fc_span_str(iri), iri, *agent);
@@ -219,9 +224,11 @@ static enum fc_err add_agent(struct agent_adder *adder, const char *iri)
         err = read_certificate(adder, iri, agent, &participant);
     if (err == FC_OK) {
         fc_rdf_sort(agent);
+        /* Drop the statements that this participant has no authority to make. */
         err = fc_dcat_described_take(adder->described, agent, &participant);
     }
 
+    /* Merge what remains into the entry's graph. */
     const struct fc_rdf_triple *triples = err == FC_OK ? fc_rdf_all(agent, &count) : NULL;
     for (size_t i = 0; triples && i < count && err == FC_OK; i++) {
         struct fc_rdf_term s = fc_rdf_term(agent, triples[i].s),

@@ -6,9 +6,11 @@
 #include "node/formats/dcat_ap/described.h"
 #include "store/rdf/contexts/contexts.h"
 
-/* Describes each agent that is not described yet, from its own entry, a credential about it, or
- * else its certificate. The graph must be sorted, and is sorted again afterwards. Entries are
- * looked up through `contexts`. Returns the store's errors, or FC_E_NOMEM. */
+/* Adds a description of each agent that the entry's graph, `rdf`, refers to and that the export has
+ * not described yet. It comes from the agent's own entry, else from a credential about the agent,
+ * else from its certificate. `others` finds those sources, and the callback `contexts->entry` loads
+ * an entry's content. The graph must be sorted, and is sorted again afterwards. Returns the store's
+ * errors, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_dcat_agents_add(struct fc_rdf *rdf, struct fc_dcat_described *described,
                                            const struct fc_dcat_others *others,
                                            const struct fc_contexts *contexts);

@@ -1,5 +1,11 @@
-/* Path queries on record trees; xml_tree.h has the syntax. Paths are interpreted directly from
- * their text. Like a visitor, walk_step and continue_path return false to stop the whole query. */
+/* Path queries on record trees; xml_tree.h has the syntax. For example,
+ * "contact|author[role=owner]/name,title" matches the names of the contacts and authors with that
+ * attribute, and then the titles.
+ *
+ * Paths are interpreted directly from their text. They are constants in the source, so they are
+ * assumed to be well-formed. walk_step finds the nodes whose names fit one step. continue_path
+ * checks that step's conditions, and then takes the next step or calls the visitor. Like the
+ * visitor, both return false to stop the whole query. */
 #include "node/formats/convert/xml_map/xml_tree.h"
 #include "store/util/ascii.h"
 
@@ -8,7 +14,8 @@ struct visitor {
     void *ctx;
 };
 
-/* The first of the marks outside brackets, or the end of the text. `marks` includes "[". */
+/* Returns the first character that is one of `marks` and outside square brackets, or the end of the
+ * text. `marks` must include "[". */
 static const char *skip_to(const char *text, const char *marks)
 {
     text += strcspn(text, marks);
@@ -65,10 +72,13 @@ static bool condition_holds(const struct fc_xml_node *node, const char *conditio
     if (negated)
         condition++;
     struct fc_span values = fc_span(condition, strcspn(condition, "]"));
+    /* Split "operand=values" at the "=". Afterwards, `values` holds only what follows it. */
     const struct fc_span operand = fc_span_take(&values, '=');
-    /* For a path, a walk that was stopped has found a match. */
+    /* An operand with a "/" is a path. stop_at_value returns false at a match, so both its result
+     * and that of the walk are negated here. */
     bool found = memchr(operand.data, '/', operand.len) &&
                  !walk_step(node, condition, &(struct visitor){stop_at_value, &values});
+    /* Otherwise, look for an attribute with that name and one of the values. */
     for (const struct fc_xml_node *at = node->attributes; at && !found; at = at->next)
         found = match_name(at->name, condition) && !stop_at_value(&values, at);
     return found != negated;

@@ -13,7 +13,7 @@ struct reader {
     unsigned outer_depth; /* open elements around the record */
     unsigned depth;       /* open elements of the record */
     uint64_t number;      /* of the record, from 1 */
-    bool too_large;
+    bool too_large;       /* the current record exceeds a limit and is being skipped */
     struct {
         struct fc_xml_node *node, *last_child;
         size_t text_at; /* where its text starts in `text` */

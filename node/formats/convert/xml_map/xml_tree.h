@@ -12,10 +12,12 @@ struct fc_xml_node {  /* an element or an attribute */
     struct fc_xml_node *parent, *children, *attributes, *next;
 };
 
+/* The callbacks that select a document's records and receive their trees. */
 struct fc_xml_records {
     void *ctx;
-    /* Called for each element outside records, with its attributes as in fc_xml_events; the root
-     * has depth 0. NULL: the root is the record. */
+    /* Decides whether an element is the root of a record. It is called for each element that is not
+     * already inside one. `attributes` alternates names and values, and ends with NULL. The
+     * document's root has depth 0. If this callback is NULL, the whole document is one record. */
     bool (*is_record)(void *ctx, const char *name, const char **attributes, unsigned depth);
     /* The tree is valid during the call. A result other than FC_OK stops the reader. */
     enum fc_err (*each)(void *ctx, const struct fc_xml_node *record);
