@@ -16,12 +16,17 @@
 /* How far a feed has been indexed. */
 struct feed_progress {
     struct fc_hash participant;
-    fc_version version; /* with `key_hash`: the last entry that was indexed */
+    /* The version and key hash of the last entry that was indexed. The next update continues after
+     * it. */
+    fc_version version;
     struct fc_hash key_hash;
-    fc_version complete_version; /* complete up to this version of the feed */
-    uint64_t missing;            /* contents still missing at that time */
+    /* The feed's version when it was last indexed to its end. */
+    fc_version complete_version;
+    /* How many of its entries had no content yet at that time, and were therefore skipped. */
+    uint64_t missing;
 };
 
+/* Records that one entry had one name. */
 struct row {
     uint64_t name;
     uint64_t key;  /* the first 8 bytes of H(key) */
@@ -29,6 +34,8 @@ struct row {
     uint32_t next; /* 1 + the index of the next older row with this name, or 0 at the end */
 };
 
+/* STALE_ROWS_ALLOWED is a margin that keeps a small index from being rebuilt often; see
+ * reset_if_stale. */
 enum { STALE_ROWS_ALLOWED = 1024, FEEDS_MAX = 1 << 20 };
 
 struct fc_name_index {
@@ -122,6 +129,8 @@ static bool has_no_content(enum fc_err err)
     return err == FC_E_MISSING || err == FC_E_WITHHELD || err == FC_E_CORRUPT;
 }
 
+/* Indexes one entry and records the progress. Stops the iteration with FC_E_AGAIN when the time is
+ * up. */
 static enum fc_err index_entry(void *ctx, const struct fc_entry *entry)
 {
     struct fc_name_index *index = ctx;
@@ -215,6 +224,7 @@ enum fc_err fc_name_index_update(struct fc_name_index *index, struct fc_replica 
     enum fc_err err = fc_replica_feeds(replica, update_feed, index);
     if (err == FC_OK) {
         reset_if_stale(index);
+        /* If the index has just been emptied, the caller must call again to refill it. */
         bool needs_rebuild = index->feed_count == 0 && index->entries > 0;
         if (needs_rebuild)
             err = FC_E_AGAIN;

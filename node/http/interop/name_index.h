@@ -1,12 +1,19 @@
-/* In-memory secondary index: finds entries by names that the store does not index. It is built on
- * first use and updated as entries arrive. Thread-safe. */
+/* An in-memory index that finds entries by identifiers which the store does not index. Such an
+ * identifier is called a "name" here. The caller decides what the names of an entry are, and passes
+ * each one as 64 bits of its hash.
+ *
+ * For a look-up, first call fc_name_index_update to index the entries that have arrived since the
+ * last time. Then get candidates from fc_name_index_next, and read each with
+ * fc_name_index_read_candidate. Old names stay in the index when an entry changes, so the caller
+ * must check that the entry still has the name. Thread-safe. */
 #ifndef FC_NODE_HTTP_INTEROP_NAME_INDEX_H
 #define FC_NODE_HTTP_INTEROP_NAME_INDEX_H
 
 #include "store/core/replica/replica.h"
 #include "store/util/crypto.h"
 
-/* further names are dropped; each takes at most 40 bytes of memory */
+/* The most names that the index holds; further ones are ignored. Each takes at most 40 bytes of
+ * memory. */
 enum { FC_NAMES_MAX = 8 * 1024 * 1024 };
 
 struct fc_name_index;

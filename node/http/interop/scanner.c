@@ -18,7 +18,7 @@ struct fc_scanner {
     pthread_cond_t added;
     struct fc_thread thread;
     bool stopping;
-    /* the unfinished ones; a free slot is NULL */
+    /* The unfinished tasks. A free slot is NULL. */
     struct fc_scanner_task *tasks[FC_SCANNER_TASKS_MAX];
     struct fc_scanner_task *running;
     uint64_t turn; /* time slices so far */

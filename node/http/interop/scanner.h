@@ -15,7 +15,8 @@ struct fc_scanner_cache {
     void (*destroy)(void *data);
 };
 
-/* Embed this in a struct with the task's own state, and set `step` and `destroy`. */
+/* A piece of work that the scanner runs in short time slices. Embed this in a struct with the
+ * task's own state, and set `step` and `destroy`. */
 struct fc_scanner_task {
     /* Works on the latest commit until the monotonic time `until_us`. Returns FC_E_AGAIN to be
      * called again, or else the task's result. */
@@ -39,6 +40,7 @@ void fc_scanner_destroy(struct fc_scanner *scanner); /* NULL is fine; release al
 /* Queues a task, which takes turns with the others. The caller must release it later. On an error
  * the task is destroyed: FC_E_AGAIN if there are too many, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_scanner_add(struct fc_scanner *scanner, struct fc_scanner_task *task);
+/* The callback of fc_scanner_start. It works like the `step` of a task. */
 typedef enum fc_err fc_scanner_step(void *ctx, struct fc_replica *replica, uint64_t until_us);
 
 /* Creates and queues a task that needs no cache and owns nothing. `ctx` must stay valid even after

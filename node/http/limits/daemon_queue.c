@@ -25,8 +25,9 @@ struct fc_http_queue {
     bool closed;
     struct fc_http_queued *first, **tail;
     struct fc_http_queued *current; /* being processed by the daemon */
-    size_t count, bytes;            /* of the waiting requests */
-    size_t uncollected;             /* requests whose response has not been collected */
+    /* The number and total size of the requests that wait in the list. */
+    size_t count, bytes;
+    size_t uncollected; /* requests whose response has not been collected */
 };
 
 enum fc_err fc_http_queue_create(void (*on_done)(void *requester), struct fc_http_queue **out)
@@ -77,7 +78,7 @@ enum fc_err fc_http_queue_put(struct fc_http_queue *queue, struct fc_buf *reques
     item->deadline_us = deadline_us;
     item->requester = requester;
     item->references = 2;
-    *out = item; /* before the response can arrive */
+    *out = item; /* set first, because `on_done` may run as soon as the item is queued */
 
     pthread_mutex_lock(&queue->mutex);
     enum fc_err err = FC_OK;

@@ -1,5 +1,7 @@
-/* Memory budget for the bodies of requests and responses, with a share for each caller and for each
- * class of use, so that unfinished uploads and unread responses cannot lock others out.
+/* Limits the memory taken by the bodies of HTTP requests and responses, so that unfinished uploads
+ * and unread responses cannot lock others out. There are limits at three levels: the whole server,
+ * all anonymous callers (those without a token) together, and each single caller. Each level has
+ * one limit for requests alone, and a higher one for requests and responses together.
  * Thread-safe. */
 #ifndef FC_NODE_HTTP_LIMITS_MEMORY_H
 #define FC_NODE_HTTP_LIMITS_MEMORY_H
@@ -7,9 +9,10 @@
 #include "store/util/crypto.h"
 
 enum {
-    FC_MEMORY_BYTES_MAX = 128 * 1024 * 1024,          /* all requests and responses */
-    FC_MEMORY_REQUESTS_BYTES_MAX = 80 * 1024 * 1024,  /* all requests; the rest is for responses */
-    FC_MEMORY_ANONYMOUS_BYTES_MAX = 96 * 1024 * 1024, /* without a token; the rest is for tokens */
+    FC_MEMORY_BYTES_MAX = 128 * 1024 * 1024,         /* all requests and responses */
+    FC_MEMORY_REQUESTS_BYTES_MAX = 80 * 1024 * 1024, /* all requests; the rest is for responses */
+    /* requests and responses of all anonymous callers */
+    FC_MEMORY_ANONYMOUS_BYTES_MAX = 96 * 1024 * 1024,
     FC_MEMORY_ANONYMOUS_REQUESTS_BYTES_MAX = 48 * 1024 * 1024,
     FC_MEMORY_CALLER_REQUESTS_BYTES_MAX = 24 * 1024 * 1024, /* one token, or one IP address */
     FC_MEMORY_CALLER_BYTES_MAX = 64 * 1024 * 1024,          /* its requests and responses */
@@ -44,8 +47,11 @@ struct fc_memory_limit {
 };
 
 /* Adds `bytes` to the claim. Returns FC_E_BOUND and sets `*limit` if a limit would be exceeded, or
- * FC_E_NOMEM. A response may exceed a share that holds no other response, because it could
- * otherwise never be sent. It may never exceed the total. */
+ * FC_E_NOMEM.
+ *
+ * A response may exceed the limit for its caller, or that for anonymous callers, while no other
+ * response counts towards that limit. A very large response could otherwise never be sent.
+ * FC_MEMORY_BYTES_MAX is never exceeded. */
 FC_MUST_USE enum fc_err fc_memory_reserve(struct fc_memory *memory, struct fc_memory_claim *claim,
                                           enum fc_memory_use use, size_t bytes,
                                           struct fc_memory_limit *limit);

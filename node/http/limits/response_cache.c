@@ -6,7 +6,9 @@
 
 enum { SLOTS = 16 * 1024 };
 
-/* A response is stored under its slot number, so a later response in the same slot replaces it. */
+/* The first four bytes of a key select one of SLOTS slots. The underlying cache is keyed by that
+ * slot number, so a response replaces any earlier one in its slot, and a look-up must compare the
+ * full `key`. */
 struct cached_response {
     struct fc_hash key;
     uint64_t expires_us;
@@ -18,7 +20,7 @@ struct cached_response {
 struct fc_response_cache {
     pthread_mutex_t mutex; /* guards the members below */
     struct fc_cache cache;
-    uint32_t last_miss[SLOTS]; /* fingerprint of the slot's last miss */
+    uint32_t last_miss[SLOTS]; /* for each slot, 32 more bits of the key that last missed */
 };
 
 enum fc_err fc_response_cache_create(struct fc_cache_budget *budget,

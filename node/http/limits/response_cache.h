@@ -14,7 +14,8 @@ enum {
 
 struct fc_response_cache;
 
-/* `budget` may be NULL. Fails only with FC_E_NOMEM. */
+/* `budget` is a memory limit shared with other caches, and may be NULL. Fails only with
+ * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_response_cache_create(struct fc_cache_budget *budget,
                                                  struct fc_response_cache **responses);
 void fc_response_cache_destroy(struct fc_response_cache *responses); /* accepts NULL */

@@ -94,9 +94,11 @@ static unsigned count_places(const struct fc_http_waiters *waiters, uint64_t cal
     return count;
 }
 
-/* Tries to free a place for `newcomer` when all are taken, and returns whether it did. The caller
- * with the most places gives one up, unless the newcomer would then have more. If anonymous callers
- * occupy reserved places, a newcomer with a token always gets one of theirs. */
+/* Tries to free a place for `newcomer` when all are taken, and returns whether it did.
+ *
+ * Normally, the caller with the most places loses one, provided that it holds at least two more
+ * than the newcomer's caller. But if anonymous callers have spread into the reserved places and the
+ * newcomer has a token, the anonymous caller with the most places loses one in any case. */
 static bool evict_for(struct fc_http_waiters *waiters, const struct fc_http_waiter *newcomer)
 {
     const bool claims_reserved =

@@ -19,16 +19,17 @@ struct fc_http_waiter {
     struct fc_arrival_mark after; /* the last arrival that the request has seen */
     uint64_t until_us;            /* the deadline, on the monotonic clock */
     void *link;                   /* passed to `wake` */
-    /* A long wait takes a place, and ends early if the client closes `fd`. */
+    /* `takes_place` marks a long wait. Such a wait occupies one of the places, and ends early if
+     * the client closes its connection. `anonymous` says that the caller has no token. */
     bool takes_place, anonymous;
-    uint64_t caller; /* its token or IP address, hashed */
-    int fd;
-    struct fc_http_waiter *prev, *next;
+    uint64_t caller;                    /* its token or IP address, hashed */
+    int fd;                             /* the client's socket */
+    struct fc_http_waiter *prev, *next; /* private to the wait list */
 };
 
 struct fc_http_waiters_setup {
     void (*wake)(void *link); /* wakes a waiter; runs on the wake-up thread */
-    void *ctx;
+    void *ctx;                /* passed to `beat` */
     /* A timer tick, called a few times a second on the same thread. */
     void (*beat)(void *ctx, uint64_t now_us);
     struct fc_arrival_mark mark; /* the current end of the replica's arrival log */
