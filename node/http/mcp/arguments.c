@@ -57,8 +57,9 @@ static bool is_absent(const struct fc_json_value *value)
     return !value || fc_json_kind(value) == FC_JSON_NULL || (text && !text[0]);
 }
 
-/* Returns a string, number or boolean as text, or NULL for any other value. Language models write
- * 2024 for "2024" and the reverse. */
+/* Returns a string, number or boolean as text, or NULL for any other value. The types are treated
+ * alike because language models often send 2024 where "2024" is expected, and the reverse. `number`
+ * is storage for the result. */
 static const char *scalar_text(const struct fc_json_value *value, char number[NUMBER_BYTES])
 {
     enum fc_json_kind kind = fc_json_kind(value);
@@ -189,6 +190,8 @@ void fc_mcp_arguments_reword(const struct fc_mcp_argument *table, const char *me
         size_t len = table->parameter ? strlen(table->parameter) : 0;
         if (len > 0 && strncmp(message + 1, table->parameter, len) == 0 &&
             message[len + 1] == '"') {
+            /* Write the opening quote and the argument's name. The message resumes at its closing
+             * quote. */
             fc_buf_format(out, "\"%s", table->name);
             message += len + 1;
             break;

@@ -1,5 +1,7 @@
-/* The arguments of an MCP tool. One table for each tool generates its input schema, validates a
- * call, and maps the arguments to the query parameters of a /v1 route. */
+/* The arguments of a tool of the Model Context Protocol (MCP) server. A tool does its work by
+ * sending internal requests to this node's HTTP API, /v1. Each tool has a table of its arguments.
+ * That table is used to generate the tool's input schema, to validate a call, and to turn the
+ * arguments into the query parameters of the /v1 request. */
 #ifndef FC_NODE_HTTP_MCP_ARGUMENTS_H
 #define FC_NODE_HTTP_MCP_ARGUMENTS_H
 
@@ -7,7 +9,7 @@
 
 enum fc_mcp_argument_type {
     FC_MCP_ARG_TEXT,
-    FC_MCP_ARG_TEXTS, /* one string is taken as a list of one */
+    FC_MCP_ARG_TEXTS, /* a list of strings; a single string counts as a list of one */
     FC_MCP_ARG_COUNT, /* from 1 to `maximum` */
     FC_MCP_ARG_FLAG,
     FC_MCP_ARG_ID, /* 64 hexadecimal digits */

@@ -160,7 +160,7 @@ static const struct fc_mcp_field file_fields[] = {
     {"access_urls", FC_MCP_URLS, .description = "All of them, if there are several."},
     {0}};
 
-static const struct fc_mcp_field files_fields[] = {
+static const struct fc_mcp_field file_list_fields[] = {
     {"files", FC_MCP_PAGE, .items = file_fields},
     {"files_next", FC_MCP_ID, .description = "There are more files: pass it as `files_cursor`."},
     {"missing_parts", FC_MCP_NUMBER, .description = "Parts of the file list that this node lacks."},
@@ -173,7 +173,7 @@ static void write_files(struct fc_mcp_run *run, const struct entry_ref *entry)
     fc_http_subrequest_add(&request, "participant", entry->participant_hex);
     fc_mcp_arguments_forward(entry_arguments, run->arguments, &request);
     struct fc_json_value *page = fc_mcp_run_fetch_json(run, &request);
-    fc_mcp_result_copy(&run->result, files_fields, page);
+    fc_mcp_result_copy(&run->result, file_list_fields, page);
     fc_json_free(page);
 }
 
@@ -191,6 +191,7 @@ static void get_entry(struct fc_mcp_run *run)
     }
 
     const struct fc_json_value *description = fc_json_get(meta, "description");
+    /* Prefer texts in the requested language, and then those in the document's own. */
     run->result.languages[0] = fc_mcp_run_text(run, "lang");
     run->result.languages[1] = fc_json_get_text(description, "language");
     if (!fc_mcp_run_text(run, "files_cursor")) {
@@ -212,7 +213,7 @@ const struct fc_mcp_tool fc_mcp_get_entry = {
     "data itself: fetch a file's `url`, or give it to the user. A service's addresses are in "
     "`description.endpoints`.",
     entry_arguments,
-    (const struct fc_mcp_field *const[]){identity_fields, entry_fields, files_fields, NULL},
+    (const struct fc_mcp_field *const[]){identity_fields, entry_fields, file_list_fields, NULL},
     get_entry};
 
 /* -- get_proof --------------------------------------------------------------------------------- */
@@ -224,7 +225,8 @@ static const struct fc_mcp_argument proof_arguments[] = {
      .description = "The hit's `participant`. Required to prove that a key is absent."},
     {0}};
 
-static const struct fc_mcp_field proved_fields[] = {
+/* The fields of get_proof's result that are copied from the entry's metadata. */
+static const struct fc_mcp_field proved_entry_fields[] = {
     {"status", FC_MCP_ID, .description = "active, deprecated, ended or revoked."},
     {"encrypted_key", FC_MCP_ID,
      .description =
@@ -232,6 +234,7 @@ static const struct fc_mcp_field proved_fields[] = {
      .source = "encrypted.key"},
     {0}};
 
+/* The fields that get_proof writes itself. This table serves only for the output schema. */
 static const struct fc_mcp_field proof_fields[] = {
     {"present", FC_MCP_BOOL, .description = "False: it proves that the feed has no such key."},
     {"feed_version", FC_MCP_ID, .description = "The version of the feed that the proof is for."},
@@ -298,7 +301,7 @@ static void get_proof(struct fc_mcp_run *run)
 
     if (fc_mcp_run_fetch(run, &request, &proof)) {
         fc_json_bool(run->result.json, "present", meta != NULL);
-        fc_mcp_result_copy(&run->result, proved_fields, meta);
+        fc_mcp_result_copy(&run->result, proved_entry_fields, meta);
         write_url(run, "proof_url", path, meta ? NULL : entry.key);
         write_proof(run, &entry, fc_buf_span(&proof));
     } else if (run->status == 404) {
@@ -316,5 +319,5 @@ const struct fc_mcp_tool fc_mcp_get_proof = {
     "the user wants evidence of who published something; it does not show that the entry's claims "
     "are true. Give the user `proof_url` and the `verify` command rather than the Base64 text.",
     proof_arguments,
-    (const struct fc_mcp_field *const[]){identity_fields, proved_fields, proof_fields, NULL},
+    (const struct fc_mcp_field *const[]){identity_fields, proved_entry_fields, proof_fields, NULL},
     get_proof};

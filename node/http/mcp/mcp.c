@@ -274,8 +274,8 @@ static void answer_batch(struct fc_http_call *call, const struct fc_json_value *
 /* -- HTTP -------------------------------------------------------------------------------------- */
 
 /* Checks the origin and the credentials. Returns false after sending an error response. An invalid
- * token is refused on a public node too: an assistant could not tell that its user's restricted
- * offers are missing. */
+ * token is refused even by a public node. If it were merely ignored, an AI assistant would not
+ * notice that its user's restricted offers are missing from the results. */
 static bool check_access(struct fc_http_call *call)
 {
     enum fc_identity_state state = fc_http_identify(call)->state;

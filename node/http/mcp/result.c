@@ -8,6 +8,8 @@
 #include "store/util/append.h"
 #include "store/util/text.h"
 
+/* The longest text in general, the longest text within a hit or a file of a list, and the most
+ * items that copy_list keeps. */
 enum { MCP_TEXT_BYTES_MAX = 4000, MCP_ITEM_TEXT_BYTES_MAX = 400, MCP_LIST_MAX = 25 };
 
 /* -- schema ------------------------------------------------------------------------------------ */
@@ -203,9 +205,9 @@ static void copy_list(struct target to, const struct fc_json_value *list)
                                       count);
 }
 
-/* Whether a member of a description repeats what the result has elsewhere. The files are listed
- * separately; "labels", "names" and a single item in "titles" are what a name or title was chosen
- * from. */
+/* Whether a member of an entry's description repeats what the result has elsewhere. The files are
+ * listed separately. "labels", "names" and "titles" hold the alternatives from which a name or
+ * title has already been chosen; "titles" is kept if there are several. */
 static bool is_redundant(const char *name, const struct fc_json_value *value)
 {
     return strcmp(name, "files") == 0 || strcmp(name, "files_next") == 0 ||

@@ -1,22 +1,23 @@
-/* The result of an MCP tool. A table of fields generates the output schema, and picks the members
- * to copy from a /v1 response. Empty members are left out, long ones are shortened, and the member
- * "truncated" lists everything that was cut. */
+/* Builds the result of a Model Context Protocol (MCP) tool, as a compact copy of a response from
+ * this node's HTTP API, /v1. A table of fields says which members to copy, and also serves to
+ * generate the tool's output schema. Empty members are left out and long ones are shortened. The
+ * result's member "truncated" lists everything that was cut. */
 #ifndef FC_NODE_HTTP_MCP_RESULT_H
 #define FC_NODE_HTTP_MCP_RESULT_H
 
 #include "store/util/json/json.h"
 
 enum fc_mcp_field_type {
-    FC_MCP_ID,    /* a string that is never cut */
+    FC_MCP_ID,    /* a string that is never cut, such as an id, a date or a status */
     FC_MCP_LINK,  /* a path of this server, returned as a URL */
-    FC_MCP_TEXT,  /* prose */
+    FC_MCP_TEXT,  /* a string of prose, which is cut if it is long */
     FC_MCP_NAMES, /* a list of strings; an object in the list is reduced to its name */
     FC_MCP_URLS,  /* a list of strings, left out if it has only one */
     FC_MCP_NUMBER,
-    FC_MCP_FLAG, /* left out if false */
-    FC_MCP_BOOL,
+    FC_MCP_FLAG,   /* a boolean that is left out if false */
+    FC_MCP_BOOL,   /* a boolean that is kept even if false */
     FC_MCP_OBJECT, /* with whatever members it has */
-    FC_MCP_PAGE,   /* a list of objects with the members `items`; never cut */
+    FC_MCP_PAGE,   /* a complete list of objects, whose fields the table `items` describes */
 };
 
 /* A table ends with a row without a name. */

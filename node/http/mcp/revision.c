@@ -32,7 +32,7 @@ static bool are_equal(const char *a, const char *b)
     return a && b && strcmp(a, b) == 0;
 }
 
-/* The header may have the name as "=?base64?TEXT?=". */
+/* Whether the header's value is `name`, either as it is or encoded as "=?base64?TEXT?=". */
 static bool is_name_in_header(const char *header, const char *name)
 {
     if (!header || !name)

@@ -4,11 +4,14 @@
 
 enum { MCP_HITS_MAX = 50 };
 
-/* These macros turn the rows of the search index's facet and filter tables into arguments. The
- * BARE_ forms have no description, because only `search` describes the filters.
+/* These macros turn the rows of the search index's tables of facets and filters into tool
+ * arguments. FILTER and DATE make arguments with a description, for the `search` tool. The BARE_
+ * forms make arguments without one, for `list_facet_values`.
  *
- * The tables' texts for provider and place describe the query syntax, where single words match too.
- * A filter needs the whole value, so those two are replaced at compile time. */
+ * A filter's description normally comes from the column `values` of its row. For the provider and
+ * the place, that text describes the query syntax, in which a single word matches too. A filter
+ * argument needs the whole value, so FILTER_TEXT substitutes other texts for those two at compile
+ * time. */
 #define WHOLE_VALUE(field, values)                                                                 \
     "Filter: " values ". For words of a name, put " field ":word in `query` instead."
 #define PROVIDER_TEXT WHOLE_VALUE("provider", "the whole IRI or name")
@@ -132,6 +135,8 @@ static void search(struct fc_mcp_run *run)
     fc_mcp_result_copy(&run->result, count_fields, page);
     fc_mcp_result_copy(&run->result, search_fields, page);
 
+    /* "total" counts only the entries that match in full, so it can be 0 although there are
+     * hits. */
     bool has_hits = fc_json_count(fc_json_get(page, "hits")) > 0;
     if (has_hits && fc_json_as_int(fc_json_get(page, "total")) == 0)
         fc_json_text(run->result.json, "hint",
