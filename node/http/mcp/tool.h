@@ -1,4 +1,6 @@
-/* MCP tools. Each one asks /v1 through subrequests and returns a compact form of the response. */
+/* The tools of the Model Context Protocol (MCP) server. A tool sends "subrequests", which are
+ * internal requests to this node's HTTP API (/v1), and returns a compact form of their
+ * responses. */
 #ifndef FC_NODE_HTTP_MCP_TOOL_H
 #define FC_NODE_HTTP_MCP_TOOL_H
 

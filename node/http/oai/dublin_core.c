@@ -42,6 +42,7 @@ static void put_element(struct writer *writer, const char *element, const char *
     if (tag_len > 0)
         fc_markup(out, NULL, " xml:lang=\"%.*s\"", (int)tag_len, language);
     fc_markup(out, NULL, ">%s</dc:%s>\n", text, element);
+    /* If an identical element was written before, remove this one again. */
     if (!out->failed && !add_if_unseen(writer, fc_span(out->data + start, out->len - start)))
         out->len = start;
 }
@@ -128,7 +129,8 @@ static const char *type_of(const char *kind)
     return kind && strstr(kind, "service") ? "Service" : kind;
 }
 
-/* A document that cannot be described adds nothing. */
+/* Writes the elements for one document, or nothing if it cannot be parsed. The publisher, dates and
+ * type are taken only from the main entry, and not from its parts. */
 static enum fc_err put_document(struct writer *writer, struct fc_span content, bool is_part)
 {
     struct fc_document document = {0};
@@ -148,6 +150,8 @@ static enum fc_err put_document(struct writer *writer, struct fc_span content, b
     return err == FC_E_NOMEM ? err : FC_OK;
 }
 
+/* Adds the values from one part of a large dataset. Skips a part that was read before or whose
+ * content is unavailable. */
 static enum fc_err put_part(void *ctx, struct fc_span key)
 {
     struct writer *writer = ctx;

@@ -63,7 +63,8 @@ enum fc_err fc_pmh_write_header(struct fc_pmh_records *records, const struct fc_
     return fc_buf_check(out);
 }
 
-/* Wraps the export's look-ups of other entries while it describes `entry`. */
+/* The DCAT export looks up related entries through callbacks. This struct wraps the standard
+ * callbacks, `others`, so that find_holder can treat the key of `entry` specially. */
 struct lookup {
     struct fc_dcat_others others;
     const struct fc_dcat_entry *entry;
@@ -136,6 +137,7 @@ static enum fc_err put_dcat(struct fc_pmh_records *records, struct fc_dcat_entry
     if (err != FC_OK)
         return err;
 
+    /* If the time of signing is unknown, the entry keeps the time of its activity. */
     uint64_t signed_ms = fc_feed_times_of(&records->times, entry->version);
     if (signed_ms)
         entry->signed_ms = signed_ms;

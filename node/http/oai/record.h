@@ -15,9 +15,11 @@ struct fc_pmh_records {
     struct fc_replica *replica;
     const char *base;     /* the node's URL */
     const char *contexts; /* the operator's folder of JSON-LD contexts */
-    /* While the search index is rebuilt, wait instead of leaving agents out. */
+    /* A record includes agents, such as the publisher, that are found through the search index.
+     * While the index is being rebuilt they are left out, and `others.behind` is set. This flag
+     * tells the caller to discard such a record and to try again later. */
     bool waits_for_index;
-    /* looks up the entries that a record refers to; set up on first use */
+    /* Looks up the entries that a record refers to. It is initialised on first use. */
     struct fc_dcat_http_others others;
     struct fc_hash times_participant; /* whose feed `times` describes */
     struct fc_feed_times times;       /* when that feed's versions were signed */

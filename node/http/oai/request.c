@@ -79,7 +79,8 @@ static bool is_uri(const char *text)
         if (fc_ascii_hex((uint8_t)at[1]) < 0 || fc_ascii_hex((uint8_t)at[2]) < 0)
             return false;
 
-    /* Escaping must do no more than expand & and ', each by four bytes. */
+    /* fc_markup_text silently drops some characters. Detect that by the length of its output, which
+     * should grow by exactly four bytes for each & ("&amp;") and each ' ("&#39;"). */
     struct fc_buf escaped = {0};
     size_t growth = 0;
     for (const char *at = text; *at; at++)
@@ -191,6 +192,7 @@ static enum fc_err read_form(struct fc_pmh_request *request, struct fc_span form
     struct fc_buf name = {0}, value = {0};
     struct fc_span raw_name, raw_value;
     enum fc_err err = FC_OK;
+    /* Ignore trailing spaces and line ends. */
     while (form.len > 0 && memchr(" \r\n", form.data[form.len - 1], 3))
         form.len--;
     while (err == FC_OK && fc_query_next(&form, &raw_name, &raw_value)) {
@@ -265,7 +267,9 @@ static void check_arguments(struct fc_pmh_request *request)
     }
 }
 
-/* The first second of `from`, or the last second of `until`. */
+/* Parses the argument "from" or "until" as Unix time in seconds. A day without a time means its
+ * first second for "from", and its last second for "until". Returns `fallback` if the argument is
+ * absent, or after reporting that it is invalid. */
 static int64_t read_date(struct fc_pmh_request *request, enum fc_pmh_argument which,
                          int64_t fallback)
 {
@@ -296,6 +300,7 @@ static uint64_t clamp_time(int64_t seconds)
     return (uint64_t)seconds > END_S ? END_S : (uint64_t)seconds;
 }
 
+/* Fills in `request->list` from the arguments that select the format, the period and the set. */
 static void read_list(struct fc_pmh_request *request)
 {
     struct fc_pmh_list *list = &request->list;
@@ -322,9 +327,10 @@ static void read_list(struct fc_pmh_request *request)
         list->set = (struct fc_hash){0}; /* matches no participant */
 }
 
-/* Replaces `request->list` with the token's. The protocol allows only the verb next to a token. But
- * piveau's importer repeats its first request's arguments every time, so arguments that agree with
- * the token are accepted. */
+/* Replaces `request->list` with the list that the resumption token encodes. The protocol allows no
+ * argument but the verb next to a token. However, the importer of piveau, a data portal software,
+ * repeats its first request's arguments every time. So arguments that agree with the token are
+ * accepted. */
 static void apply_token(struct fc_pmh_request *request)
 {
     char *const *given = request->arguments;

@@ -27,15 +27,18 @@ enum fc_pmh_argument {
 enum { FC_PMH_ARGUMENTS = FC_PMH_TOKEN + 1, FC_PMH_TOKEN_BYTES = 192 };
 enum fc_pmh_format { FC_PMH_DUBLIN_CORE, FC_PMH_DCAT_AP };
 
-/* A list and a position in it: all that a resumption token holds. */
+/* Which items a list request selects, and how far the listing has come. A resumption token encodes
+ * all of this, so the server keeps no state between pages. */
 struct fc_pmh_list {
     enum fc_pmh_format format;
     uint64_t from_s, to_s; /* from_s <= datestamp < to_s, Unix time */
     bool has_set;
-    struct fc_hash set; /* a participant; in ListSets, the last one listed */
-    uint64_t after_us;  /* log time of the last record listed */
-    uint64_t cursor;    /* items on earlier pages */
-    uint64_t size;      /* of the complete list, as estimated for its first page */
+    /* A participant's id, if `has_set`. In a list of records, only that participant's entries are
+     * selected. In ListSets it is the position instead: the last participant that was listed. */
+    struct fc_hash set;
+    uint64_t after_us; /* the changelog's time of the last record listed */
+    uint64_t cursor;   /* items on earlier pages */
+    uint64_t size;     /* the number of items on all pages, as estimated for the first page */
 };
 
 struct fc_pmh_request {

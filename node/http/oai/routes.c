@@ -24,15 +24,16 @@ enum {
     PAGE_BYTES = 1024 * 1024,        /* a page ends with the record that passes this */
     PAGE_CONTENT_BYTES = 512 * 1024, /* a page also ends after converting this much of documents */
     COUNTED_ITEMS = 20000,           /* the size of a longer list is estimated */
-    /* after this, records are sent without the agents that are not indexed yet */
+    /* How long a request waits for the search index to be rebuilt; see put_record. */
     INDEX_WAIT_MS = 10 * 1000,
-    FORM_BYTES = 16 * 1024,
+    FORM_BYTES = 16 * 1024, /* the largest body of a POST request */
 };
 
 /* The response being built. It lives as long as the request. */
 struct response {
     struct fc_pmh_request request;
     char base[FC_HTTP_BASE_BYTES];
+    /* the changelog's first and last times, and its number of deletions */
     struct fc_activity_summary log;
     uint64_t date_ms;               /* the responseDate */
     struct fc_buf body;             /* the content of the verb's element */
@@ -81,8 +82,10 @@ static void put_format(struct response *response, const char *prefix, const char
               prefix, schema, ns);
 }
 
-/* Section 3.5: the last of several pages has an empty token. The size is always given, because
- * piveau's importer requires it, and is never so small that a client could stop early. */
+/* Appends the resumption token, unless the whole list fits on one page. The last of several pages
+ * has an empty token (section 3.5). The list's size is always given, because the importer of the
+ * piveau portal software requires it. While pages remain, the size is kept above the number of
+ * items sent, so that no client stops early. */
 static void put_token(struct response *response)
 {
     struct fc_pmh_list next = response->request.list;
@@ -165,7 +168,8 @@ static enum fc_err put_item(void *ctx, const struct fc_activity *activity)
     size_t start = response->body.len;
     if (response->items >= (headers_only ? PAGE_ITEMS : PAGE_RECORDS) || start >= PAGE_BYTES ||
         response->content_bytes >= PAGE_CONTENT_BYTES) {
-        /* The next page must not be empty: check that this item can be listed. */
+        /* The page is full. Announce another page only if this item can be listed, because that
+         * page must not be empty. To find out, write the item's header and discard it again. */
         enum fc_err err = fc_pmh_write_header(response->records, activity, &response->body);
         response->body.len = start;
         response->more = err == FC_OK;
@@ -201,8 +205,9 @@ static enum fc_err add_feed_size(void *ctx, const struct fc_feed *feed)
     return FC_OK;
 }
 
-/* Sets the list's size after its first page, by counting the rest. If that is too long, it uses an
- * upper bound: all deletions plus all entries. */
+/* Sets the size of the whole list once its first page is written, by counting the remaining items.
+ * The count stops at COUNTED_ITEMS. An upper bound is then used instead: the number of logged
+ * deletions, plus the entries of all selected feeds. */
 static enum fc_err estimate_size(struct response *response, struct fc_activity_selection rest)
 {
     struct fc_pmh_list *list = &response->request.list;

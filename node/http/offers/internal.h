@@ -23,19 +23,22 @@ void fc_built_in_shapes_finish(struct fc_built_in_shapes *built_in);
 /* Returns the class IRI of the built-in form for a kind of entry, or NULL if there is none. */
 const char *fc_built_in_class(const char *kind);
 
-/* Whether rules that describe the class replace its built-in form, and do not just complete it.
- * Gaia-X's shapes are closed, so an added field would break them. */
+/* Returns true if the built-in form of this class is dropped when the federation's rules describe
+ * the class. Otherwise the two are merged. Merging does not work for Gaia-X's shapes, because they
+ * are closed: an offer with any additional field would violate them. */
 bool fc_built_in_is_replaceable(const char *class_iri);
 
 /* -- service_inputs.c -------------------------------------------------------------------------- */
 
-/* Adds what is special about a built-in service field to its open JSON object. "instead" is a word
- * that the user may give in place of a value, such as "none". Returns true if it has also written
- * "input", the kind of control, with its settings. */
+/* Some fields of the built-in form for services need special treatment. For such a field, this adds
+ * members to the field's open JSON object. The member "instead" is a word that the user may give in
+ * place of a value, such as "none". Returns true if it has also written the member "input", which
+ * names the kind of control, and that control's settings. */
 bool fc_service_input_json(struct fc_json *json, const char *class_iri, const char *predicate);
 
 /* -- form_choices.c ---------------------------------------------------------------------------- */
 
+/* The parts of the federation's rules in which a field's possible values are looked up. */
 struct fc_choice_source {
     const struct fc_shacl_shapes *shapes; /* of the rules; may be NULL */
     const struct fc_rdf *vocabulary;      /* of the rules; may be NULL */
@@ -51,6 +54,7 @@ bool fc_form_choices_json(struct fc_json *json, const struct fc_choice_source *s
 
 /* -- form.c ------------------------------------------------------------------------------------ */
 
+/* The two sets of shapes from which a form is generated. */
 struct fc_form_source {
     const struct fc_shacl_shapes *built_in;
     struct fc_choice_source rules;
