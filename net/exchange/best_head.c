@@ -4,7 +4,9 @@
 
 #include "store/core/ledger/frozen.h"
 
-/* Whether the held head, or the lack of one, may lose to a head that is no newer. */
+/* Whether a head with the same or a lower version could replace the stored head, if there is one.
+ * That is so if the feed is frozen or was rolled back (fc_frozen_by), unless the revocation names
+ * exactly the stored head as the last valid one (fc_frozen_names). */
 static bool may_lose_to_older(struct fc_core *core, const struct fc_hash *participant)
 {
     struct fc_freeze freeze;
@@ -19,11 +21,14 @@ static bool may_lose_to_older(struct fc_core *core, const struct fc_hash *partic
            !fc_frozen_names(&freeze, &feed.head_hash);
 }
 
-/* Whether the certificate may end a revocation or a conflict of recoveries, during which heads were
- * refused. An ordinary renewal does not. */
+/* Whether the certificate may end a period in which the participant's heads were refused. They are
+ * refused while it is revoked, and while two of its recoveries conflict. A recovery is a
+ * certificate by which the participant replaces its own feed key. */
 static bool may_readmit(const struct fc_ledger *ledger, const struct fc_certificate *certificate)
 {
-    /* Only the governors' later certificates can: not the first (g = 1), nor a recovery (r > 0). */
+    /* `g` numbers the certificates that the governors issue to a participant, from 1. `r` is 0 in
+     * those, and above 0 in a recovery. Neither a first certificate nor a recovery can readmit
+     * anyone. */
     if (certificate->g == 1 || certificate->r != 0)
         return false;
     /* Look for an earlier revocation or recovery of the same participant. `g` is the serial number
@@ -57,9 +62,10 @@ void fc_best_head_review(struct fc_core *core, const struct fc_arrival *arrival)
     if (!changed)
         return;
 
-    /* Having once been in a peer's state no longer proves that this node has all that it has. */
+    /* Clear the history of this node's past states. It serves to skip the comparison with a peer
+     * that is in one of them, but such a peer may now hold the better head. */
     fc_history_finish(&core->history);
-    core->freezes++;
+    core->freezes++; /* makes the comparisons in progress run again */
     for (uint32_t i = 0; i < core->session_count; i++) {
         core->sessions[i]->sync.audit = true; /* requests a full comparison */
         fc_session_wake(core->sessions[i]);
@@ -73,6 +79,7 @@ bool fc_best_head_may_replace_newer(const struct fc_core *core, const struct fc_
         fc_ledger_participant(fc_replica_ledger(core->config.replica), &arrival->subject,
                               &member) != FC_OK)
         return false;
+    /* The member is revoked, or the head was signed before its latest key replacement. */
     return member.revocation ||
            fc_version_incarnation(arrival->version) < member.certificate->certificate.incarnation;
 }
@@ -99,7 +106,8 @@ bool fc_best_head_may_be_better(struct fc_core *core, const struct fc_participan
     if (!fc_frozen_by(fc_replica_ledger(core->config.replica), &participant->id, feed.version,
                       &freeze))
         return version > feed.version;
-    /* An announcement has no hash: any head at the last valid version may be the named one. */
+    /* The head that the revocation names by its hash ranks best. A peer's announcement gives only a
+     * version, so assume that a head at the last valid version is that head. */
     bool named = version == freeze.last_valid && !fc_hash_is_zero(&freeze.last_head);
     return fc_frozen_prefers(
         &freeze, (struct fc_frozen_head){version, named},

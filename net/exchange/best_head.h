@@ -1,13 +1,17 @@
-/* Feeds whose newest head is not always the best one: frozen feeds, and those that a recovery
- * rolled back (store/core/ledger/frozen.h). Announcements and cursors assume that a higher version
- * replaces a lower one, so these functions name the cases that need a sync or a comparison. */
+/* Handles the feeds in which a lower version can replace a higher one. That happens if the
+ * governors freeze a feed at an earlier version, or if a key replacement rolls it back. All nodes
+ * then rank the feed's heads by the same rules (store/core/ledger/frozen.h), and keep the best.
+ *
+ * Ordinary replication assumes that the higher version wins, so it would not deliver such a head.
+ * These functions detect the cases that need an extra sync or a full comparison with a peer. */
 #ifndef FC_NET_BEST_HEAD_H
 #define FC_NET_BEST_HEAD_H
 
 #include "net/session/session.h"
 
-/* Starts a comparison with every peer if this new revocation or certificate may make a head count
- * that the node has ignored, refused or replaced. */
+/* Call this for each new revocation or certificate. Such a record can bring back a head that this
+ * node has earlier ignored, refused or replaced. If it may, a comparison with every peer is
+ * started, to fetch that head again. */
 void fc_best_head_review(struct fc_core *core, const struct fc_arrival *arrival);
 
 /* Whether this new head may be better than a higher version that a peer holds. */

@@ -1,44 +1,54 @@
-/* Catch-up: brings feeds up to date, a few at a time, each from one peer. It asks for the changes
- * first. If they do not lead to the signed root, it compares the state trees (a "walk"), and as a
- * last resort fetches the whole feed. The peer sends one block for each unit of credit that it is
- * granted. */
+/* Catch-up brings feeds up to date when a single delta is not enough. A few feeds are transferred
+ * at a time, each from one peer. Names in the code call a transfer a "load".
+ *
+ * A transfer first asks for the changes since the stored version. If those do not lead to the root
+ * in the signed head, it compares the two nodes' state trees, which is called a "walk". As a last
+ * resort it fetches the whole feed (a full sync). A full sync reads the feed in a first pass, and
+ * then fetches what has changed meanwhile.
+ *
+ * Entries travel in blocks. For flow control, the receiver grants credit, and the peer sends one
+ * block for each unit of it. */
 #ifndef FC_NET_CATCHUP_H
 #define FC_NET_CATCHUP_H
 
 #include "net/session/session.h"
 
 enum {
-    FC_LOADS_MAX = 8,       /* feeds being caught up at once */
-    FC_CREDIT = 4,          /* blocks in flight for each */
-    FC_CREDIT_BATCHES = 16, /* for one feed per peer, when many are applied in one transaction */
-    FC_WINDOW_BLOCKS = 64,  /* the most blocks in flight on a fast link */
+    FC_LOADS_MAX = 8, /* feeds being caught up at once */
+    FC_CREDIT = 4,    /* blocks in flight for each transfer */
+    /* The larger credit that one transfer per peer gets if the core handles many events in one
+     * transaction (`batches` in its configuration). */
+    FC_CREDIT_BATCHES = 16,
+    FC_WINDOW_BLOCKS = 64,             /* the most blocks in flight on a fast link */
     FC_WINDOW_BYTES = 8 * 1024 * 1024, /* the most bytes in flight on a fast link */
     FC_BLOCK_US = 15 * FC_SECOND_US,   /* timeout for a peer's next block */
     FC_LOADS_LOST_MAX = 3,             /* consecutive timeouts before the session is closed */
 
-    /* When events are batched, fully received feeds wait to be applied together, up to this many
-     * feeds, bytes or microseconds. */
+    /* A transfer is "through" when it is fully received. With `batches`, such feeds wait to be
+     * applied together, until one of these limits on their number, size and waiting time is
+     * reached. */
     FC_THROUGH_MAX = 24,
     FC_THROUGH_BYTES = 8 * 1024 * 1024,
     FC_THROUGH_US = FC_SECOND_US / 4,
-    FC_THROUGH_CHANGES_US = FC_SECOND_US / 10, /* the time, for changes to a held feed */
+    FC_THROUGH_CHANGES_US = FC_SECOND_US / 10, /* the shorter wait for changes to a stored feed */
 
     /* After this time, a transfer must average FC_SLOW_BYTES_PER_S. */
     FC_SLOW_US = 60 * FC_SECOND_US,
     FC_SLOW_BYTES_PER_S = 32 * 1024,
-    FC_YIELD_US = 5 * FC_SECOND_US, /* the same, while a bootstrap peer waits for its first sync */
+    /* Replaces FC_SLOW_US for a transfer that holds up the first sync with a bootstrap peer. */
+    FC_YIELD_US = 5 * FC_SECOND_US,
     FC_SUSPECT_US = 600 * FC_SECOND_US, /* after a failed transfer, other peers are asked first */
 
     FC_PAUSED_BYTES_MIN = 1024 * 1024, /* an interrupted full sync with less than this restarts */
     FC_PAUSED_S = 3600,                /* how long a larger one is kept */
-    FC_PAUSED_WAIT_S = 10,             /* for a peer that can send its rest */
+    FC_PAUSED_WAIT_S = 10,             /* how long to wait for a peer that can resume it */
     /* Changes with at most this much new content may use the disk's reserve, if they do not make
      * the feed larger. */
     FC_SMALL_CHANGES_BYTES = 1024 * 1024,
 
-    FC_WALK_QUEUE_MAX = 65536,
-    FC_BACKOFFS_MAX = 256,
-    FC_BACKOFF_US = FC_SECOND_US,
+    FC_WALK_QUEUE_MAX = 65536,    /* subtrees that a walk may have queued */
+    FC_BACKOFFS_MAX = 256,        /* feeds whose failures are remembered */
+    FC_BACKOFF_US = FC_SECOND_US, /* the wait after a feed's first failure */
     FC_BACKOFF_DOUBLINGS_MAX = 8,
 };
 
@@ -51,7 +61,7 @@ enum fc_load_stage {
 };
 
 struct fc_catchup { /* one feed being brought up to date from one peer */
-    bool used;
+    bool used;      /* this slot holds a transfer */
     struct fc_hash participant;
     struct fc_session *session;
     uint64_t id; /* matches responses to the current request */
@@ -61,16 +71,17 @@ struct fc_catchup { /* one feed being brought up to date from one peer */
     struct fc_hash head_hash;
     bool whole;  /* requested the whole feed, regardless of what is held */
     bool walked; /* the tree was walked once */
-    bool wide;   /* has FC_CREDIT_BATCHES */
+    bool wide;   /* its credit is FC_CREDIT_BATCHES */
     bool rest;   /* resumes an earlier transfer, perhaps from another peer */
     bool sound;  /* the first pass of a full sync is in progress, with nothing rejected so far */
-    fc_version since;  /* of the head that the pass started under */
+    fc_version since;  /* the version of the peer's head when the pass began */
     uint32_t restarts; /* of the walk, because the peer's head changed */
     uint32_t blocks_in;
     uint32_t extra_credit; /* granted beyond FC_CREDIT_BATCHES */
-    /* Decompressed bytes received, and their limits by the feed's quota. */
+    /* The decompressed bytes of entries (`items`) and of documents (`frames`) received so far, and
+     * the limits that the feed's quota puts on them. */
     uint64_t items_bytes, frames_bytes, items_max, frames_max;
-    uint64_t deadline_us;
+    uint64_t deadline_us; /* when the wait for the peer's next message times out */
     uint64_t begun_us, bytes_in;
     uint64_t needed_bytes;   /* of disk space, as estimated when it began */
     struct fc_prefix *queue; /* the subtrees that a walk has yet to fetch */
@@ -78,7 +89,8 @@ struct fc_catchup { /* one feed being brought up to date from one peer */
     uint32_t asked; /* this many at the front of the queue were requested */
 };
 
-/* Catches up to a head of this version, which the peer announced. */
+/* Starts a transfer in the free slot `load`, to bring the participant's feed to the version that
+ * the peer has announced. */
 void fc_catchup_begin(struct fc_core *core, struct fc_catchup *load, struct fc_session *session,
                       const struct fc_hash *participant, fc_version version);
 
@@ -119,7 +131,8 @@ bool fc_paused_is_worthwhile(const struct fc_catchup *load);
 /* Pauses the full syncs that were in progress when the node last stopped. */
 void fc_paused_restore(struct fc_core *core);
 
-/* Takes over `load->load` if it is worth keeping; the oldest paused sync is evicted. */
+/* Pauses a full sync, if enough of it has arrived: takes ownership of `load->load` and sets it to
+ * NULL. If the list of paused syncs is full, the oldest is dropped. */
 void fc_paused_keep(struct fc_core *core, struct fc_catchup *load);
 
 /* Returns the earliest time to ask this peer for a head: 0, or later if the peer cannot resume the
@@ -127,7 +140,7 @@ void fc_paused_keep(struct fc_core *core, struct fc_catchup *load);
 uint64_t fc_paused_ask_at_us(const struct fc_core *core, const struct fc_session *session,
                              const struct fc_pending *pending);
 
-/* Hands over the paused sync of its feed, if any. */
+/* If there is a paused sync of `load`'s feed, moves it into `load`, to be resumed. */
 void fc_paused_take(struct fc_core *core, struct fc_catchup *load);
 
 /* Drops the paused syncs that have expired by `now_us`; FC_NEVER drops all. */
@@ -152,8 +165,11 @@ struct fc_backoff {
     uint64_t until_us;
 };
 
+/* Returns the earliest time to try the feed again, or 0 if it has not failed. */
 uint64_t fc_backoff_until_us(const struct fc_core *core, const struct fc_hash *participant);
+/* Returns how often the feed has failed, up to FC_BACKOFF_DOUBLINGS_MAX. */
 uint32_t fc_backoff_doublings(const struct fc_core *core, const struct fc_hash *participant);
+/* Records a failure, and doubles the wait. */
 void fc_backoff_add(struct fc_core *core, const struct fc_hash *participant);
 void fc_backoff_forget(struct fc_core *core, const struct fc_hash *participant);
 

@@ -7,7 +7,7 @@
 #include "net/session/pending.h"
 #include "store/core/replica/load_saved.h"
 
-/* Keeps them in arrival order. */
+/* Removes a paused sync from the list, and keeps the others in order. */
 static void remove_at(struct fc_core *core, uint32_t index)
 {
     core->paused_count--;
@@ -42,11 +42,14 @@ static void append(struct fc_core *core, const struct fc_hash *participant, stru
 
 bool fc_paused_is_worthwhile(const struct fc_catchup *load)
 {
+    /* A transfer that has been resumed before (`rest`) was already large enough then. */
     return load->rest || load->bytes_in >= FC_PAUSED_BYTES_MIN;
 }
 
 void fc_paused_keep(struct fc_core *core, struct fc_catchup *load)
 {
+    /* Only a full sync that is in its first pass and has had nothing rejected (`sound`) can be
+     * resumed. */
     if (!load->sound || !fc_paused_is_worthwhile(load) || !ensure_list(core))
         return; /* it will be fetched again */
     if (core->paused_count == FC_LOADS_MAX)
@@ -68,6 +71,8 @@ void fc_paused_restore(struct fc_core *core)
             core->tidy_due = true;
         }
     }
+    /* The loop always ends with an error code. This passes it to the core only if the store has
+     * failed. */
     (void)fc_core_store_failed(core, err);
 }
 

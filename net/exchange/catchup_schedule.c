@@ -35,7 +35,7 @@ static uint32_t count_loading(const struct fc_core *core, const struct fc_sessio
 
 /* Returns the disk space that the transfers in progress have yet to take. A full sync (`whole`)
  * writes as it receives, so its received bytes are deducted. */
-static uint64_t promised_bytes(const struct fc_core *core)
+static uint64_t reserved_bytes(const struct fc_core *core)
 {
     uint64_t bytes = 0;
     for (uint32_t i = 0; i < core->load_count; i++) {
@@ -48,9 +48,10 @@ static uint64_t promised_bytes(const struct fc_core *core)
     return bytes;
 }
 
-/* A bootstrap peer in its first sync may be a newcomer's only honest peer. Once it is known to be a
- * member (not `unproven`), and until a transfer from it fails, neither the failures nor the
- * slowness of other peers make it wait. */
+/* Whether the peer is exempt from waiting for the failures and the slowness of other peers. That
+ * applies to a bootstrap peer during its first sync, because it may be a new node's only honest
+ * peer. The peer must be known to be a member (not `unproven`), and no transfer from it may have
+ * failed. */
 static bool has_priority(const struct fc_session *session)
 {
     return session->first_sync && !session->unproven && session->peer->load_failed_us == 0;
@@ -62,7 +63,8 @@ static bool is_suspect(const struct fc_core *core, const struct fc_session *sess
     return failed_us != 0 && core->now_us - failed_us < FC_SUSPECT_US;
 }
 
-/* Whether a pending head may be fetched now; records when to check again. */
+/* Whether a pending head may be fetched now. If it only has to wait for some time, this also makes
+ * the scheduler run again by then (`core->catchup_at_us`). */
 static bool is_ready(struct fc_core *core, const struct fc_session *session,
                      const struct fc_pending *pending)
 {
@@ -70,22 +72,28 @@ static bool is_ready(struct fc_core *core, const struct fc_session *session,
         return false;
     if (core->space.waiting_count > 0 &&
         fc_space_is_insufficient(core, &pending->participant, pending->version,
-                                 promised_bytes(core)))
+                                 reserved_bytes(core)))
         return false;
 
+    /* Wait for the latest of three times: the end of the feed's backoff, the head's own due time,
+     * and the end of the wait for another peer that could resume an interrupted sync of the
+     * feed. */
     uint64_t at_us = has_priority(session) ? 0 : fc_backoff_until_us(core, &pending->participant);
     if (at_us < pending->due_us)
         at_us = pending->due_us;
-    uint64_t discard_us = fc_paused_ask_at_us(core, session, pending);
-    if (at_us < discard_us)
-        at_us = discard_us;
+    uint64_t resume_wait_until_us = fc_paused_ask_at_us(core, session, pending);
+    if (at_us < resume_wait_until_us)
+        at_us = resume_wait_until_us;
     if (at_us > core->now_us)
         core->catchup_at_us = fc_earlier(core->catchup_at_us, at_us);
     return at_us <= core->now_us;
 }
 
-/* A session's next head that is worth fetching. Each is validated again first; one that no longer
- * needs a catch-up is dropped, or waits for something else, such as disk space. */
+/* Returns the session's next pending head that can be fetched now, or NULL. Sets `*needed_bytes` to
+ * the disk space that the transfer is expected to take.
+ *
+ * Each head is validated again first. One that fails is passed to fc_retry_one, which drops it or
+ * makes it wait for something else. */
 static struct fc_pending *find_candidate(struct fc_core *core, struct fc_session *session,
                                          uint64_t *needed_bytes)
 {
@@ -100,7 +108,7 @@ static struct fc_pending *find_candidate(struct fc_core *core, struct fc_session
             return NULL;
         /* FC_E_GAP means that the head is valid, but does not directly follow the stored one. */
         const bool is_wanted = err == FC_OK || err == FC_E_GAP;
-        if (is_wanted && fc_space_fits(core, &head, promised_bytes(core), needed_bytes))
+        if (is_wanted && fc_space_fits(core, &head, reserved_bytes(core), needed_bytes))
             return &session->pending[i];
         if (!is_wanted && !fc_retry_one(core, session, i))
             return NULL;
@@ -114,7 +122,8 @@ static bool wants_transfer(const struct fc_core *core, const struct fc_pending *
            !fc_space_is_insufficient(core, &pending->participant, pending->version, 0);
 }
 
-/* Whether a peer with priority waits for this feed, or for any slot. */
+/* Whether this transfer holds up a peer that has priority. It does if that peer offers the same
+ * feed, or if it offers any feed while other peers occupy all the slots. */
 static bool blocks_priority(const struct fc_core *core, const struct fc_catchup *load)
 {
     bool full = count_loading(core, NULL) >= FC_LOADS_MAX;
@@ -133,8 +142,10 @@ static bool blocks_priority(const struct fc_core *core, const struct fc_catchup 
     return false;
 }
 
-/* A very slow peer must not block catch-up from others. Each new attempt gets twice the time, so
- * that a slow but honest link eventually succeeds. */
+/* Whether to end a very slow transfer for the sake of other peers. It ends after FC_YIELD_US if it
+ * holds up a peer with priority. Otherwise it ends after FC_SLOW_US, if any other peer has a feed
+ * to fetch. That time doubles with each failed attempt, so that a slow but honest link eventually
+ * succeeds. */
 static bool should_yield(struct fc_core *core, const struct fc_catchup *load)
 {
     uint64_t timeout_us = (uint64_t)FC_SLOW_US << fc_backoff_doublings(core, &load->participant);
@@ -169,7 +180,8 @@ static void end_stalled_transfers(struct fc_core *core)
     }
 }
 
-/* The next head worth fetching, round-robin over the sessions that are suspect, or are not. */
+/* Returns the next head to fetch, and its session in `*from`. The sessions take turns. Only suspect
+ * peers are considered if `suspect` is set, and only the others if it is not. */
 static struct fc_pending *next_candidate(struct fc_core *core, bool suspect,
                                          struct fc_session **from, uint64_t *needed_bytes)
 {
@@ -186,6 +198,8 @@ static struct fc_pending *next_candidate(struct fc_core *core, bool suspect,
     return pending;
 }
 
+/* Allocates the transfer slots on first use. A core that batches events gets extra slots for the
+ * feeds that are fully received and wait to be applied together. */
 static bool ensure_slots(struct fc_core *core)
 {
     if (core->loads)

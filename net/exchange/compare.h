@@ -1,17 +1,24 @@
-/* Set reconciliation: compares all stored records with a peer's and fetches the missing ones. The
- * peer sends coded symbols (net/wire/riblt.h) or a list of all its items. An audit is a comparison
- * that is made although the sync cursor shows nothing missing. */
+/* Set reconciliation: finds the records that a peer has and this node lacks, and fetches them. Each
+ * record is represented by a short id, its "item". The peer sends either a list of all its items,
+ * or coded symbols (net/wire/riblt.h), from which the difference between the two sets can be
+ * decoded.
+ *
+ * An audit is a comparison that is made as a precaution, when nothing is known to be missing. */
 #ifndef FC_NET_COMPARE_H
 #define FC_NET_COMPARE_H
 
 #include "net/session/session.h"
 
 enum {
-    FC_AUDIT_REST_US = 60 * FC_SECOND_US, /* before comparing again with a peer that compared */
-    FC_AUDIT_WAIT_US = 2 * FC_SECOND_US,  /* wait for missing records to arrive on their own */
-    FC_AUDIT_WAIT_MAX = 64,               /* if at most this many are missing */
+    /* A peer's COMPARE makes this node compare in return, unless it has done so within this
+     * time. */
+    FC_AUDIT_REST_US = 60 * FC_SECOND_US,
+    /* Missing records may already be on their way. If at most FC_AUDIT_WAIT_MAX are missing, an
+     * audit waits this long before it requests them. */
+    FC_AUDIT_WAIT_US = 2 * FC_SECOND_US,
+    FC_AUDIT_WAIT_MAX = 64,
     FC_COMPARE_GUESS = 12,      /* symbols an audit asks for: most of the time nothing differs */
-    FC_COMPARE_ROUNDS_MAX = 16, /* of symbols; then all items are requested */
+    FC_COMPARE_ROUNDS_MAX = 16, /* requests for symbols before the whole list is requested */
     FC_COMPARE_LISTS_MAX = 64,  /* SKETCH messages that a list of items may take */
 };
 

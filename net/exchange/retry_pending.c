@@ -13,11 +13,13 @@ bool fc_retry_one(struct fc_core *core, struct fc_session *session, uint32_t at)
     return open;
 }
 
-/* True if one of this session's pending records no longer waits for another record. */
+/* Retries the session's records that wait for another record. Returns true if any of them has
+ * stopped waiting for that. */
 static bool retry_session(struct fc_core *core, struct fc_session *session)
 {
     bool progress = false;
-    /* Backwards: items that must keep waiting are put back behind the loop's position. */
+    /* Iterate backwards, because a record that must keep waiting is appended to the list again. A
+     * retry may also shorten the list. */
     for (uint32_t i = session->pending_count; i-- > 0 && core->err == FC_OK;) {
         if (i >= session->pending_count || session->pending[i].wait != FC_WAIT_RECORD)
             continue;
@@ -61,7 +63,9 @@ void fc_retry_drop_orphans(struct fc_core *core, struct fc_session *session)
         if (session->pending[i].wait != FC_WAIT_RECORD)
             continue;
         struct fc_pending taken = fc_pending_take(session, i);
-        if (taken.type != FC_RECORD_CHECKPOINT) /* it may wait for a descriptor */
+        /* Declining the record keeps comparisons from fetching it again. A checkpoint is not
+         * declined, because it may only be waiting for its node's descriptor. */
+        if (taken.type != FC_RECORD_CHECKPOINT)
             fc_declined_add(session, &taken.hash);
         fc_pending_finish(&taken);
     }
@@ -75,6 +79,8 @@ static void request_overdue(struct fc_session *session, uint32_t at)
     fc_cursor_rewind(session, taken.index);
 }
 
+/* Handles the session's future-dated heads (FC_WAIT_TIME) and announced records (FC_WAIT_NEWS) that
+ * are due. Lowers `core->pending_at_us` to the earliest due time of the others. */
 static void retry_due_in_session(struct fc_core *core, struct fc_session *session)
 {
     for (uint32_t i = session->pending_count; i-- > 0 && core->err == FC_OK;) {

@@ -10,7 +10,10 @@ enum {
     FC_SERVED_STEP_BYTES = 2 * FC_BLOCK_BYTES,
 };
 
-struct fc_served {    /* a feed being sent to the peer, as credit allows */
+/* A feed that is being sent to the peer in blocks. The peer grants credit for each block. The feed
+ * may change while it is read, so one pass over it can be followed by another that sends those
+ * changes. */
+struct fc_served {
     bool used, first; /* the slot is in use; the next block is the first */
     bool checked;     /* its contents are decompressed first, to leave out damaged ones */
     uint64_t id;      /* the peer's request id */
@@ -18,11 +21,12 @@ struct fc_served {    /* a feed being sent to the peer, as credit allows */
     fc_version since; /* this pass sends the changes after it */
     fc_version start; /* where the next pass starts; 0: not known yet */
     enum fc_wire_mode mode;
-    struct fc_resume at;
-    uint32_t credit; /* blocks that may still be sent */
+    struct fc_resume at; /* the position at which the next block starts */
+    uint32_t credit;     /* blocks that may still be sent */
 };
 
-/* Sends a page of the arrivals after that position. */
+/* Sends one page of this node's arrival log, the numbered list of the records that it has accepted.
+ * The page starts above the number `after`. */
 void fc_serve_page(struct fc_core *core, struct fc_session *session, uint64_t after);
 void fc_serve_sync(struct fc_core *core, struct fc_session *session,
                    const struct fc_wire_sync *sync);
@@ -40,8 +44,9 @@ void fc_serve_want(struct fc_core *core, struct fc_session *session,
 /* Sends a few blocks of the feeds being served, as their credit allows. */
 void fc_serve_run(struct fc_core *core);
 
-/* Call when a session closes. If it was sent unchecked contents lately, it may have hung up on a
- * damaged one, so contents are checked before sending for the next hour. */
+/* Call this when a session closes. Stored documents are normally sent without being checked. If the
+ * peer was recently sent any, it may have hung up because one was damaged, so documents are checked
+ * before sending for the next hour. */
 void fc_serve_closed(struct fc_core *core, const struct fc_session *session);
 
 /* serve_compare.c */

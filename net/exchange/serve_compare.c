@@ -16,15 +16,18 @@
 #include "net/session/state_digest.h"
 #include "store/util/sorted.h"
 
-/* About 1.35 symbols per differing item, 1.75 if there are few, plus a margin for an estimate that
- * is off by a quarter. */
+/* Returns how many symbols to send for an estimated number of differing items. Decoding needs about
+ * 1.35 symbols per item, or 1.75 if there are few. The result adds a margin, since the estimate may
+ * be off by a quarter. */
 static uint64_t symbols_for(uint64_t differing)
 {
     return differing + differing / 2 + 8;
 }
 
+/* Sends the next part of the endless stream of symbols. `symbols` is how many the peer should have
+ * in total afterwards. */
 static void send_symbols(struct fc_core *core, struct fc_session *session,
-                         const struct fc_wire_compare *request, const struct fc_holding *own,
+                         const struct fc_wire_compare *request, const struct fc_holding *holding,
                          uint64_t symbols)
 {
     struct fc_arrival_mark mark = fc_replica_arrival_mark(core->config.replica);
@@ -32,17 +35,20 @@ static void send_symbols(struct fc_core *core, struct fc_session *session,
                               .sketch = {.epoch = mark.epoch, .index = mark.index}};
     struct fc_buf coded = {0};
 
-    /* Continue the stream of symbols if nothing has arrived since the last request. Each round
-     * extends it by at least half. */
+    /* The peer already has `request->from` symbols. They remain valid only if this node has
+     * accepted no record since, that is, if the number of its newest record (`mark.index`) is
+     * unchanged. Otherwise the stream starts again. Each round extends it by at least half, and by
+     * at least 8 symbols. */
     uint64_t from = request->index == mark.index ? request->from : 0;
     uint64_t batch_min = from / 2 > 8 ? from / 2 : 8;
     uint64_t to = symbols > from + batch_min ? symbols : from + batch_min;
     if (to - from > FC_SKETCH_SYMBOLS)
         to = from + FC_SKETCH_SYMBOLS;
 
-    message.sketch.count = own->count;
+    message.sketch.count = holding->count;
     message.sketch.from = from;
-    fc_riblt_encode(&request->key, own->items, own->count, (uint32_t)from, (uint32_t)to, &coded);
+    fc_riblt_encode(&request->key, holding->items, holding->count, (uint32_t)from, (uint32_t)to,
+                    &coded);
     if (coded.failed)
         core->err = FC_E_NOMEM;
     message.sketch.symbols = fc_buf_span(&coded);
@@ -52,59 +58,61 @@ static void send_symbols(struct fc_core *core, struct fc_session *session,
 
 /* Sends the next page of the sorted items: those above `request->after`. */
 static void send_items(struct fc_core *core, struct fc_session *session,
-                       const struct fc_wire_compare *request, struct fc_holding *own)
+                       const struct fc_wire_compare *request, struct fc_holding *holding)
 {
     struct fc_arrival_mark mark = fc_replica_arrival_mark(core->config.replica);
     struct fc_wire message = {
         .kind = FC_WIRE_SKETCH,
-        .sketch = {.epoch = mark.epoch, .index = mark.index, .count = own->count}};
+        .sketch = {.epoch = mark.epoch, .index = mark.index, .count = holding->count}};
     uint32_t start = 0, count;
-    if (own->count != 0)
-        qsort(own->items, own->count, sizeof *own->items, fc_holding_compare);
-    while (request->after.len != 0 && start < own->count &&
-           memcmp(own->items[start].b, request->after.data, request->after.len) <= 0)
+    if (holding->count != 0)
+        qsort(holding->items, holding->count, sizeof *holding->items, fc_holding_compare);
+    while (request->after.len != 0 && start < holding->count &&
+           memcmp(holding->items[start].b, request->after.data, request->after.len) <= 0)
         start++;
-    count = own->count - start < FC_SKETCH_ITEMS ? own->count - start : FC_SKETCH_ITEMS;
-    message.sketch.more = count < own->count - start;
+    count = holding->count - start < FC_SKETCH_ITEMS ? holding->count - start : FC_SKETCH_ITEMS;
+    message.sketch.more = count < holding->count - start;
     if (count != 0)
-        message.sketch.items = fc_span(own->items + start, count * sizeof *own->items);
+        message.sketch.items = fc_span(holding->items + start, count * sizeof *holding->items);
     fc_session_send(core, session, &message);
 }
 
 /* Sends symbols, unless the expected difference is so large that listing all items is shorter. */
 static void send_sketch(struct fc_core *core, struct fc_session *session,
-                        const struct fc_wire_compare *request, struct fc_holding *own)
+                        const struct fc_wire_compare *request, struct fc_holding *holding)
 {
     uint64_t symbols = request->want;
     if (request->tallied) {
         struct fc_riblt_tally tally;
-        fc_riblt_count(&request->key, own->items, own->count, &tally);
+        fc_riblt_count(&request->key, holding->items, holding->count, &tally);
         symbols = symbols_for(fc_riblt_estimate(&request->tally, &tally));
     }
     bool list_is_shorter =
-        symbols * FC_RIBLT_SYMBOL_BYTES > (uint64_t)own->count * FC_RIBLT_ITEM_BYTES;
-    if (request->after.len != 0 || own->count == 0 || (request->tallied && list_is_shorter))
-        send_items(core, session, request, own);
+        symbols * FC_RIBLT_SYMBOL_BYTES > (uint64_t)holding->count * FC_RIBLT_ITEM_BYTES;
+    /* A request with `after` asks for the next page of a list. */
+    if (request->after.len != 0 || holding->count == 0 || (request->tallied && list_is_shorter))
+        send_items(core, session, request, holding);
     else
-        send_symbols(core, session, request, own, symbols);
+        send_symbols(core, session, request, holding, symbols);
 }
 
 void fc_serve_compare(struct fc_core *core, struct fc_session *session,
                       const struct fc_wire_compare *request)
 {
-    struct fc_holding own;
+    struct fc_holding holding;
     uint64_t since;
-    /* If this node is or was in the peer's state, the arrivals since then are the difference. */
+    /* The first request of a comparison may have a short answer. If its digests match a current or
+     * past state of this node, the peer lacks only the records that have arrived here since. */
     if (request->from == 0 && request->after.len == 0 &&
         fc_state_of(core, &request->heads, &request->records, &since) != FC_STATE_UNKNOWN) {
         fc_serve_page(core, session, since);
         return;
     }
 
-    enum fc_err err = fc_holding_make(core->config.replica, &request->key, &own);
+    enum fc_err err = fc_holding_make(core->config.replica, &request->key, &holding);
     if (!fc_core_store_failed(core, err) && err == FC_OK)
-        send_sketch(core, session, request, &own);
-    fc_holding_finish(&own);
+        send_sketch(core, session, request, &holding);
+    fc_holding_finish(&holding);
     /* The peer may have records that we lack, which only our own comparison reveals. */
     if (core->now_us - session->sync.compared_us > FC_AUDIT_REST_US)
         session->sync.audit = true;
@@ -115,6 +123,7 @@ struct wanted {
     uint32_t position; /* in the request */
 };
 
+/* The search for the items of one FETCH request. */
 struct lookup {
     struct wanted *wanted; /* ascending by item */
     uint32_t count;
@@ -130,9 +139,10 @@ static int compare_wanted(const void *a, const void *b)
     return fc_holding_compare(&((const struct wanted *)a)->item, &((const struct wanted *)b)->item);
 }
 
-/* Called for each stored item; marks the requested items that it satisfies. Heads of one feed begin
- * with the same tag, and a request for a head is also satisfied by a newer one. `held->feed` is
- * NULL unless the item is a head. */
+/* Is called for each stored item, and marks the requested items that it satisfies. A request for a
+ * head is also satisfied by a newer head of the same feed (fc_holding_covers). The items of one
+ * feed's heads share their first FC_HOLDING_TAG_BYTES, so all requested items with that prefix are
+ * examined. `held->feed` is NULL unless the item is a head. */
 static enum fc_err find_wanted(void *ctx, const struct fc_held_item *held)
 {
     struct lookup *lookup = ctx;

@@ -1,15 +1,20 @@
-/* Anti-entropy: requests missing records from peers, by comparison or page by page from the sync
- * cursor (this node's position in the peer's arrival log). */
+/* Anti-entropy: fetches the records that broadcasts have failed to deliver. Each node numbers the
+ * records that it accepts in its arrival log, and the sync cursor is this node's position in a
+ * peer's log. A sync either reads that log page by page from the cursor, or compares the two nodes'
+ * sets of records (compare.h). An audit is such a comparison, made when nothing is known to be
+ * missing. */
 #ifndef FC_NET_SYNC_H
 #define FC_NET_SYNC_H
 
 #include "net/session/session.h"
 
 enum {
-    FC_SYNCS_MAX = 4,                       /* peers asked at once */
-    FC_SYNC_SLOT_US = 2 * FC_SECOND_US,     /* a bootstrap peer waits no longer for its turn */
-    FC_AUDIT_US = 120 * FC_SECOND_US,       /* between comparisons with successive neighbours */
-    FC_AUDIT_TRUST_US = 600 * FC_SECOND_US, /* after one, our own history is assumed complete */
+    FC_SYNCS_MAX = 4,                   /* peers asked at once */
+    FC_SYNC_SLOT_US = 2 * FC_SECOND_US, /* a bootstrap peer waits no longer for its turn */
+    FC_AUDIT_US = 120 * FC_SECOND_US,   /* the interval between audits; the peers take turns */
+    /* For this long after an audit, this node's history of its own states is assumed to be
+     * complete. */
+    FC_AUDIT_TRUST_US = 600 * FC_SECOND_US,
 };
 
 /* Sets up a new session's cursor from the peer's HELLO. */

@@ -6,6 +6,7 @@
 
 enum {
     FC_WANTS_MAX = 2, /* document requests in flight */
+    /* the wait after a failed request; further failures double it */
     FC_WANT_BACKOFF_US = FC_SECOND_US / 2,
     FC_WANT_DOUBLINGS_MAX = 7,
 };
