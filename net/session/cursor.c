@@ -6,10 +6,12 @@
 
 enum { ROWS_READ_AGAIN_MAX = 32 }; /* above that, a comparison is cheaper than paging */
 
-/* Whether no pending record keeps the session from being in sync. Orphans (pending.h) do not, nor
- * do checkpoints, which are not part of the shared state. A record pushed ahead of the cursor is no
- * orphan, as it may depend on one that is yet to be announced. If `space_core` is not NULL, the
- * feeds for which it has no disk space are ignored too. */
+/* Whether all of the peer's pending records, those that could not be accepted yet, may be ignored
+ * in deciding if the session is in sync. Three kinds may:
+ * - Orphans, which depend on a record that is still missing although the log has been read up to
+ *   them. A record pushed ahead of the cursor is no orphan, as what it needs may yet be announced.
+ * - Checkpoints, which are not part of the shared state.
+ * - Heads of feeds that wait for disk space, but only if `space_core` is not NULL. */
 static bool has_no_relevant_pending(const struct fc_session *session,
                                     const struct fc_core *space_core)
 {
@@ -72,7 +74,9 @@ void fc_cursor_mark(struct fc_core *core, struct fc_session *session,
     if (mark->index > sync->index)
         sync->index = mark->index;
     if (mark->prev > sync->reached) {
-        /* There is a gap. Remember the range beyond it, to be skipped once the gap is filled. */
+        /* There is a gap. Remember the range beyond it as (ahead_prev, ahead_index], to be skipped
+         * once the gap is filled. A mark that touches the remembered range extends it, and one that
+         * starts beyond it replaces it. */
         sync->needed = true;
         if (mark->prev > sync->ahead_index)
             sync->ahead_prev = mark->prev;
@@ -101,7 +105,7 @@ void fc_cursor_restart_all(struct fc_core *core)
 {
     fc_declined_forget(core, false);
     for (uint32_t i = 0; i < core->peer_count; i++)
-        core->peers[i]->cursor_epoch = 0;
+        core->peers[i]->cursor_epoch = 0; /* discards the cursor saved from the last session */
     for (uint32_t i = 0; i < core->session_count; i++) {
         struct fc_sync *sync = &core->sessions[i]->sync;
         if (core->sessions[i]->state != FC_SESSION_OPEN)
@@ -136,6 +140,7 @@ void fc_cursor_answered(struct fc_core *core, struct fc_session *session)
     if (!sync->again) {
         if (sync->page_next > sync->reached)
             sync->reached = sync->page_next;
+        /* If the gap is now filled, skip the range that was received beyond it. */
         if (sync->ahead_prev <= sync->reached && sync->ahead_index > sync->reached)
             sync->reached = sync->ahead_index;
         sync->compare_first = false;

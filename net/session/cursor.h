@@ -32,10 +32,12 @@ void fc_cursor_mark(struct fc_core *core, struct fc_session *session,
 /* Rewinds: records at `index` or above in the peer's log may be missing after all. */
 void fc_cursor_rewind(struct fc_session *session, uint64_t index);
 
-/* Resets all peers' cursors: their earlier records were judged under other rules, or were lost. */
+/* Resets the cursors of all peers, so that everything is compared again. This is needed if records
+ * were lost here, or if the rules by which they were validated have changed. */
 void fc_cursor_restart_all(struct fc_core *core);
 
-/* All requested records were accepted: the cursor moves to sync.page_next, unless sync.again. */
+/* Call this when all records in the response to a sync request have been accepted. It moves the
+ * cursor to `sync.page_next`, the end of that response, unless `sync.again` is set. */
 void fc_cursor_answered(struct fc_core *core, struct fc_session *session);
 
 #endif

@@ -65,6 +65,8 @@ uint32_t fc_agenda_next(const struct fc_agenda *agenda, uint32_t from, uint64_t 
     if (from >= agenda->places || !is_due(&agenda->tree[1], now_us))
         return UINT32_MAX;
     uint32_t at = agenda->places + from;
+    /* Move right from the leaf until a subtree contains something that is due. Odd indexes are
+     * right children, and 0 means that the search has climbed past the root. */
     while (!is_due(&agenda->tree[at], now_us)) {
         while (at % 2 == 1) /* up, until there is a subtree to the right */
             at /= 2;

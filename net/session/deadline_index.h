@@ -1,7 +1,9 @@
-/* The agenda: a priority index over the session table, so that a step visits only the sessions that
- * need it. It is a segment tree with one leaf for each position ("place") in the table. Sessions
- * are found in table order, which keeps runs independent of how many are skipped. All zero is an
- * empty agenda. */
+/* The agenda tells the core which sessions are due, so that it need not look at all of them for
+ * each event. It is a segment tree with one leaf for each index ("place") in the session table. An
+ * inner node has the earliest deadline of its children, and is busy if either is.
+ *
+ * Due sessions are found in table order, not by deadline, so skipping idle ones does not change the
+ * order of the others. A zeroed struct is an empty agenda. */
 #ifndef FC_NET_SESSION_DEADLINE_INDEX_H
 #define FC_NET_SESSION_DEADLINE_INDEX_H
 

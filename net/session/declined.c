@@ -16,7 +16,7 @@ void fc_declined_forget(struct fc_core *core, bool compare)
     for (uint32_t i = 0; i < core->session_count; i++) {
         struct fc_session *session = core->sessions[i];
         if (compare && session->declined.len > 0 && session->state == FC_SESSION_OPEN) {
-            session->sync.audit = true;
+            session->sync.audit = true; /* requests a comparison */
             fc_session_wake(session);
         }
         fc_buf_finish(&session->declined);
@@ -30,7 +30,7 @@ struct filter {
     bool *removed;
 };
 
-static void remove_record(const struct filter *filter, const struct fc_hash *record)
+static void mark_removed(const struct filter *filter, const struct fc_hash *record)
 {
     const struct fc_riblt_item item = fc_holding_record(filter->key, record);
     const struct fc_riblt_item *found =
@@ -48,10 +48,10 @@ uint32_t fc_declined_filter(const struct fc_session *session, const struct fc_si
     if (!filter.removed)
         return count;
     for (size_t at = 0; at < session->declined.len; at += sizeof(struct fc_hash))
-        remove_record(&filter, (const void *)(session->declined.data + at));
+        mark_removed(&filter, (const void *)(session->declined.data + at));
     for (uint32_t i = 0; i < session->pending_count; i++)
         if (session->pending[i].wait == FC_WAIT_RECORD)
-            remove_record(&filter, &session->pending[i].hash);
+            mark_removed(&filter, &session->pending[i].hash);
     uint32_t kept = 0;
     for (uint32_t i = 0; i < count; i++)
         if (!filter.removed[i])

@@ -4,8 +4,8 @@
 #include "store/util/list.h"
 #include "store/util/sorted.h"
 
-/* Typical of offers: documents are compressed, and each entry has rows in the feed and the index.
- */
+/* Typical values for estimating a feed's size on disk: how much its documents are compressed, and
+ * the size of an entry's rows in the feed and the search index. */
 enum { COMPRESSION_RATIO = 3, BYTES_PER_ENTRY = 1200 };
 
 /* Keeps the products below from overflowing, whatever a head states. */
@@ -73,6 +73,7 @@ void fc_space_caught_up(struct fc_core *core, const struct fc_hash *participant,
         remove_at(&core->space, (size_t)(feed - core->space.waiting));
 }
 
+/* Whether some peer has sent a head of this feed that is still to be fetched. */
 static bool is_offered(const struct fc_core *core, const struct fc_hash *participant)
 {
     for (uint32_t i = 0; i < core->session_count; i++)
@@ -83,7 +84,9 @@ static bool is_offered(const struct fc_core *core, const struct fc_hash *partici
     return false;
 }
 
-/* A revoked member's feed may never reach the version that was announced. */
+/* A feed normally waits until an undamaged copy of the awaited version is stored. The feed of a
+ * revoked or unknown member may never reach that version, so it waits only while a peer offers
+ * it. */
 static bool has_stopped_waiting(const struct fc_core *core, const struct fc_waiting_feed *waiting)
 {
     struct fc_replica *replica = core->config.replica;
@@ -107,6 +110,7 @@ void fc_space_set(struct fc_core *core, const struct fc_disk_space *disk)
         if (has_stopped_waiting(core, &space->waiting[i]))
             remove_at(space, i);
     if (space->waiting_count > 0 && disk->free_bytes > before) {
+        /* A waiting feed may fit now, so run the catch-up scheduler at once. */
         core->catchup_due = true;
         core->deadline_us = 0;
     }
@@ -156,9 +160,10 @@ bool fc_space_fits(struct fc_core *core, const struct fc_head *head, uint64_t pr
 
     const struct fc_waiting_feed *known = fc_space_waiting(core, &head->participant);
     const uint64_t estimated = estimate_growth(core, head);
-    /* Use the larger of the typical estimate and the ratio that an abandoned transfer has measured.
-     * The measurement is ignored for a newer version that is no larger than the stored one, which
-     * may have removed what did not fit. */
+    /* The need is the larger of two figures: the estimate from typical values, and the one from the
+     * ratio that an abandoned transfer of this feed has measured. The ratio is ignored if the head
+     * is newer than the one that waits and does not make the stored feed grow, because the
+     * publisher may have removed what did not fit. */
     const bool is_measured = known && (estimated > 0 || head->version <= known->version);
     const uint64_t permille = is_measured ? at_most(known->measured_permille, permille_max) : 0;
     const uint64_t measured = at_most(head->bytes, stated_max) * permille / 1000;
@@ -200,5 +205,6 @@ void fc_space_give_up(struct fc_core *core, const struct fc_head *head, uint64_t
 {
     needed_bytes = at_most(needed_bytes, stated_max);
     const uint64_t stated = head->bytes > 0 ? head->bytes : 1;
+    /* Both the size and its ratio to the stated size are rounded up. */
     start_waiting(core, head, needed_bytes + 1, (needed_bytes * 1000 / stated) + 1);
 }

@@ -1,6 +1,7 @@
-/* Disk space for other members' feeds. The driver says how much there is. A feed whose growth would
- * not fit waits: its head stays pending, and is neither fetched nor announced. Governance records,
- * this node's own feeds and changes that do not make a feed larger always go on. */
+/* Keeps other members' feeds from filling the disk. The driver, which is the program that runs the
+ * core, reports the free space. A feed whose growth would not fit has to wait: its new head is not
+ * accepted or announced, and its entries are not fetched. Governance records, this node's own feeds
+ * and changes that do not make a feed larger never wait. */
 #ifndef FC_NET_DISK_SPACE_H
 #define FC_NET_DISK_SPACE_H
 
@@ -12,7 +13,7 @@ struct fc_core;
 enum { FC_SPACE_WAITING_MAX = 1024 };
 
 struct fc_disk_space {
-    uint64_t free_bytes; /* apart from the driver's reserve */
+    uint64_t free_bytes; /* excluding the reserve that the driver keeps free */
     /* Whether the node publishes this feed; may be NULL. Its operator's feed always counts as own.
      */
     bool (*is_own)(void *ctx, const struct fc_hash *participant);
@@ -23,14 +24,15 @@ struct fc_waiting_feed {
     struct fc_hash participant; /* first, for fc_compare_hashes */
     fc_version version;         /* of the newest head that did not fit */
     uint64_t needed_bytes;      /* an estimate */
-    /* Disk bytes needed per 1,000 bytes that the head states, as measured by an abandoned transfer;
-     * otherwise 0. */
+    /* A head states the size of its feed. This is how many bytes of disk the feed needs per 1,000
+     * stated bytes, as measured by a transfer that ran out of space. It is 0 if there was no such
+     * transfer. */
     uint64_t measured_permille;
 };
 
 struct fc_space_state { /* all zero: there is no limit */
     bool is_limited;
-    struct fc_disk_space disk;       /* less what has probably been written since */
+    struct fc_disk_space disk; /* the driver's last report, minus the estimated writes since */
     struct fc_waiting_feed *waiting; /* sorted by participant */
     size_t waiting_count, waiting_cap;
     uint64_t changes; /* incremented whenever `waiting` changes */
@@ -51,8 +53,9 @@ FC_MUST_USE enum fc_err fc_space_restore(struct fc_core *core, const struct fc_w
 const struct fc_waiting_feed *fc_space_waiting(const struct fc_core *core,
                                                const struct fc_hash *participant);
 
-/* Whether the feed can be brought to this verified head, beside transfers that have yet to write
- * `promised_bytes`. If not, the feed waits from now on. `*needed_bytes` gets the estimate. */
+/* Whether there is space to bring the feed up to this verified head. `promised_bytes` is the space
+ * that other transfers in progress still need. Sets `*needed_bytes` to the estimate for this feed.
+ * If that does not fit, also adds the feed to the waiting list. */
 bool fc_space_fits(struct fc_core *core, const struct fc_head *head, uint64_t promised_bytes,
                    uint64_t *needed_bytes);
 
@@ -60,8 +63,8 @@ bool fc_space_fits(struct fc_core *core, const struct fc_head *head, uint64_t pr
 bool fc_space_is_insufficient(const struct fc_core *core, const struct fc_hash *participant,
                               fc_version version, uint64_t promised_bytes);
 
-/* Whether this feed would have no space left after writing that much. NULL stands for any other
- * member's feed. */
+/* Whether writing `unwritten_bytes` would leave no free space. Always false if `participant` has
+ * one of this node's own feeds; pass NULL to skip that exemption. */
 bool fc_space_is_used_up(const struct fc_core *core, const struct fc_hash *participant,
                          uint64_t unwritten_bytes);
 
@@ -71,7 +74,8 @@ void fc_space_spend(struct fc_core *core, uint64_t bytes);
 /* Makes the feed wait after a transfer has used the space up. It needs `needed_bytes`. */
 void fc_space_give_up(struct fc_core *core, const struct fc_head *head, uint64_t needed_bytes);
 
-/* The feed has reached this version. */
+/* Takes the feed off the waiting list if `version`, which it has now reached, is at least the one
+ * that it waited for. */
 void fc_space_caught_up(struct fc_core *core, const struct fc_hash *participant,
                         fc_version version);
 

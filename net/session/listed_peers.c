@@ -78,6 +78,8 @@ void fc_listed_review(struct fc_core *core)
             all_members && fc_ledger_node(ledger, &core->listed[i].info.key, &node) == FC_OK;
     }
 
+    /* A peer that is not a member's node counts as removed only if some record shows that it once
+     * was one. */
     for (size_t i = 0; !all_members && i < fc_ledger_record_count(ledger); i++) {
         const struct fc_key *key = former_node(ledger, fc_ledger_record_at(ledger, i));
         struct fc_listed *peer = key ? fc_listed_find(core, key) : NULL;
@@ -132,7 +134,9 @@ static void record_outcome(struct fc_core *core, const struct fc_key *key,
     struct fc_listed *peer = fc_listed_find(core, key);
     if (!peer)
         return;
-    /* An outdated endpoint must not hide the answer that comes from another. */
+    /* A peer's endpoints are dialled in turn, and some may be outdated. If the peer has answered
+     * that this node is not admitted, keep that state until as many dials have failed as it has
+     * endpoints. */
     peer->misses = state == FC_BOOTSTRAP_UNREACHABLE ? peer->misses + 1 : 0;
     if (peer->info.state == FC_BOOTSTRAP_NOT_ADMITTED && peer->misses > 0 &&
         peer->misses < peer->endpoint_count)

@@ -20,7 +20,8 @@ void fc_listed_finish(struct fc_core *core);
 struct fc_listed *fc_listed_find(const struct fc_core *core, const struct fc_key *key);
 void fc_listed_review(struct fc_core *core); /* updates `removed` from the ledger */
 
-/* These record an outcome, and ignore keys that are not listed. */
+/* The following functions record the outcome of a contact with a peer. They ignore keys that are
+ * not listed. `code` is the reason in the GOODBYE message. */
 void fc_listed_note(struct fc_core *core, const struct fc_key *key, enum fc_bootstrap_state state);
 void fc_listed_we_closed(struct fc_core *core, const struct fc_key *key, enum fc_goodbye code);
 void fc_listed_peer_closed(struct fc_core *core, const struct fc_key *key, enum fc_goodbye code);

@@ -1,9 +1,14 @@
-/* Pending records: a peer's records that cannot be accepted yet. The sync cursor (this node's
- * position in the peer's arrival log) stays below them.
+/* Pending records are those that a peer has sent or announced, but that cannot be accepted yet.
+ * Each session has a list of them.
  *
- * An honest peer holds whatever its records depend on. So a record that still waits for another
- * when the peer's whole log has been read is an orphan: it depends on one that this node declines,
- * or nothing commits to it. Orphans hold up no sync, and are dropped after a minute. */
+ * The peer numbers its records in its arrival log, and the sync cursor is this node's position in
+ * that log. The cursor that is saved for the next session stays below all pending records, so that
+ * they are fetched again.
+ *
+ * An honest peer holds whatever its records depend on. A record that still waits for another when
+ * the peer's whole log has been read is therefore an orphan. Either it depends on a record that
+ * this node has declined, or no record vouches for it. Orphans do not hold up a sync, and are
+ * dropped after a minute. */
 #ifndef FC_NET_PENDING_H
 #define FC_NET_PENDING_H
 
@@ -27,13 +32,13 @@ enum fc_wait {
 
 struct fc_pending {
     enum fc_wait wait;
-    uint64_t index; /* in the peer's arrival log: its cursor stays below */
+    uint64_t index; /* its position in the peer's arrival log */
     enum fc_record_type type;
     struct fc_hash hash;
     struct fc_hash participant; /* of a head */
     fc_version version;
-    uint64_t news; /* the id of an announced item (struct fc_spread_item) */
-    uint64_t due_us;
+    uint64_t news;        /* the id of an announced item (struct fc_spread_item) */
+    uint64_t due_us;      /* when to retry or fetch it */
     struct fc_span bytes; /* owned */
 };
 
@@ -41,16 +46,16 @@ struct fc_pending {
 struct fc_pending_source {
     struct fc_session *session;
     bool pushed;  /* broadcast; otherwise it was requested, or sent in the handshake */
-    uint32_t tag; /* of the push */
+    uint32_t tag; /* the value that the broadcast module sent with the push */
 };
 
 /* Whether more may be requested from this peer. Records that wait for another do not count, because
  * they can be evicted. */
 bool fc_pending_has_room(const struct fc_session *session);
 
-/* Adds a copy of the record; `head` is NULL unless it is one. Returns false if the list is full,
- * even after evicting the records that wait for another. The cursor then stays where it is, and the
- * record is requested again. */
+/* Adds a copy of the record. `head` is the parsed record if it is a head, and NULL otherwise.
+ * Returns false if the list is full, even after evicting the records that wait for another. The
+ * cursor then stays where it is, and the record is requested again. */
 bool fc_pending_add(struct fc_core *core, const struct fc_pending_source *from, enum fc_wait wait,
                     uint64_t index, const struct fc_record *record, const struct fc_head *head);
 

@@ -39,6 +39,8 @@ void fc_state_note(struct fc_core *core)
 {
     struct fc_digest digest;
     struct fc_hash heads, records;
+    /* Skip a state that is already in the history, has not lasted long enough, or has just
+     * ended. */
     if (core->state_noted || core->now_us < core->state_us + FC_CALM_US ||
         fc_replica_arrival_mark(core->config.replica).index != core->state_index)
         return;

@@ -1,5 +1,9 @@
-/* State history: digests of this node's current and recent states, for comparison with other nodes'
- * digests. */
+/* Digests of this node's current and recent states. A state is the set of heads and ledger records
+ * that the node holds. If a peer's digests match one of them, the node knows what the peer has
+ * without comparing records.
+ *
+ * The replica numbers the records that it accepts. A state's `index` is the number of its newest
+ * record, so the index changes whenever the state does. */
 #ifndef FC_NET_SESSION_STATE_DIGEST_H
 #define FC_NET_SESSION_STATE_DIGEST_H
 
@@ -13,9 +17,9 @@ enum { FC_CALM_US = FC_SECOND_US / 5 };
 void fc_state_digests(struct fc_core *core, struct fc_hash *heads, struct fc_hash *records);
 enum fc_state { FC_STATE_UNKNOWN, FC_STATE_PAST, FC_STATE_PRESENT };
 
-/* Compares another node's digests with this node's current and recent ones. If this node was in
- * that state, it has everything the other has, or newer; the other can lack only what arrived here
- * after `*index`. */
+/* Returns whether another node's digests match this node's present state, a past one, or neither.
+ * On a match, sets `*index` to the index of that state. This node then has everything that the
+ * other has, or newer versions, and the other lacks only what arrived here after `*index`. */
 enum fc_state fc_state_of(struct fc_core *core, const struct fc_hash *heads,
                           const struct fc_hash *records, uint64_t *index);
 

@@ -92,13 +92,14 @@ static struct fc_agenda_entry agenda_entry_of(const struct fc_core *core,
     const struct fc_sync *sync = &session->sync;
     if (session->state != FC_SESSION_OPEN)
         return (struct fc_agenda_entry){.deadline_us = session->greeting_until_us};
-    uint64_t deadline_us = session->probe_at_us;
+    uint64_t deadline_us = session->probe_at_us; /* the hub failure detector's timer */
     /* If the peer has missed a push (`hole`), a ping is due at once to show it the gap. */
     if (!session->blocked)
         deadline_us = fc_earlier(deadline_us, session->hole ? core->now_us : session->ping_at_us);
     /* A bootstrap peer has only a limited time to turn out to be a member. */
     if (session->unproven)
         deadline_us = fc_earlier(deadline_us, session->greeting_until_us);
+    /* A sync that waits for its turn starts regardless at `overdue_us`. */
     if (sync->overdue_us != 0)
         deadline_us = fc_earlier(deadline_us, sync->overdue_us);
     if (sync->state != FC_SYNC_IDLE)

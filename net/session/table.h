@@ -1,8 +1,11 @@
-/* The core's table of sessions: in order of creation, indexed by link and by deadline.
+/* The core's table of sessions. It is in order of creation, and is also indexed by link and by
+ * deadline (the "agenda"). A session's `place` is its index in the table.
  *
- * An idle session sleeps until its next timer, so the cost of a step does not grow with the number
- * of links. The session of a step's event is woken. Code that gives any other session work (sets
- * `hole`, `sync.needed` or `sync.audit`) must call fc_session_wake. */
+ * In each step the core handles one event, and then visits only the sessions that are awake. An
+ * idle session sleeps until its next timer, so the cost of a step does not grow with the number of
+ * links. The session that the event belongs to is woken automatically. Code that gives any other
+ * session work must call fc_session_wake. Such work is a ping (`hole`), a sync (`sync.needed`) or a
+ * comparison (`sync.audit`). */
 #ifndef FC_NET_SESSION_TABLE_H
 #define FC_NET_SESSION_TABLE_H
 

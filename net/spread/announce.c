@@ -1,15 +1,18 @@
-/* Plumtree's lazy push: over the links outside an update's broadcast tree, the update is only
- * announced, in batches.
+/* Plumtree's lazy push. An update is sent in full only along its broadcast tree. Over all other
+ * links it is merely announced, in batches.
  *
- * A struct fc_recent (recent.h) describes the latest update of one feed or record. A link has no
- * queue of its own: its queue is the set of those entries that have its FC_RECENT_ANNOUNCE bit, and
- * `queued` counts them.
+ * A struct fc_recent (recent.h) describes the latest update of one feed or record, and has one
+ * FC_RECENT_ANNOUNCE bit per link. A link's queue of announcements is not a list: it is the set of
+ * entries in which its bit is set. The link's `queued` counts them. fc_recents_before iterates over
+ * the entries, starting from NULL.
  *
- * The host, which is the core, must know how each peer will learn of an update. `defer` promises it
- * an announcement. `settle` withdraws the promise: with true because the peer has everything
- * already, and with false to leave the rest to anti-entropy. */
+ * The host, which is the core, must know how each peer will learn of an update:
+ * - defer() tells it that an announcement will follow.
+ * - settle(true) tells it that none will, because the peer already has all the updates.
+ * - settle(false) tells it that none will, so that the peer has to fetch them by a sync. */
 #include "net/spread/internal.h"
 
+/* Queues an announcement of the update for this link. */
 void fc_tree_queue(struct fc_spread *spread, struct fc_recent *recent, uint16_t link)
 {
     struct fc_tree_link *peer = &spread->links[link];
@@ -25,6 +28,7 @@ void fc_tree_queue(struct fc_spread *spread, struct fc_recent *recent, uint16_t 
                  spread->host.random(spread->host.ctx, FC_TREE_BATCH_US);
 }
 
+/* Cancels a queued announcement that the peer no longer needs. */
 void fc_tree_unqueue(struct fc_spread *spread, struct fc_recent *recent, uint16_t link)
 {
     if (!fc_recent_has(recent, FC_RECENT_ANNOUNCE, link))
@@ -37,7 +41,8 @@ void fc_tree_unqueue(struct fc_spread *spread, struct fc_recent *recent, uint16_
     spread->host.settle(spread->host.ctx, &peer->key, true);
 }
 
-/* Too many announcements to queue: leave all of them to anti-entropy (net/exchange/sync.h). */
+/* Drops all of a link's queued announcements. The peer will get those updates by a sync
+ * (net/exchange/sync.h). */
 static void abandon_queue(struct fc_spread *spread, uint16_t link)
 {
     for (struct fc_recent *recent = fc_recents_before(&spread->recents, NULL); recent;
@@ -56,7 +61,8 @@ void fc_tree_forget_wanted(struct fc_spread *spread, struct fc_recent *recent)
     recent->is_wanted = false;
 }
 
-/* Finds or adds the entry for an id. Evicting another abandons the queues that it is in. */
+/* Finds or adds the entry for an id. If the table is full, an old entry is evicted. Each link that
+ * had yet to announce that entry then loses its whole queue. */
 struct fc_recent *fc_tree_recent(struct fc_spread *spread, uint64_t id)
 {
     struct fc_recent *recent = fc_recents_find(&spread->recents, id);
@@ -95,7 +101,8 @@ static struct fc_spread_news announcement_of(const struct fc_recent *recent)
                                    .far = recent->far};
 }
 
-/* Sends and clears `items`. Returns false if the link did not accept them. */
+/* Sends and clears `items`. `last` is set for the batch that empties the queue. Returns false if
+ * the link did not accept them. */
 static bool send_batch(struct fc_spread *spread, uint16_t link, struct fc_buf *items,
                        uint32_t count, bool last)
 {
@@ -110,6 +117,7 @@ static bool send_batch(struct fc_spread *spread, uint16_t link, struct fc_buf *i
     return ok;
 }
 
+/* Sends all of a link's queued announcements, at most FC_SPREAD_NEWS_MAX per message. */
 static void flush(struct fc_spread *spread, uint16_t link)
 {
     struct fc_recent *recent = NULL;
@@ -142,7 +150,8 @@ static void flush(struct fc_spread *spread, uint16_t link)
     fc_buf_finish(&items);
 }
 
-/* A hub's many links share one timer, so that an update costs it one pass over them. */
+/* Sends the batches that are due. Each of the first FC_TREE_FEW_LINKS links has its own timer. All
+ * further links share one, so that an update costs a hub only one pass over its many links. */
 void fc_tree_flush_due(struct fc_spread *spread)
 {
     for (uint32_t i = 0; i < fc_tree_few_links(spread); i++)

@@ -1,18 +1,22 @@
-/* Borrowed trees. Building a tree takes one flood, which costs as much as five updates, and most
- * feeds publish rarely. A feed without a tree therefore sends its updates along the tree of the
- * nearest source that has one, the lender, in both directions of each branch. Each push names the
- * lender; relays keep no state for the feed and do not change the lender's tree.
+/* Lets feeds that rarely publish borrow another feed's broadcast tree.
  *
- * A group (groups.h) is this node's state for one tree, and its `far` is the latency from the
- * tree's source. */
+ * Plumtree builds a tree for a feed by flooding one update over all links, which costs as much as
+ * five ordinary updates. For most feeds that would not pay. A feed without a tree therefore uses
+ * the tree whose source node is nearest, called the lender. The update does not start at that
+ * tree's root, so it travels along the branches in both directions. Each push names the lender.
+ * Relaying nodes keep no state for the borrowing feed, and do not change the lender's tree.
+ *
+ * A struct fc_group (groups.h) is this node's state for one tree. Its `parent` is the link towards
+ * the tree's source, and `far` is the latency from that source. A constant that ends in _ODDS is
+ * the N of a chance of 1 in N. */
 #include "net/spread/internal.h"
 
 enum {
-    USUAL_LINKS = 7,
+    USUAL_LINKS = 7,   /* the typical number of a node's links */
     SMALL_NODES = 100, /* in so small a federation, one of the first lenders is always near */
 };
 
-enum { STAMP_SHIFT = 26 }; /* a tree's age is kept in units of 67 s */
+enum { STAMP_SHIFT = 26 }; /* timestamps count units of 2^26 microseconds, about 67 s */
 
 static uint16_t stamp_of(uint64_t time_us)
 {
@@ -43,28 +47,32 @@ static bool can_lend(const struct fc_spread *spread, const struct fc_group *grou
            age <= stamp_of(FC_TREE_LEND_S * UINT64_C(1000000));
 }
 
-/* The nodes beyond those of a small federation. */
-static size_t extra_nodes(const struct fc_spread *spread)
+/* Returns by how many nodes the federation exceeds SMALL_NODES, or 0 if it is small. */
+static size_t nodes_above_small(const struct fc_spread *spread)
 {
     size_t nodes = spread->host.node_count ? spread->host.node_count(spread->host.ctx) : 0;
     return nodes > SMALL_NODES ? nodes - SMALL_NODES : 0;
 }
 
-/* Whether a feed should build its own tree, because there are too few to borrow. */
+/* Whether a feed should build its own tree, because there are too few to borrow. Below
+ * FC_TREE_LENDERS_LEAST it always does. In a large federation it also does so at random, until
+ * there are FC_TREE_LENDERS_ENOUGH. */
 static bool should_become_lender(const struct fc_spread *spread, uint32_t lenders)
 {
     return lenders < FC_TREE_LENDERS_LEAST ||
-           (lenders < FC_TREE_LENDERS_ENOUGH && extra_nodes(spread) != 0 &&
+           (lenders < FC_TREE_LENDERS_ENOUGH && nodes_above_small(spread) != 0 &&
             spread->host.random(spread->host.ctx, FC_TREE_NEW_LENDER_ODDS) == 0);
 }
 
-/* Returns for how many hops a borrowed update is sent over all links. Entering the tree in many
- * places shortens the detour by the lender's source. Flooding n hops costs about USUAL_LINKS^n
- * pushes. The budget is 2/5 of a push per extra node while lenders are few, and therefore far away,
- * and 1/16 later. */
+/* Returns for how many hops a borrowed update is first sent over all links. It then enters the
+ * lender's tree in many places, which shortens its detour through that tree's source.
+ *
+ * Flooding n hops costs about USUAL_LINKS^n pushes, and the result is the largest n that fits a
+ * budget. While lenders are few, and therefore far away, the budget is 2/5 of a push for each node
+ * above SMALL_NODES. Later it is 1/16 of a push. */
 static uint32_t flood_hops(const struct fc_spread *spread, uint32_t lenders)
 {
-    size_t nodes = extra_nodes(spread);
+    size_t nodes = nodes_above_small(spread);
     size_t budget = lenders < FC_TREE_LENDERS_ENOUGH / 2 ? nodes * 2 / 5 : nodes / 16;
     uint32_t hops = 0;
     for (size_t pushes = USUAL_LINKS; pushes <= budget && hops < FC_TREE_WIDE_HOPS;
@@ -108,18 +116,20 @@ bool fc_tree_carries_borrowed(const struct fc_spread *spread, const struct fc_gr
     if (spread->open_count <= 2 * USUAL_LINKS) {
         if (fc_tree_wide_of(tag) != 0)
             return true;
-        if (extra_nodes(spread) != 0 &&
+        if (nodes_above_small(spread) != 0 &&
             spread->host.random(spread->host.ctx, FC_TREE_SHORTCUT_ODDS) == 0)
             return true;
     }
-    /* While the tree moves, the way to its source may still lead over a closing link or the former
-     * parent (`before`). */
+    /* While the tree is being rearranged, the path to its source may still lead over a link that is
+     * about to close, or over the link to the former parent (`before`). */
     if (peer->leaving || (lender && link == lender->before))
         return true;
     if (peer->bypass_until_us > spread->now_us) /* it has sent a graft recently */
         return true;
     if (lender)
         return fc_group_is_eager(lender, link);
-    /* The lender is unknown here: use the links that were grafted for all unknown groups. */
+    /* The lender is unknown here, so use the default tree. It consists of the peers that have asked
+     * for the updates of all unknown trees (`rest`), and the peer that this node has asked for them
+     * (`root`). */
     return peer->rest || link == spread->root;
 }
