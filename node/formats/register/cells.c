@@ -12,7 +12,8 @@
 
 #define DAY_LENGTH (sizeof "2027-03-31" - 1)
 
-/* A date cell that has lost its format shows a number of five digits. */
+/* A spreadsheet stores a date as a serial number of days, which shows if the cell loses its format.
+ * Numbers in this range (about 1927 to 2119) are read as dates. */
 enum { FIRST_SERIAL = 10000, LAST_SERIAL = 80000 };
 
 /* Returns NULL if the cell is empty, or holds a placeholder such as "n/a". */
@@ -100,11 +101,13 @@ static bool read_withdrawn(const struct fc_register_sheet *sheet, struct fc_regi
     return withdrawn;
 }
 
-/* A date in ISO 8601, as read in each order. It is "" if it is invalid in that order. */
+/* One cell's date in ISO 8601, parsed once with the day first and once with the month first. A
+ * member is "" if the date is invalid in that order. */
 struct parsed_days {
     char day_first[FC_LOCAL_BYTES], month_first[FC_LOCAL_BYTES];
 };
 
+/* Writes the date as YYYY-MM-DD, without any time. Writes "" if it is invalid or names no day. */
 static void parse_day(const char *text, bool month_first, char out[FC_LOCAL_BYTES])
 {
     const bool is_day =
@@ -157,20 +160,20 @@ static const char *read_day(struct fc_register_sheet *sheet, struct fc_register_
     const enum fc_sheet_dates order = at.line->layout->dates;
     /* Discard the reading that the worksheet's date order rules out. If both remain, they must
      * agree. */
-    const char *first = order == FC_SHEET_MONTH_FIRST ? "" : days.day_first;
-    const char *second = order == FC_SHEET_DAY_FIRST ? "" : days.month_first;
-    const char *day = first[0] ? first : second;
+    const char *day_first = order == FC_SHEET_MONTH_FIRST ? "" : days.day_first;
+    const char *month_first = order == FC_SHEET_DAY_FIRST ? "" : days.month_first;
+    const char *day = day_first[0] ? day_first : month_first;
     if (strcmp(day, "1970") < 0) { /* also if it is "" */
         fc_register_sheet_report(
             sheet, at, FC_REGISTER_ERROR, "invalid_date",
             "\"%.60s\" is not a valid day since 1970: write it like 2027-03-31", text);
         return NULL;
     }
-    if (second[0] && strcmp(day, second) != 0) {
+    if (month_first[0] && strcmp(day, month_first) != 0) {
         fc_register_sheet_report(sheet, at, FC_REGISTER_ERROR, "ambiguous_date",
                                  "\"%.60s\" is ambiguous: it can mean %s or %s. Write it like "
                                  "that, or specify --dates dmy or --dates mdy",
-                                 text, first, second);
+                                 text, day_first, month_first);
         return NULL;
     }
     return fc_sheet_copy(&sheet->memory, fc_span_str(day));
@@ -197,7 +200,7 @@ static const char *web_address(struct fc_register_sheet *sheet, const char *text
     return fc_url_is_web(fc_span_str(url)) ? url : NULL;
 }
 
-/* A cell's hyperlink counts if its text is only a caption. */
+/* Reads the URL from the cell's text or, if that is only a caption, from the cell's hyperlink. */
 static const char *read_url(struct fc_register_sheet *sheet, struct fc_register_place at)
 {
     const char *text = read_text(sheet, at);
@@ -219,10 +222,12 @@ static bool begins_iri(const char *text)
     return fc_url_is_web(start) || fc_ascii_begins(start, "urn:") || fc_ascii_begins(start, "did:");
 }
 
-/* Takes the next key off a list. A key may contain spaces. It ends before another IRI, or at a
- * comma, semicolon, bar or line break. But an IRI (here, any key with a colon) may itself contain
- * the first three, so they end it only next to white space: "urn:a,b" is one key, while "urn:a, b"
- * and "urn:a,urn:b" are two. */
+/* Returns the next offer key in `*list`, and advances the list. A key may contain spaces. It ends
+ * where another IRI begins, or at a comma, semicolon, bar or line break.
+ *
+ * A key with a colon is taken for an IRI, which may itself contain commas, semicolons and bars.
+ * These end it only if there is white space next to them. So "urn:a,b" is one key, while "urn:a, b"
+ * and "urn:a,urn:b" are two each. */
 static struct fc_span next_key(const char **list)
 {
     static const char separators[] = ",;| \t\n";

@@ -13,7 +13,8 @@ struct fc_span fc_register_words_heading(enum fc_register_column column);
 /* Parses a certificate's status. Returns false if it is unknown. */
 bool fc_register_words_status(const char *text, bool *withdrawn);
 
-/* As fc_register_sheet_report, for a row of the workbook and one of its cells, or NULL. */
+/* Reports a problem in the workbook's row with index `row`. `cell` is the cell concerned, or NULL
+ * for the whole row. Unlike fc_register_sheet_report, this does not mark a line as failed. */
 void fc_register_report_row(const struct fc_register_sheet *sheet, size_t row,
                             const struct fc_cell *cell, enum fc_register_severity severity,
                             const char *code, const char *format, ...)

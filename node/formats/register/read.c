@@ -32,6 +32,8 @@ static int count_headings(const struct fc_workbook *book, size_t row)
     return has_holder ? __builtin_popcount(found) : 0;
 }
 
+/* Sets `*row` to the row near the top of the worksheet that has the most known headings. Returns
+ * false if no such row has the holder's heading. */
 static bool find_headings(const struct fc_workbook *book, const struct fc_worksheet *worksheet,
                           size_t *row)
 {
@@ -87,7 +89,7 @@ static bool has_required_columns(const struct fc_register_sheet *sheet,
     return !missing;
 }
 
-static bool is_imported(const struct fc_register_layout *layout, const struct fc_cell *cell)
+static bool is_in_known_column(const struct fc_register_layout *layout, const struct fc_cell *cell)
 {
     for (size_t i = 0; i < FC_REGISTER_COLUMNS; i++)
         if (layout->headings[i] && layout->headings[i]->column == cell->column)
@@ -127,6 +129,8 @@ static bool check_other_cell(const struct fc_register_sheet *sheet,
                                "the cell is not imported, because its column has no heading");
         return true;
     }
+    /* A column such as "Confidential" may say that the row is not for the public. Ignoring that
+     * column would publish the row, so the row is refused. */
     const char *name = fc_workbook_text(book, heading->text);
     if (!fc_audience_asks_secrecy(fc_audience_label_of(fc_span_str(name)),
                                   fc_span_str(fc_workbook_text(book, cell->text))))
@@ -150,7 +154,7 @@ static void read_line(struct fc_register_sheet *sheet, const struct fc_register_
                                       .worksheet = fc_workbook_text(book, worksheet->name)};
     for (const struct fc_cell *cell = first_cell(book, row);
          cell < end_cell(book, row) && !line->failed; cell++)
-        line->failed = !is_imported(layout, cell) && !check_other_cell(sheet, line, cell);
+        line->failed = !is_in_known_column(layout, cell) && !check_other_cell(sheet, line, cell);
     fc_register_cells_read(sheet, line);
 }
 

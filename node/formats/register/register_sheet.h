@@ -1,5 +1,7 @@
-/* Reads and writes a register of certificates as a spreadsheet (CSV, XLSX or ODS), with one row for
- * each certificate. The reader validates every cell, but does not look up holders and offers. */
+/* Reads and writes a register as a spreadsheet (CSV, XLSX or ODS). A register is an issuer's list
+ * of the certificates that it has awarded, one in each row. A certificate's holder is the certified
+ * participant, and its scheme is a standard such as ISO 27001. The reader validates every cell, but
+ * does not look up holders and offers in the catalogue. */
 #ifndef FC_NODE_FORMATS_REGISTER_REGISTER_SHEET_H
 #define FC_NODE_FORMATS_REGISTER_REGISTER_SHEET_H
 
@@ -24,21 +26,23 @@ enum fc_register_column {
 
 /* The columns of a worksheet. */
 struct fc_register_layout {
-    size_t heading_row;                                  /* in the workbook's rows */
+    size_t heading_row;                                  /* an index into the workbook's rows */
     const struct fc_cell *headings[FC_REGISTER_COLUMNS]; /* NULL where a column is absent */
-    enum fc_sheet_dates dates;
+    enum fc_sheet_dates dates; /* whether the day or the month comes first */
 };
 
 /* A row of the sheet, and the certificate that was read from it. */
 struct fc_register_line {
     const struct fc_register_layout *layout;
-    size_t index;                     /* in the workbook's rows */
-    uint32_t number;                  /* as a spreadsheet shows it */
-    const char *worksheet;            /* "" in a CSV file */
-    const char *holder;               /* NULL only if the line has failed */
-    struct fc_register_row row;       /* without its key and its holder */
-    struct fc_register_offer *offers; /* those of `row`, without hashes; a key may be repeated */
-    bool failed;                      /* an error was reported, and `row` may be incomplete */
+    size_t index;               /* an index into the workbook's rows */
+    uint32_t number;            /* the row number that a spreadsheet shows */
+    const char *worksheet;      /* "" in a CSV file */
+    const char *holder;         /* NULL only if the line has failed */
+    struct fc_register_row row; /* the certificate; its key and holder are not set */
+    /* A writable pointer to the array `row.offers`. Only the offers' keys are set, and a key may be
+     * repeated. */
+    struct fc_register_offer *offers;
+    bool failed; /* an error was reported, and `row` may be incomplete */
 };
 
 struct fc_register_sheet_options {
@@ -68,6 +72,7 @@ void fc_register_sheet_finish(struct fc_register_sheet *sheet);
 
 enum fc_register_severity { FC_REGISTER_ERROR, FC_REGISTER_WARNING, FC_REGISTER_NOTE };
 
+/* The cell, row or file that a problem is about. */
 struct fc_register_place {
     struct fc_register_line *line; /* NULL for the whole file */
     enum fc_register_column column;

@@ -6,17 +6,18 @@
 
 enum { EXCERPT_BYTES = 120, MESSAGE_BYTES = 2048 };
 
-struct place {
+struct location {
     const struct fc_workbook_row *row;    /* NULL for the whole file */
     const struct fc_cell *heading, *cell; /* either may be NULL */
 };
 
-static void deliver(const struct fc_register_sheet *sheet, struct place place,
+static void deliver(const struct fc_register_sheet *sheet, struct location place,
                     enum fc_register_severity severity, const char *code, char *message)
 {
     const struct fc_workbook *book = &sheet->book;
     char letters[FC_COLUMN_NAME_BYTES] = "", worksheet[EXCERPT_BYTES] = "";
     char heading[EXCERPT_BYTES] = "", value[EXCERPT_BYTES] = "";
+    /* Either cell gives the column's letters. */
     const struct fc_cell *in_column = place.heading ? place.heading : place.cell;
     if (place.row)
         (void)snprintf(worksheet, sizeof worksheet, "%s",
@@ -46,7 +47,7 @@ void fc_register_sheet_report(const struct fc_register_sheet *sheet, struct fc_r
                               const char *format, ...)
 {
     char message[MESSAGE_BYTES];
-    struct place found = {0};
+    struct location found = {0};
     va_list arguments;
     va_start(arguments, format);
     (void)vsnprintf(message, sizeof message, format, arguments);
@@ -72,5 +73,5 @@ void fc_register_report_row(const struct fc_register_sheet *sheet, size_t row,
     va_start(arguments, format);
     (void)vsnprintf(message, sizeof message, format, arguments);
     va_end(arguments);
-    deliver(sheet, (struct place){&sheet->book.rows[row], NULL, cell}, severity, code, message);
+    deliver(sheet, (struct location){&sheet->book.rows[row], NULL, cell}, severity, code, message);
 }

@@ -7,7 +7,7 @@ enum { PHRASE_BYTES = 128 };
 /* The indexes of `rows`: first the columns, and then the two statuses. */
 enum { VALID = FC_REGISTER_COLUMNS, WITHDRAWN, MEANINGS };
 
-/* The words are between bars. */
+/* Each row lists the phrases that have one meaning, in the form "|first|second|". */
 static const struct {
     const char *meaning, *words;
 } rows[] = {
@@ -30,6 +30,7 @@ static size_t fold_letters(struct fc_span text, char *out, size_t capacity)
     return len;
 }
 
+/* Whether the text is one of the phrases of `rows[meaning]`, after `fold` has normalised both. */
 static bool is_listed(struct fc_span text, size_t meaning,
                       size_t (*fold)(struct fc_span text, char *out, size_t capacity))
 {

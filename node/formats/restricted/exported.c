@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+/* The JSON member that identifies a line of an export. Its value is the format's version. */
 static const char marker[] = "fedcat_restricted_export";
 enum { FORMAT_VERSION = 1 };
 
@@ -51,6 +52,8 @@ enum fc_err fc_exported_offer_read(struct fc_span line, struct fc_json_value **t
                   fc_status_of(member_text(*tree, "status")), member_text(*tree, "document")},
         .group = fc_json_get_text(*tree, "group"),
     };
+    /* The offer's real key must not be one of those reserved for encrypted entries, which
+     * fc_restricted_is recognises. */
     if (fc_json_get(*tree, "error"))
         out->error = "the export could not decrypt this offer: see the line's \"error\"";
     else if (fc_json_as_int(format) != FORMAT_VERSION)

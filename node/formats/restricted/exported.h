@@ -10,8 +10,10 @@
 
 struct fc_exported_offer {
     struct fc_restricted_offer offer;
-    const char *group;
-    const char *error; /* why the offer is missing; it then has only the encrypted entry's key */
+    const char *group; /* the name of the group that may read it */
+    /* NULL, or why the offer is unavailable. A line that is written with an error has only
+     * `offer.key`, which is then the key of the encrypted entry. */
+    const char *error;
 };
 
 /* Appends one line. May return FC_E_NOMEM. */

@@ -15,20 +15,23 @@
 #include "store/util/text.h"
 
 enum {
-    FIELDS = 2,
-    PROVIDER_FIELDS = 3,
+    FIELDS = 2,          /* the keys and the provider's part */
+    PROVIDER_FIELDS = 3, /* the name, the naming secret and the members */
     SLOTS_MIN = 16,
     KEY_BYTES = sizeof(struct fc_group_key),
     MEMBER_BYTES = sizeof(struct fc_restricted_member),
     SALT_BYTES = sizeof(struct fc_hash),
     PREFIX_BYTES = SALT_BYTES + FC_JWA_TAG_BYTES, /* before the ciphertext of the provider's part */
-    FIELD_BYTES = 256,    /* room for all but the keys or members, in either plaintext */
+    /* An upper bound for everything except the list of keys or members. It is counted once for the
+     * outer plaintext and once for the provider's part. */
+    OVERHEAD_BYTES = 256,
     RECIPIENT_BYTES = 75, /* in JSON */
-    LARGEST_BYTES = 2 * FIELD_BYTES + FC_RESTRICTED_KEYS_MAX * KEY_BYTES +
+    LARGEST_BYTES = 2 * OVERHEAD_BYTES + FC_RESTRICTED_KEYS_MAX * KEY_BYTES +
                     FC_RESTRICTED_MEMBERS_MAX * MEMBER_BYTES,
 };
 
 _Static_assert(KEY_BYTES == 48 && MEMBER_BYTES == 64, "both are stored as they are in memory");
+/* Base64 takes 4 bytes for every 3, and 1024 bytes are allowed for the rest of the JWE. */
 _Static_assert(LARGEST_BYTES / 3 * 4 + FC_RESTRICTED_MEMBERS_MAX * RECIPIENT_BYTES + 1024 <=
                    FC_CONTENT_BYTES_MAX,
                "a group fits an entry");
@@ -72,14 +75,14 @@ struct sealing {
     const struct fc_restricted_place *place;
     const struct fc_box_key *provider;
     const struct fc_restricted_seed *seed;
-    struct fc_key provider_key;
-    size_t slots;
+    struct fc_key provider_key; /* the public half of `provider` */
+    size_t slots;               /* the padded number of members and of recipients */
 };
 
 static enum fc_err write_provider_part(const struct sealing *sealing, struct fc_buf *part)
 {
     const struct fc_restricted_group *group = sealing->group;
-    size_t len = FIELD_BYTES + sealing->slots * MEMBER_BYTES;
+    size_t len = OVERHEAD_BYTES + sealing->slots * MEMBER_BYTES;
     fc_plaintext_reserve(part, PREFIX_BYTES + len);
     (void)fc_buf_extend(part, PREFIX_BYTES);
     fc_pack_array(part, PROVIDER_FIELDS);
@@ -153,7 +156,7 @@ static enum fc_err read_provider_part(struct fc_span part, const struct fc_restr
 static enum fc_err write_plaintext(const struct sealing *sealing, struct fc_buf *plain)
 {
     struct fc_buf part = {0};
-    size_t len = 2 * (size_t)FIELD_BYTES + slots_for(sealing->group->key_count) * KEY_BYTES +
+    size_t len = 2 * (size_t)OVERHEAD_BYTES + slots_for(sealing->group->key_count) * KEY_BYTES +
                  sealing->slots * MEMBER_BYTES;
     enum fc_err err = write_provider_part(sealing, &part);
     if (err == FC_OK) {

@@ -1,5 +1,12 @@
-/* Group entries: a group's keys, encrypted to the reading keys of its members. The name, the
- * members and the naming secret are in a part that only the provider opens. */
+/* Encrypts and decrypts the entry that defines a group. The provider is the participant who owns
+ * the group and publishes restricted offers for it.
+ *
+ * The entry holds the group's keys, which decrypt those offers. Every member can decrypt these keys
+ * with its reading key. The group's name, its members and the naming secret are encrypted once
+ * more, so that only the provider can read them.
+ *
+ * `place` is the feed and key under which the entry is published. restricted.h lists the errors of
+ * decryption. */
 #ifndef FC_NODE_FORMATS_RESTRICTED_GROUP_H
 #define FC_NODE_FORMATS_RESTRICTED_GROUP_H
 
@@ -7,7 +14,9 @@
 
 struct fc_restricted_member {
     struct fc_hash participant;
-    struct fc_key reading_key; /* zero: listed, but not a reader now (no key yet, revoked...) */
+    /* All zeros if the member cannot read at present, for example because it has no key yet or has
+     * been revoked. */
+    struct fc_key reading_key;
 };
 
 struct fc_restricted_group {
@@ -15,8 +24,8 @@ struct fc_restricted_group {
     size_t key_count;
     /* The rest is for the provider alone. */
     char name[FC_RESTRICTED_NAME_BYTES_MAX + 1];
-    struct fc_naming_secret naming_secret;
-    struct fc_restricted_member *members; /* the order is kept */
+    struct fc_naming_secret naming_secret; /* derives the keys of the encrypted entries */
+    struct fc_restricted_member *members;  /* the order is kept */
     size_t member_count;
 };
 
@@ -30,14 +39,16 @@ FC_MUST_USE enum fc_err fc_restricted_group_seal(const struct fc_restricted_grou
                                                  const struct fc_restricted_seed *seed,
                                                  struct fc_buf *out, struct fc_error *error);
 
-/* For any reader: fills in the keys alone. `group` is zero after an error. */
+/* Decrypts the entry with a member's secret reading key, and fills in only `keys` and `key_count`.
+ * `group` is zeroed after an error. */
 FC_MUST_USE enum fc_err fc_restricted_group_open(struct fc_span document,
                                                  const struct fc_restricted_place *place,
                                                  const struct fc_box_key *reader,
                                                  struct fc_restricted_group *group,
                                                  struct fc_error *error);
 
-/* For the provider: fills in everything. FC_E_DENIED for all but the key that sealed it. */
+/* Decrypts the entry with the provider's secret reading key, and fills in all of `group`. Returns
+ * FC_E_DENIED for any key but the one that sealed the entry. */
 FC_MUST_USE enum fc_err fc_restricted_group_recover(struct fc_span document,
                                                     const struct fc_restricted_place *place,
                                                     const struct fc_box_key *provider,

@@ -6,7 +6,8 @@
 #include <openssl/evp.h>
 #include <sodium.h>
 
-/* Whether the little-endian number is at least 2^255 - 20, which is p - 1. */
+/* Whether the little-endian number is at least p - 1, where p = 2^255 - 19 is the curve's prime.
+ * The point p - 1 has low order, and larger numbers are not canonical. */
 static bool is_minus_one_or_above(const uint8_t u[32])
 {
     if (u[31] != 0x7f)
@@ -78,7 +79,7 @@ void fc_jwa_derive(const struct fc_jwa_key *shared, const struct fc_jwa_kdf *kdf
 static void free_cipher(EVP_CIPHER_CTX *ctx)
 {
     EVP_CIPHER_CTX_free(ctx);
-    ERR_clear_error(); /* the queue belongs to the thread */
+    ERR_clear_error(); /* leave nothing in OpenSSL's per-thread error queue */
 }
 
 static EVP_CIPHER_CTX *create_cipher(const EVP_CIPHER *cipher, const uint8_t *key,

@@ -11,6 +11,7 @@ struct fc_jwa_key { /* an AES-256 key or a shared secret */
     uint8_t b[FC_JWA_KEY_BYTES];
 };
 
+/* A key encrypted with AES Key Wrap, which adds 8 bytes for its integrity check. */
 struct fc_jwa_wrapped {
     uint8_t b[FC_JWA_KEY_BYTES + 8];
 };
@@ -25,13 +26,13 @@ FC_MUST_USE enum fc_err fc_jwa_agree(const struct fc_box_key *secret, const stru
 /* Concat KDF with SHA-256 (RFC 7518, section 4.6.2). */
 struct fc_jwa_kdf {
     const char *algorithm, *party_u, *party_v;
-    uint32_t bits; /* at most 256: use that many of the result */
+    uint32_t bits; /* how many leading bits of the result will be used; at most 256 */
 };
 
 void fc_jwa_derive(const struct fc_jwa_key *shared, const struct fc_jwa_kdf *kdf,
                    struct fc_jwa_key *key);
 
-/* AES Key Wrap (RFC 3394). */
+/* Encrypts `key` with the key-encryption key `kek`, using AES Key Wrap (RFC 3394). */
 FC_MUST_USE enum fc_err fc_jwa_wrap(const uint8_t kek[FC_JWA_KEY_BYTES],
                                     const struct fc_jwa_key *key, struct fc_jwa_wrapped *wrapped);
 
