@@ -15,7 +15,7 @@ static const char *const alg_names[] = {
     [FC_JWE_ECDH_ES_A256KW] = "ECDH-ES+A256KW",
 };
 
-/* Fills `out`, at most 32 bytes, with the value number `index` of a seed. */
+/* Derives at most 32 pseudorandom bytes from a seed. Each `index` gives independent bytes. */
 static void expand_seed(const struct fc_hash *seed, uint32_t index, uint8_t *out, size_t len)
 {
     uint8_t number[4];
@@ -56,7 +56,8 @@ enum fc_err fc_jwe_agree(const struct fc_box_key *secret, const struct fc_key *p
     return err;
 }
 
-/* Leaves the object open for `kid` or `epk`. */
+/* Starts the protected header, and leaves the object open for `kid` or `epk`. The member "ckh" is
+ * the content key's hash. */
 static void begin_header(enum fc_jwe_alg alg, const struct fc_jwe_secrets *secrets,
                          struct fc_buf *header)
 {

@@ -1,6 +1,9 @@
-/* JSON Web Encryption (RFC 7516) in general JSON form, as protocol.md narrows it: A256GCM,
- * unnamed recipients, no unprotected headers, and an `id`. GCM does not commit to its key, so the
- * protected header holds the content key's hash: all recipients get the same plaintext. */
+/* JSON Web Encryption (RFC 7516) in the general JSON form, limited to the subset in protocol.md.
+ * The content is encrypted with A256GCM. Recipients are not named, there are no unprotected
+ * headers, and there is an extra member `id`.
+ *
+ * A GCM ciphertext can be crafted to decrypt under several keys. The protected header therefore
+ * holds the hash of the content key, which ensures that all recipients get the same plaintext. */
 #ifndef FC_NODE_FORMATS_RESTRICTED_JWE_H
 #define FC_NODE_FORMATS_RESTRICTED_JWE_H
 
@@ -16,8 +19,8 @@ struct fc_jwe_secrets {
     struct fc_jwa_key content_key;
     struct fc_hash content_key_hash;
     uint8_t iv[FC_JWA_IV_BYTES];
-    struct fc_box_key ephemeral;
-    struct fc_hash filler; /* the seed of the dummy recipients */
+    struct fc_box_key ephemeral; /* the sender's one-time secret key for ECDH-ES */
+    struct fc_hash filler;       /* the seed of the dummy recipients */
 };
 
 /* Derives the secrets from the seed and the plaintext, so that a repeated seed does not repeat a
@@ -26,7 +29,7 @@ void fc_jwe_secrets_derive(const uint8_t seed[32], struct fc_span plain,
                            struct fc_jwe_secrets *secrets);
 
 struct fc_jwe_message {
-    struct fc_span id; /* needs no escapes in JSON */
+    struct fc_span id; /* written unescaped, so it must be safe in a JSON string */
     const struct fc_jwe_secrets *secrets;
     struct fc_buf *plain; /* overwritten by the ciphertext */
 };
@@ -48,8 +51,8 @@ FC_MUST_USE enum fc_err fc_jwe_write_ecdh(const struct fc_jwe_message *message,
 struct fc_jwe {
     struct fc_span id;
     struct fc_hash content_key_hash;
-    uint8_t kid[FC_JWE_KID_BYTES]; /* of A256KW */
-    struct fc_key epk;             /* of ECDH-ES+A256KW */
+    uint8_t kid[FC_JWE_KID_BYTES]; /* the key id; only with A256KW */
+    struct fc_key epk;             /* the ephemeral public key; only with ECDH-ES+A256KW */
     struct fc_jwa_wrapped *recipients;
     size_t recipient_count;
     struct fc_jwa_gcm gcm;
@@ -62,13 +65,14 @@ FC_MUST_USE enum fc_err fc_jwe_parse(struct fc_span text, enum fc_jwe_alg alg,
                                      size_t recipients_max, struct fc_jwe *jwe);
 void fc_jwe_finish(struct fc_jwe *jwe);
 
-/* The key that wraps the content key between one party's secret key and the other's public key.
- * FC_E_ARG for a point that is not valid. */
+/* Derives the key-encryption key from one party's secret key and the other party's public key,
+ * `point`. Returns FC_E_ARG if that is invalid. */
 FC_MUST_USE enum fc_err fc_jwe_agree(const struct fc_box_key *secret, const struct fc_key *point,
                                      struct fc_jwa_key *kek);
 
-/* Decrypts into the empty `plain`, which stays empty after an error. FC_E_DENIED: `kek` is no
- * recipient's; FC_E_SIGNATURE: a wrong tag or content key; FC_E_FORMAT; FC_E_NOMEM. */
+/* Decrypts into the empty buffer `plain`, which stays empty after an error. Returns FC_E_DENIED if
+ * `kek` belongs to no recipient, and FC_E_SIGNATURE if the tag or the content key is wrong. May
+ * also return FC_E_FORMAT or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_jwe_decrypt(const struct fc_jwe *jwe,
                                        const uint8_t kek[FC_JWA_KEY_BYTES], struct fc_buf *plain);
 

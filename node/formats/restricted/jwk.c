@@ -19,7 +19,8 @@ bool fc_jwk_bytes_read(const struct fc_json_view *object, const char *name, uint
                        size_t len)
 {
     uint8_t buffer[64];
-    /* This never grows, because the base64url length is checked first. */
+    /* The decoder never reallocates this stack buffer, because the text's length is checked first:
+     * `len` bytes take (4 * len + 2) / 3 characters in unpadded base64url. */
     struct fc_buf bytes = {.data = buffer, .cap = sizeof buffer};
     assert(len <= sizeof buffer);
     const struct fc_json_view *member = fc_json_view_get(object, name);

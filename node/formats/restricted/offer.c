@@ -5,7 +5,7 @@
 #include "store/util/text.h"
 
 enum {
-    FIELDS = 4,
+    FIELDS = 4, /* the key, the media type, the status and the document */
     SMALLEST_BYTES = 1024,
     /* Space for all but the document. The largest padded size includes it, so that a document at
      * the limit does not stand out. */
@@ -13,6 +13,8 @@ enum {
     LARGEST_BYTES = FC_RESTRICTED_DOCUMENT_BYTES_MAX + FIELD_BYTES,
 };
 
+/* 128 bytes are allowed for the plaintext's header and framing. Base64 takes 4 bytes for every 3,
+ * and 1024 bytes are allowed for the rest of the JWE. */
 _Static_assert(FC_KEY_BYTES_MAX + FC_MEDIA_TYPE_BYTES_MAX + 128 <= FIELD_BYTES, "the fields fit");
 _Static_assert(LARGEST_BYTES / 3 * 4 + 1024 <= FC_CONTENT_BYTES_MAX, "an offer fits an entry");
 _Static_assert(sizeof(struct fc_sip128) == FC_JWE_KID_BYTES, "a kid is a SipHash");
@@ -84,6 +86,7 @@ static enum fc_err read_plaintext(struct fc_span plain, const struct fc_restrict
     fc_plaintext_read_header(&in, plain, place, FIELDS);
     offer->key = fc_unpack_str(&in, FC_KEY_BYTES_MAX);
     offer->media_type = fc_unpack_str(&in, FC_MEDIA_TYPE_BYTES_MAX);
+    /* The last argument is the highest value that is accepted. */
     offer->status = (enum fc_status)fc_unpack_uint(&in, FC_STATUS_REVOKED);
     offer->document = fc_unpack_bin(&in, FC_RESTRICTED_DOCUMENT_BYTES_MAX);
     enum fc_err err = fc_plaintext_check_end(&in);

@@ -1,4 +1,6 @@
-/* Restricted offers: an entry, padded and encrypted under a group's key. */
+/* Encrypts and decrypts restricted offers. The real entry, including its key and status, is padded
+ * and encrypted under a group's key. The result is published as the document of an outer entry,
+ * whose feed and key are given by `place`. restricted.h lists the errors of decryption. */
 #ifndef FC_NODE_FORMATS_RESTRICTED_OFFER_H
 #define FC_NODE_FORMATS_RESTRICTED_OFFER_H
 
@@ -7,14 +9,15 @@
 
 /* The entry that readers see. Its document is not examined here. */
 struct fc_restricted_offer {
-    struct fc_span key; /* the real key; never one for which fc_restricted_is() holds */
+    struct fc_span key; /* the real key, which must not be one reserved for encrypted entries */
     struct fc_span media_type;
     enum fc_status status;
     struct fc_span document;
 };
 
-/* Appends the document of the outer entry. FC_E_BOUND; FC_E_ARG (an invalid key, media type or
- * status, a place that is not an offer's); FC_E_NOMEM. */
+/* Encrypts the offer, and appends the outer entry's document to `out`. Returns FC_E_BOUND if the
+ * document is too large. Returns FC_E_ARG if the offer's key, media type or status is invalid, or
+ * if `place->key` is not the key of a restricted offer. May also return FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_restricted_offer_seal(const struct fc_restricted_offer *offer,
                                                  const struct fc_restricted_place *place,
                                                  const struct fc_group_key *key,
@@ -27,8 +30,8 @@ struct fc_restricted_opened {
     struct fc_buf plain;
 };
 
-/* `keys` are those of all groups of the entry's participant that the reader has opened; ruling one
- * out costs one SipHash. `opened` is zero after an error. */
+/* Decrypts an offer with whichever of `keys` fits. Pass all group keys that the reader has from the
+ * entry's participant: ruling one out costs only one SipHash. `opened` is zeroed after an error. */
 FC_MUST_USE enum fc_err fc_restricted_offer_open(struct fc_span document,
                                                  const struct fc_restricted_place *place,
                                                  const struct fc_group_key *keys, size_t key_count,

@@ -4,7 +4,7 @@
 
 #include "store/util/limits.h"
 
-enum { VERSION = 1, PLACE_FIELDS = 3 };
+enum { VERSION = 1, HEADER_FIELDS = 3 };
 
 void fc_plaintext_reserve(struct fc_buf *plain, size_t bytes)
 {
@@ -15,7 +15,7 @@ void fc_plaintext_reserve(struct fc_buf *plain, size_t bytes)
 void fc_plaintext_write_header(struct fc_buf *plain, const struct fc_restricted_place *place,
                                uint32_t fields)
 {
-    fc_pack_array(plain, PLACE_FIELDS + fields);
+    fc_pack_array(plain, HEADER_FIELDS + fields);
     fc_pack_uint(plain, VERSION);
     fc_pack_bin(plain, fc_span(place->participant.b, sizeof place->participant.b));
     fc_pack_str(plain, place->key);
@@ -50,7 +50,7 @@ void fc_plaintext_read_header(struct fc_unpack *in, struct fc_span plain,
 {
     struct fc_hash participant;
     fc_unpack_init(in, plain);
-    fc_unpack_array(in, PLACE_FIELDS + fields, PLACE_FIELDS + fields);
+    fc_unpack_array(in, HEADER_FIELDS + fields, HEADER_FIELDS + fields);
     if (fc_unpack_uint(in, VERSION) != VERSION)
         fc_unpack_fail(in, FC_E_FORMAT);
     fc_unpack_fixed(in, participant.b, sizeof participant.b);

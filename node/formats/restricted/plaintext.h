@@ -1,5 +1,7 @@
-/* What the plaintexts of offers and groups share: the place they are bound to, their padding, and
- * the wording of errors. For this folder only. */
+/* Internal helpers for the plaintexts of restricted offers and groups. A plaintext is the
+ * MessagePack array [version, participant, entry key, further fields...], padded with zeros. The
+ * participant and the entry key are its place. They are checked after decryption, so that a
+ * ciphertext cannot be copied to another entry. */
 #ifndef FC_NODE_FORMATS_RESTRICTED_PLAINTEXT_H
 #define FC_NODE_FORMATS_RESTRICTED_PLAINTEXT_H
 
@@ -10,11 +12,13 @@
 /* Reserves capacity in the empty `plain`, so that no reallocation leaves a copy of it behind. */
 void fc_plaintext_reserve(struct fc_buf *plain, size_t bytes);
 
-/* Writes the start of an array of the format's version, the place and `fields` further values. */
+/* Starts the array, and writes the version and the place. The caller then appends `fields`
+ * values. */
 void fc_plaintext_write_header(struct fc_buf *plain, const struct fc_restricted_place *place,
                                uint32_t fields);
 
-/* Appends zeros up to `bytes`. FC_E_NOMEM, also for earlier appends. */
+/* Appends zeros until the length is `bytes`. Returns FC_E_NOMEM if this or an earlier append
+ * failed. */
 FC_MUST_USE enum fc_err fc_plaintext_pad(struct fc_buf *plain, size_t bytes);
 
 /* Parses the JWE of an offer or a group and checks its `id`. Call fc_jwe_finish in any case. */

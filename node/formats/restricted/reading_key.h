@@ -8,8 +8,9 @@
 /* Appends the document; equal keys give equal bytes. May return FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_reading_key_entry_write(const struct fc_key *key, struct fc_buf *out);
 
-/* A key that this accepts can always be encrypted to. FC_E_FORMAT, also for a point of low order;
- * FC_E_NOMEM. `key` is zero after an error. */
+/* Parses the entry's document. Encryption never rejects a key that is accepted here. Returns
+ * FC_E_FORMAT if the document is malformed or the key is a point of low order, or FC_E_NOMEM. `key`
+ * is zeroed after an error. */
 FC_MUST_USE enum fc_err fc_reading_key_entry_parse(struct fc_span document, struct fc_key *key,
                                                    struct fc_error *error);
 

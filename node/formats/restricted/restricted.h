@@ -46,9 +46,12 @@ struct fc_restricted_id {
     char text[sizeof FC_RESTRICTED_OFFER_PREFIX + FC_RESTRICTED_ID_CHARS];
 };
 
-/* Derives an entry's key, which is stable but looks random to anybody without the secret. A
- * provider that uses one secret for all its groups replaces an offer when it publishes it again for
- * another group. `key_hash` is the 32 bytes of fc_key_hash(real key). */
+/* These derive the key under which an encrypted offer or group is published. The result is stable,
+ * but looks random to anybody without the secret. `key_hash` is the 32 bytes that fc_key_hash
+ * returns for the offer's real key.
+ *
+ * An offer's id does not depend on its group. So if a provider uses one secret for all groups,
+ * publishing an offer for another group replaces the earlier entry. */
 struct fc_restricted_id fc_restricted_offer_id(const struct fc_naming_secret *secret,
                                                struct fc_span key_hash);
 struct fc_restricted_id fc_restricted_group_id(const struct fc_naming_secret *secret,

@@ -115,8 +115,9 @@ struct fc_sheet_items fc_sheet_items(enum fc_sheet_field_id id, const char *text
     return items;
 }
 
-/* Whether the character at `at` ends an item. A URL may contain most separators, so in a list of
- * URLs they only count if another URL follows. */
+/* Whether the character at `at` ends an item. In a list of URLs, a line break always does, and so
+ * does a semicolon before a space or the end. Other separators may be part of a URL, so they count
+ * only if another URL follows. */
 static bool is_separator(const struct fc_sheet_items *items, const char *at)
 {
     if (!strchr(items->separators, *at))
@@ -252,9 +253,10 @@ static void add_cell(struct renderer *renderer, enum fc_sheet_field_id field, co
         renderer->filled++;
 }
 
-/* Adds the cells for one field of `node`. A field with a `via` is read from the first node behind
- * that link, such as the contact point. The price's fields, which share one `via`, are read from
- * the main plan. */
+/* Adds the cells for one field of `node`. If `field->via` is set, the field belongs to a linked
+ * node, such as the contact point, and the first such node is used. The price's fields are an
+ * exception: an offer may link to several price plans, and fc_sheet_main_plan chooses the one to
+ * show. */
 static void render_field(struct renderer *renderer, const struct fc_sheet_node *node,
                          enum fc_sheet_field_id id)
 {
@@ -286,7 +288,7 @@ static void render_field(struct renderer *renderer, const struct fc_sheet_node *
 
 const struct fc_sheet_text *fc_sheet_render_entry(struct fc_sheet_model *model)
 {
-    static const char *const kinds[] = {"Dataset", "API", "Service"};
+    static const char *const kinds[] = {"Dataset", "API", "Service"}; /* by enum fc_sheet_kind */
     const struct fc_sheet_text *cells = NULL;
     struct renderer renderer = {model, &cells, 0, 0};
     const enum fc_sheet_kind kind = fc_sheet_kind_of(model->subject);
@@ -295,6 +297,8 @@ const struct fc_sheet_text *fc_sheet_render_entry(struct fc_sheet_model *model)
     model->main_plan = plan ? plan->node : NULL;
 
     add_cell(&renderer, FC_COL_TYPE, "", kinds[kind]);
+    /* The licence and the files' fields are rendered further down. The token is added by the
+     * export. */
     for (enum fc_sheet_field_id field = FC_COL_TITLE; field < FC_COLS; field++) {
         if (field == FC_COL_LICENCE || field == FC_COL_TOKEN || fc_sheet_is_file_field(field))
             continue;

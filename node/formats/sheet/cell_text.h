@@ -30,8 +30,8 @@ bool fc_sheet_is_in_language(enum fc_sheet_field_id field, const struct fc_sheet
 const char *fc_sheet_render_cell(struct fc_sheet_model *model, const struct fc_sheet_node *node,
                                  enum fc_sheet_field_id field, const char *language);
 
-/* One cell of a rendered entry. Row 0 holds the offer and its first file, and each further file has
- * a row of its own. */
+/* One cell of a rendered entry. A file is a distribution of the offer. Row 0 holds the offer and
+ * its first file, and each further file has a row of its own. */
 struct fc_sheet_text {
     const struct fc_sheet_text *next;
     enum fc_sheet_field_id field;
@@ -50,9 +50,9 @@ struct fc_sheet_items {
     const char *separators; /* NULL if the field is not a list */
     bool urls;              /* the items may be URLs */
     enum fc_sheet_value_type type;
-    /* For fc_sheet_item_length, which splits "DE, FR and IT" only if every item is a known value.
-     * The text before this point has passed that check, so it need not be repeated for each
-     * item. */
+    /* A list such as "DE, FR and IT" is split at the comma and the "and" only if every item is a
+     * known value. fc_sheet_item_length records here how far it has checked that, so that it need
+     * not check again for each item. */
     const char *known_end;
 };
 

@@ -5,13 +5,13 @@
 #define EXAMPLE "ISO 27001 (auditor: NAME, from 2026-01-31, until 2029-01-30, https://…)"
 
 enum { KEYWORD_BYTES = 48 };
-enum detail { AUDITOR, FROM, UNTIL, LINK, DETAILS };
+enum detail { AUDITOR, FROM, UNTIL, DETAIL_URL, DETAIL_COUNT };
 
 /* The words that introduce each detail, as named in service_words.txt. A link has none. */
-static const char *const keywords[LINK] = {"auditor", "from", "until"};
+static const char *const keywords[DETAIL_URL] = {"auditor", "from", "until"};
 
 struct certificate {
-    const char *values[DETAILS]; /* NULL if not given */
+    const char *values[DETAIL_COUNT]; /* NULL if not given */
     const char *unclear; /* the first part that is unrecognised or repeats a detail, or NULL */
     bool has_bare_date;  /* `unclear` is a date without a keyword */
 };
@@ -30,7 +30,7 @@ static const char *after_keyword(const char *text, enum detail *detail)
         const char *value = text + len + strspn(text + len, ": ");
         if (value == text + len || !*value)
             continue; /* a separator and a value must follow the keyword */
-        for (enum detail each = AUDITOR; each < LINK; each++) {
+        for (enum detail each = AUDITOR; each < DETAIL_URL; each++) {
             if (fc_service_word_is(fc_span(text, len), keywords[each])) {
                 *detail = each;
                 rest = value;
@@ -99,7 +99,7 @@ static void read_detail(struct fc_sheet_model *model, const char *text,
     if (value) {
         set_detail(certificate, detail, value);
     } else if (url) {
-        set_detail(certificate, LINK, url);
+        set_detail(certificate, DETAIL_URL, url);
     } else if (!certificate->unclear) {
         certificate->unclear = text;
         certificate->has_bare_date = is_date(text);
@@ -115,6 +115,7 @@ static size_t detail_length(struct fc_span text)
             return at;
         if (text.data[at] != ',' || !fc_ascii_space(text.data[at + 1]))
             continue;
+        /* Look at the text after this comma, up to the next semicolon or comma. */
         struct fc_span rest = fc_span_from(text, at + 2);
         rest = fc_span_take(&rest, ';');
         const struct fc_span next = fc_span_take(&rest, ',');
@@ -139,7 +140,7 @@ static struct certificate read_details(struct fc_sheet_model *model, struct fc_s
 
 static bool has_details(const struct certificate *certificate)
 {
-    for (size_t i = 0; i < DETAILS; i++)
+    for (size_t i = 0; i < DETAIL_COUNT; i++)
         if (certificate->values[i])
             return true;
     return certificate->has_bare_date;
@@ -150,12 +151,13 @@ static bool has_details(const struct certificate *certificate)
 static bool add_dates(const struct fc_sheet_item *item, const struct certificate *certificate,
                       struct fc_sheet_node *node)
 {
-    static const char *const predicates[DETAILS] = {
+    static const char *const predicates[DETAIL_COUNT] = {
         [FROM] = FC_SERVICE_SCHEMA "validFrom", [UNTIL] = FC_SERVICE_SCHEMA "expires"};
-    const char *dates[DETAILS] = {0};
+    const char *dates[DETAIL_COUNT] = {0};
     for (size_t i = FROM; i <= UNTIL; i++) {
         if (!certificate->values[i])
             continue;
+        /* FC_COL_VALID_UNTIL only tells the parser to expect a date. */
         dates[i] = fc_sheet_read_part(item->reading, item->cell, FC_COL_VALID_UNTIL,
                                       certificate->values[i]);
         if (!dates[i])
@@ -178,10 +180,10 @@ static bool add_dates(const struct fc_sheet_item *item, const struct certificate
 static void add_auditor_and_link(struct fc_sheet_model *model,
                                  const struct certificate *certificate, struct fc_sheet_node *node)
 {
-    if (certificate->values[LINK])
+    if (certificate->values[DETAIL_URL])
         fc_sheet_add_statement(
             model, node, FC_SERVICE_SCHEMA "url",
-            fc_sheet_link(fc_sheet_node(model, certificate->values[LINK], NULL)));
+            fc_sheet_link(fc_sheet_node(model, certificate->values[DETAIL_URL], NULL)));
     if (!certificate->values[AUDITOR])
         return;
     struct fc_sheet_node *auditor = fc_sheet_node(model, NULL, FC_SERVICE_SCHEMA "Organization");
@@ -189,7 +191,8 @@ static void add_auditor_and_link(struct fc_sheet_model *model,
     fc_sheet_add_statement(model, node, FC_SERVICE_SCHEMA "issuedBy", fc_sheet_link(auditor));
 }
 
-/* Brackets without any detail are part of the name, so "ISO 27001 (planned)" claims no scheme. */
+/* Parses "NAME (DETAILS)" into a schema:Certification node. If the brackets hold no recognised
+ * detail, they stay part of the name, so "ISO 27001 (planned)" does not count as ISO 27001. */
 bool fc_sheet_parse_certificate(const struct fc_sheet_item *item, struct fc_sheet_statement *value)
 {
     struct fc_sheet_model *model = &item->reading->model;
@@ -214,12 +217,13 @@ bool fc_sheet_parse_certificate(const struct fc_sheet_item *item, struct fc_shee
         fc_sheet_report_unclear(&named, "is not a known scheme",
                                 "if it is one, separate certificates with semicolons, and write "
                                 "each like " EXAMPLE);
-    if (scheme && fc_span_is_made_of(name, "0123456789:-")) /* as in "ISO 27001, 27017" */
+    /* A bare number, like the second item of "ISO 27001, 27017", gets its scheme's full name. */
+    if (scheme && fc_span_is_made_of(name, "0123456789:-"))
         named.text = scheme->name;
     /* The cell's hyperlink belongs to the certificate if the cell lists no other. */
-    if (!certificate.values[LINK] && item->cell->link[0] &&
+    if (!certificate.values[DETAIL_URL] && item->cell->link[0] &&
         strcmp(item->text, item->cell->text) == 0)
-        certificate.values[LINK] = fc_sheet_parse_url(model, item->cell->link);
+        certificate.values[DETAIL_URL] = fc_sheet_parse_url(model, item->cell->link);
 
     struct fc_sheet_node *node = fc_sheet_node(model, NULL, FC_SERVICE_SCHEMA "Certification");
     fc_sheet_add_text(model, node, FC_SERVICE_SCHEMA "name", named.text);
