@@ -10,22 +10,24 @@
 #include "node/state/pending/dropping.h"
 #include "node/state/pending/progress.h"
 
+/* Reads the declines of this item that are stored in the home, by governors of the current
+ * charter. */
 static void read_declines(const struct fc_cli *cli, const struct fc_ledger *ledger,
                           const struct fc_review_item *item, struct fc_declines *out)
 {
-    const struct fc_held *held = fc_ledger_charter(ledger, NULL);
+    const struct fc_held *charter = fc_ledger_charter(ledger, NULL);
     struct fc_hash subject = fc_decline_subject(&item->parsed, NULL);
     out->count = 0;
-    if (held && cli->home.path)
-        fc_declines_read(&cli->home, &held->charter, &subject, &item->parsed, out);
+    if (charter && cli->home.path)
+        fc_declines_read(&cli->home, &charter->charter, &subject, &item->parsed, out);
 }
 
-static enum fc_exit sign_decline(struct fc_cli *cli, const struct fc_signing *signing, uint32_t key,
-                                 const char *reason, const struct fc_review_item *item,
-                                 struct fc_decline *out)
+static enum fc_exit sign_decline(struct fc_cli *cli, const struct fc_signing *signing,
+                                 uint32_t key_index, const char *reason,
+                                 const struct fc_review_item *item, struct fc_decline *out)
 {
     *out = (struct fc_decline){.subject = fc_decline_subject(&item->parsed, NULL),
-                               .governor = signing->keys[key].public_key,
+                               .governor = signing->keys[key_index].public_key,
                                .time_ms = fc_clock_wall_ms()};
     if (fc_record_signed_by(&item->parsed, &out->governor)) {
         fc_cli_warn(cli, "this key has signed the item already, and a signature cannot be undone");
@@ -33,10 +35,10 @@ static enum fc_exit sign_decline(struct fc_cli *cli, const struct fc_signing *si
     }
     (void)snprintf(out->reason, sizeof out->reason, "%s", reason);
     const struct fc_hash hash = fc_decline_hash(out);
-    return fc_signing_sign(cli, signing, key, &hash, &out->signature);
+    return fc_signing_sign(cli, signing, key_index, &hash, &out->signature);
 }
 
-/* Stores nothing until all are signed. */
+/* Signs a decline of each chosen item with each key. Nothing is stored until all are signed. */
 static enum fc_exit decline_chosen(struct fc_cli *cli, const struct fc_signing *signing,
                                    const char *reason, const struct fc_review *review)
 {
@@ -80,6 +82,7 @@ enum fc_exit fc_review_decline(struct fc_cli *cli, const struct fc_own_keys *own
     if (status != FC_EXIT_OK)
         return status;
     fc_cli_note(cli, "%zu declined", declined);
+    /* Discard the applications that too many governors have now declined. */
     enum fc_err err = fc_dropping_rejected(&cli->home, ledger);
     if (err == FC_OK)
         return FC_EXIT_OK;

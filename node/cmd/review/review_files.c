@@ -8,7 +8,8 @@
 #include "store/core/ledger/lapse.h"
 #include "store/util/os/file.h"
 
-/* A pipe is left to the review's list, because it can be read only once. */
+/* The checks in this file read only regular files. A pipe can be read only once, so it is left
+ * untouched for the main review. */
 static bool is_regular(const char *path)
 {
     struct stat info;
@@ -20,7 +21,7 @@ bool fc_review_is_founding(const char *path)
     struct fc_record_file file = {0};
     struct fc_charter charter;
     bool lacks_signatures = false;
-    /* The first charter, alone or with the founder's certificate. */
+    /* A founding file holds the first charter, alone or with the founder's certificate. */
     bool has_first_charter = is_regular(path) && fc_record_file_read(path, &file) == FC_OK &&
                              file.count <= 2 && file.records[0].type == FC_RECORD_CHARTER &&
                              fc_charter_parse(&file.records[0], &charter) == FC_OK &&
@@ -69,6 +70,7 @@ static bool needs_no_governor(const char *path, const struct fc_ledger *ledger)
 {
     struct fc_record_file file = {0};
     bool readable = fc_file_read(path, FC_RECORD_FILE_BYTES_MAX, &file.bytes) == FC_OK;
+    /* A signed delta comes as a "bundle". Any other file is read as a list of records. */
     bool has_submittable = readable && fc_bundle_is(fc_buf_span(&file.bytes));
     bool needs_signature = false;
     readable = readable && !has_submittable && fc_record_file_split(&file) == FC_OK;
@@ -79,6 +81,7 @@ static bool needs_no_governor(const char *path, const struct fc_ledger *ledger)
         } else if (record->type == FC_RECORD_APPLICATION) {
             needs_signature = true;
         } else if (fc_ledger_charter_of(ledger, record) == fc_ledger_charter(ledger, NULL)) {
+            /* This record is a decision under the current charter. */
             struct fc_signature_tally tally = fc_tally_of(record, ledger, NULL);
             needs_signature = needs_signature || !fc_tally_complete(&tally);
         }

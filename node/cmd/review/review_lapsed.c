@@ -18,6 +18,7 @@
 #include "store/util/list.h"
 #include "store/util/os/file.h"
 
+/* The state of one call of fc_review_add_lapsed. */
 struct reissue {
     const struct fc_ledger *ledger;
     const struct fc_held *charter; /* in force */
@@ -48,6 +49,7 @@ static enum fc_err add_reissued(struct reissue *reissue, const struct fc_record 
 {
     struct fc_review *review = reissue->review;
     struct fc_review_item item = {.id = old->hash, .kind = "lapsed"};
+    /* `dismissed` has the format of a charter's carry list, hence this lookup function. */
     if (fc_carry_contains(fc_buf_span(&reissue->dismissed), &old->hash))
         return FC_OK;
 
@@ -60,9 +62,11 @@ static enum fc_err add_reissued(struct reissue *reissue, const struct fc_record 
 
     bool is_new = err == FC_OK && !fc_ledger_find(reissue->ledger, &item.parsed.hash) &&
                   !has_record(review, &item.parsed.hash);
+    /* fc_list_room_of grows the array for one more item, and fails only without memory. */
     if (is_new && fc_list_room_of(review->items, review->count)) {
         item.unverified = !is_signed_by_governor(old, &reissue->charter->charter);
         review->items[review->count++] = item;
+        /* A decision that the ledger lacks was only partly signed, and must be kept in the file. */
         if (!fc_ledger_find(reissue->ledger, &old->hash))
             fc_buf_append(&reissue->unfinished, old->bytes.data, old->bytes.len);
         return FC_OK;
@@ -75,7 +79,8 @@ static enum fc_err add_reissued(struct reissue *reissue, const struct fc_record 
     return is_new || err == FC_E_NOMEM ? FC_E_NOMEM : FC_OK;
 }
 
-/* Replaces the items that name another charter: further signatures would not make them count. */
+/* Reissues the review's items that name a charter other than the one in force, and removes the
+ * originals. Further signatures would not make those count. */
 static enum fc_err reissue_unfinished(struct reissue *reissue)
 {
     enum fc_err err = FC_OK;
@@ -90,6 +95,7 @@ static enum fc_err reissue_unfinished(struct reissue *reissue)
     return err;
 }
 
+/* Reissues the fully signed decisions in the ledger that a later charter left out. */
 static enum fc_err reissue_complete(struct reissue *reissue)
 {
     struct fc_decisions lapsed;
@@ -119,9 +125,9 @@ static bool is_being_decided(const struct fc_review *review, const struct fc_has
     return false;
 }
 
-/* Removes the certificates that this run drafted for participants with such a pending decision,
- * because a newer certificate would end a revocation. Records that already exist (the kind
- * "signature") stay. */
+/* Removes each certificate that this run drafted for a participant who also has a revocation or a
+ * lapsed certificate in the review. The newer certificate would end the revocation. Records that
+ * existed before this run (the kind "signature") stay. */
 static void hold_back_certificates(struct fc_cli *cli, struct fc_review *review)
 {
     for (size_t i = review->count; i-- > 0;) {
@@ -152,6 +158,7 @@ enum fc_exit fc_review_add_lapsed(struct fc_cli *cli, const struct fc_ledger *le
     bool disputed = false;
     struct reissue reissue = {
         .ledger = ledger, .charter = fc_ledger_charter(ledger, &disputed), .review = review};
+    /* Nothing is reissued while two rival charters are in dispute. */
     if (!reissue.charter || disputed)
         return FC_EXIT_OK;
 
@@ -207,6 +214,8 @@ void fc_review_lapsed_print(const struct fc_review_item *item, const struct fc_l
             "was decided,\n    then sign it by its number or with --only; otherwise use --dismiss");
 }
 
+/* Whether the argument of --dismiss selects this item. It is either an id prefix, or "unverified"
+ * for all lapsed decisions that no current governor signed. */
 static bool matches_id(const struct fc_review_item *item, const char *id)
 {
     return item->lapsed.len > 0 &&

@@ -40,6 +40,8 @@ static struct fc_span operator_of(const struct fc_ledger *ledger, const struct f
     return member.certificate->certificate.name;
 }
 
+/* For an applicant that is hosted on another operator's node, prints that node and the contact
+ * details that came with the application. */
 static void show_contact(const struct fc_cli *cli, const struct fc_ledger *ledger,
                          const struct fc_record *record)
 {
@@ -60,6 +62,7 @@ static void show_contact(const struct fc_cli *cli, const struct fc_ledger *ledge
 void fc_review_print(const struct fc_cli *cli, const struct fc_review *review,
                      const struct fc_ledger *ledger)
 {
+    /* The last `part_count` items are takedowns of a large dataset's parts, and are not listed. */
     const size_t count = review->count - review->part_count;
     printf("%zu to review\n", count);
     for (size_t i = 0; i < count; i++) {
@@ -101,7 +104,9 @@ static void put_participant(struct fc_json *json, const struct fc_ledger *ledger
     fc_json_end(json);
 }
 
-/* Takedown records also encode the governors' rules, such as blocks. Returns which one this is. */
+/* A takedown record can also encode a rule of the governors, in a tag at the end of its reason. The
+ * rule may block all versions of an entry, lift such a block, or set a section of the federation's
+ * rules. Returns the name of that action, or "takedown" for a plain one. */
 static const char *takedown_action(const struct fc_takedown *takedown)
 {
     static const char *const actions[] = {[FC_RULE_BLOCK] = "block",
@@ -129,6 +134,8 @@ static void put_action(struct fc_json *json, const struct fc_ledger *ledger,
         else
             action = certificate.g > 1 ? "renew" : "admit";
         put_participant(json, ledger, &certificate.participant);
+        /* Keys are "imposed" if the certificate gives the participant keys that it did not
+         * choose. */
         const enum fc_imposed imposed = fc_ledger_imposes(ledger, &certificate);
         if (imposed != FC_IMPOSED_NOTHING)
             fc_json_text(json, "imposed_keys", fc_imposed_name(imposed));

@@ -13,9 +13,10 @@
 #include "store/core/record/part.h"
 #include "store/core/record/rule.h"
 
-/* Parses a takedown of one content, or a block of all versions of a key. A block is a takedown
- * whose reason encodes a rule. Returns false for other items, including lapsed ones, lifts of
- * blocks, and rules that are not about an entry. */
+/* Parses an item that takes down an entry: either one version of it, or all versions, which is
+ * called a block. A block is a takedown whose reason ends in a tag that encodes a rule.
+ * `rule->reason` is set to the reason without any tag. Returns false for all other items, including
+ * lapsed ones, lifts of blocks, and rules that are not about an entry. */
 static bool read_takedown(const struct fc_review_item *item, struct fc_takedown *takedown,
                           struct fc_rule *rule)
 {
@@ -25,6 +26,8 @@ static bool read_takedown(const struct fc_review_item *item, struct fc_takedown 
     return !fc_rule_read(takedown->reason, rule) || rule->kind == FC_RULE_BLOCK;
 }
 
+/* Called with the entry that a takedown names. If that entry is a part, stores the key hash of its
+ * dataset in `ctx`. */
 static enum fc_err find_parent_dataset(void *ctx, const struct fc_message_entry *entry)
 {
     struct fc_hash *dataset = ctx;
@@ -33,8 +36,9 @@ static enum fc_err find_parent_dataset(void *ctx, const struct fc_message_entry 
     return FC_OK;
 }
 
-/* Finds the dataset's takedown that a part's belongs to. It must have the same participant, charter
- * and reason. */
+/* Given the takedown of a part and the key hash of its dataset, finds the item that takes down that
+ * dataset, or returns NULL. Both takedowns must have the same participant, charter and reason. The
+ * dataset's reason may have a block's tag in addition. */
 static struct fc_review_item *find_dataset_item(struct fc_review *review,
                                                 const struct fc_takedown *part,
                                                 const struct fc_hash *dataset)
@@ -65,15 +69,15 @@ static void mark_if_part(struct fc_client *client, struct fc_review *review,
         fc_hash_is_zero(&dataset))
         return;
 
-    struct fc_review_item *shown = find_dataset_item(review, &takedown, &dataset);
-    if (!shown)
+    struct fc_review_item *dataset_item = find_dataset_item(review, &takedown, &dataset);
+    if (!dataset_item)
         return;
-    item->shown_with = shown->id;
-    shown->part_count++;
+    item->shown_with = dataset_item->id;
+    dataset_item->part_count++;
     review->part_count++;
 }
 
-/* Keeps the order of the other items. */
+/* Moves the parts' items to the end of the list, keeping the order of the other items. */
 static void move_parts_last(struct fc_review *review)
 {
     size_t shown = 0;
@@ -94,6 +98,7 @@ void fc_review_find_parts(const struct fc_cli *cli, struct fc_review *review)
     for (size_t i = 0; i < review->count; i++)
         if (review->items[i].parsed.type == FC_RECORD_TAKEDOWN)
             takedowns++;
+    /* A dataset with parts needs at least two takedowns, so with fewer there is nothing to link. */
     if (takedowns < 2 || !fc_home_has(&cli_copy.home, "store/data.mdb") ||
         fc_client_open(&cli_copy, &client) != FC_OK)
         return;
@@ -104,8 +109,9 @@ void fc_review_find_parts(const struct fc_cli *cli, struct fc_review *review)
     move_parts_last(review);
 }
 
-static const struct fc_review_item *shown_item_of(const struct fc_review *review,
-                                                  const struct fc_review_item *part)
+/* Returns the item of the dataset that a part belongs to. It always exists. */
+static const struct fc_review_item *dataset_item_of(const struct fc_review *review,
+                                                    const struct fc_review_item *part)
 {
     const struct fc_review_item *item = review->items;
     while (!fc_hash_eq(&item->id, &part->shown_with))
@@ -117,11 +123,11 @@ void fc_review_choose_parts(struct fc_review *review)
 {
     for (size_t i = review->count - review->part_count; i < review->count; i++) {
         struct fc_review_item *part = &review->items[i];
-        const struct fc_review_item *shown = shown_item_of(review, part);
+        const struct fc_review_item *dataset_item = dataset_item_of(review, part);
         /* A part follows a dataset that was chosen or declined. Otherwise it keeps its own
          * choice. */
-        if (shown->chosen || shown->declined_here)
-            part->chosen = shown->chosen;
+        if (dataset_item->chosen || dataset_item->declined_here)
+            part->chosen = dataset_item->chosen;
     }
 }
 
@@ -163,9 +169,10 @@ enum fc_exit fc_review_drop(struct fc_cli *cli, const char *const *ids, size_t c
         (void)list_pending(&quiet, &review);
 
     enum fc_exit status = fc_applications_drop(cli, ids, count);
+    /* Also drop the parts of each dropped dataset, except those that `ids` already covered. */
     for (size_t i = review.count - review.part_count; i < review.count; i++) {
         const struct fc_review_item *part = &review.items[i];
-        if (status == FC_EXIT_OK && matches_any_id(shown_item_of(&review, part), ids, count) &&
+        if (status == FC_EXIT_OK && matches_any_id(dataset_item_of(&review, part), ids, count) &&
             !matches_any_id(part, ids, count))
             status = fc_applications_drop(&quiet, &(const char *){fc_hex_of(&part->id)}, 1);
     }

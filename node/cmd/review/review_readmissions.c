@@ -3,8 +3,8 @@
 #include "node/governance/review_queue.h"
 #include "store/core/ledger/preview.h"
 
-/* Marks the participant's certificates that are newer than the revocation, which covers those up to
- * its number `g`. */
+/* Marks as readmissions the participant's certificates that are newer than the revocation. `g`
+ * numbers a participant's certificates, and a revocation covers those up to its own `g`. */
 static void mark_certificates_after(struct fc_review *review,
                                     const struct fc_revocation *revocation)
 {

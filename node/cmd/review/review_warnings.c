@@ -1,9 +1,13 @@
-/* Warnings in `review`: possible duplicates, and a records file that is behind the items. */
+/* Warnings in `review`. An applicant is a possible duplicate if its name, URL or key is already
+ * another participant's. There is also a warning if the file given with --records is older than the
+ * items. */
 #include "node/cmd/review/internal.h"
 
 #include "node/governance/duplicates.h"
 #include "node/governance/records_age.h"
 
+/* Fills in the item's `duplicates` and `shared_site` as lines of text, and `conflicts` with the
+ * same information as a JSON array. */
 static enum fc_err describe_conflicts(const struct fc_duplicates *index,
                                       struct fc_review_item *item)
 {
@@ -55,7 +59,7 @@ void fc_review_duplicates_json(struct fc_json *json, const struct fc_review_item
     for (struct fc_span rest = fc_buf_span(&item->duplicates); rest.len > 0;)
         fc_json_span(json, NULL, fc_span_take(&rest, '\n'));
     fc_json_end(json);
-    fc_json_made(json, "conflicts", fc_buf_span(&item->conflicts));
+    fc_json_made(json, "conflicts", fc_buf_span(&item->conflicts)); /* inserted as raw JSON */
 }
 
 void fc_review_skip_duplicates(const struct fc_cli *cli, struct fc_review *review)

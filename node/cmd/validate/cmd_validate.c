@@ -13,7 +13,8 @@
 #include "store/model/document/text.h"
 #include "store/rdf/shacl/report/shape_mistakes.h"
 
-enum { OPTION_FILES = 256 }; /* given with --shapes, and with --import */
+/* How often each of --shapes and --import may be given. */
+enum { OPTION_FILES = 256 };
 
 struct input {
     char **paths;
@@ -104,6 +105,8 @@ static enum fc_err report_shapes(const struct fc_shape_paths *paths,
     const struct fc_shacl_notice *notices = fc_shacl_notices(shapes, &count);
     for (size_t i = 0; i < paths->count; i++) {
         const struct fc_shape_file *file = &paths->files[i];
+        /* An `optional` file is loaded only if the shapes import it. `iri` is set if the user named
+         * it with --import IRI=FILE; otherwise it was found in the folder of a given file. */
         if (file->used && file->optional && !file->iri)
             fc_cli_note(report->cli, "using %s for the import <%s>", file->name, file->imported_as);
         else if (!file->used && file->iri)
@@ -142,7 +145,8 @@ static bool has_shapes(const struct fc_shape_paths *paths)
     return false;
 }
 
-/* A single file that is both data and shapes must give its relative IRIs one meaning. */
+/* Returns the base IRI for the data. If one file is both the data and the shapes, this is the base
+ * with which the shapes were read, so that its relative IRIs mean the same in both. */
 static const char *data_base(const struct input *input, const struct fc_shape_paths *paths)
 {
     const bool same = input->path_count == 1 && strcmp(input->paths[0], input->shapes[0]) == 0;

@@ -8,8 +8,8 @@
 #include "store/util/append.h"
 #include "store/util/limits.h"
 
-/* Returns "FILE", or "FILE:LINE" after the first line, in the catalogue's arena. Returns NULL when
- * out of memory. */
+/* Returns "FILE:LINE", or just "FILE" if `line` is 0 or 1, allocated in the catalogue's arena.
+ * Returns NULL when out of memory. */
 static const char *copy_file_name(struct fc_validate_data *data, const char *file, unsigned line)
 {
     const size_t size = strlen(file) + 16;
@@ -60,6 +60,7 @@ static enum fc_err add_document(struct fc_validate_data *data, const char *base,
                    "%s", error.text);
     for (const struct fc_envelope_part *part = envelope.texts.first; part && err == FC_OK;
          part = part->next) {
+        /* A JWT's payload is not in the file as plain JSON, so it is serialised for the parser. */
         const bool encoded = envelope.bare_jwt || part->json != envelope.root;
         fc_buf_clear(&text);
         if (encoded)
@@ -80,7 +81,9 @@ enum fc_err fc_validate_data_add(struct fc_validate_data *data,
 {
     data->catalogue.contexts = reading->contexts;
     data->catalogue.lines = &data->lines;
-    data->catalogue.audience_stated = true; /* nothing is published, so check every row */
+    /* Spreadsheet rows that are marked as restricted are normally rejected unless the user names an
+     * audience. Nothing is published here, so accept and check them too. */
+    data->catalogue.audience_stated = true;
     fc_error_clear(&data->error);
     data->file = copy_file_name(data, unit->file, 0);
     if (!data->name)
@@ -133,15 +136,17 @@ void fc_validate_data_notices(const struct fc_validate_data *data,
 {
     const struct fc_catalogue *catalogue = &data->catalogue;
     fc_validate_diagnostics(outcome, &catalogue->odds);
-    /* `unread_files` counts both a table's rows and an archive's files. The latter have a
-     * diagnostic (in `odds`), and so were reported above. */
+    /* `unread_files` counts both the unreadable rows of a table and the unreadable files of an
+     * archive. Files have a diagnostic of the kind UNREAD in `odds`, and were reported above. So if
+     * there is no such diagnostic, the count is one of rows. */
     if (catalogue->unread_files > 0 && catalogue->odds.kept[FC_RDF_DIAGNOSTIC_UNREAD][0].count == 0)
         fc_validate_notice(outcome, FC_VALIDATE_UNREADABLE,
                            "%s: rows that cannot be read, and were not checked: %" PRIu64,
                            data->name, catalogue->unread_files);
 }
 
-/* How well a property's local name suits as a title; 0: not at all. */
+/* Ranks a property as a source of the title, by the part of its IRI after '#' or '/'. Later names
+ * in the list are better, and 0 means that the property is not a title. */
 static unsigned title_rank(struct fc_span iri)
 {
     static const char *const names[] = {"label", "name", "legalName", "title"};
@@ -229,6 +234,7 @@ void fc_validate_credentials(const struct fc_validate_unit *unit,
     struct fc_arena arena = {0};
     struct fc_envelope envelope;
     struct credential_check check = {.unit = unit, .outcome = outcome};
+    /* A unit without a line is a whole catalogue file, not a credential. */
     if (unit->line == 0)
         return;
     if (fc_envelope_open(unit->bytes, false, &arena, &envelope, NULL) == FC_OK &&

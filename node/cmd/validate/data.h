@@ -1,4 +1,5 @@
-/* The data graph of `fedcat validate`, with the line of each statement. */
+/* The RDF graph that `fedcat validate` checks, with the source line of each statement. It is built
+ * from one or more units of input, each of which is a file or a document in a file (inputs.h). */
 #ifndef FC_NODE_CMD_VALIDATE_DATA_H
 #define FC_NODE_CMD_VALIDATE_DATA_H
 
@@ -6,11 +7,11 @@
 #include "node/cmd/validate/outcome.h"
 #include "node/formats/input/catalogue_file.h"
 
-struct fc_validate_data { /* all zero is empty; it must not move once it is used */
-    struct fc_catalogue catalogue;
+struct fc_validate_data {          /* all zero is empty; it must not move once it is used */
+    struct fc_catalogue catalogue; /* holds the graph and the parsers' diagnostics */
     struct fc_rdf_lines lines;
     const char *name;      /* for messages: the first unit's file, perhaps with its line */
-    const char *file;      /* of the last unit */
+    const char *file;      /* the file of the unit that was added last */
     struct fc_error error; /* why the last unit could not be read */
 };
 
@@ -35,8 +36,9 @@ bool fc_validate_data_check(const struct fc_validate_data *data, enum fc_err err
 void fc_validate_data_notices(const struct fc_validate_data *data,
                               struct fc_validate_outcome *outcome);
 
-/* Describes a node of the sorted graph as an entry, which borrows from the graph and from
- * `class_name`. Fails only with FC_E_NOMEM. */
+/* Fills `entry` with the IRI, title and class of a node, for the heading in the report. The graph
+ * must be sorted. The class is abbreviated with the prefixes in `names` and stored in `class_name`.
+ * The entry's strings point into the graph and into that buffer. Fails only with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_validate_data_entry(const struct fc_validate_data *data, fc_rdf_id node,
                                                const struct fc_short_names *names,
                                                struct fc_buf *class_name,

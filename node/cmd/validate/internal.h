@@ -1,4 +1,6 @@
-/* What the files of node/cmd/validate share with each other only. */
+/* Internal interfaces of `fedcat validate`. A "unit" is a file or document that is validated on its
+ * own (inputs.h). Its "outcome" collects the "findings", which are the constraints that it breaks
+ * (outcome.h). */
 #ifndef FC_NODE_CMD_VALIDATE_INTERNAL_H
 #define FC_NODE_CMD_VALIDATE_INTERNAL_H
 
@@ -13,9 +15,11 @@
 const char *fc_validate_turtle_result(const struct fc_shacl_result *result,
                                       struct fc_validate_outcome *outcome);
 
+/* These four append the pieces of a SHACL validation report in Turtle: its start, each finding, any
+ * comments, and its end. */
 void fc_validate_turtle_begin(struct fc_buf *out);
 
-/* `place` is its file and line. */
+/* `place` is the finding's file and line, as text. */
 void fc_validate_turtle_finding(struct fc_buf *out, const struct fc_validate_finding *finding,
                                 struct fc_span place);
 void fc_validate_turtle_comment(struct fc_buf *out, const char *text);
@@ -29,7 +33,7 @@ void fc_validate_unit_with_rules(struct fc_document_validator *validator,
                                  const struct fc_validate_unit *unit,
                                  struct fc_validate_outcome *outcome);
 
-/* The same for a catalogue that was read already. */
+/* Validates a catalogue that has already been parsed against the federation's rules. */
 void fc_validate_with_rules(struct fc_document_validator *validator, struct fc_validate_data *data,
                             struct fc_validate_outcome *outcome);
 
@@ -37,8 +41,8 @@ void fc_validate_with_rules(struct fc_document_validator *validator, struct fc_v
 
 struct fc_validate_shapes {
     const struct fc_shacl_shapes *shapes;
-    const struct fc_short_names *names;
-    bool turtle; /* findings are for a SHACL report */
+    const struct fc_short_names *names; /* prefixes for abbreviating IRIs in messages */
+    bool turtle; /* the report is in Turtle, so findings need their `turtle` */
 };
 
 /* Validates the graph against the shapes. `validator` belongs to the calling thread. A large graph
