@@ -1,4 +1,5 @@
-/* Counts findings by kind, to end a long report with the most frequent ones. */
+/* Counts the findings of `fedcat validate` by kind, so that a long report can end with the most
+ * frequent ones. Findings are of one kind if they have the same severity, class and remedy. */
 #ifndef FC_NODE_CMD_VALIDATE_FREQUENT_H
 #define FC_NODE_CMD_VALIDATE_FREQUENT_H
 

@@ -18,7 +18,7 @@ enum { FOLDER_LEVELS = 32 };
 struct reading {
     struct fc_validate_inputs *inputs;
     const char *file;
-    enum fc_err err; /* of the callback for faults */
+    enum fc_err err; /* the first error that the `fault` callback returned */
 };
 
 static bool has_extension(const char *path, const char *const *extensions)
@@ -33,6 +33,8 @@ static bool is_ndjson(const char *path)
     return has_extension(path, extensions);
 }
 
+/* Whether the file's extension is that of a supported format. With no content, fc_rdf_guess goes by
+ * the name alone. */
 static bool is_input(const char *path)
 {
     static const char *const extensions[] = {"jwt", "vc",  "vp",  "csv", "tsv", "xlsx",
@@ -50,6 +52,7 @@ static bool has_credentials(struct fc_span text)
     if (start == text.len)
         return false;
     text = fc_span(text.data + start, text.len - start);
+    /* Text that does not start like JSON can only be a bare JWT. */
     if (!memchr("{[\"", text.data[0], 3))
         return fc_ascii_begins(text, "eyJ");
     for (size_t i = 0; i < sizeof markers / sizeof markers[0]; i++)
@@ -68,6 +71,7 @@ static void on_error(void *ctx, const char *place, const char *text)
 static enum fc_err on_document(void *ctx, unsigned line, unsigned column, struct fc_span bytes)
 {
     const struct reading *reading = ctx;
+    /* A unit's line 0 would mean a whole file, so a document's line is at least 1. */
     const struct fc_validate_unit unit = {reading->file, bytes, line > 0 ? line : 1};
     (void)column;
     return reading->inputs->each(reading->inputs->ctx, &unit);
@@ -111,6 +115,8 @@ static enum fc_err read_ndjson(struct fc_validate_inputs *inputs, const char *pa
     return err == FC_OK ? reading.err : err;
 }
 
+/* Passes a file on as one unit, or as one unit for each document if it holds NDJSON or credentials.
+ * A UTF-8 copy is made here only to look for credentials. */
 static enum fc_err read_file(struct fc_validate_inputs *inputs, const char *path)
 {
     struct fc_spill_text file = {0};

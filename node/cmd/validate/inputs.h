@@ -14,11 +14,14 @@ struct fc_validate_unit {
     unsigned line;
 };
 
+/* The callbacks that receive the input, and counters. Set the first four members and zero the
+ * rest. */
 struct fc_validate_inputs {
     void *ctx;
     bool detect; /* look for credentials and NDJSON; false if the format was named */
     enum fc_err (*each)(void *ctx, const struct fc_validate_unit *unit);
-    enum fc_err (*fault)(void *ctx, const char *place, const char *text); /* reading goes on */
+    /* Called for input that cannot be read. Reading goes on if it returns FC_OK. */
+    enum fc_err (*fault)(void *ctx, const char *place, const char *text);
     /* How many files were read, and how many in folders were skipped because of their names. */
     uint64_t files, skipped;
 };
@@ -28,7 +31,8 @@ struct fc_validate_inputs {
 FC_MUST_USE enum fc_err fc_validate_inputs_read(struct fc_validate_inputs *inputs,
                                                 const char *path);
 
-/* Passes on each JSON document or JWT in a file, as `publish` divides it. The same errors. */
+/* Calls `each` for every JSON document or JWT in a file, divided as `publish` would divide it.
+ * Returns FC_E_NOMEM or a callback's error. */
 FC_MUST_USE enum fc_err fc_validate_inputs_split(struct fc_validate_inputs *inputs,
                                                  const struct fc_validate_unit *file);
 

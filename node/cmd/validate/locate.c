@@ -12,8 +12,9 @@ struct search {
     unsigned steps;
 };
 
-/* Returns the violation's value if the node has it for the property, or FC_RDF_NONE. Sets `*values`
- * to the number of values that the node has for it. */
+/* Looks among the node's values of `search->property` for the one that the violation quotes.
+ * Returns it, or FC_RDF_NONE. Sets `*values` to the number of values that the node has for that
+ * property. */
 static fc_rdf_id find_value(const struct search *search, fc_rdf_id node, uint64_t *values)
 {
     size_t count;

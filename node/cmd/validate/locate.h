@@ -7,8 +7,10 @@
 
 #include "node/cmd/validate/data.h"
 
-/* The graph must be sorted, with all its lines selected. `entry` may be FC_RDF_NONE. A blank focus
- * node is taken to be the first one below the entry that matches the violation. */
+/* Returns the file and line of a violation. `entry` is the entry's node in the graph, or
+ * FC_RDF_NONE. The graph must be sorted, and fc_rdf_lines_select must have indexed all its lines. A
+ * blank focus node has no name, so it is taken to be the nearest one below the entry that matches
+ * the violation. */
 struct fc_rdf_location fc_validate_locate(const struct fc_validate_data *data, fc_rdf_id entry,
                                           const struct fc_violation *violation);
 

@@ -88,6 +88,7 @@ void fc_validate_diagnostics(struct fc_validate_outcome *outcome,
         if (kind == FC_RDF_DIAGNOSTIC_DATE || kind == FC_RDF_DIAGNOSTIC_SKIPPED ||
             kind == FC_RDF_DIAGNOSTIC_LEFT_OUT)
             continue;
+        /* The parser keeps the first few diagnostics of each kind, and only counts the others. */
         for (size_t i = 0; i < FC_RDF_DIAGNOSTIC_KEPT && diagnostics->kept[kind][i].count > 0; i++)
             add_diagnostic(outcome, kind, &diagnostics->kept[kind][i]);
         more += diagnostics->omitted[kind];

@@ -7,7 +7,8 @@
 #include "store/rdf/parse/source_locations.h"
 #include "store/rdf/shacl/report/violation.h"
 
-struct fc_validate_entry { /* each may be NULL */
+/* How the report names the entry that a finding is in. Each member may be NULL. */
+struct fc_validate_entry {
     const char *iri, *title, *class_name;
 };
 
@@ -15,8 +16,10 @@ struct fc_validate_finding {
     struct fc_violation violation;
     struct fc_validate_entry entry;
     struct fc_rdf_location location;
-    bool first;         /* the first finding of its entry */
-    bool nested;        /* the focus node is not the entry itself */
+    bool first; /* the first finding of its entry */
+    /* The node at fault (SHACL's focus node) is inside the entry, such as one of its
+     * distributions. */
+    bool nested;
     const char *turtle; /* its properties in a SHACL report, if that is wanted; may be NULL */
 };
 
@@ -43,17 +46,20 @@ struct fc_validate_notice {
 };
 
 struct fc_validate_outcome { /* all zero is empty */
-    /* If set, it receives each finding instead of the list. */
+    /* If this is set, each finding is passed to it at once and is not added to `findings`. */
     void (*direct)(void *ctx, const struct fc_validate_finding *finding);
     void *ctx;
-    uint64_t number;       /* of the unit; keeps the blank nodes of a Turtle report apart */
+    /* The serial number of the unit. A Turtle report puts it into the labels of blank nodes, to
+     * keep those of different units apart. */
+    uint64_t number;
     struct fc_arena arena; /* for the strings of the next finding, and of those in the list */
     struct fc_validate_finding *findings;
     size_t finding_count;
     struct fc_validate_notice *notices;
     size_t notice_count;
-    uint64_t checked; /* focus nodes; under the federation's rules, entries */
-    enum fc_err err;  /* the first failure that is not the input's fault */
+    /* How many focus nodes were checked or, under the federation's rules, how many entries. */
+    uint64_t checked;
+    enum fc_err err; /* the first failure that is not the input's fault */
 };
 
 /* Copies `text` into the arena; NULL stays NULL. Like the functions below, it records a failure in

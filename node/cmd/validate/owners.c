@@ -39,6 +39,7 @@ static void assign_owners(struct search *search, uint8_t wanted, uint8_t unwante
                 (search->kinds[object] & TOP_LEVEL))
                 continue;
             search->owners[object] = search->owners[triples[i].s];
+            /* A node is DESCRIBED if it is the subject of a statement. Other nodes lead nowhere. */
             if (search->kinds[object] & FC_DCAT_IS_DESCRIBED)
                 search->queue[search->queued++] = object;
         }
@@ -68,6 +69,8 @@ enum fc_err fc_validate_owners_find(const struct fc_rdf *rdf, struct fc_validate
     if (allocated) {
         memset(search.owners, 0xff, bytes); /* all FC_RDF_NONE */
         mark_objects(&search);
+        /* The three rounds: entries, then catalogues and records, then subjects that nothing refers
+         * to. */
         assign_owners(&search, FC_DCAT_IS_ENTRY, 0);
         assign_owners(&search, TOP_LEVEL, 0);
         assign_owners(&search, FC_DCAT_IS_DESCRIBED, REFERRED);

@@ -7,7 +7,8 @@
 
 enum {
     NOTICES_SHOWN = 25, /* of each kind, except for unreadable inputs; the others are counted */
-    LONG_REPORT = 10,   /* findings from which a text report ends with the most frequent */
+    /* A text report with at least this many findings ends with the most frequent ones. */
+    LONG_REPORT = 10,
     TITLE_BYTES = 100,
     NAME_BYTES = 1000,
 };
@@ -101,6 +102,8 @@ static void put_text(struct fc_validate_report *report, const struct fc_validate
     fc_phrase_add(out, is_violation ? fc_cli_plain(report->cli) : "");
     put_between(out, ": ", violation->problem, SIZE_MAX, "\n");
 
+    /* Say where in the entry the problem is: in which nested node or, for a credential that breaks
+     * the W3C data model, at which JSON pointer. */
     if (finding->nested) {
         put_between(out, "      in:      ",
                     violation->focus_class ? violation->focus_class : "a resource", NAME_BYTES, "");
@@ -160,6 +163,8 @@ void fc_validate_report_finding(void *ctx, const struct fc_validate_finding *fin
     flush(report);
 }
 
+/* Prints a notice on standard error, without control characters, and saves it for the end of a JSON
+ * or Turtle report. */
 static void show_notice(struct fc_validate_report *report, enum fc_validate_notice_kind kind,
                         const char *text)
 {

@@ -1,5 +1,6 @@
-/* The report of `fedcat validate`. Findings are printed as they come, so it can be of any length.
- * Notices go to standard error, and also into a JSON or Turtle report. */
+/* The report of `fedcat validate`. Findings (broken constraints) are printed as they come, so the
+ * report can be of any length. Notices, which say what could not be read or checked, go to standard
+ * error, and also into a JSON or Turtle report. */
 #ifndef FC_NODE_CMD_VALIDATE_REPORT_H
 #define FC_NODE_CMD_VALIDATE_REPORT_H
 
@@ -12,21 +13,24 @@
 
 enum fc_validate_format { FC_VALIDATE_TEXT, FC_VALIDATE_TURTLE, FC_VALIDATE_JSON };
 
-struct fc_validate_report { /* set the first members, and zero the others */
+/* The caller sets the members up to `rules`, and zeroes the others. */
+struct fc_validate_report {
     struct fc_cli *cli;
     enum fc_validate_format format;
     bool allow_warnings; /* only violations make the data fail */
     bool strict;         /* any notice makes the data fail */
     bool rules;          /* the federation's rules are used, not shapes */
 
-    /* Findings by severity, entries with findings, what was checked, and notices by kind. */
+    /* Totals for the summary. `counts` has the findings by SHACL severity, `entries` is the number
+     * of entries with findings, and `checked` is the number of resources or entries that were
+     * checked. */
     uint64_t counts[3], entries, checked, notice_counts[FC_VALIDATE_NOTICE_KINDS];
     struct fc_validate_outcome shown; /* holds the notices that were printed */
     struct fc_validate_frequent frequent;
     /* Buffers for the output that is not yet written, and for a finding's location. */
     struct fc_violation_phrase out, place;
     struct fc_json *json;
-    bool begun;
+    bool begun;      /* the opening of the report has been written */
     enum fc_err err; /* the first failure */
 };
 
@@ -34,7 +38,8 @@ struct fc_validate_report { /* set the first members, and zero the others */
  * fc_validate_report. */
 void fc_validate_report_finding(void *report, const struct fc_validate_finding *finding);
 
-/* Adds an outcome and finishes it. Returns the report's first failure: FC_E_IO, FC_E_NOMEM. */
+/* Prints the findings and notices of one unit of input, adds them to the totals, and frees the
+ * outcome's contents. Returns the report's first failure, which is FC_E_IO or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_validate_report_add_outcome(struct fc_validate_report *report,
                                                        struct fc_validate_outcome *outcome);
 

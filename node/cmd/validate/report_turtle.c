@@ -6,6 +6,7 @@
 #include "store/rdf/graph/nquads.h"
 #include "store/util/append.h"
 
+/* Writes an IRI of the SHACL namespace as sh:Name, and any other in full. */
 static void put_iri(struct fc_buf *out, struct fc_span iri)
 {
     const struct fc_rdf_term term = {.kind = FC_RDF_IRI, .text = iri};
@@ -19,6 +20,7 @@ static void put_text(struct fc_buf *out, struct fc_span text)
     fc_nquads_put(out, &term);
 }
 
+/* Ends the previous property of a result and starts the next one. */
 static void put_key(struct fc_buf *out, const char *property)
 {
     fc_buf_text(out, " ;\n        ");
@@ -26,7 +28,8 @@ static void put_key(struct fc_buf *out, const char *property)
     fc_buf_text(out, " ");
 }
 
-/* A blank node is labelled by its graph, which is 0 for the shapes, and its number there. */
+/* Writes a term. A blank node's label is made of `graph` and its `id` in that graph. `graph` is 0
+ * for the shapes, and otherwise the number of the unit of input. */
 static void put_term(struct fc_buf *out, const struct fc_rdf_term *term, uint64_t graph,
                      fc_rdf_id id)
 {
@@ -119,8 +122,8 @@ static bool is_iri(const char *text)
     return text && fc_rdf_iri_ok(fc_span_str(text));
 }
 
-/* For findings that do not come with their terms: those of the federation's rules and of the data
- * model for credentials. */
+/* Writes a result's properties from the strings of a violation. This is for findings that have no
+ * RDF terms: those under the federation's rules, and those of the data model for credentials. */
 static void put_from_strings(struct fc_buf *out, const struct fc_violation *violation)
 {
     static const char *const severities[] = {"sh:Violation", "sh:Warning", "sh:Info"};
@@ -159,7 +162,8 @@ void fc_validate_turtle_finding(struct fc_buf *out, const struct fc_validate_fin
         put_from_strings(out, violation);
     fc_buf_format(&words, "%s. Allowed: %s. %s", violation->problem, violation->expected,
                   violation->fix);
-    /* A shape's own messages must be the only ones (section 2.1.5). */
+    /* If the shape has messages of its own, SHACL allows no other sh:resultMessage (section 2.1.5),
+     * so our explanation becomes a comment. */
     put_key(out, violation->message && finding->turtle ? "rdfs:comment" : "sh:resultMessage");
     put_text(out, fc_buf_span(&words));
     if (is_iri(finding->entry.iri)) {

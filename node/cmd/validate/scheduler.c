@@ -11,11 +11,13 @@
 enum {
     /* Larger units, and archives, are validated on the calling thread. */
     SMALL_BYTES = 256 * 1024,
-    WAITING_BYTES = 8 * 1024 * 1024, /* of inputs, and again of their findings */
+    /* The limit on the input held by jobs that are not yet reported. Their findings have a separate
+     * limit of the same size. */
+    WAITING_BYTES = 8 * 1024 * 1024,
 };
 
 /* One thread's validator, for shapes or for the federation's rules. Exactly one member is set. */
-struct tools {
+struct validators {
     struct fc_shacl_validator *shape_validator;
     struct fc_document_validator *rule_validator;
 };
@@ -29,60 +31,60 @@ struct scheduler {
     const struct fc_validate_plan *plan;
     struct fc_validate_report *report;
     struct fc_thread_pool *pool;
-    struct tools *tools; /* for large units */
-    size_t waiting_bytes;
-    uint64_t units;
-    struct fc_validate_data merged;
+    struct validators *validators;  /* those of the calling thread */
+    size_t waiting_bytes;           /* the input held by jobs that are not yet reported */
+    uint64_t units;                 /* counts the units, to number them */
+    struct fc_validate_data merged; /* with --merge, the graph of all inputs */
     bool merge_failed;
 };
 
-static void destroy_tools(void *ctx, void *arg)
+static void destroy_validators(void *ctx, void *arg)
 {
-    struct tools *tools = arg;
+    struct validators *validators = arg;
     (void)ctx;
-    if (!tools)
+    if (!validators)
         return;
-    fc_shacl_validator_destroy(tools->shape_validator);
-    fc_document_validator_destroy(tools->rule_validator);
-    free(tools);
+    fc_shacl_validator_destroy(validators->shape_validator);
+    fc_document_validator_destroy(validators->rule_validator);
+    free(validators);
 }
 
-static void *create_tools(void *ctx)
+static void *create_validators(void *ctx)
 {
     const struct fc_validate_plan *plan = ((const struct scheduler *)ctx)->plan;
-    struct tools *tools = calloc(1, sizeof *tools);
-    if (!tools)
+    struct validators *validators = calloc(1, sizeof *validators);
+    if (!validators)
         return NULL;
     enum fc_err err;
     if (plan->rules)
-        err = fc_document_validator_create(plan->rules, &tools->rule_validator);
+        err = fc_document_validator_create(plan->rules, &validators->rule_validator);
     else
-        err = fc_shacl_validator_create(plan->shapes.shapes, &tools->shape_validator);
+        err = fc_shacl_validator_create(plan->shapes.shapes, &validators->shape_validator);
     if (err == FC_OK)
-        return tools;
-    destroy_tools(ctx, tools);
+        return validators;
+    destroy_validators(ctx, validators);
     return NULL;
 }
 
-static void validate_unit(const struct fc_validate_plan *plan, const struct tools *tools,
+static void validate_unit(const struct fc_validate_plan *plan, const struct validators *validators,
                           const struct fc_validate_unit *unit, struct fc_validate_outcome *outcome)
 {
     struct fc_validate_data data = {.name = NULL};
     if (plan->rules) {
-        fc_validate_unit_with_rules(tools->rule_validator, &plan->reading, unit, outcome);
+        fc_validate_unit_with_rules(validators->rule_validator, &plan->reading, unit, outcome);
         return;
     }
     fc_validate_credentials(unit, outcome);
     if (fc_validate_data_check(&data, fc_validate_data_add(&data, &plan->reading, unit), outcome))
-        fc_validate_with_shapes(&plan->shapes, tools->shape_validator, &data, outcome);
+        fc_validate_with_shapes(&plan->shapes, validators->shape_validator, &data, outcome);
     fc_validate_data_finish(&data);
 }
 
 /* Runs on a pool thread. Returns the bytes that the job's findings hold. */
-static size_t run_job(void *ctx, void *tools, void *arg)
+static size_t run_job(void *ctx, void *validators, void *arg)
 {
     struct job *job = arg;
-    validate_unit(((const struct scheduler *)ctx)->plan, tools, &job->unit, &job->outcome);
+    validate_unit(((const struct scheduler *)ctx)->plan, validators, &job->unit, &job->outcome);
     return job->outcome.arena.total_bytes;
 }
 
@@ -125,7 +127,7 @@ static enum fc_err validate_on_this_thread(struct scheduler *scheduler,
         if (!fc_validate_data_check(&scheduler->merged, err, &outcome))
             scheduler->merge_failed = true;
     } else {
-        validate_unit(scheduler->plan, scheduler->tools, unit, &outcome);
+        validate_unit(scheduler->plan, scheduler->validators, unit, &outcome);
     }
     return fc_validate_report_add_outcome(scheduler->report, &outcome);
 }
@@ -140,6 +142,7 @@ static enum fc_err schedule_unit(void *ctx, const struct fc_validate_unit *unit)
     if (err != FC_OK)
         return err;
 
+    /* The unit is only borrowed, so its file name and bytes are copied in behind the job. */
     struct job *job = calloc(1, sizeof *job + name_size + unit->bytes.len);
     if (!job)
         return FC_E_NOMEM;
@@ -163,15 +166,16 @@ static enum fc_err report_unreadable(void *ctx, const char *place, const char *t
     return fc_validate_report_add_outcome(scheduler->report, &outcome);
 }
 
+/* Validates the graph of --merge. That graph has no name unless a unit was added to it. */
 static enum fc_err validate_merged(struct scheduler *scheduler)
 {
     struct fc_validate_outcome outcome = direct_outcome(scheduler);
     if (!scheduler->merged.name || scheduler->merge_failed)
         return FC_OK;
     if (scheduler->plan->rules)
-        fc_validate_with_rules(scheduler->tools->rule_validator, &scheduler->merged, &outcome);
+        fc_validate_with_rules(scheduler->validators->rule_validator, &scheduler->merged, &outcome);
     else
-        fc_validate_with_shapes(&scheduler->plan->shapes, scheduler->tools->shape_validator,
+        fc_validate_with_shapes(&scheduler->plan->shapes, scheduler->validators->shape_validator,
                                 &scheduler->merged, &outcome);
     return fc_validate_report_add_outcome(scheduler->report, &outcome);
 }
@@ -179,10 +183,11 @@ static enum fc_err validate_merged(struct scheduler *scheduler)
 enum fc_exit fc_validate_run(const struct fc_validate_plan *plan, struct fc_validate_report *report)
 {
     struct scheduler scheduler = {.plan = plan, .report = report};
+    /* The pool calls `equip` and `put_away` to create and destroy each thread's validators. */
     const struct fc_thread_pool_plan pool = {.ctx = &scheduler,
                                              .bytes_max = WAITING_BYTES,
-                                             .equip = create_tools,
-                                             .put_away = destroy_tools,
+                                             .equip = create_validators,
+                                             .put_away = destroy_validators,
                                              .work = run_job};
     struct fc_validate_inputs inputs = {.ctx = &scheduler,
                                         .detect = !plan->reading.format.syntax &&
@@ -190,9 +195,9 @@ enum fc_exit fc_validate_run(const struct fc_validate_plan *plan, struct fc_vali
                                         .each = schedule_unit,
                                         .fault = report_unreadable};
 
-    scheduler.tools = create_tools(&scheduler);
+    scheduler.validators = create_validators(&scheduler);
     enum fc_err err = FC_E_NOMEM;
-    if (scheduler.tools)
+    if (scheduler.validators)
         err = fc_thread_pool_create(&pool, &scheduler.pool);
     for (size_t i = 0; i < plan->path_count && err == FC_OK; i++)
         err = fc_validate_inputs_read(&inputs, plan->paths[i]);
@@ -206,7 +211,7 @@ enum fc_exit fc_validate_run(const struct fc_validate_plan *plan, struct fc_vali
 
     fc_validate_data_finish(&scheduler.merged);
     fc_thread_pool_destroy(scheduler.pool);
-    destroy_tools(&scheduler, scheduler.tools);
+    destroy_validators(&scheduler, scheduler.validators);
     if (err != FC_OK)
         return fc_cli_fail(report->cli, err, "validation stopped");
     if (inputs.skipped > 0)

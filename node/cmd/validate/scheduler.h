@@ -1,5 +1,6 @@
-/* Runs the units of `fedcat validate` on all cores, and reports them in order. Small units are
- * validated side by side; a large one has the cores to itself, and is reported as it goes. */
+/* Runs `fedcat validate` on all cores. The input is divided into units, each a file or a document
+ * in a file, which are reported in their original order. Small units are validated in parallel. A
+ * large one has the cores to itself, and its findings are printed directly. */
 #ifndef FC_NODE_CMD_VALIDATE_SCHEDULER_H
 #define FC_NODE_CMD_VALIDATE_SCHEDULER_H
 
