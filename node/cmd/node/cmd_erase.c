@@ -1,4 +1,6 @@
-/* fedcat erase: runs an erasure pass and prints its report. */
+/* `fedcat erase`: removes the remains of deleted and taken-down text from the node's files. One
+ * such run is an "erasure pass" (node/erasure/pass.h). It returns a list of items, each a path that
+ * was erased or could not be, and this file prints them. */
 #include <stdio.h>
 
 #include "node/control/cli/client.h"
@@ -19,6 +21,8 @@ static const struct fc_option options[] = {
      FC_FLAG(scheduled)},
     {0}};
 
+/* Adds an array called `key`, with the items that were erased, or with the others if `erased` is
+ * false. */
 static void put_items(struct fc_json *json, const char *key, const struct fc_erasure_pass *pass,
                       bool erased)
 {

@@ -105,8 +105,9 @@ static bool find_token(const struct fc_cli *cli, const char *name, struct fc_cal
     return found;
 }
 
-/* Logs a change to an admin grant, and ignores other roles. Administrators' own changes are in the
- * audit log, so it should also show how they became one. */
+/* Writes a change of an admin grant to the audit log, and ignores other roles. The log shows what
+ * administrators do, so it should also show who became one. It records HTTP requests, so the change
+ * is written as a successful request with this `method`. */
 static enum fc_err audit_admin_change(const struct fc_cli *cli, const char *method,
                                       const struct fc_grant *grant)
 {
@@ -125,8 +126,8 @@ static enum fc_err audit_admin_change(const struct fc_cli *cli, const char *meth
 static enum fc_exit add_grant(struct fc_cli *cli, const struct input *input,
                               const struct fc_hash *participant)
 {
-    /* `may_apply` is false for a publisher's or reader's token, whose rights come from the token
-     * itself. */
+    /* `may_apply` says that the user can receive ordinary grants. find_token clears it for a
+     * publisher's or reader's token, whose rights come from the token itself. */
     struct fc_caller user = {.may_apply = true};
     struct fc_grant grant = {.participant = *participant};
     /* Find the role that --role names. Without the option this stops at the first, publisher. */
@@ -146,7 +147,9 @@ static enum fc_exit add_grant(struct fc_cli *cli, const struct input *input,
     const uint64_t now_ms = fc_clock_wall_ms();
     grant.user = user.id;
     memcpy(grant.name, user.name, sizeof grant.name);
-    user.name[0] = 0; /* it would hide a name that the user's other grants have */
+    /* The name was copied into `grant` only for the audit log. It is not stored, because it would
+     * hide a name that the user's other grants have. */
+    user.name[0] = 0;
     enum fc_err err = fc_grant_add(&cli->home, &user, participant, grant.role, now_ms);
     if (err == FC_OK && input->read)
         err = fc_grant_add(&cli->home, &user, participant, FC_GRANT_READER, now_ms);
@@ -221,6 +224,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     enum fc_err err = fc_grant_list(&cli->home, &grants, &count);
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s/grants", cli->home.path);
+    /* Of the two remaining subcommands, only `revoke` takes a user. */
     if (input.user)
         status = revoke_grants(cli, &input, participant, grants, count);
     else

@@ -48,10 +48,11 @@ struct departure {
     struct fc_publisher publisher;
     struct fc_peer_wait wait;
     struct fc_ledger *ledger;
-    struct fc_participant member;
+    struct fc_participant member; /* the participant that is leaving */
     struct fc_key this_node;
-    /* A peer must confirm each step: other members run nodes, and this one may still reach them. */
+    /* Whether a peer must confirm each step. It is set by check_peer_reachable. */
     bool needs_peer;
+    /* How many sources were paused, entries deleted and nodes retired. */
     uint64_t paused, deleted, retired;
 };
 
@@ -68,8 +69,12 @@ static bool has_other_nodes(const struct departure *departure)
     return false;
 }
 
-/* Sets `needs_peer`, and fails if a peer is needed but none is connected. A node that an earlier
- * run has retired needs none, because only the removal is left to write. */
+/* Sets `needs_peer`, and fails if a peer is needed but none is connected. `entries` is the number
+ * of entries left to delete. A peer is needed except in two cases:
+ *
+ * - no other participant runs a node;
+ * - an earlier run has deleted all entries and retired all nodes, including this one, so that only
+ *   the removal is left to write. */
 static enum fc_exit check_peer_reachable(struct departure *departure, uint64_t entries)
 {
     struct fc_participant owner;
@@ -180,7 +185,8 @@ static enum fc_exit open_feed_key(struct departure *departure, struct fc_keyfile
     return fc_cli_fail(departure->cli, err, "the feed key");
 }
 
-/* Retires either this node or the participant's others. */
+/* Retires only this node if `this_node` is true, and otherwise all the participant's other
+ * nodes. */
 static enum fc_exit retire_selected(struct departure *departure, bool this_node)
 {
     struct fc_keyfile feed = {0};
@@ -200,18 +206,18 @@ static enum fc_exit retire_selected(struct departure *departure, bool this_node)
     return status;
 }
 
-/* This node goes last, because the peers then refuse it. */
+/* Retires all the participant's nodes. This node goes last, because peers then refuse it. */
 static enum fc_exit retire_nodes(struct departure *departure)
 {
     enum fc_exit status = retire_selected(departure, false);
-    uint64_t others = departure->retired;
-    if (status == FC_EXIT_OK && others > 0)
+    uint64_t others_retired = departure->retired;
+    if (status == FC_EXIT_OK && others_retired > 0)
         status = wait_for_peer(departure);
     if (status == FC_EXIT_OK)
         status = retire_selected(departure, true);
     /* If this node was just retired, wait for the peers to disconnect, which shows that they have
      * received the retirement. */
-    if (status != FC_EXIT_OK || departure->retired == others || !departure->needs_peer ||
+    if (status != FC_EXIT_OK || departure->retired == others_retired || !departure->needs_peer ||
         fc_peer_wait_connection(&departure->wait, false) == FC_OK)
         return status;
     fc_cli_warn(departure->cli,

@@ -53,6 +53,7 @@ static void check(struct argp_state *state)
 
 /* -- the operator ------------------------------------------------------------------------------ */
 
+/* Finds the participant whose current feed key is in the file `path`. */
 static enum fc_exit find_operator(struct fc_cli *cli, const struct fc_ledger *ledger,
                                   const char *path, struct fc_participant *out)
 {
@@ -72,8 +73,9 @@ static enum fc_exit find_operator(struct fc_cli *cli, const struct fc_ledger *le
     return FC_EXIT_REFUSED;
 }
 
-/* Finds the operator by this node's key, or by a feed key that was replaced. Listing needs no
- * working feed key, so that it also works on a standby. */
+/* Finds the operator without its current feed key, which a standby node does not have. Unless --as
+ * is given, it first looks for the operator of this node's own key. Next it looks for the
+ * participant that used to have the key at `feed_path`. Returns false if neither is found. */
 static bool find_operator_for_listing(const struct fc_cli *cli, const struct fc_ledger *ledger,
                                       const char *as, const char *feed_path,
                                       struct fc_participant *out)
@@ -121,7 +123,8 @@ static void list_node(void *ctx, const struct fc_node *node)
     fc_json_end(json);
 }
 
-/* Lists every node that the operator claims, even where another member's claim to it has won. */
+/* Lists every node that the operator has announced. Another member may have announced the same node
+ * key, and count as its operator. Such a node is listed too, with the names of both claimants. */
 static enum fc_exit list_nodes(struct fc_cli *cli, const struct fc_ledger *ledger,
                                const struct fc_participant *owner)
 {
@@ -168,7 +171,8 @@ static enum fc_exit submit_descriptor(struct fc_cli *cli, struct fc_client *clie
     return status;
 }
 
-/* A node beyond the certificate's quota would displace another. */
+/* Refuses to add a node if the operator already has as many as its certificate allows, because the
+ * new node would displace another. */
 static enum fc_exit check_node_quota(struct fc_cli *cli, const struct fc_ledger *ledger,
                                      const struct fc_participant *owner)
 {
@@ -218,6 +222,8 @@ static enum fc_exit add_or_drop_node(struct fc_cli *cli, struct fc_client *clien
     for (uint32_t i = 0; i < input->endpoint_count; i++)
         descriptor.endpoints[i] = fc_span_str(input->endpoints[i]);
 
+    /* This lookup finds the node whoever runs it, but prefers this operator if several members
+     * claim it. */
     bool known = fc_ledger_own_node(ledger, &descriptor.node_key, &owner->id, &node) == FC_OK;
     if (known && !fc_hash_eq(&node.participant, &owner->id)) {
         fc_cli_warn(cli, "another participant runs that node; if it is hosted here, name its key "

@@ -17,6 +17,7 @@ static enum fc_exit print_json(struct fc_cli *cli, const struct fc_ledger *ledge
     fc_json_span(json, "region", node->region);
     fc_show_span_json(json, "release", node->release);
     fc_show_span_json(json, "private", node->privacy);
+    /* Several members may claim to run the same node. This adds their claims. */
     fc_claimants_json(json, ledger, node);
     fc_json_end(json);
     enum fc_err err = fc_cli_print_json_line(json);

@@ -1,4 +1,6 @@
-/* `fedcat notify`: the CURVE certificates of the notification socket and its subscribers. */
+/* `fedcat notify`: manages the keys of the ZeroMQ socket on which the node announces changes. CURVE
+ * is ZeroMQ's public-key encryption, and its "certificates" are plain key files. The node has one
+ * key pair, and a list of the public keys of the subscribers that may connect. */
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -7,6 +9,7 @@
 #include "node/daemon/notify/curve_certificates.h"
 
 struct input {
+    /* The positional arguments. For `new`, the FILE is in `name`. */
     const char *verb, *name, *file;
 };
 
@@ -103,7 +106,8 @@ static enum fc_exit run_new(struct fc_cli *cli, const char *path)
     return status;
 }
 
-/* A key under two names would stay allowed when one is removed. */
+/* Refuses a key that another subscriber already has. Such a key would stay allowed after one of its
+ * two names was removed. */
 static enum fc_exit check_key_is_new(struct fc_cli *cli, const struct fc_curve_key *key)
 {
     struct fc_curve_subscriber *list;

@@ -20,7 +20,8 @@ static const struct fc_option options[] = {
     FC_ARGUMENT(url, NULL),
     {0}};
 
-/* If there are rival charters, chooses `charter`, the one that the member's node follows. */
+/* Two charters with the same predecessor are rivals, and the ledger then counts as disputed. In
+ * that case this chooses `charter`, the one that the member's node follows. */
 static enum fc_err follow_members_charter(const struct fc_cli *cli,
                                           const struct fc_record_file *file,
                                           const struct fc_hash *charter, struct fc_ledger *ledger)
@@ -37,8 +38,9 @@ static enum fc_err follow_members_charter(const struct fc_cli *cli,
     return err;
 }
 
-/* The ledger verifies every record, so a member can withhold records but not forge them. Its choice
- * between rival charters is followed, because it could as well withhold the other one. */
+/* Builds a ledger from the records of the member's node at the given URL. The ledger verifies every
+ * record, so the member can withhold records but cannot forge them. Following its choice between
+ * rival charters adds no trust, since it could simply have withheld the other charter. */
 static enum fc_exit download(struct fc_cli *cli, const struct input *input,
                              struct fc_ledger **ledger)
 {
@@ -74,9 +76,10 @@ static enum fc_exit check_federation(struct fc_cli *cli, const char *expected,
     return FC_EXIT_REFUSED;
 }
 
-/* Refuses to replace a file with the records of another federation, or of a node that is behind. */
-static enum fc_exit check_replaced(struct fc_cli *cli, const char *path,
-                                   const struct fc_ledger *ledger)
+/* Refuses to overwrite a records file that belongs to another federation, or that has newer records
+ * than `ledger`. The hash of charter 1 is the federation's id. */
+static enum fc_exit check_may_overwrite(struct fc_cli *cli, const char *path,
+                                        const struct fc_ledger *ledger)
 {
     struct fc_record_file file;
     struct fc_ledger *old_ledger = NULL;
@@ -102,7 +105,9 @@ static enum fc_exit check_replaced(struct fc_cli *cli, const char *path,
         fc_ledger_participant_at(old_ledger, i, &old_member);
         if (!fc_hash_eq(&old_charter->record.hash, &fc_ledger_charter(ledger, NULL)->record.hash))
             break; /* a new charter may have dropped records */
-        /* `g` numbers the governors' decisions about a participant. */
+        /* `g` rises with each certificate that the governors issue to a participant. The new ledger
+         * is behind if it lacks the participant, has an older certificate, or has the same one
+         * without its revocation. */
         uint64_t g = old_member.certificate->certificate.g;
         if (fc_ledger_participant(ledger, &old_member.id, &new_member) != FC_OK ||
             new_member.certificate->certificate.g < g ||
@@ -137,7 +142,9 @@ static int compare_by_dependency(const void *a, const void *b)
     return fc_hash_cmp(&left->record.hash, &right->record.hash);
 }
 
-static bool is_evidence_of_charters(const struct fc_held *held)
+/* An evidence record contains two records that contradict each other. This tests whether they are
+ * charters. */
+static bool proves_rival_charters(const struct fc_held *held)
 {
     struct fc_record first;
     return held->record.type == FC_RECORD_EVIDENCE &&
@@ -151,7 +158,7 @@ static bool is_needed(const struct fc_ledger *ledger, const struct fc_held *held
 {
     if (held->record.type == FC_RECORD_CHARTER)
         return disputed || fc_ledger_charter_version(ledger, held->charter.version) == held;
-    if (is_evidence_of_charters(held))
+    if (proves_rival_charters(held))
         return disputed;
     return held->record.type != FC_RECORD_CHECKPOINT;
 }
@@ -220,7 +227,7 @@ static enum fc_exit save(struct fc_cli *cli, const struct input *input,
     status = check_federation(cli, input->federation,
                               &fc_ledger_charter_version(ledger, 1)->record.hash);
     if (status == FC_EXIT_OK)
-        status = check_replaced(cli, input->out, ledger);
+        status = check_may_overwrite(cli, input->out, ledger);
     if (status != FC_EXIT_OK)
         return status;
     enum fc_err err = write_records(cli, ledger, input->out, &count);
