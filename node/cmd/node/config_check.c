@@ -34,7 +34,9 @@ struct check {
     struct fc_cli *cli;
     const struct fc_config *config;
     enum fc_exit status;
-    bool are_ports_unknown; /* a node runs, but does not tell which ports it has */
+    /* A node is running, but did not report its ports. Any port in use is then assumed to be one of
+     * them. */
+    bool are_ports_unknown;
     /* The running node's ports, two bytes each in network order. claim_port zeroes those it
      * matches. */
     struct fc_buf ports;
@@ -173,8 +175,8 @@ static void warn_if_unreadable(const struct check *check, const char *user, cons
     free(path);
 }
 
-/* Root can read files that the service cannot. This only warns, because a unit may grant more
- * groups than the user has. */
+/* If root runs this check, warns of configured files that the owner of the home cannot read. It
+ * only warns, because the systemd unit may give the service more groups than that user has. */
 static void check_as_owner(const struct check *check)
 {
     const struct fc_config *config = check->config;
@@ -210,6 +212,7 @@ static void check_as_owner(const struct check *check)
 
 /* -- addresses --------------------------------------------------------------------------------- */
 
+/* Asks the running node, if there is one, which ports it listens on. */
 static void fetch_node_ports(struct check *check)
 {
     if (!fc_client_node_runs(check->cli))

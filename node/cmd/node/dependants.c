@@ -80,6 +80,7 @@ bool fc_dependants_warn(struct fc_cli *cli, const struct fc_ledger *ledger,
 {
     struct fc_participant owner;
     bool cut_off = warn_hubs(cli, ledger, leaver);
+    /* The keys in this home are affected only if the leaver operates this node. */
     if (!fc_identity_by_node(ledger, &cli->home, this_node, &owner) ||
         !fc_hash_eq(&owner.id, leaver))
         return cut_off;

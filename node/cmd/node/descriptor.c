@@ -2,9 +2,12 @@
 
 #include "node/os/clock.h"
 
-/* Returns the sequence number for the node's next descriptor; the highest number wins. Only
- * descriptors by the current feed key are considered, so a thief cannot use the numbers up with an
- * older key. The first is 2, because a running node may sign 1 meanwhile. */
+/* Returns the sequence number for the node's next descriptor. Of a node's descriptors, the one with
+ * the highest number counts.
+ *
+ * Only descriptors signed by the current feed key are considered, so that a thief with an older key
+ * cannot use up the numbers. The lowest result is 2, because a running node may sign its own first
+ * descriptor, number 1, at the same time. */
 static uint64_t next_seq(const struct fc_ledger *ledger, const struct fc_certificate *certificate,
                          const struct fc_key *node_key)
 {

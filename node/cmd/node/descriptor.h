@@ -4,9 +4,10 @@
 
 #include "store/core/ledger/ledger.h"
 
-/* Appends the descriptor to `records`, signed with `key`, the feed key of `certificate`. The
- * federation and operator come from the certificate. A time of 0 becomes the current time, and a
- * sequence number of 0 the key's next one for the node. */
+/* Completes the descriptor, signs it, and appends the record to `records`. `key` is the secret feed
+ * key that belongs to `certificate`. The federation and the operator are taken from the
+ * certificate. If `time_ms` is 0, the current time is used. If `seq` is 0, the next sequence number
+ * for that node is used. */
 FC_MUST_USE enum fc_err fc_descriptor_sign(const struct fc_ledger *ledger,
                                            const struct fc_certificate *certificate,
                                            const struct fc_descriptor *descriptor,

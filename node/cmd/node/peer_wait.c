@@ -15,7 +15,8 @@ static bool sleep_unless_expired(const struct fc_peer_wait *wait, uint64_t start
     return true;
 }
 
-/* Counts the connected peers, and selects one; successive values of `turn` select each in turn. */
+/* Sets `*count` to the number of connected peers, without those of `wait->except`, and `*key` to
+ * one of them. Raising `turn` rotates through the peers. */
 static enum fc_err select_peer(const struct fc_peer_wait *wait, uint32_t turn, uint32_t *count,
                                struct fc_key *key)
 {
@@ -60,10 +61,14 @@ static enum fc_err start_comparison(const struct fc_peer_wait *wait, const struc
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
-/* Asks for a comparison on every poll, and moves to the next peer after POLLS_PER_PEER polls. The
- * node's status shows only its latest finished comparison (`audit`): `count` rises with each one,
- * and `ahead` is 0 if that peer lacked nothing. A peer's first result may come from a comparison
- * that began before this call, so only the second in a row counts. */
+/* On every poll, this asks the node to compare itself with one peer. After POLLS_PER_PEER polls, it
+ * moves to the next peer.
+ *
+ * The node's status reports only the latest finished comparison, as `audit`. `audit.count` rises
+ * with each comparison, and `audit.ahead` is 0 if the peer lacked nothing.
+ *
+ * The first result for a peer may come from a comparison that began before this call. A result
+ * therefore counts only if the previous one was for the same peer (`last_compared`). */
 enum fc_err fc_peer_wait_replicated(const struct fc_peer_wait *wait)
 {
     enum { POLLS_PER_PEER = 25 };
@@ -82,6 +87,7 @@ enum fc_err fc_peer_wait_replicated(const struct fc_peer_wait *wait)
         if (err == FC_OK)
             err = fc_client_status(wait->client, &status);
 
+        /* Poll again unless there is a new result for the selected peer. */
         const struct fc_core_audit *audit = &status.core.audit;
         if (err != FC_OK || audit->count == audits_seen || !fc_key_eq(&audit->peer, &key))
             continue;

@@ -11,11 +11,12 @@ struct fc_peer_wait {
     uint64_t timeout_ms;
 };
 
-/* Waits until some peer is `connected`, or until none is, as happens when the peers learn that
- * this node is retired. */
+/* If `connected` is true, waits until at least one peer is connected. Otherwise waits until none
+ * is, as happens when the peers learn that this node is retired. */
 FC_MUST_USE enum fc_err fc_peer_wait_connection(const struct fc_peer_wait *wait, bool connected);
 
-/* Waits until a comparison that began after this call finds that a peer lacks nothing. */
+/* Waits until some peer has everything that this node has. To find out, the node repeatedly
+ * compares its replica with a peer's. Only comparisons that begin after this call count. */
 FC_MUST_USE enum fc_err fc_peer_wait_replicated(const struct fc_peer_wait *wait);
 
 #endif

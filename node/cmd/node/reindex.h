@@ -8,9 +8,9 @@
  * background. Returns FC_E_CLOSED if the node stopped; it resumes the rebuild when it restarts. */
 FC_MUST_USE enum fc_err fc_reindex(struct fc_cli *cli, struct fc_client *client, uint64_t *entries);
 
-/* For a command that searches: rebuilds the index of a stopped node if it is outdated, or finishes
- * a rebuild that was interrupted, and reports progress on standard error. Errors are the store's.
- */
+/* Prepares the index for a command that searches while the node is stopped. Rebuilds the index if
+ * it is outdated, or finishes an interrupted rebuild, and shows the progress on standard error.
+ * Returns the store's errors. */
 FC_MUST_USE enum fc_err fc_reindex_if_outdated(const struct fc_cli *cli, struct fc_client *client);
 
 #endif

@@ -130,6 +130,8 @@ bool fc_status_bootstrap_print(struct fc_span report)
         printf("bootstrap   %s\n", text_of(root, "message"));
         print_peers(fc_json_get(root, "peers"));
     }
+    /* If the report has a problem, list every DNS seed under it. Otherwise list only those that
+     * failed. */
     for (size_t i = 0; i < fc_json_count(seeds); i++) {
         const struct fc_json_value *seed = fc_json_at(seeds, i);
         if (problem[0] || strcmp(text_of(seed, "state"), "failed") == 0)

@@ -6,11 +6,13 @@
 #include "node/control/cli/client.h"
 
 struct fc_status_bootstrap {
-    struct fc_buf report;            /* JSON; empty if the node is stopped */
+    /* The node's JSON report on its attempts to reach its first peers. It is empty if the node is
+     * stopped. */
+    struct fc_buf report;
     enum fc_revocation_mode revoked; /* of this node's operator; 0: not revoked */
     struct fc_hash participant;      /* the revoked operator */
-    struct fc_buf reason;
-    bool retired; /* the node was retired with its operator's feed key */
+    struct fc_buf reason;            /* the governors' reason for the revocation */
+    bool retired;                    /* the node was retired with its operator's feed key */
 };
 
 /* Asks the node for its report, which is empty if the node's release has none. Release it with
@@ -21,7 +23,7 @@ void fc_status_bootstrap_finish(struct fc_status_bootstrap *bootstrap);
 /* Prints the revocation or retirement, if any. */
 void fc_status_revocation_print(const struct fc_status_bootstrap *bootstrap);
 
-/* Adds the members "revocation" and "bootstrap" to an open object. */
+/* Adds the members "revocation", "retired" and "bootstrap" to an open object. */
 void fc_status_bootstrap_json(struct fc_json *json, const struct fc_status_bootstrap *bootstrap);
 
 /* Prints the report's problem and failed seeds, if any. Returns true if no peer could be reached,

@@ -31,6 +31,8 @@ void fc_status_conditions_json(const struct fc_cli *cli, struct fc_client *clien
         fc_json_null(json, "conditions");
 }
 
+/* Prints the cases that the condition applies to, such as keys or sources. "count" is their total,
+ * and "details" may describe only some of them. */
 static void print_details(const struct fc_json_value *condition)
 {
     const struct fc_json_value *details = fc_json_get(condition, "details");
@@ -54,6 +56,7 @@ static void print_condition(const struct fc_cli *cli, const struct fc_json_value
     const bool is_critical = info->severity == FC_SEVERITY_CRITICAL;
     printf("to do       %s[%s]%s %s\n", is_critical ? fc_cli_red(cli) : "",
            fc_severity_name(info->severity), is_critical ? fc_cli_plain(cli) : "", info->problem);
+    /* Skip the details if other lines of `fedcat status` already show them. */
     if (!info->has_status_lines)
         print_details(condition);
     printf("%*s%s (runbook %s)\n", INDENT, "", info->remedy, info->runbook);

@@ -1,4 +1,5 @@
-/* The last backup, and the list of what needs attention, in `status`. */
+/* The part of `fedcat status` that shows the time of the last backup, and the conditions that the
+ * operator must act on. */
 #ifndef FC_NODE_CMD_NODE_STATUS_CONDITIONS_H
 #define FC_NODE_CMD_NODE_STATUS_CONDITIONS_H
 

@@ -8,7 +8,7 @@
 /* Adds the member "governance" to an open object. */
 void fc_status_governance_json(struct fc_client *client, struct fc_json *json);
 
-/* `version` is that of the charter in force. */
+/* Prints those lines. `version` is the version of the charter in force. */
 void fc_status_governance_print(struct fc_client *client, uint64_t version);
 
 #endif

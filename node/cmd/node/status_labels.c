@@ -7,8 +7,10 @@
 #include "node/os/clock.h"
 #include "node/os/terminal.h"
 
-/* The node answers in pages, so that it can do other work in between. `remaining` and `position`
- * are its cursor, which is sent back unchanged. */
+/* Collects the node's alerts about labels and register rows that need renewal. The node answers in
+ * pages, so that it can do other work in between. Each reply ends with a cursor, `remaining` and
+ * `position`, which the next request sends back unchanged. On the last page, `remaining` is
+ * empty. */
 static void fetch_alerts(struct fc_client *client, struct fc_label_alerts *alerts)
 {
     struct fc_span remaining = {0};

@@ -11,6 +11,7 @@ void fc_status_sources_report(const struct fc_home *home, struct fc_json *json)
     size_t count = 0;
     if (fc_source_list(home, &sources, &count) != FC_OK)
         count = 0;
+    /* The fc_json calls do nothing if `json` is NULL. */
     fc_json_array(json, "paused_sources");
     for (size_t i = 0; i < count; i++) {
         char text[FC_SOURCE_PAUSE_TEXT_BYTES];

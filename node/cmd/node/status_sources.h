@@ -1,4 +1,5 @@
-/* The part of `status` on sources that a restore has paused. */
+/* The part of `fedcat status` that lists the sources that were paused after a restore, because
+ * their settings from the backup may be out of date. */
 #ifndef FC_NODE_CMD_NODE_STATUS_SOURCES_H
 #define FC_NODE_CMD_NODE_STATUS_SOURCES_H
 

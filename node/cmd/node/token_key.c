@@ -13,7 +13,8 @@
 
 enum { PUBLIC_FILE_BYTES = 64 * 1024, KEY_DIGITS = 64 };
 
-/* DER puts these bytes before an Ed25519 key: in PKCS #11's EC_POINT, and in X.509 (RFC 8410). */
+/* The DER headers that precede the 32 bytes of an Ed25519 key. `point_prefix` is that of a PKCS #11
+ * EC_POINT, as hexadecimal text. `der_prefix` is that of an X.509 public key (RFC 8410). */
 static const char point_prefix[] = "0420";
 static const uint8_t der_prefix[] = {0x30, 0x2a, 0x30, 0x05, 0x06, 0x03,
                                      0x2b, 0x65, 0x70, 0x03, 0x21, 0x00};
@@ -43,6 +44,8 @@ static enum fc_err read_jwk(void *ctx, const struct fc_json_view *jwk)
     return FC_OK;
 }
 
+/* Reads the key from a DER, PEM or JWK file. fc_public_keys_of_file handles the last two, and
+ * passes each key to read_jwk as a JWK. */
 static enum fc_err parse_public_file(struct fc_span file, struct key_reader *reader)
 {
     struct fc_arena arena = {0};
@@ -57,6 +60,8 @@ static enum fc_err parse_public_file(struct fc_span file, struct key_reader *rea
     return err;
 }
 
+/* Reads the value of --public: the key in hexadecimal, with or without `point_prefix`, or else the
+ * path of a file. */
 static enum fc_exit read_public_key(struct fc_cli *cli, const char *given, struct fc_key *out)
 {
     struct key_reader reader = {.key = out};

@@ -77,7 +77,7 @@ enum fc_exit fc_withdraw_sources(struct fc_cli *cli, const struct fc_publisher *
 }
 
 struct key_list {
-    struct fc_buf bytes; /* packed strings */
+    struct fc_buf bytes; /* the keys, as consecutive MessagePack strings */
     uint64_t count;
 };
 
@@ -140,7 +140,8 @@ enum fc_exit fc_withdraw_entries(struct fc_cli *cli, struct fc_publisher *publis
                                  uint64_t *deleted)
 {
     struct key_list keys = {0};
-    publisher->forces = true; /* also delete groups and the reading key */
+    /* This also allows deleting the entries that hold groups and the reading key. */
+    publisher->forces = true;
     enum fc_err err =
         fc_client_entries_all(publisher->client, &publisher->participant, collect_key, &keys);
     if (err == FC_OK)

@@ -1,6 +1,13 @@
-/* Internal interfaces of backup, restore, takeover and recovery. An "owner" is a participant whose
- * recovery key was supplied (key_owners.h). The "inventory" is a backup's node.json
- * (backup_inventory.c). Functions that return an exit status print their errors. */
+/* Internal interfaces of the commands backup, restore, takeover and recover. They use these terms:
+ *
+ * - An "owner" is a participant whose recovery key was given on the command line (key_owners.h).
+ * - A "recovery" is a certificate, signed with that key, which gives a feed a new feed key.
+ * - The "inventory" is the file node.json in a backup. It lists the keys, tokens and grants that
+ *   the node had, without their secrets.
+ * - A "mark" is a flag file in HOME/marks, which records a fact such as an unfinished step of a
+ *   recovery.
+ *
+ * Functions that return an exit status print their errors. */
 #ifndef FC_NODE_CMD_NODE_RECOVERY_INTERNAL_H
 #define FC_NODE_CMD_NODE_RECOVERY_INTERNAL_H
 
@@ -21,39 +28,44 @@
 struct fc_announcement {
     struct fc_key node_key;
     const struct fc_owners *owners;        /* after fc_owners_identify; includes the operator */
-    const struct fc_json_value *inventory; /* or NULL */
+    const struct fc_json_value *inventory; /* NULL if no backup was restored */
     const char *replaces;                  /* the dead node's key, "none", or NULL to detect it */
     bool records_are_current;              /* the records were just fetched from a member */
 };
 
-/* Signs the records that announce the new node, stores those that are new, and appends those that a
- * peer needs to `records`. */
+/* Signs and stores the records that announce the new node and retire the dead one, unless an
+ * earlier run has done so. Then appends to `records` everything that a peer needs in order to
+ * accept the new node. */
 enum fc_exit fc_announce_node(struct fc_cli *cli, const struct fc_announcement *announcement,
                               struct fc_buf *records);
 
-/* Sets the endpoints and the region, which borrow from `config`. */
+/* Fills in the descriptor's endpoints and region from the configuration. They point into
+ * `config`. */
 void fc_announce_describe(const struct fc_config *config, struct fc_descriptor *descriptor);
 
 /* -- feed_recovery.c --------------------------------------------------------------------------- */
 
-/* Drafts the participant's next recovery: a certificate with which its recovery key replaces the
- * feed key. The old key's versions stay valid up to `held`, and `skip` incarnation numbers are left
- * unused. The caller sets the new feed key. The spans in `out` borrow from the ledger. */
+/* Builds the participant's next recovery, unsigned. The caller must still set the new feed key. The
+ * spans in `out` point into the ledger.
+ *
+ * The versions that the old key signed stay valid up to `last_kept`. `skip` is the number of
+ * incarnations to leave unused, in case there are recoveries that this node does not know of. */
 enum fc_exit fc_recovery_draft(struct fc_cli *cli, const struct fc_ledger *ledger,
-                               const struct fc_hash *participant, fc_version held, uint16_t skip,
-                               struct fc_certificate *out);
+                               const struct fc_hash *participant, fc_version last_kept,
+                               uint16_t skip, struct fc_certificate *out);
 
 /* Appends the signed certificate. */
 enum fc_exit fc_recovery_sign(struct fc_cli *cli, const struct fc_certificate *certificate,
                               const struct fc_keyfile *recovery, struct fc_buf *record);
 
-/* Creates the key for an incarnation under a temporary name in keys/, or finds the one that an
- * interrupted attempt created. */
+/* Creates the feed key for an incarnation under a temporary name in keys/, or finds the one that an
+ * interrupted attempt created. Sets `*key` to its public key. A `sealed` key is protected by a
+ * passphrase. */
 enum fc_exit fc_recovery_key_create(struct fc_cli *cli, const char *name, uint16_t incarnation,
                                     bool sealed, struct fc_key *key);
 
-/* Renames that key to keys/feed-NAME.key, and keeps the file that was there as retired. Does
- * nothing if it has been renamed already. */
+/* Renames the key from fc_recovery_key_create to keys/feed-NAME.key. The previous file of that name
+ * gets the suffix ".retired-N". Does nothing if the new key has been renamed already. */
 enum fc_exit fc_recovery_key_install(struct fc_cli *cli, const char *name, uint16_t incarnation);
 
 /* -- backup_inventory.c ------------------------------------------------------------------------ */
@@ -66,14 +78,16 @@ enum fc_exit fc_inventory_back_up(struct fc_cli *cli, const char *backup);
 FC_MUST_USE enum fc_err fc_inventory_restore(const struct fc_cli *cli, const char *backup,
                                              struct fc_replica *replica);
 
-/* Whether the backed-up node had the key, or had exported it earlier. */
+/* Whether the backed-up node had this reading key of the participant, or had exported it
+ * earlier. */
 bool fc_inventory_had_reading_key(const struct fc_json_value *inventory,
                                   const struct fc_hash *participant, const struct fc_key *key);
 
 /* The inventory of the backup that this home was restored from, or NULL. Free it. */
 struct fc_json_value *fc_inventory_load(const struct fc_home *home);
 
-/* Lists what the operator must still replace: tokens, grants, sources and others' keys. */
+/* Warns of what a restore does not bring back: tokens, grants, the secrets of sources, and the keys
+ * of participants other than the owners. `stolen` says that a thief has the old machine. */
 void fc_inventory_report(const struct fc_cli *cli, const struct fc_json_value *inventory,
                          const struct fc_owners *owners, bool stolen);
 
@@ -93,71 +107,80 @@ FC_MUST_USE enum fc_err fc_backup_sources_restore(const struct fc_home *home,
 /* Warns of each source of the backup that the home lacks. */
 void fc_backup_sources_warn_removed(const struct fc_cli *cli, const struct fc_home *backup);
 
-/* Pauses, or warns of, the restored sources that cannot be checked because no peer has answered.
- * Call it before the node continues without one. */
+/* Call this before a restored node continues without an answer from any peer. Nothing can then
+ * confirm that the settings of the restored sources are current, so this pauses those sources or
+ * warns of them. */
 enum fc_exit fc_backup_sources_pause_unheard(struct fc_cli *cli);
 
 /* Pauses the restored sources whose entries have changed since the backup. Prints its errors. */
 enum fc_exit fc_backup_sources_compare(struct fc_cli *cli, struct fc_client *client,
                                        const struct fc_ledger *ledger);
 
-/* Warns of the sources that are paused or need the operator. */
+/* Warns of the sources that are paused or need the operator's attention. `are_in_backup` is false
+ * if there was no backup, or if it is too old to contain sources. */
 void fc_backup_sources_report(const struct fc_cli *cli, bool are_in_backup);
 
 /* -- kept_nodes.c ------------------------------------------------------------------------------ */
 
+/* The participant whose nodes must be authorised again after a recovery. */
 struct fc_kept_nodes {
     struct fc_client *client;
     const struct fc_config *config;
     struct fc_hash participant;
     const char *key_path; /* of its new feed key */
-    const char *key_name; /* in keys/, or NULL */
+    const char *key_name; /* that key's name in keys/, or NULL */
     /* This node's key if the participant runs it, or else NULL. The node is kept even if a thief
      * retired it. */
     const struct fc_key *self;
 };
 
-/* After a recovery, signs a descriptor for each node that stays, and then a cut-off: a record that
- * voids the old feed key's descriptors. Signs nothing if the new key already has a cut-off. Stores
- * the records, appends them to `records`, and lists the nodes. `ledger` must include the
- * recovery. */
+/* Stops a replaced feed key from adding nodes. The new key signs a descriptor for each of the
+ * participant's current nodes, and then a "cut-off", a record that voids all descriptors of the old
+ * key. Nothing is signed if the new key already has a cut-off.
+ *
+ * The records are stored and appended to `records`, and the nodes are printed. `ledger` must
+ * already contain the recovery. */
 enum fc_exit fc_kept_nodes_sign(struct fc_cli *cli, const struct fc_ledger *ledger,
                                 const struct fc_kept_nodes *kept, struct fc_buf *records);
 
 /* -- via_members.c ----------------------------------------------------------------------------- */
 
-/* The members' nodes that --via names. */
+/* The members' nodes that --via names. They are reached over HTTP, because peers do not accept the
+ * new node yet. */
 struct fc_recovery_members {
-    struct fc_join_request join;
-    const char *token_file; /* for reading a private node; or NULL */
-    const char *charter;    /* --charter; or NULL */
+    struct fc_join_request join; /* the connections, as `fedcat join` makes them */
+    const char *token_file;      /* for reading a private node; or NULL */
+    const char *charter;         /* the hash given with --charter, or NULL */
 };
 
-/* Contacts the nodes, and checks that they belong to this home's federation, or else to `expected`.
- * Call fc_members_close even on failure. */
+/* Contacts the nodes, and checks that they belong to this home's federation. If the home has none
+ * yet, `expected` may give the federation's id. Call fc_members_close even on failure. */
 enum fc_exit fc_members_open(struct fc_recovery_members *members, struct fc_cli *cli,
                              const char *const *urls, uint32_t count, const char *expected);
 
-/* Fetches and stores their bootstrap peers and governance records. The home must have a node
+/* Fetches and stores the members' bootstrap peers and governance records. The home must have a node
  * key. */
 enum fc_exit fc_members_fetch(struct fc_recovery_members *members);
 
-/* Submits the records to all of them. True if at least one has accepted them all. */
+/* Submits the records to every member. Returns true if at least one member has accepted all the
+ * records. */
 bool fc_members_submit(struct fc_recovery_members *members, struct fc_span records);
 void fc_members_close(struct fc_recovery_members *members);
 
 /* -- restore_progress.c ------------------------------------------------------------------------ */
 
-/* Identifies a backup by the contents of its database. Returns FC_E_MISSING if it has none, or
- * another file error. */
+/* Sets `*id` to a hash of the backup's database. Returns FC_E_MISSING if the backup has no
+ * database, or another file error. */
 FC_MUST_USE enum fc_err fc_restoring_identify(const char *backup, struct fc_hash *id);
 
-/* Records that the backup `id` is being restored. A `guided` restore, one with --recovery, is
- * unfinished until fc_restoring_end; any other, until the node has caught up. Returns file
- * errors. */
+/* Records in HOME/restoring that the backup `id` is being restored. `guided` is true for a restore
+ * with --recovery, which also replaces the keys. Returns file errors. */
 FC_MUST_USE enum fc_err fc_restoring_begin(const struct fc_home *home, const struct fc_hash *id,
                                            bool guided);
+/* Whether a restore of the backup `id` was begun and is not finished. A guided restore finishes
+ * with fc_restoring_end. Any other finishes when the node has caught up with its peers. */
 bool fc_restoring_is_unfinished(const struct fc_home *home, const struct fc_hash *id);
+/* Removes HOME/restoring. */
 FC_MUST_USE enum fc_err fc_restoring_end(const struct fc_home *home);
 
 #endif
