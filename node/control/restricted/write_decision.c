@@ -40,6 +40,8 @@ static enum fc_err check_reserved(const struct fc_group_rewrite *rewrite, const 
 
     if (kind == FC_RESTRICTED_NONE || (deletes && request->asker == FC_ASKER_FORCING))
         return FC_OK;
+    /* An attempt to change a group or the reading key gets an error that names the right command.
+     * An attempt to publish under such a key gets the general error below. */
     if (protections[kind] && !creates) {
         return fc_group_owner_fail(&rewrite->owner, FC_E_PROTECTED, "the entry %.*s %s",
                                    (int)op->key.len, (const char *)op->key.data, protections[kind]);
@@ -50,6 +52,7 @@ static enum fc_err check_reserved(const struct fc_group_rewrite *rewrite, const 
                                    "reading keys",
                                    (int)op->key.len, (const char *)op->key.data);
     }
+    /* What remains is the deletion of an encrypted offer. */
     if (request->asker >= FC_ASKER_OWNER)
         return FC_OK;
     return fc_group_owner_fail(&rewrite->owner, FC_E_DENIED,
@@ -99,10 +102,13 @@ static enum fc_err stop_at_offer(void *ctx, const struct fc_entry *entry)
     return fc_restricted_kind(entry->key) == FC_RESTRICTED_OFFER ? FC_E_KNOWN : FC_OK;
 }
 
-/* Marks the groups as unreadable if the feed has restricted offers but no group index. Without the
- * index their real keys are unknown, and a new index would hide that. The check scans the feed, so
- * its result is cached. */
-static enum fc_err lock_if_index_is_lost(struct fc_group_rewrite *rewrite)
+/* Called for a feed without a group index, the entry that lists its groups. If the feed
+ * nevertheless has restricted offers, the index was deleted, and the node can no longer find those
+ * offers by their real keys. This function then sets `owner->index_err`, so that the request
+ * neither publishes such an offer unencrypted nor creates a new index that would conceal the loss.
+ *
+ * The check scans the feed, so its result is cached. */
+static enum fc_err detect_lost_index(struct fc_group_rewrite *rewrite)
 {
     struct fc_group_owner *owner = &rewrite->owner;
     const struct fc_audience *audience = &rewrite->request->audience;
@@ -122,6 +128,7 @@ static enum fc_err lock_if_index_is_lost(struct fc_group_rewrite *rewrite)
     return err == FC_E_KNOWN || err == FC_E_MISSING ? FC_OK : err;
 }
 
+/* Returns the most operations that one delta of the participant may have. */
 static uint32_t ops_max_of(struct fc_replica *replica, const struct fc_hash *participant)
 {
     struct fc_participant owner;
@@ -140,6 +147,8 @@ static enum fc_err rewrite_request(struct fc_group_rewrite *rewrite)
         action == FC_GROUP_PUBLISH && audience->group && rewrite->request->author->op_count == 0;
     enum fc_err err =
         action == FC_GROUP_PUBLISH ? fc_rewrite_offers(rewrite) : fc_rewrite_action(rewrite);
+    /* No group has to be written after a mere check, when all groups are being deleted, or if the
+     * feed has none. */
     if (err != FC_OK || only_checks || action == FC_GROUP_DISCARD || !rewrite->out->uses_groups)
         return err;
 
@@ -176,7 +185,7 @@ enum fc_err fc_write_decide(const struct fc_group_context *context,
     if (err == FC_OK)
         err = check_request(&rewrite);
     if (err == FC_OK && !rewrite.owner.has_index)
-        err = lock_if_index_is_lost(&rewrite);
+        err = detect_lost_index(&rewrite);
     out->uses_groups = rewrite.owner.has_index || rewrite.owner.index_err != FC_OK ||
                        fc_audience_is_set(&request->audience) ||
                        request->audience.otherwise == FC_AUDIENCE_UNCHANGED;

@@ -1,7 +1,12 @@
-/* Decides on every request to sign or prepare a delta: whether the asker may make the change, which
- * entries are protected, and who can read the result. It encrypts documents, maps real keys to the
- * keys of encrypted entries, takes a dataset's parts along, and adds the groups that need a new key
- * or have new readers. */
+/* Checks every request to sign or prepare a delta, and turns it into the operations of that delta.
+ *
+ * The checks cover the requester's rights, the entries that only the node may write, and who will
+ * be able to read the result.
+ *
+ * A request has plain documents and names offers by their real keys, which the publisher chose. In
+ * the delta, a restricted offer is encrypted and stored under an opaque key. The delta may also get
+ * operations that were not requested: on the parts of a large dataset, and on groups whose readers
+ * have changed. */
 #ifndef FC_NODE_CONTROL_RESTRICTED_WRITE_DECISION_H
 #define FC_NODE_CONTROL_RESTRICTED_WRITE_DECISION_H
 
@@ -10,8 +15,9 @@
 #include "node/control/restricted/group_check_cache.h"
 
 struct fc_publish_request {
-    const struct fc_author *author; /* with real keys and plain documents */
-    enum fc_asker asker;
+    /* the participant, and the requested operations and documents */
+    const struct fc_author *author;
+    enum fc_asker asker; /* the requester's rights */
     struct fc_audience audience;
 };
 
@@ -23,17 +29,20 @@ struct fc_encrypted_batch {
     uint32_t op_count;
     struct fc_content *contents;
     uint32_t content_count;
-    uint32_t extra_count; /* operations in addition to one per changed entry of the request */
+    uint32_t extra_count; /* how many of `ops` the node added beyond one per changed entry */
     void **owned;         /* other allocations that are freed with the batch */
     size_t owned_count;
     struct fc_key made_key; /* the public key of a reading key generated for this delta, or zero */
-    bool is_checked;        /* `check` may be cached once this delta is stored */
+    /* If set, the participant's groups are up to date once this delta is stored, and the caller may
+     * then cache `check` (group_check_cache.h). */
+    bool is_checked;
     struct fc_group_check check;
 };
 
 void fc_encrypted_batch_finish(struct fc_encrypted_batch *batch);
 
-/* Call it if the delta was certainly not signed: deletes the reading key that was made for it. */
+/* Deletes the reading key that was generated for the batch, if any. Call this only if it is certain
+ * that the delta was not signed. */
 void fc_encrypted_batch_abandon(const struct fc_encrypted_batch *batch, const struct fc_home *home,
                                 const struct fc_hash *participant);
 

@@ -12,10 +12,11 @@
 
 struct listing {
     struct fc_replica *replica;
-    struct fc_page page; /* without a call, blocked entries are only counted */
-    uint64_t skip;       /* the number of blocks that earlier pages have listed */
-    uint64_t blocked_entries;
-    struct fc_span name; /* of the current participant */
+    /* If `page.call` is NULL, nothing is listed, and only `blocked_entries` is counted. */
+    struct fc_page page;
+    uint64_t skip;            /* the number of blocks that earlier pages have listed */
+    uint64_t blocked_entries; /* the number of blocked keys under which the feed has an entry */
+    struct fc_span name;      /* of the current participant */
 };
 
 static void put_block(struct listing *listing, const struct fc_ruling *ruling, struct fc_span key)
@@ -63,8 +64,8 @@ static enum fc_err list_block(void *ctx, const struct fc_ruling *ruling)
     return err;
 }
 
-/* Lists the blocks of all participants. If not NULL, `only` selects one participant, and `home`
- * selects those whose feed key is there. */
+/* Lists the participants' blocks. If `only` is not NULL, lists those of that participant alone. If
+ * `home` is not NULL, skips participants whose feed key is not in that home. */
 static enum fc_err list_blocks(struct listing *listing, const struct fc_hash *only,
                                const struct fc_home *home)
 {
@@ -133,7 +134,8 @@ static enum fc_err put_if_covered(void *ctx, const struct fc_entry *entry)
 {
     struct covered_listing *covered_listing = ctx;
     const struct fc_ledger *ledger = fc_replica_ledger(covered_listing->page.call->replica);
-    /* The subject is the key hash of the dataset for a part, and the entry's own otherwise. */
+    /* For a part of a large dataset, `subject` is the dataset's key hash. For any other entry it is
+     * the entry's own. */
     struct fc_hash subject = fc_rule_subject(entry->key, &entry->key_hash);
     bool covered;
     if (covered_listing->dataset)
@@ -147,8 +149,10 @@ static enum fc_err put_if_covered(void *ctx, const struct fc_entry *entry)
     return put_entry(covered_listing, entry);
 }
 
-/* Lists the entry with the given key hash or, with `scan`, its parts. Without a key hash, lists all
- * of the participant's blocked entries. */
+/* Handles COVERED, whose arguments are [participant, key hash or nil, scan, cursor]. It lists:
+ * - without a key hash, all of the participant's blocked entries;
+ * - with a key hash and `scan`, the parts of that entry;
+ * - with a key hash alone, that entry itself. */
 enum fc_err fc_service_covered(struct fc_call *call)
 {
     struct covered_listing covered_listing = {.page = {.call = call, .max = UINT16_MAX}};

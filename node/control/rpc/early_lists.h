@@ -1,7 +1,9 @@
-/* A buffer for carry lists that are submitted before their charter, which is their order in a
- * rotation's file. A carry list names the decisions that a new charter keeps in force. Anyone can
- * write one, so it waits in memory for at most a minute, and is neither stored nor served
- * meanwhile. */
+/* A buffer for carry lists that are submitted before their charter.
+ *
+ * A carry list is a record that names the earlier decisions which a new charter keeps in force. The
+ * file of a new charter has the list first, so the node receives it first. Anyone can write such a
+ * list, and only the charter's reference to its hash makes it valid. Until the charter arrives, the
+ * list therefore waits in memory, for at most a minute, and is neither stored nor served. */
 #ifndef FC_NODE_CONTROL_RPC_EARLY_LISTS_H
 #define FC_NODE_CONTROL_RPC_EARLY_LISTS_H
 
@@ -14,7 +16,7 @@ struct fc_early_lists { /* all zero is empty */
         struct fc_buf bytes;
         uint64_t since_ms;
     } lists[FC_EARLY_LISTS_MAX];
-    unsigned next; /* the oldest, which the next one replaces */
+    unsigned next; /* the index of the oldest slot, which the next list replaces */
 };
 
 void fc_early_lists_finish(struct fc_early_lists *early);
@@ -22,9 +24,10 @@ void fc_early_lists_finish(struct fc_early_lists *early);
 /* Keeps a copy of `list`, replacing the oldest one. Fails only with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_early_lists_add(struct fc_early_lists *early, struct fc_span list,
                                            uint64_t now_ms);
+/* Drops the lists that have waited for FC_EARLY_LIST_MS or longer. */
 void fc_early_lists_expire(struct fc_early_lists *early, uint64_t now_ms);
 
-/* Stores the lists that a stored charter commits to. Needs the write transaction. The lists also
+/* Stores each list whose charter is now in the replica. Needs the write transaction. The lists also
  * stay in the buffer, in case the transaction is repeated. Returns the store's errors. */
 FC_MUST_USE enum fc_err fc_early_lists_store(const struct fc_early_lists *early,
                                              struct fc_replica *replica);

@@ -25,8 +25,9 @@ static uint32_t bit_named(const char *name)
 uint32_t fc_warnings_of_keys(struct fc_replica *replica, const struct fc_participant *member)
 {
     struct fc_imposition imposition;
-    /* The look-up reads the store only if the ledger shows keys that the member did not choose, so
-     * the warning is still given if it fails. */
+    /* An imposition is a certificate in which the governors set keys that the member did not
+     * choose. There is no warning if the member never had one. A failed look-up does lead to a
+     * warning, because the store is read only if the ledger already shows such keys. */
     if (fc_imposition_latest(replica, &member->id, &imposition) == FC_OK && !imposition.certificate)
         return 0;
     const bool is_current = fc_ledger_imposes_now(fc_replica_ledger(replica),
@@ -65,6 +66,7 @@ uint32_t fc_warnings_of_description(const struct fc_description *about, uint64_t
                                    about->valid_from, about->valid_until, now_ms);
 }
 
+/* A credential's `standing` is what its issuer's status lists say about it. */
 uint32_t fc_warnings_of_credential(const struct fc_credential *credential)
 {
     return bit_if(credential->state == FC_CREDENTIAL_WRONG, FC_WARNING_INVALID_SIGNATURE) |

@@ -1,5 +1,5 @@
-/* Why an entry must not be taken for a current, sound offer. Hits, pages and commands all get their
- * warnings here. */
+/* Warnings that tell a user not to rely on an entry, for example because it has expired or its
+ * signature is invalid. Search results, web pages and commands all get their warnings here. */
 #ifndef FC_NODE_CONTROL_RPC_ENTRY_WARNINGS_H
 #define FC_NODE_CONTROL_RPC_ENTRY_WARNINGS_H
 
@@ -9,9 +9,10 @@
 #include "store/model/description/description.h"
 #include "store/util/json/json.h"
 
-/* X(id, name in the API, whether it is grave, the message that explains it). The page's badge is
- * the message "state.NAME". A warning's position is its bit in the control protocol, so new ones go
- * at the end. */
+/* Each row is X(id, name in the API, whether the warning is severe, explanation). The explanation
+ * is the id of a translated message, or NULL. The web page labels the warning with the message
+ * "state.NAME". A warning's position is its bit in the control protocol, so new ones go at the
+ * end. */
 #define FC_WARNING_TABLE(X)                                                                        \
     X(DEPRECATED, "deprecated", false, "flag.deprecated")                                          \
     X(ENDED, "ended", false, "flag.ended")                                                         \
@@ -66,7 +67,7 @@ uint32_t fc_warnings_of_description(const struct fc_description *about, uint64_t
 /* Warnings from the check of the document's signature and status lists. */
 uint32_t fc_warnings_of_credential(const struct fc_credential *credential);
 
-/* Writes the member "warnings". */
+/* Adds "warnings", an array of the warnings' names, to an open JSON object. */
 void fc_warnings_json(struct fc_json *json, uint32_t warnings);
 
 #endif

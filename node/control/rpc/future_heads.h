@@ -1,5 +1,6 @@
-/* Held-back feeds: those whose latest head is dated in the future. Only the node that signed such a
- * head has it; all others defer it, and everything after it, until its time. */
+/* Finds held-back feeds, whose latest head is dated in the future. Only the node that signed such a
+ * head has it. All other nodes defer that head, and every later one, until its date is within the
+ * allowed clock skew. */
 #ifndef FC_NODE_CONTROL_RPC_FUTURE_HEADS_H
 #define FC_NODE_CONTROL_RPC_FUTURE_HEADS_H
 
@@ -7,7 +8,7 @@
 
 struct fc_held_back {
     uint32_t feeds; /* how many are held back */
-    /* The feed that is held back longest. */
+    /* The remaining members describe the feed that is held back longest. */
     uint64_t until_ms;
     struct fc_hash participant;
     fc_version version;

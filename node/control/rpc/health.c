@@ -35,6 +35,8 @@ static struct fc_core_status core_status(const struct fc_service *service)
 
 bool fc_health_is_in_sync(const struct fc_service *service)
 {
+    /* A node that still waits for a pinned charter needs a peer, even if it knows of none.
+     * `current_with` counts the peers with which it is in sync. */
     const bool is_alone =
         !service->expects_peers && !fc_replica_lacks_pinned_charter(service->replica);
     return (is_alone || core_status(service).current_with > 0) &&
@@ -71,6 +73,7 @@ enum fc_err fc_service_basic_health(struct fc_call *call)
     fc_pack_uint(&call->body, health.expects_peers && !(home && fc_restored_accepted(home)));
     fc_pack_uint(&call->body, home && fc_restored_pending(home));
     fc_pack_uint(&call->body, fc_lapsed_count(home, fc_replica_ledger(call->replica)));
+    /* The number of members that have refused this node since one last accepted it. */
     fc_pack_uint(&call->body, core_status(call->service).refusing);
     fc_pack_uint(&call->body, fc_revocation_operator_has_left(fc_replica_ledger(call->replica),
                                                               &call->service->node_key));

@@ -9,7 +9,8 @@
 /* The numbers are sent over the control socket. */
 enum fc_membership {
     FC_MEMBERSHIP_MEMBER,
-    FC_MEMBERSHIP_NONE, /* not admitted yet, retired, or its certificate lapsed in a rotation */
+    /* not admitted yet, retired, or a new charter did not keep its certificate */
+    FC_MEMBERSHIP_NONE,
     FC_MEMBERSHIP_REVOKED,
 };
 
@@ -17,9 +18,9 @@ struct fc_health { /* all zero if the daemon is too old to report it */
     enum fc_membership membership;
     bool expects_peers; /* false in a federation of one node */
     bool left;          /* the operator has retired all its nodes */
-    /* restored from a backup and not caught up yet; only in the response to FC_VERB_HEALTH */
+    /* The node was restored from a backup and has not caught up yet. Set only in a response. */
     bool restored;
-    uint64_t lapsed;                   /* decisions that a charter rotation left out */
+    uint64_t lapsed; /* the number of decisions that a new charter did not keep in force */
     struct fc_verdict_counts verdicts; /* only in the response to FC_VERB_HEALTH */
 };
 

@@ -40,6 +40,8 @@ static void check_participant(struct search *search, const struct fc_certificate
     bool has_reading_key = path && access(path, F_OK) == 0;
     free(path);
 
+    /* These gaps matter only if this node signs for the participant. A recovery leaves marker files
+     * in the home for the last two. */
     if (fc_key_set_find(&search->feed, &certificate->feed_key)) {
         if (lookup_err == FC_OK && !has_reading_key)
             report_gap(search, FC_GAP_READING_KEY_MISSING, id->b, certificate->name);

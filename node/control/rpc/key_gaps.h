@@ -9,11 +9,11 @@
 
 /* The numbers are part of the response. */
 enum fc_key_gap {
-    /* the node signs for a participant, but lacks its published reading key */
+    /* The node signs for a participant, but lacks the secret half of its published reading key. */
     FC_GAP_READING_KEY_MISSING,
-    /* its reading key was withdrawn as stolen, and it has no new one */
+    /* A participant's reading key was withdrawn as stolen, and it has no new one. */
     FC_GAP_READING_KEY_WITHDRAWN,
-    FC_GAP_GROUPS_UNCONFIRMED, /* its groups must be checked after a recovery */
+    FC_GAP_GROUPS_UNCONFIRMED, /* a participant's groups must be checked after a recovery */
     /* Keys that have never been exported. */
     FC_GAP_READING_KEY_UNSAVED,
     FC_GAP_RECOVERY_KEY_UNSAVED,

@@ -18,6 +18,7 @@ void fc_service_refresh_offers(const struct fc_service *service)
     (void)err;
 }
 
+/* Handles PENDING_OFFERS, which returns roughly how many offers wait for that work. */
 enum fc_err fc_service_pending_offers(struct fc_call *call)
 {
     struct fc_offers_state state;
@@ -31,6 +32,8 @@ enum fc_err fc_service_pending_offers(struct fc_call *call)
     return err;
 }
 
+/* Handles EXTRAS, which returns an offer's supplement (the facts that it takes from linked entries)
+ * and its attestations. */
 enum fc_err fc_service_extras(struct fc_call *call)
 {
     const struct fc_hash participant = fc_message_get_hash(&call->in);

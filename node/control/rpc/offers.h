@@ -1,4 +1,8 @@
-/* Assembled and attested offers (store/derived/offers), for commands. */
+/* Brings the data that is derived for offers up to date when no node is running.
+ *
+ * A running node does this in the background (store/derived/offers). It assembles each offer, by
+ * copying in facts from the entries that the offer links to, and finds the attestations that apply
+ * to it. Without a node, the request handlers have to do that work themselves. */
 #ifndef FC_NODE_CONTROL_RPC_OFFERS_H
 #define FC_NODE_CONTROL_RPC_OFFERS_H
 

@@ -1,7 +1,9 @@
-/* Precedence among participants that publish the same id: first those whose certificate has the
- * id's domain, then the one admitted first; revoked participants last. It depends on certificates
- * alone, so nobody can move ahead by publishing. Exports use the same rule
- * (node/formats/dcat_ap/precedence.h). */
+/* Ranks the participants that publish an entry with the same id. Those whose certificate names the
+ * id's domain come first, and revoked participants come last. Among equals, the one whose
+ * certificate starts earlier comes first.
+ *
+ * The order depends on certificates alone, so nobody can move ahead by publishing. Exports use the
+ * same rule (node/formats/dcat_ap/precedence.h). */
 #ifndef FC_NODE_CONTROL_RPC_PRECEDENCE_H
 #define FC_NODE_CONTROL_RPC_PRECEDENCE_H
 
@@ -32,8 +34,8 @@ struct fc_holders {
 FC_MUST_USE enum fc_err fc_holders_add(struct fc_holders *holders, struct fc_replica *replica,
                                        const struct fc_hash *key_hash);
 
-/* Like fc_replica_holders, but in order of precedence. Returns FC_E_NOMEM, the store's errors, or
- * the first error of `each`. */
+/* Calls `each` for every participant that has an entry with this key, in order of precedence.
+ * Returns FC_E_NOMEM, the store's errors, or the first error of `each`. */
 FC_MUST_USE enum fc_err fc_precedence_holders(
     struct fc_replica *replica, const struct fc_hash *key_hash,
     enum fc_err (*each)(void *ctx, const struct fc_hash *participant, const struct fc_entry *entry),

@@ -11,7 +11,7 @@ enum fc_err fc_service_ruleset(struct fc_call *call)
     enum fc_err err = fc_call_ready(call);
     if (err != FC_OK)
         return err;
-    /* the hash is zero if there is none */
+    /* If no rule set is in force, this leaves the hash zero, which is the answer. */
     (void)fc_ruleset_ruling(fc_replica_ledger(call->replica), &ruling);
     fc_pack_array(&call->body, 1);
     fc_message_put_hash(&call->body, &ruling.hash);
