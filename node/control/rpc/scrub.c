@@ -24,6 +24,8 @@ enum fc_err fc_service_scrub(struct fc_call *call)
         err = service->scrub(service->scrub_ctx, &ticket);
     else if (fc_scrub_needed(call->replica))
         err = fc_scrub_run(call->replica);
+    /* A stopped node's private views, which hold decrypted restricted offers, are scrubbed here
+     * too. */
     if (err == FC_OK && !service->scrub && service->private_views)
         err = fc_private_views_scrub(service->private_views);
     if (err != FC_OK && err != FC_E_AGAIN) {

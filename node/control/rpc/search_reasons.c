@@ -27,9 +27,10 @@ uint32_t fc_reasons_unpack(struct fc_unpack *in, struct fc_query_reason reasons[
     return in->err == FC_OK ? count : 0;
 }
 
-/* Returns the number that identifies a suggested filter in the protocol. Earlier releases used its
- * position among all query fields, so the table fixes those numbers, and newer facets continue
- * after the last of them. */
+/* Returns the number that identifies a facet's filter in the control protocol. Earlier releases
+ * sent the filter's position among all query fields. To stay compatible, `released` maps the facets
+ * of those releases, by facet number, to the positions that they had. Newer facets continue after
+ * the highest of them. */
 static uint64_t filter_number(enum fc_facet facet)
 {
     static const uint8_t released[] = {5,  6,  7,  8,  9,  10, 3,  11, 15, 16,

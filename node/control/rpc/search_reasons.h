@@ -10,8 +10,9 @@
 enum fc_ask_level {
     FC_ASK_PLAIN,     /* only the hits */
     FC_ASK_EXPLAINED, /* also why each hit matched, and suggested filters */
-    /* Also each hit's signature check, warnings, card and attestations. A node that accepts this
-     * level also has the facets from number 19 on, and prices with units. */
+    /* Also each hit's signature check, warnings, summary card and attestations. If a node accepts
+     * this level, the client also knows that it supports prices with units, and the facets numbered
+     * 19 and higher in fc_facets. */
     FC_ASK_CHECKED,
 };
 

@@ -24,7 +24,7 @@ enum {
     BATCH_ENTRIES = 24, /* entries tested per search: their keys must fit in the query */
     REQUEST_ENTRIES_MAX = 10 * BATCH_ENTRIES, /* entries per request */
     CONTENT_WAIT_MS = 60 * 1000,              /* wait for a new entry's content, then skip it */
-    BASIC_ARGUMENTS = 5, /* newer clients add their position in the offers' changes */
+    BASIC_ARGUMENTS = 5,                      /* newer clients add a sixth, for `changes` below */
 };
 
 struct subscription {
@@ -32,15 +32,20 @@ struct subscription {
     struct fc_query query;                    /* what is searched for */
     struct fc_news_mark mark;                 /* the position in the arrivals */
     struct fc_offer_changes_position changes; /* the position in the changes of assembled offers */
+    /* The entries of the current batch, which have yet to be tested. */
     struct {
         struct fc_hash participant, key_hash;
     } candidates[BATCH_ENTRIES];
     /* The numbers of `candidates`, of arrivals examined in this request, and of `matches`. */
     uint32_t count, examined_count, match_count;
     struct fc_buf matches; /* packed [participant, key hash] pairs */
+    /* `more` tells the client that further entries are ready. `has_pending_offers` is set if any
+     * offer awaits assembly. */
     bool more, has_pending_offers;
 };
 
+/* Whether the entry is among the hits. A partial hit matches only some of the query's words, and
+ * does not count. */
 static bool is_found(const struct fc_query_result *result, const struct fc_hash *participant,
                      const struct fc_hash *key_hash)
 {
@@ -85,6 +90,8 @@ static enum fc_err match_candidates(struct subscription *subscription)
     return err;
 }
 
+/* Whether the query filters by verdict and the entry has none yet. Parts of large datasets are not
+ * waited for. */
 static bool awaits_verdict(const struct subscription *subscription, const struct fc_news *arrival)
 {
     enum fc_verdict verdict;
@@ -96,7 +103,8 @@ static bool awaits_verdict(const struct subscription *subscription, const struct
     return err == FC_OK && verdict == FC_VERDICT_PENDING;
 }
 
-/* Whether a search lists the entry as pending. Entries that no search finds are never validated. */
+/* Whether the entry is certain to get a verdict. Only entries that a search can find are validated,
+ * so this searches for the entry among the pending ones. */
 static bool will_be_validated(const struct subscription *subscription,
                               const struct fc_news *arrival)
 {
@@ -125,9 +133,10 @@ static bool awaits_assembly(const struct subscription *subscription, const struc
            pending;
 }
 
-/* Whether it is too early to test the entry. Missing content may never come, so that wait has a
- * timeout. The verdict and the facts of linked entries always come, however long a large import
- * delays them. */
+/* Whether it is too early to test the entry. A missing document may never arrive, so it is awaited
+ * only while the entry is recent. The same goes for the verdict of an entry that may never be
+ * validated. Assembly and all other verdicts are awaited however long a large import delays
+ * them. */
 static bool must_wait(const struct subscription *subscription, const struct fc_news *arrival)
 {
     const bool recent = arrival->accepted_ms + CONTENT_WAIT_MS > subscription->call->now_ms;
@@ -138,6 +147,7 @@ static bool must_wait(const struct subscription *subscription, const struct fc_n
             (recent || will_be_validated(subscription, arrival)));
 }
 
+/* Whether the query has the term conforms:pending, and does not negate it. */
 static bool asks_for_pending(const struct fc_query *query)
 {
     for (uint16_t i = 0; i < query->clause_count; i++) {
@@ -153,6 +163,7 @@ static bool asks_for_pending(const struct fc_query *query)
     return false;
 }
 
+/* Adds an entry to the batch unless it is there already, and tests the batch once it is full. */
 static enum fc_err add_candidate(struct subscription *subscription,
                                  const struct fc_hash *participant, const struct fc_hash *key_hash)
 {
@@ -254,9 +265,9 @@ enum fc_err fc_service_news(struct fc_call *call)
         return err;
 
     const bool with_changes = call->arguments > BASIC_ARGUMENTS;
-    /* A position is valid only within one epoch of the arrival log. Given any other, as in a first
-     * poll, start after the latest arrival. While the index is being rebuilt, the position stays
-     * where it is. */
+    /* The arrival log gets a new epoch whenever it is renumbered, so a position from another epoch
+     * is meaningless. In that case, which includes a first poll, start after the latest arrival.
+     * While the search index is being rebuilt, the position stays where it is. */
     if (epoch != now.epoch)
         subscription.mark = (struct fc_news_mark){.index = now.index, .version = UINT64_MAX};
     else if (fc_replica_index_state(call->replica) == FC_INDEX_READY)

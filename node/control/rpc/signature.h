@@ -1,5 +1,9 @@
-/* Signature and revocation checks of an entry's document, using the replica to look up DID
- * documents and status lists. */
+/* Checks the signature of a document that is a verifiable credential, and whether its issuer has
+ * revoked or suspended it.
+ *
+ * The signer's keys are in a DID document, and revocations are in status lists. Both are looked up
+ * among the catalogue's own entries. In this file, a verdict is the result of such a check, and a
+ * credential's standing is what its status lists say. */
 #ifndef FC_NODE_CONTROL_RPC_SIGNATURE_H
 #define FC_NODE_CONTROL_RPC_SIGNATURE_H
 
@@ -18,23 +22,28 @@ struct fc_signature_store {
     void *ctx;
     /* Calls `each` for every active, visible entry under a key whose content is available. */
     enum fc_err (*entries)(void *ctx, struct fc_span key, fc_signature_entry_fn *each, void *to);
-    /* Calls fc_did_choice_add with the name and URL of the participant's certificate. */
+    /* Several participants may publish a document for the same DID. This offers one participant's
+     * document to `choice`, which picks among them. It must call fc_did_choice_add with the name
+     * and URL from that participant's certificate. */
     enum fc_err (*add_candidate)(void *ctx, const struct fc_hash *participant,
                                  struct fc_span content, struct fc_did_choice *choice);
 };
 
-/* These two functions find a DID document, and the copies of a status list, among the catalogue's
- * entries. They are the callbacks of struct fc_credential_resolver and struct fc_standing_source;
- * `store` is a struct fc_signature_store. */
+/* Appends the DID document of `did` to `out`, and describes its publisher in `source`. `store` is a
+ * struct fc_signature_store. This is the callback for struct fc_credential_resolver. */
 FC_MUST_USE enum fc_err fc_signature_find_did(void *store, const char *did, struct fc_buf *out,
                                               struct fc_credential_source *source);
+/* Calls `each` for every document that is published under `key`, such as the copies of a status
+ * list. `store` is a struct fc_signature_store. This is the callback for struct
+ * fc_standing_source. */
 FC_MUST_USE enum fc_err fc_signature_find_entries(
     void *store, const char *key, enum fc_err (*each)(void *to, struct fc_span document), void *to);
 
-/* Whether the keys of trusted issuers may give a better verdict on this document. */
+/* Whether it is worth calling fc_signature_try_issuers after this verdict. */
 bool fc_signature_needs_issuers(const struct fc_credential *verdict);
 
-/* Replaces the verdict if one of the keys that the governors list for its issuer verifies it. */
+/* Verifies `content` with each key that the governors list for its issuer. If one of them succeeds,
+ * replaces `*verdict` with that result. */
 FC_MUST_USE enum fc_err fc_signature_try_issuers(struct fc_signature_store *store,
                                                  const struct fc_issuers *issuers,
                                                  struct fc_span content, uint64_t now_ms,
@@ -42,13 +51,15 @@ FC_MUST_USE enum fc_err fc_signature_try_issuers(struct fc_signature_store *stor
 
 struct fc_signature_setup { /* inputs other than the replica */
     uint64_t now_ms;
-    const struct fc_roots *roots;     /* trusted root certificates, or NULL */
-    struct fc_credential_asked asked; /* what is required of the presenter */
-    bool with_issuers;                /* also try the keys of the trusted issuers */
+    const struct fc_roots *roots; /* trusted root certificates, or NULL */
+    /* the domain and challenge that a presentation must contain */
+    struct fc_credential_asked asked;
+    bool with_issuers; /* also try the keys of the trusted issuers */
 };
 
-/* Runs fc_credential_check and checks the status lists. A reader's replica is sufficient
- * (store/core/replica/reader.h). Returns FC_E_NOMEM or the store's errors. */
+/* Verifies the signature of `content` and checks its status lists. It only reads from `replica`, so
+ * a reading thread may call it (store/core/replica/reader.h). Returns FC_E_NOMEM or the store's
+ * errors. */
 FC_MUST_USE enum fc_err fc_signature_check_held(struct fc_replica *replica, struct fc_span content,
                                                 const struct fc_signature_setup *setup,
                                                 struct fc_credential *out);
@@ -66,8 +77,8 @@ struct fc_hit_check {
     uint64_t now_ms;   /* of the check */
 };
 
-/* Fills in one element of `checks` for each hit of a search. `views` are those given to
- * fc_query_run_with, or NULL. */
+/* Fills in one element of `checks` for each hit of a search. `views` are the replicas of decrypted
+ * restricted offers that were searched too (fc_query_run_with), or NULL. */
 FC_MUST_USE enum fc_err fc_signature_of_hits(struct fc_replica *replica,
                                              struct fc_replica *const *views,
                                              const struct fc_query_result *result, uint64_t now_ms,

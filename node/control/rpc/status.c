@@ -8,6 +8,7 @@
 #include "store/index/postings/rebuild.h"
 
 struct feed_totals {
+    /* The number of documents that have not arrived, and the date of the newest head. */
     uint64_t missing, newest_ms;
 };
 
@@ -33,6 +34,7 @@ static void describe_federation(const struct fc_service *service, struct fc_mess
 
     status->participants = fc_ledger_participant_count(ledger);
     struct fc_participant member;
+    /* Only a participant against which the ledger holds evidence can be contested. */
     for (size_t cursor = 0; fc_ledger_next_with_trait(ledger, FC_TRAIT_EVIDENCE, &cursor, &member);)
         if (member.contested)
             status->contested++;
@@ -48,6 +50,7 @@ static void describe_certificates(const struct fc_service *service, uint64_t now
                               &operator) == FC_OK) {
         status->certificate_ms = operator.certificate->certificate.not_after_ms;
     }
+    /* An "ending" is a certificate that expires soon or has expired. */
     status->ending_total = fc_service_endings(service, now_ms, status->endings);
     status->ending_count = status->ending_total < FC_MESSAGE_ENDINGS_MAX
                                ? (uint32_t)status->ending_total
@@ -133,8 +136,8 @@ static enum fc_err put_status(struct fc_call *call, const struct fc_snapshot *sn
     return err;
 }
 
-/* Answers from the service's snapshot if it has one, otherwise from the current state, which only
- * the event loop may read. */
+/* Calls `answer` with a snapshot of the node's state. On threads other than the event loop, the
+ * service comes with one. The event loop makes its own. */
 static enum fc_err answer_from_snapshot(struct fc_call *call,
                                         enum fc_err (*answer)(struct fc_call *call,
                                                               const struct fc_snapshot *current))
@@ -207,7 +210,8 @@ static void put_own_revocation(struct fc_call *call)
     fc_pack_bin(&call->body, revocation->reason);
 }
 
-/* The report is empty if the node is stopped. */
+/* Handles BOOTSTRAP_REPORT, which describes the bootstrap peers and seeds as JSON. The report is
+ * empty if the node is stopped. */
 enum fc_err fc_service_bootstrap_report(struct fc_call *call)
 {
     const struct fc_service *service = call->service;
@@ -240,6 +244,7 @@ enum fc_err fc_service_ports(struct fc_call *call)
     return err;
 }
 
+/* Handles TRANSFER, which reports how much of the catalogue has been received. */
 enum fc_err fc_service_transfer(struct fc_call *call)
 {
     struct fc_core_transfer transfer = {0};

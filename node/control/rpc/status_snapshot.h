@@ -39,9 +39,11 @@ void fc_snapshots_leave(struct fc_snapshots *snapshots, const struct fc_service 
 /* The latest snapshot, on the loop's thread; all zero before the first. */
 const struct fc_snapshot *fc_snapshots_last(const struct fc_snapshots *snapshots);
 
-/* On any thread: copies the latest snapshot to `snapshot`, which the caller must finish, and sets
- * up `service` to answer STATUS and PEERS from it once given a reader's replica. Errors: FC_E_AGAIN
- * if there is none or it is older than `age_us_max`; FC_E_NOMEM. */
+/* Copies the latest snapshot to `snapshot`, which the caller must finish. Any thread may call this.
+ * It also fills in `service`, which can answer STATUS and PEERS once the caller has set
+ * `service->replica` to a reader's replica.
+ *
+ * Returns FC_E_AGAIN if there is no snapshot or it is older than `age_us_max`, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_snapshots_copy_latest(struct fc_snapshots *snapshots, uint64_t now_us,
                                                  uint64_t age_us_max, struct fc_service *service,
                                                  struct fc_snapshot *snapshot);

@@ -1,5 +1,6 @@
-/* Handlers for STRAYS and STRAY_COUNT: a feed's stray entries. A cursor is
- * [order, H(main entry's key), H(key)], which the client sends back unread. */
+/* Handlers for STRAYS and STRAY_COUNT, which list and count a feed's stray entries. Each page of
+ * the list comes with a cursor (struct fc_strays_cursor). The client sends it back unchanged to get
+ * the next page. */
 #include "store/derived/strays/strays.h"
 
 #include "node/control/rpc/call.h"

@@ -69,6 +69,7 @@ static enum fc_err report_source(struct fc_call *call, struct fc_span name, uint
     return err;
 }
 
+/* Handles VIOLATIONS, which reports on the entries of either a participant or a source. */
 enum fc_err fc_service_violations(struct fc_call *call)
 {
     struct fc_verdict_scope scope = {0};

@@ -7,8 +7,12 @@
 #include "node/state/sources/source.h"
 #include "store/derived/rules/verdict_report.h"
 
-/* Runs fc_verdict_report on the entries that a source has published. Returns FC_E_MISSING if the
- * source's participant is not known, or an error of fc_source_keys_read. */
+/* Appends a JSON report on the violations in the entries that were harvested from `source`. It
+ * lists at most `rows` kinds of violation. `wait` says whether to wait for rules that are still
+ * being loaded.
+ *
+ * Returns FC_E_MISSING if the source's participant is not known, or an error of fc_source_keys_read
+ * or fc_verdict_report. */
 FC_MUST_USE enum fc_err fc_verdicts_report_source(struct fc_replica *replica,
                                                   const struct fc_home *home,
                                                   const struct fc_source *source, uint32_t rows,

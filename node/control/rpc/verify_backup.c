@@ -87,8 +87,9 @@ enum fc_err fc_service_backup(struct fc_call *call)
     return err;
 }
 
-/* A running node makes backups on background threads (node/daemon/loop/background_job.h); this is
- * reached when they are all busy. */
+/* Refuses a COPY request. A running node streams the copy on a background thread
+ * (node/daemon/loop/background_job.h), so it need not get here unless all of those are busy. A
+ * stopped node does not support the request. */
 enum fc_err fc_service_copy(struct fc_call *call)
 {
     fc_call_say(call, "other backups of the store are in progress");

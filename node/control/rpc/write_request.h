@@ -9,7 +9,7 @@
 
 /* A write request. All pointers are borrowed. */
 struct fc_write {
-    enum fc_asker asker;
+    enum fc_asker asker; /* the requester's rights */
     struct fc_hash participant;
     struct fc_audience audience;
     const struct fc_op *ops; /* a request without operations or an audience is a heartbeat */
@@ -23,15 +23,17 @@ struct fc_write {
     bool prepares; /* the delta is returned, to be signed elsewhere */
 };
 
-/* Appends the request's arguments, and returns its verb. A group or "public" has verbs of its own,
- * so that a release without groups refuses the request instead of publishing it to everyone. */
+/* Appends the request's arguments, and returns its verb. A request that states an audience gets a
+ * different verb. An older node, which knows nothing of groups, then refuses it instead of
+ * publishing the documents to everyone. */
 enum fc_verb fc_write_pack(const struct fc_write *write, struct fc_buf *arguments);
 
-/* Reads the options argument, which follows the condition. If `in` is NULL, sets the defaults. */
+/* Reads the request's options argument into `asker`, `puts_set_status` and `audience.otherwise`.
+ * For a request without that argument, pass NULL as `in` to set the defaults. */
 void fc_write_get_options(struct fc_unpack *in, struct fc_write *write);
 
-/* Runs a task's request on the daemon's thread. Returns an error of the store; `*code` is the
- * request's own result. */
+/* Runs a request that one of the node's own tasks makes, on the event loop. Returns an error of the
+ * store; `*code` is the request's own result. */
 FC_MUST_USE enum fc_err fc_write_run(struct fc_service *service, const struct fc_write *write,
                                      uint64_t now_ms, enum fc_err *code);
 
