@@ -17,16 +17,17 @@ struct fc_group_member {
 void fc_group_members_pack_request(const struct fc_hash *provider, struct fc_span group,
                                    struct fc_buf *arguments);
 
-/* Reads the start of the response, and returns how many members follow. Errors are recorded in
- * `in`. */
+/* Reads the start of the response, and returns how many members follow. Sets `*key_count` to the
+ * number of encryption keys that the group has. Errors are recorded in `in`. */
 uint32_t fc_group_members_begin(struct fc_unpack *in, uint64_t *key_count);
 struct fc_group_member fc_group_members_next(struct fc_unpack *in);
 
 /* Reads a whole response, and counts the members in that state. */
 uint32_t fc_group_members_count(struct fc_unpack *in, enum fc_reader_state state);
 
-/* Each of these formats a warning that `count` members cannot read, and returns `out`. The text is
- * ASCII and does not name the group. */
+/* Each function below formats a warning that `count` members cannot read, and returns `out`. They
+ * are for the states FC_READER_NO_KEY, FC_READER_UNCONFIRMED and FC_READER_BEHIND, in that order.
+ * The text is ASCII and does not name the group. */
 enum { FC_GROUP_KEYLESS_TEXT_BYTES = 128 };
 char *fc_group_members_keyless_text(uint32_t count, char out[FC_GROUP_KEYLESS_TEXT_BYTES]);
 char *fc_group_members_unconfirmed_text(uint32_t count, char out[FC_GROUP_KEYLESS_TEXT_BYTES]);

@@ -1,10 +1,11 @@
 /* Handlers of the verbs that read a participant's own groups and restricted offers. service.h lists
  * their arguments and responses.
  *
- * The node decrypts both with the participant's reading key
- * (node/control/restricted/group_owner.h). Clients know an offer by its real key, while the feed
- * stores it under an opaque key. A participant without a group index has no groups. Here,
- * FC_E_AGAIN means that a document has not arrived from peers yet. */
+ * The node decrypts ("opens") both with the participant's reading key; see
+ * node/control/restricted/group_owner.h. Clients know an offer by its real key, which the publisher
+ * chose, while the feed stores it under an opaque key. The group index is the entry that lists a
+ * participant's groups, so a participant without one has no groups. Here, FC_E_AGAIN means that a
+ * document has not arrived from peers yet. */
 #include "node/control/restricted/group_owner.h"
 #include "node/control/restricted/reader_roster.h"
 #include "node/control/rpc/call.h"
@@ -60,7 +61,7 @@ struct listing {
     /* the current batch of encrypted entries; their spans are not valid */
     struct fc_entry *entries;
     size_t count;
-    bool has_more; /* another batch should be read for this page */
+    bool needs_next_batch; /* another batch should be read for this page */
     /* Appends an offer to the page and counts it, or skips it. */
     enum fc_err (*add)(struct listing *listing, const struct fc_entry *stored);
     uint32_t failed;     /* in an export: offers that could not be opened */
@@ -126,7 +127,7 @@ static enum fc_err collect_offer(void *ctx, const struct fc_entry *entry)
     if (fc_restricted_kind(entry->key) != FC_RESTRICTED_OFFER)
         return FC_OK;
     if (listing->count == ENTRIES_PER_PASS) {
-        listing->has_more = true;
+        listing->needs_next_batch = true;
         return FC_E_CLOSED;
     }
     if (!fc_list_room_of(listing->entries, listing->count))
@@ -141,14 +142,14 @@ static enum fc_err list_next_batch(struct listing *listing, struct fc_hash *afte
 {
     struct fc_group_owner *owner = &listing->owner;
     listing->count = 0;
-    listing->has_more = false;
+    listing->needs_next_batch = false;
     enum fc_err err = fc_replica_entries_all(owner->context.replica, &owner->participant,
                                              has_after ? after : NULL, collect_offer, listing);
     if (err == FC_E_CLOSED)
         err = FC_OK;
     for (size_t i = 0; i < listing->count && err == FC_OK; i++) {
         if (!fc_page_room(&listing->page)) {
-            listing->has_more = false;
+            listing->needs_next_batch = false;
             break;
         }
         *after = listing->entries[i].key_hash;
@@ -159,6 +160,7 @@ static enum fc_err list_next_batch(struct listing *listing, struct fc_hash *afte
     return err;
 }
 
+/* Handles OWN_OFFERS, which lists one page of restricted offers without their documents. */
 enum fc_err fc_service_own_offers(struct fc_call *call)
 {
     struct listing listing = {.page = {.call = call}, .add = add_listed};
@@ -166,8 +168,8 @@ enum fc_err fc_service_own_offers(struct fc_call *call)
     bool has_after = fc_message_get_hash_or_nil(&call->in, &after);
     listing.page.max = (uint32_t)fc_unpack_uint(&call->in, UINT16_MAX);
     enum fc_err err = open_owner(call, &participant, &listing.owner);
-    listing.has_more = listing.owner.has_index;
-    while (listing.has_more && err == FC_OK) {
+    listing.needs_next_batch = listing.owner.has_index;
+    while (listing.needs_next_batch && err == FC_OK) {
         err = list_next_batch(&listing, &after, has_after);
         has_after = true;
     }
@@ -179,7 +181,8 @@ enum fc_err fc_service_own_offers(struct fc_call *call)
     return fc_page_end(&listing.page, err);
 }
 
-/* Unlike OWN_OFFERS, this also reports offers whose group index is gone. */
+/* Handles OWN_EXPORT, which returns one page of decrypted offers as the lines of an export file.
+ * Unlike OWN_OFFERS, it also reports offers whose group index is gone. */
 enum fc_err fc_service_own_export(struct fc_call *call)
 {
     enum { PAGE_OFFERS = 256 };
@@ -187,8 +190,8 @@ enum fc_err fc_service_own_export(struct fc_call *call)
     struct fc_hash after, participant = fc_message_get_hash(&call->in);
     bool has_after = fc_message_get_hash_or_nil(&call->in, &after);
     enum fc_err err = open_owner(call, &participant, &listing.owner);
-    listing.has_more = true;
-    while (listing.has_more && err == FC_OK) {
+    listing.needs_next_batch = true;
+    while (listing.needs_next_batch && err == FC_OK) {
         err = list_next_batch(&listing, &after, has_after);
         has_after = true;
     }
@@ -205,6 +208,7 @@ enum fc_err fc_service_own_export(struct fc_call *call)
     return err == FC_E_MISSING && listing.page.count == 0 ? FC_OK : err;
 }
 
+/* Handles OWN_OFFER, which returns one offer with its document, given the hash of its real key. */
 enum fc_err fc_service_own_offer(struct fc_call *call)
 {
     struct fc_group_owner owner;
@@ -225,6 +229,8 @@ enum fc_err fc_service_own_offer(struct fc_call *call)
     return err;
 }
 
+/* Handles ENCRYPTED_KEYS, which maps the hashes of real keys to the key hashes of the encrypted
+ * entries. Both lists are hashes back to back. The result is empty if there are no groups. */
 enum fc_err fc_service_encrypted_keys(struct fc_call *call)
 {
     struct fc_group_owner owner;
@@ -255,6 +261,7 @@ static int compare_names(const void *a, const void *b)
     return strcmp(a, b);
 }
 
+/* Handles GROUPS, which lists the names of the groups in sorted order. */
 enum fc_err fc_service_groups(struct fc_call *call)
 {
     struct fc_group_owner owner;
@@ -314,6 +321,8 @@ static enum fc_err put_member(struct fc_roster *roster, const struct fc_hash *pr
     return err;
 }
 
+/* Writes the response [number of group keys, [member...]], leaving out the provider itself. The
+ * members of the built-in group are all participants that are not revoked. */
 static enum fc_err put_members(struct fc_call *call, const struct fc_hash *provider,
                                const struct fc_restricted_group *group, bool is_built_in)
 {
@@ -359,7 +368,9 @@ enum fc_err fc_service_group(struct fc_call *call)
         err = FC_E_NOMEM;
     if (err == FC_OK)
         err = fc_group_owner_load_named(&owner, name, &group, &is_stale);
-    if (err == FC_E_ARG && is_built_in) { /* it has not been used yet */
+    /* FC_E_ARG means that there is no such group. The built-in group has no entry until its first
+     * use, so discard the error message and list its members anyway. */
+    if (err == FC_E_ARG && is_built_in) {
         (void)snprintf(group.name, sizeof group.name, "%s", name);
         call->text[0] = '\0';
         err = FC_OK;

@@ -6,8 +6,8 @@
 #include "node/control/rpc/message.h"
 
 struct fc_own_offer {
-    /* The real key and its hash, media type, size and status. The version and the commitment are
-     * those of the encrypted entry. */
+    /* The key, key hash, media type, size and status are those of the decrypted offer. The version
+     * and the commitment (the hash of the content) are those of the encrypted entry. */
     struct fc_message_entry entry;
     struct fc_hash encrypted_key_hash; /* H(key) of the encrypted entry; lists are in this order */
     struct fc_span group;
@@ -22,6 +22,7 @@ void fc_own_offer_get(struct fc_unpack *in, struct fc_own_offer *out);
 /* A client's state while it pages through the verb OWN_EXPORT (node/formats/restricted/exported.h).
  * Set `participant` and zero the rest. */
 struct fc_own_export {
+    /* `last` is the cursor: the key hash of the last encrypted entry that was exported. */
     struct fc_hash participant, last;
     bool is_done;
     uint64_t count, failed; /* lines so far, and those of them that are errors */

@@ -22,7 +22,8 @@ static struct fc_replica *source_at(const struct fc_call *call, size_t index)
     return index < call->view_count ? call->views[index] : call->replica;
 }
 
-/* The first source that has the entry; the public replica if none has. */
+/* Sets `*index` to the first view that has the entry, or else to the index of the public
+ * replica. */
 static enum fc_err find_source(const struct fc_call *call, const struct fc_hash *participant,
                                const struct fc_hash *key_hash, size_t *index)
 {
@@ -55,11 +56,12 @@ static void put_entry(const struct fc_call *call, size_t source, const struct fc
 struct next_entry {
     const struct fc_call *call;
     struct fc_hash participant, key_hash;
-    size_t source;
+    size_t source;        /* the index of the source that is being read */
     struct fc_buf packed; /* the lowest entry so far; empty if there is none */
 };
 
-/* Sees only the first entry of a source, because FC_E_AGAIN stops the scan. */
+/* Keeps the entry if its key hash is the lowest so far. Returns FC_E_AGAIN to stop the scan,
+ * because only the first entry of each source matters. */
 static enum fc_err keep_lowest(void *ctx, const struct fc_entry *entry)
 {
     struct next_entry *next = ctx;
@@ -106,7 +108,7 @@ static enum fc_err handle_list(struct fc_call *call)
 
 struct search {
     const struct fc_call *call;
-    const struct fc_hash *only; /* or NULL */
+    const struct fc_hash *only; /* the participant whose entry is wanted, or NULL for all */
     size_t source;
     struct fc_buf found;
     uint32_t count;
@@ -242,9 +244,9 @@ static void explain_error(struct fc_call *call, enum fc_err err)
         fc_call_say(call, "cannot update the reader's folder in views/");
 }
 
-/* Whether this call may use the views. They are updated by the thread that writes the replica, and
- * only between its transactions. Other threads use readers' replicas, whose commit number is not
- * 0. */
+/* Whether this call may use the views. Using them updates them, which only the thread that writes
+ * the replica may do, and only between its transactions. That thread is recognised by its replica:
+ * only the read-only replicas of other threads have a commit number other than 0. */
 static bool may_use_views(const struct fc_call *call)
 {
     return call->service->private_views && fc_replica_commit_number(call->replica) == 0 &&
@@ -265,6 +267,8 @@ enum fc_err fc_service_as_reader(struct fc_call *call)
         return FC_E_DENIED;
 
     fc_service_refresh_offers(call->service);
+    /* Bring the reader's views up to date. A running node, which has a `core`, limits the time for
+     * that so as not to block its event loop. */
     uint64_t deadline_us = call->service->core ? fc_clock_mono_us() + PREPARE_US : UINT64_MAX;
     err = fc_private_views_prepare(views, &reader, deadline_us);
     if (err == FC_OK)

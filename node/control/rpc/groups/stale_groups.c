@@ -10,7 +10,7 @@
 
 struct survey {
     const struct fc_group_context *context;
-    struct fc_roster roster;
+    struct fc_roster roster; /* who may read now */
     struct fc_buf providers; /* of struct fc_hash */
     struct fc_key_set feed_keys;
     fc_unattended_visitor *visit;
@@ -45,6 +45,7 @@ static enum fc_err count_stale(struct survey *survey, struct fc_group_owner *own
     return fc_group_error_is_fatal(err) ? err : FC_OK;
 }
 
+/* Reports the provider if its groups are unattended. */
 static enum fc_err check_provider(struct survey *survey, const struct fc_hash *participant)
 {
     struct fc_participant member;
@@ -83,6 +84,7 @@ enum fc_err fc_unattended_groups_each(const struct fc_group_context *context,
         .roster = {.replica = context->replica, .home = context->home, .now_ms = context->now_ms},
         .visit = visit,
         .ctx = ctx};
+    /* Collect the providers, which are the participants whose feeds have an index of groups. */
     enum fc_err err = fc_group_indexes_each(context->replica, add_provider, &survey.providers);
     if (err == FC_OK && survey.providers.len > 0)
         err = fc_key_set_load(context->home, FC_KEY_FEED, &survey.feed_keys);

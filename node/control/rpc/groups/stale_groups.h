@@ -1,6 +1,12 @@
-/* Unattended groups: those of a provider that has a key in this home, but which the node cannot
- * keep up to date by itself. The verb STALE_GROUPS lists such providers, each as [participant,
- * name, reason, number of groups that are out of date]. */
+/* Finds unattended groups, which this node cannot keep up to date by itself.
+ *
+ * When a group's readers change, the group must be encrypted again and published. That takes both
+ * the reading key and the feed key of the provider, the participant that owns the group. A
+ * provider's groups are unattended if this home has at least one of those keys, but the node cannot
+ * use both.
+ *
+ * The verb STALE_GROUPS lists such providers, each as [participant, name, reason, number of groups
+ * that are out of date]. */
 #ifndef FC_NODE_CONTROL_RPC_GROUPS_STALE_GROUPS_H
 #define FC_NODE_CONTROL_RPC_GROUPS_STALE_GROUPS_H
 
@@ -9,7 +15,7 @@
 /* The numbers are part of the response. */
 enum fc_unattended_reason {
     FC_UNATTENDED_FEED_KEY_ELSEWHERE = 0,
-    FC_UNATTENDED_FEED_KEY_SEALED = 1,
+    FC_UNATTENDED_FEED_KEY_SEALED = 1, /* the key is here, but needs a passphrase */
     FC_UNATTENDED_NO_READING_KEY = 2,
 };
 
@@ -17,7 +23,7 @@ struct fc_unattended_groups {
     const struct fc_hash *provider;
     struct fc_span name; /* the provider's */
     enum fc_unattended_reason reason;
-    uint64_t stale_count;
+    uint64_t stale_count; /* the number of groups that are out of date; may be 0 */
 };
 
 typedef void fc_unattended_visitor(void *ctx, const struct fc_unattended_groups *groups);

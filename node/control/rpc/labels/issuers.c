@@ -1,4 +1,4 @@
-/* Handler for ISSUERS, which lists the trusted issuers that count now. */
+/* The handler for ISSUERS, which lists the issuers that the governors' rules currently trust. */
 #include "store/derived/offers/issuers.h"
 #include "node/control/rpc/call.h"
 

@@ -17,8 +17,8 @@ const char *fc_alert_reason_name(enum fc_alert_reason reason)
 
 /* -- one attestation --------------------------------------------------------------------------- */
 
-/* Whether `then_ms` is within the last 30 days, or in other words whether today was "soon" as seen
- * from then. */
+/* Whether `then_ms` is at most 30 days ago. fc_expiry_soon(a, b) tests whether `a` is at most that
+ * long after `b`. */
 static bool is_recent(uint64_t then_ms, uint64_t now_ms)
 {
     return fc_expiry_soon(now_ms, then_ms);
@@ -44,10 +44,13 @@ static bool is_covered(struct fc_attestations all, const struct fc_attestation *
     return false;
 }
 
-/* Returns whether the attestation needs an alert, and if so sets `*reason`. It does if it expires
- * soon, expired recently, or was ended before an end date that has yet to come, and in each case
- * only if no other attestation in `all` takes its place. A revocation is no longer reported once
- * the date of its status list (`list_ms`) is not recent. */
+/* Returns whether the attestation needs an alert, and if so sets `*reason`. There are three cases:
+ * - it expires soon;
+ * - it expired recently;
+ * - an edit or a revocation invalidated it, and its end date has yet to come.
+ *
+ * There is no alert if another attestation in `all` takes its place. Nor is a revocation reported
+ * once the date of its status list (`list_ms`) is no longer recent. */
 static bool find_reason(struct fc_attestations all, const struct fc_attestation *attestation,
                         uint64_t now_ms, enum fc_alert_reason *reason)
 {
@@ -140,7 +143,7 @@ static struct fc_label_alert *add_finding(struct fc_label_alerts *alerts,
 struct collector {
     struct fc_label_alerts *alerts;
     uint64_t now_ms;
-    uint32_t cost;
+    uint32_t cost; /* the work done in this call, counted in offers */
 };
 
 /* Whether no earlier attestation of the same scheme needs an alert. An offer counts only once for

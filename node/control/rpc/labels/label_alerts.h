@@ -1,5 +1,5 @@
-/* Label alerts: the labels and register rows that a provider has to renew, summed up over its
- * active public offers. */
+/* Label alerts tell a provider which attestations (labels and register rows) it has to renew. They
+ * cover the provider itself and its active public offers. */
 #ifndef FC_NODE_CONTROL_RPC_LABELS_LABEL_ALERTS_H
 #define FC_NODE_CONTROL_RPC_LABELS_LABEL_ALERTS_H
 
@@ -7,28 +7,30 @@
 #include "store/util/limits.h"
 #include "store/util/pack.h"
 
-/* The node does not know when an edit or a withdrawal ended something, so it reports that until the
- * end date has passed or a replacement counts. A reason's number is sent over the control socket.
- */
+/* Why an attestation has to be renewed. The numbers are sent over the control socket.
+ *
+ * The node does not know when an edit or a withdrawal invalidated an attestation. It therefore
+ * reports that until the attestation's end date has passed, or a valid one replaces it. */
 enum fc_alert_reason {
     FC_ALERT_EXPIRING, /* within 30 days */
     FC_ALERT_EXPIRED,  /* in the last 30 days */
-    FC_ALERT_EDITED,
-    FC_ALERT_REVOKED, /* or suspended, or withdrawn */
+    FC_ALERT_EDITED,   /* the attested content has changed */
+    FC_ALERT_REVOKED,  /* or suspended, or withdrawn */
 };
 
 const char *fc_alert_reason_name(enum fc_alert_reason reason); /* in the API */
 
-/* One alert stands for all offers that agree in the first five members. */
+/* Attestations are combined into one alert if they have the same participant, reason, scheme,
+ * issuer and `of_offers`. */
 struct fc_label_alert {
     struct fc_hash participant;
     enum fc_alert_reason reason;
-    const struct fc_code *scheme;
+    const struct fc_code *scheme;       /* the certification scheme */
     char issuer[FC_TEXT_BYTES_MAX + 1]; /* its name */
     bool of_offers;                     /* false if the alert is about the participant itself */
-    uint64_t count;
-    uint64_t until_ms;              /* the earliest end date, or 0 if there is none */
-    char key[FC_KEY_BYTES_MAX + 1]; /* of the offer with that end */
+    uint64_t count;                     /* the number of attestations that were combined */
+    uint64_t until_ms;                  /* the earliest end date, or 0 if there is none */
+    char key[FC_KEY_BYTES_MAX + 1];     /* of the offer with that end */
 };
 
 enum { FC_LABEL_ALERTS_MAX = 32 };

@@ -6,8 +6,8 @@
 #include "node/control/rpc/service.h"
 #include "store/util/sorted.h"
 
-/* Every offer of a feed may link to one changed entry, such as an address, and the event loop must
- * not read them all. */
+/* The most losses that are counted. Every offer of a feed may link to one changed entry, such as an
+ * address, and reading them all would block the event loop. */
 enum { COUNTED_MAX = FC_OPS_MAX };
 enum { LOSS_FIELDS = 5, CHANGE_FIELDS = 3 };
 
@@ -30,6 +30,7 @@ static void copy_text(char *out, size_t size, struct fc_span text)
     (void)snprintf(out, size, "%.*s", (int)text.len, text.len > 0 ? (const char *)text.data : "");
 }
 
+/* Adds a loss to the detailed list, unless it is there already or the list is full. */
 static void add_named(struct fc_label_losses *losses, const struct fc_label_loss *loss)
 {
     for (uint32_t i = 0; i < losses->named_count; i++) {
@@ -42,6 +43,7 @@ static void add_named(struct fc_label_losses *losses, const struct fc_label_loss
         losses->named[losses->named_count++] = *loss;
 }
 
+/* Records one loss that the forecast found. Returns FC_E_AGAIN to stop it at COUNTED_MAX. */
 static enum fc_err add_loss(void *ctx, const struct fc_forecast_loss *found)
 {
     struct fc_label_losses *losses = ctx;

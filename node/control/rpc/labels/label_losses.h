@@ -1,5 +1,6 @@
-/* Label losses: the labels that changes to a feed would end. Commands and HTTP routes get them
- * here. */
+/* Label losses: the labels that planned changes to a feed would invalidate. A label covers an offer
+ * and the entries that it links to, so editing any of them invalidates it. Commands and HTTP routes
+ * use this to warn the publisher. */
 #ifndef FC_NODE_CONTROL_RPC_LABELS_LABEL_LOSSES_H
 #define FC_NODE_CONTROL_RPC_LABELS_LABEL_LOSSES_H
 
