@@ -14,8 +14,8 @@ enum {
     FIRST_CHECK_US = 2 * SECOND_US,
     CHECK_INTERVAL_US = 5 * SECOND_US,
     LONGEST_PAUSE_US = 300 * SECOND_US,
-    PAUSE_PER_CPU_TIME = 200, /* so that a large node spends at most 0.5 % of a core on this */
-    STARTUP_US = 30 * SECOND_US,
+    PAUSE_PER_CPU_TIME = 200,    /* so that a large node spends at most 0.5 % of a core on this */
+    STARTUP_US = 30 * SECOND_US, /* how long the previous run's conditions are assumed to persist */
     SNAPSHOT_AGE_US = 60 * SECOND_US,
 };
 
@@ -34,11 +34,13 @@ struct fc_condition_watch {
      * received. So a condition with a `sent_count` but no `due_count` is to be announced as
      * resolved. `saved` is the copy on disk. */
     struct fc_condition_history history, saved;
-    bool is_logged[FC_CONDITION_COUNT];
+    bool is_logged[FC_CONDITION_COUNT]; /* the log has announced the condition, but not its end */
     struct fc_hash federation;
     struct fc_key node_key;
     struct fc_delivery delivery;           /* in progress unless it is empty */
     struct fc_condition_history in_flight; /* the history when the delivery started */
+    /* After a failed delivery, the time of the next attempt and the current back-off. Otherwise
+     * both are 0. */
     uint64_t retry_us, retry_pause_us;
 };
 
@@ -136,7 +138,8 @@ static enum fc_err build_notice(const struct fc_condition_watch *watch,
     write_text(watch, json);
     fc_json_hash(json, "federation", &watch->federation);
     fc_json_key(json, "node", &watch->node_key);
-    /* Receivers that were written for the event "pending" may rely on these two. */
+    /* The webhook also receives the event "pending" (requests.c). Receivers that were written for
+     * that event may rely on its members "pending" and "items". */
     fc_json_uint(json, "pending", pending.decisions);
     fc_json_array(json, "items");
     fc_json_end(json);
@@ -179,6 +182,8 @@ static void handle_delivery_result(struct fc_condition_watch *watch)
     watch->retry_us = fc_clock_mono_us() + watch->retry_pause_us;
 }
 
+/* Handles the result of the last delivery, and starts another if the webhook has not received the
+ * current conditions. */
 static void notify_webhook(struct fc_condition_watch *watch, const struct fc_conditions *conditions)
 {
     struct fc_delivery *delivery = &watch->delivery;
@@ -211,7 +216,8 @@ static void notify_webhook(struct fc_condition_watch *watch, const struct fc_con
         fc_delivery_finish(delivery);
 }
 
-/* If a write fails, as on a full disk, the next check tries again. */
+/* Records which feed keys have signed (key_traces.h), and saves the history if it has changed. If a
+ * write fails, as on a full disk, the next check tries again. */
 static void save_history(struct fc_condition_watch *watch)
 {
     if (fc_key_traces_update(watch->home) == FC_OK &&
@@ -247,6 +253,7 @@ static void run_check(void *ctx)
     }
     fc_conditions_finish(&conditions);
 
+    /* Pause in proportion to the CPU time that this check took, within limits. */
     uint64_t pause_us = (fc_clock_thread_us() - cpu_us) * PAUSE_PER_CPU_TIME;
     pause_us = pause_us > CHECK_INTERVAL_US ? pause_us : CHECK_INTERVAL_US;
     watch->next_us = begun_us + (pause_us < LONGEST_PAUSE_US ? pause_us : LONGEST_PAUSE_US);

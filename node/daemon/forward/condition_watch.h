@@ -1,5 +1,5 @@
-/* Checks the node's conditions every few seconds on a background thread. It announces in the log
- * and to the webhook when one has lasted long enough, and when it is over. */
+/* Checks the node's conditions every few seconds on a background thread. A condition is announced
+ * in the log and to the webhook once it has lasted long enough, and again when it is resolved. */
 #ifndef FC_NODE_DAEMON_FORWARD_CONDITION_WATCH_H
 #define FC_NODE_DAEMON_FORWARD_CONDITION_WATCH_H
 

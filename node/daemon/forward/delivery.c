@@ -27,12 +27,14 @@ static enum fc_delivery_result classify_response(struct fc_delivery *delivery,
     /* STALE means that the node has something newer, so a finished record need not be sent
      * again. */
     bool stale = code && strcmp(code, fc_err_name(FC_E_STALE)) == 0;
-    /* A proxy's login page also has status 200. */
+    /* The status alone proves nothing, because a proxy's login page also has status 200. Look for
+     * the member that a node's response has. */
     bool confirmed = fc_json_get(answer, request->finished ? "record" : "application") != NULL;
     if ((status / 100 == 2 && confirmed) || (request->finished && stale))
         return FC_DELIVERY_ACCEPTED;
-    /* Every error of a fedcat node has a code and a detail. Only 413 (too large) is taken as a
-     * refusal of this record without them. */
+    /* Every error response of a fedcat node has a code and a detail, so one without them is from
+     * something else. The exception is 413 (too large), which always counts as a refusal of this
+     * record. */
     if ((!code || !detail) && status != 413) {
         snprintf(delivery->failure, sizeof delivery->failure,
                  "HTTP %u, and not from a fedcat node: check the URL and its proxy", status);

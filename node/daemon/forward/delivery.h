@@ -1,5 +1,9 @@
-/* Delivery: a batch of HTTP requests to one destination, sent on a thread of its own, so that a
- * slow destination delays neither the event loop nor the other destinations. */
+/* Delivery: a batch of HTTP requests to one destination, which is another node or the operator's
+ * webhook. A request to a node carries one work item, such as an application or a record for
+ * governors to sign.
+ *
+ * Each delivery runs on a thread of its own, so that a slow destination delays neither the event
+ * loop nor the other destinations. */
 #ifndef FC_NODE_DAEMON_FORWARD_DELIVERY_H
 #define FC_NODE_DAEMON_FORWARD_DELIVERY_H
 
@@ -20,14 +24,16 @@ enum fc_delivery_result {
 /* A zeroed delivery is empty and idle. */
 struct fc_delivery {
     struct fc_background_call call;
-    const atomic_bool *stop;
-    /* Whether the destination is the webhook. Then only the first request is sent, with a notice
-     * that covers all of them, and errors never quote the URL or the response. */
+    const atomic_bool *stop; /* borrowed; setting it cancels the delivery */
+    /* Whether the destination is the webhook. In that case only the first request is sent, and its
+     * body is a notice about all the items. Error messages then never quote the URL or the
+     * response. */
     bool webhook;
     struct fc_delivery_request {
-        struct fc_hash version; /* of the work item */
+        struct fc_hash version; /* identifies the work item, and changes when the item does */
         char *url;              /* owned */
-        /* `contact` is the value of FC_CONTACT_HEADER, or empty. */
+        /* `contact` holds an applicant's contact details for the header FC_CONTACT_HEADER, or is
+         * empty. */
         struct fc_buf body, contact;
         bool finished; /* the record has all its signatures */
         enum fc_delivery_result result;
@@ -37,7 +43,7 @@ struct fc_delivery {
     char failure[FC_PENDING_ERROR_BYTES], refusal[FC_PENDING_ERROR_BYTES];
 };
 
-/* The results are valid once `call` has been awaited. */
+/* Starts sending the requests. Do not read the results until `call` is done. */
 void fc_delivery_start(struct fc_delivery *delivery);
 
 /* Waits for the thread and empties the batch. */

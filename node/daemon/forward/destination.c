@@ -16,7 +16,8 @@ static void postpone(struct fc_retry *retry, uint64_t now_ms)
     retry->at_ms = now_ms + (wait_ms < RETRY_LONGEST_MS ? wait_ms : RETRY_LONGEST_MS);
 }
 
-/* A time too far ahead means that the clock was set back. */
+/* A retry that is further ahead than the longest back-off is due too, because the clock must have
+ * been set back. */
 static bool is_retry_due(const struct fc_retry *retry, uint64_t now_ms)
 {
     return retry->at_ms <= now_ms || retry->at_ms > now_ms + RETRY_LONGEST_MS;

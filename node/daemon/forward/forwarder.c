@@ -21,12 +21,14 @@ enum {
 struct fc_forwarder {
     struct fc_forwarder_setup setup;
     struct fc_background_call call;
+    /* the state of the rounds, each of which is one pass over the pending work */
     struct fc_forward_round round;
-    struct fc_progress_poller *poller;
-    struct fc_ledger *ledger;    /* the snapshot of a round in progress, or NULL */
-    struct fc_hash inputs;       /* fingerprint at the start of the last round */
-    uint64_t arrivals;           /* the arrival log's length at that time */
-    struct fc_ledger_id members; /* the ledger's id at that time */
+    struct fc_progress_poller *poller; /* asks the governors' nodes what became of that work */
+    struct fc_ledger *ledger;          /* the snapshot of a round in progress, or NULL */
+    struct fc_hash inputs;             /* fingerprint at the start of the last round */
+    uint64_t arrivals; /* the number of records that had arrived in the replica by then */
+    struct fc_ledger_id ledger_id; /* identifies the state of the ledger at that time */
+    /* When to check for changes next, and when to start a round even without any. */
     uint64_t poll_us, idle_until_us;
     uint64_t submit_us; /* no submissions before this, after the store has refused one */
 };
@@ -74,7 +76,8 @@ static enum fc_err submit_record(const struct fc_forwarder_setup *setup, struct 
     return err == FC_OK ? code : err;
 }
 
-static void submit_complete(struct fc_forwarder *forwarder, uint64_t now_us)
+/* Submits to the replica the records for which the last round found enough signatures. */
+static void submit_fully_signed(struct fc_forwarder *forwarder, uint64_t now_us)
 {
     const struct fc_forwarder_setup *setup = &forwarder->setup;
     struct fc_unpack in;
@@ -91,7 +94,8 @@ static void submit_complete(struct fc_forwarder *forwarder, uint64_t now_us)
                        line);
             continue;
         }
-        /* A superseded record is dropped without a warning. */
+        /* A superseded record is dropped without a warning, by leaving a marker file with its
+         * hash. */
         if (err == FC_E_STALE && fc_hash_folder_write(setup->service->home, &fc_folder_dropped,
                                                       &record.hash, fc_span_str("")) == FC_OK)
             continue;
@@ -114,9 +118,9 @@ static enum fc_err set_targets(struct fc_forward_round *round, const struct fc_c
     return err;
 }
 
-/* Hashes the change times of the queues, and the targets' URLs. While the hash stays the same, an
- * idle node need not start a thread for a round. */
-static struct fc_hash fingerprint(const struct fc_forward_round *round)
+/* Hashes the change times of the folders and the file that hold pending work, and the URLs to
+ * forward to. While the hash stays the same, an idle node need not start a thread for a round. */
+static struct fc_hash fingerprint_inputs(const struct fc_forward_round *round)
 {
     const char *const names[] = {fc_folder_applications.path, fc_folder_drafts.path,
                                  fc_folder_outbox.path, "to-sign.fcr"};
@@ -145,7 +149,7 @@ static void start_round(struct fc_forwarder *forwarder, const struct fc_config *
         return;
     }
     fc_core_get_status(service->core, &status);
-    round->gossiping = status.current_with > 0;
+    round->gossiping = status.current_with > 0; /* at least one peer is in sync */
     round->is_configured_to_govern = fc_renewals_are_configured(config);
     round->source.ledger = forwarder->ledger;
     round->source.node_key = service->node_key;
@@ -165,7 +169,7 @@ void fc_forwarder_run(struct fc_forwarder *forwarder, const struct fc_config *co
         fc_ledger_destroy(forwarder->ledger);
         forwarder->ledger = NULL;
         if (now_us >= forwarder->submit_us)
-            submit_complete(forwarder, now_us);
+            submit_fully_signed(forwarder, now_us);
         fc_buf_finish(&forwarder->round.complete);
     }
 
@@ -175,14 +179,17 @@ void fc_forwarder_run(struct fc_forwarder *forwarder, const struct fc_config *co
     if (set_targets(&forwarder->round, config) != FC_OK)
         return;
 
-    struct fc_hash inputs = fingerprint(&forwarder->round);
+    struct fc_hash inputs = fingerprint_inputs(&forwarder->round);
     fc_progress_poller_run(forwarder->poller, config, &inputs, now_us);
     uint64_t arrivals = fc_replica_arrival_mark(forwarder->setup.service->replica).index;
     bool has_updates = forwarder->round.waiting && arrivals != forwarder->arrivals;
     has_updates |= fc_feed_owners_ledger_changed(
-        fc_replica_ledger(forwarder->setup.service->replica), &forwarder->members);
-    /* Start a round if the last one left something to do, the ledger has changed or a new record
-     * may conclude waiting work, IDLE_US have passed, or the queues or targets have changed. */
+        fc_replica_ledger(forwarder->setup.service->replica), &forwarder->ledger_id);
+    /* Start a round in any of these cases:
+     * - the last round left something to do;
+     * - the ledger has changed, or a record has arrived that may conclude pending work;
+     * - IDLE_US have passed since the last round;
+     * - the pending work or the URLs have changed. */
     if (forwarder->round.busy || has_updates || now_us >= forwarder->idle_until_us ||
         !fc_hash_eq(&inputs, &forwarder->inputs)) {
         forwarder->inputs = inputs;

@@ -32,7 +32,7 @@ struct fc_progress_poller {
     /* Whether the node offers the review page, and whether the last round had anything to ask
      * about. A "subject" is the hash that identifies a pending decision. */
     bool reviewing, has_subjects;
-    enum fc_err err;
+    enum fc_err err; /* of the last round, so that an error is logged only once */
 };
 
 struct fc_progress_poller *fc_progress_poller_create(const struct fc_service *service,
@@ -64,7 +64,8 @@ void fc_progress_poller_destroy(struct fc_progress_poller *poller)
     free(poller);
 }
 
-/* Hosted applicants come first, and other decisions fill the rest of the request. */
+/* Writes the JSON request, which lists the subjects to ask about, and sets `poller->has_subjects`.
+ * Hosted applicants come first, and other decisions fill the rest of the request. */
 static enum fc_err write_request(struct fc_progress_poller *poller,
                                  const struct fc_hosting_waiting *hosted, struct fc_buf *out)
 {
@@ -128,15 +129,16 @@ static void run_round(void *ctx)
     const struct fc_home *home = poller->service->home;
     struct fc_hosting_waiting hosted;
     struct fc_buf request = {0};
-    enum fc_err settle_err =
+    enum fc_err hosting_err =
         fc_hosting_update_all(home, poller->ledger, fc_clock_wall_ms(), &hosted);
     enum fc_err err = write_request(poller, &hosted, &request);
     if (err == FC_OK && poller->has_subjects)
         err = poll_all_nodes(poller, fc_buf_span(&request));
+    /* Drop the admissions that too many governors have declined. */
     if (err == FC_OK && poller->has_subjects)
         err = fc_dropping_rejected(home, poller->ledger);
-    if (settle_err != FC_OK)
-        err = settle_err;
+    if (hosting_err != FC_OK)
+        err = hosting_err;
     if (err != FC_OK && err != poller->err)
         fc_log_say(poller->log, FC_LOG_ERROR, "cannot update the applications in %s: %s",
                    home->path, fc_err_text(err));

@@ -23,25 +23,27 @@ enum { PAGE_OFFERS = 1024 };
 struct listing {
     const struct fc_call *call;
     size_t view; /* the index of the private view being read, if the call has views */
-    struct fc_buf items, packed;
+    /* `items` holds the packed items of the page. */
+    struct fc_buf items, scratch;
     uint32_t count;
 };
 
-/* An offer in an earlier view hides that of a later one. */
+/* Whether an earlier view has the same offer, which then takes precedence. */
 static bool is_listed_already(struct listing *listing, const struct fc_hash *participant,
                               const char *key)
 {
     for (size_t i = 0; listing->call->views && i < listing->view; i++) {
         const struct fc_hash key_hash = fc_key_hash(fc_span_str(key));
         struct fc_entry entry;
-        if (fc_replica_entry(listing->call->views[i], participant, &key_hash, &listing->packed,
+        if (fc_replica_entry(listing->call->views[i], participant, &key_hash, &listing->scratch,
                              &entry) == FC_OK)
             return true;
     }
     return false;
 }
 
-/* What is attested about the participant is listed once, and not with each offer. */
+/* Adds [key, attestations] for an offer, or for the participant itself. Attestations about the
+ * participant are listed only once, from the public replica, and not with each offer. */
 static enum fc_err list_scanned(void *ctx, const struct fc_attested_item *scanned)
 {
     struct listing *listing = ctx;
@@ -52,17 +54,17 @@ static enum fc_err list_scanned(void *ctx, const struct fc_attested_item *scanne
     if (err != FC_OK || is_listed_already(listing, scanned->participant, key))
         return err;
 
-    fc_buf_clear(&listing->packed);
+    fc_buf_clear(&listing->scratch);
     for (uint32_t i = 0; i < scanned->attestations.count; i++) {
         const struct fc_attestation *attestation = &scanned->attestations.items[i];
         if (!scanned->is_offer || attestation->kind != FC_ATTESTATION_PROVIDER)
-            fc_attestation_pack(attestation, &listing->packed);
+            fc_attestation_pack(attestation, &listing->scratch);
     }
     fc_pack_array(&listing->items, 2);
     fc_pack_bin(&listing->items, fc_span_str(key));
-    fc_pack_bin(&listing->items, fc_buf_span(&listing->packed));
+    fc_pack_bin(&listing->items, fc_buf_span(&listing->scratch));
     listing->count++;
-    if (listing->packed.failed || listing->items.failed)
+    if (listing->scratch.failed || listing->items.failed)
         return FC_E_NOMEM;
     const bool is_full =
         listing->count == PAGE_OFFERS || listing->items.len >= FC_SERVICE_PAGE_BYTES;
@@ -97,14 +99,14 @@ enum fc_err fc_service_labels(struct fc_call *call)
     fc_pack_uint(&call->body, next);
     fc_pack_uint(&call->body, scan.position);
     fc_buf_finish(&listing.items);
-    fc_buf_finish(&listing.packed);
+    fc_buf_finish(&listing.scratch);
     return err;
 }
 
 /* -- LABEL_ALERTS ------------------------------------------------------------------------------ */
 
-/* Catching up may take long after a bulk import, so it is skipped if the catalogue has no
- * labels. */
+/* If no node is running, does the pending work of matching attestations to offers. That may take
+ * long after a bulk import, so it is skipped if the catalogue has no labels. */
 static void refresh_if_labelled(const struct fc_service *service)
 {
     bool needed = false;
@@ -136,7 +138,8 @@ enum fc_err fc_service_label_holders(const struct fc_service *service, struct fc
     return fc_buf_check(out);
 }
 
-/* Scans one slice. The response is [alerts, remaining participants, position]. */
+/* Continues the scan for a few milliseconds. The response is [alerts, remaining participants,
+ * position]; the client sends the last two back to go on. */
 static enum fc_err put_alerts(struct fc_call *call, struct fc_span ids, uint32_t position)
 {
     struct fc_attested_scan scan = {.participants = (const struct fc_hash *)(const void *)ids.data,
@@ -182,9 +185,12 @@ static enum fc_err stop_at_offer(void *ctx, const struct fc_attested_item *scann
     return scanned->is_offer ? FC_E_AGAIN : FC_OK;
 }
 
-/* The response is [may have labels, losses]. A request without changes only asks whether the
- * participant has any attested offer. For that, the scan pauses at the first one, so an unfinished
- * scan means yes. With changes, the scan is not run, and the flag is always set. */
+/* Writes the response [may have labels, losses], where the losses are the labels that the changes
+ * in `forecast` would invalidate.
+ *
+ * A request without changes only asks whether the participant has any attested offer. The scan
+ * starts after the participant itself and pauses at the first offer, so an unfinished scan means
+ * yes. With changes, the scan is not run, so the answer is always yes. */
 static enum fc_err put_losses(struct fc_call *call, struct fc_label_forecast forecast)
 {
     struct fc_label_losses losses = {0};
