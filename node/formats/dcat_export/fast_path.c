@@ -21,15 +21,17 @@
 #include "store/util/pack.h"
 
 enum {
-    BYTES_MAX = 128 * 1024, /* too small to exceed the document reader's limit on values */
-    PROPERTIES_MAX = 64,    /* per node */
-    CLASSES_MAX = 16,       /* distinct classes */
+    /* Larger documents go to the JSON-LD processor. Up to this size, a document cannot exceed the
+     * general limit on its number of values, so that need not be checked here. */
+    BYTES_MAX = 128 * 1024,
+    PROPERTIES_MAX = 64, /* per node */
+    CLASSES_MAX = 16,    /* distinct classes */
     NAME_BYTES = 256,
 };
 
 struct fast_reader {
-    struct fc_rdf_reader reader;
-    struct fc_json_parser parser;
+    struct fc_rdf_reader reader;          /* adds terms and statements to the graph */
+    struct fc_json_parser parser;         /* used only to decode strings, and as the cursor */
     fc_rdf_id type;                       /* rdf:type */
     fc_rdf_id subject, property;          /* current statement */
     fc_rdf_id properties[PROPERTIES_MAX]; /* those of the current node */
@@ -72,8 +74,8 @@ static const struct fc_rdf_prefix *prefix_of(struct fc_span name, size_t *len)
     return NULL;
 }
 
-/* Expands a prefixed name such as "dct:title" into `buffer`, and points `*name` there. An IRI is
- * left unchanged. */
+/* Expands a prefixed name such as "dct:title" into `buffer`, and points `*name` there. Any other
+ * name with a colon is taken for an IRI and left unchanged. A name without a colon is refused. */
 static bool expand_name(struct fc_span *name, char buffer[NAME_BYTES])
 {
     size_t len;
@@ -119,8 +121,9 @@ static bool read_id(struct fast_reader *in, fc_rdf_id *id, size_t *bytes)
     if (!read_string(in, &text))
         return false;
     *bytes = text.len;
-    /* Most are IRIs that need no repair. A blank node's label is stored with the colon of its
-     * "_:". */
+    /* fc_rdf_take_plain handles the common case, an absolute IRI that needs no repair. Otherwise
+     * the text is a blank node, whose label is stored with the colon of its "_:", or an IRI that
+     * must be repaired. */
     if (fc_rdf_take_plain(&in->reader, text, id))
         return true;
     if (text.len > 2 && memcmp(text.data, "_:", 2) == 0)
@@ -168,6 +171,7 @@ static bool read_value(struct fast_reader *in)
            fc_rdf_iri_ok(extra) && consume(in, "}") && add_literal(in, text, extra, none);
 }
 
+/* Reads one value of "@type", and adds it to the set `classes` if it is new. */
 static bool read_class(struct fast_reader *in)
 {
     fc_rdf_id id;
@@ -293,6 +297,7 @@ enum fc_err fc_dcat_written_read(struct fc_rdf *rdf, struct fc_span key, struct 
     struct fast_reader in = {.parser = {.end = document.data + document.len, .arena = &arena}};
     size_t header_len;
     *read = false;
+    /* fc_rdf_json_begins matches the fixed start of the document, up to the "[" of "@graph". */
     if (document.len > BYTES_MAX || !fc_rdf_json_begins(document, &header_len) ||
         !fc_utf8_valid(document))
         return FC_OK;

@@ -6,11 +6,14 @@
 
 #include "store/rdf/graph/rdf.h"
 
-/* Reads an entry's statements into an empty graph and sorts it. The result and its order are the
- * same as with store/rdf/parse/read.h. If the document has another layout or is unusually large,
- * `*read` is false and the graph stays empty. If it is true, the document reader
- * (store/model/description/document.h) would accept the document as DCAT. Fails only with
- * FC_E_NOMEM. */
+/* Tries to parse the document of the entry `key` into the empty graph `rdf`.
+ *
+ * On success, `*read` is true. The graph is then sorted, and has the same statements in the same
+ * order as the general parser (store/rdf/parse/read.h) would give. The document is also certain to
+ * count as DCAT for store/model/description/document.h.
+ *
+ * If the document has another layout or is unusually large, `*read` is false and the graph stays
+ * empty. The only error is FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_dcat_written_read(struct fc_rdf *rdf, struct fc_span key,
                                              struct fc_span document, bool *read);
 

@@ -22,7 +22,7 @@
 
 struct mapping {
     struct fc_rdf *rdf;
-    const char *key;
+    const char *key; /* the entry's IRI */
     const struct fc_description *about;
     unsigned blank_count;
     enum fc_err err;
@@ -42,8 +42,8 @@ static const struct value_rule license = {FC_DCT "license", FC_DCT "LicenseDocum
                                format = {FC_DCT "format", FC_DCT "MediaTypeOrExtent", RDFS_LABEL},
                                rights = {FC_DCT "rights", FC_DCT "RightsStatement", RDFS_LABEL};
 
-static void add_node(struct mapping *map, const char *subject, const char *predicate,
-                     const char *object)
+static void add_reference(struct mapping *map, const char *subject, const char *predicate,
+                          const char *object)
 {
     if (map->err == FC_OK)
         map->err = fc_dcat_say_iri(map->rdf, subject, predicate, object);
@@ -77,7 +77,7 @@ static void add_link(struct mapping *map, const char *subject, const char *predi
     }
     fc_buf_append(&iri, "", 1);
     map->err = fc_buf_check(&iri);
-    add_node(map, subject, predicate, (const char *)iri.data);
+    add_reference(map, subject, predicate, (const char *)iri.data);
     fc_buf_finish(&iri);
 }
 
@@ -130,13 +130,15 @@ static const char *add_child(struct mapping *map, const char *subject, const cha
 {
     (void)snprintf(blank->label, sizeof blank->label, "_:mapped%u", map->blank_count++);
     const char *child = iri && fc_iri_ok(iri) && strcmp(iri, map->key) != 0 ? iri : blank->label;
-    add_node(map, subject, predicate, child);
-    add_node(map, child, FC_RDF_TYPE, type);
+    add_reference(map, subject, predicate, child);
+    add_reference(map, child, FC_RDF_TYPE, type);
     return child;
 }
 
-/* DCAT-AP asks for the IRIs of the EU's code lists. A licence keeps its own IRI, though, which may
- * name a national version of it. */
+/* Adds a value such as a language, format or licence. `value->code` is its match in a code list, if
+ * any, and `value->iri` is the IRI that the publisher wrote. The code's IRI is preferred, because
+ * DCAT-AP asks for the EU's code lists. A licence keeps the publisher's IRI, though, which may name
+ * a national version of it. */
 static void add_value(struct mapping *map, const char *subject, const struct value_rule *rule,
                       const struct fc_desc_value *value)
 {
@@ -145,7 +147,7 @@ static void add_value(struct mapping *map, const char *subject, const struct val
     if (is_iri(value->iri) && (!iri || rule == &license))
         iri = value->iri;
     if (iri) {
-        add_node(map, subject, rule->property, iri);
+        add_reference(map, subject, rule->property, iri);
     } else if (rule->type) {
         const char *node = add_child(map, subject, rule->property, rule->type, NULL, &blank);
         if (value->code || value->labels.count == 0)
@@ -170,13 +172,13 @@ static void add_addresses(struct mapping *map, const char *subject,
     char uri[sizeof "mailto:" + FC_CONTACT_BYTES];
     if (agent->email) {
         (void)snprintf(uri, sizeof uri, "mailto:%s", agent->email);
-        add_node(map, subject, properties[0], uri);
+        add_reference(map, subject, properties[0], uri);
     }
     if (agent->phone) {
         (void)snprintf(uri, sizeof uri, "tel:%s", agent->phone);
         for (char *space = strchr(uri, ' '); space; space = strchr(space, ' '))
             *space = '-';
-        add_node(map, subject, properties[1], uri);
+        add_reference(map, subject, properties[1], uri);
     }
     add_link(map, subject, properties[2], agent->url);
 }
@@ -193,7 +195,7 @@ static void add_agent(struct mapping *map, const char *predicate, const struct f
 {
     struct blank blank;
     if (agent->names.count == 0) {
-        add_node(map, map->key, predicate, is_iri(agent->iri) ? agent->iri : NULL);
+        add_reference(map, map->key, predicate, is_iri(agent->iri) ? agent->iri : NULL);
         return;
     }
     const char *node = add_child(map, map->key, predicate, FC_FOAF "Agent", agent->iri, &blank);
@@ -244,7 +246,7 @@ static void add_themes(struct mapping *map)
     for (uint32_t i = 0; i < map->about->themes.count; i++) {
         const struct fc_desc_value *theme = &map->about->themes.items[i];
         if (is_iri(theme->iri))
-            add_node(map, map->key, FC_DCAT "theme", theme->iri);
+            add_reference(map, map->key, FC_DCAT "theme", theme->iri);
         else
             add_texts(map, map->key, FC_DCAT "keyword", theme->labels, NULL);
     }
@@ -310,6 +312,8 @@ static void add_distribution(struct mapping *map, const struct fc_desc_distribut
     const struct fc_description *about = map->about;
     struct blank blank;
     char bytes[24];
+    /* If the distribution is a service, its IRI names that service, so the distribution itself
+     * becomes a blank node. */
     const char *node = add_child(map, map->key, FC_DCAT "distribution", FC_DCAT "Distribution",
                                  file->service ? NULL : file->iri, &blank);
     add_texts(map, node, FC_DCT "title", file->titles, about->language);
@@ -325,6 +329,8 @@ static void add_distribution(struct mapping *map, const struct fc_desc_distribut
                 FC_XSD "nonNegativeInteger");
 }
 
+/* Adds a dataset's distributions. If it has none, one is made from its endpoints. Without endpoints
+ * either, the formats are stated on the dataset itself. */
 static void add_distributions(struct mapping *map)
 {
     const struct fc_description *about = map->about;
@@ -350,11 +356,11 @@ static void add_resource(struct mapping *map)
                       (strcmp(about->kind, "service") == 0 && about->titles.count > 0 &&
                        has_link(about->endpoints));
     if (is_service)
-        add_node(map, key, FC_RDF_TYPE, FC_DCAT "DataService");
+        add_reference(map, key, FC_RDF_TYPE, FC_DCAT "DataService");
     else if (is_dataset)
-        add_node(map, key, FC_RDF_TYPE, FC_DCAT "Dataset");
+        add_reference(map, key, FC_RDF_TYPE, FC_DCAT "Dataset");
     else
-        add_node(map, key, FC_RDF_TYPE, FC_DCAT "Resource");
+        add_reference(map, key, FC_RDF_TYPE, FC_DCAT "Resource");
 
     add_texts(map, key, FC_DCT "title", about->titles, about->language);
     add_texts(map, key, FC_DCT "alternative", about->alternative_titles, about->language);
@@ -368,7 +374,8 @@ static void add_resource(struct mapping *map)
     add_links(map, key, FC_DCAT "landingPage", about->homepages);
     add_links(map, key, FC_FOAF "page", about->documentation);
     add_links(map, key, FC_DCT "source", about->sources);
-    /* `licenses` includes those of the distributions, which in a dataset state their own. */
+    /* `licenses` includes those of the distributions, and `own_licenses` does not. A dataset needs
+     * only its own, because its distributions are exported with theirs. */
     add_values(map, key, &license, is_dataset ? about->own_licenses : about->licenses);
     add_agents(map);
     add_themes(map);
@@ -387,7 +394,7 @@ static void add_resource(struct mapping *map)
 static void add_participant(struct mapping *map, const char *iri)
 {
     const struct fc_description *about = map->about;
-    add_node(map, iri, FC_RDF_TYPE, FC_FOAF "Agent");
+    add_reference(map, iri, FC_RDF_TYPE, FC_FOAF "Agent");
     add_texts(map, iri, FC_FOAF "name", about->titles, NULL);
     add_links(map, iri, FC_FOAF "homepage", about->homepages);
     for (uint32_t i = 0; i < about->contacts.count; i++)
@@ -402,7 +409,8 @@ enum fc_err fc_dcat_map(struct fc_rdf *rdf, const char *key, const struct fc_des
         return map.err;
     }
     add_participant(&map, key);
-    /* Other entries refer to it by the subject of its credential. */
+    /* If the entry is a credential, its key differs from the IRI of its subject. Other entries
+     * refer to the participant by that IRI, so describe it there too. */
     if (about->node && is_iri(about->node->id))
         add_participant(&map, about->node->id);
     return map.err;
@@ -416,7 +424,7 @@ enum fc_err fc_dcat_map_missing(struct fc_rdf *rdf, const char *key,
     bool is_agent = fc_dcat_is_agent(own, entry);
     const char *name = is_agent ? FC_FOAF "name" : FC_DCT "title";
     if (is_agent && about->titles.count > 0)
-        add_node(&map, key, FC_RDF_TYPE, FC_FOAF "Agent");
+        add_reference(&map, key, FC_RDF_TYPE, FC_FOAF "Agent");
     if (fc_rdf_object(own, entry, name) == FC_RDF_NONE)
         add_texts(&map, key, name, about->titles, about->language);
     if (fc_rdf_object(own, entry, FC_DCT "description") == FC_RDF_NONE)

@@ -1,4 +1,6 @@
-/* Mapping of an entry's description to DCAT-AP, for entries in other vocabularies. */
+/* Maps entries in other vocabularies, such as Gaia-X's, to DCAT-AP. The input is an entry's
+ * description (struct fc_description): its title, publisher, files and so on, in a form that is the
+ * same for all vocabularies. */
 #ifndef FC_NODE_FORMATS_DCAT_EXPORT_MAPPING_H
 #define FC_NODE_FORMATS_DCAT_EXPORT_MAPPING_H
 
@@ -10,8 +12,9 @@
 FC_MUST_USE enum fc_err fc_dcat_map(struct fc_rdf *rdf, const char *key,
                                     const struct fc_description *about);
 
-/* Like fc_dcat_map, but adds only the name and description that the entry's own sorted graph,
- * `own`, lacks because no context defines their properties. */
+/* Completes an entry that is already DCAT. `own` is the sorted graph of the entry's own statements.
+ * It lacks the title (for an agent, the name) or the dct:description if no JSON-LD context defines
+ * that property. This takes the missing texts from `about`, and adds them to `rdf`. */
 FC_MUST_USE enum fc_err fc_dcat_map_missing(struct fc_rdf *rdf, const char *key,
                                             const struct fc_description *about,
                                             const struct fc_rdf *own);

@@ -7,16 +7,17 @@
 #include "store/util/list.h"
 
 enum {
-    SHORT_LIST_MAX = 100, /* members of a list that are examined one by one */
-    /* How many of a member's statements are searched for its reference to the listing node. */
+    /* The values of a property are examined one by one if there are at most this many. */
+    SHORT_LIST_MAX = 100,
+    /* How many of a value's statements refers_back searches. */
     SEARCHED_STATEMENTS_MAX = 1000,
 };
 
 /* The bits of `fc_dcat_backlinks.flags`. */
 enum {
-    MEMBER = 1,   /* an entry or a distribution */
-    REFERRED = 2, /* the object of a statement */
-    SHARED = 4,   /* the object of several statements, or of a shared node's statement */
+    ENTRY_OR_DISTRIBUTION = 1, /* a possible target of a back link */
+    REFERRED = 2,              /* the object of a statement */
+    SHARED = 4, /* the object of several statements, or of a shared node's statement */
 };
 
 static void flag_terms(const struct fc_rdf *rdf, const uint8_t *kinds, uint8_t *flags)
@@ -26,19 +27,20 @@ static void flag_terms(const struct fc_rdf *rdf, const uint8_t *kinds, uint8_t *
     fc_rdf_id distribution = fc_rdf_find_iri(rdf, FC_DCAT "distribution");
     for (size_t i = 0; i < count; i++) {
         if (kinds[triples[i].s] & FC_DCAT_IS_ENTRY)
-            flags[triples[i].s] |= MEMBER;
+            flags[triples[i].s] |= ENTRY_OR_DISTRIBUTION;
         if (triples[i].p == distribution)
-            flags[triples[i].o] |= MEMBER;
+            flags[triples[i].o] |= ENTRY_OR_DISTRIBUTION;
         /* The first reference to a term makes it REFERRED, the second SHARED. */
         flags[triples[i].o] |= flags[triples[i].o] & REFERRED ? SHARED : REFERRED;
     }
     /* What a shared node refers to is shared too, unless that node is an entry or a
      * distribution. */
     for (size_t i = 0; i < count; i++)
-        if ((flags[triples[i].s] & (SHARED | MEMBER)) == SHARED)
+        if ((flags[triples[i].s] & (SHARED | ENTRY_OR_DISTRIBUTION)) == SHARED)
             flags[triples[i].o] |= SHARED;
 }
 
+/* Whether the statement's object has a statement that points to its subject. */
 static bool refers_back(const struct fc_rdf *rdf, const struct fc_rdf_triple *triple)
 {
     size_t count;
@@ -63,14 +65,14 @@ static enum fc_err find_in_list(struct fc_dcat_backlinks *links, const struct fc
                                 const struct fc_rdf_triple *list, size_t count)
 {
     enum fc_err err = FC_OK;
-    size_t members = 0;
+    size_t targets = 0;
     for (size_t i = 0; i < count; i++)
-        if (links->flags[list[i].o] & MEMBER)
-            members++;
-    if (members > 0 && count > SHORT_LIST_MAX)
+        if (links->flags[list[i].o] & ENTRY_OR_DISTRIBUTION)
+            targets++;
+    if (targets > 0 && count > SHORT_LIST_MAX)
         return add_run(links, list, count);
     for (size_t i = 0; i < count && err == FC_OK; i++)
-        if ((links->flags[list[i].o] & MEMBER) && refers_back(rdf, &list[i]))
+        if ((links->flags[list[i].o] & ENTRY_OR_DISTRIBUTION) && refers_back(rdf, &list[i]))
             err = add_run(links, &list[i], 1);
     return err;
 }
@@ -92,7 +94,7 @@ enum fc_err fc_dcat_backlinks_find(const struct fc_rdf *rdf, const uint8_t *kind
             run++;
         /* Only shared nodes have back links, and not entries, distributions, catalogues or
          * records. */
-        if ((links->flags[triples[i].s] & (SHARED | MEMBER)) == SHARED &&
+        if ((links->flags[triples[i].s] & (SHARED | ENTRY_OR_DISTRIBUTION)) == SHARED &&
             !(kinds[triples[i].s] & (FC_DCAT_IS_CATALOGUE | FC_DCAT_IS_RECORD)))
             err = find_in_list(links, rdf, &triples[i], run);
     }
@@ -127,7 +129,7 @@ const struct fc_rdf_triple *fc_dcat_backlink_to(const struct fc_dcat_backlinks *
                                                 const struct fc_rdf *rdf,
                                                 struct fc_dcat_backlink_run run, fc_rdf_id node)
 {
-    if (!(links->flags[node] & MEMBER))
+    if (!(links->flags[node] & ENTRY_OR_DISTRIBUTION))
         return NULL;
     /* Binary search: a run's objects are sorted as terms, not by id. */
     const struct fc_rdf_term sought = fc_rdf_term(rdf, node);

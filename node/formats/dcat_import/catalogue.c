@@ -54,7 +54,8 @@ enum fc_err fc_catalogue_close(struct fc_catalogue *catalogue)
 
 bool fc_catalogue_lacks_context(const struct fc_catalogue *catalogue)
 {
-    /* The diagnostics keep a few examples of each kind; test whether there is a first one. */
+    /* `odds.kept` has a few examples of each kind of diagnostic. Test whether the first slot for an
+     * unknown context is in use. */
     return catalogue->odds.kept[FC_RDF_DIAGNOSTIC_CONTEXT][0].count > 0;
 }
 

@@ -15,18 +15,24 @@
 struct fc_catalogue {
     struct fc_contexts contexts; /* the known JSON-LD contexts */
     bool strict;                 /* reject a page that needs repairs or omissions */
-    bool audience_stated;        /* as in struct fc_sheet_options */
-    struct fc_rdf_lines *lines;  /* receives each statement's source line; may be NULL */
-    struct fc_rdf *rdf;
-    struct fc_rdf_diagnostics odds; /* values that were repaired or skipped */
-    struct fc_dcat_pages pages;
-    struct fc_inventory inventory;
-    struct fc_dcat_generated generated;
-    struct fc_arena file_names; /* of files in archives, for the diagnostics */
-    uint64_t unread_files;      /* invalid files in archives */
-    /* The prefix of the keys made for a data.json that calls itself "http://dkan/", or "". */
+    /* Whether the user has chosen who may read the entries. If not, spreadsheet rows that are
+     * marked as restricted are refused. */
+    bool audience_stated;
+    struct fc_rdf_lines *lines; /* receives each statement's source line; may be NULL */
+
+    struct fc_rdf *rdf;                 /* the statements of all pages so far */
+    struct fc_rdf_diagnostics odds;     /* diagnostics: values that were repaired or skipped */
+    struct fc_dcat_pages pages;         /* whether pages are missing; set on closing */
+    struct fc_inventory inventory;      /* the source's list of records, to detect deletions */
+    struct fc_dcat_generated generated; /* the IRIs given to entries without one; set on closing */
+    struct fc_arena file_names;         /* of files in archives, for the diagnostics */
+    uint64_t unread_files;              /* invalid files in archives */
+    /* The data.json of a DKAN portal may give the default "http://dkan/" as its address. Its keys
+     * are then made from the portal's real host, and this is their prefix. Otherwise it is "". */
     char dkan_prefix[300];
-    bool converted; /* from a format other than DCAT, which may hold just a few records */
+    /* The input was converted from a format other than DCAT. It may then be just a few records, not
+     * a whole catalogue. */
+    bool converted;
 };
 
 /* Parses a page into the graph, like fc_rdf_read. If `syntax` is 0, it is detected from the name or
@@ -39,12 +45,13 @@ FC_MUST_USE enum fc_err fc_catalogue_add(struct fc_catalogue *catalogue, const c
 /* Notes that a converter omits something on purpose, such as "a deleted record". */
 void fc_catalogue_report_omission(struct fc_catalogue *catalogue, const char *what);
 
-/* Prepares the graph for node/ingest/import/import.h; call it after the last page. May return
- * FC_E_BOUND or FC_E_NOMEM. */
+/* Prepares the graph for importing; call it after the last page. It sorts the graph, supplies the
+ * classes and IRIs that entries lack, and turns sub-catalogues into entries. May return FC_E_BOUND
+ * or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_catalogue_close(struct fc_catalogue *catalogue);
 
-/* Whether a context was unavailable, so that entries may seem absent only because they were not
- * understood. */
+/* Whether a page used a JSON-LD context that was unavailable. Entries may then seem absent only
+ * because they were not understood. */
 bool fc_catalogue_lacks_context(const struct fc_catalogue *catalogue);
 
 /* Whether entries may seem absent because of a missing context or an invalid file in an archive. */

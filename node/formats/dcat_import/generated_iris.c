@@ -13,7 +13,9 @@
 
 enum { HASH_DEPTH_MAX = 4, DUPLICATES_MAX = 1000 };
 
-struct pending { /* a node that needs a name */
+/* A blank node that needs a name, that is, an IRI. `hash` is that of the property that
+ * name_by_property is currently trying. */
+struct pending {
     fc_rdf_id node;
     bool has_hash;
     struct fc_hash hash;
@@ -21,9 +23,9 @@ struct pending { /* a node that needs a name */
 
 struct naming {
     struct fc_rdf *rdf;
-    fc_rdf_id *names;      /* new id by old id; FC_RDF_NONE: unchanged */
-    fc_rdf_id *catalogues; /* by node: the catalogue that lists it, or FC_RDF_NONE */
-    uint8_t *owned;        /* by node: whether it belongs to another node */
+    fc_rdf_id *names;       /* new id by old id; FC_RDF_NONE: unchanged */
+    fc_rdf_id *catalogues;  /* by node: the catalogue that lists it, or FC_RDF_NONE */
+    uint8_t *is_referenced; /* by node: whether anything but a listing refers to it */
     struct pending *pending;
     size_t pending_count;
     uint32_t count; /* names assigned */
@@ -166,13 +168,15 @@ static enum fc_err name_all(struct naming *naming)
     enum fc_err err = name_by_property(naming, FC_DCT "identifier");
     if (err == FC_OK)
         err = name_by_property(naming, FC_DCAT "landingPage");
+    /* Name the remaining nodes by their content. Identical nodes would get the same name, so the
+     * hash is hashed again until the name is free. */
     for (size_t i = 0; i < naming->pending_count && err == FC_OK; i++) {
         fc_rdf_id node = naming->pending[i].node;
         if (naming->names[node] != FC_RDF_NONE)
             continue;
         struct fc_hash hash = fc_dcat_content_hash(naming->rdf, node);
         for (unsigned k = 0; k < DUPLICATES_MAX && !try_assign_name(naming, node, &hash, &err); k++)
-            hash = fc_hash("fedcat.unnamed.1", fc_span(hash.b, sizeof hash.b)); /* a duplicate */
+            hash = fc_hash("fedcat.unnamed.1", fc_span(hash.b, sizeof hash.b));
     }
     return err;
 }
@@ -194,7 +198,7 @@ static void find_referrers(struct naming *naming)
         if (fc_dcat_lists(&lists, &triples[i]))
             naming->catalogues[triples[i].o] = triples[i].s;
         else
-            naming->owned[triples[i].o] = 1;
+            naming->is_referenced[triples[i].o] = 1;
 }
 
 enum fc_err fc_dcat_generate_iris(struct fc_rdf *rdf, struct fc_dcat_generated *generated)
@@ -204,8 +208,9 @@ enum fc_err fc_dcat_generate_iris(struct fc_rdf *rdf, struct fc_dcat_generated *
     struct naming naming = {.rdf = rdf,
                             .names = fc_spill_alloc(bytes),
                             .catalogues = fc_spill_alloc(bytes),
-                            .owned = fc_spill_alloc((size_t)terms + 1)};
-    enum fc_err err = naming.names && naming.catalogues && naming.owned ? FC_OK : FC_E_NOMEM;
+                            .is_referenced = fc_spill_alloc((size_t)terms + 1)};
+    enum fc_err err =
+        naming.names && naming.catalogues && naming.is_referenced ? FC_OK : FC_E_NOMEM;
     size_t count;
     const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);
 
@@ -214,9 +219,10 @@ enum fc_err fc_dcat_generate_iris(struct fc_rdf *rdf, struct fc_dcat_generated *
     if (err == FC_OK)
         find_referrers(&naming);
 
+    /* Collect each blank entry once, if a catalogue lists it or nothing refers to it. */
     for (size_t i = 0; i < count && err == FC_OK; i++) {
         fc_rdf_id node = triples[i].s;
-        bool is_standalone = naming.catalogues[node] != FC_RDF_NONE || !naming.owned[node];
+        bool is_standalone = naming.catalogues[node] != FC_RDF_NONE || !naming.is_referenced[node];
         if ((i == 0 || node != triples[i - 1].s) && is_standalone &&
             fc_rdf_kind(rdf, node) == FC_RDF_BLANK && fc_dcat_is_entry(rdf, node))
             err = add_pending(&naming, node);
@@ -224,6 +230,7 @@ enum fc_err fc_dcat_generate_iris(struct fc_rdf *rdf, struct fc_dcat_generated *
     if (err == FC_OK && naming.pending_count > 0)
         err = name_all(&naming);
 
+    /* The new IRIs were appended to the graph's terms, so the first has the id `terms`. */
     *generated = (struct fc_dcat_generated){terms, naming.count};
     if (err == FC_OK && naming.count > 0) {
         fc_rdf_rename(rdf, naming.names);
@@ -233,6 +240,6 @@ enum fc_err fc_dcat_generate_iris(struct fc_rdf *rdf, struct fc_dcat_generated *
     free(naming.pending);
     fc_spill_free(naming.names, bytes);
     fc_spill_free(naming.catalogues, bytes);
-    fc_spill_free(naming.owned, (size_t)terms + 1);
+    fc_spill_free(naming.is_referenced, (size_t)terms + 1);
     return err;
 }

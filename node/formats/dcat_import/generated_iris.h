@@ -6,16 +6,21 @@
 
 #define FC_DCAT_UNNAMED "urn:fedcat:unnamed:"
 enum { FC_DCAT_UNNAMED_BYTES = sizeof FC_DCAT_UNNAMED + 32 };
-struct fc_dcat_generated { /* the generated IRIs, which are consecutive terms */
+/* The generated IRIs, which have consecutive term ids in the graph. */
+struct fc_dcat_generated {
     fc_rdf_id first;
     uint32_t count;
 };
 
-/* Gives each listed or top-level blank dataset or service an IRI that is stable across imports,
- * derived from its dct:identifier, else its landing page, else all its statements; a value that
- * several of them share is not used. Nodes that belong to another entry need none. The graph is
- * sorted before and after; fc_dcat_listed_names (node/formats/dcat_import/listed.h) must have run.
- * May return FC_E_NOMEM or FC_E_BOUND. */
+/* Gives blank datasets and services IRIs that stay the same from one import to the next. A node
+ * gets one if a catalogue lists it, or if nothing refers to it. Any other belongs to the entry that
+ * refers to it, and needs none.
+ *
+ * The IRI is a hash of the node's dct:identifier, else of its landing page, else of all its
+ * statements. An identifier or landing page that several nodes share is not used.
+ *
+ * The graph is sorted before and after. Call fc_dcat_listed_names (listed.h) first. May return
+ * FC_E_NOMEM or FC_E_BOUND. */
 FC_MUST_USE enum fc_err fc_dcat_generate_iris(struct fc_rdf *rdf,
                                               struct fc_dcat_generated *generated);
 
