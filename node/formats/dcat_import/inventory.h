@@ -11,7 +11,9 @@
 #include "store/util/crypto.h"
 
 struct fc_inventory_record {
-    struct fc_hash id, key; /* both by fc_key_hash; `key` is all zero if there is none */
+    /* The hashes (fc_key_hash) of a record's identifier at the source, and of its entry's key.
+     * `key` is all zero if the record gave no entry. */
+    struct fc_hash id, key;
 };
 
 struct fc_inventory_records {
@@ -22,15 +24,17 @@ struct fc_inventory_records {
 struct fc_inventory { /* all zero is empty */
     /* Set directly by the harvester. */
     bool reports_deletions; /* a list of changes names every record that was deleted */
-    bool complete_only;     /* this server cannot list changes: do not call `changes` */
+    bool complete_only;     /* the server cannot list changes, so always harvest everything */
     bool interrupted;       /* an error came in place of the list's next page */
     uint64_t unidentified;  /* skipped records that cannot be matched to their entries */
     /* Set through the functions below. */
+    /* the listed records, and the explicit deletions */
     struct fc_inventory_records records, deleted;
     bool has_total, has_size;
+    /* The smallest and largest total that any page announced, and the size of the whole source. */
     uint64_t total_min, total_max, size;
-    uint64_t time_ms;
-    bool failed; /* out of memory; fc_catalogue_close reports it */
+    uint64_t time_ms; /* the latest time that was reported */
+    bool failed;      /* out of memory; fc_catalogue_close reports it */
 };
 
 /* The number of records in the list that is being read, as a page announces it. Call it for every

@@ -40,7 +40,7 @@ static bool contains_id(const fc_rdf_id *ids, size_t count, fc_rdf_id id)
 uint8_t fc_dcat_kind_of(const struct fc_rdf *rdf, const struct fc_dcat_names *names,
                         const struct fc_rdf_triple *triples, size_t count)
 {
-    bool catalogue = false, in_catalogue = false, lists = false, entry = false;
+    bool is_catalogue = false, in_catalogue = false, lists = false, has_entry_class = false;
     uint8_t kind = count > 0 ? FC_DCAT_IS_DESCRIBED : 0;
     for (size_t i = 0; i < count; i++) {
         fc_rdf_id p = triples[i].p, o = triples[i].o;
@@ -49,23 +49,25 @@ uint8_t fc_dcat_kind_of(const struct fc_rdf *rdf, const struct fc_dcat_names *na
             lists = lists || contains_id(names->lists, sizeof names->lists / sizeof p, p);
             continue;
         }
-        catalogue = catalogue || o == names->catalogue;
-        entry = entry || contains_id(names->entries, sizeof names->entries / sizeof o, o);
+        is_catalogue = is_catalogue || o == names->catalogue;
+        has_entry_class =
+            has_entry_class || contains_id(names->entries, sizeof names->entries / sizeof o, o);
         if (o == names->record)
             kind |= FC_DCAT_IS_RECORD;
         if (contains_id(names->concepts, sizeof names->concepts / sizeof o, o))
             kind |= FC_DCAT_IS_CONCEPT;
     }
 
-    if (catalogue) {
+    if (is_catalogue) {
         if (in_catalogue) /* a sub-catalogue (subcatalogues.h) */
             kind |= FC_DCAT_IS_ENTRY;
         if (lists)
             kind |= FC_DCAT_IS_FRAME;
         return kind | FC_DCAT_IS_CATALOGUE;
     }
-    if (entry &&
-        !fc_part_is(fc_rdf_term(rdf, triples->s).text)) /* a part is not a separate entry */
+    /* A very large dataset is stored in several parts, which have its class but are not entries
+     * here. */
+    if (has_entry_class && !fc_part_is(fc_rdf_term(rdf, triples->s).text))
         kind |= FC_DCAT_IS_ENTRY;
     return kind;
 }

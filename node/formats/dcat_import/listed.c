@@ -15,7 +15,8 @@ bool fc_dcat_is_entry(const struct fc_rdf *rdf, fc_rdf_id id)
         return fc_rdf_object(rdf, id, FC_DCAT "inCatalog") != FC_RDF_NONE;
     for (size_t i = 0; i < sizeof entries / sizeof entries[0]; i++)
         if (fc_rdf_has_type(rdf, id, entries[i]))
-            return !fc_part_is(fc_rdf_term(rdf, id).text); /* a part is not a separate entry */
+            /* nor are the parts of a large dataset */
+            return !fc_part_is(fc_rdf_term(rdf, id).text);
     return false;
 }
 
@@ -78,13 +79,16 @@ enum fc_err fc_dcat_listed_classes(struct fc_rdf *rdf)
         bool is_in_catalog = triples[i].p == in_catalogue;
         if (!is_in_catalog && !fc_dcat_lists(&lists, &triples[i]))
             continue;
-        const char *name = is_in_catalog ? FC_DCAT "Resource" : fc_dcat_listed_as(rdf, &triples[i]);
+        /* The resource is the subject of dcat:inCatalog, but the object of a listing statement. Its
+         * rdf:type is added after the loop, because the lookups need a sorted graph. */
+        const char *class_iri =
+            is_in_catalog ? FC_DCAT "Resource" : fc_dcat_listed_as(rdf, &triples[i]);
         struct fc_rdf_triple triple = {.s = is_in_catalog ? triples[i].s : triples[i].o};
         if (!is_described(rdf, triple.s) || has_class(rdf, triple.s))
             continue;
         err = fc_rdf_intern_iri(rdf, FC_RDF_TYPE, &triple.p);
         if (err == FC_OK)
-            err = fc_rdf_intern_iri(rdf, name, &triple.o);
+            err = fc_rdf_intern_iri(rdf, class_iri, &triple.o);
         if (err == FC_OK)
             err = append_triple(&missing, triple);
     }
@@ -103,6 +107,7 @@ enum fc_err fc_dcat_listed_names(struct fc_rdf *rdf)
     const struct fc_dcat_lists lists = fc_dcat_lists_in(rdf);
     uint32_t terms = fc_rdf_term_count(rdf);
     const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);
+    /* `names` maps the id of each blank node to that of its new IRI, or to FC_RDF_NONE. */
     size_t names_bytes = ((size_t)terms + 1) * sizeof(fc_rdf_id);
     fc_rdf_id *names = fc_spill_alloc(names_bytes), id;
     enum fc_err err = names ? FC_OK : FC_E_NOMEM;
@@ -119,6 +124,7 @@ enum fc_err fc_dcat_listed_names(struct fc_rdf *rdf)
         if (!fc_rdf_iri_ok(iri.text) || fc_rdf_find(rdf, &iri) != FC_RDF_NONE)
             continue; /* not an IRI, or already in use */
         err = fc_rdf_intern(rdf, &iri, &id);
+        /* An id from `terms` upwards is that of a term which this function has added. */
         if (err == FC_OK && id >= terms && names[triples[i].o] == FC_RDF_NONE) {
             names[triples[i].o] = id;
             named++;

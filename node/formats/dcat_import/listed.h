@@ -20,7 +20,8 @@ static inline bool fc_dcat_lists(const struct fc_dcat_lists *lists,
            triple->p == lists->resource;
 }
 
-/* Whether a node's class makes it an entry. */
+/* Whether a node becomes an entry when it is imported: a dataset, data service, series, other
+ * dcat:Resource or sub-catalogue. */
 bool fc_dcat_is_entry(const struct fc_rdf *rdf, fc_rdf_id id);
 
 /* The class IRI that this statement implies for its object; NULL if it is not a listing statement.

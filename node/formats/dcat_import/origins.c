@@ -68,20 +68,21 @@ static enum fc_err copy_from_records(struct fc_rdf *rdf)
 
 struct loop_filter {
     const struct fc_rdf *rdf;
-    uint8_t *own; /* bitmap of the terms that are entries of this federation */
+    uint8_t *own; /* bitmap, by term id, of the entries that came back to our federation */
 };
 
-static bool is_own(const struct loop_filter *filter, fc_rdf_id id)
+static bool is_looped(const struct loop_filter *filter, fc_rdf_id id)
 {
     return filter->own[id / 8] & (1u << (id % 8));
 }
 
-/* Other nodes may still refer to such an entry, but the catalogue no longer lists it. */
+/* Drops a looped entry's statements, and the statement that lists it in the catalogue. Other
+ * references to it stay. */
 static bool is_kept(void *ctx, const struct fc_rdf_triple *triple)
 {
     const struct loop_filter *filter = ctx;
-    return !is_own(filter, triple->s) &&
-           !(is_own(filter, triple->o) && fc_dcat_listed_as(filter->rdf, triple));
+    return !is_looped(filter, triple->s) &&
+           !(is_looped(filter, triple->o) && fc_dcat_listed_as(filter->rdf, triple));
 }
 
 enum fc_err fc_dcat_origins_apply(struct fc_rdf *rdf, const struct fc_hash *federation, size_t *own)

@@ -25,14 +25,15 @@ char *fc_dcat_origin(const struct fc_hash *federation, char out[FC_DCAT_ORIGIN_B
 /* Whether a statement records an origin of its subject. */
 bool fc_dcat_is_origin(const struct fc_rdf *rdf, const struct fc_rdf_triple *triple);
 
-/* Copies origins from the catalogue's records to their entries, and removes the entries that have
- * passed through this federation; `*own` is their count. The graph is sorted. May return
- * FC_E_NOMEM. */
+/* Copies the origins that the catalogue's records state to their entries. Then removes each entry
+ * that has `federation`, our own, among its origins, and sets `*own` to their number. The graph is
+ * sorted. May return FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_dcat_origins_apply(struct fc_rdf *rdf, const struct fc_hash *federation,
                                               size_t *own);
 
-/* Whether the document stored under an entry's key has all of the entry's origins. If not, it was
- * published independently and must not be replaced. */
+/* Whether an imported entry may replace `stored_document`, the document that is already stored
+ * under its key. That document must mention every origin that the entry has in `rdf`. If it does
+ * not, it was published independently. */
 bool fc_dcat_origins_agree(const struct fc_rdf *rdf, struct fc_span entry,
                            struct fc_span stored_document);
 

@@ -14,20 +14,24 @@ static const char *const links[] = {
     FC_HYDRA "previous", FC_HYDRA "previousPage", FC_HYDRA "last",
     FC_HYDRA "lastPage", FC_HYDRA "first",        FC_HYDRA "firstPage"};
 
+/* Indexes into `links`. The links before LINK_LAST lead to neighbouring pages, and those up to
+ * LINK_TREE_NODE lead forwards. The others lead to the last or the first page, which may be the
+ * current one. */
 enum {
     LINK_COUNT = sizeof links / sizeof links[0],
-    LINK_TREE_NODE = 2, /* index of tree:node */
-    LINK_LAST = 5, /* from this index on: links to the first and last page, which may be this one */
-    LINK_FIRST = 7,
-    LINK_FIRST_PAGE = 8,
+    LINK_TREE_NODE = 2,  /* tree:node */
+    LINK_LAST = 5,       /* hydra:last, followed by hydra:lastPage */
+    LINK_FIRST = 7,      /* hydra:first */
+    LINK_FIRST_PAGE = 8, /* hydra:firstPage */
 };
 
 struct page_scan {
     const struct fc_rdf *rdf;
+    /* The term ids of the `links`, of hydra:totalItems and of hydra:itemsPerPage. */
     fc_rdf_id links[LINK_COUNT], total, per_page;
     fc_rdf_id missing[LINK_COUNT];    /* per link type, a page that is not in the graph */
     const char *first_url, *last_url; /* of the first and the last page, or NULL */
-    bool has_views;                   /* pages are nodes separate from the collection */
+    bool has_views;                   /* the graph uses hydra:PartialCollectionView */
     bool has_neighbours;              /* there are links to neighbouring pages */
     bool has_several_pages;           /* the graph has several pages */
 };
@@ -38,10 +42,12 @@ static const char *text_of(const struct fc_rdf *rdf, fc_rdf_id id)
 }
 
 /* Whether the graph contains a linked page, that is, has statements about it. Some portals write
- * its URL as a literal. The collection is described on every page and may have the first page's
- * URL, so where Hydra's views are used, the node must be a view. That does not apply to a `tree`
- * link. */
-static bool is_page_present(const struct page_scan *scan, fc_rdf_id page, bool tree)
+ * the link as a literal, so the page is looked up by its text.
+ *
+ * Every page also describes the whole collection, which may have the same URL as the first page. So
+ * if the graph marks its pages as hydra:PartialCollectionView, the node must have that class.
+ * TREE's pages need not. */
+static bool is_page_present(const struct page_scan *scan, fc_rdf_id page, bool is_tree_link)
 {
     size_t count;
     const struct fc_rdf *rdf = scan->rdf;
@@ -50,7 +56,8 @@ static bool is_page_present(const struct page_scan *scan, fc_rdf_id page, bool t
                          : fc_rdf_find_iri(rdf, text_of(rdf, page));
     if (node == FC_RDF_NONE || !fc_rdf_of(rdf, node, &count))
         return false;
-    return tree || !scan->has_views || fc_rdf_has_type(rdf, node, FC_HYDRA "PartialCollectionView");
+    return is_tree_link || !scan->has_views ||
+           fc_rdf_has_type(rdf, node, FC_HYDRA "PartialCollectionView");
 }
 
 /* Returns N for a URL with the query parameter page=N, and otherwise 0. */

@@ -7,10 +7,14 @@
 #include "store/rdf/graph/rdf.h"
 
 struct fc_dcat_pages {
-    bool part;               /* some pages are missing */
-    uint64_t page, pages;    /* page number (for a single page) and page count; 0: unknown */
-    uint64_t entries, total; /* in the file, and overall; total 0: unknown */
-    const char *next;        /* URL of a missing page, owned by the graph; or NULL */
+    bool part; /* some pages are missing */
+    /* The graph is page number `page` of `pages`. Either is 0 if it is unknown, and `page` is also
+     * 0 if the graph has several pages. */
+    uint64_t page, pages;
+    /* The number of entries in the graph, and the number that the source announces for all pages,
+     * or 0. */
+    uint64_t entries, total;
+    const char *next; /* URL of a missing page, owned by the graph; or NULL */
 };
 
 /* Works out which pages a sorted graph contains. */

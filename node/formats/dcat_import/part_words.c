@@ -39,11 +39,13 @@ static enum fc_err list_words(struct fc_part_words *words, const struct fc_rdf *
         struct fc_rdf_term literal = fc_rdf_term(rdf, triples[i].o);
         struct fc_word_reader reader = fc_word_reader(literal.text);
         struct fc_word word;
+        /* Skip the title of a part itself, which fedcat generated. */
         if (literal.kind != FC_RDF_LITERAL || !is_text(rdf, triples[i].p) ||
-            fc_part_is(fc_rdf_term(rdf, triples[i].s).text)) /* generated text */
+            fc_part_is(fc_rdf_term(rdf, triples[i].s).text))
             continue;
         while (fc_word_next(&reader, &word)) {
-            if (word.end - word.at > FC_WORD_BYTES_MAX) /* a number or hash */
+            /* too long for a word: a number or a hash */
+            if (word.end - word.at > FC_WORD_BYTES_MAX)
                 continue;
             if (!fc_list_room(words->list, words->count, words->cap))
                 return FC_E_NOMEM;

@@ -12,15 +12,18 @@ struct fc_part_word {
 
 /* The words collected for one dataset. Set `left`; the rest starts as zero. */
 struct fc_part_words {
-    struct fc_part_word *list; /* words of the current graph */
+    struct fc_part_word *list; /* working space: the words of the graph being read */
     size_t count, cap;
     struct fc_hash_map known; /* set of 8-byte digests of words */
     size_t left;              /* bytes of words that may still be collected */
 };
 
-/* Collects the words of titles, descriptions and keywords in a graph, once per language. New words
- * become descriptions of `node` in `to`, in a deterministic order. With `to` NULL they are only
- * marked as known. May return FC_E_NOMEM. */
+/* Collects the words of the titles, descriptions and keywords in `rdf`, and marks them as known.
+ * The words that were not known before are sorted and joined into one text per language. Each text
+ * is added to the graph `to`, as a dct:description of the IRI `node`.
+ *
+ * Pass NULL for `to` to only mark the words, so that later calls omit them. May return
+ * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_part_words_collect(struct fc_part_words *words, const struct fc_rdf *rdf,
                                               struct fc_rdf *to, const char *node);
 

@@ -24,14 +24,15 @@
 #include "store/util/list.h"
 
 enum {
-    FEW_VALUES_MAX = 64,  /* up to this many values of a property stay in the entry */
-    MAIN_ITEMS_MAX = 512, /* other items kept in the entry, whose text is indexed */
-    MAIN_ITEM_BYTES_MAX = 256 * 1024,
-    WORDS_BYTES_MAX = 256 * 1024,
+    FEW_VALUES_MAX = 64,              /* up to this many values of a property stay in the entry */
+    MAIN_ITEMS_MAX = 512,             /* other items kept in the entry, whose text is indexed */
+    MAIN_ITEM_BYTES_MAX = 256 * 1024, /* the total size of those items */
+    WORDS_BYTES_MAX = 256 * 1024,     /* the word lists of all parts together */
     /* Leaves space for the word lists, and 128 KiB for the list of parts. */
     MAIN_BYTES_MAX = FC_CONTENT_BYTES_MAX - WORDS_BYTES_MAX - 128 * 1024,
-    PART_BYTES = FC_CONTENT_BYTES_MAX / 4 * 3, /* by the size estimate */
-    HASH_BYTES = 16,
+    /* the largest estimated size at which a part is tried */
+    PART_BYTES = FC_CONTENT_BYTES_MAX / 4 * 3,
+    HASH_BYTES = 16, /* of a part's hash, as listed in the main document */
 };
 
 struct item { /* a statement of the entry, with the nodes it reaches */
@@ -41,6 +42,7 @@ struct item { /* a statement of the entry, with the nodes it reaches */
 
 struct partitioner {
     struct fc_dcat_cut *cut;
+    /* the size limit, and the callbacks for documents and failures */
     const struct fc_dcat_split *split;
     fc_rdf_id entry;
     struct fc_span iri; /* NUL-terminated */
@@ -136,7 +138,8 @@ static int by_sort_hash(const void *a, const void *b)
     return left < right ? -1 : left > right;
 }
 
-/* Distinguishes blank nodes with the same URL by all their statements. */
+/* Items whose blank nodes have the same URL, or none, get the same hash and could never be
+ * separated. This gives each of them a new hash, taken from its serialised statements. */
 static enum fc_err rehash_collisions(struct partitioner *state)
 {
     struct fc_dcat_cut *cut = state->cut;
@@ -153,6 +156,8 @@ static enum fc_err rehash_collisions(struct partitioner *state)
         for (size_t k = i; k < end && err == FC_OK; k++) {
             char *text = NULL;
             size_t len = 0;
+            /* This creates an empty graph that borrows the catalogue's terms; it is unrelated to an
+             * entry's parts. */
             err = fc_rdf_create_part(cut->from, &cut->to);
             if (err == FC_OK)
                 err = fc_dcat_cut_statement(cut, &items[k].triple);
@@ -191,6 +196,7 @@ static enum fc_err list_items(struct partitioner *state)
 
 /* -- the entry's own document ------------------------------------------------------------------ */
 
+/* Copies the entry's statements that are not items, and so always stay in the main document. */
 static enum fc_err copy_fixed_statements(struct partitioner *state)
 {
     size_t count;
@@ -232,6 +238,7 @@ static enum fc_err begin_main(struct partitioner *state, const struct item *item
     return fc_part_words_collect(&state->words, state->main_graph, NULL, NULL);
 }
 
+/* A part's word list is the dct:description that the main document states about the part's key. */
 static bool is_not_word_list(void *ctx, const struct fc_rdf_triple *triple)
 {
     const struct fc_rdf *main_graph = ctx;
@@ -267,6 +274,7 @@ static enum fc_err emit_main(struct partitioner *state)
 static enum fc_err describe_part(struct partitioner *state, struct fc_rdf *part, const char *key)
 {
     char title[256];
+    /* A part's key ends with "-" and its binary digits. */
     fc_rdf_format(title, sizeof title, "Part %s of %s", strrchr(key, '-') + 1, entry_iri(state));
     enum fc_err err = fc_dcat_say_iri(part, key, FC_RDF_TYPE, FC_DCAT "Dataset");
     if (err == FC_OK)
@@ -384,8 +392,10 @@ static int leading_zeros(uint64_t hash)
     return __builtin_clzll(hash | 1); /* the builtin is undefined for 0 */
 }
 
-/* Returns how many items stay in the main document: those whose hashes start with more zero bits
- * than that of the first item that does not fit. Such a boundary rarely moves when items change. */
+/* Returns how many of the sorted items stay in the main document. If they do not all fit, the
+ * boundary is rounded down to a power of two in the range of hashes, so that it rarely moves when
+ * items change. For example, if the hash of the first item that does not fit starts with the bits
+ * 001, only the items that start with 000 stay. */
 static size_t count_main_items(const struct partitioner *state)
 {
     size_t count = 0;
@@ -444,6 +454,7 @@ static enum fc_err check_whole_size(struct partitioner *state)
 static enum fc_err emit_all(struct partitioner *state)
 {
     enum fc_err err = list_items(state);
+    /* Without items, nothing can move into a part. */
     if (err == FC_OK && state->count == 0)
         return FC_E_BOUND;
     const enum fc_err size_err = check_whole_size(state);
