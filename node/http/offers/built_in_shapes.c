@@ -1,5 +1,9 @@
-/* The shapes behind the built-in forms for a dataset, an API and a service. They are never used for
- * validation. A warning's sh:minCount marks a field as recommended. */
+/* The SHACL shapes from which the offer editor's built-in forms for a dataset, an API and a service
+ * are generated. Each row of the tables below becomes one property shape in Turtle, and so one
+ * field of a form. The shapes are never used for validation.
+ *
+ * SHACL has no term for "recommended". A recommended field therefore gets a second shape, which
+ * requires a value but has only the severity sh:Warning. */
 #include "node/http/offers/internal.h"
 
 #include "node/formats/sheet/service_terms.h"
@@ -32,7 +36,8 @@ static const char prefixes[] = "@prefix sh: <http://www.w3.org/ns/shacl#> .\n"
 #define CURRENCY    "sh:in ('EUR' 'BGN' 'CHF' 'CZK' 'DKK' 'GBP' 'HUF' 'NOK' 'PLN' 'RON' 'SEK' 'USD'); "
 #define CLASS(name) "sh:class " name "; "
 
-/* One property shape each, in Turtle and in the order of the form. */
+/* The fields, in the order in which a form shows them. `target` is the class, or a list of classes,
+ * whose form has the field. `path` is the field's property. */
 static const struct property {
     const char *target, *path, *constraints;
     bool recommended;
@@ -105,9 +110,14 @@ static const struct property {
     {"schema:Offer", "schema:priceCurrency", REQUIRED ONE CURRENCY},
 };
 
-/* The additional properties of services. A new service gets the same class and terms as one
- * imported from a spreadsheet; "s:" is the schema.org namespace as that import spells it. An
- * existing schema:Service keeps its own terms above, and gains the rows marked SERVICES. */
+/* The additional fields for entries of the kind "service", which can have one of two classes:
+ * - A new service is a gx:ServiceOffering, with the same properties as one imported from a
+ *   spreadsheet. It gets the rows marked OFFERING or SERVICES.
+ * - An existing schema:Service keeps its fields from the table above, and gains the rows marked
+ *   SERVICES.
+ *
+ * Both "s:" and "schema:" stand for schema.org. The first has "http://", as the spreadsheet import
+ * writes it, and the second "https://". PLANS are the classes of a price plan. */
 #define OFFERING "gx:ServiceOffering"
 #define SERVICES OFFERING ", schema:Service"
 #define PLANS    "s:Offer, schema:Offer"

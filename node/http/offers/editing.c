@@ -1,5 +1,10 @@
-/* Returns an entry as the offer editor needs it: its text, its outline, and whether it may be
- * edited. */
+/* Returns an entry as the offer editor needs it: its text, the positions of the values in that text
+ * (the "outline"), and whether it may be edited. The handler copies the entry from the replica, and
+ * a job thread then parses it.
+ *
+ * The response's member "locked" is null if the entry may be edited. Otherwise it gives the reason:
+ * "unreadable"; "signed", if the document has a signature of its own; or "source", if the next
+ * harvest would overwrite the change. */
 #include <stdlib.h>
 
 #include "node/control/render/record_text.h"
@@ -78,7 +83,8 @@ static void describe_entry(void *arg)
     struct job *job = arg;
     struct fc_feed_sources sources;
     char tag[FC_API_TAG_BYTES], version[FC_VERSION_TEXT_BYTES];
-    /* With their keys, so that the source that harvested this entry can be found. */
+    /* Read the feed's sources together with the keys of their entries, to find out whether one of
+     * them published this entry. */
     job->err = fc_feed_sources_read(job->home, &job->feed_key, true, &sources);
     if (job->err != FC_OK)
         return;
@@ -106,6 +112,7 @@ static void reply_with_entry(struct fc_http_call *call)
     job->json = NULL;
 }
 
+/* Loads one of the participant's restricted offers into the job, decrypted. */
 static enum fc_err read_restricted(const struct fc_own_feed *feed, const struct fc_hash *key_hash,
                                    struct job *job)
 {
@@ -120,8 +127,9 @@ static enum fc_err read_restricted(const struct fc_own_feed *feed, const struct 
     return fc_buf_check(&job->content);
 }
 
-/* Loads the entry into the job. Its content stays empty if it is withheld, hidden or missing.
- * Returns false if it has answered the call with an error. */
+/* Loads the entry into the job. A key that no public entry has is looked up among the restricted
+ * offers, if the caller may read those. The content stays empty if it is withheld, hidden or
+ * missing. Returns false if it has answered the call with an error. */
 static bool read_entry(struct fc_http_call *call, const struct fc_hash *participant,
                        struct job *job)
 {

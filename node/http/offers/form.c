@@ -47,7 +47,8 @@ static bool has_fields(const struct fc_shacl_shapes *shapes, const char *class_i
     return found;
 }
 
-/* The first datatype that a node shape allows, as in DCAT-AP's "date or date and time". */
+/* Returns the first datatype that a node shape allows, or NULL. For sh:or, as in DCAT-AP's "date or
+ * date and time", it follows the first alternative. */
 static const char *datatype_of(const struct fc_shacl_shape *shape)
 {
     enum { OR_LEVELS_FOLLOWED = 3 };
@@ -65,7 +66,9 @@ static const char *datatype_of(const struct fc_shacl_shape *shape)
     return NULL;
 }
 
-/* Completes a field of the rules with the built-in one, unless they contradict each other. */
+/* Returns `field`, which comes from the federation's rules, with its gaps filled in. A missing
+ * datatype is first taken from the field's sh:node. Then `built_in`, the built-in field for the
+ * same property, supplies whatever does not contradict the rules. `built_in` may be NULL. */
 static struct fc_shacl_field merge_fields(struct fc_shacl_field field,
                                           const struct fc_shacl_field *built_in)
 {
@@ -79,7 +82,10 @@ static struct fc_shacl_field merge_fields(struct fc_shacl_field field,
     if (field.min_count < built_in->min_count && field.max_count > 0)
         field.min_count = built_in->min_count;
 
-    /* The built-in value type applies only if the rules name none, and allow its node kind. */
+    /* A datatype or class that the rules name is final. Otherwise the built-in field decides. If it
+     * is a literal, its datatype is taken, provided that the rules allow literals and name no
+     * nested shape. If it is a resource, its class is taken and literals are excluded, unless the
+     * rules allow nothing else. */
     if (field.datatype || field.class_iri)
         return field;
     if (built_in->datatype && (field.node_kinds & FC_SHACL_KIND_LITERAL) && !field.node) {
@@ -229,8 +235,9 @@ enum fc_err fc_form_json(struct fc_json *json, const struct fc_form_source *sour
     return err;
 }
 
-/* Sets `*matches` if an offer of this class would be an entry of this kind. The document reader
- * decides that, so it is given a minimal document. */
+/* Sets `*matches` to whether an offer of this class would be an entry of this kind, such as
+ * "dataset". fc_document_read derives the kind from a document, so it is called on a minimal one
+ * that has just this class. */
 static enum fc_err check_kind(const char *class_iri, const char *kind, bool *matches)
 {
     struct fc_buf text = {0};
@@ -260,8 +267,9 @@ static void class_json(struct fc_json *json, const char *class_iri, const char *
     fc_json_end(json);
 }
 
-/* Whether a class that the rules describe keeps its built-in form. For services, that is only
- * schema:Service: the form of fc_built_in_class("service") is one that rules replace. */
+/* Whether a class keeps its built-in form although the federation's rules describe it. That is so
+ * for the default class of each kind, except for services. Their default class is Gaia-X's, whose
+ * built-in form the rules replace, so only schema:Service keeps its form. */
 static bool has_built_in_form(const char *class_iri, const char *kind)
 {
     const char *built_in_class =

@@ -25,7 +25,8 @@ static bool is_in_language(const struct fc_rdf_term *term, const char *language)
            (term->language.len == wanted.len || term->language.data[wanted.len] == '-');
 }
 
-/* The label in the reader's language, else in English, else any. */
+/* Writes the "label" of a term of the vocabulary, if it has one. The reader's language is
+ * preferred, then English, and then any other. */
 static void label_json(struct fc_json *json, const struct fc_choice_source *source, fc_rdf_id id)
 {
     const struct fc_rdf *graph = source->vocabulary;
@@ -116,7 +117,8 @@ static bool subjects_json(struct fc_json *json, const struct fc_choice_source *s
     return found > 0;
 }
 
-/* The scheme in "sh:node [ sh:property [ sh:path skos:inScheme; sh:hasValue SCHEME ] ]". */
+/* Returns the SKOS concept scheme that the field's values must belong to, or NULL. Rules state it
+ * as "sh:node [ sh:property [ sh:path skos:inScheme; sh:hasValue SCHEME ] ]". */
 static const char *scheme_of(const struct fc_choice_source *source,
                              const struct fc_shacl_field *field)
 {
@@ -212,10 +214,13 @@ bool fc_form_choices_json(struct fc_json *json, const struct fc_choice_source *s
 {
     if (enumerated_json(json, source, field))
         return true;
+    /* All other sources of choices yield IRIs, so the field must accept those. */
     if (field->datatype || !(field->node_kinds & FC_SHACL_KIND_IRI))
         return false;
     if (strcmp(field->predicate, DCT "spatial") == 0)
         countries_json(json);
+    /* Each of these calls writes choices only if it finds some, and the first that does ends the
+     * search. */
     return subjects_json(json, source, SKOS "inScheme", scheme_of(source, field)) ||
            code_list_json(json, field) ||
            subjects_json(json, source, "http://www.w3.org/1999/02/22-rdf-syntax-ns#type",

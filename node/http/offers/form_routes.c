@@ -1,5 +1,6 @@
-/* GET /v1/account/forms and /v1/account/form. Large rule sets make both slow, so they are built on
- * a job thread. */
+/* The offer editor's forms. GET /v1/account/forms lists the classes that a new offer can have, and
+ * GET /v1/account/form describes the fields of one form. Large rule sets make both slow, so the
+ * responses are built on a job thread. */
 #include <stdlib.h>
 
 #include "node/http/offers/internal.h"
@@ -8,8 +9,8 @@
 #include "node/http/v1/v1.h"
 
 struct job {
-    struct fc_ruleset *rules; /* NULL: none are in force */
-    char kind[24], language[16], class_iri[1024];
+    struct fc_ruleset *rules;                     /* NULL: none are in force */
+    char kind[24], language[16], class_iri[1024]; /* query parameters; empty if absent */
     uint64_t shape; /* the index of a shape of the rules, or UINT64_MAX */
     struct fc_json *json;
     enum fc_err err;
@@ -23,6 +24,8 @@ static void destroy_job(void *arg)
     free(job);
 }
 
+/* Returns the shapes and the vocabulary that the rule set has for this kind of entry, if any. The
+ * built-in shapes are left for the caller to set. */
 static struct fc_form_source source_of(const struct job *job, const char *kind)
 {
     struct fc_form_source source = {.rules.language = job->language[0] ? job->language : "en"};

@@ -1,5 +1,7 @@
-/* Lists a participant's groups for the offer editor, with the number of members in each whose
- * reading key is missing or unconfirmed. */
+/* Lists a participant's groups for the offer editor. The response has three parallel arrays: the
+ * groups' names, the number of members in each who have no reading key, and the number whose key is
+ * unconfirmed. A key is unconfirmed if the governors have set it and the participant has not
+ * accepted it yet. */
 
 #include "node/http/offers/offers.h"
 #include "node/http/server/keyless_members.h"

@@ -1,4 +1,4 @@
-/* The labels and register rows that a provider has to renew. */
+/* Lists the attestations (signed labels, and rows of registers) that a participant has to renew. */
 #include <stdlib.h>
 
 #include "node/control/render/label_text.h"

@@ -1,4 +1,5 @@
-/* The handlers behind "My offers", and what they share. routes.c lists them. */
+/* The HTTP handlers behind "My offers", the web page on which a signed-in user edits a
+ * participant's offers, and the helpers that they share. routes.c gives the handlers' paths. */
 #ifndef FC_NODE_HTTP_OFFERS_OFFERS_H
 #define FC_NODE_HTTP_OFFERS_OFFERS_H
 
@@ -27,8 +28,9 @@ const struct fc_certificate *fc_offers_certificate(struct fc_http_call *call);
  * answers the call with 400 and returns false. */
 bool fc_offers_query(struct fc_http_call *call, const char *name, char *out, size_t size);
 
-/* Returns a spreadsheet locale that names values as the web page does, in the first supported
- * language of the list. NULL selects English. */
+/* Returns the locale with which a spreadsheet translates coded values, such as countries, as the
+ * web page does. It uses the first supported language in `languages`, a comma-separated list. NULL
+ * selects English. */
 struct fc_sheet_locale fc_offers_locale(const char *languages);
 
 #endif

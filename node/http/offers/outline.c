@@ -10,9 +10,9 @@
 
 struct outline {
     struct fc_json *json;
-    uintptr_t start; /* of the loaded copy of the text */
-    size_t bytes;
-    uint32_t count; /* nodes written */
+    uintptr_t start; /* the address of the opening bracket in the parser's copy of the text */
+    size_t bytes;    /* the length of the text */
+    uint32_t count;  /* nodes written */
 };
 
 /* Writes the offset of `at` in the text, unless it points elsewhere. */
@@ -38,7 +38,8 @@ static void literal_json(const struct outline *outline, const struct fc_ld_item 
         fc_json_span(outline->json, "datatype", item->type);
 }
 
-/* `children` has the indexes of the nodes among its values, in order. */
+/* Writes the object for one node. The nodes among its values have been written already, and
+ * `children` lists their indexes in the output array, in the order of the values. */
 static void node_json(const struct outline *outline, const struct fc_ld_item *node,
                       const uint32_t *children)
 {
@@ -91,7 +92,7 @@ static enum fc_err write_items(struct outline *outline, const struct fc_ld_items
                 continue;
             if (!fc_list_room(written->list, written->count, written->cap))
                 return FC_E_NOMEM;
-            written->list[written->count++] = outline->count - 1;
+            written->list[written->count++] = outline->count - 1; /* the node just written */
         }
     }
     return err;

@@ -6,12 +6,19 @@
 
 #include "store/rdf/contexts/contexts.h"
 
-/* Appends a JSON array with one object per occurrence of a node, inner nodes first:
- *   {"at", "id", "types": [IRI], "values": [VALUE]}
- * A VALUE is {"property", "at"} with "node" (an index in the array), or with "text", "text_at",
- * "language" and "datatype", or with neither (a list or a JSON literal). Positions count bytes from
- * the first bracket, and are absent for what the context generated.
- * Returns FC_E_JSON, FC_E_BOUND or FC_E_NOMEM on failure. */
+/* Appends a JSON array with one object for each occurrence of a node. A nested node comes before
+ * the node that contains it. Each object has the node's position ("at"), its "id", its "types" and
+ * its "values".
+ *
+ * Each value has its "property" and its position ("at"). In addition:
+ * - a nested node has "node", its index in the array;
+ * - a literal has "text", that text's position ("text_at"), and its "language" or "datatype" if it
+ *   has one;
+ * - a list or a JSON literal has nothing more.
+ *
+ * A position is a byte offset from the document's opening bracket. It is absent for anything that
+ * comes from the context and not from the text. Returns FC_E_JSON, FC_E_BOUND or FC_E_NOMEM on
+ * failure. */
 FC_MUST_USE enum fc_err fc_outline_write(struct fc_span document,
                                          const struct fc_contexts *contexts, struct fc_buf *out);
 

@@ -1,5 +1,6 @@
-/* Previews a document that is not published yet: its description, its fact rows, and the labels
- * that publishing it would end. */
+/* Previews a document that is not published yet. The response has its description, the rows of
+ * facts that its page would show, and the certification labels that would stop applying if it were
+ * published. */
 
 #include "node/control/render/show.h"
 #include "node/formats/input/documents.h"
@@ -9,8 +10,10 @@
 #include "node/http/v1/v1.h"
 #include "store/util/json/json.h"
 
-/* Describes the document again, with the entries that its published version links to. Returns false
- * if that fails, and `document` is then unusable. */
+/* An offer may link to other entries, whose statements are shown as part of it. The replica stores
+ * those as the "supplement" of the published offer. If the previewed document has links, this
+ * function describes it again with the supplement of its published version. Returns false if that
+ * fails; `document` is then unusable. */
 static bool add_linked(struct fc_http_call *call, const struct fc_hash *participant,
                        struct fc_offer_extras *extras, struct fc_files *files,
                        struct fc_document *document)
@@ -28,6 +31,7 @@ static bool add_linked(struct fc_http_call *call, const struct fc_hash *particip
 
 void fc_offers_post_preview(struct fc_http_call *call)
 {
+    /* `files` carries the document's content and supplement to the functions that describe it. */
     struct fc_files files = {.key = fc_span_str(""), .now_ms = fc_http_now_ms(call)};
     struct fc_buf decoded = {0};
     struct fc_error error;

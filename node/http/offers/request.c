@@ -37,8 +37,9 @@ bool fc_offers_query(struct fc_http_call *call, const char *name, char *out, siz
     return true;
 }
 
-/* Translates a code. Countries and languages are in the locale data, the other groups in the
- * messages. */
+/* Returns the name of a code in `language`, or NULL. `group` is the list that the code belongs to.
+ * The names of countries and languages are in the locale data. All others are messages with the key
+ * "<group>.<code>". */
 static const char *local_name(const char *language, const char *group, const char *code)
 {
     const struct fc_words *words = fc_words_choose(language);
