@@ -31,13 +31,13 @@ static void add_value(const struct fc_rdf *rdf, fc_rdf_id value, uint64_t *sum)
 static void add_files(const struct fc_rdf *rdf, fc_rdf_id node, uint64_t *traits)
 {
     size_t count;
-    const struct fc_rdf_triple *of = fc_rdf_of(rdf, node, &count);
+    const struct fc_rdf_triple *triples = fc_rdf_of(rdf, node, &count);
     for (size_t i = 0; i < count; i++) {
         uint64_t file = 0;
-        if (fc_rdf_is(rdf, of[i].p, FC_DCAT "downloadURL") ||
-            fc_rdf_is(rdf, of[i].p, FC_DCAT "accessURL") ||
-            fc_rdf_is(rdf, of[i].p, FC_DCAT "endpointURL"))
-            add_value(rdf, of[i].o, &file);
+        if (fc_rdf_is(rdf, triples[i].p, FC_DCAT "downloadURL") ||
+            fc_rdf_is(rdf, triples[i].p, FC_DCAT "accessURL") ||
+            fc_rdf_is(rdf, triples[i].p, FC_DCAT "endpointURL"))
+            add_value(rdf, triples[i].o, &file);
         traits[FC_TRAIT_FILES] += file;
         if (file && (!traits[FC_TRAIT_FIRST_FILE] || file < traits[FC_TRAIT_FIRST_FILE]))
             traits[FC_TRAIT_FIRST_FILE] = file;
@@ -55,16 +55,16 @@ struct fc_dcat_traits fc_dcat_traits_of(const struct fc_rdf *rdf, fc_rdf_id entr
                                                       [FC_TRAIT_PAGE] = FC_DCAT "landingPage"};
     struct fc_dcat_traits traits = {.partner = FC_TRAITS_UNPAIRED};
     size_t count;
-    const struct fc_rdf_triple *of = fc_rdf_of(rdf, entry, &count);
+    const struct fc_rdf_triple *triples = fc_rdf_of(rdf, entry, &count);
     traits.hashes[FC_TRAIT_KEY] = hash_of(fc_rdf_term(rdf, entry).text);
     traits.hashes[FC_TRAIT_CONTENT] = fc_get_be64(fc_dcat_content_hash(rdf, entry).b) | 1;
     add_files(rdf, entry, traits.hashes);
     for (size_t i = 0; i < count; i++) {
-        if (fc_rdf_is(rdf, of[i].p, FC_DCAT "distribution"))
-            add_files(rdf, of[i].o, traits.hashes);
+        if (fc_rdf_is(rdf, triples[i].p, FC_DCAT "distribution"))
+            add_files(rdf, triples[i].o, traits.hashes);
         for (size_t trait = 0; trait < FC_TRAITS; trait++)
-            if (properties[trait] && fc_rdf_is(rdf, of[i].p, properties[trait]))
-                add_value(rdf, of[i].o, &traits.hashes[trait]);
+            if (properties[trait] && fc_rdf_is(rdf, triples[i].p, properties[trait]))
+                add_value(rdf, triples[i].o, &traits.hashes[trait]);
     }
     return traits;
 }
@@ -78,7 +78,7 @@ enum evidence {
     STRONG,    /* no other unpaired entry may have these traits */
     FAIR,      /* no other entry may have them, and the identifiers must not differ */
     /* As FAIR; the files must not differ either, and only the newer entry has an identifier. */
-    NAMED,
+    GAINED_IDENTIFIER,
     /* As FAIR; the publishers must not differ either, and the catalogue must be complete. */
     WEAK,
 };
@@ -103,7 +103,7 @@ static const struct rule {
     {HAS(DESCRIPTION) | HAS(FILES), FAIR},
     {HAS(IDENTIFIER) | HAS(TITLE), WEAK},
     {HAS(KEY), STRONG},
-    {HAS(TITLE) | HAS(DESCRIPTION) | HAS(PUBLISHER), NAMED},
+    {HAS(TITLE) | HAS(DESCRIPTION) | HAS(PUBLISHER), GAINED_IDENTIFIER},
     {HAS(FILES), WEAK},
     {HAS(TITLE) | HAS(DESCRIPTION), WEAK},
     {HAS(TITLE) | HAS(PUBLISHER), WEAK},
@@ -118,6 +118,7 @@ struct candidate {
     size_t index;
 };
 
+/* The old or the new entries, with those of them that are candidates under the current rule. */
 struct side {
     struct fc_dcat_traits_list entries;
     struct candidate *candidates;
@@ -181,7 +182,7 @@ static bool may_pair(enum evidence evidence, const struct fc_dcat_traits *older,
         return false;
     if (evidence >= FAIR && conflict(older, newer, FC_TRAIT_IDENTIFIER))
         return false;
-    if (evidence == NAMED && !gained_identifier(older, newer))
+    if (evidence == GAINED_IDENTIFIER && !gained_identifier(older, newer))
         return false;
     return evidence < WEAK || !conflict(older, newer, FC_TRAIT_PUBLISHER);
 }

@@ -5,14 +5,15 @@
 
 #include "store/rdf/graph/rdf.h"
 
+/* A trait is a feature by which an entry can be recognised. */
 enum fc_dcat_trait {
-    FC_TRAIT_KEY,
-    FC_TRAIT_CONTENT,
+    FC_TRAIT_KEY,     /* the IRI that was generated for it */
+    FC_TRAIT_CONTENT, /* all its statements */
     FC_TRAIT_IDENTIFIER,
     FC_TRAIT_TITLE,
     FC_TRAIT_DESCRIPTION,
     FC_TRAIT_PUBLISHER,
-    FC_TRAIT_PAGE,
+    FC_TRAIT_PAGE,  /* its landing page */
     FC_TRAIT_FILES, /* all download, access and endpoint URLs */
     /* The URLs with the lowest and the highest hash. One of them likely survives a change to the
      * list. */
@@ -36,10 +37,13 @@ struct fc_dcat_traits_list {
 /* Reads the traits of an entry in a sorted graph. */
 struct fc_dcat_traits fc_dcat_traits_of(const struct fc_rdf *rdf, fc_rdf_id entry);
 
-/* Sets the partners in both lists. Traits that several entries share pair none of them. Unless
- * `now` is the complete catalogue (`is_complete`), an entry that is missing from it may still
- * exist, so a title alone is not enough. Identical entries are paired in the order of the lists.
- * May return FC_E_NOMEM. */
+/* Pairs the entries of the previous import, `before`, with those of the current one, `now`, and
+ * sets `partner` in both lists. A match must be unambiguous, except that identical entries are
+ * paired in the order of the lists.
+ *
+ * `is_complete` says that `now` is the whole catalogue. If it is not, an old entry may still exist
+ * on another page, so weak evidence such as a title alone is not accepted. May return
+ * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_dcat_traits_pair(struct fc_dcat_traits_list before,
                                             struct fc_dcat_traits_list now, bool is_complete);
 

@@ -27,6 +27,8 @@ static enum fc_err on_document(void *ctx, const char *iri, struct fc_span docume
 {
     struct splitting *splitting = ctx;
     const struct fc_span key = fc_span_str(iri);
+    /* Accept only the dataset and its parts. fc_part_whole gives the dataset's key for a part's
+     * key. */
     if (!fc_span_eq(key, splitting->key) && !fc_span_eq(fc_part_whole(key), splitting->key))
         return FC_E_FORMAT; /* a node of the document would become an entry of its own */
     enum fc_err err = read_document(splitting->result, document);

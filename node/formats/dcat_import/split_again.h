@@ -4,9 +4,11 @@
 
 #include "node/formats/dcat_import/split.h"
 
-/* `documents` are those of the dataset and of its parts. Of `split`, only `ctx`, `each` and
- * `bytes_max` are used. Returns FC_E_FORMAT if the new documents would not say all that the old
- * ones do; discard them. May return FC_E_NOMEM or the error of `each`. */
+/* `documents` are the current documents of the dataset `key` and of its parts. The new ones are
+ * passed to `split->each`. Of `split`, only `ctx`, `each` and `bytes_max` are used.
+ *
+ * Returns FC_E_FORMAT if the new documents would lose any statement. The caller must then discard
+ * those that it has received. May also return FC_E_NOMEM or the error of `each`. */
 FC_MUST_USE enum fc_err fc_dcat_split_again(struct fc_span key, const struct fc_span *documents,
                                             size_t count, const struct fc_dcat_split *split);
 

@@ -8,7 +8,8 @@
 
 struct subcatalogue_search {
     struct fc_rdf *rdf;
-    fc_rdf_id catalog, part, record, in_catalog; /* dcat:catalog, dct:hasPart... */
+    /* The term ids of dcat:catalog, dct:hasPart, dcat:record and dcat:inCatalog. */
+    fc_rdf_id catalog, part, record, in_catalog;
     /* Bitmaps indexed by term id: the sub-catalogues, the subjects of any statement, and the
      * subjects of dcat:inCatalog. */
     uint8_t *subcatalogues, *described, *has_in_catalog;
@@ -29,8 +30,8 @@ static bool is_catalogue(const struct fc_rdf *rdf, fc_rdf_id id)
     return fc_rdf_has_type(rdf, id, FC_DCAT "Catalog");
 }
 
-static bool links_to_part(const struct subcatalogue_search *search,
-                          const struct fc_rdf_triple *triple)
+static bool links_to_child(const struct subcatalogue_search *search,
+                           const struct fc_rdf_triple *triple)
 {
     return (triple->p == search->catalog || triple->p == search->part) && triple->s != triple->o;
 }
@@ -41,7 +42,7 @@ static bool links_back(const struct subcatalogue_search *search, const struct fc
     size_t count;
     const struct fc_rdf_triple *triples = fc_rdf_of(search->rdf, triple->o, &count);
     for (size_t i = 0; i < count; i++)
-        if (links_to_part(search, &triples[i]) && triples[i].o == triple->s)
+        if (links_to_child(search, &triples[i]) && triples[i].o == triple->s)
             return true;
     return false;
 }
@@ -52,7 +53,7 @@ static bool lists_subcatalogue(const struct subcatalogue_search *search,
                                const struct fc_rdf_triple *triple)
 {
     const struct fc_rdf *rdf = search->rdf;
-    return links_to_part(search, triple) && fc_rdf_term(rdf, triple->o).kind == FC_RDF_IRI &&
+    return links_to_child(search, triple) && fc_rdf_term(rdf, triple->o).kind == FC_RDF_IRI &&
            is_catalogue(rdf, triple->o) && is_catalogue(rdf, triple->s) &&
            fc_rdf_object(rdf, triple->o, FC_DCT "title") != FC_RDF_NONE &&
            !links_back(search, triple);
@@ -66,6 +67,7 @@ static bool is_moved(const struct subcatalogue_search *search, const struct fc_r
            fc_dcat_listed_as(search->rdf, triple);
 }
 
+/* Drops the statements with which a sub-catalogue lists its records and its moved resources. */
 static bool is_kept(void *ctx, const struct fc_rdf_triple *triple)
 {
     const struct subcatalogue_search *search = ctx;
@@ -83,8 +85,10 @@ static enum fc_err add_in_catalog(struct subcatalogue_search *search)
     fc_rdf_all(search->rdf, &count);
     for (size_t i = 0; i < count && err == FC_OK; i++) {
         const struct fc_rdf_triple triple = fc_rdf_all(search->rdf, &current_count)[i];
-        bool part = links_to_part(search, &triple) && has_bit(search->subcatalogues, triple.o);
-        if ((part && !has_bit(search->has_in_catalog, triple.o)) || is_moved(search, &triple))
+        bool is_subcatalogue_link =
+            links_to_child(search, &triple) && has_bit(search->subcatalogues, triple.o);
+        if ((is_subcatalogue_link && !has_bit(search->has_in_catalog, triple.o)) ||
+            is_moved(search, &triple))
             err = fc_rdf_add_ids(search->rdf, triple.o, search->in_catalog, triple.s);
     }
     return err;

@@ -13,6 +13,7 @@ enum {
     STATEMENT_BYTES = 24, /* overhead beyond its strings */
 };
 
+/* The limit on the work for all documents together. Its unit is one copied statement. */
 enum {
     WORK_BASE = 8 * 1024 * 1024,
     WORK_PER_STATEMENT = 256, /* extra budget per statement in the graph */
@@ -42,13 +43,13 @@ void fc_dcat_cut_finish(struct fc_dcat_cut *cut)
     free(cut->held);
 }
 
-/* Whether extraction stops at this node. It does at an entry, catalogue or record with an IRI. It
- * stops at a blank node only if that is a frame, that is, a catalogue that lists something. */
+/* Whether extraction stops at this node. Among nodes with an IRI, it stops at entries, catalogues
+ * and records. Among blank nodes, it stops only at a catalogue that lists something. */
 static bool is_border(const struct fc_dcat_cut *cut, fc_rdf_id id)
 {
-    enum { NAMED = FC_DCAT_IS_ENTRY | FC_DCAT_IS_CATALOGUE | FC_DCAT_IS_RECORD };
+    enum { BORDER_KINDS = FC_DCAT_IS_ENTRY | FC_DCAT_IS_CATALOGUE | FC_DCAT_IS_RECORD };
     bool blank = fc_rdf_kind(cut->from, id) == FC_RDF_BLANK;
-    return cut->kinds[id] & (blank ? FC_DCAT_IS_FRAME : NAMED);
+    return cut->kinds[id] & (blank ? FC_DCAT_IS_FRAME : BORDER_KINDS);
 }
 
 static bool is_seen(const struct fc_dcat_cut *cut, fc_rdf_id node)
@@ -110,8 +111,9 @@ static enum fc_err copy_statement(struct fc_dcat_cut *cut, const struct fc_rdf_t
     return enqueue_object(cut, triple, steps, stop_at_iris);
 }
 
-/* Copies the back links that point to this document's entry or distributions. Iterates over the run
- * or the document's nodes, whichever is shorter. */
+/* `run` holds back links, such as a publisher's list of all its datasets. This copies only those
+ * that point to this document's entry or distributions. It iterates over the run or over the
+ * document's nodes, whichever is shorter. */
 static enum fc_err copy_backlinks(struct fc_dcat_cut *cut, struct fc_dcat_backlink_run run,
                                   unsigned steps)
 {
@@ -192,6 +194,7 @@ enum fc_err fc_dcat_cut_write(struct fc_dcat_cut *cut, struct fc_rdf *rdf, const
     fc_json_object(json, NULL);
     fc_rdf_json_context(json);
     fc_json_array(json, "@graph");
+    /* Blank nodes are labelled "b" and a number. */
     if (err == FC_OK)
         err = fc_rdf_json_nodes(json, rdf, fc_rdf_find_iri(rdf, iri), "b", &cut->work);
     fc_json_end(json);

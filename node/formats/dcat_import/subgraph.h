@@ -12,17 +12,18 @@
 /* A node whose statements are to be copied. */
 struct fc_dcat_step {
     fc_rdf_id node;
-    unsigned steps; /* depth, for nodes with an IRI */
+    unsigned steps; /* the number of nodes with an IRI on the path to it */
 };
 
 /* The extractor, which "cuts" one document after another out of the graph `from` by breadth-first
- * search. */
+ * search. For each document, set `to`, call fc_dcat_cut_node or fc_dcat_cut_statement, and end with
+ * fc_dcat_cut_next. */
 struct fc_dcat_cut {
     const struct fc_rdf *from;
     struct fc_rdf *to;    /* receives the statements; NULL: only measure them */
     const uint8_t *kinds; /* per term, from fc_dcat_kinds */
     const struct fc_dcat_backlinks *backlinks;
-    struct fc_dcat_names names;
+    struct fc_dcat_names names; /* the term ids of rdf:type and of DCAT's vocabulary */
     fc_rdf_id topic_of;         /* foaf:isPrimaryTopicOf */
     struct fc_dcat_step *queue; /* the nodes of this document */
     size_t count, cap, done;    /* of `queue`; the first `done` nodes have been copied */
@@ -52,17 +53,19 @@ static inline void fc_dcat_cut_hold(struct fc_dcat_cut *cut, fc_rdf_id node)
     cut->held[node / 8] |= (uint8_t)(1u << (node % 8));
 }
 
-/* Adds a node, or one of its statements. Returns FC_E_BOUND if there are too many nodes for one
- * document, or FC_E_NOMEM. */
+/* These copy all statements of a node, or a single statement, into the current document, together
+ * with the descriptions of the nodes that they reach. They return FC_E_BOUND if there are too many
+ * nodes for one document, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_dcat_cut_node(struct fc_dcat_cut *cut, fc_rdf_id node);
 FC_MUST_USE enum fc_err fc_dcat_cut_statement(struct fc_dcat_cut *cut,
                                               const struct fc_rdf_triple *triple);
 
-/* Starts the next document; the caller owns `to`. */
+/* Resets the queue and the size estimate for the next document. It does not touch `to`, which the
+ * caller owns. */
 void fc_dcat_cut_next(struct fc_dcat_cut *cut);
 
-/* Serialises a graph deterministically, with `iri` first; sorts the graph. free() the result. May
- * return FC_E_NOMEM. */
+/* Sorts `rdf` and serialises it as deterministic JSON-LD, with the node `iri` first. `cut` serves
+ * only to count the work. The caller frees `*text`. May return FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_dcat_cut_write(struct fc_dcat_cut *cut, struct fc_rdf *rdf,
                                           const char *iri, char **text, size_t *len);
 

@@ -53,6 +53,8 @@ const char *fc_dsp_form_name(struct fc_dsp_scratch *scratch, const char *iri)
     return iri;
 }
 
+/* A connector would reinterpret a keyword, a blank node's label, and a name that starts with a
+ * prefix it knows. */
 bool fc_dsp_form_id_ok(const char *id)
 {
     return id[0] && id[0] != '@' && strncmp(id, "_:", 2) != 0 &&

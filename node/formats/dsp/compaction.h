@@ -7,7 +7,8 @@
 #include "node/formats/dsp/frame.h"
 #include "store/util/json/json.h"
 
-/* The protocol's term for an ODRL IRI; any other IRI is returned unchanged. */
+/* Returns the protocol's short term for an ODRL IRI, such as "use" for odrl:use. An IRI without
+ * such a term is returned unchanged. */
 const char *fc_dsp_form_word(const char *iri);
 
 /* The name of a dataset property: prefixed for DCAT and Dublin Core, else the full IRI. */
@@ -24,8 +25,10 @@ bool fc_dsp_form_id_ok(const char *id);
  * as long as the scratch. */
 const char *fc_dsp_form_fault(struct fc_dsp_scratch *scratch, const struct fc_dsp_value *value);
 
-/* Writes a list of values that fc_dsp_form_fault has accepted. `key` is a full IRI or a term
- * without type coercion. With `as_array`, even a single value is written as an array. */
+/* Writes a linked list of values, which fc_dsp_form_fault must have accepted, as the member `key`.
+ * Plain literals are written as bare JSON values. So `key` must be a full IRI, or a term whose
+ * strings the context does not turn into IRIs or typed values (type coercion). With `as_array`,
+ * even a single value is written as an array. */
 void fc_dsp_form_write(struct fc_json *json, const char *key, const struct fc_dsp_value *values,
                        bool as_array);
 

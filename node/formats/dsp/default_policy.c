@@ -92,6 +92,8 @@ enum fc_err fc_dsp_policy_default_write(struct fc_json *json, struct fc_span pol
 {
     static const char prefix[] = "[{\"@id\":\"";
     struct fc_buf offers = {0};
+    /* The copy consists of the prefix, the new identifier, and everything from the old identifier's
+     * closing quotation mark. */
     struct fc_span rest = fc_span(policy.data + sizeof prefix - 1, policy.len - sizeof prefix + 1);
     const uint8_t *id_end = memchr(rest.data, '"', rest.len);
     fc_buf_append(&offers, prefix, sizeof prefix - 1);

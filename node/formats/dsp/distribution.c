@@ -216,6 +216,7 @@ static bool write_distribution(struct fc_dsp_writing *writer,
                                const struct fc_dsp_value *distribution,
                                const struct fc_desc_distribution *about)
 {
+    /* Find the service's endpoint: on the service's node, or else in the service's own entry. */
     const struct fc_dsp_value *service = fc_dsp_values(distribution, "accessService");
     const char *dataset_id = writer->node->source->id; /* a dataset may be its own service */
     bool is_own_service =
@@ -225,6 +226,8 @@ static bool write_distribution(struct fc_dsp_writing *writer,
     if (!endpoint)
         endpoint = look_up_endpoint(writer, service);
 
+    /* Find the file's URL. The description is the last resort for a distribution that has no
+     * location yet. */
     const char *file = valid_url_or_null(fc_dsp_name(fc_dsp_values(distribution, "accessURL")));
     if (!file)
         file = valid_url_or_null(fc_dsp_name(fc_dsp_values(distribution, "downloadURL")));
@@ -246,8 +249,9 @@ static bool write_distribution(struct fc_dsp_writing *writer,
     write_policies(writer, distribution);
     fc_dsp_write_types(writer, distribution, FC_DCAT "Distribution");
 
-    /* The original format is copied too, unless the protocol's "format" has expressed all of it. If
-     * `format` is NULL, it merely ends the list early. */
+    /* Copy all properties except those in `written`. The original dct:format counts as written only
+     * if it was one plain term, which the protocol's "format" expresses in full. Otherwise `format`
+     * is NULL, and merely ends the list early. */
     const char *format =
         is_plain_term(fc_dsp_values(distribution, "format")) ? FC_DCT "format" : NULL;
     const char *const written[] = {"accessService", "hasPolicy", "servicePolicy",
@@ -276,7 +280,7 @@ static bool is_file_url(const struct fc_dsp_value *node, const char *address, un
 }
 
 /* Writes a distribution for a document that has only a URL. */
-static void write_address(struct fc_dsp_writing *writer, const char *address)
+static void write_url_distribution(struct fc_dsp_writing *writer, const char *address)
 {
     fc_json_object(writer->json, NULL);
     fc_json_text(writer->json, "@type", "Distribution");
@@ -291,6 +295,7 @@ static void write_address(struct fc_dsp_writing *writer, const char *address)
     fc_json_end(writer->json);
 }
 
+/* Returns the description of the distribution that is this node of the document, or NULL. */
 static const struct fc_desc_distribution *description_of(const struct fc_description *about,
                                                          const struct fc_stmt_node *node)
 {
@@ -314,7 +319,7 @@ static bool count_distribution(struct fc_dsp_writing *writer, size_t *count)
 
 /* Writes the files of a document whose vocabulary has no "distribution" property. Returns whether
  * any has a location. */
-static bool write_described(struct fc_dsp_writing *writer, size_t *count)
+static bool write_from_description(struct fc_dsp_writing *writer, size_t *count)
 {
     const struct fc_document *document = &writer->offer->document;
     const struct fc_dsp_value none = {.kind = FC_DSP_NODE};
@@ -328,6 +333,8 @@ static bool write_described(struct fc_dsp_writing *writer, size_t *count)
             continue;
         if (!count_distribution(writer, count))
             continue;
+        /* Build a tree for this file's node alone. fc_dsp_weight gives its size in bytes, and
+         * `unknown` says why a tree is incomplete. */
         const struct fc_dsp_value *tree =
             fc_dsp_frame(&writer->scratch, &document->statements, about->node, FC_DSP_FRAME_PART);
         total_bytes += fc_dsp_weight(tree);
@@ -367,9 +374,9 @@ bool fc_dsp_write_distributions(struct fc_dsp_writing *writer)
     }
 
     if (count == 0)
-        has_location = write_described(writer, &count);
+        has_location = write_from_description(writer, &count);
     if (!has_location && valid_url_or_null(document->endpoint)) {
-        write_address(writer, document->endpoint);
+        write_url_distribution(writer, document->endpoint);
         has_location = true;
     }
     fc_json_end(writer->json);
