@@ -1,4 +1,5 @@
-/* Downloading a participant's own restricted offers, one page at a time. */
+/* Streams a participant's own restricted offers, decrypted, as newline-delimited JSON. The offers
+ * are read in batches, called pages, and each page is sent as one chunk of the response. */
 #include <stdlib.h>
 
 #include "node/http/offers/offers.h"
@@ -7,7 +8,7 @@
 
 struct download {
     struct fc_own_export export; /* `export.lines` is the page that has not been sent yet */
-    struct fc_buf lines_buf;
+    struct fc_buf lines_buf;     /* the memory that `export.lines` points into */
 };
 
 static void destroy_download(void *arg)
@@ -23,6 +24,7 @@ static void produce_chunk(struct fc_http_call *call, struct fc_buf *out)
     struct download *download = fc_http_kept(call);
     struct fc_own_export *export = &download->export;
     struct fc_own_feed feed;
+    /* The handler has already read the first page. Later ones are read here. */
     if (export->lines.len == 0) {
         if (!fc_own_feed_open(call, &export->participant, &feed))
             return;

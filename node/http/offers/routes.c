@@ -2,11 +2,14 @@
 #include "node/http/offers/offers.h"
 
 enum {
+    /* The caller must be allowed to publish for the participant, and the route exists only if the
+     * operator has enabled http.sign_in.offers. */
     PROVIDER = FC_HTTP_PUBLISHER | FC_HTTP_IF_OFFERS,
-    PREVIEW = PROVIDER | FC_HTTP_NO_CHANGE,
+    PREVIEW = PROVIDER | FC_HTTP_NO_CHANGE, /* a POST that changes nothing, and is not audited */
     SOURCE_BODY_BYTES = 4096,
 };
 
+/* The columns are method, path, handler, largest body and flags. */
 static const struct fc_http_route routes[] = {
     {FC_HTTP_GET, "/v1/account/forms", fc_offers_get_forms, 0, PROVIDER},
     {FC_HTTP_GET, "/v1/account/form", fc_offers_get_form, 0, PROVIDER},

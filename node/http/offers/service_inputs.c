@@ -11,6 +11,7 @@
 #define GX     FC_SERVICE_GX
 #define SCHEMA FC_SERVICE_SCHEMA
 
+/* Writes one choice whose value is a literal and not an IRI. */
 static void literal_json(struct fc_json *json, const char *value, const char *label)
 {
     fc_json_object(json, NULL);
@@ -43,6 +44,7 @@ static void statuses_json(struct fc_json *json)
         literal_json(json, code->code, code->name);
 }
 
+/* Lists the certification schemes, by name. */
 static void schemes_json(struct fc_json *json)
 {
     size_t position = 0;
@@ -93,9 +95,10 @@ static void rules_json(struct fc_json *json)
     }
 }
 
+/* The properties that get a special control. */
 static const struct input {
-    const char *predicate, *list; /* the property, and the name of its list of choices */
-    void (*choices)(struct fc_json *json);
+    const char *predicate, *list;          /* the property, and the name of its list of choices */
+    void (*choices)(struct fc_json *json); /* writes the choices; NULL if there are none */
     const char *inner;    /* if set, the value goes into this property of a nested node */
     const char *datatype; /* if set, the user types the value; choices are suggestions */
     const char *owner;    /* if set, the input applies only to this class */

@@ -12,8 +12,9 @@ struct download {
     enum fc_sheet_format format;
     char language[16];
     struct fc_sheet_export *export; /* NULL: the template */
+    /* Whose offers are exported, and the entry after which the next time slice continues. */
     struct fc_hash participant, last_key_hash;
-    size_t count, bytes;
+    size_t count, bytes; /* the entries visited so far, and the total size of their documents */
     struct fc_replica *replica; /* during one slice */
     uint64_t slice_end_us;
     struct fc_buf file;
@@ -97,6 +98,8 @@ static enum fc_err add_entry(void *ctx, const struct fc_entry *entry)
     return fc_clock_mono_us() > download->slice_end_us ? FC_E_AGAIN : FC_OK;
 }
 
+/* Adds entries to the export for one time slice. Then it either pauses the request and is called
+ * again, or hands the export to a job thread that writes the file. */
 static void collect_entries(struct fc_http_call *call)
 {
     struct download *download = fc_http_kept(call);

@@ -10,6 +10,7 @@
 /* All problems and validation results are counted, but only this many are described. */
 enum { PROBLEMS_LISTED = 200, RESULTS_LISTED = 50 };
 
+/* Indexed by enum fc_sheet_change. */
 static const char *const change_names[] = {"added", "changed", "unchanged", "failed", "skipped"};
 
 /* The copy ends with a NUL. Its data is NULL if the arena is full. */
@@ -30,6 +31,7 @@ static int by_key_hash(const void *a, const void *b)
                        &((const struct fc_plan_entry *)b)->key_hash);
 }
 
+/* Returns the entry that an earlier round loaded for this key, or NULL if none has. */
 static const struct fc_plan_entry *find_entry(const struct fc_sheet_plan *plan, const char *key)
 {
     const struct fc_plan_entry wanted = {.key_hash = fc_key_hash(fc_span_str(key))};
@@ -38,7 +40,8 @@ static const struct fc_plan_entry *find_entry(const struct fc_sheet_plan *plan, 
     return bsearch(&wanted, plan->entries, plan->sorted, sizeof wanted, by_key_hash);
 }
 
-/* The sheet reader's callback for a published document. A key that has not been loaded yet is
+/* The sheet reader's callback that appends the published document with this key to `document`. If
+ * `document` is NULL, it only tests whether there is one. A key that has not been loaded yet is
  * recorded for fc_sheet_plan_fetch, and counts as missing in this round. */
 static enum fc_err get_current_document(void *ctx, const char *key, struct fc_buf *document)
 {
@@ -98,8 +101,10 @@ static void add_problem(void *ctx, const struct fc_sheet_problem *problem)
     fc_json_end(json);
 }
 
-/* Returns the offer's change. If the offer is blocked, or the next harvest would undo the change,
- * reports a problem and returns FC_SHEET_FAILED instead. */
+/* Checks whether the offer may be published, and returns the change to plan for it. If the offer is
+ * blocked, or comes from a source whose next harvest would undo the change, reports a problem and
+ * returns FC_SHEET_FAILED. An offer that was only taken down may be published again, with a
+ * warning. */
 static enum fc_sheet_change permitted_change(struct fc_sheet_plan *plan,
                                              const struct fc_sheet_offer *offer)
 {
@@ -148,6 +153,7 @@ static const char *join_fields(struct fc_arena *arena, const struct fc_sheet_off
     return joined;
 }
 
+/* Adds the offer's key, its old document and its new document to the plan's hash. */
 static void hash_change(struct fc_sheet_plan *plan, const struct fc_planned_offer *offer)
 {
     const struct fc_plan_entry *existing = find_entry(plan, offer->key);
@@ -188,26 +194,28 @@ static enum fc_err plan_offer(struct fc_sheet_plan *plan, const struct fc_sheet_
     return FC_OK;
 }
 
-/* The sheet reader's callback for each offer. Refuses the whole sheet if it has a restricted offer
- * that the caller may not read, or if it has one and names no audience: the user may have forgotten
- * the group, and the sheet's new offers must not become public either. */
+/* The sheet reader's callback for each offer. If the offer is currently restricted, the whole sheet
+ * is refused in two cases. One is that the caller may not read the offer. The other is that the
+ * upload names no audience: the user may have forgotten the group, and the sheet's new offers would
+ * then become public. */
 static enum fc_err add_offer(void *ctx, const struct fc_sheet_offer *offer)
 {
     struct fc_sheet_plan *plan = ctx;
     const struct fc_plan_entry *existing = offer->key ? find_entry(plan, offer->key) : NULL;
     const bool has_audience = plan->audience.group[0] || plan->audience.is_public;
-    struct fc_sheet_offer moved = *offer;
+    struct fc_sheet_offer adjusted = *offer;
     if (existing && existing->restricted && (existing->unreadable || !has_audience))
         return FC_E_DENIED;
     /* An unchanged offer must still be published again if its audience changes. */
     if (existing && existing->moves && offer->change == FC_SHEET_UNCHANGED) {
-        moved.change = FC_SHEET_CHANGED;
-        moved.document = existing->document;
+        adjusted.change = FC_SHEET_CHANGED;
+        adjusted.document = existing->document;
     }
-    return plan_offer(plan, &moved);
+    return plan_offer(plan, &adjusted);
 }
 
-/* The sheet reader asks for a key several times, but it is fetched once. */
+/* Removes duplicates from the keys that this round has recorded. The sheet reader may ask for a key
+ * several times, but it should be fetched only once. */
 static void drop_repeated_keys(struct fc_sheet_plan *plan)
 {
     size_t count = plan->entry_count - plan->sorted;
@@ -246,20 +254,24 @@ enum fc_err fc_sheet_plan_read(struct fc_sheet_plan *plan)
     enum fc_err err = fc_sheet_read(plan->bytes, &plan->options, &sink);
     plan->hash = fc_hasher_end(&plan->hasher);
 
-    /* If the reader rejected the file before its first offer, the preview shows why, so that is not
-     * an error. An FC_E_BOUND that came from each_listed is one. */
+    /* A file that the reader rejects before its first offer, as malformed or too large, is
+     * `refused`. That is not an error, because the preview must show the reason. But if FC_E_BOUND
+     * came from each_listed, whose list was full, it is returned. */
     plan->refused = (err == FC_E_FORMAT || err == FC_E_BOUND) && plan->offer_count == 0 &&
                     !plan->list_arena.over_limit;
     drop_repeated_keys(plan);
     return plan->refused ? FC_OK : err;
 }
 
-/* Appends the document of a public entry or a restricted offer, and sets the entry's flags. Also
- * returns FC_E_WITHHELD if a freeze hides the entry, because the preview would show its values. */
+/* Appends the document of a public entry or a restricted offer to `content`, and sets the flags of
+ * `entry`. Returns FC_E_MISSING if there is no such document, and FC_E_WITHHELD if it was taken
+ * down. An entry that is hidden because the governors froze the feed counts as withheld too, so
+ * that the preview does not reveal its values. */
 static enum fc_err read_document(const struct fc_sheet_plan *plan, const struct fc_own_feed *feed,
                                  struct fc_plan_entry *entry, struct fc_buf *content)
 {
     struct fc_buf entry_buf = {0};
+    /* for a public entry, only the fc_entry `offer.entry.entry` is set */
     struct fc_own_offer offer;
     struct fc_withheld withheld = {0};
     enum fc_err err = fc_replica_entry(feed->replica, &feed->participant, &entry->key_hash,
@@ -274,11 +286,13 @@ static enum fc_err read_document(const struct fc_sheet_plan *plan, const struct 
 
     if (err == FC_OK && !restricted) {
         err = fc_replica_content(feed->replica, &feed->participant, &entry->key_hash, content);
+        /* A public entry changes its audience if the upload names a group. */
         entry->moves = err == FC_OK && plan->audience.group[0];
         entry->taken_down = err == FC_E_WITHHELD;
         if (entry->taken_down)
             fc_withheld_read(feed->replica, &feed->participant, &offer.entry.entry, &withheld);
-        /* A takedown without a record is the operator's own. */
+        /* A takedown without a signed record was made by this node's operator, and counts as a
+         * block. */
         if (withheld.known && fc_hash_is_zero(&withheld.record))
             entry->ruling = FC_RULE_BLOCK;
     } else if (err == FC_OK) {
@@ -298,7 +312,8 @@ enum fc_err fc_sheet_plan_fetch(struct fc_sheet_plan *plan, const struct fc_own_
     struct fc_buf content = {0};
     entry->ruling = fc_api_block_of(feed->replica, &feed->participant, &entry->key_hash);
     enum fc_err err = read_document(plan, feed, entry, &content);
-    /* The last round assumed that there was nothing under this key. */
+    /* The last round assumed that there was nothing under this key. If that was wrong, the sheet
+     * must be read again. */
     if (err == FC_OK || entry->ruling || entry->taken_down)
         plan->stale = true;
     if (err == FC_OK) {
@@ -340,6 +355,8 @@ struct verdict_counts {
     size_t violating, with_warnings_only;
 };
 
+/* Validates the offer against the rule set and writes its verdict. Details are included for the
+ * first RESULTS_LISTED offers that violate a rule, and for as many that have only warnings. */
 static enum fc_err verdict_json(struct fc_json *json, struct fc_document_validator *validator,
                                 const struct fc_planned_offer *offer, struct verdict_counts *counts)
 {
@@ -364,6 +381,8 @@ static enum fc_err verdict_json(struct fc_json *json, struct fc_document_validat
     return FC_OK;
 }
 
+/* Writes the offers that would be added or changed, with their differences from the published
+ * versions. */
 static enum fc_err offers_json(struct fc_json *json, const struct fc_sheet_plan *plan,
                                struct fc_ruleset *rules)
 {

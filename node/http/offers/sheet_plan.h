@@ -38,9 +38,9 @@ struct fc_planned_offer {
 struct fc_plan_entry {
     struct fc_hash key_hash;
     struct fc_span document; /* empty: the feed has none */
-    /* FC_RULE_BLOCK if the governors have blocked the key, or this node's operator has taken the
-     * entry down. FC_RULE_LIFT if a block was lifted, and the entry has had no document since.
-     * Otherwise 0. */
+    /* Whether publishing under this key is blocked. It is FC_RULE_BLOCK if the governors have
+     * blocked the key, or if this node's operator has taken the entry down. It is FC_RULE_LIFT if a
+     * block was lifted and the entry has had no document since. Otherwise it is 0. */
     enum fc_rule_kind ruling;
     bool taken_down; /* its current version is withheld */
     bool restricted;
@@ -48,8 +48,9 @@ struct fc_plan_entry {
     bool unreadable; /* it is restricted, and the caller may not read it */
 };
 
-/* A published entry that a row may match by content. This lets an offer keep its key when its ID
- * was reformatted, or when it has none and its title was edited. */
+/* A published entry that a row may be matched with by content. An offer's key is normally made from
+ * its row's ID, or from its title if it has no ID. Matching by content lets the offer keep its key
+ * when that ID was reformatted or that title was edited. */
 struct fc_plan_listed {
     const char *key;
     struct fc_span document;
@@ -60,26 +61,29 @@ struct fc_sheet_plan {
     struct fc_span bytes; /* the uploaded file */
     struct fc_sheet_options options;
     const struct fc_feed_sources *sources; /* entries harvested from these are not changed */
-    struct fc_api_audience audience;
+    struct fc_api_audience audience;       /* the audience that the upload asks for, if any */
 
+    /* The results of the last fc_sheet_plan_read. */
     struct fc_planned_offer *offers;
     size_t offer_count, offer_cap;
-    size_t counts[FC_SHEET_CHANGES];
-    struct fc_json *problems; /* an open JSON array with the first problems */
+    size_t counts[FC_SHEET_CHANGES]; /* the number of offers for each enum fc_sheet_change */
+    struct fc_json *problems;        /* an open JSON array with the first problems */
     size_t problem_count;
-    bool refused;        /* the whole file was refused; a problem says why */
-    struct fc_hash hash; /* of the changes, with the documents that they replace */
+    bool refused; /* the whole file was refused; a problem says why */
+    /* A hash of all changes and of the documents that they replace. It shows whether a later upload
+     * would still do what its preview showed. */
+    struct fc_hash hash;
 
-    /* The keys that the sheet needs. The first `sorted` are ordered by key hash, for searching, and
-     * the first `fetched` have been loaded. */
+    /* The keys that the sheet needs. The first `sorted_count` are ordered by key hash, for
+     * searching, and the first `fetched_count` have been loaded. */
     struct fc_plan_entry *entries;
     size_t entry_count, entry_cap, sorted, fetched;
     struct fc_plan_listed *listed; /* entries whose keys begin with `options.base` */
     size_t listed_count, listed_cap;
     /* Whether reading the sheet has asked for `listed`, and whether the caller has filled it. */
     bool wants_list, has_list;
-    bool stale; /* something was loaded that the last read did not know */
-    struct fc_hasher hasher;
+    bool stale;              /* something was loaded that the last read did not know */
+    struct fc_hasher hasher; /* computes `hash` during a read */
     struct fc_arena arena, entry_arena, list_arena; /* for `offers`, `entries` and `listed` */
 };
 
@@ -88,13 +92,13 @@ struct fc_sheet_plan {
  * audience is specified or the caller may not read the offer. */
 FC_MUST_USE enum fc_err fc_sheet_plan_read(struct fc_sheet_plan *plan);
 
-/* Loads the next entry; call it while `fetched` is less than `entry_count`. Returns FC_E_BOUND,
- * FC_E_NOMEM or the store's errors. */
+/* Loads the next entry; call it while `fetched_count` is less than `entry_count`. Returns
+ * FC_E_BOUND, FC_E_NOMEM or the store's errors. */
 FC_MUST_USE enum fc_err fc_sheet_plan_fetch(struct fc_sheet_plan *plan,
                                             const struct fc_own_feed *feed);
 
-/* Adds an entry of the feed to `listed`, if its key has the prefix and there is space. Returns
- * FC_E_NOMEM or the store's errors. */
+/* Adds an entry of the feed to `listed`, if its key begins with `options.base` and the list is not
+ * full. Returns FC_E_NOMEM or the store's errors. */
 FC_MUST_USE enum fc_err fc_sheet_plan_list(struct fc_sheet_plan *plan,
                                            const struct fc_own_feed *feed,
                                            const struct fc_entry *entry);

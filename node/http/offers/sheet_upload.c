@@ -17,6 +17,7 @@
 #include "store/rdf/graph/rdf.h"
 #include "store/util/text.h"
 
+/* The limits of one batch, which is one write request to the daemon. */
 enum {
     BATCH_OFFERS = 256,
     BATCH_BYTES = FC_REQUEST_BYTES_MAX / 2,
@@ -29,16 +30,22 @@ struct upload {
     struct fc_hash participant;
     struct fc_key feed_key;
     uint32_t batch_offers; /* the most offers in one write */
+    /* `base` is the prefix of the keys that are generated for the offers. `language` and
+     * `confirmed_hash` are the query parameters "language" and "plan"; the latter is the hash that
+     * the preview returned. */
     char base[FC_SHEET_BASE_BYTES], language[16], confirmed_hash[65];
-    char *publisher;
+    char *publisher; /* the participant's name, for new offers whose row names no publisher */
     struct fc_feed_sources sources;
+    /* `publishing` is false for a preview. The other two flags record the progress of list_slice:
+     * whether `last_listed` is valid, and whether it has moved on from the public entries to the
+     * restricted offers. */
     bool publishing, has_cursor, listing_restricted;
-    struct fc_hash last_listed; /* the listing's cursor, if `has_cursor` */
-    struct fc_ruleset *rules;
+    struct fc_hash last_listed; /* the key hash after which list_slice continues */
+    struct fc_ruleset *rules;   /* for the verdicts in a preview; may be NULL */
     struct fc_json *preview;
     size_t next_offer;           /* the index in the plan at which the next batch starts */
     size_t in_flight, published; /* offers in the current batch, and in those before it */
-    enum fc_err err;
+    enum fc_err err;             /* the result of the last step on a job thread */
 };
 
 static void destroy_upload(void *arg)
@@ -98,6 +105,8 @@ static size_t send_batch(struct fc_http_call *call, struct upload *upload, fc_ht
         count++;
     }
 
+    /* If the request names no audience, the offers are public, but none may replace a restricted
+     * offer. */
     const struct fc_write write = {.participant = upload->participant,
                                    .audience.otherwise = FC_AUDIENCE_PUBLIC_IF_NEW,
                                    .ops = ops,
@@ -162,6 +171,8 @@ static void publish_next_batch(struct fc_http_call *call, enum fc_err code, stru
         struct fc_json *json = fc_json_create();
         fc_json_object(json, NULL);
         fc_json_uint(json, "published", upload->published);
+        /* Tell the user how many of the group's members cannot read the offers, for lack of a
+         * reading key. */
         fc_group_members_keyless_json(
             json, fc_http_warn_of_keyless(call, &upload->participant, upload->plan.audience.group));
         fc_json_end(json);
@@ -178,6 +189,7 @@ static void publish(struct fc_http_call *call, const struct upload *upload)
                      "since. Nothing was published; preview it again.");
         return;
     }
+    /* Start the first batch, as if an empty one had just succeeded. */
     publish_next_batch(call, FC_OK, fc_span_str(""), fc_span_str(""));
 }
 
@@ -195,6 +207,8 @@ static void reply_preview(struct fc_http_call *call)
     upload->preview = NULL;
 }
 
+/* Runs one round of planning on a job thread. The first round also loads the feed's sources, with
+ * the keys of their entries. */
 static void read_sheet(void *arg)
 {
     struct upload *upload = arg;
@@ -338,8 +352,9 @@ static bool read_options(struct fc_http_call *call, struct upload *upload)
 
     const bool audience_stated = upload->plan.audience.group[0] || upload->plan.audience.is_public;
     if (audience_stated) {
-        /* Stay within the quota of operations: moving an offer to another audience takes two, and
-         * the group may need two more. */
+        /* A batch must stay within the participant's quota of operations per delta. Moving an offer
+         * to another audience takes two operations, and updating the group may take two more. So
+         * halve the batch and leave a margin, but send at least one offer. */
         upload->batch_offers = upload->batch_offers > 6 ? upload->batch_offers / 2 - 2 : 1;
     }
 
@@ -371,7 +386,7 @@ static void start_upload(struct fc_http_call *call, bool publishing)
     if (!check_or_reply(call, upload->publisher ? FC_OK : FC_E_NOMEM))
         return;
 
-    const uint32_t quota = certificate->quota_ops;
+    const uint32_t quota = certificate->quota_ops; /* the most operations in one delta */
     upload->plan.bytes = fc_http_body(call);
     upload->home = fc_http_home(call);
     upload->participant = certificate->participant;

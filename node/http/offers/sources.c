@@ -54,12 +54,12 @@ struct job {
     struct fc_hash participant;
     struct fc_key feed_key;
     uint64_t now_ms;
-    bool may_read; /* the caller may read the participant's restricted offers */
-    struct fc_span name, body;
+    bool may_read;             /* the caller may read the participant's restricted offers */
+    struct fc_span name, body; /* the source's name from the path, and the request's body */
     struct fc_feed_sources sources;
     struct fc_source added; /* the new source, when one is being added */
     struct fc_json *json;
-    const struct refusal *refusal;
+    const struct refusal *refusal; /* if set, this error is sent instead of `json` */
     enum fc_err err;
 };
 
@@ -144,8 +144,9 @@ static bool read_url(struct fc_span body, char url[FC_SOURCE_URL_BYTES_MAX + 1])
            !fc_url_credentials_find(url).data && fc_url_is_web(fc_span_str(url));
 }
 
-/* This check only gives the user an early error: every connection of the harvest is checked
- * again. */
+/* Whether the URL's host is on this machine, or in a private network, and the operator has not
+ * allowed it. This only gives the user an early error, because every connection of the harvest is
+ * checked again. */
 static bool is_refused_host(const struct fc_home *home, const char *url)
 {
     struct fc_config *config = NULL;
@@ -173,11 +174,14 @@ static const struct refusal *check_new_source(struct job *job)
             strcmp(source->catalogue, job->added.url) == 0) {
             return &duplicate_url;
         }
+        /* Only the sources that the participant added itself count towards the limit, not the
+         * operator's. */
         if (source->provider_added)
             provider_added_count++;
     }
     if (provider_added_count >= FC_OFFERS_SOURCES_MAX)
         return &too_many;
+    /* The key has no name if this node does not hold it. */
     return job->sources.key_name[0] ? NULL : &no_key;
 }
 
@@ -191,9 +195,10 @@ static void add_source(struct job *job)
     source->every_ms = HARVEST_INTERVAL_MS;
     source->access = source->group[0] ? FC_SOURCE_RESTRICTED : FC_SOURCE_ANONYMOUS;
     memcpy(source->catalogue, source->url, sizeof source->catalogue);
-    /* the feed key that it publishes with */
+    /* `as` names the feed key with which the source's entries are published. */
     memcpy(source->as, job->sources.key_name, sizeof source->as);
-    /* A source is named after its URL, unless it is restricted: the name is not hidden. */
+    /* A source is normally named after its URL. A restricted one is not, because its name is shown
+     * even to callers from whom the URL is hidden. */
     job->err = fc_source_choose_name(job->home, source->group[0] ? FC_SOURCE_UNNAMED : source->url,
                                      source->name);
     if (job->err == FC_OK)
@@ -201,7 +206,8 @@ static void add_source(struct job *job)
     write_source(job, "source", source);
 }
 
-/* Makes the source's next harvest due at once. */
+/* Makes the source's next harvest due at once. If it is due already, its state file is left alone,
+ * because the harvest may be starting. */
 static void schedule_harvest(struct job *job)
 {
     struct fc_source *source = find_source(job);
@@ -213,7 +219,7 @@ static void schedule_harvest(struct job *job)
         job->refusal = &managed_by_operator;
     } else if (source->is_harvesting || started_recently) {
         job->refusal = &busy;
-    } else if (source->next_ms > job->now_ms) { /* otherwise a harvest may be starting */
+    } else if (source->next_ms > job->now_ms) {
         source->next_ms = 0;
         job->err = fc_source_write_state(job->home, source);
     }
@@ -260,6 +266,7 @@ static void reply_with_result(struct fc_http_call *call)
         /* Note a new source in the audit log, by the hash of its URL, unless it is restricted. */
         if (job->added.name[0] && !job->added.group[0])
             fc_http_audit(call, NULL, fc_span_str(job->added.url));
+        /* Add a warning header if some members of the new source's group have no reading key. */
         (void)fc_http_warn_of_keyless(call, &job->participant, job->added.group);
         job->json = NULL;
         fc_http_reply_json(call, 200, json);
@@ -296,6 +303,8 @@ struct group_search {
     struct fc_source *source;
 };
 
+/* Called for each of the participant's groups. Sets the source's group if this is the wanted
+ * one. */
 static void match_group(void *ctx, struct fc_span name)
 {
     const struct group_search *search = ctx;
@@ -303,7 +312,8 @@ static void match_group(void *ctx, struct fc_span name)
         (void)snprintf(search->source->group, sizeof search->source->group, "%s", search->wanted);
 }
 
-/* A member of the body as the text that a query would have; "" if there is none. */
+/* Converts a member of the JSON body to the text that it would have as a query parameter. Returns
+ * "" for a value that has no such form. */
 static const char *parameter_text(const struct fc_json_value *value)
 {
     if (fc_json_kind(value) == FC_JSON_BOOL)
@@ -313,8 +323,9 @@ static const char *parameter_text(const struct fc_json_value *value)
     return fc_json_kind(value) == FC_JSON_TEXT ? fc_json_as_text(value) : "";
 }
 
-/* For a source without a group: refuses a request that seems to ask for a restricted source in some
- * other way than "for". Returns true if it has answered the call. */
+/* Only the parameter "for" makes a source restricted. A request that tries something else, such as
+ * "public=false", would get a public source by accident, and is therefore refused. Returns true if
+ * it has answered the call. */
 static bool refuse_mistaken_restriction(struct fc_http_call *call, const struct fc_json_value *body)
 {
     const struct fc_json_value *value;
@@ -345,6 +356,9 @@ static bool read_group(struct fc_http_call *call, const struct fc_hash *particip
         return false;
     }
 
+    /* "for" in the body takes precedence over "for" in the query, which is in `audience`. If either
+     * is given, it must name one of the participant's groups. `wanted` is NULL if the body's value
+     * is not a string. */
     struct group_search search = {for_member ? fc_json_as_text(for_member) : audience->group,
                                   &job->added};
     if (job->err == FC_OK && (for_member || audience->group[0])) {
