@@ -19,7 +19,9 @@
 
 #include "node/formats/dsp/vocabulary.h"
 
-enum { RELATED_DEPTH_MAX = 5 };  /* the output is limited to 16 levels */
+/* Related nodes are embedded only down to this depth, because the JSON output is limited to 16
+ * levels and each node may take two. */
+enum { RELATED_DEPTH_MAX = 5 };
 enum { OPEN = 1, EMBEDDED = 2 }; /* a node is being embedded, or has been */
 
 const char fc_dsp_too_large[] = "it has more than 16,384 values";
@@ -137,7 +139,9 @@ static const char *iri_of(struct framer *framer, const struct fc_stmt_name *name
     return unknown_context(framer) ? NULL : name->iri;
 }
 
-/* Resolves an action, operand or operator. ODRL's published context misspells two of them. */
+/* Replaces the identifier of an action, operand or operator with its full IRI. ODRL's published
+ * context misspells two IRIs, which are corrected. A word that is not ODRL's stays as it is, but is
+ * marked as not understood if an unknown context might define it. */
 static void resolve_term(struct framer *framer, struct fc_dsp_value *term)
 {
     const char *iri = term->id;
@@ -256,6 +260,8 @@ static struct fc_dsp_value *frame_node(struct framer *framer, const struct fc_st
     /* An ancestor is never embedded, which would be a cycle, and nor is a named node without
      * statements. */
     if (node && !is_ancestor && (!id || node->properties || node->type_count > 0)) {
+        /* Blank nodes, parts and refined nodes must be embedded. Any other is a related node, which
+         * falls back to the reference below. */
         if (!id || role.is_part || (framer->in_policy && is_refined(node)))
             return embed(framer, node);
         if (!role.id_only)
@@ -392,6 +398,7 @@ static bool take_uid(struct framer *framer, struct fc_dsp_value *node,
         node->id = node->uid = value->text;
         return true;
     }
+    /* In a policy without a context, "uid" is ODRL's alias for "@id". */
     if (!source_property->name.iri && framer->in_policy) {
         if (!node->id)
             node->id = expand_string(framer, value->text);
@@ -407,6 +414,8 @@ static void frame_property(struct framer *framer, struct fc_dsp_value *node,
     const char *iri = iri_of(framer, &source_property->name);
     if (take_uid(framer, node, source_property))
         return;
+    /* Drop an undefined property, and record that unless it is harmless. Outside policies, the
+     * protocol's own terms are kept without an IRI. */
     if (!iri && (framer->in_policy || !is_protocol_term(local))) {
         if (!node->unknown && !is_ignorable(framer, local))
             node->unknown = undefined_term(framer, local);
@@ -414,6 +423,8 @@ static void frame_property(struct framer *framer, struct fc_dsp_value *node,
     }
     struct fc_dsp_property *property = add_property(framer, node, iri, local);
     if (property) {
+        /* A context defined the property if iri_of returned the document's own IRI, the same
+         * pointer. */
         struct role role = role_of(framer, property, iri && iri == source_property->name.iri);
         bool was_in_policy = framer->in_policy;
         framer->in_policy = was_in_policy || fc_dsp_is_policy(local);
@@ -461,6 +472,7 @@ static struct fc_dsp_value *embed(struct framer *framer, const struct fc_stmt_no
     framer->marks[node->number] = OPEN;
     framer->depth++;
     frame_types(framer, framed);
+    /* Only the root of the tree has its properties framed in passes. */
     if (framer->depth == 1 && !framer->in_policy) {
         frame_subject(framer, framed);
     } else {

@@ -1,8 +1,13 @@
-/* Framing: arranges an entry's statements as a tree below one node. Blank nodes, policies, rules,
- * distributions and services are embedded wherever they occur, and other named nodes once.
+/* Framing: arranges an entry's statements as a tree below one node, the subject, so that they can
+ * be written as nested JSON. A node in the tree is either embedded, with all its properties, or a
+ * reference that has only its identifier.
  *
- * Inside a policy, ODRL's terms need no context. Any other undefined term there marks the policy
- * as not understood, because dropping it could remove a restriction. */
+ * Blank nodes, policies, rules, distributions and services are embedded wherever they occur. For
+ * other nodes with an identifier, such as the publisher, enum fc_dsp_framing decides.
+ *
+ * Inside a policy, the terms of ODRL (the policy language) are recognised even without a JSON-LD
+ * context. Any other undefined term there marks the policy as not understood, because dropping it
+ * could remove a restriction. */
 #ifndef FC_NODE_FORMATS_DSP_FRAME_H
 #define FC_NODE_FORMATS_DSP_FRAME_H
 
@@ -10,7 +15,9 @@
 #include "node/formats/dsp/tree.h"
 
 enum {
-    FC_DSP_VALUES_MAX = 16384,   /* in the subject's policies, and again in the rest of it */
+    /* The limit on values. It applies separately to the subject's policies and to the rest of the
+     * tree. */
+    FC_DSP_VALUES_MAX = 16384,
     FC_DSP_PROPERTIES_MAX = 512, /* per node */
     FC_DSP_NESTING_MAX = 24,
 };
@@ -18,8 +25,9 @@ enum {
 enum fc_dsp_framing {
     FC_DSP_FRAME_ONCE,   /* for writing: other named nodes are embedded at their first reference */
     FC_DSP_FRAME_ALWAYS, /* for following paths: named nodes are embedded at every reference */
-    FC_DSP_FRAME_PART, /* for writing one part of the subject: other named nodes stay references */
-    FC_DSP_FRAME_POLICY, /* the node is itself a policy */
+    /* For writing one piece of an entry, such as a file: other named nodes stay references. */
+    FC_DSP_FRAME_PART,
+    FC_DSP_FRAME_POLICY, /* like FC_DSP_FRAME_ONCE, but the subject is itself a policy */
 };
 
 /* The message in `unknown` of a value that is incomplete because of FC_DSP_VALUES_MAX. Compare it

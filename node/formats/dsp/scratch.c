@@ -47,6 +47,7 @@ const char *fc_dsp_scratch_message(struct fc_dsp_scratch *scratch, const char *c
     size_t count = 0;
     while (parts[count])
         count++;
+    /* Each part may be followed by "...". The memory is zeroed, so the result ends with a NUL. */
     char *result = fc_dsp_scratch_take(scratch, count * (PART_BYTES_MAX + 3) + 1), *end = result;
     for (size_t i = 0; result && i < count; i++) {
         size_t len = strnlen(parts[i], PART_BYTES_MAX + 1);

@@ -22,8 +22,8 @@ const char *fc_dsp_scratch_join(struct fc_dsp_scratch *scratch, const char *a, c
 /* Copies the span to a string. Returns NULL if it contains a NUL, or memory ran out. */
 const char *fc_dsp_scratch_span(struct fc_dsp_scratch *scratch, struct fc_span span);
 
-/* Builds a message from a NULL-terminated list of parts. Long parts are truncated at a character
- * boundary. */
+/* Concatenates a NULL-terminated list of strings into a message. Long ones are truncated at a
+ * character boundary. FC_DSP_SAY does the same for its arguments. */
 const char *fc_dsp_scratch_message(struct fc_dsp_scratch *scratch, const char *const *parts);
 #define FC_DSP_SAY(scratch, ...)                                                                   \
     fc_dsp_scratch_message(scratch, (const char *const[]){__VA_ARGS__, NULL})

@@ -9,19 +9,23 @@
 
 enum fc_dsp_kind { FC_DSP_LITERAL, FC_DSP_NODE, FC_DSP_LIST };
 
+/* A literal, a node or an ordered list. Only the members for its kind are set. */
 struct fc_dsp_value {
-    struct fc_dsp_value *next; /* sibling */
+    struct fc_dsp_value *next; /* the next value of the same property or list */
     enum fc_dsp_kind kind;
-    const char *unknown; /* a message about the part that is not understood, or NULL */
+    /* NULL normally. If this value or one below it could not be represented faithfully, because of
+     * an undefined term or a limit, this message says why. */
+    const char *unknown;
     /* Literals: `text` for a string, else `raw` JSON (a number, a boolean or a JSON literal). */
     const char *text, *raw;
     const char *type, *language; /* either may be NULL */
     /* Nodes: an IRI or another string; NULL if it has no identifier outside the document. */
     const char *id;
-    const char *uid;            /* the odrl:uid, or NULL (node/formats/dsp/upstream_ids.h) */
+    /* The odrl:uid, which is the node's id at the connector that it was harvested from, or NULL. */
+    const char *uid;
     struct fc_dsp_value *types; /* a list of references to its classes */
     struct fc_dsp_property *properties;
-    const struct fc_stmt_node *source; /* NULL for a reference */
+    const struct fc_stmt_node *source; /* its node in the document; NULL for a reference */
     /* Lists. */
     struct fc_dsp_value *items;
 };

@@ -22,7 +22,8 @@ bool fc_dsp_upstream_is_key(const char *id);
 /* Appends an id, encoded as a URL fragment. */
 void fc_dsp_upstream_part(const char *id, struct fc_buf *out);
 
-/* The id of the entry at its connector, borrowed from `subject`; NULL if that is the key. */
+/* Returns the id that the entry has at its connector, which is borrowed from its node `subject`.
+ * Returns NULL if the entry has no id other than its key. */
 const char *fc_dsp_upstream_id(const struct fc_stmt_node *subject, struct fc_span key);
 
 #endif

@@ -4,6 +4,7 @@
 
 #include "store/rdf/graph/names.h"
 
+/* ODRL's terms: first the properties whose values are nodes, and then all others. */
 static const char odrl_links[] =
     " assignee assigneeOf assigner assignerOf attributedParty attributingParty compensatedParty"
     " compensatingParty consentedParty consentingParty consequence constraint contractedParty"

@@ -17,11 +17,13 @@ bool fc_dsp_vocabulary_is_link(const char *word);
 /* The conventional namespace of a prefix, for documents that forget to declare it; or NULL. */
 const char *fc_dsp_vocabulary_prefix(const char *prefix, size_t len);
 
-/* Whether a space-delimited list contains the first `len` bytes of `word`. */
+/* Whether `list` has the word that consists of the first `len` bytes of `word`. Each word in the
+ * list must have a space before and after it. */
 bool fc_dsp_vocabulary_contains(const char *list, const char *word, size_t len);
 
-/* Whether a string with a colon has a real IRI scheme rather than an undefined prefix. Connectors
- * reject a page if they know such a prefix. */
+/* Whether a string is a real IRI, and not a prefixed name such as "edc:id" that was never expanded.
+ * It must have "://" or a well-known scheme such as "urn". Connectors reject a page with an
+ * unexpanded name whose prefix they know. */
 bool fc_dsp_vocabulary_is_iri(const char *text);
 
 #endif

@@ -1,4 +1,5 @@
-/* The state of writing one dataset, shared by dataset.c, distribution.c and other_properties.c. */
+/* The state of writing one entry as a dataset of the Dataspace Protocol. It is shared by dataset.c,
+ * distribution.c and other_properties.c. */
 #ifndef FC_NODE_FORMATS_DSP_WRITING_H
 #define FC_NODE_FORMATS_DSP_WRITING_H
 
@@ -8,16 +9,20 @@ enum { FC_DSP_IRI_BYTES_MAX = 2048 };
 
 struct fc_dsp_writing {
     const struct fc_dsp_offer *offer; /* the entry and its parsed document */
-    const char *key;                  /* the entry's key, or its upstream id */
-    const struct fc_dsp_value *node;  /* the document's subject */
-    struct fc_dsp_scratch scratch;
-    struct fc_json *json;
-    struct fc_dsp_own own;    /* how policies may refer to this dataset, and how to find others */
+    const char *key; /* the dataset's id: the entry's key, or its id at its connector */
+    const struct fc_dsp_value *node; /* the document's subject */
+    struct fc_dsp_scratch scratch;   /* temporary memory */
+    struct fc_json *json;            /* the output */
+    /* For converting policies: the identifiers by which they may name this dataset, and callbacks
+     * that look up policies in other entries. */
+    struct fc_dsp_own own;
     size_t room;              /* bytes left for properties outside the protocol */
     struct fc_json *left_out; /* array with a message per omitted property; or NULL */
     size_t left_out_count;
-    const struct fc_dsp_service *services; /* those with an endpoint; in the scratch */
-    enum fc_err err;
+    /* The access services with an endpoint that have been written so far. They are allocated in
+     * `scratch`. */
+    const struct fc_dsp_service *services;
+    enum fc_err err; /* the first error */
 };
 
 /* Records in `left_out` that a property is missing or incomplete, and why. */
