@@ -1,6 +1,10 @@
-/* Validates against the federation's rules. The input is divided into the entries that `publish` or
- * `import` would make of it, and each is validated as a node would do it, with a struct
- * fc_document_validator. */
+/* Validates against the federation's rules. The input is divided into the entries that would be
+ * made of it, and each is validated as a node would do it, with a struct fc_document_validator.
+ *
+ * There are two kinds of input. A JSON document or JWT, as `publish` reads it, is one entry as it
+ * stands. A catalogue, as `import` reads it, is parsed into an RDF graph and then split into
+ * entries. The validator's results have no line numbers, so in both cases the input's graph is used
+ * to find them (locate.h). */
 #include "node/cmd/validate/internal.h"
 
 #include <inttypes.h>
@@ -17,7 +21,8 @@
 #include "store/util/list.h"
 #include "store/util/text_encoding.h"
 
-/* A part of a large dataset, saved until its main entry follows. */
+/* A dataset that is too large for one entry continues in further entries, its "parts". The splitter
+ * emits them before the main entry, so they are saved until that arrives. */
 struct part {
     char *key;
     struct fc_buf content;
@@ -52,7 +57,9 @@ static struct fc_violation copy_violation(struct fc_validate_outcome *outcome,
     return to;
 }
 
-/* `iri` is the entry's, or NULL; `line` is where its document begins, or 0. */
+/* Adds a finding, with its source line, for each of the validator's results for one entry. `iri` is
+ * the entry's IRI, or NULL. `line` is where its document begins, or 0; it is used for results that
+ * cannot be located more exactly. */
 static void add_findings(struct rule_check *check, const struct fc_conformance *conformance,
                          const char *iri, unsigned line)
 {
@@ -85,6 +92,8 @@ static void add_findings(struct rule_check *check, const struct fc_conformance *
     fc_buf_finish(&class_name);
 }
 
+/* Counts the entry `name` as checked, or adds a notice that says why it was not. Another notice
+ * says how many results the validator counted but did not return. */
 static void add_notices(struct rule_check *check, const struct fc_conformance *conformance,
                         const char *name)
 {
@@ -108,7 +117,8 @@ static void add_notices(struct rule_check *check, const struct fc_conformance *c
 
 /* -- documents --------------------------------------------------------------------------------- */
 
-/* The IRI of what a document is about, in the arena; NULL: it has none. */
+/* Returns the IRI of the first thing that a document describes or, failing that, the key under
+ * which it would be published. The string is in the arena. Returns NULL if there is neither. */
 static const char *subject_of(struct fc_span document, struct fc_arena *arena)
 {
     static const struct fc_statements_options options = {0};
@@ -120,6 +130,8 @@ static const char *subject_of(struct fc_span document, struct fc_arena *arena)
                : statements.key;
 }
 
+/* Validates a document that is one entry. It is parsed into a graph only if there are results to
+ * locate. */
 static enum fc_err validate_document(void *ctx, const struct fc_validate_unit *unit)
 {
     const struct rule_check *outer = ctx;
@@ -161,6 +173,7 @@ static enum fc_err add_unreadable(void *ctx, const char *place, const char *text
 
 /* -- catalogues -------------------------------------------------------------------------------- */
 
+/* The validator calls this to read a saved part of the dataset that it is checking. */
 static enum fc_err find_part(void *ctx, struct fc_span key, struct fc_buf *content)
 {
     const struct rule_check *check = ctx;
@@ -196,6 +209,7 @@ static void drop_parts(struct rule_check *check)
     check->part_count = 0;
 }
 
+/* Called for each entry that a catalogue is split into. */
 static enum fc_err validate_entry(void *ctx, const char *iri, struct fc_span document)
 {
     struct rule_check *check = ctx;
@@ -262,9 +276,9 @@ static bool is_json(const struct fc_validate_unit *unit)
     return json;
 }
 
-/* Whether a file is a catalogue for `import`, not documents for `publish`. Everything that is not
- * JSON is. JSON is if it needed a converter, has a dcat:Catalog, or has datasets and an
- * "@graph". */
+/* Whether a file is a catalogue for `import`, rather than documents for `publish`. A file that is
+ * not JSON is always a catalogue. A JSON file is one if it had to be converted from a format other
+ * than RDF, if it has a dcat:Catalog, or if it has both datasets and an "@graph". */
 static bool is_for_import(const struct fc_validate_data *data, const struct fc_validate_unit *unit)
 {
     const struct fc_rdf *rdf = data->catalogue.rdf;

@@ -1,4 +1,6 @@
-/* Validates a data graph against shapes that the user named, as SHACL defines it. */
+/* Validates a data graph against the SHACL shapes that the user named. The results are grouped by
+ * the entry that their focus node belongs to (owners.h), and sorted by source line. For a large
+ * graph, the focus nodes are divided into slices that are validated in parallel. */
 #include <stdlib.h>
 
 #include "node/cmd/validate/internal.h"
@@ -12,16 +14,19 @@
 #include "store/util/thread_pool.h"
 
 enum {
-    CLASSES_NAMED = 4,
-    LARGE_GRAPH = 50000, /* statements from which a graph is validated in slices */
-    SLICES = 8, /* not the number of cores, so that limits are reached alike on every machine */
+    CLASSES_NAMED = 4, /* how many classes a message lists as examples */
+    /* A graph with at least this many statements is validated in slices. */
+    LARGE_GRAPH = 50000,
+    /* The validator's limits apply to each slice. The number of slices is therefore fixed, so that
+     * the result does not depend on the number of cores. */
+    SLICES = 8,
 };
 
 struct located_result { /* a result with its position in the report */
     const struct fc_shacl_result *result;
     fc_rdf_id entry;
     struct fc_rdf_location location;
-    size_t index;
+    size_t index; /* its original position, which keeps the sort stable */
 };
 
 static int compare_locations(const void *a, const void *b)
@@ -34,8 +39,9 @@ static int compare_locations(const void *a, const void *b)
     return (left->index > right->index) - (left->index < right->index);
 }
 
-/* Finds the line of the offending value. If that is missing (sh:minCount) or the path is complex,
- * finds that of the focus node. If the focus node is only referred to, finds that of its entry. */
+/* Finds the source line of a result, normally that of the offending value. If the value is missing
+ * (sh:minCount) or the path is not a single property, it is the line of the focus node. If the
+ * focus node has no statements of its own, it is the line of its entry. */
 static struct fc_rdf_location locate(const struct fc_validate_data *data,
                                      const struct fc_shacl_result *result, fc_rdf_id entry)
 {
@@ -45,7 +51,7 @@ static struct fc_rdf_location locate(const struct fc_validate_data *data,
         component != FC_SHACL_MIN_COUNT)
         triple.p = fc_rdf_find(data->catalogue.rdf, &result->path->predicate);
     struct fc_rdf_location location = fc_rdf_lines_find(&data->lines, triple);
-    if (!location.file) /* it is only referred to */
+    if (!location.file)
         location = fc_rdf_lines_find(&data->lines,
                                      (struct fc_rdf_triple){entry, FC_RDF_NONE, FC_RDF_NONE});
     if (!location.file)
@@ -183,7 +189,8 @@ static void put_targets(struct fc_violation_phrase *phrase, const struct fc_shac
     }
 }
 
-/* Names the classes on both sides, because the usual cause is another namespace or version. */
+/* Reports that no shape applies to the data. The message names the data's classes and those that
+ * the shapes target, because the usual cause is a different namespace or version. */
 static void report_no_target(const struct fc_validate_shapes *shapes,
                              const struct fc_validate_data *data,
                              struct fc_validate_outcome *outcome)
@@ -210,9 +217,9 @@ static void report_no_target(const struct fc_validate_shapes *shapes,
     fc_buf_finish(&phrase.text);
 }
 
-/* Whether the shapes target DCAT datasets but not those of schema.org, which must then be
- * converted. */
-static bool targets_datasets(const struct fc_shacl_shapes *shapes)
+/* Whether the shapes target dcat:Dataset but not schema.org's Dataset. If so, any schema.org
+ * datasets in the data must first be converted to DCAT. */
+static bool targets_only_dcat_datasets(const struct fc_shacl_shapes *shapes)
 {
     size_t count;
     const char *const *targets = fc_shacl_target_classes(shapes, &count);
@@ -229,7 +236,7 @@ static enum fc_err prepare_graph(const struct fc_validate_shapes *shapes,
                                  struct fc_validate_data *data)
 {
     enum fc_err err = FC_OK;
-    if (targets_datasets(shapes->shapes))
+    if (targets_only_dcat_datasets(shapes->shapes))
         err = fc_schema_org_to_dcat(&data->catalogue);
     if (err == FC_OK)
         err = fc_rdf_join_graphs(data->catalogue.rdf);
@@ -296,6 +303,7 @@ static void validate_large(const struct fc_validate_shapes *shapes, struct fc_va
         fc_thread_pool_put(pool, &slices.reports[i]);
         (void)fc_thread_pool_add_thread(pool);
     }
+    /* Wait for all slices. */
     while (pool && fc_thread_pool_take(pool))
         continue;
     fc_thread_pool_destroy(pool);

@@ -66,6 +66,8 @@ static enum fc_err flush_batch(struct batch *batch)
     return err;
 }
 
+/* Adds a listed entry to the batch. Its strings are only borrowed, so they are copied. The item
+ * stores their offsets, because the buffer may move as it grows. */
 static enum fc_err add_entry(void *ctx, const struct fc_message_entry *entry)
 {
     struct batch *batch = ctx;

@@ -33,7 +33,9 @@ enum fc_err fc_client_extras(struct fc_client *client, const struct fc_hash *par
     fc_message_put_hash(&arguments, participant);
     fc_message_put_hash(&arguments, key_hash);
     const enum fc_err err = fc_client_call(client, FC_VERB_EXTRAS, &arguments, &in);
-    if (err != FC_OK) /* an earlier release refuses the verb, on its own or in AS_READER */
+    /* A node of an earlier release has no extras, and refuses the request. The error depends on
+     * whether the request was sent directly or wrapped in FC_VERB_AS_READER. */
+    if (err != FC_OK)
         return err == FC_E_FORMAT || err == FC_E_ARG ? FC_OK : err;
     fc_unpack_array(&in, 2, 2);
     const struct fc_span supplement = fc_unpack_bin(&in, FC_RESPONSE_BYTES_MAX);

@@ -34,7 +34,7 @@ enum fc_err fc_client_own_offers(struct fc_client *client, const struct fc_hash 
         fc_pack_array(&arguments, 3);
         fc_message_put_hash(&arguments, participant);
         fc_message_put_hash_or_nil(&arguments, first ? NULL : &after);
-        fc_pack_uint(&arguments, UINT16_MAX);
+        fc_pack_uint(&arguments, UINT16_MAX); /* the most offers to return */
         err = fc_client_call(client, FC_VERB_OWN_OFFERS, &arguments, &in);
         if (err == FC_E_FORMAT && first)
             return FC_OK; /* the node runs a release without restricted offers */
@@ -45,6 +45,7 @@ enum fc_err fc_client_own_offers(struct fc_client *client, const struct fc_hash 
         }
         if (err == FC_OK)
             err = visit_page(fc_buf_span(&page), &after, &more, each, ctx);
+        /* The page describes restricted offers, so erase it before freeing it. */
         fc_keyfile_wipe_buf(&page);
     }
     return err;

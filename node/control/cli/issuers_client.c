@@ -45,6 +45,7 @@ enum fc_err fc_client_issuers(struct fc_client *client, const struct fc_hash *ma
                               struct fc_issuers *out, struct fc_error *error)
 {
     struct fc_buf data = {0};
+    /* This message stands if fetching the list fails; the parser has messages of its own. */
     struct fc_error detail = {.text = "its pieces do not match its manifest"};
     *out = (struct fc_issuers){0};
     enum fc_err err = fc_client_section(client, manifest, &data);
@@ -67,6 +68,7 @@ enum fc_err fc_client_counting_issuers(struct fc_client *client, struct fc_issue
     enum fc_err err = fc_client_call(client, FC_VERB_ISSUERS, NULL, &in);
     if (err != FC_OK)
         return call_failed(client, err, out, error);
+    /* The response is [state, list]. */
     fc_unpack_array(&in, 2, 2);
     const uint64_t state = fc_unpack_uint(&in, FC_ISSUERS_MALFORMED);
     const struct fc_span data = fc_unpack_bin(&in, FC_RESPONSE_BYTES_MAX);

@@ -22,8 +22,10 @@ static bool has_signatures_of(const struct fc_record *copy, const struct fc_reco
     return true;
 }
 
-/* Whether replacing the file by `next` would lose the record `old`. The search starts at
- * `old_index`, because signing a file does not reorder its records. */
+/* Whether replacing the file by `next` would lose something that is worth a backup in the record
+ * `old`: an application, or governors' signatures on a record that is not yet in the ledger. The
+ * search in `next` starts at `old_index` and wraps around, because signing a file does not reorder
+ * its records. */
 static bool is_lost(const struct fc_record *old, size_t old_index, const struct fc_ledger *ledger,
                     const struct fc_record_file *next)
 {

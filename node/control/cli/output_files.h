@@ -1,4 +1,5 @@
-/* Output files that the user names: signed records are kept when such a file is replaced. */
+/* Writes output files that the user names. Such a file may already hold signatures that exist
+ * nowhere else, so it is backed up if replacing it would lose them. */
 #ifndef FC_NODE_CONTROL_CLI_OUTPUT_FILES_H
 #define FC_NODE_CONTROL_CLI_OUTPUT_FILES_H
 
