@@ -9,7 +9,7 @@ enum { FC_ASK_ANSWERS_MAX = 80 };
 /* A series of prompts. It owns the answers that are typed. */
 struct fc_ask {
     struct fc_cli *cli;
-    bool terminal;
+    bool terminal;       /* standard input and standard error are terminals */
     enum fc_exit status; /* sticky: no more prompts after a failure */
     char missing[200];   /* names of the missing options */
     char *answers[FC_ASK_ANSWERS_MAX];
@@ -39,7 +39,8 @@ void fc_ask_text(struct fc_ask *ask, const struct fc_question *question, const c
  * end of input. */
 bool fc_ask_yes(struct fc_ask *ask, const char *prompt, bool default_answer);
 
-/* Prints the missing options and returns the exit status. */
+/* Call this after the last prompt. It prints the options that were missing for lack of a terminal,
+ * and returns the status of the whole series. The answers stay valid until fc_ask_finish. */
 enum fc_exit fc_ask_end(struct fc_ask *ask);
 
 #endif

@@ -89,6 +89,7 @@ enum fc_err fc_client_covered(struct fc_client *client, const struct fc_hash *pa
         fc_message_put_hash_or_nil(&arguments, which == FC_COVERED_BLOCKED ? NULL : key_hash);
         /* The third argument asks the node to scan the feed rather than look up one entry. */
         fc_pack_uint(&arguments, which != FC_COVERED_ENTRY);
+        /* The fourth is the cursor: the key hash of the last entry of the previous page. */
         fc_message_put_hash_or_nil(&arguments, first ? NULL : &entry.entry.key_hash);
         err = fc_client_call(client, FC_VERB_COVERED, &arguments, &in);
         if (err != FC_OK)
@@ -127,6 +128,7 @@ enum fc_err fc_client_section(struct fc_client *client, const struct fc_hash *ma
     return fc_section_join(manifest, fetch_piece, client, out);
 }
 
+/* Gets the hash of the rule set in force. Returns FC_E_MISSING if there is none. */
 static enum fc_err fetch_hash_in_force(struct fc_client *client, struct fc_hash *hash)
 {
     struct fc_unpack in;

@@ -13,11 +13,13 @@
 
 /* A block in force, or a lifted one whose document the node still lacks. */
 struct fc_block {
+    /* The participant and key hash of the blocked entry, and the hash of the governors' record. */
     struct fc_hash participant, key_hash, record;
-    struct fc_span name;   /* of the participant */
-    struct fc_span key;    /* empty if the feed has no such entry */
-    struct fc_span reason; /* without the rule's tag */
-    uint64_t serial;       /* of several rules for one key, the highest serial wins */
+    struct fc_span name; /* of the participant */
+    struct fc_span key;  /* empty if the feed has no such entry */
+    /* The governors' reason, without the machine-readable tag that marks the record as a block. */
+    struct fc_span reason;
+    uint64_t serial; /* of several rules for one key, the highest serial wins */
     bool lifted;
 };
 
@@ -30,11 +32,13 @@ FC_MUST_USE enum fc_err fc_client_blocks(struct fc_client *client,
                                          const struct fc_hash *participant /* or NULL */,
                                          bool hosted, fc_block_each *each, void *ctx);
 
+/* Selects the entries that fc_client_covered visits. ENTRY is the one entry with the given key
+ * hash. PARTS are the further entries in which that entry continues, if it is a large dataset.
+ * BLOCKED are all entries of the feed that a block covers; the key hash is then ignored. */
 enum fc_covered { FC_COVERED_ENTRY, FC_COVERED_PARTS, FC_COVERED_BLOCKED };
 
-/* Visits, depending on `which`, the entry with this key hash, that entry's parts, or all entries of
- * the feed that blocks cover (`key_hash` is then ignored). The callback must not use the client.
- * Returns FC_E_VERSION if the node is of an earlier release. */
+/* Calls `each` for the entries of a participant's feed that `which` selects. The callback must not
+ * use the client. Returns FC_E_VERSION if the node is of an earlier release. */
 FC_MUST_USE enum fc_err fc_client_covered(
     struct fc_client *client, const struct fc_hash *participant, const struct fc_hash *key_hash,
     enum fc_covered which, enum fc_err (*each)(void *ctx, const struct fc_message_entry *entry),

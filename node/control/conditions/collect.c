@@ -69,6 +69,7 @@ enum fc_err fc_service_conditions(struct fc_call *call)
 {
     struct fc_conditions conditions = {0};
     struct fc_buf text = {0};
+    /* Check that the request's arguments were well-formed. */
     enum fc_err err = fc_call_ready(call);
     if (err == FC_OK)
         err = fc_conditions_of_service(call->service, call->now_ms, &conditions);

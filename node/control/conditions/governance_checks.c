@@ -52,6 +52,9 @@ static void add_finding(void *ctx, const struct fc_finding *finding)
     fc_conditions_add(ctx, conditions[finding->kind], "%s", finding->text);
 }
 
+/* Reports a dispute between rival charters, decisions that lost their force when the charter was
+ * replaced, and the warnings about governance ("findings") of oversight/findings.h. A count of 0
+ * raises no condition. */
 enum fc_err fc_conditions_check_findings(const struct fc_condition_check *check)
 {
     fc_conditions_add_count(check->out, FC_CONDITION_GOVERNANCE_HALTED, check->status->disputed);

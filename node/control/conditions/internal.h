@@ -5,6 +5,7 @@
 #include "node/control/conditions/collect.h"
 #include "node/state/config/config.h"
 
+/* What every check is given. All pointers are borrowed. */
 struct fc_condition_check {
     const struct fc_home *home;
     struct fc_replica *replica;

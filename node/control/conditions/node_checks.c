@@ -24,6 +24,7 @@ static void check_peers(const struct fc_condition_check *check)
 {
     const struct fc_message_status *status = check->status;
     const struct fc_core_status *core = &status->core;
+    /* When the node was last in sync or, if it never was, when it started. */
     const uint64_t synced_ms = core->synced_ms ? core->synced_ms : status->started_ms;
     /* `open` counts the connected peers, and `current_with` those that the node is in sync with,
      * apart from feeds that wait for disk space. */
@@ -33,7 +34,8 @@ static void check_peers(const struct fc_condition_check *check)
         fc_conditions_add_count(check->out, FC_CONDITION_BEHIND, 1);
 
     const char *unready_reason = fc_show_unready(status);
-    /* Scripts search the output of `status` for "in sync", so a warning must not contain it. */
+    /* A node that is catching up after a restore has a condition of its own. Scripts search the
+     * output of `status` for "in sync", so a reason that contains those words is reworded. */
     if (unready_reason && !status->health.restored)
         fc_conditions_add(check->out, FC_CONDITION_NOT_READY, "%s",
                           strstr(unready_reason, "in sync") ? "it has never caught up with a peer"
@@ -44,7 +46,8 @@ enum fc_err fc_conditions_check_network(const struct fc_condition_check *check)
 {
     const struct fc_message_status *status = check->status;
     struct fc_conditions *out = check->out;
-    /* fc_show_refused: the node takes itself for a member, but at least half of the members that it
+    /* The node is not a member if it has left or its operator is revoked. fc_show_refused covers a
+     * third case: the node takes itself for a member, but at least half of the members that it
      * reaches do not. */
     if (status->health.left || status->health.membership == FC_MEMBERSHIP_REVOKED ||
         fc_show_refused(status))
@@ -127,6 +130,7 @@ static int by_need_largest_first(const void *a, const void *b)
     return (x->needed_bytes < y->needed_bytes) - (x->needed_bytes > y->needed_bytes);
 }
 
+/* Reports the feeds that the node cannot fetch for lack of disk space, largest first. */
 enum fc_err fc_conditions_check_waiting_feeds(const struct fc_condition_check *check)
 {
     struct fc_waiting_feeds feeds;
@@ -135,6 +139,7 @@ enum fc_err fc_conditions_check_waiting_feeds(const struct fc_condition_check *c
         qsort(feeds.list, feeds.count, sizeof *feeds.list, by_need_largest_first);
     for (size_t i = 0; i < feeds.count; i++)
         add_waiting_feed(check, &feeds.list[i]);
+    /* With this many waiting, the node stops reading its peers' logs of new records. */
     fc_conditions_add_count(check->out, FC_CONDITION_NO_ROOM_AT_ALL,
                             feeds.count >= FC_SPACE_WAITING_MAX);
     free(feeds.list);

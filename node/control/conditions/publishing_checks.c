@@ -16,6 +16,8 @@ static void add_key_problem(void *ctx, const struct fc_key_problem *problem)
                           problem->key_name, fc_key_reason_text(problem->reason));
 }
 
+/* A "key gap" is something that the operator still has to do about a key, such as restoring a
+ * missing one or exporting one that has no copy. */
 static void add_key_gap(void *ctx, enum fc_key_gap gap, const uint8_t id[32], struct fc_span name)
 {
     static const struct {
@@ -44,6 +46,8 @@ enum fc_err fc_conditions_check_keys(const struct fc_condition_check *check)
     return fc_key_gaps_each(check->home, check->replica, add_key_gap, check->out);
 }
 
+/* A provider's groups are "unattended" if the node cannot update them by itself, for example
+ * because the feed key is sealed. That is a condition only once one of them is out of date. */
 static void add_unattended(void *ctx, const struct fc_unattended_groups *groups)
 {
     if (groups->stale_count > 0)
@@ -81,7 +85,8 @@ static void check_source(const struct fc_source *source, struct fc_conditions *o
                           source->name, source->counts.kept);
 }
 
-/* A source that a provider added in the browser is that provider's concern. */
+/* Sources that a provider added in the browser are skipped: they are that provider's concern, not
+ * the operator's. */
 enum fc_err fc_conditions_check_sources(const struct fc_condition_check *check)
 {
     struct fc_source *sources = NULL;

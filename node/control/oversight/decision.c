@@ -31,6 +31,8 @@ struct history {
     size_t count;
 };
 
+/* These two take a certificate, revocation or takedown. `governed` gives access to the fields that
+ * the latter two have in common. */
 static const struct fc_hash *participant_of(const struct fc_held *held)
 {
     return held->record.type == FC_RECORD_CERTIFICATE ? &held->certificate.participant
@@ -125,7 +127,9 @@ static bool is_ahead_of_chain(const struct fc_ledger *ledger, const struct fc_he
     return ancestor == current && charter != current;
 }
 
-/* Why a record that was signed under this charter does not count. */
+/* Returns the status of a record that was signed under `charter` and does not count. If that
+ * charter may still come into force, the record is only waiting: it is DISPUTED during a dispute,
+ * and has NO_EFFECT otherwise. Under any other charter it has LAPSED. */
 static enum fc_decision_status uncounted_status(const struct fc_ledger *ledger,
                                                 const struct fc_held *charter)
 {
@@ -147,8 +151,9 @@ static bool claims_signature(const struct fc_record *record, const struct fc_key
     return false;
 }
 
-/* Anyone can attach a signature under a governor's key, so each is verified. The governors of
- * `except`, which may be NULL, are left out. */
+/* Adds the names of the charter's governors who signed the record. Anyone can attach a signature
+ * under a governor's key, so each is verified. Governors who are also in `except`, which may be
+ * NULL, are left out. */
 static void add_signers(const struct fc_record *record, const struct fc_charter *charter,
                         const struct fc_charter *except, struct fc_decision *out)
 {
@@ -181,13 +186,15 @@ static void classify_charter(const struct fc_ledger *ledger, const struct fc_hel
         out->status = FC_DECISION_STATUS_SUPERSEDED;
     else
         out->status = uncounted_status(ledger, held);
+    /* A charter that is outside the chain, and is not simply next in line, is a rival. */
     if (out->status == FC_DECISION_STATUS_LAPSED || out->status == FC_DECISION_STATUS_DISPUTED)
         out->kind = FC_DECISION_KIND_RIVAL_CHARTER;
 }
 
 /* -- certificates and revocations -------------------------------------------------------------- */
 
-/* Whether `earlier` counts, or did for the governors who signed `later`. */
+/* Whether to take `earlier` into account when describing `later`. That is so if `earlier` counts
+ * now, or if both were signed under the same charter, so that it counted at that time. */
 static bool counted_for(const struct fc_ledger *ledger, const struct fc_held *earlier,
                         const struct fc_held *later)
 {
@@ -204,6 +211,7 @@ static enum fc_decision_kind later_certificate_kind(const struct fc_ledger *ledg
 {
     enum fc_decision_kind kind = FC_DECISION_KIND_RENEWAL;
     const uint64_t g = held->certificate.g;
+    /* Find the number of the previous certificate. */
     uint64_t previous_g = 0;
     for (size_t i = 0; i < history.count; i++) {
         const struct fc_held *other = history.records[i];
@@ -212,6 +220,7 @@ static enum fc_decision_kind later_certificate_kind(const struct fc_ledger *ledg
             previous_g = other->certificate.g;
     }
 
+    /* Look at the revocations that cover the previous certificate but not this one. */
     for (size_t i = 0; i < history.count; i++) {
         const struct fc_held *other = history.records[i];
         if (other->record.type != FC_RECORD_REVOCATION || other->revocation.g < previous_g ||
@@ -347,15 +356,17 @@ static struct fc_span without_block_tag(struct fc_span reason)
     return without_padding(rest);
 }
 
+/* Whether the record's key is the hash of this section name. */
 static bool is_key_of(const struct fc_takedown *takedown, struct fc_span section)
 {
     const struct fc_hash key = fc_key_hash(section);
     return fc_hash_eq(&takedown->key, &key);
 }
 
-/* Classifies a rule that sets a section. Such a rule has the federation's id in place of a
- * participant, and the hash of the section's name as its key. Nodes go by that hash, whatever name
- * the tag gives. */
+/* Classifies a rule that sets a "section", which is a named part of the federation's settings, such
+ * as the rule set or the trusted issuers. Such a rule is encoded as a takedown (see
+ * classify_takedown), with the federation's id in place of a participant, and the hash of the
+ * section's name as its key. Nodes go by that hash, whatever name the rule's tag gives. */
 static enum fc_decision_kind section_kind(const struct fc_takedown *takedown)
 {
     bool on;
@@ -376,6 +387,7 @@ static enum fc_decision_status rule_status(const struct fc_ledger *ledger,
 {
     if (fc_ledger_is_suspended(ledger, &held->record.hash))
         return FC_DECISION_STATUS_DISPUTED;
+    /* The ruling is the rule that wins among all those for the same participant and key. */
     const struct fc_ruling ruling =
         fc_ledger_ruling(ledger, &held->takedown.participant, &held->takedown.key);
     return ruling.held == held ? FC_DECISION_STATUS_IN_FORCE : FC_DECISION_STATUS_SUPERSEDED;
@@ -425,6 +437,8 @@ static void apply_privacy(const struct fc_classifier *classifier, const struct f
         fc_privacy_rule(classifier->ledger, &held->takedown.federation, &classifier->privacy);
     if (!privacy.on)
         return;
+    /* The federation is private. The latest "private on" rule is therefore the one in force, and no
+     * "private off" rule is. */
     if (fc_hash_eq(&privacy.last.record, &held->record.hash))
         out->status = FC_DECISION_STATUS_IN_FORCE;
     else if (out->kind == FC_DECISION_KIND_PUBLIC && out->status == FC_DECISION_STATUS_IN_FORCE)

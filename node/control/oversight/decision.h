@@ -33,8 +33,9 @@
     X(CONFLICTING_CHARTERS, "conflicting_charters",                                                \
       "evidence of two charters that contradict each other")
 
-/* X(ID, name in JSON, words in `fedcat log`). Evidence has the status NONE, because it decides
- * nothing. */
+/* The statuses of a decision, as X(ID, name in JSON, words in `fedcat log`). NULL means that
+ * nothing is shown. A record of evidence, which proves that two signed records contradict each
+ * other, has the status NONE because it decides nothing. */
 #define FC_DECISION_STATUS_TABLE(X)                                                                \
     X(NONE, NULL, NULL)                                                                            \
     X(IN_FORCE, "in_force", NULL)                                                                  \
@@ -74,15 +75,18 @@ struct fc_decision {
     enum fc_decision_kind kind;
     enum fc_decision_status status;
     struct fc_hash participant;
-    bool is_listed;      /* the ledger lists that participant */
-    struct fc_span name; /* of the participant, the section or the charter */
-    bool changes[FC_DECISION_CHANGES];
-    struct fc_span previous_name; /* set if the certificate changes the name */
-    uint64_t charter_version;
-    struct fc_hash key_hash; /* of the entry */
-    struct fc_span reason;   /* without the machine-readable tag of a rule */
-    /* The governors whose signatures verify, as the record's own charter names them. For a charter,
-     * also those of the one before it. */
+    bool is_listed; /* the participant is in the ledger's list of members */
+    /* The name of the participant, of the charter, or of the section of the federation's rules that
+     * the decision sets. */
+    struct fc_span name;
+    bool changes[FC_DECISION_CHANGES]; /* what differs from the previous certificate */
+    struct fc_span previous_name;      /* set if the certificate changes the name */
+    uint64_t charter_version;          /* set if the record is a charter */
+    struct fc_hash key_hash;           /* of the entry that a takedown, block or lift names */
+    struct fc_span reason;             /* without the machine-readable tag of a rule */
+    /* The names of the governors whose signatures verify, taken from the charter under which the
+     * record was signed. If the record is itself a charter, both its own governors and those of the
+     * previous charter are included. */
     struct fc_span signers[FC_SIGNATURES_MAX];
     uint32_t signer_count;
     uint32_t signatures_checked; /* valid or not; a measure of the work done */
@@ -92,16 +96,17 @@ struct fc_decision {
  * The ledger must not change before fc_classifier_finish. */
 struct fc_classifier {
     const struct fc_ledger *ledger;
+    /* What the node remembers about earlier rules that made the federation private. */
     struct fc_privacy_memory privacy;
-    /* Certificates and revocations by participant, listed when they are first needed. */
+    /* All certificates and revocations, sorted by participant. The list is built on first use. */
     const struct fc_held **memberships;
     size_t membership_count;
 };
 
 void fc_classifier_finish(struct fc_classifier *classifier);
 
-/* Classifies a record of the classifier's ledger. Returns FC_E_ARG if that type of record is not a
- * decision, or FC_E_NOMEM. */
+/* Classifies `held`, a record stored in the classifier's ledger. Returns FC_E_ARG if that type of
+ * record is not a decision, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_decision_classify(struct fc_classifier *classifier,
                                              const struct fc_held *held, struct fc_decision *out);
 
