@@ -20,6 +20,7 @@ enum fc_err fc_decision_details_read(struct fc_replica *replica, const struct fc
             out->imposed = fc_ledger_imposes(fc_replica_ledger(replica), &held->certificate);
     }
 
+    /* A takedown has only the hash of the entry's key, so look the key up in the feed. */
     if (err != FC_OK || held->record.type != FC_RECORD_TAKEDOWN)
         return err;
     err = fc_replica_entry(replica, &takedown->participant, &takedown->key, key_buf, &entry);
@@ -29,7 +30,8 @@ enum fc_err fc_decision_details_read(struct fc_replica *replica, const struct fc
     return err == FC_E_MISSING || err == FC_E_CORRUPT ? FC_OK : err;
 }
 
-/* Handles FC_VERB_DECISION. */
+/* Handles FC_VERB_DECISION, whose argument is a record's hash. fc_call_ready checks that the
+ * arguments were well-formed. */
 enum fc_err fc_service_decision(struct fc_call *call)
 {
     struct fc_hash hash = fc_message_get_hash(&call->in);

@@ -5,6 +5,7 @@
 #include "node/control/render/show.h"
 #include "node/os/terminal.h"
 
+/* `name` is used in JSON and `words` in text. For a status, NULL means that it is not shown. */
 struct wording {
     const char *name, *words;
 };

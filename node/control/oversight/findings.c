@@ -105,8 +105,9 @@ static int compare_followers(const void *a, const void *b)
     return memcmp(a, b, sizeof(struct follower));
 }
 
-/* Whether a node that follows this charter disagrees with ours. Either the charter is outside our
- * chain, or its successor has a rival and that node has not settled the dispute. */
+/* Whether a node that follows `charter` disagrees with this node. It does if that charter is not in
+ * our chain. It also does if the next charter in our chain has a rival, because the other node is
+ * then stuck before a dispute that we have settled. */
 static bool is_other_side(const struct fc_ledger *ledger, const struct fc_hash *charter)
 {
     struct fc_hash rival;
@@ -157,9 +158,9 @@ static enum fc_err report_split(const struct inspection *inspection)
     return FC_OK;
 }
 
-/* Reports a "private on" rule that neither counts nor is outranked by a "private off". Nothing is
- * reported during a dispute: the rules of both sides are then suspended, which `status` already
- * says. */
+/* Reports a "doubtful" rule: one that made the federation private and is no longer in force,
+ * although no "private off" rule has replaced it. Nothing is reported during a dispute between
+ * charters: the rules of both sides are then suspended, which `status` already says. */
 static void report_privacy_rule(const struct inspection *inspection)
 {
     const struct fc_hash federation = fc_replica_federation(inspection->replica);
@@ -181,6 +182,8 @@ static void report_privacy_rule(const struct inspection *inspection)
 
 /* -- members ----------------------------------------------------------------------------------- */
 
+/* Reports the members to whom the governors have recently given a key that the member did not
+ * choose. FC_TRAIT_FOREIGN_KEYS narrows the search to those for whom that is possible. */
 static enum fc_err report_imposed_keys(const struct inspection *inspection)
 {
     static const char *const texts[] = {[FC_IMPOSED_FEED_KEY] = "a feed key that it did not choose",

@@ -1,5 +1,8 @@
-/* Findings: acts of governors, retired keys and members that an operator should know about.
- * `status`, the log and the metrics all report this one list. */
+/* Findings are warnings about governance: acts of governors, retired keys and members that an
+ * operator should know about. `status`, the log and the metrics all report this one list.
+ *
+ * Two charters with the same predecessor are "rivals", and a node chooses between them by "pinning"
+ * one. A charter's "carry list" names the earlier decisions that it keeps in force. */
 #ifndef FC_NODE_CONTROL_OVERSIGHT_FINDINGS_H
 #define FC_NODE_CONTROL_OVERSIGHT_FINDINGS_H
 

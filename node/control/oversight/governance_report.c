@@ -1,4 +1,5 @@
-/* The control request that reports which charter is settled here, and the findings. */
+/* Handles FC_VERB_GOVERNANCE. The response is JSON that says which charter is settled on this node,
+ * and lists the warnings about governance (findings.h). */
 #include "node/control/oversight/findings.h"
 #include "node/control/rpc/call.h"
 #include "store/core/local/settling.h"

@@ -75,7 +75,9 @@ static enum fc_err download(struct fc_receipt_source *source, const struct fc_pr
                         source->error.text[0] ? source->error.text : fc_err_text(err));
 }
 
-/* Checks the last receipt as a checker will: as part of the whole proof, which is left in `out`. */
+/* Verifies the last of `count` receipts in the way that the proof's recipient will: it attaches all
+ * of them to the proof, in the scratch buffer `out`, and checks the whole. In the messages, "it" is
+ * the node that gave the receipt. */
 static enum fc_err verify_last(const struct fc_receipt_query *query, const struct fc_span *receipts,
                                uint32_t count, struct fc_buf *out, struct fc_error *error)
 {

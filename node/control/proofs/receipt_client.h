@@ -19,7 +19,7 @@ struct fc_receipt_source {
 };
 
 struct fc_receipt_query {
-    struct fc_span proof;
+    struct fc_span proof; /* the encoded proof that an entry is in the catalogue */
     struct fc_hash federation;
     uint64_t timeout_ms; /* for each source */
     struct fc_receipt_source sources[FC_RECEIPTS_MAX];

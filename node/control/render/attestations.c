@@ -14,7 +14,8 @@ static void put_time(struct fc_json *json, const char *key, uint64_t at_ms)
         fc_json_time(json, key, at_ms);
 }
 
-/* The members that an attestation has in common with a certification. */
+/* Writes the JSON members that the items of "attestations" and of "certifications" have in common.
+ * A scheme is the standard that is attested. */
 static void put_certificate(struct fc_json *json, const struct fc_attestation *attestation,
                             uint64_t now_ms)
 {
@@ -73,6 +74,8 @@ void fc_attestations_packed_json(struct fc_json *json, struct fc_span packed, ui
     if (fc_attestations_unpack(packed, &arena, &attestations) == FC_OK) {
         fc_attestations_json(json, attestations, now_ms);
     } else {
+        /* Mark the JSON writer's buffer as failed, so that writing the document reports an
+         * error. */
         struct fc_buf *out = fc_json_members(json);
         if (out)
             out->failed = true;

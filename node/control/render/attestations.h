@@ -21,7 +21,9 @@ void fc_attestations_packed_json(struct fc_json *json, struct fc_span packed, ui
 void fc_attested_certifications_json(struct fc_json *json, struct fc_attestations attestations,
                                      uint64_t now_ms);
 
-/* Whether the attestation has no problem, and is about the offer rather than its provider. */
+/* Whether the attestation is shown as a certification of the offer, such as ISO 27001. It must have
+ * no problem, and be about the offer rather than its provider. This has nothing to do with a
+ * participant's membership certificate. */
 static inline bool fc_attestation_is_certificate(const struct fc_attestation *attestation)
 {
     return attestation->problem == FC_PROBLEM_NONE && attestation->kind != FC_ATTESTATION_PROVIDER;

@@ -106,13 +106,15 @@ void fc_citation_write(const struct fc_description *description, const char *lan
     if (!title || !description->kind || strcmp(description->kind, "dataset") != 0)
         return;
 
-    /* Cite the provider if there is no publisher. If there are several providers other than the
-     * creators (equal pointers mean the same list), `provider` has no name, so no publisher is
-     * cited. */
+    /* The provider is cited as the publisher if the document names no publisher. There is one
+     * special case: a dataset with several providers that are not simply its creators is cited
+     * without any publisher. `provider` has no name then, so the assignment below gives NULL. If
+     * the providers are the creators, both lists share one array. */
     const bool has_separate_providers = description->several_providers &&
                                         description->providers.items != description->creators.items;
     if (!publisher || has_separate_providers)
         publisher = text_for(description, language, description->provider.names);
+    /* Only the year is cited, so the date must start with one. */
     if (date && strspn(date, "0123456789") != YEAR_DIGITS)
         date = NULL;
 

@@ -101,6 +101,8 @@ static enum fc_err list_part(struct listing *listing, struct fc_span key)
     const struct fc_hash key_hash = fc_key_hash(key);
     struct fc_buf content = {0};
     struct fc_document part = {0};
+    /* Describe the part with the main entry's supplement: the statements of the entries that it
+     * links to. */
     const struct fc_document_extras links = {.supplement = files->extras.supplement};
     enum fc_err err = files->read(files->ctx, &key_hash, &content);
     if (err == FC_OK)
@@ -119,6 +121,7 @@ static enum fc_err list_part(struct listing *listing, struct fc_span key)
     return err;
 }
 
+/* Appends the span itself, not its bytes: the buffer serves as an array of struct fc_span. */
 static enum fc_err add_key(void *ctx, struct fc_span key)
 {
     fc_buf_append(ctx, &key, sizeof key);

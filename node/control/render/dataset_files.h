@@ -1,5 +1,6 @@
-/* The files and services of a dataset, including those that an import moved into parts
- * (store/core/record/part.h). Parts are read one at a time. */
+/* Lists the files and services (DCAT distributions) of a dataset. A dataset that is too large for
+ * one entry continues in further entries, its "parts" (store/core/record/part.h). The listing
+ * covers those too, reading one at a time, and can be resumed from a position. */
 #ifndef FC_NODE_CONTROL_RENDER_DATASET_FILES_H
 #define FC_NODE_CONTROL_RENDER_DATASET_FILES_H
 
@@ -22,13 +23,16 @@ bool fc_files_cursor_parse(struct fc_span text, struct fc_files_position *out);
 /* A request to list an entry's files, and its progress. All pointers are borrowed. */
 struct fc_files {
     struct fc_span key, content; /* of the entry */
+    /* What the node has derived for the entry: statements from linked entries, and attestations. */
     struct fc_document_extras extras;
     const struct fc_description *about; /* the entry's description */
-    /* Appends the document of another entry of the feed. If it is NULL, the listing stops before
-     * the first part. */
+    /* Reads a part: appends the document of the feed's entry with this key hash to `out`. If this
+     * is NULL, the listing stops before the first part. */
     enum fc_err (*read)(void *ctx, const struct fc_hash *key_hash, struct fc_buf *out);
     void *ctx;
-    size_t limit;    /* stop after this many files, or after a few parts; 0 lists them all */
+    /* The most files to list, or 0 for all. With a limit, the listing also stops after reading a
+     * few parts, to bound the work. */
+    size_t limit;
     uint64_t now_ms; /* the time at which the JSON output evaluates certificates */
     /* Adds members to the JSON of a file; may be NULL. `language` is the document's own. */
     enum fc_err (*extend_json)(const void *ctx, struct fc_json *json,

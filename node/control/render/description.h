@@ -7,7 +7,8 @@
 #include "node/control/render/dataset_files.h"
 #include "store/util/json/json.h"
 
-/* Writes `files->about` as an object, with the files that `files` selects. */
+/* Writes the description in `files->about` as a JSON object named `key`. It includes the dataset's
+ * files from `files->at` on, up to `files->limit`. */
 FC_MUST_USE enum fc_err fc_description_json(struct fc_json *json, const char *key,
                                             struct fc_files *files);
 
@@ -17,6 +18,7 @@ FC_MUST_USE enum fc_err fc_description_files_json(struct fc_json *json, struct f
 /* Prints the lines of `get --about` for licences, time covered, files and the citation. */
 FC_MUST_USE enum fc_err fc_description_print(struct fc_files *files, FILE *out);
 
+/* How many files fc_description_print_urls printed, and how many it skipped for each reason. */
 struct fc_url_counts {
     uint32_t printed, without_url, withdrawn;
 };

@@ -51,7 +51,9 @@ static void put_texts(const struct writer *writer, const char *key, struct fc_de
     fc_json_end(writer->json);
 }
 
-/* Writes a value as an object, which is left open for more members. */
+/* Writes a value, such as a licence or a format, as an object that is left open for more members.
+ * `value->code` is its entry in a known code list, if it has one. A theme also gets the EU data
+ * theme that it corresponds to. */
 static void begin_value(const struct writer *writer, const struct fc_desc_value *value,
                         bool is_theme)
 {
@@ -62,6 +64,7 @@ static void begin_value(const struct writer *writer, const struct fc_desc_value 
     put_text(writer, "iri", code && !value->iri ? code->iri : value->iri);
     if (is_theme)
         put_text(writer, "data_theme", fc_desc_data_theme(value));
+    /* Here "open" means an open licence. */
     if (code && code->open)
         fc_json_bool(writer->json, "open", true);
     put_texts(writer, "labels", value->labels);
@@ -433,6 +436,8 @@ enum fc_err fc_description_json(struct fc_json *json, const char *key, struct fc
     fc_citation_write(about, NULL, files->key, &citation);
     if (citation.len > 0)
         fc_json_span(json, "citation", fc_buf_span(&citation));
+    /* These say which linked entries added statements to the description, which links added none,
+     * and whether a limit kept some links from being followed. */
     put_strings(&writer, "assembled_from", about->assembled_from);
     put_strings(&writer, "unresolved", about->unresolved);
     if (about->links_cut)
