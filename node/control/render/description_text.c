@@ -1,4 +1,5 @@
-/* The description as lines of text. */
+/* Prints an entry's description for `fedcat get`. Each field has its label in a left-hand column,
+ * and one value on each line. */
 #include <inttypes.h>
 #include <string.h>
 
@@ -49,7 +50,9 @@ static void print_lines(struct printer *printer, const char *label, struct fc_de
     }
 }
 
-/* Scripts read the "license" lines, so a licence's IRI stands alone there. */
+/* Prints a "license" line for each licence, with only its IRI, or its name if it has no IRI,
+ * because scripts read these lines. The known names of those IRIs follow on "license_name"
+ * lines. */
 static void print_licenses(struct printer *printer, struct fc_desc_values licenses)
 {
     printer->label = "license";

@@ -5,7 +5,8 @@
 #include "node/os/terminal.h"
 #include "store/model/description/document.h"
 
-/* The output name and form of each field. FC_FACT_SAID is a text in several languages. Fields
+/* The output name and the form of each field. The form is TEXT (a string), FLAG (a boolean), LIST
+ * (an array), or SAID (a text in several languages, written as an object keyed by language). Fields
  * without a name are not shown. */
 static const struct {
     const char *name;

@@ -9,8 +9,8 @@
 
 /* -- why an attestation does not count --------------------------------------------------------- */
 
-/* The text before and after the attestation's `detail`. If `after` is NULL, the detail is left
- * out. */
+/* An explanation, as the text before and after the attestation's `detail`, which names the entry,
+ * status list or issuer concerned. If `after` is NULL, `before` is the whole explanation. */
 struct sentence {
     const char *before, *after;
 };
@@ -171,6 +171,8 @@ void fc_label_alerts_json(struct fc_json *json, const struct fc_label_alerts *al
 const char *fc_label_loss_text(const struct fc_label_loss *loss, bool dry_run,
                                char out[FC_LABEL_TEXT_BYTES])
 {
+    /* The changed entry is the offer itself (FC_LOSS_OFFER), an entry that the offer uses, or the
+     * entry that contains the label (FC_LOSS_CARRIER). */
     (void)snprintf(out, FC_LABEL_TEXT_BYTES, "the change to %s %s the label \"%s\" from %s on %s%s",
                    loss->entry, dry_run ? "would end" : "ends", loss->scheme, loss->issuer,
                    loss->cause == FC_LOSS_OFFER ? "that offer" : loss->offer,
@@ -183,6 +185,7 @@ void fc_label_losses_json(struct fc_json *json, const char *name, struct fc_labe
 {
     /* Indexed by the loss's `cause`. */
     static const char *const causes[] = {"offer", "linked_entry", "label"};
+    /* `named` lists the losses that are reported one by one. */
     if (losses->named_count == 0)
         return;
     fc_json_object(json, name);

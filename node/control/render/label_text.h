@@ -1,4 +1,6 @@
-/* What a provider is told about its labels and register rows, in English and as JSON. */
+/* Messages to a provider about the attestations of its offers (labels and register rows), in
+ * English and as JSON. An "alert" says that an attestation has ended or is about to expire. A
+ * "loss" is a label that stops counting because of a change that the provider publishes. */
 #ifndef FC_NODE_CONTROL_RENDER_LABEL_TEXT_H
 #define FC_NODE_CONTROL_RENDER_LABEL_TEXT_H
 
