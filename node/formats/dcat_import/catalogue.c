@@ -41,6 +41,7 @@ enum fc_err fc_catalogue_close(struct fc_catalogue *catalogue)
     if (err != FC_OK)
         return err;
     fc_rdf_sort(catalogue->rdf);
+    /* Give listed resources the classes and IRIs that they lack. */
     err = fc_dcat_listed_classes(catalogue->rdf);
     if (err == FC_OK)
         err = fc_dcat_listed_names(catalogue->rdf);

@@ -27,8 +27,8 @@ struct fc_inventory { /* all zero is empty */
     bool complete_only;     /* the server cannot list changes, so always harvest everything */
     bool interrupted;       /* an error came in place of the list's next page */
     uint64_t unidentified;  /* skipped records that cannot be matched to their entries */
-    /* Set through the functions below. */
-    /* the listed records, and the explicit deletions */
+    /* The rest is set through the functions below. These two hold the listed records and the
+     * explicit deletions. */
     struct fc_inventory_records records, deleted;
     bool has_total, has_size;
     /* The smallest and largest total that any page announced, and the size of the whole source. */
