@@ -15,7 +15,7 @@ bool fc_dcat_is_entry(const struct fc_rdf *rdf, fc_rdf_id id)
         return fc_rdf_object(rdf, id, FC_DCAT "inCatalog") != FC_RDF_NONE;
     for (size_t i = 0; i < sizeof entries / sizeof entries[0]; i++)
         if (fc_rdf_has_type(rdf, id, entries[i]))
-            /* nor are the parts of a large dataset */
+            /* The parts of a very large dataset have its class, but do not count as entries. */
             return !fc_part_is(fc_rdf_term(rdf, id).text);
     return false;
 }

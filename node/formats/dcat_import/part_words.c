@@ -44,7 +44,7 @@ static enum fc_err list_words(struct fc_part_words *words, const struct fc_rdf *
             fc_part_is(fc_rdf_term(rdf, triples[i].s).text))
             continue;
         while (fc_word_next(&reader, &word)) {
-            /* too long for a word: a number or a hash */
+            /* Anything this long is a number or a hash, not a word. */
             if (word.end - word.at > FC_WORD_BYTES_MAX)
                 continue;
             if (!fc_list_room(words->list, words->count, words->cap))

@@ -30,7 +30,7 @@ enum {
     WORDS_BYTES_MAX = 256 * 1024,     /* the word lists of all parts together */
     /* Leaves space for the word lists, and 128 KiB for the list of parts. */
     MAIN_BYTES_MAX = FC_CONTENT_BYTES_MAX - WORDS_BYTES_MAX - 128 * 1024,
-    /* the largest estimated size at which a part is tried */
+    /* Items are tried as one part if their estimated size is at most this. */
     PART_BYTES = FC_CONTENT_BYTES_MAX / 4 * 3,
     HASH_BYTES = 16, /* of a part's hash, as listed in the main document */
 };
@@ -42,7 +42,7 @@ struct item { /* a statement of the entry, with the nodes it reaches */
 
 struct partitioner {
     struct fc_dcat_cut *cut;
-    /* the size limit, and the callbacks for documents and failures */
+    /* The size limit, and the callbacks for documents and failures. */
     const struct fc_dcat_split *split;
     fc_rdf_id entry;
     struct fc_span iri; /* NUL-terminated */
