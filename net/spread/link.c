@@ -1,6 +1,8 @@
-/* Plumtree's table of links, their latencies, and sending over them. A link is an index into the
- * table, or FC_GROUP_NONE. The first FC_TREE_FEW_LINKS are searched linearly, and a hub's further
- * ones through a hash table. A group (groups.h) is this node's state for one broadcast tree. */
+/* The Plumtree broadcast module's table of links: lookup by key, latencies, and sending.
+ *
+ * A link is identified by its index in the table, and FC_GROUP_NONE means "no link". The first
+ * FC_TREE_FEW_LINKS entries are searched linearly. Any further ones, which a hub has, are found
+ * through a hash table. A group (groups.h) is this node's state for one broadcast tree. */
 #include "net/spread/internal.h"
 
 /* Fibonacci hashing of the key's first eight bytes. */
@@ -45,6 +47,8 @@ static bool grow_table(struct fc_spread *spread)
     return true;
 }
 
+/* Adds a link in the first free entry. Returns FC_GROUP_NONE if the table is full or memory runs
+ * out. */
 uint16_t fc_tree_add_link(struct fc_spread *spread, const struct fc_key *key)
 {
     uint16_t link = 0;
@@ -73,8 +77,9 @@ void fc_tree_remove_link(struct fc_spread *spread, uint16_t link)
     spread->open_count--;
 }
 
-/* Makes a new group push over all links, or over those that asked for all unknown groups
- * (`rest`). */
+/* Chooses the "eager" links of a new tree, over which its updates are sent in full. With `all`,
+ * every open link is eager. Otherwise only those are whose peers have asked for the updates of all
+ * trees that are not yet known here (`rest`). */
 void fc_tree_start_group(const struct fc_spread *spread, struct fc_group *group, bool all)
 {
     for (uint32_t i = 0; i < spread->link_cap; i++)
@@ -94,7 +99,9 @@ uint64_t fc_tree_round_us(struct fc_spread *spread, uint16_t link)
     return peer->round_us;
 }
 
-/* Returns the mean one-way latency of the measured links, which is cached for a second. */
+/* Returns the mean one-way latency of the measured links, or FC_TREE_HOP_US if none is measured.
+ * The result is cached for a second, until `hop_at_us`. It is never 0, which stands for an empty
+ * cache. */
 uint64_t fc_tree_hop_us(struct fc_spread *spread)
 {
     uint64_t sum_us = 0, count = 0;
@@ -130,6 +137,7 @@ void fc_tree_send(struct fc_spread *spread, uint16_t link, const struct fc_sprea
     fc_buf_finish(&bytes);
 }
 
+/* Sends a control message of this kind about the one tree with this id. */
 void fc_tree_send_group(struct fc_spread *spread, enum fc_spread_kind kind, uint16_t link,
                         uint32_t id)
 {

@@ -1,5 +1,6 @@
-/* Sets of links as bits. A table's rows end in one word per set for every 32 links, so a node pays
- * only for as many links as it has had at once. */
+/* Bit sets of links, for the broadcast module's tables. Each row of such a table ends in bit sets
+ * with one bit per link. The rows are widened when the number of links grows, so a node with few
+ * links needs little memory. */
 #ifndef FC_NET_SPREAD_LINK_BITS_H
 #define FC_NET_SPREAD_LINK_BITS_H
 

@@ -6,12 +6,15 @@
 #include "net/transport/priv.h"
 #include "store/util/text.h"
 
-/* While other addresses remain, one gets the handshake timeout divided by this. That is enough to
- * survive a lost first packet. */
+/* An attempt on any address but the last gets only the handshake timeout divided by this. That is
+ * still enough to survive the loss of its first packet. */
 enum { TIMEOUT_DIVISOR = 4 };
 _Static_assert(FC_ADDRESSES_MAX - 1 <= TIMEOUT_DIVISOR,
                "the last is reached within the time of one");
 
+/* Starts to connect a ZeroMQ DEALER socket to the address. The socket's monitor will report the
+ * outcome. `last` is set if no other address remains. Returns false if the attempt could not be
+ * started. */
 static bool try_address(struct fc_transport *transport, struct fc_transport_link *link,
                         const struct fc_address *address, bool last)
 {
@@ -54,9 +57,10 @@ void fc_dial_next(struct fc_transport *transport, struct fc_transport_link *link
         fc_link_down(transport, link);
 }
 
-/* Updates the dial's addresses, and returns whether to keep waiting for the lookup. If that is
- * slow, previously known addresses are used. */
-static bool is_resolving(struct fc_transport *transport, struct fc_dial *dial)
+/* Copies the host's addresses, as far as they are known, into the dial. Returns true if a lookup is
+ * in progress and the dial should go on waiting for it. The wait is shorter if addresses from an
+ * earlier lookup are there to fall back on. */
+static bool poll_dns_and_keep_waiting(struct fc_transport *transport, struct fc_dial *dial)
 {
     uint64_t waited_ms = transport->now_ms - dial->began_ms;
     return fc_names_get(transport->names, dial->host, transport->now_ms, &dial->addresses) ==
@@ -68,7 +72,7 @@ static bool is_resolving(struct fc_transport *transport, struct fc_dial *dial)
 /* Continues a dial that waits for DNS. Returns false if it must wait longer. */
 bool fc_dial_named(struct fc_transport *transport, struct fc_transport_link *link)
 {
-    if (is_resolving(transport, link->dial))
+    if (poll_dns_and_keep_waiting(transport, link->dial))
         return false;
     fc_dial_next(transport, link);
     return true;
@@ -96,9 +100,10 @@ enum fc_err fc_transport_dial(struct fc_transport *transport, const struct fc_ke
     struct fc_transport_link *link = fc_link_create(transport, key, false);
     if (!link)
         return FC_E_BOUND;
-    fc_transport_tick(transport);
+    fc_transport_tick(transport); /* updates transport->now_ms */
     link->dial = dial_create(endpoint, transport->now_ms);
-    if (link->dial && (is_resolving(transport, link->dial) || try_next_address(transport, link)))
+    if (link->dial &&
+        (poll_dns_and_keep_waiting(transport, link->dial) || try_next_address(transport, link)))
         return FC_OK;
     fc_link_end(transport, link);
     return FC_E_IO;

@@ -17,9 +17,13 @@ enum stage { IDLE, QUEUED, RESOLVING };
 
 struct name {
     char host[FC_HOST_BYTES_MAX + 1];
+    /* The addresses from the last successful lookup. */
     struct fc_addresses known;
     enum stage stage;
-    bool unanswered; /* its last lookup got no answer, nor has any other since */
+    /* Set if no name server answered this name's last lookup. An answer for any name clears it. */
+    bool unanswered;
+    /* When the last lookup was queued, when its result expires, and when a caller last asked for
+     * the name. */
     uint64_t asked_ms, fresh_until_ms, used_ms;
 };
 
@@ -28,7 +32,8 @@ struct fc_names {
     struct fc_lookup lookup;
     int wake_fd; /* -1: the owner is gone */
     uint32_t threads;
-    uint64_t now_ms, answered_ms; /* when a name server last answered */
+    /* The time that the owner last passed in, and the time when a name server last answered. */
+    uint64_t now_ms, answered_ms;
     struct name *list[FC_NAMES_KEPT];
     uint32_t count;
 };
@@ -83,6 +88,8 @@ static void interleave(const struct fc_address *found, size_t count, struct fc_a
     }
 }
 
+/* Returns the name that has been queued longest. Returns NULL if there is none, or if the owner has
+ * destroyed the resolver. */
 static struct name *next_waiting(struct fc_names *names)
 {
     struct name *oldest = NULL;
@@ -211,7 +218,7 @@ enum fc_err fc_names_get(struct fc_names *names, const char *host, uint64_t now_
         if (name->stage == IDLE && now_ms >= name->fresh_until_ms)
             queue_lookup(names, name);
         else if (name->stage == QUEUED && names->threads == 0)
-            add_thread(names);
+            add_thread(names); /* an earlier attempt to start one failed */
         *addresses = name->known;
         if (name->stage != IDLE)
             err = FC_E_AGAIN;
@@ -222,8 +229,9 @@ enum fc_err fc_names_get(struct fc_names *names, const char *host, uint64_t now_
     return err;
 }
 
-/* Whether a name is in use, and its last lookup got no answer or its current one is overdue. It
- * stays unanswered during a retry. */
+/* Whether a name that is in use gets no answer from the name servers. Either its last lookup got
+ * none, or its current lookup is overdue and no other name has been answered since that began. A
+ * name stays unanswered during a retry. */
 static bool is_unanswered(const struct fc_names *names, const struct name *name)
 {
     const bool in_use = names->now_ms < name->used_ms + FC_NAMES_WANTED_MS;
@@ -247,8 +255,8 @@ uint32_t fc_names_unanswered(struct fc_names *names, char host[FC_HOST_BYTES_MAX
     return count;
 }
 
-/* Once peers have dialled us, nothing may look these names up again, and we would never learn that
- * DNS has recovered. */
+/* Repeats the lookup of one unanswered name, to find out whether DNS has recovered. Nothing else
+ * may do so, because this node stops dialling the peers that have dialled it. */
 static void retry_unanswered(struct fc_names *names)
 {
     for (uint32_t i = 0; i < names->count; i++) {

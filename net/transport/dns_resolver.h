@@ -14,7 +14,7 @@
 enum {
     FC_ADDRESSES_MAX = 5, /* per name: more are not tried */
     FC_LOOKUPS_MAX = 16,  /* at a time; others wait */
-    FC_NAMES_KEPT = 1024,
+    FC_NAMES_KEPT = 1024, /* the size of the cache */
     FC_NAMES_FRESH_MS = 60 * 1000,
     FC_NAMES_TIMEOUT_MS = 4 * 1000,     /* a slower answer counts as none */
     FC_NAMES_WANTED_MS = 3 * 60 * 1000, /* a name is in use for this long after a request */

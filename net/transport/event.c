@@ -8,7 +8,9 @@
 
 enum { SPARE_MAX = 64 };
 
-/* Bytes on the wire: the frame header (ZMTP 3), and the CurveZMQ box around flags and message. */
+/* Returns how many bytes a message of `len` bytes takes on the TCP connection. CurveZMQ's
+ * encryption adds a fixed overhead, and ZMTP 3 adds a frame header whose size depends on the
+ * length. */
 static size_t wire_bytes(size_t len)
 {
     enum { BOX_BYTES = 33, SHORT_HEADER_BYTES = 2, LONG_HEADER_BYTES = 9 };
@@ -63,7 +65,9 @@ void fc_transport_message_give(struct fc_transport *transport, struct fc_transpo
     transport->spare_count++;
 }
 
-/* Turns a message into an event. Its bytes stay valid until fc_transport_release. */
+/* Turns a received message into an event, and keeps the message in the `held` list, so that its
+ * bytes stay valid until fc_transport_release. Also deducts it from the connection's unread bytes.
+ * `link->watched` is the connection's number in intake_monitor.h, which counts those. */
 void fc_transport_hand_out(struct fc_transport *transport, const struct fc_transport_link *link,
                            struct fc_transport_message *message, struct fc_event *event)
 {
@@ -90,6 +94,8 @@ void fc_transport_release(struct fc_transport *transport)
     }
 }
 
+/* Advances the transport's clock by the timer ticks that have passed. Returns false if there were
+ * none. */
 bool fc_transport_tick(struct fc_transport *transport)
 {
     uint64_t count = 0;

@@ -16,16 +16,17 @@ struct fc_address {
 
 struct fc_lookup {
     void *ctx;
-    /* Writes at most `max` addresses in order of preference (RFC 6724) and returns their number; 0:
-     * there are none; FC_LOOKUP_UNANSWERED: no name server answered. May block indefinitely, and is
-     * called from several threads at once. */
+    /* Writes at most `max` addresses in order of preference (RFC 6724), and returns their number.
+     * Returns 0 if the name has none, and FC_LOOKUP_UNANSWERED if no name server answered. It may
+     * block indefinitely, and is called from several threads at once. */
     size_t (*find)(void *ctx, const char *host, struct fc_address *list, size_t max);
 };
 
 extern const struct fc_lookup fc_lookup_system;
 
-/* The addresses of a network interface such as "eth0" that need no scope id; 0: there are none, or
- * no such interface. */
+/* Writes at most `max` addresses of a network interface such as "eth0", and returns their number.
+ * Link-local IPv6 addresses are skipped, because they need a scope id. Returns 0 if there is no
+ * such interface. */
 size_t fc_lookup_interface(const char *name, struct fc_address *list, size_t max);
 
 #endif

@@ -40,7 +40,7 @@ struct fc_intake {
     pthread_mutex_t lock; /* guards the fields below */
     struct connection *list;
     uint32_t count, cap;
-    uint32_t open;
+    uint32_t open;       /* the entries of `list` that are in use */
     bool has_handshakes; /* some connection is in its handshake */
     void *monitor;       /* or NULL */
     int owner_wake_fd;
@@ -174,8 +174,9 @@ static uint64_t bytes_received(int fd)
     return read_tcp_info(fd, &info) ? info.tcpi_bytes_received : 0;
 }
 
-/* Closes the connections that send too much before they have authenticated. A connection counts as
- * authenticated once we have sent it more than a refused handshake takes. */
+/* Closes the connections that send too much before they have authenticated. The state of a
+ * handshake is inferred from TCP's counters: a peer that has acknowledged more than
+ * SENT_BEFORE_READY_BYTES must have been admitted. */
 static void check_handshakes(struct fc_intake *intake)
 {
     intake->has_handshakes = false;
@@ -212,6 +213,9 @@ static void check_backlogs(struct fc_intake *intake)
         fc_far_end_shut(largest->fd, &largest->far);
 }
 
+/* Checks handshakes every HANDSHAKE_CHECK_MS while there are any, and backlogs every CHECK_MS. The
+ * time is estimated by adding up the timeouts of poll(). With nothing to watch, the thread sleeps
+ * until it is woken. */
 static void *watch_main(void *arg)
 {
     struct fc_intake *intake = arg;

@@ -39,17 +39,20 @@ FC_MUST_USE enum fc_err fc_intake_create(const struct fc_intake_bounds *bounds,
                                          struct fc_intake **intake);
 void fc_intake_destroy(struct fc_intake *intake); /* NULL is fine */
 
-/* Takes over reading the monitor of a ROUTER, until it is called with NULL. Events that the thread
- * reads are announced on `wake_fd`. At most `waiting_max` connections wait for fc_intake_next. */
+/* Hands over the ZeroMQ socket monitor of the listening (ROUTER) socket, which reports accepted and
+ * ended connections. From now on the caller gets those events through fc_intake_next, and `wake_fd`
+ * is written when the thread has queued some. If more than `waiting_max` accepted connections are
+ * queued, further ones are shut down. Pass NULL to take the socket monitor back. */
 void fc_intake_listen(struct fc_intake *intake, void *monitor, int wake_fd, size_t waiting_max);
 
 struct fc_intake_event {
     enum fc_monitor_event kind;
     int fd;
-    uint32_t number; /* of an accepted connection, which is monitored already */
+    uint32_t number; /* for an accepted connection: its number, as from fc_intake_watch */
 };
 
-/* The monitor's next event. A connection that has ended before it is reported may be left out. */
+/* Returns the socket monitor's next event. A connection that has ended before it is reported may be
+ * left out. */
 struct fc_intake_event fc_intake_next(struct fc_intake *intake);
 bool fc_intake_has_events(struct fc_intake *intake);
 

@@ -27,7 +27,7 @@ struct fc_visit {
     struct fc_key key;
     enum state state;
     bool open;                      /* there is a link, whoever wanted it */
-    bool dialled;                   /* for this visit */
+    bool dialled;                   /* this visit asked the host to dial */
     bool failing;                   /* the last visit failed */
     uint64_t due_us, until_us;      /* the next action, and the timeout of the dial or sync */
     uint64_t listed_us, failing_us; /* when it was listed, and when its failures began */
@@ -77,6 +77,7 @@ static uint64_t jittered_wait_us(const struct fc_visits *visits, uint64_t us, st
     return us - (us / 4) + visits->host->random(visits->host->ctx, (us / 2) + 1);
 }
 
+/* Drops the link if this visit dialled it and the view has no use for it. */
 static void hang_up(struct fc_visits *visits, struct fc_visit *visit)
 {
     bool dialled = visit->dialled;
@@ -119,7 +120,9 @@ static void run_due(struct fc_visits *visits, struct fc_visit *visit, uint64_t n
         visit->until_us = visit->due_us = now_us + dial_us;
         host->dial(host->ctx, &visit->key);
     } else {
-        /* A link that was open before the peer was listed is not `open` here. */
+        /* The visit is dialling or syncing. Ask the host in both states, because `open` is not set
+         * for a link that was opened before the peer was listed. A host without `has_synced` syncs
+         * as soon as a link opens. */
         bool synced = host->has_synced ? host->has_synced(host->ctx, &visit->key) : visit->open;
         if (synced || now_us >= visit->until_us)
             end_visit(visits, visit, synced, now_us);
@@ -176,7 +179,7 @@ void fc_visits_tick(struct fc_visits *visits, uint64_t now_us)
         struct fc_visit *visit = &visits->list[i];
         if (visit->due_us <= now_us)
             run_due(visits, visit, now_us);
-        schedule(visits, visit, visit->due_us);
+        schedule(visits, visit, visit->due_us); /* includes it in visits->due_us */
     }
 }
 

@@ -1,7 +1,10 @@
-/* Visits to the bootstrap peers, against eclipse attacks. A node cannot tell which of its bootstrap
- * peers is honest, so it syncs with every one: at its start, again until that has succeeded, and
- * then less and less often. A visit only opens a link; it makes no neighbour. See protocol.md,
- * "Bootstrap peers". */
+/* Regular syncs ("visits") with the bootstrap peers. They guard against eclipse attacks, in which
+ * all of a node's neighbours collude to hide data from it.
+ *
+ * A node cannot tell which of its bootstrap peers is honest, so it visits every one. It does so
+ * when it starts, retries until that has succeeded, and then repeats it less and less often. A
+ * visit only opens a link, and does not make the peer a neighbour. See protocol.md, "Bootstrap
+ * peers". */
 #ifndef FC_NET_VIEW_BOOTSTRAP_VISITS_H
 #define FC_NET_VIEW_BOOTSTRAP_VISITS_H
 
@@ -11,7 +14,8 @@ struct fc_visit;
 
 struct fc_visits {
     const struct fc_view_host *host;
-    /* Whether the view has a use for the link or the dial; if so, the view drops it in the end. */
+    /* Returns whether the view also uses the link or dial to this peer. If so, a visit that ends
+     * leaves it to the view to drop it. */
     bool (*in_use)(void *ctx, const struct fc_key *key);
     void *ctx;
     struct fc_visit *list;

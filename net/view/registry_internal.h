@@ -1,11 +1,15 @@
-/* State and timing of the registry view, shared by its source files. This view chooses a node's
- * neighbours from the registry, the ledger's list of all nodes. It dials a node and sends NEIGHBOR;
- * if that is accepted, the link carries broadcasts. The host is the core, whose callbacks the view
- * uses.
+/* State and timing of the registry view, shared by its source files.
  *
- * A "place" is the entry for one link or dial. An audit is a short link to a random node, to
- * compare data with it. A node is "missed" after it failed to respond. A request with swap priority
- * asks a full node to evict a neighbour. */
+ * This membership module chooses a node's neighbours from the registry, which is the ledger's list
+ * of all nodes. It dials a node and sends a NEIGHBOR request. If that is accepted, the link carries
+ * broadcasts. A request with swap priority asks a node whose view is full to evict a neighbour.
+ *
+ * Terms:
+ * - The host is the core, whose callbacks the view uses.
+ * - A place is the table entry for one link or dial.
+ * - An audit is a short-lived link to a random node, to compare data with it.
+ * - A node is missed for some time after it has failed to respond.
+ * - A named hub is one that the operator has listed in the configuration. */
 #ifndef FC_NET_VIEW_REGISTRY_INTERNAL_H
 #define FC_NET_VIEW_REGISTRY_INTERNAL_H
 
@@ -27,20 +31,22 @@ enum {
     /* lifetime of a temporary link; enough to measure its round trip */
     CONTACT_US = 15 * SECOND_US,
     IDLE_US = 60 * SECOND_US, /* lifetime of an unused inbound link */
-    CROWD = 64,               /* above this many links, idle ones get only CROWD_US */
+    CROWD = 64,               /* above this many links, CROWD_US replaces IDLE_US */
     CROWD_US = 5 * SECOND_US,
     AUDIT_US = 30 * SECOND_US,        /* between audits */
     AUDIT_MISSED_US = 10 * SECOND_US, /* the same while some nodes are missed */
     SWAP_EVERY = 16,                  /* one in this many audits replaces a neighbour */
-    SWAP_NODES = 32, /* above this many nodes, swaps get rarer to keep their total rate */
+    /* In a federation with more nodes than this, each node replaces neighbours less often, so that
+     * the total rate stays the same. */
+    SWAP_NODES = 32,
     SEEK_MIN_US = SECOND_US / 10, /* initial backoff of the search for neighbours */
     SEEK_DOUBLINGS_MAX = 6,
-    SEEK_REJECTED_MAX = 3, /* consecutive rejections before it asks with swap priority */
-    ASKS_MAX = 2,          /* concurrent requests to fill the view */
-    NAMED_RETRY_US = 5 * SECOND_US,
-    AVOID_US = 5 * SECOND_US,     /* before a node that failed or refused is asked again */
-    MISSED_US = 1800 * SECOND_US, /* how long a node counts as missed */
-    EVICTIONS = 2,                /* most neighbours evicted for other nodes per EVICTION_US */
+    SEEK_REJECTED_MAX = 3,          /* consecutive rejections before it asks with swap priority */
+    ASKS_MAX = 2,                   /* concurrent requests to fill the view */
+    NAMED_RETRY_US = 5 * SECOND_US, /* between dials to a named hub */
+    AVOID_US = 5 * SECOND_US,       /* before a node that failed or refused is asked again */
+    MISSED_US = 1800 * SECOND_US,   /* how long a node counts as missed */
+    EVICTIONS = 2,                  /* most neighbours evicted for other nodes per EVICTION_US */
     EVICTION_US = 20 * SECOND_US,
     FAVOUR_US = 120 * SECOND_US, /* between two evictions in favour of the same node */
     LEAVE_US = 3 * SECOND_US,    /* a retired link stays this long, for trees to move off it */
@@ -61,7 +67,7 @@ enum fc_registry_purpose {
     SWAP,  /* to replace a neighbour */
     NEAR,  /* to replace a neighbour with a longer round trip */
     NAMED, /* the operator named this hub */
-    LOCAL, /* see local_hubs.h */
+    LOCAL, /* to reach a hub in its own country (local_hubs.h) */
 };
 
 /* A link with a reachable node, or a dial in progress. */
@@ -69,30 +75,36 @@ struct fc_registry_place {
     struct fc_key key;
     enum fc_registry_state state;
     enum fc_registry_purpose purpose;
-    bool ours;       /* this node chose it */
-    bool outbound;   /* this node opened the link, if only to sync with a bootstrap peer */
-    bool early;      /* chosen from a much smaller registry (redraw.c) */
-    bool near;       /* chosen for its round trip; all others count as random */
-    bool named;      /* by the operator: never given up, and not counted towards the bound */
+    bool ours;     /* this node chose the peer, not the other way round */
+    bool outbound; /* this node opened the link, if only to sync with a bootstrap peer */
+    bool early;    /* chosen from a much smaller registry (redraw.c) */
+    bool near;     /* chosen for its round trip; all others count as random */
+    /* The peer is a named hub. Its link is never given up, and does not count towards the limit on
+     * neighbours. */
+    bool named;
     uint64_t due_us; /* when the current state times out */
 };
 
-struct fc_redraw {     /* all zero at first */
-    uint64_t nodes;    /* reachable ones in the registry, when it last grew by a quarter */
-    uint32_t attempts; /* that are left */
-    uint64_t at_us;    /* of the next */
+/* The state of a redraw, in which a new node replaces the neighbours that it chose while it knew
+ * only part of the registry. All members start at zero. */
+struct fc_redraw {
+    uint64_t nodes;    /* the number of reachable nodes when that last grew by a quarter */
+    uint32_t attempts; /* attempts left; 0 if no redraw is running */
+    uint64_t at_us;    /* when the next attempt is due */
 };
 
 struct fc_view {
     struct fc_view_host host;
     struct fc_registry_place *places; /* links with reachable nodes, and dials under way */
     uint32_t count, cap;
+    /* The current time, and when the next search for a neighbour and the next audit are due. */
     uint64_t now_us, seek_at_us, audit_at_us;
     uint32_t rejected; /* consecutive failures to find a neighbour */
     bool starved;      /* nobody was left to ask */
-    /* Sets of keys that expire after AVOID_US, MISSED_US and FAVOUR_US. */
+    /* The nodes that recently refused or failed, that did not respond, and that a neighbour was
+     * evicted for. Their entries expire after AVOID_US, MISSED_US and FAVOUR_US. */
     struct fc_view_notes avoided, missed, favoured;
-    struct fc_visits visits;
+    struct fc_visits visits; /* syncs with the bootstrap peers */
     struct fc_redraw redraw;
     struct fc_served_nodes served; /* links with dial-only nodes */
     bool dial_only;                /* this node has no endpoint */
@@ -100,8 +112,10 @@ struct fc_view {
     struct fc_local_hubs local;    /* used only if `dial_only` */
     struct fc_key *named;          /* the named hubs; NULL until there is one */
     uint32_t named_count;
-    uint64_t named_at_us;           /* when to dial those without a link */
-    uint64_t evicted_us[EVICTIONS]; /* when each eviction may be used again */
+    uint64_t named_at_us; /* when to dial those without a link */
+    /* Limits the rate of evictions. Each element allows one, and holds the time from which it may
+     * be used again. */
+    uint64_t evicted_us[EVICTIONS];
 };
 
 /* An additional link with a hub of the node's own country: see local_hubs.h. */
@@ -119,16 +133,18 @@ struct fc_registry_place *fc_registry_find(struct fc_view *view, const struct fc
 /* Records an idle link with a reachable node. Returns NULL if out of memory. */
 struct fc_registry_place *fc_registry_add(struct fc_view *view, const struct fc_key *key);
 
-/* Ends a neighbourship; an active link carries updates for a few more seconds. */
+/* Sends DISCONNECT to the peer. An active link carries updates for a few more seconds, and any
+ * other is dropped at once. */
 void fc_registry_disconnect(struct fc_view *view, struct fc_registry_place *place);
 
 /* The number of reachable neighbours, without the named and the local hubs. */
 uint32_t fc_registry_degree(const struct fc_view *view);
 
-/* Drops the link or dial at once. `place` holds another node afterwards. */
+/* Drops the link or dial at once. The table's last entry is moved into `place`. */
 void fc_registry_leave(struct fc_view *view, struct fc_registry_place *place);
 
-/* Make before break: the link carries updates for a while, and both ends move to others. */
+/* Schedules an active link to be dropped after `for_us`. It carries updates until then, which gives
+ * both ends time to move to other links. */
 void fc_registry_retire(struct fc_view *view, struct fc_registry_place *place, uint64_t for_us);
 bool fc_registry_is_named(const struct fc_view *view, const struct fc_key *key);
 
@@ -150,10 +166,12 @@ uint64_t fc_redraw_deadline_us(const struct fc_view *view);
 
 /* -- roles.c ----------------------------------------------------------------------------------- */
 
-/* A bootstrap peer is not dial-only, whatever the registry says. */
+/* Whether the registry lists the node without an endpoint. A bootstrap peer never counts as
+ * dial-only. */
 bool fc_roles_is_dial_only(struct fc_view *view, const struct fc_key *key);
 
-/* Reads the roles of this node and its peers again. The view may exceed its bound afterwards. */
+/* Determines again which nodes are dial-only and which are named hubs. The view may have too many
+ * neighbours afterwards. */
 void fc_roles_update(struct fc_view *view);
 
 #endif
