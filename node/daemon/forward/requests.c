@@ -45,6 +45,8 @@ static enum fc_err build_record(const struct fc_forward_source *source, const ch
         [FC_WORK_APPLICATION] = "/v1/applications?forwarded=1",
     };
     char query[QUERY_BYTES] = "";
+    /* An application travels with its receipt: when it was first received, and the generation that
+     * the applicant's certificate had then (0 for a newcomer). */
     if (item->kind == FC_WORK_APPLICATION) {
         snprintf(query, sizeof query, "&received=%" PRIu64 "&generation=%" PRIu64,
                  item->receipt.received_ms, item->receipt.generation);
@@ -82,7 +84,8 @@ static void write_item_json(struct fc_json *json, const struct fc_work_item *ite
     fc_json_end(json);
 }
 
-/* Chat services render "text" as markup, so it never contains what an applicant wrote. */
+/* Builds the webhook's notice of new items. Chat services render "text" as markup, so that member
+ * never contains what an applicant wrote. */
 static enum fc_err build_notice(const struct fc_forward_source *source, const struct fc_work *work,
                                 const struct fc_work_item *const *new_items, uint32_t new_count,
                                 struct fc_buf *out)
@@ -136,6 +139,8 @@ enum fc_err fc_forward_send_due(const struct fc_forward_source *source,
         if (!delivery->webhook)
             err = build_record(source, destination->url, due[i], &delivery->requests[i]);
     }
+    /* The webhook gets a single request for all items. The other requests only record which items
+     * it covers. */
     if (delivery->webhook && count > 0) {
         delivery->requests[0].url = strdup(destination->url);
         if (delivery->requests[0].url)

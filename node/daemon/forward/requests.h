@@ -1,4 +1,6 @@
-/* Builds the HTTP requests that carry pending work to a node or announce it to the webhook. */
+/* Builds the HTTP requests that carry pending work to another node, or announce it to the webhook.
+ * The work consists of applications and of records that governors sign
+ * (node/state/pending/work.h). */
 #ifndef FC_NODE_DAEMON_FORWARD_REQUESTS_H
 #define FC_NODE_DAEMON_FORWARD_REQUESTS_H
 

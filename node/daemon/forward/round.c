@@ -13,7 +13,9 @@
 #include "store/util/append.h"
 
 enum {
-    /* `review` saves a record before it submits it, and should be the one to report that. */
+    /* How long to wait before submitting a record that has enough signatures. `fedcat review` saves
+     * a record just before it submits it, and should get there first so that it can report the
+     * result. */
     SUBMIT_DELAY_MS = 3000,
     REMINDER_MS = 24 * 3600 * 1000,
 };
@@ -21,6 +23,8 @@ enum {
 enum fc_err fc_forward_round_add_target(struct fc_forward_round *round,
                                         enum fc_destination_role role, const char *url)
 {
+    /* A node's URL loses its trailing slashes, because paths are appended to it. The webhook's URL
+     * is used as it is. */
     size_t len = strlen(url);
     while (role != FC_DESTINATION_WEBHOOK && len > 0 && url[len - 1] == '/')
         len--;
@@ -42,8 +46,8 @@ void fc_forward_round_clear_targets(struct fc_forward_round *round)
 }
 
 /* Takes the target's destination out of the current list, or creates it. */
-static struct fc_destination *destination_of(struct fc_forward_round *round,
-                                             const struct fc_forward_target *target)
+static struct fc_destination *take_destination(struct fc_forward_round *round,
+                                               const struct fc_forward_target *target)
 {
     for (uint32_t i = 0; i < round->destination_count; i++) {
         struct fc_destination *destination = round->destinations[i];
@@ -56,6 +60,7 @@ static struct fc_destination *destination_of(struct fc_forward_round *round,
     return fc_destination_create(round->source.home, target->role, target->url);
 }
 
+/* Deletes the state files of destinations that no longer exist. */
 static enum fc_err remove_unused_state(const struct fc_forward_round *round)
 {
     struct fc_hash_files saved;
@@ -83,7 +88,7 @@ static enum fc_err sync_destinations(struct fc_forward_round *round)
     if (!round->gossiping && fc_outbox_sponsor(round->source.home, sponsor))
         err = fc_forward_round_add_target(round, FC_DESTINATION_SPONSOR, sponsor);
     for (uint32_t i = 0; i < round->target_count; i++) {
-        next[count] = destination_of(round, &round->targets[i]);
+        next[count] = take_destination(round, &round->targets[i]);
         if (next[count])
             count++;
     }
@@ -97,9 +102,10 @@ static enum fc_err sync_destinations(struct fc_forward_round *round)
     return remove_unused_state(round);
 }
 
-/* Whether every destination has the finished record at `index`, and those that follow it with the
- * same time. Thus a charter stays in the outbox until its carry list (the earlier decisions that it
- * keeps in force) has been delivered too. */
+/* Whether the finished record at `index` has reached every destination that needs it, and the
+ * following records that were stored at the same time have too. This keeps a charter in the outbox
+ * until its carry list, the record of the earlier decisions that stay in force, has been
+ * delivered. */
 static bool is_delivered(const struct fc_forward_round *round, const struct fc_work *work,
                          size_t index)
 {
@@ -119,6 +125,7 @@ static void conclude_items(struct fc_forward_round *round, const struct fc_work 
 {
     for (size_t i = 0; i < work->count; i++) {
         const struct fc_work_item *item = &work->items[i];
+        /* The delay also counts as over if the clock was set back. */
         bool delay_is_over =
             now_ms < item->changed_ms || now_ms - item->changed_ms >= SUBMIT_DELAY_MS;
         bool complete = fc_work_is_complete(round->source.ledger, item);
@@ -208,6 +215,8 @@ static enum fc_err update_summary(struct fc_forward_round *round, const struct f
     }
 
     log_pending(round, &next, now_ms);
+    /* Write the summary only if it has changed, or if the last round failed and may not have
+     * written it. */
     bool same =
         round->err == FC_OK && next.decisions == round->summary.decisions &&
         next.oldest_ms == round->summary.oldest_ms && next.renewals == round->summary.renewals &&

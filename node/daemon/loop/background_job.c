@@ -23,7 +23,7 @@ struct slot {
     struct fc_background_job *jobs;
     enum fc_verb verb;
     struct fc_background_call call;
-    int client; /* -1: the slot is free */
+    int client; /* the client's socket, or -1 if the slot is free */
     struct fc_buf request;
     struct fc_reader *reader; /* for a verification; a backup reads the store directly */
 };
@@ -38,7 +38,7 @@ struct fc_background_job {
 
 struct copy { /* one thread writes the backup, the other sends it */
     struct fc_kv *kv;
-    int to_sender;
+    int to_sender; /* the write end of the pipe between them */
     enum fc_err err;
 };
 
@@ -122,11 +122,13 @@ static enum fc_err answer_request(struct slot *slot)
 
 /* -- job slots --------------------------------------------------------------------------------- */
 
-/* LMDB's memory map can grow only while it has no readers, and waiting for a long read would stall
- * the node. So reserve space beforehand for what may be written meanwhile: pages in use by a reader
- * are not recycled, so the file grows. The store maps twice what is reserved, so reserving an
- * eighth of the free disk space maps a quarter. It is no more because filling the disk would harm
- * more than this node. This costs address space, not memory; if address space is limited, less is
+/* Enlarges LMDB's memory map before a job starts. The map can grow only while it has no readers, so
+ * growing it during a long read would stall the node. Yet that is when the file grows most, because
+ * pages that a reader uses are not recycled.
+ *
+ * The store maps twice what is reserved, so reserving an eighth of the free disk space maps a
+ * quarter of it. More is not mapped, because filling the disk would harm more than this node. The
+ * reservation costs address space, not memory. If address space is limited, only the minimum is
  * reserved. */
 static enum fc_err reserve_map_space(const struct fc_background_job *jobs)
 {
@@ -225,9 +227,11 @@ bool fc_background_job_take(struct fc_background_job *jobs, struct fc_span reque
     if (!free_slot)
         return false;
 
-    /* Flush the store, and reserve map space unless another job is reading, which keeps the map
-     * from growing. A failed flush is ignored, except for the copy request of releases up to 0.3
-     * (the one without arguments), which takes only the store's pages and would miss the unflushed
+    /* Flush the store, and then reserve map space. The reservation is skipped if another job is
+     * running, because the map cannot grow then.
+     *
+     * A failed flush is ignored, except for a COPY request without arguments. That one comes from
+     * release 0.3 or earlier, which takes only the store's pages and would miss the unflushed
      * writes. */
     enum fc_err err = fc_kv_lmdb_flush(fc_replica_kv(jobs->service.replica));
     if (err == FC_OK && !fc_background_job_busy(jobs))

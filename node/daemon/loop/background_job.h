@@ -1,6 +1,8 @@
-/* Background jobs for requests that read the whole store: backups (fedcat backup, including the
- * first release's form of the request) and verification (fedcat verify). Each runs on its own
- * thread while the node keeps working. */
+/* Background jobs for requests that read the whole store. Each runs on its own thread while the
+ * node keeps working. There are three such requests:
+ * - COPY streams a backup to the client (fedcat backup);
+ * - BACKUP, the first release's form, makes the node write the backup to a path;
+ * - VERIFY checks the store (fedcat verify), and is a job only if it does not repair. */
 #ifndef FC_NODE_DAEMON_LOOP_BACKGROUND_JOB_H
 #define FC_NODE_DAEMON_LOOP_BACKGROUND_JOB_H
 
@@ -10,7 +12,8 @@
 /* The set of running jobs. */
 struct fc_background_job;
 
-/* Copies the service's current view of the node; the replica comes from `readers`. */
+/* Creates an empty set of jobs, which keeps a copy of `service`. A verification reads the replica
+ * through one of `readers`. */
 FC_MUST_USE enum fc_err fc_background_job_create(const struct fc_service *service,
                                                  struct fc_readers *readers,
                                                  struct fc_background_job **out);
@@ -18,8 +21,9 @@ FC_MUST_USE enum fc_err fc_background_job_create(const struct fc_service *servic
 /* Whether the request is one that runs as a background job. */
 bool fc_background_job_is_for(struct fc_span request);
 
-/* Takes ownership of the connection, answers the request and closes it. Returns false, leaving the
- * connection to the caller, for other requests or if all slots are busy. */
+/* Starts a job that answers the request, and takes ownership of the socket `client`. Returns false,
+ * leaving the socket to the caller, if the request is of another kind or too many jobs are
+ * running. */
 bool fc_background_job_take(struct fc_background_job *jobs, struct fc_span request, int client);
 bool fc_background_job_busy(const struct fc_background_job *jobs); /* whether a job is running */
 

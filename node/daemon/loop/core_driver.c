@@ -1,4 +1,9 @@
-/* Core driver: feeds events to the protocol core and executes the resulting effects. */
+/* Connects the protocol core to the transport. The core does no network I/O of its own. It is
+ * stepped with events, and answers with effects: messages to send, peers to dial, links to close
+ * and lines to log.
+ *
+ * A message that the transport cannot take now is queued in `d->returned`, and a dial that fails at
+ * once in `d->failed_dials`. The event loop later reports both to the core. */
 #include "node/daemon/loop/inside.h"
 
 #include "node/os/clock.h"
@@ -17,6 +22,7 @@ enum fc_err fc_daemon_step_kind(struct fc_daemon *d, enum fc_event_kind kind)
     return fc_daemon_step(d, &event);
 }
 
+/* Whether a message for this link is waiting to be handed back to the core. */
 static bool was_returned(const struct fc_daemon *d, fc_link link)
 {
     for (size_t i = 0; i < d->returned_count; i++)
@@ -63,6 +69,7 @@ static void execute_dial(struct fc_daemon *d, const struct fc_effect *effect)
     d->failed_dials[d->failed_count++] = effect->key;
 }
 
+/* Executes the effects that the core has produced, and clears the list. */
 void fc_daemon_carry_out(struct fc_daemon *d)
 {
     for (size_t i = 0; i < d->effects.count; i++) {

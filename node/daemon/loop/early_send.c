@@ -24,6 +24,7 @@ enum { RESERVE_FACTOR = 4, RESERVE_BYTES = 4 * 1024 * 1024 };
 /* Latency matters less for larger deltas, so they take the normal path. */
 enum { REQUEST_BYTES_MAX = 64 * 1024 };
 
+/* Whether the request qualifies for an early send now. */
 bool fc_early_send_is_for(const struct fc_daemon *d, enum fc_verb verb, struct fc_span request)
 {
     /* Events still pending for the core must go first: a lost transaction, an earlier local change,
@@ -34,7 +35,8 @@ bool fc_early_send_is_for(const struct fc_daemon *d, enum fc_verb verb, struct f
     return nothing_pending && verb == FC_VERB_AUTHOR && request.len <= REQUEST_BYTES_MAX;
 }
 
-/* Steps the core and sends the delta at once, unless the step also stored records from peers. */
+/* Tells the core of the new delta, and sends it at once. If the core also stored records from peers
+ * in that step, sending waits for the commit. */
 static enum fc_err send_before_commit(struct fc_daemon *d)
 {
     uint64_t arrivals = fc_replica_arrival_mark(d->replica).index;
@@ -47,6 +49,7 @@ static enum fc_err send_before_commit(struct fc_daemon *d)
     return err;
 }
 
+/* Signs and stores the delta in one transaction, and sends it before the commit. */
 static enum fc_err author_and_commit(struct fc_daemon *d, struct fc_span request,
                                      struct fc_buf *response)
 {
@@ -66,6 +69,7 @@ static enum fc_err author_and_commit(struct fc_daemon *d, struct fc_span request
     return err;
 }
 
+/* Answers a request that qualifies for an early send, like fc_service_run. */
 enum fc_err fc_early_send_run(struct fc_daemon *d, struct fc_span request, struct fc_buf *response)
 {
     size_t start = response->len;
@@ -80,6 +84,7 @@ enum fc_err fc_early_send_run(struct fc_daemon *d, struct fc_span request, struc
         if (err == FC_OK)
             return fc_service_run(&d->service, request, fc_clock_wall_ms(), response);
     }
+    /* After an error, this writes a response that says whether the change may still take effect. */
     fc_service_conclude(&d->service, FC_VERB_AUTHOR, err, start, response);
     return err;
 }

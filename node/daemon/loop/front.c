@@ -6,6 +6,8 @@
 #include "node/formats/vc_proofs/trusted_roots.h"
 #include "node/http/interop/scanner.h"
 
+/* Creates the state that the routes for other systems' protocols share, such as the default policy
+ * for the Dataspace Protocol (DSP). */
 static enum fc_err open_interop(struct fc_daemon *d, const struct fc_config *config,
                                 struct fc_interop **interop, struct fc_error *error)
 {
@@ -25,6 +27,8 @@ static enum fc_err open_interop(struct fc_daemon *d, const struct fc_config *con
     return err;
 }
 
+/* Opens a front end, or leaves `*front` empty if the configuration has no HTTP address. `before` is
+ * the server that it will replace, or NULL. */
 enum fc_err fc_front_open(struct fc_daemon *d, const struct fc_config *config,
                           struct fc_http *before, struct fc_front *front, struct fc_error *error)
 {

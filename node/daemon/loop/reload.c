@@ -51,6 +51,7 @@ static void close_old_front(void *arg)
 bool fc_daemon_see_off(struct fc_daemon *d)
 {
     static const struct fc_call_kind kind = {"http-close", FC_THREAD_BLOCKING};
+    /* Either no front end was replaced, or the background thread is already closing it. */
     if (d->leaves_us == 0)
         return fc_call_is_done(&d->closing);
     fc_http_serve(d->leaving.http, d, fc_daemon_answer);
@@ -70,7 +71,8 @@ void fc_daemon_leave(struct fc_daemon *d)
     d->leaves_us = 0;
 }
 
-/* A negative option was not given on the command line. */
+/* Returns the log settings. An option on the command line overrides the configuration; one that was
+ * not given is negative. */
 struct fc_config_log fc_daemon_log_config(const struct fc_daemon *d)
 {
     const struct fc_log_options *options = &d->log_options;
@@ -88,11 +90,13 @@ static void warn_of_setting(void *ctx, const char *text)
 void fc_daemon_warn_of_settings(struct fc_daemon *d)
 {
     const struct fc_config *config = d->config;
+    /* The buffer holds NUL-terminated strings, back to back. */
     const char *warnings = (const char *)config->path_warnings.data;
     for (size_t at = 0; at < config->path_warnings.len; at += strlen(warnings + at) + 1)
         warn_of_setting(d, warnings + at);
     fc_setting_problems_each(&d->cli->home, config, warn_of_setting, d);
 
+    /* The server has "moved" if its configured port was in use, so that it took another. */
     if (!d->front.http || !fc_http_has_moved(d->front.http))
         return;
     if (config->http.listen_from_environment)
@@ -107,6 +111,7 @@ void fc_daemon_warn_of_settings(struct fc_daemon *d)
                    config->http.listen);
 }
 
+/* Warns of the changed settings that a reload cannot apply. */
 static void warn_of_unapplied(const struct fc_daemon *d, const struct fc_config *next)
 {
     const char *key;
@@ -146,6 +151,8 @@ enum fc_err fc_daemon_reopen_front(struct fc_daemon *d, struct fc_error *error)
 
 static void apply_config(struct fc_daemon *d, struct fc_front *next)
 {
+    /* Clear the conditions that the old settings caused. Those that still apply are raised again
+     * below. */
     fc_board_withdraw(d->log.board, FC_CONDITION_CONFIG_RELOAD_FAILED, NULL);
     fc_board_withdraw(d->log.board, FC_CONDITION_SETTING_UNUSABLE, NULL);
     fc_board_withdraw(d->log.board, FC_CONDITION_RESTART_NEEDED, NULL);
@@ -168,7 +175,8 @@ static void apply_config(struct fc_daemon *d, struct fc_front *next)
     fc_daemon_warn_of_settings(d);
 }
 
-/* The thesauri change first, so that the new front end caches no response made without them. */
+/* Puts the newly loaded search thesauri into use, and opens the new front end. The thesauri change
+ * first, so that the new front end caches no response made without them. */
 static enum fc_err open_next_front(struct fc_daemon *d, const struct fc_config *config,
                                    struct fc_front *next, struct fc_error *error)
 {

@@ -42,6 +42,8 @@ static void extend_systemd_timeouts(const struct fc_daemon *d, bool begins)
 static enum fc_err run_request(struct fc_daemon *d, enum fc_verb verb, struct fc_span request,
                                struct fc_buf *response)
 {
+    /* A small delta is sent to peers before its commit (early_send.c). If such a commit has failed,
+     * fc_early_send_settle must deal with that before anything else is written. */
     if (fc_early_send_is_for(d, verb, request))
         return fc_early_send_run(d, request, response);
     enum fc_err err = fc_verb_writes(verb) ? fc_early_send_settle(d) : FC_OK;
@@ -52,6 +54,7 @@ static enum fc_err run_request(struct fc_daemon *d, enum fc_verb verb, struct fc
     return fc_service_run(&d->service, request, fc_clock_wall_ms(), response);
 }
 
+/* Answers one request on the event loop. `ctx` is the daemon. */
 void fc_daemon_answer(void *ctx, struct fc_span request, struct fc_buf *response)
 {
     struct fc_daemon *d = ctx;
@@ -68,7 +71,8 @@ void fc_daemon_answer(void *ctx, struct fc_span request, struct fc_buf *response
     enum fc_err refusal = signs && !d->settled ? FC_E_AGAIN : FC_OK;
     if (signs && d->settled)
         refusal = fc_timekeeping_check_signing(&d->service, fc_clock_mono_us(), reason);
-    /* A background job's request gets here only if no slot has taken it. */
+    /* Backups and verifications run as background jobs. Such a request gets here only if too many
+     * of them are running. */
     if (fc_background_job_is_for(request)) {
         snprintf(reason, sizeof reason, "other backups or checks of the store are in progress");
         refusal = FC_E_AGAIN;

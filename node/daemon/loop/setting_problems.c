@@ -12,7 +12,7 @@
 #include "node/os/fetch.h"
 #include "node/os/outbound_proxy.h"
 
-/* Each describes a problem in `error`, and otherwise leaves it alone. */
+/* A check describes the problem that it finds in `error`, and otherwise leaves `error` alone. */
 typedef void check_function(const struct fc_home *home, const struct fc_config *config,
                             struct fc_error *error);
 

@@ -5,7 +5,7 @@
 
 #include "node/state/config/config.h"
 
-/* Calls `report` for each, with a text that names the setting and the remedy. */
+/* Calls `report` for each problem, with a text that names the setting and the remedy. */
 void fc_setting_problems_each(const struct fc_home *home, const struct fc_config *config,
                               void (*report)(void *ctx, const char *text), void *ctx);
 
