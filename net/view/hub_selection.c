@@ -1,6 +1,12 @@
-/* A place (registry_internal.h) is a link or a dial. It is `ours` if this node chose the hub,
- * `named` if the operator did, and `near` if it was chosen for its short round trip rather than its
- * rank. fc_view_note adds a key to a set until a given time, and fc_view_noted tests for it. */
+/* A place (registry_internal.h) is the entry for a link or a dial. There are four kinds of link
+ * with a hub:
+ * - A ranked link was chosen by this node (`ours`) for the hub's rank. Only these are replaced by
+ *   better ones.
+ * - A `named` link is with a hub that the operator has configured.
+ * - A `near` link was chosen for its short round trip.
+ * - A local link is a temporary fallback (local_hubs.h), and is left out of the ranking.
+ *
+ * fc_view_note adds a key to a set until a given time, and fc_view_noted tests for it. */
 #include "net/view/hub_selection.h"
 
 #include "net/view/output.h"
@@ -8,15 +14,17 @@
 #include "store/util/splitmix.h"
 
 enum {
-    SAMPLE_MAX = 512,                  /* hubs compared in one search; a random sample of more */
+    SAMPLE_MAX = 512,                  /* the most hubs compared in one search, sampled at random */
     LINKS_MAX = 2 * FC_VIEW_NAMED_MAX, /* links compared at once */
     AUDIT_SPACING_US = 2 * SECOND_US,  /* between audits at one hub, on average */
     NEAR_GAIN_US = 1000,               /* a smaller gain in round trip is noise */
 };
 
-/* A hub's rank. Hubs that respond come first, and among them those of an operator to which there is
- * no other link. The lower score then wins; `operator_score` is ignored between two `shared`
- * hubs. */
+/* A hub's rank. The first of these rules that tells two hubs apart decides:
+ * 1. A hub that responds beats one that is `missed`.
+ * 2. A hub that is not `shared` wins, so that the links lead to different operators.
+ * 3. The lower `operator_score` wins, unless both hubs are shared.
+ * 4. The lower `node_score` wins. */
 struct rank {
     bool missed; /* did not respond the last time */
     bool shared; /* another link leads to the same operator */
@@ -73,9 +81,11 @@ static bool is_ranked(const struct fc_registry_place *place)
     return place->state == ACTIVE && place->ours && !place->named && !place->near;
 }
 
-/* Whether a link with the same operator takes precedence over a hub with this score. */
-static bool is_shared(const struct links *links, const struct fc_hash *participant,
-                      uint64_t node_score)
+/* Whether a hub of `participant` with this score would only be a second link to that operator. That
+ * is so if there is already a link to the operator that has a better score, or that is not subject
+ * to ranking. */
+static bool duplicates_operator(const struct links *links, const struct fc_hash *participant,
+                                uint64_t node_score)
 {
     for (uint32_t i = 0; i < links->count; i++) {
         const struct link *link = &links->list[i];
@@ -87,14 +97,15 @@ static bool is_shared(const struct links *links, const struct fc_hash *participa
     return false;
 }
 
-/* Collects the active links and, if `pending`, those being set up. Local links do not count. */
-static void collect_links(struct fc_view *view, bool pending, struct links *links)
+/* Collects the active links, other than local ones. With `include_pending`, it adds the links that
+ * are being set up to fill the view. */
+static void collect_links(struct fc_view *view, bool include_pending, struct links *links)
 {
     links->count = 0;
     for (uint32_t i = 0; i < view->count && links->count < LINKS_MAX; i++) {
         struct fc_registry_place *place = &view->places[i];
         bool sought = place->purpose == SEEK && (place->state == DIALLING || place->state == ASKED);
-        if (fc_registry_is_local(place) || (place->state != ACTIVE && !(pending && sought)))
+        if (fc_registry_is_local(place) || (place->state != ACTIVE && !(include_pending && sought)))
             continue;
         struct link *link = &links->list[links->count++];
         struct fc_view_node node;
@@ -107,6 +118,8 @@ static void collect_links(struct fc_view *view, bool pending, struct links *link
     }
 }
 
+/* Returns the ranked link with the worst rank, or NULL if there is none. Also sets `shared` in the
+ * ranks. */
 static const struct link *find_worst_link(struct links *links)
 {
     const struct link *worst = NULL;
@@ -114,7 +127,7 @@ static const struct link *find_worst_link(struct links *links)
         struct link *link = &links->list[i];
         if (!is_ranked(link->place))
             continue;
-        link->rank.shared |= is_shared(links, &link->participant, link->rank.node_score);
+        link->rank.shared |= duplicates_operator(links, &link->participant, link->rank.node_score);
         if (!worst || is_better(&worst->rank, &link->rank))
             worst = link;
     }
@@ -133,28 +146,36 @@ static bool may_ask(void *ctx, const struct fc_key *key)
     return fc_registry_may_seek(view, key) && !fc_view_noted(&view->hubs.full, key, view->now_us);
 }
 
-/* Finds the best hub that may be asked, and that outranks `to_beat` unless that is NULL. Hubs that
- * did not respond come last and in random order, so that dead ones do not hold up the others. Sets
- * `*exists` if a hub of such a rank has no active link, even if it may not be asked now. */
+/* Finds the best hub that may be asked for a link now, and returns false if there is none. To look
+ * for an additional link, pass NULL as `to_beat`. To look for a replacement, pass the rank of the
+ * link to replace.
+ *
+ * Hubs that did not respond come last and in random order, so that dead ones do not hold up the
+ * others.
+ *
+ * Sets `*has_unlinked` if some hub that ranks high enough has no active link, even if it may not be
+ * asked now. The caller then knows that a later search may succeed. */
 static bool find_best_hub(struct fc_view *view, const struct links *links,
-                          const struct rank *to_beat, struct fc_key *out, bool *exists)
+                          const struct rank *to_beat, struct fc_key *out, bool *has_unlinked)
 {
     const struct fc_view_host *host = &view->host;
     struct fc_view_walk walk = fc_view_walk_begin(host, host->random(host->ctx, INT64_MAX));
     struct fc_view_node node;
     struct rank best = {0};
     bool found = false;
-    *exists = false;
+    *has_unlinked = false;
     for (uint32_t i = 0; i < SAMPLE_MAX && fc_view_walk_next(&walk, &node); i++) {
         struct rank rank = rank_of(view, &node);
-        /* For an additional link, any link with the same operator makes the hub shared. For a
-         * replacement, only one that it would not displace does. */
-        rank.shared = is_shared(links, &node.participant, to_beat ? rank.node_score : UINT64_MAX);
+        /* A new link to an operator that already has one ranks as shared. When looking for a
+         * replacement, that does not apply if the hub outranks the existing link. The worst score,
+         * UINT64_MAX, switches this exception off. */
+        rank.shared =
+            duplicates_operator(links, &node.participant, to_beat ? rank.node_score : UINT64_MAX);
         if ((to_beat && !is_better(&rank, to_beat)) || (found && !is_better(&rank, &best)))
             continue;
         const struct fc_registry_place *place = fc_registry_find(view, &node.key);
         if (!place || place->state != ACTIVE || fc_registry_is_local(place))
-            *exists = true;
+            *has_unlinked = true;
         if (!may_ask(view, &node.key))
             continue;
         if (is_missed(view, &node.key))
@@ -196,6 +217,8 @@ enum fc_view_priority fc_hubs_priority(const struct fc_view *view)
     return links == 1 ? FC_VIEW_SWAP : FC_VIEW_LOW;
 }
 
+/* Reports that the hubs are full if this node has fewer than two links, has recently been refused,
+ * and awaits no reply. */
 static void report_if_full(struct fc_view *view)
 {
     uint32_t links = count_links(view, ACTIVE), full = 0;
@@ -211,10 +234,10 @@ static void report_if_full(struct fc_view *view)
 bool fc_hubs_pick(struct fc_view *view, struct fc_key *out)
 {
     struct links links;
-    bool exists;
+    bool has_unlinked;
     collect_links(view, true, &links);
     view->hubs.settled_count = 0;
-    bool found = find_best_hub(view, &links, NULL, out, &exists);
+    bool found = find_best_hub(view, &links, NULL, out, &has_unlinked);
     if (found && !is_missed(view, out))
         return true;
 
@@ -238,9 +261,9 @@ bool fc_hubs_pick_better(struct fc_view *view, struct fc_key *out)
         return false;
     collect_links(view, false, &links);
     const struct link *worst = find_worst_link(&links);
-    bool exists = false;
-    bool found = worst && find_best_hub(view, &links, &worst->rank, out, &exists);
-    view->hubs.settled_count = exists ? 0 : nodes;
+    bool has_unlinked = false;
+    bool found = worst && find_best_hub(view, &links, &worst->rank, out, &has_unlinked);
+    view->hubs.settled_count = has_unlinked ? 0 : nodes;
     return found;
 }
 
@@ -250,8 +273,9 @@ struct fc_registry_place *fc_hubs_surplus(struct fc_view *view)
     uint32_t chosen = 0, wanted = fc_hubs_wanted(view);
     for (uint32_t i = 0; i < view->count; i++) {
         struct fc_registry_place *place = &view->places[i];
-        /* Only a full set of links may include one that was chosen for its round trip, so that two
-         * are always left to the random ranking. */
+        /* A node may keep a link for its short round trip only if it wants all FC_REGISTRY_HUBS
+         * links, so that the other two are still chosen by rank. Otherwise that link becomes a
+         * ranked one. */
         if (wanted != FC_REGISTRY_HUBS)
             place->near = false;
         if (place->state == ACTIVE && place->ours && !place->named && !fc_registry_is_local(place))
@@ -303,6 +327,8 @@ void fc_hubs_on_refused(struct fc_view *view, const struct fc_key *key)
 
 void fc_hubs_on_lost(struct fc_view *view)
 {
-    if (count_links(view, ACTIVE) < 2) /* the priority has risen, so full hubs may make room */
+    /* With fewer than two links, this node asks with a higher priority, for which a full hub may
+     * evict another node. So forget which hubs were full. */
+    if (count_links(view, ACTIVE) < 2)
         fc_view_notes_finish(&view->hubs.full);
 }

@@ -2,6 +2,8 @@
 
 #include "net/view/registry_internal.h"
 
+/* How often to check on dials in progress, and how long to pause between two passes over the
+ * country's hubs. */
 enum { STEP_US = SECOND_US / 2, PASS_PAUSE_US = 5 * SECOND_US };
 
 struct link_counts {
@@ -29,7 +31,8 @@ static struct link_counts count_links(const struct fc_view *view)
     return counts;
 }
 
-/* A node that has just started has no link either, but it has not missed any hub yet. */
+/* Whether this dial-only node has lost all its hubs. A node that has just started has no link
+ * either, so some hub must also have failed to respond (`missed`). */
 static bool is_cut_off(const struct fc_view *view)
 {
     if (!view->dial_only || !view->host.same_country || view->missed.count == 0)
@@ -43,7 +46,9 @@ static bool precedes(struct fc_hub_score a, struct fc_hub_score b)
     return a.of_operator != b.of_operator ? a.of_operator < b.of_operator : a.of_node < b.of_node;
 }
 
-/* The local hubs are tried in the order of the ordinary search, which an attacker cannot know. */
+/* Finds the best-ranked hub after `view->local.last`, and advances that. Only hubs in this node's
+ * country count, and only if they have no link or dial and are not named by the operator. The
+ * ranking is that of the ordinary search, which an attacker cannot predict. */
 static bool next_in_order(struct fc_view *view, struct fc_key *out)
 {
     const struct fc_view_host *host = &view->host;
@@ -67,7 +72,8 @@ static bool next_in_order(struct fc_view *view, struct fc_key *out)
     return found;
 }
 
-/* One answer does not end a pass: the first hub to answer may be a dishonest one. */
+/* A pass goes on until the node has enough links, has reached a named hub, or has tried all local
+ * hubs. It does not stop at the first hub that answers, because that one may be dishonest. */
 bool fc_local_hubs_pick(struct fc_view *view, struct fc_key *out)
 {
     struct fc_local_hubs *local = &view->local;

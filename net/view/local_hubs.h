@@ -12,7 +12,7 @@
 
 struct fc_local_hubs {        /* all zero at first */
     bool searching;           /* a pass over the country's hubs is under way */
-    struct fc_hub_score last; /* of the hub that it tried last */
+    struct fc_hub_score last; /* the score of the hub tried last in this pass */
     uint64_t at_us;           /* when to go on, or to begin the next pass */
 };
 

@@ -54,9 +54,13 @@ bool fc_registry_may_seek(void *ctx, const struct fc_key *key)
 {
     struct fc_view *view = ctx;
     const struct fc_registry_place *place = fc_registry_find(view, key);
-    /* An existing link may be used if it is idle and the peer chose it, or if it is a local
-     * fallback. A dial-only node has few links and may have few hubs, so it may also use a link
-     * that it opened for an audit. */
+    /* A node that already has an entry may be asked only in these cases:
+     * - It is connected without being a neighbour (CONTACT), and it chose that link itself.
+     * - The same, but this node is dial-only and opened the link for an audit. Such a node may have
+     *   few hubs to choose from.
+     * - The link is a local fallback (local_hubs.h).
+     *
+     * Nodes that recently failed or refused (`avoided`) and named hubs are never asked here. */
     bool idle = place && place->state == CONTACT &&
                 (!place->ours || (view->dial_only && place->purpose == AUDIT));
     bool local = place && fc_registry_is_local(place) && place->state != LEAVING;
@@ -76,9 +80,9 @@ void fc_registry_disconnect(struct fc_view *view, struct fc_registry_place *plac
 {
     struct fc_key key = place->key;
     bool was_active = place->state == ACTIVE;
-    fc_view_note(&view->avoided, &key, view->now_us + AVOID_US);
+    fc_view_note(&view->avoided, &key, view->now_us + AVOID_US); /* do not ask it again soon */
     fc_view_send(&view->host, &key, (struct fc_view_message){.kind = FC_VIEW_DISCONNECT});
-    place = fc_registry_find(view, &key); /* sending may close */
+    place = fc_registry_find(view, &key); /* sending may have closed the link */
     if (place && was_active)
         fc_registry_retire(view, place, LEAVE_US);
     else if (place)

@@ -5,11 +5,13 @@
 #include "net/view/message.h"
 #include "net/view/view.h"
 
-/* May close the link. When out of memory nothing is sent, and the other end times out. */
+/* Encodes a message and sends it to the peer. Sending may close the link. If memory runs out,
+ * nothing is sent, and the other end times out. */
 void fc_view_send(const struct fc_view_host *host, const struct fc_key *key,
                   struct fc_view_message message);
 
-/* Calls the host's `limit` at most once in ten minutes; `*next_us` starts at 0. */
+/* Tells the host, which is the core, that the limit named `code` was reached, but at most once in
+ * ten minutes. `*next_us` holds the earliest time for the next report, and starts at 0. */
 void fc_view_report(const struct fc_view_host *host, uint64_t *next_us, const char *code,
                     uint64_t value, uint64_t now_us);
 

@@ -1,7 +1,12 @@
-/* Redrawing a newcomer's neighbours. Those that it chose before it had the whole registry may all
- * be colluders, who can also have filled its other slots. So when one of several bootstrap peers
- * makes the registry much larger, the node chooses some neighbours anew. These functions only
- * decide; registry.c acts. */
+/* Replaces some of a new node's neighbours once it knows the whole registry, the list of all nodes.
+ *
+ * A dishonest bootstrap peer can show a new node only colluding nodes, which then become all of its
+ * neighbours. So if the registry grows by more than a quarter while the node syncs with one of
+ * several bootstrap peers, a "redraw" begins. The neighbours that the node has chosen so far
+ * (`ours`) are marked as `early`. The node then asks random nodes, until it has
+ * fc_redraw_protected() new neighbours or has used up its attempts.
+ *
+ * These functions only decide; registry.c acts. */
 #include "net/view/registry_internal.h"
 
 enum { ATTEMPTS = 16, SPACING_US = 2 * SECOND_US };
@@ -39,8 +44,10 @@ bool fc_redraw_pick(struct fc_view *view, bool (*usable)(void *view, const struc
      * the protected part of the view. */
     for (uint32_t i = 0; i < view->count; i++) {
         struct fc_registry_place *place = &view->places[i];
-        /* A link from an ordinary search does not count. Colluders accept every request while a
-         * full honest node accepts only a swap, so such links favour the colluders. */
+        /* A link from the ordinary search for neighbours (SEEK) does not count as new. An honest
+         * node whose view is full refuses such a request, whereas colluders accept all, so these
+         * links favour the colluders. A redraw asks with swap priority, which a full node accepts
+         * too. */
         if (place->ours && place->purpose == SEEK)
             place->early = true;
         if (place->state == ACTIVE && place->ours && !place->early && !place->named)

@@ -1,5 +1,9 @@
-/* Roles in the registry view: which nodes are dial-only, and which are named hubs. They follow the
- * registry and the configuration, also while a link is open. */
+/* Tracks which nodes are dial-only, and which are hubs that the operator has named. Both can change
+ * while a link is open.
+ *
+ * Links with reachable nodes are in `view->places`, and links with dial-only nodes in
+ * `view->served`. When a peer's role changes, its link moves to the other table. Setting
+ * `seek_at_us` to the current time starts a search for new neighbours. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -8,13 +12,15 @@
 bool fc_roles_is_dial_only(struct fc_view *view, const struct fc_key *key)
 {
     struct fc_view_node node;
+    /* `node.can_dial` reflects only the registry. fc_view_can_dial also covers the bootstrap
+     * list. */
     return view->host.find_node(view->host.ctx, key, &node) && !node.can_dial &&
            !fc_view_can_dial(&view->host, key);
 }
 
-/* Moves the links of nodes that withdrew their last endpoint to the dial-only ones. A link that
- * this node dialled stays where it is. */
-static void demote(struct fc_view *view)
+/* Moves the links with nodes that have withdrawn their last endpoint to `view->served`. A link that
+ * this node chose itself, or that is about to close, stays where it is. */
+static void move_to_served(struct fc_view *view)
 {
     for (uint32_t i = view->count; i-- > 0;) {
         const struct fc_registry_place *place = &view->places[i];
@@ -27,10 +33,12 @@ static void demote(struct fc_view *view)
     }
 }
 
-/* The reverse, for nodes that announced an endpoint. They keep their link if there is room. */
-static void promote(struct fc_view *view)
+/* Moves the links with nodes that have announced an endpoint to `view->places`. An active link is
+ * disconnected if the view then has too many neighbours. */
+static void move_to_places(struct fc_view *view)
 {
     for (uint32_t i = view->served.count; i-- > 0;) {
+        /* Dropping a link may close others, and so shorten the table. */
         if (i >= view->served.count || !fc_view_can_dial(&view->host, &view->served.peers[i].key))
             continue;
         struct fc_served_peer peer = view->served.peers[i];
@@ -62,7 +70,7 @@ static void update_named_hubs(struct fc_view *view)
     if (!view->named)
         view->named = malloc(sizeof keys);
     if (!view->named)
-        return; /* until the next change of membership */
+        return; /* try again at the next change of membership */
 
     memcpy(view->named, keys, count * sizeof *keys);
     view->named_count = count;
@@ -75,6 +83,8 @@ static void update_named_hubs(struct fc_view *view)
     }
 }
 
+/* Notes whether this node itself is dial-only. If that has changed, the links that were chosen for
+ * their round trip (`near`) or their country (LOCAL) become ordinary ones. */
 static void update_own_role(struct fc_view *view)
 {
     struct fc_view_node self;
@@ -89,7 +99,9 @@ static void update_own_role(struct fc_view *view)
         place->near = false;
         if (place->purpose == LOCAL)
             place->purpose = SEEK;
-        /* Hubs that asked before the node knew its role must be subject to its ranking too. */
+        /* A hub may have asked to be a neighbour before this node knew that it is dial-only. Count
+         * such a link as this node's own choice, so that a better hub can replace it
+         * (hub_selection.h). */
         if (dial_only && place->outbound && place->state == ACTIVE)
             place->ours = true;
     }
@@ -99,6 +111,6 @@ void fc_roles_update(struct fc_view *view)
 {
     update_own_role(view);
     update_named_hubs(view);
-    demote(view);
-    promote(view);
+    move_to_served(view);
+    move_to_places(view);
 }

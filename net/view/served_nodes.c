@@ -33,7 +33,8 @@ bool fc_served_has(const struct fc_served_nodes *served, const struct fc_key *ke
     return find_peer(served, key) != NULL;
 }
 
-/* Rounds up to a whole second, so that the table is scanned at most once a second. */
+/* Schedules the closing of a link. The time is rounded up to a whole second, so that the table is
+ * scanned at most once a second. */
 static void close_at(struct fc_served_nodes *served, struct fc_served_peer *peer, uint64_t at_us)
 {
     peer->close_us = (at_us + SECOND_US - 1) / SECOND_US * SECOND_US;
@@ -53,6 +54,8 @@ bool fc_served_add(struct fc_served_nodes *served, const struct fc_key *key,
     if (state == FC_SERVED_ACTIVE) {
         served->active++;
     } else {
+        /* An inactive link is closed after IDLE_US. It gets only the shorter CROWD_US if it is
+         * leaving, or if more than CROWD links are inactive. */
         bool soon = state == FC_SERVED_LEAVING || served->count - served->active > CROWD;
         close_at(served, peer, now_us + (soon ? CROWD_US : IDLE_US));
     }
@@ -77,7 +80,8 @@ static void drop(struct fc_served_nodes *served, struct fc_key key)
     served->host->drop(served->host->ctx, &key);
 }
 
-/* Make before break: the link carries updates until `until_us`. */
+/* Frees an active link's slot. The link still carries updates until `until_us`, so that the peer
+ * has time to find another hub. */
 static void retire(struct fc_served_nodes *served, struct fc_served_peer *peer, uint64_t until_us)
 {
     struct fc_key key = peer->key;
@@ -95,8 +99,9 @@ static int urgency(enum fc_view_priority priority)
     return priority == FC_VIEW_SWAP ? 1 : 0;
 }
 
-/* Frees a slot that its holder needs less than the requester does: a node's third link gives way to
- * another's second, and both to a first. */
+/* Makes room for a request by evicting the active link of lowest urgency, if that is lower than the
+ * request's. So one node's third link gives way to another's second, and both to a first. Ties are
+ * broken at random. Returns false if there is no such link. */
 static bool evict(struct fc_served_nodes *served, enum fc_view_priority priority, uint64_t now_us)
 {
     if (priority == FC_VIEW_LOW)
@@ -151,7 +156,8 @@ void fc_served_on_message(struct fc_served_nodes *served, const struct fc_key *k
     if (message->kind == FC_VIEW_NEIGHBOR)
         on_neighbor(served, key, message->priority, now_us);
     else if (message->kind == FC_VIEW_DISCONNECT && peer->state == FC_SERVED_ACTIVE)
-        retire(served, peer, now_us + LEAVE_US + LEAVE_US); /* the other end closes it first */
+        /* twice the usual time, so that the peer closes first */
+        retire(served, peer, now_us + LEAVE_US + LEAVE_US);
     else if (message->kind == FC_VIEW_DISCONNECT)
         drop(served, *key);
 }

@@ -7,6 +7,8 @@
 #include "net/view/message.h"
 #include "net/view/view.h"
 
+/* An idle link is open, but carries no broadcasts. It becomes active when the hub accepts the
+ * node's NEIGHBOR request. A leaving link was active, and is about to be closed. */
 enum fc_served_state { FC_SERVED_IDLE, FC_SERVED_ACTIVE, FC_SERVED_LEAVING };
 
 struct fc_served_peer {
@@ -20,8 +22,8 @@ struct fc_served_nodes {
     const struct fc_view_host *host;
     struct fc_served_peer *peers; /* sorted by key */
     uint32_t count, cap, active;
-    uint64_t deadline_us;
-    uint64_t report_us; /* when the limit may be reported again */
+    uint64_t deadline_us; /* when fc_served_on_tick is next due */
+    uint64_t report_us;   /* the earliest time to warn again that the hub is full */
 };
 
 void fc_served_init(struct fc_served_nodes *served, const struct fc_view_host *host);
@@ -36,7 +38,7 @@ bool fc_served_add(struct fc_served_nodes *served, const struct fc_key *key,
 /* Forgets a link without closing it. Returns false if it is not in the table. */
 bool fc_served_remove(struct fc_served_nodes *served, const struct fc_key *key);
 
-/* The sender must be in the table. */
+/* Handles a NEIGHBOR or DISCONNECT message. The sender must be in the table. */
 void fc_served_on_message(struct fc_served_nodes *served, const struct fc_key *key,
                           const struct fc_view_message *message, uint64_t now_us);
 

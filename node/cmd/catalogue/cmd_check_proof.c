@@ -74,7 +74,8 @@ static enum fc_exit read_federation(struct fc_cli *cli, const char *given, struc
     return FC_EXIT_OK;
 }
 
-/* A records file never names the federation to trust, because it may come with the proof. */
+/* Finds the federation to trust: the one given with --federation, or else this node's. It is never
+ * taken from a records file, because that may come from whoever made the proof. */
 static enum fc_exit find_federation(struct fc_cli *cli, const struct input *input,
                                     struct fc_hash *out)
 {
@@ -197,6 +198,8 @@ static enum fc_exit demand_receipt(struct fc_cli *cli, const struct input *input
 {
     const struct fc_proof *proof = report->proof;
     struct fc_participant member;
+    /* If `who` is not a full id, look it up in the ledger. check() has made sure that there is
+     * one. */
     if (fc_cli_hash(who, &member.id) != FC_OK) {
         const enum fc_exit status = fc_governance_participant(cli, report->ledger, who, &member);
         if (status != FC_EXIT_OK)

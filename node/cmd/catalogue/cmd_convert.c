@@ -21,8 +21,9 @@
 #include "store/util/os/file.h"
 #include "store/util/os/spill.h"
 
-/* Step budget for distinguishing similar blank nodes. The fixed part takes under a second; the part
- * per statement takes about as long as parsing it. */
+/* The default limit on the steps that canonical output may take to tell similar blank nodes apart.
+ * It is the first number, which takes under a second, plus the second for each statement, which
+ * takes about as long as parsing that statement. */
 enum { CANON_STEPS_MAX = 5500 * 1000, CANON_STATEMENT_STEPS_MAX = 16 };
 
 enum output_format { TURTLE = 1, NTRIPLES, NQUADS, TRIG, JSON_LD, RDF_XML, CANONICAL };
@@ -93,8 +94,8 @@ struct conversion {
     struct fc_catalogue catalogue;
     struct fc_rdf_diagnostics diagnostics;
     struct fc_error error;
-    bool wrote_statements;
-    bool write_failed; /* the error occurred while writing */
+    bool wrote_statements; /* the output is not empty */
+    bool write_failed;     /* the error occurred while writing */
 };
 
 static enum fc_err write_turtle(FILE *out, struct fc_rdf *rdf, bool has_graphs)
@@ -120,6 +121,8 @@ static enum fc_err write_canonical(struct conversion *conversion, const struct f
         steps = CANON_STEPS_MAX + (uint64_t)CANON_STATEMENT_STEPS_MAX * statements;
     enum fc_err err = fc_canon_write_nquads(rdf, FC_CANON_SHA256, steps, &out, NULL, &error);
     conversion->wrote_statements = conversion->wrote_statements && err == FC_OK;
+    /* Several limits cause FC_E_BOUND, and only the error's text says whether it was the one on
+     * steps. */
     if (err == FC_E_BOUND)
         fc_rdf_say(&conversion->error, 0, 0, "%s; give them IRIs%s", error.text,
                    strstr(error.text, "steps") ? ", or allow more with --max-steps" : "");
@@ -343,6 +346,7 @@ static enum fc_exit report_result(struct conversion *conversion, enum fc_err err
     const struct fc_error *error = &conversion->error;
     bool refused = conversion->input->strict && fc_rdf_diagnostics_any(&conversion->diagnostics);
     fc_rdf_diagnostics_print(&conversion->diagnostics, refused || !conversion->cli->quiet);
+    /* An output error, or an error without a message of its own, is reported by its code. */
     if (conversion->write_failed || (err != FC_OK && !error->text[0] && !refused))
         return fc_cli_fail(conversion->cli, err, "%s", path);
     if (err != FC_OK && error->line > 0)
