@@ -16,8 +16,9 @@
 enum {
     PURGE_ROWS = 2000,     /* per transaction */
     PURGE_QUIET_MS = 2000, /* time without arrivals before the index's pending rows are merged */
-    /* With this many unmerged, merge after PURGE_SOON_MS instead. Otherwise commits would start to
-     * merge, and publishers would wait. */
+    /* If this many entries wait to be merged into the search index, the purge starts after
+     * PURGE_SOON_MS instead. With more, commits would start to merge, and publishers would have to
+     * wait. */
     UNMERGED_HIGH = 224,
     PURGE_SOON_MS = 3,
     ARRIVAL_BURST_MS = 1000, /* how long after an arrival more are expected */
@@ -28,9 +29,12 @@ enum {
     RETRY_US = 30 * 1000 * 1000, /* pause of a task that failed */
 };
 
-/* Arrivals leave index rows that searches must read one by one until they are merged. While
- * arrivals continue, some commit merges them; this schedules the merge for when they stop. It sets
- * `untidy` (a purge is pending), `tidy_us` (when it is due) and `news_us` (the last arrival). */
+/* Schedules a purge for when arrivals have stopped. Arrivals leave index rows that searches must
+ * read one by one until they are merged. Commits merge them once there are many, and the purge
+ * merges the rest.
+ *
+ * This sets `untidy` (a purge is pending), `tidy_us` (when it is due) and `news_us` (the time of
+ * the last arrival). */
 static void schedule_purge(struct fc_daemon *d)
 {
     uint64_t arrivals = fc_replica_arrival_mark(d->replica).index;
@@ -55,9 +59,11 @@ static enum fc_changelog_load current_load(const struct fc_daemon *d, uint64_t n
                                                             : FC_CHANGELOG_LOAD_IDLE;
 }
 
-/* Sets `settled`, which allows signing, and checks the clock and the alerts. A key that was
- * restored from a snapshot together with its counter is detected only when a peer holds more of its
- * feed than we do. So after a start, signing waits for a peer, if there can be any. */
+/* Sets `settled`, which allows signing, and checks the clock and the alerts.
+ *
+ * If the machine was restored from a disk snapshot, the node could sign a version of its feed for a
+ * second time. It can detect that only when a peer holds more of the feed than it does. So after a
+ * start, signing waits for a peer, for at most SETTLE_MS, unless there can be none. */
 static enum fc_err check_readiness(struct fc_daemon *d, uint64_t now_us)
 {
     struct fc_core_status status = {0};
@@ -71,6 +77,7 @@ static enum fc_err check_readiness(struct fc_daemon *d, uint64_t now_us)
     if (d->settled && !was_settled)
         d->timekeeping.next_us = 0; /* check the clock before anything is signed */
     fc_timekeeping_run(&d->timekeeping, now_us);
+    /* If disk space was freed, end the back-off so that writes are tried again at once. */
     if (fc_alerts_run(&d->troubles, now_us))
         fc_daemon_note_success(d);
     return FC_OK;
@@ -121,7 +128,8 @@ static enum fc_err notify_systemd(struct fc_daemon *d, uint64_t now_us)
     return FC_OK;
 }
 
-/* A snapshot visits all feeds, which is too expensive for every turn of the loop. `untold` records
+/* Publishes the node's status for other threads (fc_snapshots_leave), at most every SNAPSHOT_MS. A
+ * snapshot visits all feeds, which is too expensive for every turn of the loop. `untold` records
  * that one was skipped and is still owed. */
 static void publish_snapshot(struct fc_daemon *d, uint64_t now_us)
 {
@@ -132,6 +140,8 @@ static void publish_snapshot(struct fc_daemon *d, uint64_t now_us)
     }
 }
 
+/* Tells the HTTP server of the latest arrival, and of the state to report in its Fedcat-Sync
+ * header. */
 static enum fc_err update_http_status(struct fc_daemon *d, uint64_t now_us)
 {
     if (d->front.http) {
@@ -214,6 +224,7 @@ static enum fc_err watch_first_sync(struct fc_daemon *d, uint64_t now_us)
     return FC_OK;
 }
 
+/* `first_sync.until_us` is not 0 while indexing is put off for the node's first sync. */
 static uint64_t index_due_us(const struct fc_daemon *d)
 {
     return d->first_sync.until_us ? d->first_sync.until_us : fc_indexing_due_us(&d->indexing);
@@ -259,7 +270,9 @@ static uint64_t offers_due_us(const struct fc_daemon *d)
 static enum fc_err update_offers(struct fc_daemon *d, uint64_t now_us)
 {
     fc_offer_worker_run(d->offers, now_us);
-    /* Republishing signs a delta, so it waits until signing is allowed. */
+    /* If an issuer's status list is no longer in any feed ("uncarried"), the node publishes it
+     * again. That signs a delta, so it waits until signing is allowed and the clock is not
+     * ahead. */
     if (!d->settled || d->service.clock.view == FC_CLOCK_AHEAD)
         return FC_OK;
     return fc_list_republisher_run(&d->lists, &d->service, &d->log,
@@ -287,6 +300,8 @@ static uint64_t views_due_us(const struct fc_daemon *d)
     return update_us < scrub_us ? update_us : scrub_us;
 }
 
+/* Updates the private views, which hold decrypted restricted offers, and erases removed content
+ * from their files. */
 static enum fc_err update_views(struct fc_daemon *d, uint64_t now_us)
 {
     (void)now_us;
@@ -313,6 +328,8 @@ static enum fc_err schedule_erasure(struct fc_daemon *d, uint64_t now_us)
     return FC_OK;
 }
 
+/* Replaces the HTTP server when its certificate or key file has changed, unless a reload or an
+ * earlier replacement is still in progress. */
 static enum fc_err watch_tls_files(struct fc_daemon *d, uint64_t now_us)
 {
     const bool is_replacing = d->next_config || d->leaves_us > 0 || !fc_call_is_done(&d->closing);
@@ -383,6 +400,8 @@ void fc_daemon_tasks_run(struct fc_daemon *d, bool may_write)
     for (size_t i = 0; i < TASKS; i++) {
         const uint64_t now_us = fc_clock_mono_us();
         uint64_t *resume_us = &d->task_resume_us[i];
+        /* Skip a task that is paused after a failure. A task that writes must also wait until the
+         * core has been told of a lost transaction. */
         if (now_us < *resume_us || (tasks[i].writes && (!may_write || d->lost)))
             continue;
         const enum fc_err err = tasks[i].run(d, now_us);
