@@ -30,9 +30,9 @@ struct fc_forward_round {
     uint32_t target_count;
     /* Output. This buffer has the pending records that now have enough signatures, back to back.
      * The event loop submits them to the replica. */
-    struct fc_buf complete; /* records that have collected their signatures, back to back */
-    bool waiting;           /* there is work, which a new record in the ledger may conclude */
-    bool busy; /* something is to be delivered or submitted, so the next round is due soon */
+    struct fc_buf complete;
+    bool waiting; /* there is work, which a new record in the ledger may conclude */
+    bool busy;    /* something is to be delivered or submitted, so the next round is due soon */
     /* Kept from round to round. */
     struct fc_destination *destinations[FC_FORWARD_DESTINATIONS];
     uint32_t destination_count;
