@@ -11,9 +11,10 @@
 
 enum { CONFIG_BYTES = 4 * 1024 * 1024 };
 
-/* Replaces the top-level list `key`, which includes its colon, with one endpoint, or with none if
- * that is "". The old list's continuation lines are dropped; comments and blank lines among them
- * are kept. */
+/* Replaces a top-level YAML list in `text`, or appends it if it is absent. `key` includes the
+ * colon, as in "listen:". The new list contains only `endpoint`, or is empty if that is "". The old
+ * list's continuation lines are dropped, but blank lines and unindented comments among them are
+ * kept. */
 static void replace_yaml_list(struct fc_buf *text, const char *key, const char *endpoint)
 {
     struct fc_buf out = {0};
@@ -54,6 +55,8 @@ static void replace_yaml_list(struct fc_buf *text, const char *key, const char *
     *text = out;
 }
 
+/* Reads the file into `text`. If it does not exist, puts the default configuration into `text` and
+ * sets `*created`. */
 static enum fc_err read_or_create(const char *path, struct fc_buf *text, bool *created)
 {
     struct fc_config *config = NULL;

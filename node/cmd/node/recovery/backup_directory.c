@@ -70,6 +70,7 @@ enum fc_backup_state fc_backup_state(const char *path, const struct fc_key *node
 
     struct fc_json_value *inventory = NULL;
     struct fc_key owner;
+    /* fc_state_file_load frees the path. */
     const bool is_ours = fc_state_file_load(fc_path_join(path, "node.json"),
                                             FC_BACKUP_INVENTORY_BYTES, &inventory) == FC_OK &&
                          fc_json_get_hex32(inventory, "node_key", owner.b) == FC_OK &&
@@ -146,6 +147,8 @@ enum fc_err fc_backup_remove(const char *path, const struct fc_key *node_key)
     return err;
 }
 
+/* Copies one file, unless the original is missing (FC_E_MISSING) or the target exists
+ * (FC_E_KNOWN). */
 static enum fc_err copy_setting(const char *from_directory, const char *to_directory,
                                 const char *name)
 {

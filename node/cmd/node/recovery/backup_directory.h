@@ -1,5 +1,9 @@
-/* A backup's directory: store/, the settings, node.json and sources/. While it is being written it
- * also has the file "incomplete", which names the node and is locked by the writer. */
+/* The directory of one backup. It contains store/, fedcat.yaml, bootstrap.json, sources/ and
+ * node.json. The last is the "inventory", which lists the node's keys and tokens without their
+ * secrets.
+ *
+ * While a backup is being written, it also contains the file "incomplete". That file holds the
+ * node's public key, and the writer keeps it locked. */
 #ifndef FC_NODE_CMD_NODE_RECOVERY_BACKUP_DIRECTORY_H
 #define FC_NODE_CMD_NODE_RECOVERY_BACKUP_DIRECTORY_H
 
@@ -8,9 +12,9 @@
 enum { FC_BACKUP_INVENTORY_BYTES = 64 * 1024 * 1024 }; /* of node.json: enough for all tokens */
 
 enum fc_backup_state {
-    FC_BACKUP_FOREIGN, /* another node's, or not a backup at all */
-    FC_BACKUP_IN_PROGRESS,
-    FC_BACKUP_INTERRUPTED,
+    FC_BACKUP_FOREIGN,     /* another node's, or not a backup at all */
+    FC_BACKUP_IN_PROGRESS, /* "incomplete" exists and is locked */
+    FC_BACKUP_INTERRUPTED, /* "incomplete" exists, but its writer has gone */
     FC_BACKUP_COMPLETE,
 };
 

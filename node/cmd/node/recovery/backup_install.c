@@ -74,8 +74,11 @@ static void remove_directory(const char *path)
     rmdir(path);
 }
 
-/* Opens the copy, checks it page by page, and gives its arrival log a new epoch, because the
- * positions that peers remember in the old log are not valid in this one. */
+/* Checks every page of the copied store, gives it a new epoch, and computes its digest.
+ *
+ * A store lists its records in order of arrival, and peers remember how far they have read that
+ * list. Those positions are wrong for a store that has gone back in time. The epoch identifies the
+ * list, so a new one tells the peers to discard them. */
 static enum fc_err verify_and_reset_epoch(const char *path, struct fc_digest *digest)
 {
     struct fc_replica *replica = NULL;
@@ -99,6 +102,7 @@ static enum fc_err verify_and_reset_epoch(const char *path, struct fc_digest *di
     return err;
 }
 
+/* Restores what the backup holds besides the store and the configuration, such as the sources. */
 static enum fc_err restore_inventory(const struct fc_cli *cli, const char *backup,
                                      const char *store)
 {
@@ -130,11 +134,11 @@ static enum fc_err replace_store(struct fc_cli *cli, const char *staged, const c
     return fc_file_sync_directory(store);
 }
 
-static void report(const struct fc_cli *cli, const struct fc_digest *digest, bool guided)
+static void report(const struct fc_cli *cli, const struct fc_digest *digest, bool caller_continues)
 {
     fc_cli_note(cli, "%s: %" PRIu64 " entries in %" PRIu64 " feeds restored", cli->home.path,
                 digest->entries, digest->feeds);
-    if (guided)
+    if (caller_continues)
         return;
     if (fc_home_exists(&cli->home)) {
         fc_cli_note(cli, "start the node: it serves no entries until it has caught up with its "
@@ -146,7 +150,8 @@ static void report(const struct fc_cli *cli, const struct fc_digest *digest, boo
     }
 }
 
-enum fc_exit fc_backup_install(struct fc_cli *cli, const char *backup, bool force, bool guided)
+enum fc_exit fc_backup_install(struct fc_cli *cli, const char *backup, bool force,
+                               bool caller_continues)
 {
     struct fc_digest digest = {0};
     char *from = fc_path_join(backup, "store"), *staged = fc_home_path(&cli->home, "store.restore");
@@ -163,7 +168,8 @@ enum fc_exit fc_backup_install(struct fc_cli *cli, const char *backup, bool forc
         err = force || access(store, F_OK) != 0 ? FC_OK : FC_E_KNOWN;
     }
 
-    /* The store is installed last, so that it is never in place without the "restored" mark. */
+    /* The "restored" mark stops the node from serving outdated entries. The store is installed
+     * last, so that it is never in place without that mark. */
     if (err == FC_OK)
         err = fc_backup_copy_settings(backup, cli->home.path);
     if (err == FC_OK)
@@ -184,7 +190,7 @@ enum fc_exit fc_backup_install(struct fc_cli *cli, const char *backup, bool forc
     } else if (err != FC_OK) {
         status = fc_cli_fail(cli, err, "%s", backup);
     } else {
-        report(cli, &digest, guided);
+        report(cli, &digest, caller_continues);
     }
 
     if (err != FC_OK && staged)

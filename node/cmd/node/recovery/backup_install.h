@@ -4,10 +4,14 @@
 
 #include "node/control/cli/cli.h"
 
-/* Verifies and installs the store, adds the configuration and sources that the home lacks, and
- * marks the node as restored. The node must be stopped. `force` moves an existing store aside.
- * Prints its errors. Also tells the operator the next step, unless `guided` says that the caller
- * carries on itself. */
-enum fc_exit fc_backup_install(struct fc_cli *cli, const char *backup, bool force, bool guided);
+/* Verifies the backup's store and installs it in the home. Adds the configuration and sources that
+ * the home lacks. Marks the node as restored, so that it serves no entries until it has caught up
+ * with its peers.
+ *
+ * The node must be stopped. If the home already has a store, `force` is required, and the old store
+ * is renamed. Prints its errors, and unless `caller_continues` is set, also what the operator
+ * should do next. */
+enum fc_exit fc_backup_install(struct fc_cli *cli, const char *backup, bool force,
+                               bool caller_continues);
 
 #endif

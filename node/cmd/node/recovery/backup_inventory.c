@@ -1,12 +1,17 @@
-/* Backup inventory: what a node has besides its store, without any secret. A backup keeps it as
- * node.json and sources/; a restore keeps the former in the home as restored-from.json.
+/* The inventory of a backup lists what the node had besides its store, without any secrets. A
+ * restore uses it to name the new keys like the old ones, and to tell the operator what is missing.
+ * It is node.json in the backup, next to sources/, and a restore copies it into the home as
+ * restored-from.json. Backups of the first releases have none.
  *
- * node.json has the node's public key ("node_key"), a map from each public feed key to its name in
- * keys/ ("feed_keys"), the names of "reading_keys" and "tokens", each token's "token_rights", the
- * "grants", and the "marks" (the flag files of node/state/home/marks.h). A restore uses it to name
- * the new keys like the old ones, and to tell the operator what is missing.
+ * Its main members are:
  *
- * Backups of the first releases have no inventory. */
+ * - "node_key": the node's public key;
+ * - "feed_keys": a map from each public feed key to its name in keys/;
+ * - "reading_keys" and "tokens": lists of names;
+ * - "token_rights": what each token may do;
+ * - "grants": the users' roles;
+ * - "marks": the names of the flag files in HOME/marks, each of which records one fact about a key
+ *   or a participant. */
 #include "node/cmd/node/recovery/internal.h"
 
 #include <stdlib.h>
@@ -90,7 +95,7 @@ static enum fc_err describe_marks(const struct fc_home *home, struct fc_json *js
     return err;
 }
 
-/* The options of `fedcat token new` that give a token these rights. */
+/* Writes the options with which `fedcat token new` would recreate the token. */
 static void describe_options(struct fc_json *json, const struct fc_token *token,
                              bool has_participant)
 {
@@ -110,13 +115,15 @@ static void describe_options(struct fc_json *json, const struct fc_token *token,
     fc_json_end(json);
 }
 
-/* The rights of a token whose file is damaged are unknown. */
+/* Writes the rights of each token, except those whose files are damaged. */
 static void describe_token_rights(struct fc_json *json, const struct fc_token *tokens, size_t count)
 {
     fc_json_object(json, "token_rights");
     for (const struct fc_token *token = tokens; token < tokens + count; token++) {
         if (token->fault != FC_OK)
             continue;
+        /* A token is tied to one participant if it publishes or reads restricted offers (`reads`),
+         * unless it is valid for `any` hosted participant. */
         const bool has_participant =
             !token->any && (token->role == FC_TOKEN_PUBLISHER || token->reads);
         fc_json_object(json, token->name);
@@ -197,8 +204,10 @@ static bool has_mark(const struct fc_json_value *inventory, enum fc_mark mark, c
     return fc_json_get(fc_json_get(inventory, "marks"), fc_mark_name(mark, id, name)) != NULL;
 }
 
-/* Restores the marks for steps that an earlier recovery left pending, so that they are not
- * skipped. */
+/* Restores the marks for steps that an earlier recovery left unfinished, so that those steps are
+ * not skipped. FC_MARK_STOLEN means that a participant's reading key must still be replaced.
+ * FC_MARK_UNCONFIRMED means that its groups may be out of date, so that restricted publishing must
+ * wait. */
 static enum fc_err restore_marks(const struct fc_home *home, const struct fc_json_value *inventory,
                                  const struct fc_ledger *ledger)
 {
@@ -214,8 +223,9 @@ static enum fc_err restore_marks(const struct fc_home *home, const struct fc_jso
     return err;
 }
 
-/* Sets FC_MARK_MOVED for each participant of which the backed-up node had only replaced feed keys.
- * Such a participant was already publishing from another node. */
+/* Sets FC_MARK_MOVED for each participant that was already publishing from another node when the
+ * backup was made. That is the case if the inventory has an old feed key of the participant, but
+ * not the current one. */
 static enum fc_err mark_moved(const struct fc_home *home, const struct fc_json_value *inventory,
                               const struct fc_ledger *ledger)
 {
@@ -234,8 +244,8 @@ static enum fc_err mark_moved(const struct fc_home *home, const struct fc_json_v
     return err;
 }
 
-/* Whether the home is the one that was backed up, or has replaced it. Its own sources and marks are
- * then newer than the backup's. */
+/* Whether this home is the one that was backed up, or was already restored from a backup of the
+ * same node. Its own sources and marks are then newer than the backup's. */
 static bool is_same_home(const struct fc_home *home, const struct fc_json_value *inventory)
 {
     char hex[65];
@@ -322,8 +332,9 @@ static bool has_file(const struct fc_home *home, const char *prefix, const char 
     return fc_home_has(home, relative);
 }
 
-/* Warns of the reading keys that other participants had lent to the old node. Each of `names` is
- * "PARTICIPANT-KEY": the id, and the first 16 digits of the public key. */
+/* Warns of the old node's reading keys that belong to participants who are not being recovered,
+ * that is, who are not in `owners`. Each of `names` is "PARTICIPANT-KEY": the id, and the first 16
+ * digits of the public key. */
 static void report_lent_keys(const struct fc_cli *cli, const struct fc_json_value *names,
                              const struct fc_owners *owners, bool stolen)
 {

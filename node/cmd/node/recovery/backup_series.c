@@ -44,8 +44,9 @@ static enum fc_exit remove_interrupted(struct fc_cli *cli, const struct fc_backu
     return FC_EXIT_OK;
 }
 
-/* If the folder is on the node's own disk, that must hold the backup, the copy of the store that an
- * erasure makes, and the reserve. */
+/* Checks the free space, if the folder is on the node's own disk. Twice the store's size is needed:
+ * once for the backup, and once because the node copies its store when it erases deleted text. The
+ * node's usual reserve must remain free as well. */
 static enum fc_exit check_space(struct fc_cli *cli, const char *folder, uint64_t store_bytes)
 {
     struct stat target, home;
@@ -108,9 +109,11 @@ static int by_time_newest_first(const void *a, const void *b)
     return (x->time_ms < y->time_ms) - (x->time_ms > y->time_ms);
 }
 
-/* Lists the complete backups other than `newest`, latest first, and returns their number. A backup
- * dated in the future was made with a wrong clock. It counts as the oldest, or it would stay until
- * that date and displace a real one. */
+/* Lists the complete backups other than `newest`, latest first, and returns their number. Counts in
+ * `*foreign` those that this node did not make.
+ *
+ * A backup dated in the future was made with a wrong clock. It counts as the oldest, or it would
+ * stay until that date and displace a real one. */
 static size_t list_older_backups(const struct fc_backup_series *series,
                                  const struct fc_directory *list, const char *newest,
                                  struct dated_backup *out, size_t *foreign)

@@ -1,5 +1,6 @@
-/* A series of backups in one folder, as `backup --keep` makes it: fedcat-2026-03-31T031500Z and so
- * on. Nothing is deleted there but this node's backups with such names. */
+/* A series of backups in one folder, as `backup --keep` makes it. Each backup is named after its
+ * time, such as fedcat-2026-03-31T031500Z. These functions delete only backups that have such a
+ * name and were made by this node. */
 #ifndef FC_NODE_CMD_NODE_RECOVERY_BACKUP_SERIES_H
 #define FC_NODE_CMD_NODE_RECOVERY_BACKUP_SERIES_H
 
@@ -8,7 +9,7 @@
 struct fc_backup_series {
     const char *folder;
     struct fc_key node_key;
-    uint64_t keep; /* at least 1 */
+    uint64_t keep; /* how many backups to keep; at least 1 */
 };
 
 /* Creates the folder, deletes interrupted backups, and chooses the next one's path, which the
@@ -17,8 +18,8 @@ struct fc_backup_series {
 enum fc_exit fc_backup_series_prepare(struct fc_cli *cli, const struct fc_backup_series *series,
                                       uint64_t store_bytes, char **path);
 
-/* Deletes the oldest complete backups. `newest` has been verified, and stays whatever the others'
- * dates are. Prints what it does. */
+/* Deletes the oldest complete backups, until `keep` are left, and prints each deletion. `newest` is
+ * the path of the backup that was just made and verified. It is always kept. */
 enum fc_exit fc_backup_series_prune(struct fc_cli *cli, const struct fc_backup_series *series,
                                     const char *newest);
 

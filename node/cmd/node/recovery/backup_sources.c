@@ -1,6 +1,11 @@
-/* Sources in a backup: their settings, without secrets, and the keys of their public entries. A
- * restored source is compared with the feed before it runs (node/ingest/harvest/restored_source.h).
- */
+/* Backs up and restores sources. A backup has each source's settings, without secrets, and the
+ * hashes of the keys of its public entries.
+ *
+ * The operator may have changed a source since the backup. Harvesting with the old settings could
+ * then publish offers that are now restricted, or bring back deleted entries. A restored source is
+ * therefore flagged `needs_check`, and the entries that it had at the time of the backup are listed
+ * in its file FC_SOURCE_BACKUP_KEYS. Before it publishes, that list is compared with the current
+ * feed (node/ingest/harvest/restored_source.h). */
 #include "node/cmd/node/recovery/internal.h"
 
 #include <stdlib.h>
@@ -10,8 +15,9 @@
 #include "node/state/sources/published.h"
 #include "store/core/record/restricted.h"
 
-/* A password is a secret, so its source is copied without it and paused. So is one with a token
- * command: its arguments may be secret, and a backup must not make a node run a program. */
+/* Removes the password, the token command, and any credentials in the URLs. The command is removed
+ * because its arguments may be secret, and because a backup must not make a node run a program. A
+ * source that loses its password or command is paused. */
 static void remove_secrets(struct fc_source *source)
 {
     if (source->login[0] || source->token.command[0])
@@ -57,13 +63,15 @@ enum fc_err fc_backup_sources_save(const struct fc_home *home, const struct fc_h
 
 struct restoring {
     const struct fc_home *home, *backup;
+    /* The backup's node.json. Its "feed_keys" maps each public feed key to its name in keys/. */
     const struct fc_json_value *inventory;
     struct fc_replica *replica; /* the backup's */
-    const char *operator_name;  /* of the operator's feed key */
+    const char *operator_name;  /* the name of the operator's feed key */
 };
 
-/* Finds the participant that the source publishes for. The home has no feed keys yet, so their
- * names come from the inventory. */
+/* Finds the participant that the source publishes for. `source->as` names a feed key or a
+ * participant, and is empty for the operator. The home has no feed keys yet, so key names are
+ * looked up in the inventory. */
 static bool find_participant(const struct restoring *restoring, const struct fc_source *source,
                              struct fc_hash *id)
 {
@@ -83,6 +91,7 @@ static bool find_participant(const struct restoring *restoring, const struct fc_
     return fc_source_participant(restoring->backup, source, ledger, id) == FC_OK;
 }
 
+/* Collects the key hashes of a feed's public entries, its restricted offers, or both. */
 struct key_listing {
     bool wants_public, wants_restricted;
     struct fc_buf keys;
@@ -98,9 +107,13 @@ static enum fc_err list_key(void *ctx, const struct fc_entry *entry)
     return fc_buf_check(&listing->keys);
 }
 
-/* Restores the list of entries that belong to the source. Where the backup has no list, all
- * candidates are attributed to it: every restricted offer of its feed and, in a backup of release
- * 0.4 or earlier, every public entry. */
+/* Writes the list of entries that the source may have had at the time of the backup. `participant`
+ * owns the source's feed, or is NULL if that is unknown. The list consists of:
+ *
+ * - the backup's list of public entries. If there is none, as in release 0.4 and earlier, all
+ *   public entries of the feed are taken instead;
+ * - all restricted offers of the feed, if the source publishes to a group. Backups never list
+ *   those. */
 static enum fc_err restore_keys(const struct restoring *restoring, const struct fc_source *source,
                                 const struct fc_hash *participant)
 {
@@ -132,14 +145,16 @@ static enum fc_err restore_source(const struct restoring *restoring, struct fc_s
     if (is_present && !existing.restored.needs_check)
         return FC_OK;
 
+    /* fc_replica_feed_kept gets the feed's version, even if the feed is currently hidden. */
     const bool has_feed = find_participant(restoring, source, &participant) &&
                           fc_replica_feed_kept(restoring->replica, &participant, &feed) == FC_OK;
     remove_secrets(source);
-    /* If the backup was made before an earlier restore had been checked, that check still
-     * applies. */
+    /* Record the feed's version at the time of the backup. If the backed-up source was itself still
+     * awaiting the check from an earlier restore, keep the version from that one. */
     if (!source->restored.needs_check)
         source->restored =
             (struct fc_source_restored){.needs_check = true, .version = feed.version};
+    /* Any risks that the operator had accepted for an earlier restore must be accepted again. */
     source->restored.accepted_risks = 0;
     enum fc_err err = is_present ? FC_OK : fc_source_write(restoring->home, source, false);
     if (err != FC_OK)
@@ -187,6 +202,8 @@ enum fc_exit fc_backup_sources_pause_unheard(struct fc_cli *cli)
     enum fc_err err = fc_source_list(&cli->home, &sources, &count);
     for (size_t i = 0; i < count && err == FC_OK; i++) {
         struct fc_source *source = &sources[i];
+        /* This pauses a restored source that publishes everything that its credential can see.
+         * Other public sources only get the warning. */
         err = fc_restored_source_pause_unconfirmed(&cli->home, source);
         if (source->restored.needs_check && !source->paused &&
             source->access != FC_SOURCE_RESTRICTED) {

@@ -36,6 +36,7 @@ static pid_t spawn_node(const struct fc_cli *cli, int log)
 {
     char program[] = "fedcat", run[] = "run", home[] = "--home";
     char *arguments[] = {program, run, home, cli->home.path, NULL};
+    /* The variable tells the node that it is running only to catch up, before it has feed keys. */
     if (setenv(FC_RESTORED_VARIABLE, "1", 1) != 0)
         return -1;
     pid_t parent = getpid(), child = fork();
@@ -105,6 +106,7 @@ static void read_node(struct fc_unpack *in, const struct fc_owners *owners,
         node->own = fc_key_eq(&owners->list[i].recovery.public_key, &recovery);
 }
 
+/* Copies the survey's current state into `run`. With `restart`, the node begins a new survey. */
 static enum fc_err fetch_survey(struct fc_client *client, const struct fc_owners *owners,
                                 bool restart, struct fc_catch_up *run)
 {
@@ -141,10 +143,13 @@ enum fc_exit fc_catch_up_wait(struct fc_cli *cli, struct fc_catch_up *run,
     if (fc_client_open(cli, &client) != FC_OK)
         return cli->status;
 
-    /* There are two timeouts. During a full sync, the wait ends when nothing has been received
-     * since `transfer_us`. Otherwise it runs from `progress_us`, the last time that a full sync
-     * received data while some node was ahead. Ordinary traffic is not progress, or a busy
-     * federation would prolong the wait for ever. */
+    /* The timeout is measured from one of two times:
+     *
+     * - During a full sync, from `transfer_us`, when data last arrived. So a full sync may take any
+     *   time, unless it stalls.
+     * - Otherwise from `progress_us`, when a full sync last received data while some node was
+     *   ahead. Ordinary traffic does not count, or a busy federation would prolong the wait for
+     *   ever. */
     uint64_t progress_us = fc_clock_mono_us(), transfer_us = progress_us, bytes_in = 0;
     bool explained = cli->quiet || cli->json;
     /* Restart the survey if the node was already running, so that no earlier answer counts. */
@@ -195,14 +200,15 @@ enum fc_exit fc_catch_up_wait(struct fc_cli *cli, struct fc_catch_up *run,
     return status;
 }
 
-/* Returns why the node has not confirmed this one's state, or NULL if it has or that does not
- * matter. */
+/* Returns why `node` does not confirm that the local node is up to date. Returns NULL if it does
+ * confirm that, or if its answer is not needed. */
 static const char *unheard_reason(const struct fc_catch_up *run, const struct fc_survey_node *node)
 {
     if (node->state == FC_SURVEY_AHEAD)
         return "has newer versions, which have not arrived";
     if (node->state == FC_SURVEY_BEHIND && run->result != FC_SURVEY_COMPLETE)
         return "holds less than this node";
+    /* The states up to FC_SURVEY_ASKED are "silent" and "asked". */
     return node->state <= FC_SURVEY_ASKED && !node->own ? "has not answered" : NULL;
 }
 

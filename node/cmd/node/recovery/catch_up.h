@@ -1,5 +1,6 @@
-/* Catching up from a command: runs the node for as long as it is needed, and waits until other
- * nodes have shown that they hold nothing newer. All these functions print their errors. */
+/* Lets `restore` and `takeover` bring the node up to date before they replace feed keys. They start
+ * the node if necessary. The node then runs a "survey": it asks other nodes whether they hold
+ * anything newer. The functions that return an exit status print their errors. */
 #ifndef FC_NODE_CMD_NODE_RECOVERY_CATCH_UP_H
 #define FC_NODE_CMD_NODE_RECOVERY_CATCH_UP_H
 
@@ -14,13 +15,18 @@ struct fc_catch_up {
     pid_t child; /* the node, if this command started it; otherwise 0 */
     /* The result and the members below are set by fc_catch_up_wait. */
     enum fc_survey_result result;
+    /* the nodes that were asked, and their answers */
     struct fc_survey_node nodes[FC_SURVEY_NODES_MAX];
-    char operator_names[FC_SURVEY_NODES_MAX][FC_TEXT_BYTES_MAX + 1]; /* of their operators */
+    /* The name of each node's operator. */
+    char operator_names[FC_SURVEY_NODES_MAX][FC_TEXT_BYTES_MAX + 1];
     uint32_t node_count;
     uint32_t current_peers; /* how many of the nodes are up to date */
-    bool disputed;          /* this node has rival charters, and no pin */
-    /* A node seems to hold less while this one has rival charters. It may have pinned one of them,
-     * and so have applied a revocation that does not count here. */
+    /* This node holds two charters with the same predecessor, and has not chosen ("pinned")
+     * either. */
+    bool disputed;
+    /* The charter is disputed, and some other node seems to be behind. That node may in fact have
+     * pinned one of the charters, and applied a revocation that does not count here. The operator
+     * should then pin the same charter. */
     bool needs_pin;
 };
 
@@ -28,7 +34,8 @@ struct fc_catch_up {
 enum fc_exit fc_catch_up_start(struct fc_cli *cli, struct fc_catch_up *run);
 
 /* Waits until all nodes have answered, or until `wait_ms` pass without progress. It does not wait
- * for the owners' own nodes. */
+ * for nodes of `owners`, the participants being recovered, because one of them may be the dead
+ * machine. A timeout is not an error: check `run->result`. */
 enum fc_exit fc_catch_up_wait(struct fc_cli *cli, struct fc_catch_up *run,
                               const struct fc_owners *owners, uint64_t wait_ms);
 
