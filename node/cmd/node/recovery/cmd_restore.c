@@ -126,10 +126,12 @@ static enum fc_exit install_backup(struct fc_cli *cli, const struct input *input
     } else if (fc_client_node_runs(cli)) {
         return refuse_running(cli);
     } else {
-        /* HOME/restoring must never attribute a store to the wrong backup. If there is no store
-         * yet, write it first, so that an interrupted command can be repeated, and remove it if no
-         * store results. If a store is being replaced, remove it first; it is written again
-         * below. */
+        /* HOME/restoring must never name a backup that the store did not come from.
+         *
+         * - If there is no store yet, the file is written first, so that an interrupted command can
+         *   be repeated. It is removed again if the installation leaves no store.
+         * - If a store is being replaced, the file is removed first, and written after the
+         *   installation. */
         const bool is_first_store = !fc_home_has(&cli->home, "store/data.mdb");
         if (is_first_store)
             err = fc_home_create(&cli->home);
@@ -150,6 +152,8 @@ static enum fc_exit install_backup(struct fc_cli *cli, const struct input *input
     return fc_cli_fail(cli, err, "%s/restoring", cli->home.path);
 }
 
+/* Installs the backup, if one was given. Without one, the restore needs an existing store or a
+ * member's URL. */
 static enum fc_exit install(struct fc_cli *cli, const struct input *input)
 {
     if ((input->address || input->listen) && fc_client_node_runs(cli))
@@ -174,8 +178,9 @@ static void explain_manual_delivery(const struct fc_cli *cli)
                 cli->home.path);
 }
 
-/* Writes the announcement to new-node.fcr and submits it to the members. Sets `*delivered` unless
- * somebody has to pass the file on. */
+/* Signs the records that announce the new node, writes them to new-node.fcr, and submits them to
+ * the --via members. `*delivered` is false if no member accepted them, so that the operator must
+ * pass on the file. */
 static enum fc_exit announce(struct fc_cli *cli, const struct fc_announcement *announcement,
                              struct fc_recovery_members *members, bool *delivered)
 {
@@ -206,9 +211,12 @@ static enum fc_exit identify_owners(struct fc_cli *cli, struct fc_owners *owners
     return status;
 }
 
+/* Runs the steps of a guided restore that follow the installation of the backup. */
 static enum fc_exit replace_machine(struct fc_cli *cli, const struct input *input,
                                     struct fc_owners *owners, struct fc_recovery_members *members)
 {
+    /* The inventory is the backup's list of the old node's keys and tokens. It is NULL without a
+     * backup. */
     struct fc_json_value *inventory = fc_inventory_load(&cli->home);
     struct fc_announcement announcement = {.owners = owners,
                                            .inventory = inventory,
@@ -263,6 +271,9 @@ static enum fc_exit restore(struct fc_cli *cli, const struct input *input, struc
         return status;
     }
 
+    /* With --caught-up, no peer will confirm the restored data. Pause the sources for which that is
+     * unsafe. fc_restored_accept then lets the node serve its entries without waiting for a
+     * peer. */
     if (input->caught_up && fc_backup_sources_pause_unheard(cli) != FC_EXIT_OK)
         return FC_EXIT_FAILED;
     enum fc_err err = fc_home_create(&cli->home);

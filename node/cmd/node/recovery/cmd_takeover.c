@@ -1,4 +1,5 @@
-/* `takeover`: a standby node takes over publishing. */
+/* `fedcat takeover`: moves publishing from a lost node to this standby node. The "owners" are the
+ * participants whose recovery keys were given. takeover.c gives their feeds new keys. */
 #include "node/cmd/node/recovery/catch_up.h"
 #include "node/cmd/node/recovery/internal.h"
 #include "node/cmd/node/recovery/takeover.h"
@@ -42,6 +43,9 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
                                    .caught_up = input.caught_up,
                                    .stolen = input.stolen};
     status = fc_owners_open(cli, input.recovery, input.recovery_count, &owners);
+    /* With --caught-up, no peer will confirm this node's data. Pause any restored sources for which
+     * that is unsafe. fc_restored_accept then lets the node serve its entries without waiting for a
+     * peer. */
     if (status == FC_EXIT_OK && input.caught_up)
         status = fc_backup_sources_pause_unheard(cli);
     if (status == FC_EXIT_OK && input.caught_up) {

@@ -19,12 +19,17 @@
 
 enum { RECOVERIES_PER_CERTIFICATE = 64 }; /* docs/reference/protocol.md, 11.5.3 */
 
+/* A feed key consists of the key file and the two files of its signing counter. */
 static const char *const key_file_suffixes[] = {"", ".count0", ".count1"};
 
-/* Returns the certificate to extend: the governors' newest one in force with the same recovery key,
- * or else `current`. A recovery made from an old backup extends an old certificate and so displaces
- * later renewals (docs/reference/protocol.md, 11.5.5). Extending the newest one puts that back in
- * force. */
+/* Returns the certificate that the next recovery should extend. That is the newest valid
+ * certificate that the governors have issued to this participant with the same recovery key, if it
+ * is newer than `current`. Otherwise it is `current`. Of two with the same g, the one with the
+ * lower hash is taken.
+ *
+ * A newer one can exist after a restore from an old backup. The recovery that was made then
+ * extended an old certificate, and displaced the later renewals (docs/reference/protocol.md,
+ * 11.5.5). Extending the newest renewal puts it back in force. */
 static const struct fc_certificate *newest_governor_certificate(
     const struct fc_ledger *ledger, const struct fc_certificate *current)
 {
@@ -45,9 +50,10 @@ static const struct fc_certificate *newest_governor_certificate(
     return best ? &best->certificate : current;
 }
 
-/* Whether the governors have certified a later feed key under a charter that is still in dispute
- * here. Nodes that have pinned that charter accept the key. If a recovery of the older certificate
- * `base` displaced it, they would drop everything that it has signed. */
+/* Whether the participant has a feed key later than `incarnation`, which does not count on this
+ * node only because the charter is disputed. Nodes that have resolved the dispute in favour of that
+ * key's charter accept the key. A recovery of the older certificate `base` would displace it there,
+ * and those nodes would drop everything that it has signed. */
 static bool has_unsettled_key(const struct fc_ledger *ledger, const struct fc_certificate *base,
                               uint16_t incarnation)
 {
@@ -66,8 +72,8 @@ static bool has_unsettled_key(const struct fc_ledger *ledger, const struct fc_ce
 }
 
 enum fc_exit fc_recovery_draft(struct fc_cli *cli, const struct fc_ledger *ledger,
-                               const struct fc_hash *participant, fc_version held, uint16_t skip,
-                               struct fc_certificate *out)
+                               const struct fc_hash *participant, fc_version last_kept,
+                               uint16_t skip, struct fc_certificate *out)
 {
     struct fc_participant owner;
     enum fc_err err = fc_ledger_participant(ledger, participant, &owner);
@@ -88,7 +94,10 @@ enum fc_exit fc_recovery_draft(struct fc_cli *cli, const struct fc_ledger *ledge
     /* Start from the current floor, unless that is the provisional one, which is no real
      * version. */
     out->floor = current->floor == FC_PROVISIONAL_FLOOR ? 0 : current->floor;
-    if (fc_certificate_recover(ledger, held, out) != FC_OK || out->r > RECOVERIES_PER_CERTIFICATE) {
+    /* fc_certificate_recover turns the copy into a recovery: it advances r and the incarnation, and
+     * sets the floor for `last_kept`. */
+    if (fc_certificate_recover(ledger, last_kept, out) != FC_OK ||
+        out->r > RECOVERIES_PER_CERTIFICATE) {
         fc_cli_warn(cli,
                     "%.*s has used up its recoveries (%d per certificate): ask the governors to "
                     "renew its certificate",
@@ -96,7 +105,8 @@ enum fc_exit fc_recovery_draft(struct fc_cli *cli, const struct fc_ledger *ledge
         return FC_EXIT_REFUSED;
     }
 
-    /* Step past the reserved value, which a thief could hit by choosing the feed's last version. */
+    /* The floor follows the feed's last version, which a thief can choose. It must not end up as
+     * the reserved value. */
     if (out->floor == FC_PROVISIONAL_FLOOR)
         out->floor++;
 

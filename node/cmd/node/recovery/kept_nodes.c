@@ -18,8 +18,8 @@ struct signing {
     const struct fc_ledger *ledger;
     const struct fc_kept_nodes *kept;
     const struct fc_certificate *certificate;
-    struct fc_keyfile key;
-    struct fc_buf nodes; /* the keys of the nodes signed for so far */
+    struct fc_keyfile key; /* the new feed key */
+    struct fc_buf nodes;   /* the keys of the nodes signed for so far */
     struct fc_buf *records;
     uint64_t time_ms; /* the time in every descriptor */
     size_t listed;    /* nodes printed so far */
@@ -45,12 +45,15 @@ static void sign_descriptor(struct signing *signing, const struct fc_descriptor 
                                  &record);
     if (err == FC_OK)
         err = fc_client_submit_record(signing->kept->client, fc_buf_span(&record), &hash);
-    signing->err = err == FC_E_STALE ? FC_OK : err; /* the running node has signed its own */
+    /* FC_E_STALE is no error: the running node has already signed a descriptor for itself. */
+    signing->err = err == FC_E_STALE ? FC_OK : err;
     if (signing->err == FC_OK)
         fc_buf_put(signing->records, fc_buf_span(&record));
     fc_buf_finish(&record);
 }
 
+/* Returns a descriptor with the node's current endpoints and region. A node that only a certificate
+ * names has no descriptor yet. */
 static struct fc_descriptor current_descriptor(const struct fc_node *node)
 {
     struct fc_descriptor descriptor = {
@@ -92,8 +95,9 @@ static void sign_all(struct signing *signing)
     if (signing->err == FC_OK)
         signing->err = err;
 
-    /* Retire every node that a certificate names and that was not kept above. The cut-off voids the
-     * old key's retirements, which would bring those nodes back. */
+    /* A certificate can also authorise a node, and the old key may have retired that node since.
+     * The cut-off voids such retirements, so they are signed again. sign_descriptor skips the nodes
+     * that were kept above. */
     for (size_t i = 0; i < fc_ledger_record_count(ledger); i++) {
         const struct fc_held *held = fc_ledger_record_at(ledger, i);
         if (held->record.type == FC_RECORD_CERTIFICATE &&
@@ -104,12 +108,14 @@ static void sign_all(struct signing *signing)
                                                              .retired = true});
     }
 
+    /* A cut-off is encoded as a descriptor. `region` is the buffer for its region field. */
     char region[FC_TEXT_BYTES_MAX];
     const struct fc_descriptor cut_off = fc_cut_off_make(
         &signing->key.public_key, signing->nodes.len / sizeof(struct fc_key), region);
     sign_descriptor(signing, &cut_off);
 }
 
+/* Prints one of the nodes that stay, unless it is this node. */
 static void list_node(void *ctx, const struct fc_node *node)
 {
     struct signing *signing = ctx;

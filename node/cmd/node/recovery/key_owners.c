@@ -116,8 +116,8 @@ enum fc_exit fc_owners_open(struct fc_cli *cli, const char *const *places, uint3
 static const char *identify_owner(const struct fc_ledger *ledger, struct fc_owner *owner)
 {
     owner->id = (struct fc_hash){{0}};
-    /* While charters are disputed, a revocation is not final: pinning a charter may void it, and a
-     * new machine has no pins. */
+    /* While two rival charters exist, a revocation is not final, because choosing ("pinning") one
+     * of them may void it. A new machine has not made that choice yet. */
     bool disputed = false;
     (void)fc_ledger_charter(ledger, &disputed);
     const char *problem = "no participant that this node knows has this recovery key";
@@ -222,9 +222,12 @@ struct naming {
     struct fc_owners *owners;
 };
 
-/* Gives an owner that has no key name yet this one, unless another participant has it. With
- * `may_replace_unused`, it may be the name of a key that belongs to nobody, such as the one that
- * `init` creates on a second node. */
+/* Gives `name` to the owner, if the owner has no key name yet and `name` is available. A name is
+ * available if no other owner has taken it, and keys/feed-NAME.key is either absent or one of this
+ * owner's keys.
+ *
+ * With `may_replace_unused`, that file may also hold a key that belongs to nobody, such as the one
+ * that `init` creates on a second node. */
 static void try_name(const struct naming *naming, struct fc_owner *owner, const char *name,
                      bool may_replace_unused)
 {
@@ -244,7 +247,8 @@ static void try_name(const struct naming *naming, struct fc_owner *owner, const 
         (void)snprintf(owner->name, sizeof owner->name, "%s", name);
 }
 
-/* Tries the names that the owners' keys already have in this home, apart from temporary ones. */
+/* Tries the names that the owners' keys already have in this home. Names with "-next-" are skipped,
+ * because they are the temporary names of an unfinished recovery. */
 static void try_existing_names(const struct naming *naming)
 {
     char **names = NULL;
@@ -263,7 +267,8 @@ static void try_existing_names(const struct naming *naming)
     fc_home_names_free(names, count);
 }
 
-/* The name that a feed key had, or NULL. `inventory` may be NULL. */
+/* Returns the name that the backup's inventory gives to a feed key, or NULL. `inventory` may be
+ * NULL. */
 static const char *key_name_in(const struct fc_json_value *inventory, const struct fc_key *key)
 {
     const char *hex = fc_hex_of(key);

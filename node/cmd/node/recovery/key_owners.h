@@ -1,5 +1,6 @@
-/* Owners: the participants whose recovery keys the operator has supplied. All these functions print
- * their errors. */
+/* The recovery keys that --recovery supplies to `restore` and `takeover`. The participant that such
+ * a key belongs to is called its "owner". The commands open the keys, identify the owners, and then
+ * choose names for the owners' new feed keys. All these functions print their errors. */
 #ifndef FC_NODE_CMD_NODE_RECOVERY_KEY_OWNERS_H
 #define FC_NODE_CMD_NODE_RECOVERY_KEY_OWNERS_H
 
@@ -12,8 +13,9 @@ enum { FC_OWNERS_OPTIONS = 64 }; /* how often --recovery may be given; a folder 
 struct fc_owner {
     struct fc_keyfile recovery; /* opened, so it includes the secret key */
     char *path;                 /* of the recovery key; owned */
-    struct fc_hash id;
-    char name[FC_HOME_NAME_BYTES_MAX + 1]; /* of its feed key in keys/ */
+    struct fc_hash id;          /* the participant; set by fc_owners_identify */
+    /* The NAME in keys/feed-NAME.key; set by fc_owners_choose_key_names. */
+    char name[FC_HOME_NAME_BYTES_MAX + 1];
 };
 
 struct fc_saved_reading_key {
@@ -31,12 +33,15 @@ struct fc_owners {
     size_t reading_count;
 };
 
-/* Opens each key file, name in keys/, or folder of recovery keys. Finish `owners` either way. */
+/* Opens the recovery keys. Each of `places` is a key file, the name of a key in keys/, or a folder
+ * of keys. Call fc_owners_finish even on failure. */
 enum fc_exit fc_owners_open(struct fc_cli *cli, const char *const *places, uint32_t count,
                             struct fc_owners *owners);
 
-/* Finds each key's participant, and drops duplicate keys. A key that cannot recover a feed is
- * dropped if the ledger `is_final`, and otherwise gets a zero id. Fails if no key is usable. */
+/* Finds each key's participant, and drops duplicate keys. Fails if no key can recover a feed.
+ *
+ * `is_final` says that the node has caught up, so that the ledger will not change. Unusable keys
+ * are then dropped with a warning. Before that, they stay in the list with a zero id. */
 enum fc_exit fc_owners_identify(struct fc_cli *cli, const struct fc_ledger *ledger, bool is_final,
                                 struct fc_owners *owners);
 
@@ -45,14 +50,15 @@ void fc_owners_leave_out(const struct fc_cli *cli, struct fc_owners *owners,
                          bool (*should_omit)(void *ctx, const struct fc_owner *owner), void *ctx,
                          const char *reason);
 
-/* Chooses the names of their new feed keys, keeping those of the old node where they are known.
- * `operator_id` runs this node; `inventory` may be NULL. */
+/* Chooses the name of each owner's new feed key, preferring the name that the old key had.
+ * `operator_id` is the participant that runs this node. `inventory` is the backup's node.json,
+ * which lists the old names, or NULL. */
 enum fc_exit fc_owners_choose_key_names(struct fc_cli *cli, const struct fc_ledger *ledger,
                                         const struct fc_hash *operator_id,
                                         const struct fc_json_value *inventory,
                                         struct fc_owners *owners);
 
-/* NULL if the participant is not one of them. */
+/* Returns the owner with this id, or NULL. */
 static inline const struct fc_owner *fc_owners_find(const struct fc_owners *owners,
                                                     const struct fc_hash *id)
 {
@@ -62,7 +68,7 @@ static inline const struct fc_owner *fc_owners_find(const struct fc_owners *owne
     return NULL;
 }
 
-/* Imports those of the reading keys that are the owners'. */
+/* Installs in the home each key of `owners->reading` that belongs to an owner. */
 enum fc_exit fc_owners_import_reading_keys(struct fc_cli *cli, const struct fc_owners *owners);
 void fc_owners_finish(struct fc_owners *owners);
 

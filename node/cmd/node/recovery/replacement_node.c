@@ -1,11 +1,17 @@
-/* Announcing a replacement node. Peers accept a node only after its operator's feed key has signed
- * for it. But a new feed key needs a floor, the last of the old key's versions that stays valid,
- * and that is known only after catching up from those peers.
+/* Announces a new node that replaces a dead one. The "owners" are the participants whose recovery
+ * keys were given, and a "recovery" is a certificate with which such a key replaces a feed key.
  *
- * A provisional recovery breaks the circle. Its floor is so high that it rolls nothing back, and
- * its key signs only descriptors: one for the new node, and one that retires the dead node. The key
- * is derived from the recovery key and never stored, so it cannot sign a head, and a repeated
- * attempt makes the same certificate instead of a conflicting one. The takeover then replaces it.
+ * The steps depend on each other in a circle. Peers accept a node only after its operator's feed
+ * key has signed a descriptor for it, and that key was lost. A recovery must state a "floor": the
+ * last of the old key's versions that stays valid. But the node learns that version only by
+ * catching up from those peers.
+ *
+ * A provisional recovery breaks the circle. Its floor, FC_PROVISIONAL_FLOOR, is so high that every
+ * version stays valid. Its key signs only two descriptors: one for the new node, and one that
+ * retires the dead node. Once the node has caught up, takeover.c signs the real recovery.
+ *
+ * The provisional key is derived from the recovery key and never stored. So the node cannot publish
+ * with it, and a repeated attempt makes the same certificate instead of a conflicting one.
  *
  * These are ordinary records, which nodes of every release accept. */
 #include "node/cmd/node/recovery/internal.h"
@@ -17,8 +23,9 @@
 #include "node/state/config/config.h"
 #include "store/util/append.h"
 
-/* Without current records, recoveries made after the backup are unknown. Reusing one's number would
- * freeze the participant (docs/reference/protocol.md, 11.5.6), so this many are skipped. */
+/* Without current records, recoveries made after the backup are unknown. Two different recoveries
+ * with the same number would freeze the participant (docs/reference/protocol.md, 11.5.6), so this
+ * many numbers are skipped. */
 enum { UNKNOWN_RECOVERIES = 12 };
 
 struct plan {
@@ -31,7 +38,7 @@ struct plan {
     bool retires_dead_node;
 };
 
-/* Returns the owner that runs this node, or NULL. */
+/* Returns the owner that runs the node with this key, or NULL. */
 static const struct fc_owner *owner_of(const struct plan *plan, const struct fc_key *node_key)
 {
     struct fc_node node;
@@ -54,8 +61,9 @@ static void list_nodes(const struct plan *plan)
     }
 }
 
-/* Chooses the operator when no owner has a node, as after an interrupted run: one that once had a
- * node, or else the first that was identified. */
+/* Chooses the new node's operator when no owner has a node, as after an interrupted run. It prefers
+ * an owner that once had a node, as shown by a descriptor. Cut-offs are encoded as descriptors but
+ * name no real node, so they do not count. */
 static const struct fc_owner *former_operator(const struct plan *plan)
 {
     const struct fc_owners *owners = plan->announcement->owners;
@@ -67,6 +75,8 @@ static const struct fc_owner *former_operator(const struct plan *plan)
                 return &owners->list[i];
         }
     }
+    /* Otherwise take the first owner whose participant is known. fc_owners_identify has made sure
+     * that there is one. */
     size_t first = 0;
     while (fc_hash_is_zero(&owners->list[first].id))
         first++;
@@ -113,9 +123,11 @@ static enum fc_exit find_dead_node(struct plan *plan)
 
     if (count == 0)
         plan->node_owner = former_operator(plan);
-    /* Retire the candidate only if it is the only one and nothing named another node. Retire
-     * nothing after --replaces none, or if there is neither a node nor --replaces. Otherwise the
-     * operator must choose. */
+    /* Three cases need no choice by the operator:
+     *
+     * - The owners have one node, and neither the backup nor --replaces named another: retire it.
+     * - --replaces none was given: retire nothing.
+     * - The owners have no node, and --replaces was not given: retire nothing. */
     plan->retires_dead_node = count == 1 && !has_named_node && !announcement->replaces;
     if (replaces_none || plan->retires_dead_node || (count == 0 && !announcement->replaces))
         return FC_EXIT_OK;
@@ -181,8 +193,8 @@ static enum fc_exit sign_records(const struct plan *plan, const struct fc_certif
     struct fc_descriptor dead = {
         .node_key = plan->dead, .region = fc_span_str(""), .retired = true};
     fc_announce_describe(plan->config, &self);
-    /* The retirement comes first, because a repeated run that finds its own node assumes it was
-     * done. */
+    /* The retirement comes first. A repeated run that finds the new node in the ledger assumes that
+     * the dead one is already retired. */
     enum fc_err err = FC_OK;
     if (plan->retires_dead_node)
         err = fc_descriptor_sign(plan->ledger, &provisional, &dead, &key, records);
@@ -194,8 +206,9 @@ static enum fc_exit sign_records(const struct plan *plan, const struct fc_certif
     return fc_cli_fail(plan->cli, err, "cannot sign the descriptors");
 }
 
-/* Signs and stores the announcement. A node that the ledger already has is described again only
- * while the provisional key is in force, in case its address was corrected. */
+/* Signs and stores the records that announce the new node. If the ledger already has the node, an
+ * earlier run has done that. The descriptor is then signed again in case the address was corrected,
+ * but only while the provisional key is still in force. */
 static enum fc_exit add_records(struct plan *plan)
 {
     struct fc_participant found;
@@ -233,9 +246,12 @@ static enum fc_exit add_records(struct plan *plan)
     return status;
 }
 
-/* Appends what a peer needs to accept this node: the recovery (a certificate with r > 0) that
- * certifies the signer of the node's descriptor, the retirements by that signer, and the descriptor
- * itself. */
+/* Appends the records that a peer needs in order to accept the node `self`:
+ *
+ * 1. the recovery for the key that signed the node's descriptor (a certificate is a recovery if r >
+ * 0);
+ * 2. the retirements of nodes that this key has signed;
+ * 3. the descriptor itself. */
 static void collect_announcement(const struct fc_ledger *ledger, const struct fc_node *self,
                                  struct fc_buf *out)
 {
