@@ -35,7 +35,8 @@ enum fc_err fc_restoring_identify(const char *backup, struct fc_hash *id)
     return err;
 }
 
-/* Formats the file's only line: the backup's id, with a suffix for a guided restore. */
+/* Formats the file's only line: the backup's id, with a suffix if the restore is "guided", which
+ * means that it also replaces the keys. */
 static struct fc_span format_line(const struct fc_hash *id, bool guided, char line[LINE_BYTES])
 {
     (void)snprintf(line, LINE_BYTES, "%s%s\n", fc_hex_of(id), guided ? FC_RESTORING_KEYS : "");
@@ -52,6 +53,8 @@ bool fc_restoring_is_unfinished(const struct fc_home *home, const struct fc_hash
 {
     struct fc_buf text = {0};
     char line[LINE_BYTES];
+    /* A guided restore is unfinished for as long as its line exists. Any other restore leaves its
+     * line behind, and is unfinished only until the node has caught up with its peers. */
     bool unfinished = fc_home_read(home, file_name, LINE_BYTES, &text) == FC_OK &&
                       (fc_span_eq(fc_buf_span(&text), format_line(id, true, line)) ||
                        (fc_span_eq(fc_buf_span(&text), format_line(id, false, line)) &&

@@ -50,8 +50,9 @@ struct session {
     struct fc_ledger *ledger;
     struct fc_key node_key;
     struct fc_hash operator_id;
-    char *taken_path;
-    /* The contents of HOME/taken-over, and the result of fc_key_report_fetch. */
+    char *taken_path; /* the path of HOME/taken-over */
+    /* `taken_lines` is the content of that file. `key_report` is the node's list of the feed keys
+     * that cannot sign, with the reasons. */
     struct fc_buf taken_lines, key_report;
     struct fc_json *json;
 };
@@ -86,8 +87,9 @@ static enum fc_exit record_created_key(struct session *session, const struct fc_
     return fc_cli_fail(session->cli, err, "%s", session->taken_path);
 }
 
-/* An empty version proves that the key can sign, and outranks all that the old key signs. */
-static enum fc_err sign_heartbeat(const struct session *session, const struct fc_hash *id)
+/* Has the node sign a version without changes. That proves that the new key works, and the version
+ * outranks everything that the old key signs. */
+static enum fc_err sign_empty_version(const struct session *session, const struct fc_hash *id)
 {
     struct fc_buf arguments = {0};
     const struct fc_write write = {.asker = FC_ASKER_OWNER, .participant = *id};
@@ -95,14 +97,16 @@ static enum fc_err sign_heartbeat(const struct session *session, const struct fc
     return fc_client_call(session->client, verb, &arguments, NULL);
 }
 
-/* Gives the feed a new key, keeping the versions up to `held`. */
+/* Gives the feed a new key. The old key's versions stay valid up to `last_kept`. */
 static enum fc_exit recover_feed(struct session *session, const struct fc_owner *owner,
-                                 fc_version held)
+                                 fc_version last_kept)
 {
     struct fc_cli *cli = session->cli;
     struct fc_certificate next = {0};
     struct fc_buf record = {0};
-    enum fc_exit status = fc_recovery_draft(cli, session->ledger, &owner->id, held, 0, &next);
+    enum fc_exit status = fc_recovery_draft(cli, session->ledger, &owner->id, last_kept, 0, &next);
+    /* If versions may be lost, the groups may be out of date, so this suspends restricted
+     * publishing. */
     if (status == FC_EXIT_OK)
         status = fc_groups_before_recovery(cli, session->client, &owner->id,
                                            !session->takeover->caught_up,
@@ -114,7 +118,8 @@ static enum fc_exit recover_feed(struct session *session, const struct fc_owner 
     if (status == FC_EXIT_OK)
         status = fc_recovery_sign(cli, &next, &owner->recovery, &record);
 
-    /* The key moves first, because a running node signs with it as soon as it is certified. */
+    /* Install the key before submitting its certificate, because a running node signs with it as
+     * soon as it is certified. */
     if (status == FC_EXIT_OK)
         status = fc_recovery_key_install(cli, owner->name, next.incarnation);
     struct fc_hash hash;
@@ -122,7 +127,7 @@ static enum fc_exit recover_feed(struct session *session, const struct fc_owner 
     if (status == FC_EXIT_OK)
         err = fc_client_submit_record(session->client, fc_buf_span(&record), &hash);
     if (status == FC_EXIT_OK && err == FC_OK)
-        err = sign_heartbeat(session, &owner->id);
+        err = sign_empty_version(session, &owner->id);
     fc_buf_finish(&record);
     if (err == FC_OK)
         return status;
@@ -171,7 +176,7 @@ static enum fc_exit take_over_feed(struct session *session, const struct fc_owne
     const struct fc_certificate *certificate = &member.certificate->certificate;
     /* Test the key by signing. One that only needs its passphrase counts as working. */
     if (was_created_here(session, &certificate->feed_key)) {
-        err = sign_heartbeat(session, &owner->id);
+        err = sign_empty_version(session, &owner->id);
         if (err == FC_OK || err == FC_E_PASSPHRASE) {
             report_feed(session, owner, certificate->name, NULL);
             return FC_EXIT_OK;
@@ -187,10 +192,12 @@ static enum fc_exit take_over_feed(struct session *session, const struct fc_owne
     return status;
 }
 
-/* Whether a hosted participant may have moved to another node, and so should not be taken over. The
- * sign is that its current feed key replaced an earlier one, and was neither on the backed-up node
- * nor created here. After a theft that key may be the thief's, so the move then counts only if the
- * backup itself already showed it (FC_MARK_MOVED). */
+/* Whether a hosted participant may have moved to another node, and so should not be taken over.
+ * That is assumed if its feed key has been replaced, and the current key was neither on the
+ * backed-up node nor created here.
+ *
+ * After a theft, such a key may be the thief's. With --stolen, a move therefore counts only if it
+ * happened before the backup. The restore has recorded those moves as FC_MARK_MOVED. */
 static bool may_have_moved(void *ctx, const struct fc_owner *owner)
 {
     const struct session *session = ctx;
@@ -259,8 +266,9 @@ static bool was_taken_over(const struct session *session, const struct fc_owner 
            was_created_here(session, &member.certificate->certificate.feed_key);
 }
 
-static enum fc_exit keep_nodes(const struct session *session, const struct fc_config *config,
-                               const struct fc_owner *owner)
+/* Signs for the owner's nodes with the new feed key, and stops the old key from adding nodes. */
+static enum fc_exit reauthorise_nodes(const struct session *session, const struct fc_config *config,
+                                      const struct fc_owner *owner)
 {
     struct fc_buf records = {0};
     char *path = NULL;
@@ -279,8 +287,8 @@ static enum fc_exit keep_nodes(const struct session *session, const struct fc_co
     return status;
 }
 
-/* Cuts off the old feed keys from adding nodes, and resumes groups and sources. Reading keys are
- * imported only now, so that a stolen one has been withdrawn first. */
+/* Step 3 of the takeover. Reading keys are imported only now, so that a stolen one has been
+ * withdrawn first. */
 static enum fc_exit finish_feeds(struct session *session)
 {
     struct fc_cli *cli = session->cli;
@@ -302,7 +310,7 @@ static enum fc_exit finish_feeds(struct session *session)
         const struct fc_owner *owner = &owners->list[i];
         const struct fc_publisher_options key = {.as = owner->name};
         if (was_taken_over(session, owner) &&
-            (keep_nodes(session, config, owner) != FC_EXIT_OK ||
+            (reauthorise_nodes(session, config, owner) != FC_EXIT_OK ||
              fc_groups_resume(cli, session->client, &owner->id, &key) != FC_EXIT_OK))
             status = FC_EXIT_PARTLY;
     }
@@ -310,13 +318,18 @@ static enum fc_exit finish_feeds(struct session *session)
     if (fc_backup_sources_compare(cli, session->client, session->ledger) != FC_EXIT_OK)
         status = FC_EXIT_PARTLY;
     fc_config_free(config);
+    /* Warn of what still blocks restricted offers. The last two arguments are a range of enum
+     * fc_key_gap. */
     fc_gap_report_warn(cli, session->client, FC_GAP_READING_KEY_MISSING, FC_GAP_GROUPS_UNCONFIRMED);
     return status;
 }
 
-/* Whether the published reading key `key` dates from the backup. It does if the inventory lists it.
- * If no peer was asked, the store has nothing newer than the backup, so it also does unless its
- * file is here, which means that an earlier attempt of this restore created it. */
+/* Whether the participant's published reading key, `key`, already existed when the backup was made.
+ * That is so in two cases:
+ *
+ * - The inventory lists the key.
+ * - No peer was asked (--caught-up), so the store has nothing newer than the backup. The exception
+ *   is a key whose file is in this home: an earlier attempt of this restore created it. */
 static bool is_from_backup(const struct session *session, const struct fc_hash *participant,
                            const struct fc_key *key)
 {
@@ -328,10 +341,10 @@ static bool is_from_backup(const struct session *session, const struct fc_hash *
            (takeover->inventory && takeover->caught_up && !is_here);
 }
 
-/* Whether the published reading key seems to have been replaced after the backup, in a version that
- * is lost. The sign is that the operator has supplied another reading key, which the backup does
- * not know. The reason may have been a theft, so nothing more should be encrypted to the published
- * key. */
+/* Warns and returns true if the published reading key seems to have been replaced after the backup,
+ * in a version that is now lost. That is assumed if the operator has supplied another reading key
+ * of this owner, which the backup does not know. The key may have been replaced because it was
+ * stolen, so nothing more should be encrypted to it. */
 static bool is_reading_key_outdated(const struct session *session, const struct fc_owner *owner)
 {
     const struct fc_json_value *inventory = session->takeover->inventory;
@@ -356,6 +369,7 @@ static bool is_reading_key_outdated(const struct session *session, const struct 
     return false;
 }
 
+/* Steps 2 and 3 of the takeover. A failure for one owner does not stop the others. */
 static enum fc_exit take_over_feeds(struct session *session)
 {
     const struct fc_takeover *takeover = session->takeover;
@@ -366,8 +380,9 @@ static enum fc_exit take_over_feeds(struct session *session)
         const struct fc_owner *owner = &takeover->owners->list[i];
         const struct fc_publisher_options key = {.as = owner->name};
         enum fc_err err = FC_OK;
-        /* Normally the owner may not sign on top of versions from a key that the governors imposed.
-         * --stolen allows it. */
+        /* The governors can give a feed a key that its owner did not choose. The node normally
+         * refuses to sign on top of that key's versions, because that would vouch for their
+         * entries. With --stolen, the operator accepts ("adopts") them. */
         if (takeover->stolen)
             err = fc_foreign_heads_adopt(&session->cli->home, session->ledger, &owner->id);
         enum fc_exit feed_status = err == FC_OK
@@ -396,54 +411,58 @@ static void advise_pin(struct fc_cli *cli)
                      "--full), then run this command again");
 }
 
-/* Keeps the node up until a peer has the new keys. The operator's other nodes may be a thief's, so
- * they do not count if another member's node is up to date. */
+/* Keeps the node running until a peer has the new certificates. The operator's other nodes may be a
+ * thief's, so they are excluded if another member's node is up to date. A node is `own` if it
+ * belongs to the operator or to an owner. */
 static enum fc_exit wait_for_replication(const struct session *session,
-                                         const struct fc_catch_up *run)
+                                         const struct fc_catch_up *catch_up)
 {
     struct fc_peer_wait wait = {.client = session->client,
                                 .timeout_ms = session->takeover->wait_ms + REPLICATION_GRACE_MS};
-    for (uint32_t i = 0; i < run->node_count; i++)
-        if (!run->nodes[i].own && run->nodes[i].state == FC_SURVEY_CURRENT)
+    for (uint32_t i = 0; i < catch_up->node_count; i++)
+        if (!catch_up->nodes[i].own && catch_up->nodes[i].state == FC_SURVEY_CURRENT)
             wait.except = session->operator_id;
     if (fc_peer_wait_replicated(&wait) == FC_OK)
         return FC_EXIT_OK;
     fc_cli_warn(session->cli, "no peer has confirmed that it has the new keys%s",
-                run->disputed ? "" : "; run this command again when one is back");
+                catch_up->disputed ? "" : "; run this command again when one is back");
     /* In a dispute, this node may keep a feed under a key that the peers have replaced. */
-    if (run->disputed)
+    if (catch_up->disputed)
         advise_pin(session->cli);
     return FC_EXIT_PARTLY;
 }
 
+/* Step 1 of the takeover. Fails unless enough nodes confirm that they have nothing newer. */
 static enum fc_exit catch_up_with_peers(struct fc_cli *cli, struct fc_takeover *takeover,
-                                        struct fc_catch_up *run)
+                                        struct fc_catch_up *catch_up)
 {
     fc_cli_note(cli, "asking the other nodes for newer versions");
-    enum fc_exit status = fc_catch_up_start(cli, run);
+    enum fc_exit status = fc_catch_up_start(cli, catch_up);
     if (status == FC_EXIT_OK)
-        status = fc_catch_up_wait(cli, run, takeover->owners, takeover->wait_ms);
+        status = fc_catch_up_wait(cli, catch_up, takeover->owners, takeover->wait_ms);
     if (status != FC_EXIT_OK)
         return status;
 
-    if (run->result < FC_SURVEY_MAJORITY) {
-        fc_catch_up_print_unheard(cli, run, "cannot go on safely without these nodes");
-        if (run->needs_pin) {
+    if (catch_up->result < FC_SURVEY_MAJORITY) {
+        fc_catch_up_print_unheard(cli, catch_up, "cannot go on safely without these nodes");
+        if (catch_up->needs_pin) {
             advise_pin(cli);
         } else {
-            takeover->no_peer = run->result == FC_SURVEY_NOTHING;
-            takeover->too_few = run->result == FC_SURVEY_TOO_FEW;
+            takeover->no_peer = catch_up->result == FC_SURVEY_NOTHING;
+            takeover->too_few = catch_up->result == FC_SURVEY_TOO_FEW;
         }
         return FC_EXIT_FAILED;
     }
 
+    /* The node is up to date, so remove the marker that stops a restored node from serving
+     * entries. */
     enum fc_err err = fc_restored_clear(&cli->home);
     if (err == FC_OK)
         return FC_EXIT_OK;
     return fc_cli_fail(cli, err, "%s/restored", cli->home.path);
 }
 
-static void report_losses(const struct session *session, const struct fc_catch_up *run)
+static void report_losses(const struct session *session, const struct fc_catch_up *catch_up)
 {
     const struct fc_cli *cli = session->cli;
     if (session->takeover->stolen)
@@ -453,19 +472,19 @@ static void report_losses(const struct session *session, const struct fc_catch_u
         fc_cli_note(cli, "changes that never left the old machine are lost");
     else
         fc_cli_warn(cli, "no other node was asked, so all changes after these versions are lost");
-    fc_catch_up_print_unheard(cli, run,
+    fc_catch_up_print_unheard(cli, catch_up,
                               "warning: any newer version that only these nodes hold is lost");
 }
 
 enum fc_exit fc_takeover_run(struct fc_cli *cli, struct fc_takeover *takeover)
 {
-    struct fc_catch_up run = {0};
+    struct fc_catch_up catch_up = {0};
     struct session session = {.cli = cli, .takeover = takeover, .json = fc_json_create()};
     enum fc_exit status =
-        takeover->caught_up ? FC_EXIT_OK : catch_up_with_peers(cli, takeover, &run);
+        takeover->caught_up ? FC_EXIT_OK : catch_up_with_peers(cli, takeover, &catch_up);
     fc_json_object(session.json, NULL);
-    fc_json_uint(session.json, "peers", run.current_peers);
-    fc_catch_up_json(&run, session.json);
+    fc_json_uint(session.json, "peers", catch_up.current_peers);
+    fc_catch_up_json(&catch_up, session.json);
     if (status == FC_EXIT_OK)
         status = open_session(&session);
     if (status == FC_EXIT_OK)
@@ -473,7 +492,8 @@ enum fc_exit fc_takeover_run(struct fc_cli *cli, struct fc_takeover *takeover)
     fc_json_end(session.json);
 
     bool taken = status == FC_EXIT_OK || status == FC_EXIT_PARTLY;
-    if (taken && run.current_peers > 0 && wait_for_replication(&session, &run) != FC_EXIT_OK)
+    if (taken && catch_up.current_peers > 0 &&
+        wait_for_replication(&session, &catch_up) != FC_EXIT_OK)
         status = FC_EXIT_PARTLY;
 
     fc_ledger_destroy(session.ledger);
@@ -481,20 +501,21 @@ enum fc_exit fc_takeover_run(struct fc_cli *cli, struct fc_takeover *takeover)
     fc_buf_finish(&session.taken_lines);
     fc_buf_finish(&session.key_report);
     free(session.taken_path);
-    fc_catch_up_stop(&run);
+    fc_catch_up_stop(&catch_up);
 
+    /* If this takeover was the last step of a restore, that restore is now finished. */
     enum fc_err err = status == FC_EXIT_OK ? fc_restoring_end(&cli->home) : FC_OK;
     if (err != FC_OK)
         status = fc_cli_fail(cli, err, "%s/restoring", cli->home.path);
     if (taken) {
         fc_inventory_report(cli, takeover->inventory, takeover->owners, takeover->stolen);
-        report_losses(&session, &run);
+        report_losses(&session, &catch_up);
     }
 
     if (status == FC_EXIT_OK)
         fc_cli_note(cli, "%s. %s the recovery keys off this machine again",
-                    run.current_peers > 0 ? "the node is in sync, and peers accept it"
-                                          : "no peer has confirmed this",
+                    catch_up.current_peers > 0 ? "the node is in sync, and peers accept it"
+                                               : "no peer has confirmed this",
                     fc_client_node_runs(cli) ? "Take" : "Start the node now, and take");
     if (status == FC_EXIT_OK && takeover->owners->left_out > 0) {
         fc_cli_warn(cli, "if a participant whose key was left out should publish from this node, "

@@ -1,18 +1,20 @@
-/* Takeover: this node catches up and then becomes the only one that signs for some participants,
- * by recovering their feeds with new keys. It is all of `takeover`, and the end of `restore`. */
+/* In a takeover, this node catches up with its peers, and then gives some participants new feed
+ * keys, so that only this node can sign for them. `fedcat takeover` does just this, and `fedcat
+ * restore --recovery` does it as its last step. */
 #ifndef FC_NODE_CMD_NODE_RECOVERY_TAKEOVER_H
 #define FC_NODE_CMD_NODE_RECOVERY_TAKEOVER_H
 
 #include "node/cmd/node/recovery/key_owners.h"
 
 struct fc_takeover {
-    struct fc_owners *owners;
-    uint64_t wait_ms;
-    bool caught_up;                        /* --caught-up: do not ask any peer */
-    const struct fc_json_value *inventory; /* or NULL */
-    bool stolen;                           /* --stolen: the old machine's keys are compromised */
-    /* Set if nothing was recovered because too few nodes answered, or none. The caller prints the
-     * explanation. */
+    struct fc_owners *owners; /* the participants, with their recovery keys */
+    uint64_t wait_ms;         /* how long to wait for nodes that do not answer */
+    bool caught_up;           /* --caught-up: do not ask any peer */
+    /* The restored backup's list of the old node's keys and tokens, or NULL. */
+    const struct fc_json_value *inventory;
+    bool stolen; /* --stolen: the old machine's keys are compromised */
+    /* Results: nothing was recovered because too few nodes answered (`too_few`), or none did
+     * (`no_peer`). The caller prints the explanation. */
     bool too_few, no_peer;
 };
 
@@ -32,7 +34,8 @@ struct fc_takeover {
             FC_FLAG(caught_up)                                                                     \
     }
 
-/* Prints the outcome or the error. A feed that an earlier run has taken over is left as it is. */
+/* Runs the takeover, and prints the outcome or the error. A feed that an earlier run has taken over
+ * keeps its key. */
 enum fc_exit fc_takeover_run(struct fc_cli *cli, struct fc_takeover *takeover);
 
 #endif

@@ -22,8 +22,9 @@ enum fc_exit fc_members_open(struct fc_recovery_members *members, struct fc_cli 
     return status;
 }
 
-/* The store verifies each record. One that depends on a later one is tried again in the next pass;
- * one that is refused is left out, as it would be if a peer had sent it. */
+/* Submits the downloaded records to the local store, which verifies each. A record that depends on
+ * a later one is tried again in the next pass. A record that is refused is left out, as it would be
+ * if a peer had sent it. */
 static enum fc_exit store_records(struct fc_cli *cli, struct fc_record_file *file)
 {
     struct fc_client *client = NULL;
@@ -60,6 +61,7 @@ enum fc_exit fc_members_fetch(struct fc_recovery_members *members)
     struct fc_join_request *join = &members->join;
     if (join->count == 0)
         return FC_EXIT_OK;
+    /* fc_join_enter saves the federation's id and the members' bootstrap peers in the home. */
     enum fc_exit status = fc_join_enter(join), fetch_status = FC_EXIT_OK;
     bool fetched = false;
     for (size_t i = 0; i < join->count && status == FC_EXIT_OK; i++) {
