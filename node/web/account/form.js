@@ -38,7 +38,7 @@ export function field({ label, hint, control }) {
 }
 
 /**
- * A token that is shown only once.
+ * Shows a new access token below `text`, with a copy button. The user gets to see the token only this once.
  * @param {string} text
  * @param {string} token
  */
@@ -85,6 +85,7 @@ const messageOfCode = {
  */
 export function problemText({ status, code = "" }) {
   if (Object.hasOwn(messageOfCode, code)) return t(messageOfCode[code]);
+  /* told() has the general wording of errors, which the public pages use too. */
   const { title, text } = told({ status, code });
   return `${title}. ${text}`;
 }

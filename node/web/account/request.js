@@ -5,6 +5,9 @@ import { current } from "../js/i18n.js";
 import { showUser } from "../js/signed_in.js";
 
 /**
+ * `oidc` says that users sign in through an identity provider. `pages` says which account pages this node has
+ * enabled. `participants` are those for which the user may publish, and `administers` those whose users she
+ * manages.
  * @typedef {object} Session The response of GET /v1/session.
  * @property {boolean} signed_in
  * @property {boolean} oidc
@@ -64,6 +67,7 @@ function parseOrUndefined(text) {
  */
 export async function request(method, path, { json, body, type, query, headers, signal } = {}) {
   const url = new URL(root + path, location.origin);
+  /* `query` is absent, a list of [name, value] pairs, or an object. Turn each into pairs. */
   const fields = !query || Symbol.iterator in query ? (query ?? []) : Object.entries(query);
   for (const [name, value] of /** @type {Iterable<string[]>} */ (fields)) url.searchParams.append(name, value);
   const mediaType = json === undefined ? type : (type ?? "application/json");

@@ -5,7 +5,10 @@ import { askToSignIn } from "./sign_in.js";
 
 export { currentSession, refresh, signInWithToken } from "./request.js";
 
-/** @type {string | null | undefined} */
+/**
+ * The user who was last signed in. It keeps its value when the session ends.
+ * @type {string | null | undefined}
+ */
 let lastUser;
 
 sessionEvents.addEventListener("change", () => {
@@ -13,6 +16,7 @@ sessionEvents.addEventListener("change", () => {
 });
 
 /**
+ * Sends a request. If the session or its CSRF token is no longer valid, renews it and tries once more.
  * @param {string} method
  * @param {string} path
  * @param {import("./request.js").RequestOptions} [options]

@@ -46,7 +46,11 @@ function loadStyle(file) {
   return styles.get(file);
 }
 
-/** @param {string} name */
+/**
+ * Loads a page's script, messages and styles, and returns the script's module. The error code "PART" means that a
+ * part of the web page failed to load.
+ * @param {string} name
+ */
 async function loadPage(name) {
   const parts = [import(`./${name}/index.js`), addMessages(`account/${name}/i18n`), loadStyle(`./${name}/style.css`)];
   return (
@@ -57,7 +61,8 @@ async function loadPage(name) {
 }
 
 /**
- * Keeps the page to come back to during a visit to the identity provider, and returns the one before.
+ * Stores `address` as the page to return to after a visit to the identity provider. Without an argument, clears the
+ * stored address. Returns the address that was stored before, if it is an account page.
  * @param {string} [address]
  */
 function swapReturnAddress(address) {
@@ -70,7 +75,10 @@ function swapReturnAddress(address) {
   }
 }
 
-/** The address that a private node refused before the sign-in, if it is one of this node's. */
+/**
+ * Returns the URL in the "next" parameter: the page that a private node refused to show before the sign-in. Only a
+ * path on this node is accepted; "//host" and "/\host" are not.
+ */
 function nextAddress() {
   const next = new URLSearchParams(location.search).get("next") ?? "";
   const address = location.origin + rooted(next);
@@ -83,6 +91,7 @@ async function signOut(event) {
   try {
     await refresh(); /* another tab may have started a new session */
     if (currentSession()?.signed_in) await request("DELETE", "/v1/session");
+    /* `kept` is local storage. This flag makes the next sign-in at the identity provider ask for a password. */
     kept.set("signed-out", "1");
     location.assign(rooted("/account"));
   } catch (/** @type {any} */ problem) {
@@ -92,6 +101,8 @@ async function signOut(event) {
 }
 
 /**
+ * Returns the navigation bar, which redraws itself when the user's name or pages change. `section` is the name of
+ * the current page, or "" for the overview.
  * @param {string} section
  * @param {AbortSignal} signal
  */
@@ -135,6 +146,8 @@ function navigation(section, signal) {
  */
 async function showOverview(place, session, signal) {
   const { participants, governor } = session;
+  /* A participant has no name until it is admitted. For the admitted ones, standingNotice() warns of trouble such
+   * as a revocation. */
   const ids = new Set([...participants, ...session.administers].filter((it) => it.name).map((it) => it.participant));
   const [conditions, ...notices] = await Promise.all([
     conditionsSection(signal),
@@ -178,6 +191,8 @@ async function showOverview(place, session, signal) {
 }
 
 /**
+ * Shows the sign-in page. After a failed sign-in at the identity provider, the URL has an "error" parameter, which
+ * is shown once and removed. `instead` replaces the current history entry rather than adding one.
  * @param {Context} context
  * @param {Session} session
  */
@@ -212,6 +227,7 @@ export async function open(context) {
   const [session] = await Promise.all([refresh(), addMessages("account/i18n"), loadStyle("./account.css")]);
   const { place, signal, go } = context;
   const [name = "", ...parts] = (context.parts[0] ?? "").split("/").filter(Boolean).map(decodeURIComponent);
+  /* A page is not found if it is unknown, or if this node has switched it off. */
   const switches = /** @type {Record<string, boolean>} */ (session.pages);
   if (name && !(Object.hasOwn(pages, name) && switches[name] !== false)) throw new Problem(404, "ADDRESS", "");
   place.classList.add("account");
@@ -225,6 +241,7 @@ export async function open(context) {
   }
   if (!session.signed_in && !openToAll) return showSignIn(context, session);
   if (session.signed_in) {
+    /* Complete a sign-in: notify other tabs that wait for it, and return to the page on which it began. */
     kept.set("signed-out", null);
     signInChannel.postMessage("signed in");
     const before = swapReturnAddress();

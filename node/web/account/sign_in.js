@@ -42,6 +42,7 @@ function tokenForm(done) {
 }
 
 /**
+ * Returns the ways to sign in: a link to the OpenID Connect provider if the node has one, and a form for a token.
  * @param {() => void} done called after a sign-in with a token
  * @param {{newTab?: boolean}} [options] `newTab`: the identity provider must not replace this page
  * @returns {HTMLElement}
@@ -76,6 +77,7 @@ export function askToSignIn() {
     const close = () => dialog.close();
     const listening = new AbortController();
 
+    /* The user may sign in in another tab. Check when a tab announces that, and when this one regains the focus. */
     const check = () =>
       refresh().then(
         (session) => {

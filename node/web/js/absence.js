@@ -38,6 +38,8 @@ export function absence({ participant, name }, signal) {
         getBytes(`/v1/participants/${participant}/proof`, { signal, query: [["key", key]] }),
         get("/v1/status", { signal }),
       ]);
+      /* Check the proof in the browser and show the outcome in `result`. A federation id that the reader has saved
+       * takes precedence over the one that this node reports. */
       await runCheck(result, bytes, trustedId() || status.federation, { participant, key });
       replace(download,
         h("button",

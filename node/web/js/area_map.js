@@ -1,10 +1,14 @@
-/* A small map of the area that a dataset covers: its boxes, else its countries. */
+/* A small SVG map of the area that a dataset covers. It shows the dataset's bounding boxes or, if there are none,
+ * its countries. s() creates an SVG element, as h() creates an HTML element. */
 import { h, s } from "./dom.js";
 import { base, t } from "./i18n.js";
 /** @import { Content, Description } from "../types.js" */
 
 /** @typedef {number[]} Box left, top, right and bottom, in the units of map/world.json */
-/** @typedef {Record<string, [Box, string]>} World */
+/**
+ * The content of map/world.json: for each country code, its bounding box and its outline as an SVG path.
+ * @typedef {Record<string, [Box, string]>} World
+ */
 
 const UNITS_PER_DEGREE = 20;
 
@@ -22,19 +26,23 @@ const EU = "AT BE BG CY CZ DE DK EE ES FI FR GR HR HU IE IT LT LU LV MT NL PL PT
 let world;
 
 /**
- * Converts an area in degrees to map units, in which y points south.
+ * Converts an area in degrees to map units, in which y points south. If east is less than west, the area crosses
+ * the 180th meridian.
  * @type {(area: number[]) => Box}
  */
 const boxOf = ([west, south, east, north]) =>
   [west, -north, east < west ? east + 360 : east, -south].map((it) => it * UNITS_PER_DEGREE);
 
 /**
- * Moves boxes east by a full turn, so that the map is cut at the widest gap between them.
+ * Moves boxes east by a full turn, so that the map is cut at the widest gap between them. For example, boxes at
+ * 170°E and 170°W end up side by side, at 170° and 190°.
  * @param {Box[]} boxes
  * @returns {Box[]}
  */
 function cutAtWidestGap(boxes) {
   const sorted = [...boxes].sort((a, b) => a[0] - b[0]);
+  /* Sweep from west to east. `right` is the easternmost edge so far. It starts one turn west of the last edge, so
+   * that the first gap measured is the one across the 180th meridian. `cut` is the box after the widest gap. */
   let right = sorted.reduce((max, it) => Math.max(max, it[2]), -Infinity) - FULL_TURN;
   let gap = 0;
   let cut = 0;
@@ -56,7 +64,7 @@ function viewOf(boxes) {
     Math.max(a[2], b[2]),
     Math.max(a[3], b[3]),
   ]);
-  /* Degrees of longitude get shorter towards the poles. */
+  /* Degrees of longitude get shorter towards the poles. `squeeze` is their length relative to degrees of latitude. */
   const middle = (north + south) / 2;
   const squeeze = Math.max(Math.cos(((middle / UNITS_PER_DEGREE) * Math.PI) / 180), 0.4);
   /* Leave a margin around the boxes, but show no more than one turn of the globe. */
@@ -80,6 +88,8 @@ function viewOf(boxes) {
 }
 
 /**
+ * Draws the outlines of all countries, and marks the covered area. Each of `areas` is [west, south, east, north] in
+ * degrees. If there are no areas, the view is fitted to `countries`, which are two-letter codes.
  * @param {World} land
  * @param {number[][]} areas
  * @param {string[]} countries
@@ -118,14 +128,16 @@ function draw(land, areas, countries) {
 }
 
 /**
- * The outlines load after the page is shown. If they fail to, the map is left out.
+ * Returns the map, or undefined if there is nothing to draw. The outlines load after the page is shown. If they
+ * fail to load, the map removes itself.
  * @param {Description} description
  * @param {string} words the same area as text
  * @returns {Content}
  */
 export function areaMap({ bbox, areas = bbox ? [bbox] : [], places = [] }, words) {
   const codes = areas.length > 0 ? [] : places.map((it) => it.labels?.[0].text ?? "");
-  /* With a region beside it, a country only says where that region is. */
+  /* Draw countries only if every place is a country code. In a list such as "DE, Berlin", the country only says
+   * where the region is. */
   if (areas.length === 0 && (codes.length === 0 || !codes.every((it) => /^[A-Z]{2}$/.test(it)))) return undefined;
   const picture = s("svg", {
     class: "map",

@@ -22,7 +22,9 @@ const firstNames = (names, n) => {
 };
 
 /**
- * The hit's certificates, and then what its other rows say on a card, between its formats and its licences.
+ * Returns two lists: the hit's certificates, and its other facts (formats, rows, licences and access rights). A row
+ * is one labelled fact, such as the price. The node puts a row's short texts for the card in `card`, and its
+ * certificates in `card_items`.
  * @param {Hit} hit
  * @returns {Content}
  */

@@ -1,4 +1,6 @@
-/* Change verification: checks the displayed changes one at a time, in log order. */
+/* Verifies the changes that the page displays, one at a time and in log order, and makes a badge for each. A
+ * Follower (proof/follow.js) checks the signatures and remembers each feed's last head. Its result, of type Told,
+ * has a verdict and the fields that it read from the signed bytes. */
 import { getBytes } from "./api.js";
 import { h, icon } from "./dom.js";
 import { t } from "./i18n.js";
@@ -12,7 +14,10 @@ import { Follower } from "./proof/follow.js";
 
 const CACHE_SIZE_MAX = 1000;
 
-/** @type {Partial<Record<Verdict, Mark>>} */
+/**
+ * The mark to show for each of the follower's verdicts. Other verdicts get no badge.
+ * @type {Partial<Record<Verdict, Mark>>}
+ */
 const marks = {
   checked: "checked",
   missing: "missing",
@@ -47,7 +52,7 @@ function cachingVerifier() {
 const summariseOps = (ops) => JSON.stringify(ops?.map(({ op, key, status }) => [op, key, status]));
 
 /**
- * Whether the unsigned summary that the page displays matches the signed bytes. It gives the time in whole
+ * Whether the unsigned summary that the page displays matches the signed bytes. The summary gives the time in whole
  * seconds.
  * @type {(change: Change, result: Told) => boolean}
  */
@@ -67,7 +72,10 @@ export class Checking {
   constructor(federation, signal) {
     this.follower = new Follower(federation, { verify: cachingVerifier() });
     this.signal = signal;
-    /** @type {Promise<unknown>} */
+    /**
+     * The most recently queued check. The next one waits for it, which keeps the checks in order.
+     * @type {Promise<unknown>}
+     */
     this.last = Promise.resolve();
   }
 
@@ -93,7 +101,8 @@ export class Checking {
   async #markOf(change) {
     const result = await this.#follow(change);
     if (change.type !== "head") return undefined; /* only needed for the follower to track the governors */
-    /* Earlier changes are not expected for the first change seen of a feed. */
+    /* "missing" means that earlier changes were missed. That is expected for the first change seen of a feed, which
+     * has no previous version (`after`). */
     const mark = result.verdict === "missing" && !result.after ? "checked" : marks[result.verdict];
     return mark && mark !== "invalid" && !matchesSigned(change, result) ? "invalid" : mark;
   }

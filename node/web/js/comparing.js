@@ -17,6 +17,7 @@ function loadSelection() {
   }
 }
 
+/** The ids of the selected offers, each of the form "PARTICIPANT.KEY_HASH". */
 let chosen = loadSelection();
 
 /** @type {Set<string>} restricted offers, which are never stored */
@@ -64,7 +65,7 @@ function setSelection(list) {
   try {
     sessionStorage.setItem(STORAGE_KEY, JSON.stringify(list.filter((it) => !unstored.has(it))));
   } catch {
-    /* it lasts as long as the page */
+    /* Storage is unavailable, so the selection lasts only until the page is reloaded. */
   }
   for (const button of document.querySelectorAll("button[data-compare]"))
     button.setAttribute("aria-pressed", String(list.includes(button.getAttribute("data-compare") ?? "")));
@@ -80,6 +81,8 @@ export const showBar = () => {
 };
 
 /**
+ * Returns the button that adds an offer to the selection or removes it. say() announces the result to screen
+ * readers.
  * @param {{ participant: string, key_hash: string, restricted?: boolean }} offer
  * @param {string} name
  * @returns {HTMLElement}

@@ -12,7 +12,8 @@ const escapeFormula = (text) => (/^[\s]*[=+\-@\t\r\uff1d\uff0b\uff0d\uff20]/.tes
 const quoteCell = (value) => `"${escapeFormula(String(value ?? "")).replaceAll('"', '""')}"`;
 
 /**
- * In locales with a decimal comma, spreadsheets separate columns with semicolons.
+ * Returns the lines as CSV, after a byte order mark that identifies it as UTF-8. In locales with a decimal comma,
+ * spreadsheets expect semicolons between the columns.
  * @param {unknown[][]} lines
  * @returns {string}
  */

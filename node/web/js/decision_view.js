@@ -14,8 +14,9 @@ function statusBadge({ status }) {
 }
 
 /**
- * When the node received the record. It stores that time just after announcing the record, so a live one may have
- * none yet.
+ * Shows when the node received the record. Unless `received_exact` is set, the record may have arrived at any time
+ * before `received`. The node stores the time just after announcing the record, so a live record may have none yet;
+ * the current time is then used.
  * @param {Decision} decision
  * @param {boolean} isLive whether it has just been announced
  */
@@ -30,7 +31,8 @@ function receivedTime({ received, received_exact: noted }, isLive) {
 }
 
 /**
- * The participant, charter or section.
+ * Names the participant, charter or section that the decision is about. `listed` means that the node lists the
+ * participant, so there is a page to link to.
  * @param {Decision} decision
  */
 function subject({ name, participant, listed, charter_version: version }) {
@@ -46,6 +48,7 @@ function subject({ name, participant, listed, charter_version: version }) {
 function entry({ participant, key, key_hash: keyHash }) {
   if (!key) return h("span", { class: "hash muted" }, keyHash);
   const label = restrictedLabel(key);
+  /* A large dataset is split into parts, whose keys end like this. A part is shown without a link. */
   const isPart = /[#/]fedcat-part-[01]+$/.test(key);
   return [
     isPart ? h("span", { class: "hash" }, key) : h("a", { class: "hash", href: entryLink(participant, keyHash) }, key),
@@ -61,6 +64,7 @@ function entry({ participant, key, key_hash: keyHash }) {
 export function decisionView(decision, isLive = false) {
   const { kind, status, reason, signers } = decision;
   const about = subject(decision);
+  /* The warning for imposed keys: keys that the governors set without proof of the participant's consent. */
   const mark =
     decision.imposed_keys && imposedMark({ name: decision.name, imposed_keys: { current: status === "in_force" } });
   return [

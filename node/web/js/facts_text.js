@@ -13,7 +13,10 @@ import { date, primary, readerLanguages, t } from "./i18n.js";
  * @returns {{ text?: string, language?: string }}
  */
 export function textFor(texts = [], documentLanguage = undefined) {
-  /** @type {(tag: string) => Text | undefined} */
+  /**
+   * Prefers the exact tag, such as "de-AT", and then any tag with the same primary language, "de".
+   * @type {(tag: string) => Text | undefined}
+   */
   const findInLanguage = (tag) =>
     texts.find((it) => (it.language ?? documentLanguage)?.toLowerCase() === tag.toLowerCase()) ??
     texts.find((it) => primary(it.language ?? documentLanguage ?? "") === primary(tag));
@@ -27,7 +30,8 @@ export function textFor(texts = [], documentLanguage = undefined) {
 }
 
 /**
- * The same for an entry's summary, which has its main text and the translations by language.
+ * Chooses a text from an entry's summary, as textFor() does. `plain` is the main text, `texts` maps language tags
+ * to translations, and `language` is the document's language.
  * @param {Record<string, string>} [texts]
  * @param {string} [plain]
  * @param {string} [language]
@@ -36,11 +40,13 @@ export function textFor(texts = [], documentLanguage = undefined) {
 export function inLanguage(texts, plain, language) {
   const all = Object.entries(texts ?? {}).map(([tag, text]) => ({ text, language: tag }));
   const main = all.find((it) => it.text === plain);
+  /* If the main text is among the translations, that reveals its language. Otherwise it is added without a tag. */
   return textFor(plain === undefined || main ? all : [{ text: plain }, ...all], main?.language ?? language);
 }
 
 /**
- * A date as precise as the document gives it, and the same day in every time zone.
+ * Formats a date in the reader's language. The date is read as local noon, so that it is the same day in every time
+ * zone. Text that is not a full date, such as "2024-05", is returned unchanged.
  * @type {(text: string) => string}
  */
 export const day = (text) => {
@@ -79,7 +85,10 @@ export const isLink = (text) => /^(?:https?|ftp):\/\//i.test(text);
 export const shortUrl = (text) =>
   isLink(text) ? text.replace(/^\w+:\/\/(?:www\.)?|\/$/g, "").replace(/^(.{56}).{4,}$/u, "$1…") : text;
 
-/** @type {(text: string, words?: string) => HTMLElement | string} */
+/**
+ * If `text` is a URL, returns a link that is labelled `words` and opens in a new tab. Otherwise returns `text`.
+ * @type {(text: string, words?: string) => HTMLElement | string}
+ */
 export const link = (text, words = text) =>
   isLink(text)
     ? h("a", { href: text, rel: "noreferrer noopener", target: "_blank", "data-elsewhere": words !== text }, words)

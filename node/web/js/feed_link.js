@@ -1,4 +1,5 @@
-/* Feed links for the current search: a visible one, and autodiscovery links in the document head. */
+/* Links to the Atom and JSON feeds of the current search: a visible link, and autodiscovery links in the document
+ * head. */
 import { h, rooted } from "./dom.js";
 import { t } from "./i18n.js";
 
@@ -19,6 +20,7 @@ export function feedLink(address) {
   /** @type {(path: string) => string} */
   const withQuery = (path) => (query.size ? `${path}?${query}` : path);
   for (const [type, path] of FEED_FORMATS) {
+    /* Reuse the link if the head has one. "data-here" makes dom.js remove a new link on the next navigation. */
     const served = document.head.querySelector(`link[type="${type}"]`);
     const link = served ?? document.head.appendChild(h("link", { rel: "alternate", type, "data-here": true }));
     link.setAttribute("href", rooted(withQuery(path)));

@@ -36,6 +36,7 @@ const button = (url, className, ...words) =>
  * @returns {Content}
  */
 export function mainAction({ files, files_next: next, homepages, language }) {
+  /* A file has a `lifecycle`, such as "withdrawn", only if it is no longer current. */
   const linkable = files.filter((it) => isLink(it.url ?? "") && !it.lifecycle);
   const page = homepages?.find(isLink);
   const firstIsDocument = DOCUMENT_FORMAT.test(linkable[0]?.formats?.[0].code ?? "");
@@ -78,6 +79,7 @@ function fileItem(file, documentLanguage) {
   const text = textFor(file.descriptions, documentLanguage);
   const name = title.text ?? (file.url ? fileName(file.url) : t("files.file"));
   const facts = [file.service && t("kind.data_service"), file.bytes && bytes(file.bytes)].filter(Boolean);
+  /* Rows are the file's facts as the node words them. Those laid out as tags come first. */
   const tags = file.rows?.filter(({ layout }) => layout === "tags");
   const others = file.rows?.filter(({ layout }) => layout !== "tags");
   const unlinkedUrl =
@@ -107,6 +109,8 @@ function fileItem(file, documentLanguage) {
 }
 
 /**
+ * Returns the section that lists the files, or undefined if there are none. The description may hold only the first
+ * files. `files_next` is then the cursor with which the "More" button fetches the rest.
  * @param {Entry} entry
  * @param {Description} description
  * @param {AbortSignal} signal

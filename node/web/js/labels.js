@@ -69,6 +69,7 @@ const messageByProperty = new Map(
   Object.entries(propertiesByMessage).flatMap(([key, names]) => names.split(" ").map((name) => [name, key])),
 );
 
+/** The well-known vocabularies. Properties from other namespaces do not get the page's translations. */
 const namespaces = [
   ...Object.values(prefixes),
   "http://schema.org/",
@@ -92,10 +93,15 @@ const spelledOut = (iri) =>
       .replaceAll("_", " "),
   );
 
-/** @type {(field: { property: string, name?: string | null }) => string} */
+/**
+ * Returns a property's label: the page's translation if there is one, else the given `name`, else words made from
+ * the property's IRI.
+ * @type {(field: { property: string, name?: string | null }) => string}
+ */
 export function labelOf({ property, name }) {
   const local = localName(property);
   const key = messageByProperty.get(local) ?? `property.${local}`;
+  /* The suffix tells adms:identifier from dct:identifier, which has the same message. */
   if (property === "http://www.w3.org/ns/adms#identifier") return `${t(key)} (ADMS)`;
   const isWellKnown = !property.includes(":") || namespaces.some((it) => property === it + local);
   if (isWellKnown && known(key)) return t(key);
@@ -119,7 +125,8 @@ export function classLabel(iri) {
 }
 
 /**
- * A violation that names its class and property as the form does.
+ * Returns a copy of a rule violation in which the class and the property have the labels that the offer editor
+ * uses.
  * @type {(violation: Violation) => Violation}
  */
 export function labelled(violation) {

@@ -1,4 +1,8 @@
-/* Who provides an offer, and how to get it: what the page adds to the entry's own rows. */
+/* Who provides an offer, and how to get it: what the page adds to the entry's own rows.
+ *
+ * A Row is one labelled item of information as the node sends it. A Fact is a pair of a name and content that is
+ * ready to display. copied() shows a value with a copy button. The provider is the organisation that a document
+ * names, and need not be the participant that published the document. */
 import { h } from "./dom.js";
 import { providerLink, textFor } from "./facts_text.js";
 import { country, t } from "./i18n.js";
@@ -29,7 +33,8 @@ const connectorFacts = ({ connector, participant_id: participant, asset_id: asse
 ];
 
 /**
- * How to get an offer or reach its provider.
+ * Lists the ways to get an offer or reach its provider. `action` is a button for writing an email to the contact;
+ * datasets do not get one.
  * @param {Partial<Entry>} entry
  * @param {Row} [providerContact] for an offer without a contact of its own
  * @returns {{ facts: Fact[], action: Content }}
@@ -66,7 +71,8 @@ export const located = (about) => [
 ];
 
 /**
- * A hit's country, unless that is only the country of a participant that published another's offer.
+ * Returns the country of a hit's provider. If `country_from` is "certificate", the country is that of the
+ * publishing participant, so it counts only if that participant is also the provider.
  * @type {(hit?: Hit) => string | undefined}
  */
 export const providerCountry = (hit) =>
@@ -74,7 +80,10 @@ export const providerCountry = (hit) =>
     ? undefined
     : (hit?.country ?? undefined);
 
-/** @type {(about: About) => string | undefined} */
+/**
+ * Returns the provider's name, or undefined if it is only an IRI, a DID or a host name.
+ * @type {(about: About) => string | undefined}
+ */
 export const providerName = (about) => clearName(about.provider_name);
 
 /**

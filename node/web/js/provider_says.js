@@ -7,7 +7,11 @@ import { rowNamed } from "./rows.js";
 /** @import { Entry, Hit, Participant, Row } from "../types.js" */
 
 /**
- * The row "contact" from the provider's own entry, else from its certificate.
+ * Builds a "contact" row for an offer from what its provider says about itself. If the hit has `provider_key_hash`,
+ * the provider has an entry that describes it, and that entry is used. Otherwise the URL in the provider's
+ * certificate is used.
+ *
+ * Returns undefined if the entry is not an offer, if it has a contact of its own, or if nothing is found.
  * @param {Partial<Entry>} offer
  * @param {Partial<Hit>} [hit] the offer's search hit
  * @param {AbortSignal} [signal]
@@ -27,6 +31,7 @@ export async function providerContact(
   ).catch(() => undefined);
 
   const items = [...(rowNamed(provider?.rows, "contact")?.items ?? [])];
+  /* Add the provider's home page, unless the contact already has a web link. */
   const page = key ? rowNamed(provider?.rows, "homepage")?.items[0].text : provider?.url;
   if (page && !items.some(({ href }) => isLink(href ?? "")))
     items.push({ text: page, href: isLink(page) ? page : undefined });

@@ -5,7 +5,8 @@ import { rich, t } from "./i18n.js";
 import { fault, notice } from "./states.js";
 
 /**
- * People type a host name, or paste several addresses with commas between them.
+ * Splits the typed text into URLs. People type a bare host name, or paste several addresses with commas between
+ * them.
  * @param {string} text
  */
 const addressesIn = (text) =>
@@ -34,6 +35,7 @@ function missingReceiptsNotice(headers) {
 }
 
 /**
+ * Returns a form that fetches the proof at `proofPath` with receipts. The user may name the nodes to ask.
  * @param {string} proofPath
  * @param {AbortSignal} signal
  * @param {(proof: Uint8Array) => Promise<void>} onProof saves and checks the proof

@@ -1,4 +1,9 @@
-/* Lays out an entry's rows. The node decides which rows there are, and their words (node/http/rows). */
+/* Lays out an entry's rows. A row is one labelled piece of information, such as the price, and its items are its
+ * values. The node decides which rows there are, and their words (node/http/rows). A Fact is a row that has been
+ * laid out: a pair of its name and its content.
+ *
+ * In this file a certificate is a certification of an offer, such as ISO 27001. Only such items have a `standing`,
+ * which says, for example, whether an issuer attested it or the provider merely claims it. */
 import { h, icon, rooted, say } from "./dom.js";
 import { isLink, link, shortUrl } from "./facts_text.js";
 import { t } from "./i18n.js";
@@ -42,7 +47,8 @@ export function copied(text, asLink = false) {
             button.replaceChildren(icon("check"), h("span", { class: "unseen" }, t("copied")));
             setTimeout(() => button.replaceChildren(icon("copy"), words), 2000);
           } catch {
-            getSelection()?.selectAllChildren(shown); /* no clipboard without TLS: it is marked instead */
+            /* There is no clipboard without TLS. Select the text, so that the user can copy it. */
+            getSelection()?.selectAllChildren(shown);
           }
         },
       },
@@ -107,6 +113,7 @@ function linesOf({ name, items }) {
   const all = h("div", {}, items.map((item) => (item.standing ? certificateOf(item) : h("div", {}, itemOf(item)))));
   const text = [...all.children].map((line) => line.textContent).join(" · ");
   if (text.length <= FOLD_LENGTH || NEVER_FOLDED.includes(name)) return all;
+  /* Cut between code points, then drop the last word, which may be incomplete, and the punctuation before it. */
   const start = [...text]
     .slice(0, FOLD_LENGTH / 2)
     .join("")
@@ -125,7 +132,10 @@ const layouts = {
   codes: ({ items }) => items.map(({ text = "", href }) => h("div", {}, copied(text, Boolean(href)))),
 };
 
-/** @type {(row: Row) => Content} */
+/**
+ * Lays out a row's items. `basis` is a note on whose statement they are.
+ * @type {(row: Row) => Content}
+ */
 export const valueOf = (row) => [
   layouts[row.layout](row),
   row.basis && h("div", { class: "small muted basis" }, row.basis),
@@ -138,7 +148,10 @@ export const factsIn = (rows, section) =>
 /** @type {(rows: Row[] | undefined, name: string) => Row | undefined} */
 export const rowNamed = (rows, name) => rows?.find((row) => row.name === name);
 
-/** @type {(item: RowItem) => string} */
+/**
+ * An item as plain text, in the form "standing: text (warning; note; URLs)".
+ * @type {(item: RowItem) => string}
+ */
 function itemText({ text, href, warning, note, standing_text: standing, evidence }) {
   const source = evidence && new URL(rooted(evidence.href), location.origin).href;
   const remarks = [warning, note, href !== text && isLink(href ?? "") && href, source].filter(Boolean).join("; ");

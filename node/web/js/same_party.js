@@ -1,6 +1,9 @@
 /* What to call the provider that a document names, and whether it is the participant that published it. */
 
-/** @type {(text?: string | null) => string} */
+/**
+ * Normalises a name for comparison: only its letters and digits remain, in lower case.
+ * @type {(text?: string | null) => string}
+ */
 const nameKey = (text) =>
   (text ?? "")
     .normalize("NFKC")
@@ -8,7 +11,8 @@ const nameKey = (text) =>
     .replace(/[^\p{L}\p{N}]/gu, "");
 
 /**
- * Folds only ASCII: toLowerCase() alone would turn the Kelvin sign in a host name into "k".
+ * Normalises a URL or a DID for comparison: "https://www.Example.org/" and "did:web:example.org" both become
+ * "example.org". Only ASCII is folded, because toLowerCase() alone would turn the Kelvin sign into "k".
  * @type {(text?: string | null) => string}
  */
 const urlKey = (text) =>
@@ -20,7 +24,8 @@ const urlKey = (text) =>
     .replace(/\/+$/, "");
 
 /**
- * Compares with the URL or DID and the legal name in the participant's certificate.
+ * Whether the participant is this provider. Either the provider's id matches the URL or DID in the participant's
+ * certificate, or its name matches the legal name there.
  * @param {{ name?: string | null, url?: string | null }} participant
  * @param {{ id?: string, name?: string }} provider
  * @returns {boolean}
@@ -37,7 +42,8 @@ export const clearName = (provider) =>
   !provider || /^(?:[a-z]\S*:\S*|[a-z\d.-]*\.[a-z\d-]{2,})$/.test(provider) ? undefined : provider;
 
 /**
- * Who offers a hit: the provider that it names, else the participant, by the name in its certificate.
+ * Returns the name to show as a hit's provider. If the provider has no readable name, the publishing participant's
+ * name is used. Returns undefined if the hit has no provider at all.
  * @type {(hit: { provider?: string | null, participant_name?: string | null }) => string | undefined}
  */
 export function offeredBy({ provider, participant_name: member }) {

@@ -1,10 +1,13 @@
-/* For an empty result: the filters without which there would be hits. */
+/* When a search finds nothing, finds the filters to blame by repeating the search without each of them. */
 import { h, icon, replace } from "./dom.js";
 import { t } from "./i18n.js";
 import { ask } from "./search_ask.js";
 import { valueName } from "./search_facets.js";
 import { rangeChip, rangeNames } from "./search_ranges.js";
-/** @typedef {{ text: string, chosen: Map<string, string[]> }} Asked */
+/**
+ * A query: the text in the search box, and the chosen values of each filter.
+ * @typedef {{ text: string, chosen: Map<string, string[]> }} Asked
+ */
 
 const FILTERS_TRIED_MAX = 8; /* each costs a search */
 
@@ -31,7 +34,8 @@ function filtersOf({ text, chosen }) {
 }
 
 /**
- * An element that is filled once the searches have answered.
+ * Returns an element that is filled once the searches have answered. It gets a button for each filter whose removal
+ * gives hits. A click calls `change` with the part of the query to replace.
  * @param {Asked} query
  * @param {AbortSignal} signal
  * @param {(part: Partial<Asked>) => void} change

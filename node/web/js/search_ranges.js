@@ -1,5 +1,8 @@
 /* Filters that are typed rather than ticked: a place's name, a highest price and a range of dates. Their forms
- * outlive the results, so that a new result does not erase what is being typed. */
+ * outlive the results, so that a new result does not erase what is being typed.
+ *
+ * placeForm(), priceForm() and dateForm() each build their form once and return a function. That function fills the
+ * form with the current filters, unless the form has the focus, and returns it. */
 import { h } from "./dom.js";
 import { t } from "./i18n.js";
 
@@ -31,7 +34,7 @@ export const rangeNames = [
 ];
 
 /**
- * The title and the text of such a parameter's chip.
+ * Returns the title and the text of the chip that shows an active filter. `name` is one of `rangeNames`.
  * @param {string} name
  * @param {string} value
  * @returns {[string, string]}
@@ -169,6 +172,7 @@ export function dateForm(apply) {
   const submit = () => {
     const first = from.value.trim();
     const last = to.value.trim();
+    /* Swap dates that are in the wrong order. They may differ in precision: "2024-05" to "2024" is in order. */
     const isReversed = last && first.slice(0, last.length) > last;
     from.value = isReversed ? last : first;
     to.value = isReversed ? first : last;

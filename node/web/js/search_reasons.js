@@ -15,7 +15,12 @@ const FIELDS = {
 };
 
 /**
- * "Name: Feuerwehr → brandweer"; related words get "≈" instead of the arrow.
+ * Explains one match, as in "Name: Feuerwehr → brandweer". `typed` is the word in the query, and `word` is what was
+ * found in `field`. `via` says how the two are connected:
+ * - "word": they are the same word, so only the one found is shown;
+ * - "related": they are only related, and get "≈" instead of the arrow;
+ * - "property": the query named a filter's value, and `field` is that filter.
+ * Other kinds, such as translations, are shown as in the example.
  * @param {NonNullable<Hit["matched"]>[number]} reason
  * @returns {Content[]}
  */

@@ -14,7 +14,8 @@ const sliceBytes = (text, at = 0, length = 0) => {
 };
 
 /**
- * The note about the query text, in the reader's language.
+ * Returns the node's note about the query `text`, in the reader's language if the page has a message for it.
+ * `note_at` and `note_length` locate the part of the query that the note is about.
  * @param {SearchPage} page
  * @param {string} text
  * @returns {Content}
@@ -27,7 +28,9 @@ export function note(page, text) {
 }
 
 /**
- * "Also searched for: hôpital, ziekenhuis", each removable; `drop` is called with the word.
+ * Shows the words that the node added to the query (`page.also`). Those without a language are spelling
+ * corrections. The others are translations, listed as "Also searched for: hôpital, ziekenhuis". When the user
+ * removes a translation, `drop` is called with that word.
  * @param {SearchPage} page
  * @param {(word: string) => void} drop
  * @param {boolean} [unfolded]

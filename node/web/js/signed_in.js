@@ -7,6 +7,7 @@ import { t } from "./i18n.js";
 /** The name, for the link to the account. Empty if nobody is signed in. */
 export const userName = h("bdi", { class: "user" }, document.querySelector("#top .user")?.textContent ?? "");
 
+/** Whether the user is a governor who can propose decisions on this node. */
 let mayPropose = false;
 
 /** @param {{ signed_in: boolean, name: string | null, governor: boolean, pages: { review: boolean } }} session */
@@ -29,7 +30,7 @@ export const governorCard = (actions, subject) =>
     ),
   );
 
-/** Asks the node. Call it only when the user acts: every request keeps the session alive. */
+/** Asks the node who is signed in. Call it only when the user acts: every request keeps the session alive. */
 export const checkUser = () => get("/v1/session").then(showUser, () => {});
 
 /* After signing out, the back button must not bring back a page with restricted offers. */

@@ -16,7 +16,8 @@ const HITS_MAX = 10000;
 const rowColumn = (name) => [`field.${name}`, (it) => rowText(rowNamed(it.rows, name))];
 
 /**
- * New columns go at the end, so that programs which read the file keep working.
+ * The CSV columns: the message key of each title, and the function that gives its cell. calledBy() makes up a name
+ * for an entry that has none. New columns go at the end, so that programs which read the file keep working.
  * @type {() => Column[]}
  */
 const columns = () => [
@@ -55,6 +56,7 @@ export function takeAlong(ask) {
     let cursor;
     do {
       const page = await ask({ cursor, limit: 200 });
+      /* A partial hit matches only some of the words. Export those only if there is no full match. */
       hits.push(...page.hits.filter((it) => !it.partial || page.total === 0));
       cursor = page.next;
       replace(progress, t("export.busy", { done: hits.length, all: page.total }));
@@ -76,6 +78,7 @@ export function takeAlong(ask) {
             try {
               write(await fetchAllHits());
             } catch (problem) {
+              /* told() words an error in the reader's language, and say() announces it to screen readers. */
               const { title } = told(/** @type {Problem} */ (problem));
               replace(progress, title);
               say(title);

@@ -1,4 +1,5 @@
-/* Verdicts under the federation's rules: badges, an entry's violations, and reports. */
+/* Verdicts under the federation's rules: badges, an entry's violations, and reports. A Violation is any SHACL
+ * result. One with the severity "violation" is an error; all others are shown as recommendations. */
 import { entryLink } from "./api.js";
 import { h } from "./dom.js";
 import { number, t } from "./i18n.js";
@@ -24,13 +25,14 @@ const section = (...body) =>
   );
 
 /**
- * Nothing if there are no rules, or none applies.
+ * Returns the badge for a verdict, or undefined if there are no rules or none applies to the entry.
  * @type {(state?: string | null) => HTMLElement | undefined}
  */
 export const verdictBadge = (state) => (state && state !== "no_rule" ? badge(state) : undefined);
 
 /**
- * Says so if a search by verdict is incomplete, or has no rules to go by.
+ * Returns a note for a search that filters by verdict. `pending_verdicts` is the number of entries that are yet to
+ * be validated, or null if the federation has no rules.
  * @type {(page: SearchPage) => Content}
  */
 export const verdictNote = ({ pending_verdicts: pending }) =>
@@ -39,7 +41,10 @@ export const verdictNote = ({ pending_verdicts: pending }) =>
 /** @type {(violation: Violation) => boolean} */
 export const isError = ({ severity }) => severity === "violation";
 
-/** @type {(violation: Violation) => string} */
+/**
+ * Names the class and the property that a violation is about.
+ * @type {(violation: Violation) => string}
+ */
 export const subjectOf = (violation) => violationText(labelled(violation)).subject;
 
 /**
@@ -92,6 +97,7 @@ function describeViolation(violation) {
  */
 export function verdictSection(verdict) {
   if (!verdict || (verdict.results.length === 0 && !verdict.detail)) return undefined;
+  /* `violations` and `warnings` are totals; `results` may list only some of them. */
   const { results, detail, violations = 0, warnings = 0 } = verdict;
   const errors = results.filter(isError);
   const advice = results.filter((it) => !isError(it)).map((it) => recommendationItem(it));
@@ -117,6 +123,7 @@ export function verdictSection(verdict) {
  */
 export function reportView(report, nameOf) {
   if (!report?.rules) return undefined;
+  /* `entries` counts the entries by verdict. `others` is the number of kinds of violation that the report omits. */
   const { participant, entries, others } = report;
   const violations = report.violations.filter((it) => isError(it.violation));
   const fold = recommendations(
@@ -126,7 +133,8 @@ export function reportView(report, nameOf) {
     ([state, count]) => state === "yes" || (count > 0 && state !== "pending"),
   );
 
-  /* errors come first, so after a recommendation only others are left */
+  /* The report lists errors first. If it includes a recommendation, all that it omits are recommendations too, so
+   * the note about further violations is not shown. */
   return section(
     h("p", { class: "row" }, counts.map(([state, count]) => badge(state, `: ${number(count)}`))),
     countNote("verdict.incomplete", entries.pending),

@@ -11,8 +11,16 @@ import { rowNamed, rowText, valueOf } from "./rows.js";
 import { calledBy, empty, kindBadge, restrictedBadge, stateBadges, statesText } from "./states.js";
 /** @import { About, Content, Description, Entry, Hit, Row, View, ViewContext } from "../types.js" */
 
-/** @typedef {{ id: string, participant: string, key: string, meta?: Entry, about: About, description: Description, rows: Row[], member?: string | null }} Offer */
-/** @typedef {{ content: Content, text: string }} Cell */
+/**
+ * One column of the table. `key` is the hash of the entry's key, `meta` is the entry if it could be loaded, and
+ * `member` is the name of the participant that published it.
+ * @typedef {{ id: string, participant: string, key: string, meta?: Entry, about: About, description: Description,
+ *   rows: Row[], member?: string | null }} Offer
+ */
+/**
+ * A table cell: `content` is for the page, and `text` for the CSV download.
+ * @typedef {{ content: Content, text: string }} Cell
+ */
 /** @typedef {{ label: string, cells: (Cell | undefined)[] }} Line */
 
 /** The distinct offer ids in the URL, each of the form "PARTICIPANT.KEY_HASH". */
@@ -23,6 +31,7 @@ const idsInUrl = () =>
     .slice(0, COMPARED_MAX);
 
 /**
+ * Loads an offer's entry and its search hit. An offer that cannot be loaded is returned without `meta`.
  * @param {string} id
  * @param {AbortSignal} signal
  * @returns {Promise<Offer>}
@@ -52,7 +61,8 @@ async function loadOffer(id, signal) {
   const contact = await providerContact(meta ?? {}, hit, signal);
   const rows = [...(meta?.rows ?? []), ...(contact ? [contact] : [])].filter((row) => row.compared);
 
-  /* The search hit supplies what the document does not say about its provider. */
+  /* The search hit supplies what the document does not say about its provider. `provider_from` and `country_from`
+   * name the source of each value; "provider" means the provider's own entry or certificate. */
   const nameFromProvider = hit?.provider_from === "provider" ? (hit.provider ?? undefined) : undefined;
   const hasOwnCountry = about.country && hit?.country_from !== "provider";
   const completed = {
@@ -64,7 +74,10 @@ async function loadOffer(id, signal) {
   return { id, participant, key, meta, description, rows, member: hit?.participant_name, about: completed };
 }
 
-/** @type {(offer: Offer) => { name: string, language?: string }} */
+/**
+ * Returns the offer's title. calledBy() makes up a name for an entry that has none.
+ * @type {(offer: Offer) => { name: string, language?: string }}
+ */
 function titleOf({ meta, about, description, member }) {
   const { text, language } = textFor(description.titles, description.language);
   return {
@@ -225,7 +238,7 @@ export async function open({ place, signal, go }) {
   await show();
 
   const update = async () => {
-    /* the removed column had the focus */
+    /* Removing a column also removes the focused button, so the focus is restored after drawing. */
     await show();
     /** @type {HTMLElement | null} */
     const first = place.querySelector("thead button") ?? place.querySelector("a");

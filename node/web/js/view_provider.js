@@ -1,4 +1,8 @@
-/* Provider view: its self-description, its certificate and its offers. */
+/* Provider view: its self-description, its certificate and its offers.
+ *
+ * A provider is an organisation that offers name, and need not be a member. Its self-description is an entry about
+ * the provider itself, which some other participant may have published. The URL's "id" parameter is the provider's
+ * IRI or name. clearName() returns a name only if it is more than an IRI or a host name. */
 import { entryPath, get, participantNames, WITH_ROWS } from "./api.js";
 import { h, replace } from "./dom.js";
 import { inLanguage } from "./facts_text.js";
@@ -27,7 +31,10 @@ async function findSelfDescription(id, hits) {
   if (own) return { participant: own[1], key: own[2] };
   const members = /** @type {Promise<Map<string, Participant>>} */ (/** @type {unknown} */ (participantNames()));
 
-  /** @param {Participant} candidate */
+  /**
+   * A member matches by the URL in its certificate. It matches by name only if it also published one of the hits.
+   * @param {Participant} candidate
+   */
   const matches = (candidate) => {
     if (isProvider(candidate, { id })) return true;
     const publishesHit = hits.some((it) => it.participant === candidate.participant);
@@ -53,6 +60,7 @@ async function loadSelfDescription(id, hits, signal) {
     key ? get(`${entryPath(participant, key)}/meta`, { signal, query: [WITH_ROWS] }).catch(() => undefined) : undefined,
     get(`/v1/participants/${participant}`, { signal }).catch(() => undefined),
   ]);
+  /* Without hits, `key` came from the "own" parameter. Accept that entry only if it is about this provider. */
   if (key && hits.length === 0 && ![entry?.key, ...(entry?.about?.subjects ?? [])].includes(id))
     return {}; /* the URL is untrusted */
   return { entry, participant: member };
@@ -65,7 +73,10 @@ async function loadSelfDescription(id, hits, signal) {
 function selfDescriptionCard({ entry }) {
   const about = entry.about ?? {};
   const until = rowNamed(entry.rows, "valid_until");
-  /** @type {Fact[]} */
+  /**
+   * "party", "key" (the key facts) and "access" are the sections into which the node sorts an entry's rows.
+   * @type {Fact[]}
+   */
   const rows = [
     ...factsIn(entry.rows, "party"),
     ["country", !rowNamed(entry.rows, "jurisdiction") && about.country && country(about.country)],
@@ -86,7 +97,8 @@ function selfDescriptionCard({ entry }) {
 }
 
 /**
- * The provider's own certificate, or that of the participant who published its credential.
+ * Shows a participant's certificate. `own` is true if that participant is the provider, and false if it only
+ * published the provider's self-description.
  * @param {Participant} participant
  * @param {boolean} [own]
  * @returns {HTMLElement}
@@ -144,6 +156,7 @@ export async function open({ place, signal }) {
   const page = id ? await fetchOffers(id, signal) : { hits: [], total: 0 };
   const { entry, participant } = await loadSelfDescription(id, page.hits, signal);
   const about = entry?.about ?? {};
+  /* The provider is itself a member if it was found by a certificate alone, or if it published its own entry. */
   const isMember = participant && (!entry || isProvider(participant, { id, name: about.name }));
   const found = page.hits.map((it) => clearName(it.provider)).find(Boolean);
   const shown = inLanguage(about.names, about.name);

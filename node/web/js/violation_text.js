@@ -32,7 +32,12 @@ const REMEDIES = {
   in: { fix: "in" },
 };
 
-/** @type {(code: string, parameter: string) => Remedy} */
+/**
+ * Chooses the messages for a constraint. For "node_kind", `parameter` names the allowed kinds, such as
+ * "BlankNodeOrIRI": the advice is a link if IRIs but no literals are allowed, and text in the opposite case. The
+ * remedy "see" is the fallback, and refers the reader to the requirement in English.
+ * @type {(code: string, parameter: string) => Remedy}
+ */
 function remedyOf(code, parameter) {
   if (code === "min_count" && parameter === "1") return { problem: "missing", fix: "add" };
   if (code === "node_kind" && !/literal/i.test(parameter)) return { fix: parameter.includes("IRI") ? "link" : "see" };

@@ -22,9 +22,12 @@ import { currentSession, refresh, send, signInWithToken } from "../session.js";
 
 const PATH = "/v1/account/application";
 
-const TEXT_LENGTH = 170; /* UTF-16 units that always fit into the 512 bytes of a record's text */
+/** Length limits in UTF-16 units, each of which takes at most 3 bytes of UTF-8. A record's text may have 512 bytes. */
+const TEXT_LENGTH = 170;
+/** A line of the contact details may have 255 bytes. */
 const LINE_LENGTH = 85;
-const MESSAGE_LENGTH = 500; /* the same for a contact's 255 and 1,500 bytes */
+/** The contact's message may have 1,500 bytes. */
+const MESSAGE_LENGTH = 500;
 const POLL_FIRST_MS = 1000;
 const POLL_MAX_MS = 30_000;
 const tones = { waiting: "warn", admitted: "good", declined: "bad", expired: "bad" };
@@ -51,7 +54,13 @@ function normaliseUrl(text) {
 
 const oneLine = (/** @type {HTMLInputElement} */ control) => control.value.replace(/\s+/g, " ").trim();
 
-/** The fields for the contact person. Without an identity provider, the account can take her name. */
+/**
+ * The fields for the contact person. Without an identity provider, the applicant can tick "is_me" to give the user
+ * account that person's name.
+ *
+ * Each of the returned `checks` validates one control. `error` is the key of the message that is shown in `box`,
+ * the labelled field, if `valid` fails.
+ */
 function contactFields() {
   const line = (/** @type {string} */ name, /** @type {object} */ more) =>
     h("input", { name, maxlength: LINE_LENGTH, ...more });
@@ -173,6 +182,8 @@ async function applicationForm(done) {
       };
       await done(await send("POST", currentSession()?.signed_in ? PATH : "/v1/hosting/applications", { json }));
     } catch (/** @type {any} */ problem) {
+      /* WAITING: an earlier application is still pending, so show that one. APPLICATIONS and SHARE: the node's
+       * limit on applications, or on this client's requests, has been reached. */
       if (problem.code === "WAITING") await done(await send("GET", PATH));
       else if (!showErrors(checks.filter((it) => it.code && it.code === problem.code)))
         replace(failure, ["APPLICATIONS", "SHARE"].includes(problem.code) ? t("apply.busy") : problemText(problem));
@@ -270,6 +281,7 @@ function liveApplicationCard(first, signal, applyAgain) {
       const response = document.hidden ? undefined : await send("GET", PATH, { signal }).catch(() => undefined);
       const next = response?.application ?? shown;
       if (JSON.stringify(next) !== JSON.stringify(shown)) {
+        /* Admission changes what the user may do, so read the session again. */
         if (next.state === "admitted") await refresh().catch(() => undefined);
         replace(card, applicationCard(next, applyAgain));
         say(next.state === "waiting" ? signatureText(next) : stateText(next));
@@ -295,7 +307,7 @@ export async function open({ place, signal, session }) {
   /** @param {{application: Application, token?: string}} response */
   async function showApplication(response) {
     if (response.token) {
-      /* shown first: it must not be lost if signing in fails */
+      /* Show the new token first, so that it is not lost if signing in fails. */
       replace(token, tokenNotice(t("apply.token"), response.token));
       token.hidden = false;
       await signInWithToken(response.token).catch(() => undefined);

@@ -1,4 +1,5 @@
-/* "Colleagues": a participant's administrator adds and removes the people who can sign in for it, and replaces their tokens. */
+/* "Colleagues": a participant's administrator adds and removes the people who can sign in for it, and replaces
+ * their tokens. */
 import { h, replace, say } from "../../js/dom.js";
 import { date, list, t } from "../../js/i18n.js";
 import { notice } from "../../js/states.js";
@@ -6,6 +7,8 @@ import { field, problemText, tokenNotice } from "../form.js";
 import { currentSession, send, signInWithToken } from "../session.js";
 
 /**
+ * A colleague is `shared` if the token also has roles outside this participant; `used` is when it was last used. A
+ * Change sends a request to a path below the participant's colleagues, and redraws the list.
  * @typedef {"publisher" | "reader" | "admin"} Role
  * @typedef {Record<Role, boolean> & {user: string, name: string, shared: boolean, used: string | null}} Colleague
  * @typedef {(method: string, path: string, json?: unknown) => Promise<void>} Change
@@ -53,6 +56,7 @@ function form(action, children, buttons) {
 function colleagueItem(colleague, grantable, change) {
   const isMe = colleague.user === currentSession()?.user;
   const id = `colleague-${colleague.user}`;
+  /* Replacing a token reveals the new one, so the user must be able to grant every role that the colleague has. */
   const mayManage = roles.every((role) => grantable[role] || !colleague[role]);
 
   /** @param {"replace" | "remove"} verb */
@@ -107,6 +111,7 @@ function colleagueItem(colleague, grantable, change) {
     ),
     h("div", { class: "actions" },
       mayManage && button("replace"),
+      /* Users cannot remove themselves, or an administrator who has a role that they cannot grant. */
       !isMe && (mayManage || !colleague.admin) && button("remove"),
     ),
   );
@@ -171,10 +176,12 @@ async function section({ participant, name }, signal) {
 
   /** @type {Change} */
   async function change(method, subpath, json) {
+    /* A user who replaces her own token must sign in again with the new one. */
     const isOwn = subpath.startsWith(`/${currentSession()?.user}/`);
     const response = await send(method, path + subpath, { json });
     const text = response ? t("colleagues.token", { name: response.colleague.name }) : t("colleagues.removed");
-    /* first: it must not be lost if the rest fails */
+    /* Adding and replacing return a token; removing returns nothing. Show the token first, so that it is not lost
+     * if the steps below fail. */
     replace(outcome,
       response ? tokenNotice(text, response.token) : notice("good", h("p", {}, text)),
     );

@@ -10,7 +10,10 @@ import { accountPath } from "./parts.js";
 /** @type {(group: string) => string} */
 export const groupName = (group) => (group === "members" ? t("offers.audience.members") : group);
 
-/** @param {number} count of the members whose keys the governors have set */
+/**
+ * Warns of members whose reading keys are yet to be confirmed, and shows the commands that confirm them.
+ * @param {number} count of the members whose keys the governors have set
+ */
 const unconfirmedNotice = (count) =>
   notice("warn",
     h("p", {}, t("offers.audience.unconfirmed", { count: number(count) })),
@@ -20,11 +23,15 @@ const unconfirmedNotice = (count) =>
   );
 
 /**
- * `group` is preselected, and is offered even if the node no longer lists it.
+ * Builds the selector. `group` is preselected, and is offered even if the node no longer lists it. The empty string
+ * stands for everyone.
  * @type {(page: Page, group?: string) => Promise<Audience>}
  */
 export async function chooseAudience(page, group = "") {
-  /** @type {{ groups: string[], members_without_reading_key: number[], members_unconfirmed: number[] }} */
+  /**
+   * The two arrays of numbers run parallel to `groups`: each holds one count of members per group.
+   * @type {{ groups: string[], members_without_reading_key: number[], members_unconfirmed: number[] }}
+   */
   const {
     groups,
     members_without_reading_key: keyless,

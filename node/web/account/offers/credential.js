@@ -1,4 +1,5 @@
-/* Publishing a Verifiable Credential or presentation from a file. Its bytes are sent as they are, because its signature covers them. */
+/* Publishing a Verifiable Credential or presentation from a file. Its bytes are sent as they are, because its
+ * signature covers them. */
 import { entryLink } from "../../js/api.js";
 import { h, replace } from "../../js/dom.js";
 import { t } from "../../js/i18n.js";
@@ -29,7 +30,9 @@ function hasCredentialType(body) {
 }
 
 /**
- * What the node makes of a file. `refusal` is the message if it cannot be published here.
+ * Has the node preview and validate a file, without publishing it. If the file cannot be published here, `refusal`
+ * is the key of the message. Otherwise `described` is the preview, and `checked` says whether the file could be
+ * validated against the rules.
  * @type {(page: Page, body: ArrayBuffer) => Promise<{ refusal?: string, detail?: string, described?: any, violations: Violation[], checked?: boolean }>}
  */
 async function examineFile(page, body) {
@@ -71,7 +74,10 @@ async function publishFile(page, body, query) {
   });
 }
 
-/** @type {(outcome: HTMLElement, how: string, violations: Violation[], checked?: boolean) => void} */
+/**
+ * Says how the file is signed. `how` names the form of its signature, or is "none".
+ * @type {(outcome: HTMLElement, how: string, violations: Violation[], checked?: boolean) => void}
+ */
 function reportSignature(outcome, how, violations, checked) {
   showOutcome(
     outcome,
@@ -102,6 +108,7 @@ function returnToList(page, written) {
 /** @type {(page: Page) => Promise<{ title: string }>} */
 export async function openCredential(page) {
   const title = t("offers.credential");
+  /* While the participant is halted, for example revoked, it cannot publish. drawPage() says why. */
   if (page.halted) return drawPage(page, undefined, title);
   const audience = await chooseAudience(page);
   const outcome = h("div");
@@ -119,6 +126,7 @@ export async function openCredential(page) {
       const written = await publishFile(page, body, audience.query());
       if (written) returnToList(page, written);
     } catch (/** @type {any} */ problem) {
+      /* A denied replacement without a group is taken to mean that the existing entry is restricted. */
       if (problem.code === "DENIED" && problem.replacing && !audience.group()) refuse("offers.credential.restricted");
       else if (problem.status === 400) refuse("offers.credential.unreadable", problem.body?.detail);
       else throw problem;
@@ -138,6 +146,7 @@ export async function openCredential(page) {
     if (refusal) return refuse(refusal, detail);
     reportSignature(outcome, described.about.signed_as, violations, checked);
     replace(details,
+      /* Warn of the issuers' labels that would no longer apply once this file is published. */
       lossNotice(described.ends_labels),
       violations.length > 0 && violationsNotice(violations),
       h("section", { class: "preview stack", "aria-labelledby": "preview" },

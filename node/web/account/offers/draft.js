@@ -1,7 +1,11 @@
 /* A draft is the part of an entry that a form shows. A group stands for one RDF node; it has a slot for each field
  * of its form, and a slot holds that field's values. Drafts are built from the entry's outline: the server's list
  * of the document's nodes, with their byte positions. Each value remembers its position, so that patch.js changes
- * nothing else. */
+ * nothing else.
+ *
+ * A node may occur several times in a document. A subject merges all those occurrences, which are its `places`. A
+ * value in the outline (`stored`) is either a literal with a `text`, or a link whose `node` is an index into the
+ * outline. `at` is the position of the whole JSON value, and `text_at` that of a literal's text. */
 import { parse, stringOf } from "./json_tree.js";
 import { placeName } from "./places.js";
 import { RESOURCE, SERVICE, servicePrefixes } from "./service.js";
@@ -11,6 +15,7 @@ import { isWrapped, localName, prefixes } from "./values.js";
 /** A random (version 4) UUID as a URN. */
 export function newId() {
   const hex = [...crypto.getRandomValues(new Uint8Array(16))].map((it) => it.toString(16).padStart(2, "0")).join("");
+  /* Insert the hyphens, and overwrite two digits with the version (4) and the variant (8). */
   return `urn:uuid:${hex.replace(/(.{8})(.{4}).(.{3}).(.{3})/, "$1-$2-4$3-8$4-")}`;
 }
 
@@ -56,7 +61,8 @@ function inferForm({ values }) {
 }
 
 /**
- * Whether a field takes a place by name, which it does unless the rules list the places or require more of them.
+ * Whether the user may type the name of a geographical place into this field. Only fields for places have
+ * `countries`. A name will not do if the rules list the allowed places, or require more of a place than a label.
  * @type {(from: { loadForm: LoadForm }, field: Field) => Promise<boolean>}
  */
 export async function takesPlaceName({ loadForm }, field) {
@@ -66,7 +72,11 @@ export async function takesPlaceName({ loadForm }, field) {
   return fields.every((it) => it.level !== "required" || localName(it.property) === "prefLabel");
 }
 
-/** @typedef {{ subjects: Subject[], at: Map<number | undefined, Json>, shown: Set<Subject>, loadForm: LoadForm }} Reader */
+/**
+ * The state while a draft is built. `subjects` is indexed like the outline. `at` finds the JSON value at a byte
+ * position. `shown` holds the subjects that already have a group, so that none gets two and cycles end.
+ * @typedef {{ subjects: Subject[], at: Map<number | undefined, Json>, shown: Set<Subject>, loadForm: LoadForm }} Reader
+ */
 
 const NIL = "http://www.w3.org/1999/02/22-rdf-syntax-ns#nil";
 
@@ -78,7 +88,8 @@ const isSameProperty = (a, b) =>
   a.replace("https://schema.org/", "http://schema.org/") === b.replace("https://schema.org/", "http://schema.org/");
 
 /**
- * The text or IRI at the end of a path, if the nodes on the way state nothing else.
+ * Follows a path of properties from `node`, and returns the text or IRI at its end. The first node must also have
+ * the properties and texts in `fixed`. Returns undefined if any node on the way states anything else.
  * @type {(reader: Reader, node: Subject | undefined, path: string[], fixed?: Record<string, string>) => string | undefined}
  */
 function valueAtPath(reader, node, [property, ...rest], fixed = {}) {
@@ -96,7 +107,9 @@ function valueAtPath(reader, node, [property, ...rest], fixed = {}) {
 }
 
 /**
- * The one value that a node wraps, if the field shows it without that node.
+ * Some fields show a single value that the document wraps in nodes, such as a country inside an address. The `path`
+ * of the field, or of one of its choices, leads to that value. Returns the value, or undefined if `node` does not
+ * have that form.
  * @type {(reader: Reader, field: Field, node: Subject) => string | undefined}
  */
 const unwrapped = (reader, field, node) =>
@@ -115,13 +128,16 @@ async function readValue(reader, field, stored) {
   /** @type {(input: Value["input"], text: string, group?: Group) => Value} */
   const makeValue = (input, text, group) => ({ input, text, language, group, before: { text, language, stored } });
   const json = reader.at.get(target ? stored.at : stored.text_at);
+  /* A value that cannot be located in the text cannot be patched. */
   if (!json || !reader.at.has(stored.at)) return makeValue("kept", stored.text ?? "");
+  /* `field.instead` is the word that the field allows. An empty RDF list (rdf:nil) counts as that word. */
   if (field.instead && (target ? target.id === NIL : stored.text === field.instead))
     return makeValue("word", field.instead);
   const inner = target && unwrapped(reader, field, target);
   if (inner !== undefined) return makeValue(field.input, inner);
   const isPlace = await takesPlaceName(reader, field);
   if (!target) {
+    /* A literal is editable only if the JSON at its position has exactly its text. */
     if (stored.text === undefined || (stringOf(json) ?? json.raw) !== stored.text)
       return makeValue("kept", stored.text ?? "");
     if (isPlace) return makeValue("place", stored.text);
@@ -129,13 +145,17 @@ async function readValue(reader, field, stored) {
   }
   /* The value is a node: show it as a place, as a link, or as a nested group. */
   const iri = target.id && !target.id.startsWith("_:") ? target.id : undefined;
+  /* A node with an IRI is a mere link if the document gives it no properties, if it is picked from a list, or if
+   * the form already shows it elsewhere. */
   const isLink =
     iri && (target.values.length === 0 || (field.input === "choice" && !isWrapped(field)) || reader.shown.has(target));
   if (isPlace && isLink) return makeValue("place", placeName(field, iri));
+  /* A blank node with nothing but a label is a place that was given by name. */
   const [label, ...more] = target.values;
   if (isPlace && !iri && more.length === 0 && label?.text && localName(label.property) === "prefLabel")
     return makeValue("place", label.text);
   if (isLink) return makeValue(field.input === "choice" ? "choice" : "iri", iri);
+  /* This is a blank node that is shown elsewhere, or a bare reference with no object to add properties to. */
   if (reader.shown.has(target) || (json.kind !== "object" && target.values.length === 0)) return makeValue("kept", "");
   const form = field.input === "node" ? await reader.loadForm(field) : inferForm(target);
   return makeValue("node", "", await readGroup(reader, target, form));
@@ -173,7 +193,8 @@ export async function readDraft(entry, loadForm) {
   const byId = (/** @type {unknown} */ id) => subjects.find((it) => id && it.id === id && it.values.length > 0);
   const subject = byId(entry.subject) ?? byId(entry.key) ?? subjects[subjects.length - 1];
   const forms = await Promise.all(subject.types.slice(0, 8).map((type) => loadForm({ class: type })));
-  /* The built-in form is for the services that it and spreadsheets make, not for those in Gaia-X's own terms. */
+  /* The built-in service form suits only services that were made with it or from a spreadsheet. Those also have the
+   * class dcat:Resource, unlike services that are described in Gaia-X's own terms. */
   const fits = (/** @type {Form} */ it) => !it.built_in || it.class !== SERVICE || subject.types.includes(RESOURCE);
   const [best] = forms.filter(fits).sort((a, b) => b.fields.length - a.fields.length);
   const reader = { subjects, at: parse(entry.text).at, shown: new Set(), loadForm };
@@ -209,7 +230,9 @@ export function emptyEntry(type, key = newId(), builtIn = false) {
 }
 
 /**
- * Gives the offer and its own parts new ids, and drops the identifiers that name the original.
+ * Turns the draft into a copy of its offer. The offer and its parts get new ids, which are recorded in `renamed`
+ * (old id to new id) for patch.js to write. A part is a distribution, or a node whose id extends the offer's.
+ * Values of "identifier" are dropped, because they name the original.
  * @type {(draft: Draft) => void}
  */
 export function makeCopy({ entry, root, subjects, renamed }) {
@@ -230,7 +253,11 @@ export function makeCopy({ entry, root, subjects, renamed }) {
     if (localName(slot.field.property) === "identifier") for (const value of slot.values) value.removed = true;
 }
 
-/** @type {(draft: Draft, field: Field, language: string) => Promise<Value>} */
+/**
+ * Returns an empty value for a field. If the field takes a node, the value has an empty group. Its `fallbackId` is
+ * used if the node needs an id and the user enters none.
+ * @type {(draft: Draft, field: Field, language: string) => Promise<Value>}
+ */
 export async function newValue({ loadForm }, field, language) {
   const value = { input: field.input, text: "", language: field.tagged ? language : "" };
   if (field.input !== "node") return value;

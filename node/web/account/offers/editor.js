@@ -1,4 +1,9 @@
-/* The pages that create, edit and copy an offer. */
+/* The pages that create, edit and copy an offer.
+ *
+ * The form edits a draft (draft.js), which documentOf() turns into the text to publish. Shortly after each change,
+ * the node validates and previews that text. A finding is an error or, with `warning` set, a recommendation. Losses
+ * are the issuers' labels that would no longer apply after publishing. `page.halted` means that the participant
+ * cannot publish at all, for example because it is revoked. */
 import { entryLink, entryPath } from "../../js/api.js";
 import { h, replace } from "../../js/dom.js";
 import { current, t } from "../../js/i18n.js";
@@ -86,7 +91,9 @@ class Editor {
   /** Counts the checks, so that the response to an outdated one can be ignored. */
   checkNumber = 0;
   saved = false;
+  /* Shows why publishing failed. */
   summary = h("div", { class: "summary" });
+  /* Shows the number of errors beside the buttons. */
   state = h("p", { class: "small muted state" });
   advice = h("div", { class: "folded" });
   preview = h("div", { class: "stack" });
@@ -106,6 +113,7 @@ class Editor {
     this.audience = audience;
     this.initialGroup = audience.group();
     this.keyHash = keyHash;
+    /* Whether untouched fields show their errors too. For a new offer they do so only after the first submit. */
     this.showAll = Boolean(keyHash);
     this.initial = documentOf(draft);
     this.view = new FormView(draft, () => this.scheduleCheck());
@@ -137,7 +145,8 @@ class Editor {
     return described?.ends_labels;
   }
 
-  /* Returns the findings; the page shows only those of the latest check. */
+  /* Validates the draft and updates the preview. Returns the findings, and shows them unless a later check has
+   * started in the meantime. */
   async check() {
     clearTimeout(this.timer);
     const checkNumber = ++this.checkNumber;
@@ -165,7 +174,10 @@ class Editor {
     return findings;
   }
 
-  /** @param {boolean} [anyway] publish although the rules are not met */
+  /**
+   * Publishes the draft, or lists its errors. An error with `blocks` set cannot be overridden.
+   * @param {boolean} [anyway] publish although the rules are not met
+   */
   async submit(anyway) {
     const body = documentOf(this.draft);
     if (this.keyHash && body === this.draft.entry.text && this.audience.group() === this.initialGroup)
@@ -189,7 +201,11 @@ class Editor {
     );
   }
 
-  /** @param {string} body */
+  /**
+   * Sends the document to the node. The request is conditional, so that it fails with 412 rather than overwrite
+   * someone else's change. `entry.restores` is the ETag of a taken-down entry that the new offer replaces.
+   * @param {string} body
+   */
   async write(body) {
     const { entry } = this.draft;
     const id = this.page.participant.participant;
@@ -274,14 +290,20 @@ class Editor {
   }
 }
 
-/** @type {(page: Page, keyHash: string, copy: boolean) => Promise<{ title: string }>} */
+/**
+ * Opens an existing offer for editing or, with `copy`, as the starting point of a new offer.
+ * @type {(page: Page, keyHash: string, copy: boolean) => Promise<{ title: string }>}
+ */
 export async function openEntry(page, keyHash, copy) {
   /** @type {Entry} */
   const entry = await send("GET", accountPath(page, `entries/${encodeURIComponent(keyHash)}`), { signal: page.signal });
   const title = `${t(copy ? "copy" : "offers.edit")}: ${entry.name ?? entry.key}`;
+  /* `locked` is the reason why the form cannot edit the entry, if there is one. The form also cannot handle a
+   * document without RDF nodes (an empty outline), or copy a large dataset that is split into parts. */
   let locked = entry.locked;
   if (entry.outline?.length === 0 || (copy && entry.has_parts)) locked = "unreadable";
   else if (copy && locked === "source") locked = undefined; /* a harvested entry may be copied */
+  /* The document may be unreadable because it was taken down. If so, show that decision. */
   const decision = entry.locked === "unreadable" && (await loadTakedown(page, keyHash));
   if (decision || page.halted)
     return drawPage(page, undefined, title, decision ? decisionNotice(page, decision) : undefined);
@@ -324,7 +346,8 @@ function nameOf(form) {
 }
 
 /**
- * `query` may name the "class", and the hash of a key to "restore" after a takedown.
+ * Opens an empty form for an offer of `kind`. If no form matches, shows the kinds to choose from. `query` may name
+ * the "class", and the hash of a key to "restore" after a takedown.
  * @type {(page: Page, kind: string | undefined, query: URLSearchParams) => Promise<{ title: string }>}
  */
 export async function openNew(page, kind, query) {

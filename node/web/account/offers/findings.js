@@ -1,19 +1,27 @@
-/* Errors and recommendations: the page's own checks of a draft, and the violations of the rules. */
+/* Errors and recommendations: the page's own checks of a draft, and the violations of the rules.
+ *
+ * Both become findings, which are attached to the form's fields where possible. In a draft, a group is one RDF
+ * node, and a slot holds the values of one of its fields. A violation is a SHACL result: `focus` is the node at
+ * fault, and `path` is the property. */
 import { t } from "../../js/i18n.js";
 import { adviceOf, isError, reportView, subjectOf } from "../../js/verdict_view.js";
 import { isDescribed, isFilled, isIri, isUnchanged, itemsOf, localName, toTerm } from "./values.js";
 /** @import { Draft, Finding, Group, Slot, Violation } from "./types.js" */
 /** @import { ViolationReport } from "../../types.js" */
 
-/* Values that a provider chooses or names, and does not describe. */
+/* Classes whose instances a provider only picks or names. The form has no fields for their properties. */
 const CHOSEN_CLASSES =
   /^(Concept|ConceptScheme|Document|Frequency|LegalResource|LicenseDocument|LinguisticSystem|Location|MediaType|MediaTypeOrExtent|RightsStatement|Standard)$/;
 
-/** @type {(violation: Violation) => boolean} */
+/**
+ * Whether the form can have a field for the property that a violation is about.
+ * @type {(violation: Violation) => boolean}
+ */
 const hasField = ({ focus_class: type, path }) => isIri(path ?? "") && !CHOSEN_CLASSES.test(localName(type ?? ""));
 
 /**
- * The report on a participant's offers, without recommendations that no field can follow; nothing if none is left.
+ * Shows the report on a participant's offers. Recommendations that the user cannot act on in the form are left out,
+ * and in that case so is the count of unlisted violations (`others`). Returns false if nothing is left.
  * @type {(report: ViolationReport, nameOf: (keyHash: string) => string | undefined) => unknown}
  */
 export function reportOf(report, nameOf) {
@@ -28,7 +36,7 @@ export function reportOf(report, nameOf) {
 }
 
 /**
- * All slots of the groups that the document has.
+ * Lists the slots of a group and of its nested groups. It skips nested groups that are empty or only a link.
  * @type {(group: Group) => { group: Group, slot: Slot }[]}
  */
 const slotsOf = (group) =>
@@ -55,6 +63,7 @@ const hasAmount = ({ slots }) =>
 function checkSlot(draft, group, slot) {
   const filled = slot.values.filter(isFilled);
   for (const value of filled) {
+    /* Only what the user entered is checked. A value has `before` if it came from the stored document. */
     let error;
     if (value.group) {
       if (!value.before && value.group.id && !isIri(value.group.id)) error = "url";
@@ -65,6 +74,7 @@ function checkSlot(draft, group, slot) {
   }
   if (slot.field.level !== "required" || filled.length > 0) return undefined;
   if (localName(slot.field.property) === "priceCurrency" && !hasAmount(group)) return undefined;
+  /* A missing value blocks publishing only at the top level of a new entry, which has no ETag yet. */
   return { slot, text: t("offers.error.required"), blocks: group === draft.root && !draft.entry.etag };
 }
 
@@ -75,6 +85,7 @@ function checkSlot(draft, group, slot) {
  */
 function concernsSlot(draft, { code, focus, focus_class: type, path, value }, group, slot) {
   const filled = slot.values.flatMap((it) => itemsOf(slot.field, it)).filter(isFilled);
+  /* The id that the group has in the validated document. In a copy, that is its new id. */
   const id = draft.renamed.get(group.id) ?? (group.id || group.fallbackId);
   const hasValue = (/** @type {string} */ text) =>
     filled.some((it) => !it.group && toTerm(slot.field, it).text === text);
@@ -84,6 +95,8 @@ function concernsSlot(draft, { code, focus, focus_class: type, path, value }, gr
     return hasValue(focus) && Boolean(slot.field.class); /* the slot links to the node in question */
   }
 
+  /* The violation is about a blank node. The group must have no id either, and agree in property and class. The
+   * slot must then be empty if a value is missing, and otherwise hold a value that could be the offending one. */
   const isOtherClass = type && group.class && localName(type) !== localName(group.class);
   if (id || !isSameProperty || isOtherClass) return false;
   if (code === "min_count") return filled.length === 0;
@@ -111,6 +124,7 @@ export function findingsOf(draft, violations) {
     for (const slot of concernedSlots.length > 0 ? concernedSlots : [undefined]) {
       const isSlotProperty = slot?.field.property === violation.path;
       const text = isSlotProperty || !subject ? advice : `${subject}: ${advice}`;
+      /* Skip a recommendation that has no field of its own, a slot that checkSlot() has flagged, and duplicates. */
       if (
         (warning && !isSlotProperty) ||
         flagged.has(slot) ||

@@ -1,4 +1,9 @@
-/* A draft as nested fieldsets, with its findings beside their fields. */
+/* A draft as nested fieldsets, with its findings beside their fields.
+ *
+ * A draft is the editable form of an offer (draft.js). A group is one RDF node, and has a slot for each field. A
+ * slot holds the field's values, and a value may be a nested group. A value has `before` if it came from the stored
+ * document. Deleting a value only marks it `removed`; one with the input "kept" is read-only. A finding is an error
+ * or a recommendation. `path` is always the labels of the enclosing groups, and is empty at the top level. */
 import { h, icon, replace, say } from "../../js/dom.js";
 import { current, list, t } from "../../js/i18n.js";
 import { capitalised, labelOf } from "../../js/labels.js";
@@ -39,7 +44,10 @@ function setAriaAttributes(rows, id, required) {
   }
 }
 
-/** @type {(field: Field, label: string, required: boolean) => HTMLElement} */
+/**
+ * A label that would repeat its section's title is left to screen readers (the class "unseen").
+ * @type {(field: Field, label: string, required: boolean) => HTMLElement}
+ */
 function legendOf(field, label, required) {
   return h("legend", { class: field.section && label === t(field.section) ? "unseen" : "name" },
     label,
@@ -59,9 +67,13 @@ function plusButton(name, click) {
 const isDistribution = ({ field }) => localName(field.property) === "distribution";
 
 export class FormView {
-  /** @type {Map<Slot, { element: HTMLElement, messages: HTMLElement, path: string[], touched: boolean }>} */
+  /**
+   * The elements of each rendered slot. `touched` says that the user has changed the slot.
+   * @type {Map<Slot, { element: HTMLElement, messages: HTMLElement, path: string[], touched: boolean }>}
+   */
   slots = new Map();
   serial = 0;
+  /* Holds the notice about files whose licences differ from the offer's. */
   ownLicences = h("div", { class: "own-licences", "aria-live": "polite" });
 
   /**
@@ -104,6 +116,8 @@ export class FormView {
       ),
     );
 
+    /* The user may give an IRI to a new node (one without a `subject`), if its form comes from the federation's
+     * rules. */
     const idField =
       !group.subject &&
       !group.builtIn &&
@@ -144,7 +158,8 @@ export class FormView {
   }
 
   /**
-   * The box for a word such as "none". Ticking it sets the other values aside, and clearing it brings them back.
+   * The checkbox for a word that stands in place of all values (`field.instead`): "none", or "on request" for a
+   * price. Ticking it sets the other values aside, and clearing it brings them back.
    * @type {(slot: Slot, word: string, onToggle: () => void) => HTMLElement}
    */
   renderWordCheckbox(slot, word, onToggle) {
@@ -206,11 +221,14 @@ export class FormView {
     const required = field.level === "required";
     const rows = h("div", { class: "values" });
     const messages = h("div", { class: "messages", id: `${id}-messages` });
+    /* `takesPlace`: the user can type a place's name. `simple`: a new value is one control, not a nested group.
+     * `coversFiles`: this is the licence of an offer whose files can have licences of their own. */
     const takesPlace = await takesPlaceName(this.draft, field);
     const simple = takesPlace || field.input !== "node";
     const coversFiles = isLicence(slot) && path.length === 0 && this.draft.root.slots.some(isDistribution);
     const hint = field.description || (takesPlace ? t("offers.hint.place") : coversFiles && t("offers.hint.license"));
 
+    /* Hides the values and the "Add" buttons while the word is ticked, and the buttons when the field is full. */
     const refresh = () => {
       const isWordTicked = slot.values.some((it) => it.input === "word" && !it.removed);
       rows.hidden = isWordTicked && !slot.values.some((it) => it.input !== "word" && isFilled(it));
@@ -227,6 +245,7 @@ export class FormView {
       this.changed();
     };
 
+    /* Adds an empty value. With `byName` it is a place's name; otherwise it has the field's own kind of input. */
     const append = async (byName = takesPlace) => {
       const value = await newValue(this.draft, byName ? { ...field, input: "place" } : field, current());
       const row = await this.renderValue(slot, value, path, onRemove);
@@ -242,6 +261,7 @@ export class FormView {
     /** @type {(name: string, byName: boolean) => HTMLElement} */
     const makeAddButton = (name, byName) => plusButton(name, () => append(byName).then(focusIn, showFailure));
     const addButton = makeAddButton(label, takesPlace);
+    /* A place can also be added as a nested group, in which the user enters a bounding box. */
     const addAreaButton = takesPlace && field.input === "node" && makeAddButton(t("field.bbox"), false);
 
     const markTouched = (/** @type {any} */ event) => {
@@ -264,6 +284,7 @@ export class FormView {
     this.slots.set(slot, state);
     for (const value of slot.values)
       if (!value.removed && value.input !== "word") rows.append(await this.renderValue(slot, value, path, onRemove));
+    /* An empty field starts with one blank value. A nested group does so only if it is marked `open` or required. */
     if (rows.children.length === 0 && (simple || field.open || (required && path.length < OPEN_DEPTH))) await append();
     refresh();
     return element;
@@ -281,6 +302,7 @@ export class FormView {
       .filter((it) => differing(it).length > 0);
     const names = new Set(differingSlots.flatMap((slot) => differing(slot).map((it) => valueLabel(slot.field, it))));
 
+    /* Gives the offer's licences to all files that have different ones. */
     const click = async () => {
       for (const slot of differingSlots) {
         const old = this.slots.get(slot);
@@ -298,7 +320,8 @@ export class FormView {
       offerLicences.every((it) => !it.group && it.input !== "kept") &&
       h("p", {}, h("button", { class: "button", type: "button", on: { click } }, t("offers.license_all")));
     const state = JSON.stringify([[...names], differingSlots.length, offerLicences.map(idOf)]);
-    if (state === this.ownLicences.dataset.state) return; /* or the button would lose the focus */
+    /* Redraw only after a change, because redrawing takes the focus from the button. */
+    if (state === this.ownLicences.dataset.state) return;
     this.ownLicences.dataset.state = state;
 
     replace(

@@ -9,10 +9,13 @@ import { isHalted } from "../../js/states.js";
  * @returns {Promise<{ title: string }>}
  */
 export async function open({ place, signal, go, parts: [section = "", ...rest], session: { participants } }) {
+  /* To edit or copy, the path is SECTION/PARTICIPANT/KEY_HASH. The other pages use the participant that the user
+   * chose last, which is in local storage (`kept`). */
   const ofEntry = section === "edit" || section === "copy";
   const id = ofEntry ? rest[0] : kept.get("participant");
   const participant = participants.find((it) => it.participant === id) ?? (ofEntry ? undefined : participants[0]);
   if (!participant) throw new Problem(404, "ADDRESS", "");
+  /* The participant's state in the federation. It is halted if the node refuses to sign its changes. */
   const standing = await get(`/v1/participants/${participant.participant}`, { signal }).catch(() => undefined);
 
   const page = {

@@ -1,4 +1,4 @@
-/* The control for one value. Each writes to the value only when the person changes it. */
+/* The form controls for one value of an offer. A control writes to its value only when the user changes it. */
 import { h } from "../../js/dom.js";
 import { current, known, languages, t, tongue } from "../../js/i18n.js";
 import { capitalised } from "../../js/labels.js";
@@ -16,7 +16,10 @@ let datalistCount = 0;
 export const optionsOf = (options, chosen) =>
   options.map(([value, text]) => h("option", { value, selected: value === chosen }, text));
 
-/** @type {(field: Field, choice: Choice) => string} */
+/**
+ * Names a choice in the reader's language. `list` is the name of the field's vocabulary, such as "license".
+ * @type {(field: Field, choice: Choice) => string}
+ */
 function choiceLabel({ list }, { value, code, label, literal }) {
   if (list === "language" && code && tongue(code) !== code) return capitalised(tongue(code));
   if (list === "country") return areaName(value);
@@ -85,7 +88,9 @@ function choiceControls(field, value, label) {
   const pair = (/** @type {Choice} */ it) => [it.value, choiceLabel(field, it)];
   const usual = commonCodes.flatMap((code) => choices.filter((it) => it.code === code));
   const rest = choices.filter((it) => !usual.includes(it)).map(pair);
+  /* Long lists are sorted by label, but frequencies keep the order in which the node lists them. */
   if (rest.length > 12 && field.list !== "frequency") rest.sort((a, b) => a[1].localeCompare(b[1], current()));
+  /* A stored value that is not among the choices gets an option of its own. A `closed` list has no "Other". */
   const unlistedOption = value.text && !choices.some((it) => it.value === value.text) ? [[value.text, value.text]] : [];
   const select = boundSelect(value, label, [
     optionsOf([...unlistedOption, ...usual.map(pair)], value.text),
@@ -129,10 +134,16 @@ function textControls(field, value, label) {
   const language = h("select", { class: "language", "aria-label": `${label}: ${t("language")}`, on: { input: choose } },
     optionsOf([["", "–"], ...unlistedOption, ...Object.entries(languages)], value.language),
   );
+  /* Offer a choice of language if the field takes language tags, if the value has one, or if the field comes from
+   * the federation's rules, which is what a `name` indicates. */
   return field.tagged || value.language || field.name !== undefined ? [input, language] : [input];
 }
 
-/** @type {(field: Field, value: Value, label: string) => HTMLElement[]} */
+/**
+ * Returns the controls that suit `value.input`: "kept" is read-only, "choice" is picked from a list, "place" is a
+ * place's name, "text" may have a language, and "literal" has a datatype. Anything else is an IRI.
+ * @type {(field: Field, value: Value, label: string) => HTMLElement[]}
+ */
 export function controlsFor(field, value, label) {
   if (value.input === "kept") return [h("span", { class: "control muted" }, value.text || t("offers.kept"))];
   if (value.input === "choice") return choiceControls(field, value, label);
@@ -177,6 +188,7 @@ export function controlsFor(field, value, label) {
         ),
       ),
     ];
+  /* A date picker cannot show a value such as "2024" or a time of day, so those get a text field. */
   const picker = type === "date" && /^(\d{4}-\d\d-\d\d)?$/.test(value.text);
   const inputmode = type && { url: "url", integer: "numeric", decimal: "decimal", date: undefined }[type];
   const placeholder =

@@ -1,4 +1,6 @@
-/* JSON as a tree that keeps the order of members and the spelling of numbers and strings. */
+/* JSON as a tree that keeps the order of members and the spelling of numbers and strings. In each tree node, `raw`
+ * is the value's first token, which is all of a scalar. `name` is its member name, still in quotes, and `at` is its
+ * position, or -1 if it has none. */
 /** @import { Json } from "./types.js" */
 
 /** After white space: a string, a bare word (a number, true, false or null), or one punctuation mark. */
@@ -13,12 +15,16 @@ function kindOf(token) {
 }
 
 /**
- * Parses valid JSON. Positions count bytes of UTF-8 from the first token, as the server's do.
+ * Parses valid JSON. Positions count bytes of UTF-8 from the first token, as the server's do. The returned `at`
+ * maps each position to the value that starts there.
  * @param {string} text
  * @returns {{ root: Json, at: Map<number | undefined, Json> }}
  */
 export function parse(text) {
-  /** @type {Json} */
+  /**
+   * An artificial parent for the root value.
+   * @type {Json}
+   */
   const top = { at: -1, kind: "array", raw: "", children: [] };
   const at = new Map();
   let container = top;
@@ -57,7 +63,7 @@ export const stringOf = (json) => (json?.raw[0] === '"' ? JSON.parse(json.raw) :
 export const member = (object, name) => object.children.find((it) => JSON.parse(it.name ?? "null") === name);
 
 /**
- * Gives `json` the content of `other`, under its own name.
+ * Overwrites the content of `json` with that of the second argument. `json` keeps its name and its parent.
  * @type {(json: Json, other: Json) => void}
  */
 export function assign(json, { kind, raw, children }) {
@@ -66,7 +72,8 @@ export function assign(json, { kind, raw, children }) {
 }
 
 /**
- * Adds a value to a member, which becomes an array if it has one already.
+ * Adds a value to the member `name` of an object. A missing member is created. A member with a single value becomes
+ * an array.
  * @type {(object: Json, name: string, value: unknown) => void}
  */
 export function append(object, name, value) {
@@ -87,6 +94,7 @@ export function append(object, name, value) {
  */
 export function remove(json, keep) {
   const { parent } = json;
+  /* The root is never removed. Its parent is the artificial one from parse(). */
   if (!parent?.parent) return;
   parent.children = parent.children.filter((it) => it !== json);
   if (parent.children.length === 0 && !keep.has(parent)) remove(parent, keep);

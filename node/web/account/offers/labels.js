@@ -1,4 +1,5 @@
-/* What a provider is told about its labels: those to renew, and those that a change would end. */
+/* What a provider is told about its labels: those to renew, and those that a change would end. A label is a trusted
+ * issuer's signed statement that an offer is certified. */
 import { entryLink } from "../../js/api.js";
 import { h } from "../../js/dom.js";
 import { date, t } from "../../js/i18n.js";
@@ -8,7 +9,8 @@ import { accountPath } from "./parts.js";
 /** @import { LabelAlert, LabelLosses, Page } from "./types.js" */
 
 /**
- * The end of a period is exclusive, and its days are in UTC.
+ * Formats the last day of a period. `end` is exclusive, so this is the UTC day of the millisecond before it. That
+ * day is formatted at local noon, so that no time zone shifts it.
  * @type {(end: string) => string}
  */
 const lastDay = (end) => date(`${new Date(Date.parse(end) - 1).toISOString().slice(0, 10)}T12:00`);
@@ -33,7 +35,7 @@ function alertItem(page, alert) {
 }
 
 /**
- * Undefined if nothing needs renewal, or the node does not say.
+ * Lists the labels that need renewal. Returns undefined if there are none, or if the request fails.
  * @type {(page: Page) => Promise<HTMLElement | undefined>}
  */
 export async function renewalNotice(page) {
@@ -49,7 +51,11 @@ export async function renewalNotice(page) {
   );
 }
 
-/** @type {(losses: LabelLosses | undefined) => HTMLElement | undefined} */
+/**
+ * Warns of the labels that a change would end. `losses.offers` counts the affected offers, and is only a lower
+ * bound if `at_least` is set.
+ * @type {(losses: LabelLosses | undefined) => HTMLElement | undefined}
+ */
 export function lossNotice(losses) {
   if (!losses) return undefined;
   const items = losses.labels.map((it) =>

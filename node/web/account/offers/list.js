@@ -1,4 +1,5 @@
-/* The list of a participant's offers, and the actions on them. */
+/* The list of a participant's offers, and the actions on them. `page.standing` is the participant as
+ * /v1/participants describes it, and `page.halted` means that the node refuses all its changes. */
 import { entryLink, entryPath, get, Problem } from "../../js/api.js";
 import { h, icon, replace } from "../../js/dom.js";
 import { t } from "../../js/i18n.js";
@@ -59,7 +60,10 @@ async function changeOffer(page, hit, status) {
   return true;
 }
 
-/** @type {(page: Page, hits: Hit[], act: (hit: Hit, status?: string) => void) => HTMLElement} */
+/**
+ * The table of offers. Its buttons call `act` with the new status, or without a status to delete the offer.
+ * @type {(page: Page, hits: Hit[], act: (hit: Hit, status?: string) => void) => HTMLElement}
+ */
 function tableOf(page, hits, act) {
   const id = page.participant.participant;
 
@@ -76,6 +80,7 @@ function tableOf(page, hits, act) {
     on: { click: () => act(hit, status) },
   });
 
+  /* Returns "taken_down", "blocked" or "lifted" for an offer that a takedown has affected, and otherwise undefined. */
   const decision = (/** @type {Hit} */ hit) => decisionOn(hit, page.standing);
 
   /** @type {({ title: string, show: (hit: Hit) => unknown } | false)[]} */
@@ -127,7 +132,8 @@ function downloadLink(page) {
 }
 
 /**
- * Notices of lifted blocks, then of the listed offers that were taken down, then of other blocks.
+ * Notices of lifted blocks, then of the listed offers that were taken down, then of other blocks. A block is a
+ * takedown that also bars later versions of the entry. `blocks` maps key hashes to the state of their block.
  * @type {(page: Page, hits: Hit[]) => Promise<unknown[]>}
  */
 async function decisionNotices(page, hits) {
@@ -213,16 +219,21 @@ export async function openList(page) {
   let hits = [];
   let latestRequest = 0;
 
-  /** @type {(cursor?: string) => Promise<void>} */
+  /**
+   * Loads and shows the first page of offers or, with `cursor`, appends the next page.
+   * @type {(cursor?: string) => Promise<void>}
+   */
   const load = async (cursor) => {
     const thisRequest = ++latestRequest;
     const filters = [words, states, verdicts].map((it) => [it.name, it.value.trim()]).filter(([, value]) => value);
     const query = searchQuery(id, filters, words.value, cursor);
     try {
       const found = await get("/v1/search", { query, signal });
-      /* Not with each search, so that the field does not move while someone types. */
+      /* The notices are above the search field. Update them only for the unfiltered list, so that the field does
+       * not move while someone types. */
       if (filters.length === 0 && !cursor) replace(decisions, await decisionNotices(page, found.hits));
       if (thisRequest !== latestRequest) return;
+      /* After "More", the first added row gets the focus. The index -1 leaves the focus where it is. */
       const firstNewRow = cursor ? hits.length : -1;
       hits = [...(cursor ? hits : []), ...found.hits];
       count.textContent = countText(page, hits.length, found.total, filters.length > 0);

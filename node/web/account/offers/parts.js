@@ -11,7 +11,10 @@ export const HOME = "/account/offers";
 /** @type {(page: Page, rest: string) => string} */
 export const accountPath = (page, rest) => `/v1/account/participants/${page.participant.participant}/${rest}`;
 
-/** @type {Record<string, string | undefined>} */
+/**
+ * The message keys for the error codes which mean that the participant cannot publish at all.
+ * @type {Record<string, string | undefined>}
+ */
 const HALTS = {
   REVOKED: "offers.error.REVOKED",
   FROZEN: "offers.error.REVOKED",
@@ -48,11 +51,14 @@ export async function loadTakedown(page, keyHash) {
 }
 
 /**
- * What was decided and why, and what the provider can do.
+ * Explains a takedown, and what the provider can do. `decision` is "taken_down" (this version was removed),
+ * "blocked" (later versions are refused too) or "lifted" (the block has ended). `withheld` says who decided and
+ * why.
  * @type {(page: Page, entry: Decided) => HTMLElement}
  */
 export function decisionNotice(page, { key, key_hash: keyHash, decision, withheld }) {
   const lifted = decision === "lifted";
+  /* restrictedLabel() returns a name only for the opaque key of a restricted entry. */
   const mayRestore = decision !== "blocked" && !page.halted && !restrictedLabel(key);
   return notice(
     lifted ? "info" : "warn",
@@ -97,7 +103,10 @@ export function guardAction(place, action) {
   };
 }
 
-/** @type {(question: string, action: string, warning?: HTMLElement) => Promise<boolean>} */
+/**
+ * Asks `question` in a modal dialog. Resolves to true if the user presses the button labelled `action`.
+ * @type {(question: string, action: string, warning?: HTMLElement) => Promise<boolean>}
+ */
 export function askToConfirm(question, action, warning) {
   const dialog = h("dialog",
     {
@@ -139,7 +148,9 @@ export const setFlashMessage = (...body) => {
 };
 
 /**
- * Draws a page with its heading, the links between the sections, and the choice of participant.
+ * Draws a page with its heading, the links between the sections, and the choice of participant. `section` is the
+ * path of the current tab below HOME. It is undefined for a page that is not a tab, such as the editor; the
+ * participant cannot be changed there.
  * @type {(page: Page, section: string | undefined, title: string, ...body: unknown[]) => { title: string }}
  */
 export function drawPage(page, section, title, ...body) {
@@ -151,6 +162,7 @@ export function drawPage(page, section, title, ...body) {
   ];
 
   const change = (/** @type {any} */ event) => {
+    /* `kept` is local storage, from which index.js reads the choice. */
     kept.set("participant", event.target.value);
     page.go(HOME + section);
   };

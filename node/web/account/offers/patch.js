@@ -1,6 +1,14 @@
-/* Applies a draft's changes to the text of its entry. New values are written with explicit
- * keywords, and with full IRIs unless the context is known to be harmless, so they mean the same
- * under any context. Everything else keeps its spelling. */
+/* Applies a draft's changes to the JSON-LD text of its entry. Whatever the user did not change keeps its spelling.
+ * New values are written with explicit keywords and full IRIs, so that they mean the same under any context. The
+ * short forms are used only if the context defines nothing but prefixes. Start at documentOf().
+ *
+ * The terms are those of draft.js:
+ * - The outline is the server's list of the document's RDF nodes. `at` is a byte position in the text.
+ * - A subject is one RDF node, and its `places` are its occurrences in the text.
+ * - A group is the form for one subject. Each of its slots holds the values of one field.
+ * - `stored` is a value as the outline has it; a new value has none. For a link, `stored.node` is the index of the
+ * target in `draft.subjects`.
+ * - A value is filled if it is neither removed nor empty. */
 import { append, assign, member, parse, remove, stringify, stringOf } from "./json_tree.js";
 import { isDescribed, isFilled, isUnchanged, isWrapped, itemsOf, prefixes, toTerm } from "./values.js";
 /** @import { Draft, Field, Group, Json, OutlineValue, Subject, Value } from "./types.js" */
@@ -8,7 +16,8 @@ import { isDescribed, isFilled, isUnchanged, isWrapped, itemsOf, prefixes, toTer
 const PREFERRED_LABEL = "http://www.w3.org/2004/02/skos/core#prefLabel";
 
 /**
- * The prefixes of a document whose only context defines nothing else; otherwise undefined.
+ * Returns the document's [prefix, namespace] pairs, if it has exactly one context and that context defines only
+ * prefixes. Otherwise returns undefined.
  * @type {(root: Json, text: string) => [string, string][] | undefined}
  */
 function onlyPrefixes(root, text) {
@@ -22,7 +31,10 @@ function onlyPrefixes(root, text) {
 
 class Patch {
   changed = false;
-  /** @type {Set<OutlineValue>} */
+  /**
+   * The stored values that removeDropped() is to delete.
+   * @type {Set<OutlineValue>}
+   */
   dropped = new Set();
 
   /** @param {Draft} draft */
@@ -30,8 +42,10 @@ class Patch {
     const { root, at } = parse(draft.entry.text);
     this.draft = draft;
     this.root = root;
+    /* Maps a byte position to the JSON value that starts there. */
     this.at = at;
     this.prefixes = onlyPrefixes(root, draft.entry.text);
+    /* The JSON values that are RDF nodes. Unlike other containers, they stay when their last member is removed. */
     this.nodes = new Set(draft.entry.outline.map((it) => at.get(it.at)));
   }
 
@@ -60,11 +74,12 @@ class Patch {
   }
 
   /**
-   * A value inside nested nodes, one for each property of the path. The outermost also gets the field's fixed
-   * properties.
+   * Wraps a value in nested nodes, one for each property of the path: [a, b] gives { a: { b: value } }. The
+   * outermost node also gets the field's class and its fixed properties.
    * @type {(field: Field, value: Value, path: string[]) => object}
    */
   wrappedJson(field, value, [first, ...rest]) {
+    /* The paths are cleared so that valueJson() does not wrap the value again. */
     const bare = this.valueJson(
       {
         ...field,
@@ -85,13 +100,17 @@ class Patch {
     };
   }
 
-  /** @type {(field: Field, value: Value) => unknown} */
+  /**
+   * Returns the JSON-LD for a new value. Members that are undefined vanish when it is serialised.
+   * @type {(field: Field, value: Value) => unknown}
+   */
   valueJson(field, value) {
     const path = field.path ?? field.choices?.find((it) => it.value === value.text)?.path;
     if (path && value.input === field.input) return this.wrappedJson(field, value, path);
     if (value.group) return isDescribed(value.group) ? this.groupJson(value.group) : { "@id": value.group.id };
     const { text, iri, datatype, language, label } = toTerm(field, value);
-    if (!field.property.includes(":") && !language) return text; /* plain JSON */
+    /* A property that is not an IRI belongs to a plain JSON document. */
+    if (!field.property.includes(":") && !language) return text;
 
     if (value.input === "place") {
       return {
@@ -104,6 +123,7 @@ class Patch {
       return this.prefixes && !datatype && !language
         ? text
         : { "@value": text, "@language": language, "@type": datatype && this.compactIri(datatype) };
+    /* What remains is a link, which may also state the class and the label of its target. */
     const type = field.input === "node" ? undefined : field.class;
     return {
       "@id": text,
@@ -127,6 +147,8 @@ class Patch {
       json.raw = text;
       return true;
     }
+    /* A link can be overwritten if it stays a link, its target occurs nowhere else, and no class must be stated. A
+     * literal can be overwritten if it keeps its language and its datatype. */
     const onlyTextChanges = target
       ? iri && target.places.length === 1 && !field.class
       : !iri && language === stored.language && datatype === stored.datatype;
@@ -147,6 +169,7 @@ class Patch {
         const stored = value.before?.stored;
         const filled = isFilled(value);
         if (stored && filled && value.group) this.apply(value.group);
+        /* There is nothing to write for a stored value that is unchanged, or for a new value that was left empty. */
         const needsNoEdit = stored ? filled && isUnchanged(value) : !filled;
         if (needsNoEdit) continue;
         this.changed = true;
@@ -178,19 +201,23 @@ class Patch {
     return followLinks(new Set([root.subject, ...[...all].filter((it) => !before.has(it))]), this.dropped);
   }
 
-  /** @type {(json?: Json) => boolean} */
+  /**
+   * Whether a JSON value is still in the document: neither it nor any of its ancestors has been removed.
+   * @type {(json?: Json) => boolean}
+   */
   isAttached(json) {
     return json === this.root || Boolean(json?.parent?.children.includes(json) && this.isAttached(json.parent));
   }
 
-  /* A node that nothing refers to any more goes too, wherever it is described. One that was
-   * described inside a removed value, and is still referred to, moves to such a reference. */
+  /* Removes the dropped values, and every occurrence of the nodes that only those values led to. */
   removeDropped() {
     const kept = this.reachable();
     const subjects = new Set(this.draft.subjects);
     const gone = [...this.dropped, ...[...subjects].filter((it) => !kept.has(it)).flatMap((it) => it.places)];
     for (const json of gone.map((it) => this.at.get(it.at))) if (json) remove(json, this.nodes);
 
+    /* A removed value may have held the description of a node that is still in use. For example, the publisher is
+     * removed, but the creator refers to it by id. That description (`lost`) then replaces a bare reference. */
     for (const subject of [...subjects].reverse()) {
       const described = (/** @type {Subject["places"][0]} */ it) => it.values.length + it.types.length > 0;
       const lost =
@@ -209,7 +236,8 @@ class Patch {
     }
   }
 
-  /* A document without an id has its key from a value that may be edited, so it gets the key as its id. */
+  /* Keeps the entry's key stable. The key of a document without an id is derived from a value that the user may
+   * edit. When such a document is changed or copied, its key is therefore written into it as the id. */
   ensureId() {
     const {
       entry: { key },
@@ -221,6 +249,7 @@ class Patch {
     if (root.id || subjects.some((it) => it.id === key) || (!this.changed && id === key)) return;
     for (const { at, id: blank } of root.subject?.places ?? []) {
       const json = this.at.get(at);
+      /* Overwrite a blank node id, whether it is in "@id", in the alias "id" or a bare string. Else add "@id". */
       const idJson = json?.kind === "object" ? (member(json, "@id") ?? (blank && member(json, "id"))) : json;
       if (idJson) idJson.raw = JSON.stringify(id);
       else if (json) append(json, "@id", id);

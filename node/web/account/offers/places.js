@@ -1,4 +1,5 @@
-/* Places by name, as a spreadsheet takes them: a country gets the EU's IRI. */
+/* Converts between the names of countries and their IRIs in the EU's vocabulary, as the spreadsheet import does. A
+ * field's `countries` maps two-letter ISO codes to the three-letter codes with which those IRIs end. */
 import { country, current, languages } from "../../js/i18n.js";
 /** @import { Field } from "./types.js" */
 
@@ -14,7 +15,10 @@ const foldName = (text) =>
 /** @type {Map<string, string> | undefined} */
 let codeOfName;
 
-/** @type {(codes: string[]) => Map<string, string>} */
+/**
+ * Maps each country's folded name, in every language of the page, to its two-letter code.
+ * @type {(codes: string[]) => Map<string, string>}
+ */
 function indexByName(codes) {
   const all = Object.keys(languages).map((tag) => new Intl.DisplayNames(tag, { type: "region" }));
   /** @type {((code: string) => string | undefined)[]} */

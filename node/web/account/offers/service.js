@@ -8,7 +8,7 @@ const GX = "https://w3id.org/gaia-x/development#";
 export const SERVICE = `${GX}ServiceOffering`;
 export const RESOURCE = `${prefixes.dcat}Resource`;
 
-/* A spreadsheet spells schema.org like this. */
+/* The prefixes of a new service. schema.org has "http" here, as in services that are imported from a spreadsheet. */
 export const servicePrefixes = {
   ...prefixes,
   schema: "http://schema.org/",
@@ -29,7 +29,7 @@ const sections = {
 export const SECTIONS = Object.keys(sections);
 
 /**
- * Messages by a property's local name, or by that of its class and its own.
+ * The message key of each field's label. It is looked up by "Class.property" first, and then by "property".
  * @type {Record<string, string | undefined>}
  */
 const labels = {
@@ -73,7 +73,8 @@ const hints = { "Certification.name": "offers.hint.scheme", hostedOn: "offers.hi
 const OPEN_GROUPS = ["contactPoint", "offers", "dataPortability"];
 
 /**
- * Gives the fields of a service's form their labels, hints and sections. Those that the rules name keep their names.
+ * Gives the fields of a built-in service form their labels, hints and sections. A field that has a `name` from the
+ * federation's rules gets no label, so that this name is shown. Nested forms have no sections.
  * @type {(form: Form) => Form}
  */
 export function arrangeForm(form) {

@@ -1,4 +1,8 @@
-/* Uploading a spreadsheet: its problems and a preview of the changes, then publishing. */
+/* Uploading a spreadsheet: its problems and a preview of the changes, then publishing.
+ *
+ * The file is sent twice. The first request returns a plan (node/http/offers/sheet_plan.c), which lists the offers
+ * that would change and the problems found. The second request publishes. It carries the plan's hash, `plan.plan`,
+ * to confirm what the user has seen. */
 import { h, icon, replace } from "../../js/dom.js";
 import { current, languages, number, t } from "../../js/i18n.js";
 import { busy } from "../../js/states.js";
@@ -42,7 +46,11 @@ const downloads = (title, path) =>
     ),
   );
 
-/** @type {(outcome: HTMLElement, plan: any) => void} */
+/**
+ * Summarises a plan. `refused` means that the whole file was rejected, and `violating` counts the offers that break
+ * the federation's rules.
+ * @type {(outcome: HTMLElement, plan: any) => void}
+ */
 function reportPlan(outcome, plan) {
   if (plan.refused) {
     const cause = plan.problems.find((/** @type {CellProblem} */ it) => !it.warning) ?? plan.problems[0];
@@ -62,6 +70,7 @@ function reportInterruption(outcome, details, problem) {
   const n = problem.body?.published;
   const nodeFailed = problem.status === 0 || problem.status >= 500;
   if (n === undefined && !nodeFailed) throw problem;
+  /* A halt, such as a revocation, stops all publishing until the governors act, so retrying is not suggested. */
   const showsCount = isHalt(problem) ? n > 0 : n !== undefined;
   replace(details);
 
@@ -111,11 +120,13 @@ function uploadControls(audienceElement) {
   const file = h("input", { type: "file", accept: ".csv,.xlsx,.ods,.tsv,.txt" });
   const language = h("select", { name: "language" }, optionsOf(Object.entries(languages), current()));
   const { dates, decimal, formats } = formatControls();
+  /* `force` also imports rows whose offer was changed or deleted after the sheet was downloaded. */
   const force = h("input", { name: "force", type: "checkbox" });
-  /* Offered only after a preview has refused such rows, since it would also open restricted offers. */
+  /* `confirmPublic` publishes rows to everyone although a cell marks them as restricted. It is offered only after a
+   * preview has refused such rows, because it would also make existing restricted offers public. */
   const confirmPublic = h("input", { name: "public", type: "checkbox" });
   const markedRows = h("label", { class: "tick", hidden: true }, confirmPublic, t("offers.publish_marked"));
-  /* the corrected file has the same name */
+  /* Clear the selection, or choosing a corrected file with the same name would fire no "change" event. */
   file.addEventListener("click", () => {
     file.value = "";
   });

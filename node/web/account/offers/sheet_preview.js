@@ -1,4 +1,8 @@
-/* The preview of an upload: conflicts, problems, recommendations, and old and new values. */
+/* The preview of a spreadsheet upload: conflicts, problems, recommendations, and old and new values.
+ *
+ * It shows the plan that the node returns (node/http/offers/sheet_plan.c). `plan.problems` are the problems found
+ * while reading the cells. `plan.offers` are the offers to add or change, each with its violations of the
+ * federation's rules in `results`. `plan.columns` says which RDF property each column fills. */
 import { h, icon } from "../../js/dom.js";
 import { current, number, t } from "../../js/i18n.js";
 import { labelOf } from "../../js/labels.js";
@@ -8,21 +12,35 @@ import { groupName } from "./audience.js";
 import { SHEET_PROBLEMS } from "./sheet_problems.js";
 import { localName } from "./values.js";
 /** @import { Violation } from "./types.js" */
-/** @typedef {{ code: string, warning: boolean, worksheet: string, row: number, column: string, heading: string, value: string, published: string, message: string, more_rows: number, property?: string }} CellProblem */
-/** @typedef {{ heading: string, property: string, aliases: string | null, via: string | null, class: string | null }} Column */
+/**
+ * `value` is the cell's text, and `published` is the value in the catalogue. `more_rows` counts further rows with
+ * the same problem.
+ * @typedef {{ code: string, warning: boolean, worksheet: string, row: number, column: string, heading: string,
+ *   value: string, published: string, message: string, more_rows: number, property?: string }} CellProblem
+ */
+/**
+ * `via` is the property that leads from the offer to the nested node that a column describes, and `class` is that
+ * node's class. `aliases` lists other local names of the property, each between spaces.
+ * @typedef {{ heading: string, property: string, aliases: string | null, via: string | null,
+ *   class: string | null }} Column
+ */
 /** @typedef {{ rows: string, column: string, text: unknown, warning: boolean }} Line */
 
 const ROWS_SHOWN = 200;
 
+/** A recommendation names at most this many rows. */
 const ROWS_NAMED = 10;
 const SHORT_TEXT = 200;
 const CONTEXT_LENGTH = 40;
 
-/** @type {(place: { worksheet: string, row: number }) => string} */
+/**
+ * Names a row. A problem with neither a worksheet nor a row is about the whole file.
+ * @type {(place: { worksheet: string, row: number }) => string}
+ */
 const rowOf = ({ worksheet, row }) => [worksheet, row || ""].filter(Boolean).join(", ") || t("files.file");
 
 /**
- * On a narrow screen, rows are cards without the table's headings.
+ * On a narrow screen, table rows become cards without headings, so a row number carries its own label.
  * @type {(rows: string) => unknown}
  */
 const cardTitle = (rows) =>
@@ -38,7 +56,8 @@ const omittedNote = (count) => count > 0 && h("p", { class: "muted" }, t("change
 export function cellProblemText({ code, warning, value, published, message, property = "" }) {
   const keys = SHEET_PROBLEMS[code];
   const english = h("span", { lang: "en" }, message);
-  const suitsPage = !/ --[a-z]/.test(message); /* or it names an option of the command */
+  /* A message that names a command-line option is of no use in the browser. */
+  const suitsPage = !/ --[a-z]/.test(message);
   if (!keys || (current() === "en" && suitsPage)) return english;
   if (code === "from_source") return t(`offers.${keys.error}`, { name: value });
   const examples =
@@ -50,12 +69,14 @@ export function cellProblemText({ code, warning, value, published, message, prop
     value && [h("q", {}, value), ": "],
     text,
     published && [` ${t(publishedKey)}: `, h("q", {}, published)],
+    /* If the code has several causes, only the node's message says which one applies. */
     keys.several && suitsPage && h("span", { class: "small muted detail" }, english),
   ];
 }
 
 /**
- * The headings of the columns in which a violation can be corrected.
+ * Returns the headings of up to two columns in which a violation can be corrected. `focus` is the node at fault,
+ * which is the offer itself if it equals `key`. `path` is the property at fault.
  * @type {(columns: Column[], key: string, violation: Violation) => string}
  */
 function headingsOf(columns, key, { focus, focus_class: type, path }) {
@@ -64,7 +85,9 @@ function headingsOf(columns, key, { focus, focus_class: type, path }) {
   const fitsNestedNode = (/** @type {Column} */ it) =>
     it.class && localName(it.class) === localName(type ?? "") && hasProperty(it);
 
-  /* `via` is the property that leads from the offer to the node that a column describes. */
+  /* A column fits a violation on the offer in two cases. It describes the nested node that the property leads to,
+   * and is not a licence column. Or it fills the property itself, on the offer; licence and format columns count
+   * here even if they belong to a nested node. */
   const fitsOffer = (/** @type {Column} */ it) => {
     if (it.via === path && !/license$/.test(it.property)) return true;
     return hasProperty(it) && (!it.via || /(license|format)$/.test(it.property));
@@ -78,8 +101,8 @@ function headingsOf(columns, key, { focus, focus_class: type, path }) {
 }
 
 /**
- * What the rules find, each with its column and its rows. Recommendations that no column can follow
- * are left out.
+ * Turns the offers' violations into lines, and merges those with the same column and text. A recommendation is left
+ * out if the sheet has no column in which to act on it.
  * @type {(plan: any) => Line[]}
  */
 function violationsOf({ offers, columns }) {
@@ -108,6 +131,7 @@ function violationsOf({ offers, columns }) {
 /** @type {(plan: any, problem: CellProblem) => Line} */
 function lineOf({ columns }, problem) {
   const { column, heading, property, more_rows: more, warning } = problem;
+  /* A problem without a cell, such as a missing value, is located by its property. */
   const missing =
     property &&
     (columns.find((/** @type {Column} */ it) => it.property === property)?.heading ?? labelOf({ property }));
@@ -119,7 +143,10 @@ function lineOf({ columns }, problem) {
   };
 }
 
-/** @type {(problem: CellProblem) => boolean} */
+/**
+ * Whether the sheet conflicts with a later change in the catalogue, and there are values to show side by side.
+ * @type {(problem: CellProblem) => boolean}
+ */
 const isConflict = ({ code, column, published }) => code === "edit_conflict" && Boolean(column || published);
 
 /**
@@ -199,7 +226,7 @@ function conflictsOf({ problems }) {
 }
 
 /**
- * Long texts without most of the beginning and the end that they share.
+ * Shortens two long texts to the part in which they differ, with CONTEXT_LENGTH characters on either side.
  * @type {(before: string, after: string) => string[]}
  */
 function excerpts(before, after) {
@@ -215,7 +242,11 @@ function excerpts(before, after) {
   return texts.map((it) => `${start > 0 ? "…" : ""}${it.slice(start, it.length - end).join("")}${end > 0 ? "…" : ""}`);
 }
 
-/** @type {(offer: any, group: string) => unknown} */
+/**
+ * Shows the old and new values of a changed offer. If its audience changes, `moves_from` is the old one: "public"
+ * or "restricted". If there are no values to show, the changed `fields` are named.
+ * @type {(offer: any, group: string) => unknown}
+ */
 function differencesOf({ differences, moves_from: from, fields }, group) {
   const everyone = t("offers.audience.everyone");
   const all = [...differences];

@@ -2,8 +2,8 @@
  * the codes with those in the C sources. */
 
 /**
- * For each code, the message as an error and, if it differs, as a warning.
- * `several`: the code has several causes, so the node's own message is added in English.
+ * For each problem code, the key of its message (without the prefix "offers.") as an error and, if it differs, as a
+ * warning. `several` means that the code has several causes, so the node's own message is added in English.
  * @type {Record<string, { error: string, warning?: string, several?: boolean } | undefined>}
  */
 export const SHEET_PROBLEMS = {

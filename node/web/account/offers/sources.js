@@ -15,7 +15,11 @@ const POLL_MS = 2000;
 /** @type {Record<string, string | undefined>} */
 const tones = { good: "good", unchanged: "good", partly: "warn", failed: "bad" };
 
-/** @type {(source: Source) => boolean} */
+/**
+ * Whether a harvest is running or due. `reading_since` is the start of the running one, and `next` the time of the
+ * next.
+ * @type {(source: Source) => boolean}
+ */
 const isPending = (source) =>
   !source.paused && Boolean(source.reading_since || !source.next || Date.parse(source.next) <= Date.now());
 
@@ -110,7 +114,10 @@ async function openSourceList(page) {
   );
 }
 
-/** @type {(title: string, items: any, locationField: string) => unknown} */
+/**
+ * Lists a harvest's errors, if any. `locationField` names the member of each item that says where the error is.
+ * @type {(title: string, items: any, locationField: string) => unknown}
+ */
 const errorSection = (title, items, locationField) =>
   items?.length > 0 &&
   h("section", { class: "card stack" },
@@ -122,7 +129,10 @@ const errorSection = (title, items, locationField) =>
     ),
   );
 
-/** @type {(source: Source, harvest: any) => unknown[]} */
+/**
+ * Shows a source's schedule and counts, and the errors in the report of a harvest.
+ * @type {(source: Source, harvest: any) => unknown[]}
+ */
 function harvestOf(source, harvest) {
   const facts = [
     ["field.endpoint", source.catalogue],
@@ -172,6 +182,7 @@ async function openSource(page, name) {
   );
   const poll = makePoller(page, path, async ({ source, report: harvests }) => {
     const violations = await send("GET", `${path}/violations`, { signal: page.signal }).catch(() => undefined);
+    /* A source that the node's operator added cannot be removed here. */
     remove.hidden = !source.provider_added;
     replace(state, badge(source));
     replace(body, harvestOf(source, harvests?.harvests?.[0]), reportView(violations));

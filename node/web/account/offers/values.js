@@ -1,4 +1,9 @@
-/* Single values: from what a person types to what the document states. */
+/* Single values: from what a person types to what the document states.
+ *
+ * `value.input` is the kind of control: "text" may have a language, "literal" has a datatype, "iri" is a link,
+ * "choice" is picked from a list, "place" is a place's name, and "word" is a fixed word such as "none".
+ * `value.before` is what the stored document had, and is absent from a new value. `value.group` holds the fields of
+ * a value that is a nested node. */
 import { isIri, localName, prefixes, XSD } from "../../js/labels.js";
 import { countryIri } from "./places.js";
 /** @import { Field, Group, Value } from "./types.js" */
@@ -9,7 +14,7 @@ export { isIri, localName, prefixes };
 export const isEmail = (field) => /^(hasEmail|mbox|email)$/.test(localName(field.property));
 
 /**
- * Whether each value of the field is in a node of its own.
+ * Whether the document wraps each value of the field in a node, in which `path` leads to the value.
  * @type {(field: Field) => boolean}
  */
 export const isWrapped = (field) => Boolean(field.path ?? field.choices?.[0]?.path);
@@ -50,6 +55,7 @@ export function toTerm(field, value) {
       language: choice.language,
       label: choice.label,
     };
+  /* A country's name becomes its IRI, and any other name stays text. A place given as a URL is handled below. */
   if (value.input === "place" && !/^(\w+:\/\/|urn:|www\.)/i.test(text)) {
     const iri = countryIri(field, text);
     return { text: iri ?? text, iri: Boolean(iri) };
@@ -75,8 +81,8 @@ export function toTerm(field, value) {
 }
 
 /**
- * New keywords, export formats or places that were typed as a list, one by one. As in a spreadsheet, semicolons separate
- * them, or commas if there are none.
+ * Splits a new value that was typed as a list of keywords, export formats or places. As in a spreadsheet, the
+ * separator is the semicolon, or the comma if there is no semicolon. Any other value is returned as the only item.
  * @type {(field: Field, value: Value) => Value[]}
  */
 export function itemsOf(field, value) {
@@ -95,7 +101,10 @@ export function itemsOf(field, value) {
 /** @type {(value: Value) => boolean} */
 export const isUnchanged = ({ before, text, language }) => before?.text === text && before.language === language;
 
-/** @type {(value: Value) => boolean} */
+/**
+ * Whether a value belongs in the document. A stored value that the user has not changed does, even if it is empty.
+ * @type {(value: Value) => boolean}
+ */
 export function isFilled(value) {
   if (value.removed) return false;
   if (value.group) return value.group.id !== "" || isDescribed(value.group);
@@ -103,7 +112,8 @@ export function isFilled(value) {
 }
 
 /**
- * A new group with only an id is a link to something that is described elsewhere.
+ * Whether a group describes its node: it was read from the document (it has a `subject`), or one of its fields is
+ * filled. A new group with only an id is instead a link to something that is described elsewhere.
  * @type {(group: Group) => boolean}
  */
 export const isDescribed = (group) => Boolean(group.subject) || group.slots.some((slot) => slot.values.some(isFilled));

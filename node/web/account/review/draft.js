@@ -1,4 +1,5 @@
-/* Proposing a takedown, a lift, a freeze, its end or a removal: /account/review/ACTION/PARTICIPANT[/ENTRY]. */
+/* The page on which a governor proposes a decision: /account/review/ACTION/PARTICIPANT[/ENTRY]. An entry can be
+ * taken down and blocked, or have its block lifted. A participant can be frozen, unfrozen or removed. */
 import { entryLink, entryPath, get, Problem } from "../../js/api.js";
 import { h } from "../../js/dom.js";
 import { number, t, time } from "../../js/i18n.js";
@@ -10,12 +11,15 @@ import { usableKeysOf, obstacleNotices, signingForm } from "./signing.js";
 /** @typedef {import("./signing.js").Pending} Pending */
 
 /**
- * The actions of pending items, by their name in addresses.
+ * Maps the ACTION in the URL to the name that the action has in the list of pending decisions.
  * @type {Record<string, string>}
  */
 const actions = { takedown: "block", lift: "lift", freeze: "freeze", unfreeze: "unfreeze", remove: "remove" };
 
-/** @param {any[]} heads newest first */
+/**
+ * The choice of the last valid version, at which the feed is to be frozen.
+ * @param {any[]} heads newest first
+ */
 function versionField(heads) {
   const control = h("select", { name: "last_valid" },
     heads.map((it) => h("option", { value: it.version }, `${it.version} · ${time(it.signed)}`)),
@@ -24,6 +28,8 @@ function versionField(heads) {
 }
 
 /**
+ * Builds the page. `pending` has the decisions that already wait for signatures, the charter and the governor keys
+ * on this node. `done` is called with the node's response once the proposal is signed.
  * @param {string[]} parts of the address
  * @param {Pending} pending
  * @param {AbortSignal} signal

@@ -8,6 +8,9 @@ import { describe, isReadable, progress, titleOf } from "./item.js";
 import { failureText, usableKeysOf, obstacleNotices, PATH, signingForm } from "./signing.js";
 
 /**
+ * Item is any object in the output of `fedcat review --json`, and Pending is the node's response that contains that
+ * output. Done is called after signing or declining; `after` is undefined if the decision had changed in the
+ * meantime. A trial validates the catalogue against a proposed rule set, to show how many entries would fail.
  * @typedef {import("./item.js").Item} Item
  * @typedef {import("./signing.js").Key} Key
  * @typedef {import("./signing.js").Pending} Pending
@@ -58,7 +61,9 @@ const resultNotice = (result) =>
   );
 
 /**
- * Counts the entries that would fail, once for each rule set: the node checks its whole catalogue, for one page at a time.
+ * Returns a function that starts the trial of a rule set, and returns the element in which the result will appear.
+ * Results are cached, because the node checks its whole catalogue. The node runs one trial at a time, so a request
+ * that gets the code AGAIN is retried.
  * @param {AbortSignal} signal
  * @returns {Trial}
  */
@@ -96,7 +101,11 @@ function makeTrialRunner(signal) {
   };
 }
 
-/** @type {(pending: Pending, item: Item) => Key[]} */
+/**
+ * Returns the keys that can still sign an item. A new charter is also signed by the governors that it names.
+ * `missing` is the number of signatures still needed.
+ * @type {(pending: Pending, item: Item) => Key[]}
+ */
 function signingKeys(pending, { record, missing }) {
   /* A readmission can have all its signatures and still wait for a governor to confirm it. */
   return usableKeysOf(pending, [...pending.charter.governors, ...(record.governors ?? [])]).filter(
@@ -119,6 +128,7 @@ function itemCard(pending, item, trial, done) {
   const keys = signingKeys(pending, item);
   const undeclined = keys.filter((key) => !item.declines.some((/** @type {Item} */ it) => it.key === key.key));
 
+  /* For a rule set that has arrived, add its trial. The record identifies the rule set by its hash, `commitment`. */
   const details = () => [
     describe(item, pending.charter),
     item.preview?.ruleset?.state === "ready" && trial(record.commitment),
@@ -197,12 +207,13 @@ function outcomeNotice(title, after, declined) {
 }
 
 /**
- * What was just proposed, for the list that follows.
+ * The outcome of a proposal, kept while the browser goes from the proposal's page to the list.
  * @type {HTMLElement | undefined}
  */
 let proposed;
 
 /**
+ * Shows the pending decisions or, if the path goes on after /account/review, the form that proposes a new one.
  * @param {import("../shell.js").Context} context
  * @returns {Promise<{title: string}>}
  */

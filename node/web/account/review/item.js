@@ -1,4 +1,13 @@
-/* One pending decision of `fedcat review --json`, in words. */
+/* Describes a decision that waits for governors' signatures. The input is one item of `fedcat review --json`:
+ * - `record` is the record to sign, and `action` says what it does. The action "section" sets a section of the
+ * federation's rules, such as its rule set or its trusted issuers.
+ * - `member` is the affected participant as it is now, if there is one.
+ * - `preview` is the content that the record refers to. It has `bytes` if this node has that content, `key` for an
+ * entry, `ruleset` or `issuers` for those sections, and `private` if the decision makes the federation private
+ * (true) or public (false).
+ *
+ * typed() puts someone's words in quotes, escaped() makes bidirectional control characters visible, and spokenKey()
+ * groups a key's digits for reading aloud. */
 import { entryLink, entryPath, get } from "../../js/api.js";
 import { escaped, h, plain } from "../../js/dom.js";
 import { textFor } from "../../js/facts_text.js";
@@ -9,7 +18,10 @@ import { nodeMessage } from "./signing.js";
 
 /** @typedef {Record<string, any>} Item an item of the command's output; its `record` is what is signed */
 
-/** @type {Record<string, string>} */
+/**
+ * The message keys for the details that an applicant can have in common with a member or another applicant.
+ * @type {Record<string, string>}
+ */
 const labelOfTrait = {
   name: "review.name",
   URL: "review.url",
@@ -53,7 +65,7 @@ export function titleOf(item) {
 }
 
 /**
- * A rule set or a list of issuers, which the command has read and compared.
+ * Returns the proposed rule set or list of issuers, if any. Its `state` is "arriving", "unusable" or "ready".
  * @param {Item} [preview]
  */
 const proposalOf = (preview) => preview?.ruleset ?? preview?.issuers;
@@ -69,7 +81,7 @@ export function isReadable({ action, preview }) {
 }
 
 /**
- * A renewal may change the member's details.
+ * Shows "before → next" if the value changes, and otherwise just the value.
  * @param {string} next
  * @param {string} [before]
  */
@@ -160,7 +172,11 @@ function charterFacts({ record }, charter) {
   ];
 }
 
-/** @param {Item} file */
+/**
+ * Shows how one file of a rule set changes. For SHACL shapes, it adds their number and the kinds of entry they
+ * cover.
+ * @param {Item} file
+ */
 function ruleFile(file) {
   const kindName = (/** @type {string} */ kind) => {
     const key = `kind.${kind.replaceAll(" ", "_")}`;
@@ -196,7 +212,7 @@ function ruleFile(file) {
 }
 
 /**
- * Schemes or fingerprints, with a badge on those that differ.
+ * Lists an issuer's certification schemes or key fingerprints, with a badge on those that are added or removed.
  * @param {string[]} next
  * @param {string[]} [before]
  */
@@ -261,11 +277,16 @@ function decisionFacts({ action, record, member, preview }) {
   ];
 }
 
-/** @param {Item} item */
+/**
+ * Returns the notices that a governor should read before signing.
+ * @param {Item} item
+ */
 function warnings(item) {
   const { action, member, preview } = item;
   const proposal = proposalOf(preview);
   const quoted = (/** @type {string} */ text) => notice("warn", h("p", {}, nodeMessage(text)));
+  /* Whether this node lacks the content to be decided on. A change of privacy and the actions "lift" and "rule"
+   * need no content. */
   const isUnavailable = proposal
     ? proposal.state === "arriving"
     : preview && preview.bytes === undefined && preview.private === undefined && action !== "lift" && action !== "rule";
@@ -286,8 +307,11 @@ function warnings(item) {
         h("p", {}, member?.frozen ? t("flag.frozen", member) : t("review.readmission")),
         member?.revoked_because && h("p", {}, rich("withheld.governors", { reason: typed(member.revoked_because) })),
       ),
+    /* Keys are imposed if there is no proof that the participant consents to them. */
     item.imposed_keys &&
       notice("bad", h("p", {}, rich("review.imposed_keys", { mark: h("strong", {}, t("state.imposed_keys")) }))),
+    /* A decision that lapsed when the charter changed must be signed again. It is `unverified` if no current
+     * governor signed the original. */
     item.what === "lapsed" && warning("review.lapsed"),
     item.unverified && warning("review.unverified", "bad"),
     preview?.private && warning("review.private_nodes"),
@@ -320,6 +344,7 @@ export function describe(item, charter) {
   return [
     warnings(item),
     h("dl", { class: "facts" }, facts),
+    /* An entry's document is folded away. Any other text is shown at once. */
     text && preview.key ? h("details", {}, h("summary", {}, t("document.title")), text) : text,
     consequence(actionOf(item)),
     item.action === "admit" && contactSection(item.contact),

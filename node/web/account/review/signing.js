@@ -6,6 +6,8 @@ import { field, problemText } from "../form.js";
 import { send } from "../session.js";
 
 /**
+ * A Key is a governor's key that is stored on the node; it is `sealed` if a passphrase protects it. Pending is the
+ * response to GET PATH. `confidential` says that the node considers the connection safe for a passphrase.
  * @typedef {import("./item.js").Item} Item
  * @typedef {{name: string, governor: string, key: string, sealed: boolean}} Key
  * @typedef {{confidential: boolean, keys: Key[], charter: Item, review: {items: Item[]}, notes: string[]}} Pending
@@ -13,7 +15,8 @@ import { send } from "../session.js";
 
 export const PATH = "/v1/account/review";
 
-const REASON_LENGTH = 150; /* UTF-16 units that always fit into a record's 512 bytes, with a rule's tag */
+/** In UTF-16 units of at most 3 bytes each. This leaves space in a record's 512 bytes for the tag that marks a rule. */
+const REASON_LENGTH = 150;
 
 /**
  * A message of the node's own, which is in English.
@@ -24,6 +27,7 @@ export const nodeMessage = (text) => rich("fault.said", { said: h("span", { lang
 /** @param {any} problem */
 export function failureText(problem) {
   if (["REFUSED", "REVIEW"].includes(problem.code)) return nodeMessage(problem.detail);
+  /* The message for UNSEALED needs a governor's name, which only obstacleNotices() has. */
   return known(`review.${problem.code}`) && problem.code !== "UNSEALED"
     ? t(`review.${problem.code}`)
     : problemText(problem);
@@ -92,6 +96,7 @@ export function signingForm({ path, keys, verb, above, cancel, reasonHint, query
     passphraseField.setError(passphrase.value ? "" : t("account.required"));
     if (lacksReason) return reason.focus();
     if (!passphrase.value) return passphrase.focus();
+    /* The body has the passphrase on its first line, and the reason, if any, on the second. */
     const body = reasonHint ? `${passphrase.value}\n${reasonText}` : passphrase.value;
     passphrase.value = "";
     button.setAttribute("aria-disabled", "true");

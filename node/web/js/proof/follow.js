@@ -2,7 +2,17 @@
  * /v1/changes?signed=1`, and the output is a verdict on each. A head signs its operations and names the previous
  * head, so a feed's last head is enough to verify that the next change is genuine and that none is missing. The
  * follower makes no requests: a feed's first head and a new certificate need a proof, which the caller supplies.
- * docs/use/api.md shows how it is used. */
+ * docs/use/api.md shows how it is used.
+ *
+ * Terms used below:
+ * - A Told is a result: a verdict, its reason, and facts from the signed record.
+ * - A HeldFeed is the stored state of one feed. Its `standing` is good, contested, frozen or removed. Its `since`
+ * is the first version after the last gap in the changes, or 0 if none were missed.
+ * - A version combines an incarnation and a sequence number (seq).
+ * - A certificate's `floor` is the seq after which its incarnation starts. Its `g` rises with each certificate that
+ * the governors sign for the participant.
+ * - A charter's `admit` is the number of governors who must sign an admission or a revocation.
+ * - refuse() throws a Fault. */
 import { equal, Fault, idOf, isZero, refuse, toHex } from "./bytes.js";
 import { check } from "./check.js";
 import { verify as verifyPlain } from "./crypto.js";
@@ -44,7 +54,10 @@ const makeResult = (verdict, about, why = reasons[verdict]) => ({ verdict, why, 
 /** @type {(feed: HeldFeed) => Standing} */
 const standingOf = (feed) => /** @type {Standing} */ (Object.keys(standings)[feed.standing]);
 
-/** @type {<Kind extends keyof Records>(bytes: Uint8Array, kind: Kind, federation?: Uint8Array) => Records[Kind]} */
+/**
+ * Decodes a signed record of the given kind. It does not verify the signatures.
+ * @type {<Kind extends keyof Records>(bytes: Uint8Array, kind: Kind, federation?: Uint8Array) => Records[Kind]}
+ */
 const open = (bytes, kind, federation) => /** @type {Records[typeof kind]} */ (openRecord(bytes, kind, federation));
 
 /**
@@ -61,7 +74,8 @@ function decodeBase64(text) {
 }
 
 /**
- * "epoch.index", 16 hexadecimal digits and a number, as two numbers.
+ * Parses a position in a node's log of changes. The text is "EPOCH.INDEX": 16 hexadecimal digits that identify the
+ * log, and a decimal index into it.
  * @param {string} [text]
  * @returns {Cursor | undefined}
  */
@@ -169,6 +183,7 @@ export class Follower {
    */
   take(change, proof) {
     const result = this.#catchFault(() => this.#checkChange(change, proof), "altered");
+    /* Move past this change, unless the caller is expected to pass it again with a proof. */
     if (result.verdict !== "unproven" || proof) this.#cursor = readCursor(change.cursor) ?? this.#cursor;
     return result;
   }
@@ -222,14 +237,17 @@ export class Follower {
     const record = open(bytes, "head"), head = record.fields, about = this.#describeHead(record);
     const stored = this.#feeds.get(about.participant), [only] = record.signatures;
     if (stored && equal(record.hash, stored.head)) return makeResult("repeated", about);
+    /* First check the head by itself. Whether its signer may sign for this feed is checked afterwards. */
     if (record.signatures.length !== 1 || !this.#verify(only.signer, record.hash, only.signature)) return makeResult("altered", about);
     if (!equal(head.federation, this.#federation)) return makeResult("foreign", about);
     if (opsBytes && !equal(opsHash(opsBytes), head.ops)) return makeResult("altered", about);
     const isKnownCertificate = stored && equal(head.certificate, stored.certificate);
     if (isKnownCertificate && !equal(only.signer, stored.key)) return makeResult("foreign", about);
     if (isKnownCertificate && stored.standing === standings.frozen) return this.#settleFrozenFeed(record, about);
+    /* An old head from before the last gap may be one that was missed. Any other old head has been seen already. */
     if (stored && head.version < stored.version) return makeResult(stored.since > head.version ? "reordered" : "repeated", about);
     if (isKnownCertificate) return this.#advanceFeed(stored, undefined, record, opsBytes, about);
+    /* The head names a certificate that is not stored, so a proof must show that the certificate is valid. */
     if (!proof) return makeResult("unproven", about);
     const proven = this.#catchFault(() => this.#checkProof(proof), "unproven");
     if ("why" in proven) return makeResult("unproven", about, proven.why);
@@ -253,10 +271,12 @@ export class Follower {
     const head = record.fields, refused = this.#refusal(stored, certificate, record);
     if (refused) return refused;
     const isSameIncarnation = stored && incarnationOf(stored.version) === incarnationOf(head.version), isNext = isSameIncarnation && head.version === stored.version + 1n;
+    /* Two histories exist if this is a second head for the stored version, or a successor of some other head. */
     if (stored?.version === head.version || (isNext && !equal(head.previous, stored.head))) return this.#markContested(stored, about);
     if (isSameIncarnation && head.timeMs < stored.timeMs) return makeResult("refused", about, "it is dated earlier than the previous change");
     /* Only a participant's very first head starts from an empty feed; a new incarnation's first head also has no predecessor. */
     const isFirst = !stored && certificate && incarnationOf(head.version) === 1 && seqOf(head.version) === certificate.fields.floor + 1;
+    /* Nothing was missed if the head is the next or the first one, and its operations came with it. */
     const isComplete = Boolean((isNext || isFirst) && opsBytes), ops = opsBytes && readOps(opsBytes);
     const after = stored && versionText(stored.version);
     this.#storeHead(record, certificate, isComplete ? stored?.since ?? 0n : head.version);
@@ -264,7 +284,8 @@ export class Follower {
   }
 
   /**
-   * Why the certificate does not allow this head, or undefined if it does.
+   * Returns a "refused" result if the feed is stopped or the certificate does not allow this head, and undefined
+   * otherwise. `certificate` is undefined if the head uses the stored one.
    * @param {HeldFeed | undefined} stored
    * @param {Records["certificate"] | undefined} certificate
    * @param {Records["head"]} record
@@ -277,6 +298,9 @@ export class Follower {
     const renewed = admitted && stored && (stored.standing === standings.contested ? admitted.incarnation > incarnationOf(stored.version) : admitted.g > stored.g);
     if (stored && stored.standing !== standings.good && !renewed) return makeResult("refused", about, `the feed is ${standingOf(stored)}`);
     const incarnation = admitted?.incarnation ?? (stored && incarnationOf(stored.version));
+    /* The head must be of the certificate's incarnation. If the certificate is given, three more rules apply: the
+     * seq is above the floor; the incarnation's first head, and no other, lacks a predecessor; and the feed is
+     * within both quotas. */
     if (incarnationOf(head.version) !== incarnation || (admitted && (seqOf(head.version) <= admitted.floor ||
         isZero(head.previous) !== (seqOf(head.version) === admitted.floor + 1) || head.entries > admitted.quotaEntries || head.bytes > admitted.quotaBytes)))
       return makeResult("refused", about, "the certificate does not allow this head");
@@ -284,7 +308,8 @@ export class Follower {
   }
 
   /**
-   * For a frozen feed, nodes converge on the best head that any of them has, which may be an older one.
+   * Stores a head of a frozen feed, but reports it as refused. Nodes converge on the best head that any of them has
+   * for such a feed, which may be an older one, and the follower goes along with them.
    * @param {Records["head"]} record
    * @param {AboutHead} about
    * @returns {Told}
@@ -323,7 +348,8 @@ export class Follower {
   /* -- governance -------------------------------------------------------------------------------- */
 
   /**
-   * Checks a proof, and rejects it if its charters do not include the known one.
+   * Checks a proof, and rejects it if its charters do not include the known one. If the proof has a newer charter,
+   * that one is stored.
    * @param {Uint8Array} proof
    * @returns {Proven}
    */
@@ -356,6 +382,7 @@ export class Follower {
     const record = open(bytes, "charter"), charter = record.fields, before = this.#charter?.record;
     const about = { charter: charter.version, name: charter.name };
     if (before && charter.version <= before.fields.version) return makeResult("repeated", about);
+    /* The first charter's hash is the federation's id. Later charters name that id. */
     if (charter.version === 1 ? !equal(record.hash, this.#federation) : !equal(charter.federation, this.#federation)) return makeResult("foreign", about);
     if (charter.version > 1 && !(before && equal(charter.previous, before.hash))) return makeResult("missing", about, "earlier charters are missing; the next proof contains them");
     if (this.#countVotes(record, charter) < charter.quorum || (before && this.#countVotes(record, before.fields) < before.fields.quorum))
@@ -365,6 +392,7 @@ export class Follower {
   }
 
   /**
+   * Freezes or removes a feed, if enough governors of the stored charter signed the revocation.
    * @param {Uint8Array} bytes
    * @returns {Told}
    */
@@ -373,6 +401,7 @@ export class Follower {
     const id = toHex(participant), about = { participant: id, reason, version: lastValid > 0n ? versionText(lastValid) : undefined }, stored = this.#feeds.get(id) ?? newFeed(participant.slice());
     if (!this.#charter || !equal(charter, this.#charter.record.hash)) return makeResult("other", about, "it was signed under a different charter from the stored one");
     if (this.#countVotes(record, this.#charter.record.fields) < this.#charter.record.fields.admit) return makeResult("refused", about, "too few governors signed it");
+    /* The revocation changes nothing if a later certificate supersedes it, or if the feed is already removed. */
     if (g < stored.g || stored.standing === standings.removed) return makeResult("repeated", about);
     /* Mode 1 is a freeze. */
     this.#feeds.set(id, Object.assign(stored, { g, standing: mode === 1 ? standings.frozen : standings.removed }));

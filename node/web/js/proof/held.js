@@ -10,8 +10,10 @@ import { hash } from "./crypto.js";
 /** @import { HeldFeed, HeldState, Standing } from "../../types.js" */
 
 export const FEED_BYTES = 176;
+/** The 32-byte fields of a feed, in stored order. `certificate` and `head` are the hashes of those records. */
 const HASHES = /** @type {const} */ (["participant", "certificate", "key", "head"]);
 const NUMBERS = /** @type {const} */ (["version", "since", "timeMs", "heartbeatMs", "g", "standing"]);
+/** The federation's id is at offset 0, the cursor's epoch and index at 32 and 40, and the charter's length at 48. */
 const HEADER_BYTES = 56;
 const CHECKSUM_BYTES = 32;
 
@@ -58,6 +60,7 @@ export function encodeState({ federation, cursor, charter, feeds }) {
   view.setBigUint64(48, BigInt(charter.length));
   bytes.set(charter, HEADER_BYTES);
   for (const feed of inOrder(feeds)) {
+    /* `(at += n) - n` yields the current offset, and advances it by n bytes. */
     for (const name of HASHES) bytes.set(feed[name], (at += 32) - 32);
     for (const name of NUMBERS) view.setBigUint64((at += 8) - 8, BigInt(feed[name]));
   }

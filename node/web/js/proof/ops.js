@@ -33,6 +33,11 @@ function readText(reader, bytesMax) {
 }
 
 /**
+ * Reads one operation, which is a MessagePack array in one of these forms:
+ * - put: [1, key, media type, size, status, commitment]
+ * - status: [2, key, status]
+ * - delete: [3, key]
+ * The commitment is a salted hash of the document. The arguments of array() and uint() are the allowed bounds.
  * @param {Reader} reader
  * @returns {Omit<Operation, "key_hash">}
  */
@@ -54,7 +59,8 @@ function readOp(reader) {
 }
 
 /**
- * Decodes a delta's operations, and gives each the `key_hash` by which the API finds its entry.
+ * Decodes a delta's operations, and gives each the `key_hash` by which the API finds its entry. Throws a Fault if
+ * they are malformed, or not in strictly ascending order of that hash.
  * @param {Uint8Array} bytes
  * @returns {Operation[]}
  */
