@@ -13,8 +13,8 @@ enum {
     /* A peer's COMPARE makes this node compare in return, unless it has done so within this
      * time. */
     FC_AUDIT_REST_US = 60 * FC_SECOND_US,
-    /* Missing records may already be on their way. If at most FC_AUDIT_WAIT_MAX are missing, an
-     * audit waits this long before it requests them. */
+    /* Missing records may already be on their way. If at most FC_AUDIT_WAIT_MAX are missing, a
+     * comparison may wait this long before it requests them. */
     FC_AUDIT_WAIT_US = 2 * FC_SECOND_US,
     FC_AUDIT_WAIT_MAX = 64,
     FC_COMPARE_GUESS = 12,      /* symbols an audit asks for: most of the time nothing differs */

@@ -12,8 +12,8 @@ enum {
     FC_SYNCS_MAX = 4,                   /* peers asked at once */
     FC_SYNC_SLOT_US = 2 * FC_SECOND_US, /* a bootstrap peer waits no longer for its turn */
     FC_AUDIT_US = 120 * FC_SECOND_US,   /* the interval between audits; the peers take turns */
-    /* For this long after an audit, this node's history of its own states is assumed to be
-     * complete. */
+    /* For this long after a comparison, this node assumes that it has lost no data. It then skips
+     * the audit of a peer whose digests match one of its own past states. */
     FC_AUDIT_TRUST_US = 600 * FC_SECOND_US,
 };
 

@@ -10,7 +10,7 @@ enum {
     FC_STEADY_US = 30 * FC_SECOND_US, /* a link that stays open this long clears its failures */
     FC_AVOID_US = 60 * FC_SECOND_US,  /* the length of the first ban; each further ban doubles it */
     FC_AVOID_DOUBLINGS_MAX = 10,
-    FC_PEERS_KEPT = 4096,
+    FC_PEERS_KEPT = 4096, /* above this many peers, an unused one is evicted */
 };
 
 struct fc_peer {
@@ -29,8 +29,8 @@ struct fc_peer {
     uint64_t avoid_until_us; /* the end of its ban */
     uint32_t timeouts;       /* unanswered probes (net/core/hub_failure_detector.h) */
     uint64_t timed_out_us;   /* when the last probe timed out */
-    uint64_t used_us;
-    uint64_t synced_ms; /* wall time when this node was last in sync with it */
+    uint64_t used_us;        /* when the entry was last used, for choosing one to evict */
+    uint64_t synced_ms;      /* wall time when this node was last in sync with it */
 };
 
 struct fc_peer *fc_peer_find(const struct fc_core *core, const struct fc_key *key);
