@@ -1,4 +1,5 @@
-/* `fedcat labels`: a provider's labels and register rows, and why those that fail do not count. */
+/* `fedcat labels`: lists the attestations of a participant's offers, which are signed labels and
+ * rows of registers. For each one that does not count, it explains why. */
 #include <inttypes.h>
 
 #include "node/cmd/node/reindex.h"
@@ -28,6 +29,7 @@ struct listing {
     struct fc_cli *cli;
     struct fc_client *client;
     struct fc_hash participant;
+    /* `restricted` is set during the second pass, which lists the restricted offers. */
     bool only_problems, restricted;
     uint64_t now_ms, shown;
     struct fc_json *json; /* the JSON output being built, or NULL to print text */
@@ -151,8 +153,8 @@ static enum fc_err show_pages(struct listing *listing)
     return err;
 }
 
-/* Ends a listing at its first offer, so that the result FC_E_KNOWN means "there is at least
- * one". */
+/* A callback for fc_client_own_offers, which lists a participant's restricted offers. It stops at
+ * the first, so the result FC_E_KNOWN means that there is at least one. */
 static enum fc_err stop_at_first(void *ctx, const struct fc_own_offer *offer)
 {
     (void)ctx, (void)offer;
@@ -167,6 +169,7 @@ static bool show_restricted(struct listing *listing)
         fc_client_own_offers(listing->client, &listing->participant, stop_at_first, NULL);
     if (err == FC_E_KNOWN) {
         listing->restricted = true;
+        /* Repeat the request with the participant's reading key, which opens those offers. */
         fc_client_set_reader(listing->client, &listing->participant);
         err = show_pages(listing);
     }
@@ -190,6 +193,7 @@ static enum fc_exit show_all(struct listing *listing)
 {
     struct fc_cli *cli = listing->cli;
     struct fc_json *json = listing->json;
+    /* Give the node a moment to check the offers that were just published. */
     fc_client_await_offers(listing->client, FC_AWAIT_LABELS_US);
     const uint64_t pending = count_pending(listing->client);
 
@@ -201,6 +205,7 @@ static enum fc_exit show_all(struct listing *listing)
     const enum fc_err err = show_pages(listing);
     if (err != FC_OK) {
         fc_json_destroy(json);
+        /* A node of an earlier release rejects the request with FC_E_FORMAT. */
         if (err != FC_E_FORMAT)
             return fc_client_fail(cli, listing->client, err, "cannot list the labels");
         fc_cli_warn(cli, "the running node is of a release that does not check labels: restart it "

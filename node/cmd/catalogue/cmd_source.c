@@ -2,15 +2,18 @@
  *
  * A source may have a credential (a token or password) that shows more than the public sees. Its
  * access mode says who gets what:
+ * - ANONYMOUS: there is no credential, and everything is public.
+ * - FILTERED: what only the credential sees goes to the source's group, or else is held back.
+ * - PUBLIC: everything that the credential sees is public (--public).
+ * - RESTRICTED: everything goes to the group (--for, without a credential).
  *
- * ANONYMOUS: there is no credential, and everything is public.
- * FILTERED: what only the credential sees goes to the source's group, or else is held back.
- * PUBLIC: everything that the credential sees is public (--public).
- * RESTRICTED: everything goes to the group (--for, without a credential).
+ * In struct fc_source, `url` is the address that the user gave, and `catalogue` is the address of
+ * the catalogue found there. `as` names the feed key to publish with, and `text` is the last
+ * harvest's error message.
  *
  * A source that was restored from a backup may be paused automatically, because its settings may be
- * out of date. It then has a `restored.pause_reason`, and waits for the operator unless
- * `restored.resumes_itself` is set, in which case a harvest that finds no risk resumes it. */
+ * out of date. It then has a `restored.pause_reason`. If `restored.resumes_itself` is set, a
+ * harvest that finds no risk resumes it. Otherwise it waits for the operator. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -123,7 +126,8 @@ static void print_source(struct fc_cli *cli, const struct fc_source *source)
                source->group);
     if (fc_source_held_back_text(source, text))
         printf("  %s\n", text);
-    /* Print the last error, unless the source waits for the operator, as explained above. */
+    /* Print the last error, unless a restore has paused the source until the operator acts. The
+     * reason for that has just been printed. */
     if (source->text[0] && (!source->restored.pause_reason[0] || source->restored.resumes_itself))
         printf("  %s%s%s\n", fc_cli_red(cli), source->text, fc_cli_plain(cli));
     fc_source_missing_print(&cli->home, source, "  ", stdout);
@@ -153,6 +157,7 @@ static enum fc_exit run_list(struct fc_cli *cli)
     return FC_EXIT_OK;
 }
 
+/* Checks that --as, or its default, selects a feed key. */
 static enum fc_exit check_key(struct fc_cli *cli, const struct input *input)
 {
     struct fc_publisher_options key = {.as = input->as};
@@ -162,7 +167,9 @@ static enum fc_exit check_key(struct fc_cli *cli, const struct input *input)
     return err == FC_OK ? FC_EXIT_OK : cli->status;
 }
 
-/* A mistyped group is reported now, not by the first harvest. `members` always exists. */
+/* Checks that the group given with --for exists, so that a typing error is reported now and not by
+ * the first harvest. `as` names the feed key of the group's owner. The built-in group `members`
+ * always exists. */
 static enum fc_exit check_group(struct fc_cli *cli, const struct input *input, const char *as)
 {
     const struct fc_publisher_options key = {.as = as && as[0] ? as : NULL};
@@ -261,6 +268,7 @@ static void choose_access(const struct input *input, struct fc_source *source)
     else if (credential && source->access == FC_SOURCE_ANONYMOUS && !source->group[0])
         snprintf(source->group, sizeof source->group, "%s", FC_GROUP_OF_MEMBERS);
 
+    /* --public also covers the rows of a spreadsheet that are marked as restricted. */
     source->publishes_marked_rows = input->public;
     if (fully_restricted && !input->public)
         source->access = FC_SOURCE_RESTRICTED;
@@ -270,7 +278,8 @@ static void choose_access(const struct input *input, struct fc_source *source)
         source->access = input->public ? FC_SOURCE_PUBLIC : FC_SOURCE_FILTERED;
 }
 
-/* Records the credential, from the options or from the URL, and what is published with it. */
+/* Sets the source's credential, group and access mode. A user name and password in its URLs are
+ * moved to `source->login`. */
 static enum fc_exit set_access(struct fc_cli *cli, const struct input *input,
                                struct fc_source *source)
 {
@@ -307,6 +316,7 @@ static enum fc_exit change_access(struct fc_cli *cli, const struct input *input,
     if (status != FC_EXIT_OK)
         return status;
 
+    /* If the source was restored from a backup, these options confirm who may read it. */
     if (input->public || input->not_public || input->group)
         fc_source_confirm_audience(source, input->public);
     source->next_ms = 0;
@@ -324,7 +334,7 @@ static enum fc_exit change_access(struct fc_cli *cli, const struct input *input,
     return FC_EXIT_OK;
 }
 
-static bool has_source_as(const struct fc_home *home, const char *as)
+static bool any_source_uses_key_name(const struct fc_home *home, const char *as)
 {
     struct fc_source *list = NULL;
     size_t count = 0;
@@ -337,13 +347,17 @@ static bool has_source_as(const struct fc_home *home, const char *as)
     return found;
 }
 
-/* Replaces a participant's id or name with the name of its key, by which a feed's sources are
- * found. A spelling that another source has is kept, because sources leave each other's entries
- * alone only if they agree on it. A failure is only a warning: the key may be created later. */
+/* --as may give a participant's id or name instead of a key's name. This replaces it with the key's
+ * name, because the sources of a feed are looked up by that.
+ *
+ * The value is left alone if another source already uses it. Two sources of one feed respect each
+ * other's entries only if their `as` is spelt the same.
+ *
+ * A failure is only a warning, since the key may be created later. */
 static void resolve_key_name(struct fc_cli *cli, struct fc_source *source)
 {
     if (!source->as[0] || fc_publisher_has_key(&cli->home, source->as) ||
-        has_source_as(&cli->home, source->as))
+        any_source_uses_key_name(&cli->home, source->as))
         return;
 
     struct fc_client *client = NULL;
@@ -420,6 +434,8 @@ static enum fc_exit add_new(struct fc_cli *cli, const struct input *input)
     return save_new_source(cli, input, &source);
 }
 
+/* Adds a source. If it exists already and a credential or an audience is given, changes those
+ * instead. */
 static enum fc_exit run_add(struct fc_cli *cli, const struct input *input)
 {
     struct fc_source known;
@@ -455,24 +471,25 @@ static enum fc_exit run_check(struct fc_cli *cli, const struct input *input)
     return status;
 }
 
-static enum fc_exit run_one(struct fc_cli *cli, const struct input *input, struct fc_source *source)
+static enum fc_exit harvest_one(struct fc_cli *cli, const struct input *input,
+                                struct fc_source *source)
 {
-    struct fc_harvest_options order = {.dry_run = input->dry_run,
-                                       .ignore_cache = input->anew || input->max_delete,
-                                       .scheduled = input->scheduled,
-                                       .takes_over = input->take_over,
-                                       .limited = input->max_delete != NULL};
-    if (input->max_delete &&
-        fc_number_share(input->max_delete, &order.deletes_max, &order.percent) != FC_OK) {
+    struct fc_harvest_options harvest_options = {.dry_run = input->dry_run,
+                                                 .ignore_cache = input->anew || input->max_delete,
+                                                 .scheduled = input->scheduled,
+                                                 .takes_over = input->take_over,
+                                                 .limited = input->max_delete != NULL};
+    if (input->max_delete && fc_number_share(input->max_delete, &harvest_options.deletes_max,
+                                             &harvest_options.percent) != FC_OK) {
         fc_cli_warn(cli, "--max-delete must be a number of entries or a percentage such as 20%%");
         return FC_EXIT_USAGE;
     }
-    return fc_source_harvest(cli, source, order);
+    return fc_source_harvest(cli, source, harvest_options);
 }
 
 /* Harvests all sources that are not paused. Returns FC_EXIT_PARTLY if any harvest does not
  * succeed. */
-static enum fc_exit run_all(struct fc_cli *cli, const struct input *input)
+static enum fc_exit harvest_all(struct fc_cli *cli, const struct input *input)
 {
     struct fc_source *list;
     size_t count;
@@ -483,7 +500,7 @@ static enum fc_exit run_all(struct fc_cli *cli, const struct input *input)
     for (size_t i = 0; i < count; i++) {
         if (list[i].paused && !list[i].restored.resumes_itself)
             continue;
-        if (run_one(cli, input, &list[i]) != FC_EXIT_OK)
+        if (harvest_one(cli, input, &list[i]) != FC_EXIT_OK)
             worst = FC_EXIT_PARTLY;
     }
     free(list);
@@ -531,7 +548,7 @@ static enum fc_exit run_report(struct fc_cli *cli, const struct fc_source *sourc
 
     enum fc_exit status = FC_EXIT_MISSING;
     if (err == FC_OK) {
-        fc_json_made(json, NULL, fc_buf_span(&text));
+        fc_json_made(json, NULL, fc_buf_span(&text)); /* the stored report is JSON already */
         status = fc_cli_print_json(cli, json);
     } else {
         fc_json_destroy(json);
@@ -588,6 +605,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     if (status != FC_EXIT_OK)
         return status;
 
+    /* If root has no node in its default home, use the system's node. */
     bool has_home = fc_home_exists(&cli->home) || fc_home_turn_to_system(&cli->home);
     fc_config_apply_outbound(&cli->home);
     if (strcmp(input.verb, "check") == 0)
@@ -600,14 +618,15 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
         return run_list(cli);
     if (strcmp(input.verb, "add") == 0)
         return run_add(cli, &input);
+    /* Only `run` can get here without an argument. */
     if (!input.target)
-        return run_all(cli, &input);
+        return harvest_all(cli, &input);
 
     status = find_source(cli, input.target, &source);
     if (status != FC_EXIT_OK)
         return status;
     if (strcmp(input.verb, "run") == 0)
-        return run_one(cli, &input, &source);
+        return harvest_one(cli, &input, &source);
     if (strcmp(input.verb, "report") == 0)
         return run_report(cli, &source);
     if (strcmp(input.verb, "remove") == 0)

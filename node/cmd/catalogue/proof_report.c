@@ -88,10 +88,12 @@ static struct findings collect_findings(const struct fc_proof_report *report)
 
     const struct fc_certificate *current = &member.certificate->certificate;
     const struct fc_held *used = fc_ledger_find(ledger, &proof->head.certificate);
-    fc_ledger_charter(ledger, &findings.disputed);
+    fc_ledger_charter(ledger, &findings.disputed); /* called only to learn whether it is disputed */
     findings.frozen = member.revocation != NULL;
     findings.expired = current->not_after_ms < fc_clock_wall_ms();
     findings.key_replaced = !fc_key_eq(&current->feed_key, &proof->certificate.feed_key);
+    /* The first test looks at the certificate's keys alone. The second also catches a replaced key
+     * that is in force again, because a new charter has dropped its replacement. */
     findings.key_imposed = fc_ledger_imposes(ledger, &proof->certificate) != FC_IMPOSED_NOTHING ||
                            fc_ledger_imposes_now(ledger, used) != FC_IMPOSED_NOTHING;
 
@@ -118,8 +120,9 @@ static uint32_t count_valid_receipts(const struct fc_proof_report *report, bool 
     return count;
 }
 
-/* The receipt with the witness's name from the ledger, because whoever signed the certificate in
- * the proof chose the name there. */
+/* Returns a copy of the receipt, with the witness's name and country taken from the ledger if
+ * possible. Those in the proof are not trusted, because whoever signed the enclosed certificate
+ * could choose them. */
 static struct fc_receipt named_receipt(const struct fc_proof_report *report, uint32_t index)
 {
     struct fc_receipt receipt = report->proof->receipts[index];
@@ -192,6 +195,8 @@ static struct sentences what_it_does_not_show(const struct fc_proof_report *repo
         add_sentence(
             &list, "that the keys are still valid: retired governors and revoked members can make "
                    "a proof that passes. Check it with --records FILE or --current");
+    /* `is_owners_key` means that the participant's id commits to the signing key, which shows that
+     * the participant chose it. */
     if (!report->ledger && !proof->is_owners_key)
         add_sentence(&list, "that the participant chose that key: the governors may have set it");
     if (findings->key_imposed)

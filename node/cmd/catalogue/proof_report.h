@@ -16,7 +16,7 @@ struct fc_proof_report {
     const char *records;            /* the ledger's file, or NULL for this node's ledger */
     uint64_t records_ms;            /* time of that file's newest checkpoint, or 0 */
     enum fc_head_comparison own_head;
-    bool has_imposed_keys;                   /* the governors set keys for the participant */
+    bool has_imposed_keys; /* the governors set the participant's keys without its consent */
     bool demanded[FC_PROOF_CHECKPOINTS_MAX]; /* for each receipt: --witness names its member */
 };
 
