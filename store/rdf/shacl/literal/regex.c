@@ -9,7 +9,7 @@
 enum {
     CALLBACK_STEPS = 10000, /* backtracking points between two callbacks */
     START_STEPS = 16,       /* the fixed cost of a search */
-    STEP_BYTES = 16,        /* of text that is scanned or compared in one step */
+    STEP_BYTES = 16,        /* bytes of text that are scanned or compared in one step */
 };
 
 struct fc_regex {
@@ -128,6 +128,7 @@ void fc_regex_destroy(struct fc_regex *regex)
     }
 }
 
+/* Subtracts `steps` from the budget. If too few are left, empties the budget and returns false. */
 static bool spend_steps(struct fc_regex *regex, uint64_t steps)
 {
     bool enough = steps <= regex->steps_left;
@@ -135,7 +136,8 @@ static bool spend_steps(struct fc_regex *regex, uint64_t steps)
     return enough;
 }
 
-/* ICU's match callback. Returning 0 stops the search. */
+/* ICU's match callback. Returning 0 stops the search. ICU passes the context as const, so the
+ * context is the address of a pointer to the expression, whose budget must change. */
 static UBool on_progress(const void *context, int32_t units)
 {
     struct fc_regex *regex = *(struct fc_regex *const *)context;
@@ -147,8 +149,12 @@ enum fc_err fc_regex_find(struct fc_regex *regex, struct fc_span text, uint64_t 
                           bool *found)
 {
     UErrorCode status = U_ZERO_ERROR;
-    /* ICU does not count comparing text with a literal or with a captured group, so long patterns
-     * and back-references are charged extra. */
+    /* ICU counts only backtracking. It does not count comparing the text with a literal or with a
+     * captured group, so that work is estimated here, in two charges. Before the search, we charge
+     * for comparing the pattern at each position of the text. During the search, each callback
+     * costs CALLBACK_STEPS, and that much again for each KiB that one comparison can cover. A
+     * literal covers at most the pattern's length, but a back-reference can cover the whole
+     * text. */
     uint64_t scan_steps = text.len / STEP_BYTES;
     uint64_t compared_bytes = regex->has_back_reference ? text.len : regex->pattern_bytes;
     regex->steps_left = *steps_left;

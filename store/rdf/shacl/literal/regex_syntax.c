@@ -129,7 +129,8 @@ static void put_members(struct translation *state)
             put_escape(state);
         else
             put_literal(state->out, c);
-        if (((uint8_t)c & 0xc0) != 0x80) { /* not a continuation byte */
+        /* A UTF-8 character counts once, at its first byte. */
+        if (((uint8_t)c & 0xc0) != 0x80) {
             may_start_range = !is_set && !is_range_dash && !in_range;
             in_range = is_range_dash;
         }
@@ -164,7 +165,8 @@ static void put_class(struct translation *state, unsigned depth)
     }
 }
 
-/* Inline flags such as (?s) also change how "." and "$" are translated from there on. */
+/* Call this after a "(". If inline flags such as (?s) follow, it records them in `state`, because
+ * they change how "." and "$" are translated from there on. It consumes no input. */
 static void apply_inline_flags(struct translation *state)
 {
     size_t len = *state->at == '?' ? strspn(state->at + 1, "ism") : 0;

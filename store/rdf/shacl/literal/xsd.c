@@ -144,7 +144,8 @@ static bool is_base64(const char *text)
     }
     if (!is_token(text) || padding > 2 || (digits + padding) % 4 != 0)
         return false;
-    /* The last digit must be one whose bits that the padding leaves unused are zero. */
+    /* Before "=", the last digit's low two bits are unused; before "==", its low four bits are. The
+     * unused bits must be zero. The strings list the digits for which they are. */
     return padding == 0 || strchr(padding == 1 ? "AEIMQUYcgkosw048" : "AQgw", last);
 }
 
@@ -249,7 +250,8 @@ static enum fc_xsd_order order_of(int sign)
     return sign < 0 ? FC_XSD_LESS : FC_XSD_GREATER;
 }
 
-/* Converts a number to the floating-point kind `to`, with that kind's rounding. */
+/* Converts a number to the floating-point kind `to`, with that kind's rounding. An xsd:float is
+ * first rounded to single precision, even if it is then widened to a double. */
 static double promote(const struct fc_xsd_value *value, enum fc_xsd_kind to)
 {
     const char *text = (const char *)value->text.data;
@@ -273,6 +275,7 @@ static int boolean_value(const struct fc_xsd_value *value)
 
 enum fc_xsd_order fc_xsd_compare(const struct fc_xsd_value *a, const struct fc_xsd_value *b)
 {
+    /* All kinds from FC_XSD_INTEGER on are numbers, and can be compared with each other. */
     if (a->kind >= FC_XSD_INTEGER && b->kind >= FC_XSD_INTEGER)
         return compare_numbers(a, b);
     if (a->kind != b->kind || a->kind == FC_XSD_OTHER)

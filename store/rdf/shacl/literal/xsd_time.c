@@ -3,7 +3,7 @@
 #include "store/util/ascii.h"
 
 enum { DAY_S = 86400, LARGEST_ZONE_OFFSET_S = 14 * 3600 };
-static const int64_t huge_number = 100000000000;
+static const int64_t huge_number = 100000000000; /* the smallest number with 12 digits */
 static const int64_t attoseconds_per_second = 1000000000000000000;
 
 static bool accept(const char **at, char c)
@@ -75,7 +75,9 @@ static int64_t first_day_of_month(int64_t months)
            (153 * month + 2) / 5;
 }
 
-/* Reads the parts of a date. Missing leading parts are written as hyphens: "--02-29", "---29". */
+/* Reads the parts of a date into `out->seconds`. A missing year is written as one hyphen, and so is
+ * a missing month before a day. With the usual separator, that gives "--02-29" for a month and day,
+ * and "---29" for a day alone. */
 static bool read_date(const char **at, unsigned parts, struct fc_xsd_time *out)
 {
     int64_t year = 1972; /* a leap year, for --02-29 */

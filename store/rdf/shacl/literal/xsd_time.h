@@ -19,8 +19,10 @@ enum {
 
 /* An instant (a date, a time or both) or a duration. */
 struct fc_xsd_time {
-    int64_t months;               /* of a duration */
-    int64_t seconds, attoseconds; /* an instant's are in UTC, if it has a zone */
+    int64_t months; /* of a duration */
+    /* For a duration, these hold its days and time. For an instant, they count from 1 March of the
+     * year 0, in UTC if the instant has a time zone. An attosecond is 10^-18 seconds. */
+    int64_t seconds, attoseconds;
     bool has_zone;
     bool huge; /* valid, but a number has over 11 digits: it is not ordered */
 };

@@ -11,11 +11,11 @@
 
 /* Limits on how much is shown. */
 enum {
-    LITERAL_BYTES = 80,
-    IRI_BYTES = 200,
-    LISTED_MEMBERS = 12, /* members of a list that are named */
-    NAMED_PROPERTIES = 6,
-    LEVELS = 3,          /* of shapes within shapes that are described */
+    LITERAL_BYTES_MAX = 80,
+    IRI_BYTES_MAX = 200,
+    LISTED_MEMBERS_MAX = 12, /* members of a list that are named */
+    NAMED_PROPERTIES_MAX = 6,
+    LEVELS_MAX = 3,      /* of shapes within shapes that are described */
     PHRASE_BYTES = 1000, /* beyond this, no further shape is described */
 };
 
@@ -102,10 +102,10 @@ void fc_phrase_plain(struct fc_violation_phrase *phrase, struct fc_span text, si
 
 static void put_iri(struct fc_violation_phrase *phrase, struct fc_span iri)
 {
-    if (iri.len <= IRI_BYTES && fc_short_names_put(&phrase->text, phrase->names, iri))
+    if (iri.len <= IRI_BYTES_MAX && fc_short_names_put(&phrase->text, phrase->names, iri))
         return;
     fc_phrase_add(phrase, "<");
-    fc_phrase_plain(phrase, iri, IRI_BYTES);
+    fc_phrase_plain(phrase, iri, IRI_BYTES_MAX);
     fc_phrase_add(phrase, ">");
 }
 
@@ -127,11 +127,11 @@ void fc_phrase_term(struct fc_violation_phrase *phrase, const struct fc_rdf_term
     } else {
         const char *quote = is_number(term) ? "" : "\"";
         fc_phrase_add(phrase, quote);
-        fc_phrase_plain(phrase, term->text, LITERAL_BYTES);
+        fc_phrase_plain(phrase, term->text, LITERAL_BYTES_MAX);
         fc_phrase_add(phrase, quote);
         if (term->language.len > 0) {
             fc_phrase_add(phrase, "@");
-            fc_phrase_plain(phrase, term->language, LITERAL_BYTES);
+            fc_phrase_plain(phrase, term->language, LITERAL_BYTES_MAX);
         }
     }
 }
@@ -181,13 +181,13 @@ static void put_others(struct fc_violation_phrase *phrase, const char *conjuncti
 static void put_term_list(struct fc_violation_phrase *phrase, const struct fc_rdf_term *terms,
                           size_t count)
 {
-    for (size_t i = 0; i < count && i < LISTED_MEMBERS; i++) {
+    for (size_t i = 0; i < count && i < LISTED_MEMBERS_MAX; i++) {
         if (i > 0)
             fc_phrase_add(phrase, i + 1 == count ? " or " : ", ");
         fc_phrase_term(phrase, &terms[i]);
     }
-    if (count > LISTED_MEMBERS)
-        put_others(phrase, " or ", count - LISTED_MEMBERS);
+    if (count > LISTED_MEMBERS_MAX)
+        put_others(phrase, " or ", count - LISTED_MEMBERS_MAX);
 }
 
 static void put_datatype(struct fc_violation_phrase *phrase, struct fc_span iri)
@@ -220,6 +220,7 @@ static bool has_component(const struct fc_shacl_shape *shape, enum fc_shacl_comp
     return false;
 }
 
+/* Whether a property shape requires its property to have at least one value. */
 static bool is_required(const struct fc_shacl_shape *shape)
 {
     for (size_t i = 0; i < shape->constraint_count; i++) {
@@ -230,10 +231,11 @@ static bool is_required(const struct fc_shacl_shape *shape)
     return has_component(shape, FC_SHACL_HAS_VALUE);
 }
 
-/* Whether a constraint is worth mentioning in the description of a single value. A node kind is not
- * if the shape has a datatype or languages. Neither a node kind nor a datatype is if it lists the
- * values or names their class. Counts and the other constraints in the last test concern all values
- * together, or their properties. */
+/* Whether a constraint of the kind `component` belongs in the description of a single value of
+ * `shape`. Three groups are left out:
+ * - sh:nodeKind, if the shape has sh:datatype or sh:languageIn, which already imply a literal;
+ * - sh:nodeKind and sh:datatype, if the shape has the more specific sh:in, sh:hasValue or sh:class;
+ * - constraints that do not describe the value itself, such as the number of values. */
 static bool describes_value(const struct fc_shacl_shape *shape, enum fc_shacl_component component)
 {
     if (component == FC_SHACL_NODE_KIND &&
@@ -248,11 +250,11 @@ static bool describes_value(const struct fc_shacl_shape *shape, enum fc_shacl_co
 }
 
 /* As fc_phrase_values, within `level` enclosing shapes. Returns whether it appended anything. */
-static bool put_values(struct fc_violation_phrase *phrase, const char *lead,
-                       const struct fc_shacl_shape *shape, unsigned level)
+static bool put_value_requirements(struct fc_violation_phrase *phrase, const char *lead,
+                                   const struct fc_shacl_shape *shape, unsigned level)
 {
     bool appended = false;
-    for (size_t i = 0; i < shape->constraint_count && i < LISTED_MEMBERS; i++) {
+    for (size_t i = 0; i < shape->constraint_count && i < LISTED_MEMBERS_MAX; i++) {
         const struct fc_shacl_constraint *constraint = &shape->constraints[i];
         /* That text with a language tag must not be empty goes without saying. */
         const bool obvious = constraint->component == FC_SHACL_MIN_LENGTH &&
@@ -267,15 +269,17 @@ static bool put_values(struct fc_violation_phrase *phrase, const char *lead,
     return appended;
 }
 
+/* Appends the path of a property shape, and then in brackets what its values must be. */
 static void put_property(struct fc_violation_phrase *phrase, const struct fc_shacl_shape *shape,
                          unsigned level)
 {
     fc_phrase_path(phrase, shape->path);
-    if (put_values(phrase, " (", shape, level + 1))
+    if (put_value_requirements(phrase, " (", shape, level + 1))
         fc_phrase_add(phrase, ")");
 }
 
-/* Names the required properties or, if none is, the restricted ones. */
+/* Appends "a resource with" and the properties that `shape` requires. If it requires none, lists
+ * all the properties that it constrains. */
 static void put_properties(struct fc_violation_phrase *phrase, const struct fc_shacl_shape *shape,
                            unsigned level)
 {
@@ -286,7 +290,7 @@ static void put_properties(struct fc_violation_phrase *phrase, const struct fc_s
 
     const size_t count = required > 0 ? required : shape->property_count;
     fc_phrase_add(phrase, required > 0 ? "a resource with " : "a resource with valid values of ");
-    for (size_t i = 0; i < shape->property_count && named < NAMED_PROPERTIES; i++) {
+    for (size_t i = 0; i < shape->property_count && named < NAMED_PROPERTIES_MAX; i++) {
         const struct fc_shacl_shape *property = shape->properties[i];
         if (!property->path || (required > 0 && !is_required(property)))
             continue;
@@ -303,19 +307,20 @@ static void put_properties(struct fc_violation_phrase *phrase, const struct fc_s
         put_others(phrase, " and ", count - named);
 }
 
-/* Describes the values that conform to a shape. Only names the shape if a limit is reached, or
- * there is nothing to describe. */
+/* Describes the values that conform to a shape. Falls back to "a value that conforms to" and the
+ * shape's name if the nesting is too deep, the phrase is too long, or there is nothing to
+ * describe. */
 static void put_shape(struct fc_violation_phrase *phrase, const struct fc_shacl_shape *shape,
                       unsigned level)
 {
     const size_t start_len = phrase->text.len;
-    const bool brief = level >= LEVELS || start_len > PHRASE_BYTES;
+    const bool brief = level >= LEVELS_MAX || start_len > PHRASE_BYTES;
     if (!brief && shape->path) {
         fc_phrase_add(phrase,
                       is_required(shape) ? "a resource with " : "a resource with valid values of ");
         put_property(phrase, shape, level);
     } else if (!brief) {
-        const bool appended = put_values(phrase, "", shape, level + 1);
+        const bool appended = put_value_requirements(phrase, "", shape, level + 1);
         if (shape->property_count > 0) {
             if (appended)
                 fc_phrase_add(phrase, ", and ");
@@ -357,7 +362,7 @@ static void put_shapes(struct fc_violation_phrase *phrase,
         fc_phrase_add(phrase, "a resource of the class ");
     else if (count == 0)
         fc_phrase_add(phrase, "nothing");
-    for (size_t i = 0; i < count && i < LISTED_MEMBERS; i++) {
+    for (size_t i = 0; i < count && i < LISTED_MEMBERS_MAX; i++) {
         if (i > 0 && compound) {
             fc_phrase_add(phrase, ";");
             fc_phrase_add(phrase, conjunction);
@@ -369,8 +374,8 @@ static void put_shapes(struct fc_violation_phrase *phrase,
         else
             put_shape(phrase, constraint->shapes[i], level);
     }
-    if (count > LISTED_MEMBERS)
-        put_others(phrase, conjunction, count - LISTED_MEMBERS);
+    if (count > LISTED_MEMBERS_MAX)
+        put_others(phrase, conjunction, count - LISTED_MEMBERS_MAX);
 }
 
 static void put_count(struct fc_violation_phrase *phrase, const char *lead, uint64_t count,
@@ -392,7 +397,7 @@ static void put_node_kind(struct fc_violation_phrase *phrase, struct fc_span iri
             fc_phrase_add(phrase, node_kinds[i].words);
 }
 
-/* How each component's phrase begins, and what follows. */
+/* A constraint's phrase is a fixed beginning (the lead), followed by one of these tails. */
 enum tail {
     PARAMETER,  /* the parameter's value */
     VALUES,     /* a number of values */
@@ -404,6 +409,7 @@ enum tail {
     SPECIAL,    /* depends on the component */
 };
 
+/* The phrase for each SHACL constraint component, that is, for each kind of constraint. */
 static const struct {
     const char *lead;
     enum tail tail;
@@ -478,7 +484,7 @@ static void put_constraint(struct fc_violation_phrase *phrase,
         else if (constraint->component == FC_SHACL_DATATYPE)
             put_datatype(phrase, constraint->parameter.text);
         else if (constraint->component == FC_SHACL_PATTERN)
-            fc_phrase_plain(phrase, constraint->parameter.text, IRI_BYTES);
+            fc_phrase_plain(phrase, constraint->parameter.text, IRI_BYTES_MAX);
         break;
     }
 }
@@ -492,5 +498,5 @@ void fc_phrase_constraint(struct fc_violation_phrase *phrase,
 void fc_phrase_values(struct fc_violation_phrase *phrase, const char *lead,
                       const struct fc_shacl_shape *shape)
 {
-    (void)put_values(phrase, lead, shape, 0);
+    (void)put_value_requirements(phrase, lead, shape, 0);
 }
