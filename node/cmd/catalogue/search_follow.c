@@ -16,8 +16,9 @@ struct follow {
     struct fc_cli *cli;
     struct fc_span query;
     fc_search_follow_show *show;
-    /* The next three members are the cursor, which is only passed back to the node. `epoch`
-     * identifies the node's log of arrivals, and is 0 until the node first responds. */
+    /* The next three members are the cursor, which is only passed back to the node. The node keeps
+     * a log of the changes that it has received. `epoch` identifies that log, and is 0 until the
+     * node first responds. */
     uint64_t epoch;
     struct fc_news_mark mark; /* the position in that log */
     /* The position in a second log, of offers whose derived data (such as labels) changed while
@@ -106,6 +107,7 @@ static enum fc_err show_pending(struct follow *follow, struct fc_client *client)
 static enum fc_exit show_new_matches(struct follow *follow, struct fc_client *client)
 {
     bool more = true;
+    /* First show any matches that were left over when the node stopped. */
     enum fc_err err = show_pending(follow, client);
     while (more && err == FC_OK) {
         err = fetch_matches(follow, client, &more);
@@ -157,6 +159,7 @@ enum fc_exit fc_search_follow(struct fc_cli *cli, struct fc_span query, fc_searc
             status = cli->status;
             break;
         }
+        /* The node may have stopped since the check above. */
         if (fc_client_running(client))
             status = show_new_matches(&follow, client);
         fc_client_close(client);

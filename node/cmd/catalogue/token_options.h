@@ -48,8 +48,8 @@ void fc_token_options_check(struct argp_state *state, const struct fc_token_opti
 enum fc_exit fc_token_options_open(struct fc_cli *cli, const struct fc_source *source,
                                    struct fc_crawl_credential **credential);
 
-/* If any are given, replaces the source's token settings with them; paths become absolute, for the
- * running node. Reports errors. */
+/* Replaces the source's token settings with the options, if any were given. Relative paths are made
+ * absolute, because the running node has another working directory. Prints any error. */
 enum fc_exit fc_token_options_apply(struct fc_cli *cli, const struct fc_token_options *options,
                                     struct fc_source *source);
 

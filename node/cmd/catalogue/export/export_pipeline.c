@@ -25,11 +25,13 @@ struct fc_export_line {
     size_t bytes; /* size of the documents in flight */
 };
 
-static size_t run_job(void *ctx, void *tools, void *item)
+/* Runs on a pool thread. A job is queued once for `make` and, after it has been settled, again for
+ * `write`. The pool takes the return value as the size of the result. */
+static size_t run_job(void *ctx, void *thread_state, void *item)
 {
     const struct fc_export_line *pipeline = ctx;
     struct job *job = item;
-    (void)tools;
+    (void)thread_state;
     if (job->settled)
         pipeline->plan.write(pipeline->plan.ctx, &job->document, job->result);
     else
@@ -45,8 +47,9 @@ static void clear_job(struct fc_export_line *pipeline, struct job *job)
     *job = (struct job){0};
 }
 
-/* Advances the oldest job: outputs it, or queues it for its second stage. All jobs pass through the
- * same stages, which keeps them in order. */
+/* Waits for the oldest job in the pool. If the job still needs `settle`, runs that and queues the
+ * job again. Otherwise outputs and frees it. The pool returns jobs in the order in which they were
+ * queued, so the documents stay in order. */
 static enum fc_err advance_oldest_job(struct fc_export_line *pipeline)
 {
     const struct fc_export_line_plan *plan = &pipeline->plan;

@@ -1,5 +1,4 @@
-/* Export pipeline: converts documents in parallel and outputs them in input order. Work that
- * depends on earlier documents runs sequentially, between the two parallel stages. */
+/* Converts documents on several threads, and outputs them in their original order. */
 #ifndef FC_NODE_CMD_CATALOGUE_EXPORT_EXPORT_PIPELINE_H
 #define FC_NODE_CMD_CATALOGUE_EXPORT_EXPORT_PIPELINE_H
 
@@ -10,8 +9,15 @@ struct fc_export_document {
     struct fc_span content;
 };
 
-/* The callbacks of a pipeline ("line" for short). Each document passes through `make`, optionally
- * `settle` and `write`, and then `give` and `forget`. `made` is what `make` returned for it. */
+/* The callbacks of a pipeline, which the names here shorten to "line". Each document passes through
+ * them in this order:
+ * 1. `make` converts it, on any thread.
+ * 2. `settle` does the work that depends on earlier documents, on the caller's thread.
+ * 3. `write` completes the result, on any thread.
+ * 4. `give` outputs the result, on the caller's thread.
+ * 5. `forget` frees the result.
+ *
+ * The parameter `made` is the result that `make` returned for the document. */
 struct fc_export_line_plan {
     void *ctx;
     /* Converts a document on any thread, without side effects. Returns NULL if out of memory. */
@@ -19,7 +25,7 @@ struct fc_export_line_plan {
     /* Outputs the result. Runs on the caller's thread, in input order. */
     enum fc_err (*give)(void *ctx, const struct fc_export_document *document, void *made);
     void (*forget)(void *made); /* frees each result of `make`, whether output or not */
-    /* Optional sequential stage, followed by `write`, which runs on any thread. */
+    /* `settle` is called in input order. If it is NULL, `write` is skipped too. */
     enum fc_err (*settle)(void *ctx, const struct fc_export_document *document, void *made);
     void (*write)(void *ctx, const struct fc_export_document *document, void *made);
 };

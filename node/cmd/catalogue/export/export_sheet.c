@@ -35,6 +35,8 @@ static enum fc_exit report_error(struct fc_cli *cli, enum fc_err err, const char
     return FC_EXIT_USAGE;
 }
 
+/* Adds a row for the entry if it is an offer. `content_err` says why its document could not be
+ * read, if so. */
 static enum fc_err add_entry(void *ctx, const struct fc_message_entry *entry,
                              enum fc_err content_err, struct fc_span content)
 {
@@ -42,9 +44,11 @@ static enum fc_err add_entry(void *ctx, const struct fc_message_entry *entry,
     struct fc_document document = {0};
     if (content_err != FC_OK)
         return fc_export_is_absent(&exporter->absent, content_err) ? FC_OK : content_err;
+    /* Skip the "part" entries that list the files of a large dataset. */
     if (fc_part_is(entry->entry.key))
         return FC_OK;
 
+    /* A document that was imported from a spreadsheet is an offer, and need not be parsed. */
     bool is_offer =
         fc_sheet_is_origin_of(content) || (fc_document_read(content, &document, NULL) == FC_OK &&
                                            fc_document_is_offer(fc_span_str(document.kind)));
@@ -66,8 +70,8 @@ static enum fc_err add_entry(void *ctx, const struct fc_message_entry *entry,
     return err;
 }
 
-/* Ends a listing at its first offer, so that the result FC_E_KNOWN means "there is at least
- * one". */
+/* A callback for fc_client_own_offers, which lists a participant's restricted offers. It stops at
+ * the first, so the result FC_E_KNOWN means that there is at least one. */
 static enum fc_err stop_at_first(void *ctx, const struct fc_own_offer *offer)
 {
     (void)ctx, (void)offer;
@@ -132,6 +136,7 @@ enum fc_exit fc_export_template(struct fc_cli *cli, const char *path, const char
         return report_error(cli, err, language);
     }
 
+    /* The last argument forbids overwriting: an existing file gives FC_E_KNOWN. */
     err = fc_file_write(path, fc_buf_span(&bytes), 0644, true);
     fc_buf_finish(&bytes);
     if (err == FC_E_KNOWN) {

@@ -1,14 +1,15 @@
-/* What replacing a feed key means for the participant's reading key and groups. The work may have
- * to wait for the reading key, so marks (node/state/home/marks.h) record what is left. All these
- * functions print their errors. */
+/* Takes care of a participant's reading key and groups during a recovery, in which a lost or stolen
+ * feed key is replaced. Some of the work has to wait until the reading key is imported, so marker
+ * files (node/state/home/marks.h) record what is left. All these functions print their errors. */
 #ifndef FC_NODE_CMD_CATALOGUE_GROUPS_AFTER_RECOVERY_H
 #define FC_NODE_CMD_CATALOGUE_GROUPS_AFTER_RECOVERY_H
 
 #include "node/cmd/catalogue/ingest/publisher_setup.h"
 
-/* Call this before the new key can sign. It suspends restricted publishing if versions may have
- * been lost, because the peers did not answer or the old key has signed more than this node holds.
- * `key_report` comes from fc_key_report_fetch. */
+/* Call this before the new feed key can sign. It suspends restricted publishing if the feed's last
+ * versions may have been lost, since one of them may have removed a member from a group. That is
+ * assumed if the peers did not answer, or if the old key has signed more versions than this node
+ * holds. `key_report`, from fc_key_report_fetch, shows the latter. */
 FC_MUST_USE enum fc_exit fc_groups_before_recovery(struct fc_cli *cli, struct fc_client *client,
                                                    const struct fc_hash *participant,
                                                    bool peers_answered, struct fc_span key_report);

@@ -58,6 +58,7 @@ static void check(struct argp_state *state)
 
     struct input *input = state->input;
     fc_cli_check_subcommand(state, input->verb_name, verbs);
+    /* Convert the subcommand's name to its enum value, starting from NEW. */
     while (input->verb < SHOW && strcmp(input->verb_name, verbs[input->verb]) != 0)
         input->verb++;
 
@@ -133,6 +134,8 @@ static enum fc_exit change_group(struct fc_cli *cli, struct fc_publisher *publis
     if (!ids)
         return fc_cli_fail(cli, FC_E_NOMEM, "members");
 
+    /* The request creates a reading key if the participant has none. Note whether it has, to tell
+     * the user afterwards. */
     bool had_key =
         fc_provider_reading_key(publisher->client, &publisher->participant, &key) == FC_OK;
     enum fc_exit status = find_members(cli, publisher, input, ids, &audience);
@@ -157,7 +160,8 @@ static enum fc_exit refresh(struct fc_cli *cli, struct fc_publisher *publisher)
     return status;
 }
 
-/* Accepts the keys that the governors have set for a member. */
+/* Lets a member read again after the governors have set its keys. The user vouches for the member's
+ * reading key by giving it with --reading-key. */
 static enum fc_exit confirm_member(struct fc_cli *cli, struct fc_publisher *publisher,
                                    const struct input *input)
 {

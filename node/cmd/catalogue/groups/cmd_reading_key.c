@@ -53,6 +53,7 @@ static void check(struct argp_state *state)
     }
 }
 
+/* Whether this is the reading key that the participant currently publishes. */
 static bool is_current(struct fc_client *client, const struct fc_hash *participant,
                        const struct fc_key *key)
 {
@@ -108,6 +109,8 @@ static enum fc_exit run_new(struct fc_cli *cli, struct fc_client *client, const 
     enum fc_err err = FC_E_MISSING;
     if (!input->replace)
         err = fc_provider_reading_key(client, &publisher.participant, &published);
+    /* FC_E_CLOSED means that the node has gone away. Any other result but FC_E_MISSING counts as a
+     * published key, even if its entry cannot be read. */
     if (err == FC_E_CLOSED) {
         status = fc_client_fail(cli, client, err, "reading key");
     } else if (err != FC_E_MISSING) {
@@ -116,7 +119,8 @@ static enum fc_exit run_new(struct fc_cli *cli, struct fc_client *client, const 
         status = FC_EXIT_USAGE;
     } else if (input->discard_groups) {
         status = fc_provider_repeat(cli, &publisher, FC_GROUP_DISCARD, &deltas);
-        if (status == FC_EXIT_OK) /* nothing is left to confirm */
+        /* Without groups, there is no need to wait for `fedcat group confirm` after a recovery. */
+        if (status == FC_EXIT_OK)
             (void)!fc_mark_clear(&cli->home, FC_MARK_UNCONFIRMED, publisher.participant.b);
     }
     if (status == FC_EXIT_OK)

@@ -9,7 +9,8 @@
 #include "node/os/terminal.h"
 #include "store/core/record/part.h"
 
-/* Requests a group. On success, fc_group_members_next reads its `*count` members from `in`. */
+/* Requests a group from the node. On success, fc_group_members_next reads its `*count` members from
+ * `in`, and `*key_count` is the number of the group's encryption keys. */
 static enum fc_err fetch_members(struct fc_client *client, const struct fc_hash *provider,
                                  struct fc_span name, struct fc_unpack *in, uint64_t *key_count,
                                  uint32_t *count)
@@ -56,6 +57,8 @@ struct offer_listing {
     struct fc_json *json;
 };
 
+/* Shows a restricted offer if it belongs to the listed group. The entries that are only parts of a
+ * large dataset are skipped. */
 static enum fc_err show_offer(void *ctx, const struct fc_own_offer *offer)
 {
     const struct offer_listing *offers = ctx;
@@ -237,6 +240,7 @@ void fc_group_report_status(struct fc_client *client, struct fc_json *json)
 
     fc_json_array(json, "unattended_groups");
     for (uint32_t i = 0; i < count; i++) {
+        /* Each row is [provider's id, its name, reason, number of outdated groups]. */
         fc_unpack_array(&in, 4, 4);
         struct fc_hash id = fc_message_get_hash(&in);
         struct fc_span name = fc_unpack_str(&in, FC_TEXT_BYTES_MAX);

@@ -1,4 +1,6 @@
-/* The output of `group`, and the lines of `status` about groups. */
+/* The output of `fedcat group`, and the lines of `fedcat status` about groups. A `provider` is the
+ * participant that owns the groups. Each has a built-in group, "members", which contains all
+ * members of the federation. */
 #ifndef FC_NODE_CMD_CATALOGUE_GROUPS_GROUP_REPORT_H
 #define FC_NODE_CMD_CATALOGUE_GROUPS_GROUP_REPORT_H
 
