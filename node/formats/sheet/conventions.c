@@ -1,5 +1,11 @@
-/* Parses the dates and numbers in cells under both conventions (day or month first, decimal point
- * or comma), and chooses between the results. */
+/* Parses the dates and numbers in cells, whose meaning depends on a convention. Under
+ * FC_FIRST_CONVENTION, the day comes before the month and numbers have a decimal point. Under
+ * FC_SECOND_CONVENTION, the month comes first and numbers have a decimal comma. The two constants
+ * are also used as bits in a set.
+ *
+ * Text is parsed under both conventions. If the results differ, as for 01/02/2026 or 1,250, the
+ * convention that layout.c chose for the column decides. If the column has none, the cell is
+ * reported as ambiguous. */
 #include <stdlib.h>
 
 #include "node/formats/sheet/service.h"
@@ -7,12 +13,15 @@
 
 enum { BOTH_CONVENTIONS = FC_FIRST_CONVENTION | FC_SECOND_CONVENTION };
 
+/* Parses the text under each convention, into out[0] and out[1]. Returns the set of conventions
+ * under which it is valid. */
 unsigned fc_sheet_parse_both_ways(const struct fc_heading *column, const char *language,
                                   const char *text, char out[2][FC_LOCAL_BYTES])
 {
     enum fc_sheet_value_type type = fc_sheet_fields[column->field].type;
     unsigned valid = 0;
     char amount[FC_LOCAL_BYTES];
+    /* If a price has a unit, as in "250 €/month", parse only the amount before it. */
     if (type == FC_VALUE_PRICE && fc_sheet_split_price(text, amount)[0])
         text = amount;
     for (unsigned i = 0; i < 2; i++) {
@@ -31,6 +40,8 @@ unsigned fc_sheet_parse_both_ways(const struct fc_heading *column, const char *l
     return valid;
 }
 
+/* Returns a form of the item that stays the same when a spreadsheet program reformats it. `column`
+ * is NULL if the item comes from a published entry and not from a sheet. */
 const char *fc_sheet_normalise_item(enum fc_sheet_field_id field,
                                     const struct fc_sheet_column *column, const char *item,
                                     char out[FC_LOCAL_BYTES])
@@ -46,7 +57,9 @@ const char *fc_sheet_normalise_item(enum fc_sheet_field_id field,
         valid == FC_SECOND_CONVENTION || (valid == BOTH_CONVENTIONS && prefers_second);
     const char *value = is_second ? values[1] : values[0];
 
-    /* A time without a zone may pass through a date cell, which rounds it and drops midnight. */
+    /* A spreadsheet program may store a time without a zone in a date cell. It then comes back
+     * rounded to the second, and midnight comes back as a plain date. Do the same here, so that
+     * both forms are equal. */
     const char *time_part = strchr(value, 'T');
     uint64_t time_ms;
     if (time_part && fc_time_read(value, &time_ms) && !strpbrk(time_part, "Z+-")) {
@@ -82,6 +95,8 @@ static unsigned required_convention(const struct fc_sheet_reading *reading,
                                                     : cell->column->convention;
 }
 
+/* Parses `text`, which is all or part of the cell, as the date, size or price that `field` holds.
+ * Returns its standard form, or NULL after reporting an error. */
 const char *fc_sheet_read_part(struct fc_sheet_reading *reading, const struct fc_sheet_cell *cell,
                                enum fc_sheet_field_id field, const char *text)
 {
@@ -89,13 +104,17 @@ const char *fc_sheet_read_part(struct fc_sheet_reading *reading, const struct fc
     char values[2][FC_LOCAL_BYTES], unpadded[32];
     const struct fc_sheet_column *column = cell->column;
 
-    /* A numeric cell is parsed without the zeros that its format adds. A unit of size in that
-     * format overrides the one in the heading's brackets (`note`). */
+    /* A numeric cell's text may be padded with zeros by its number format, so print the number
+     * again without them. */
     (void)snprintf(unpadded, sizeof unpadded, "%.15g", strtod(cell->text, NULL));
+
+    /* `heading.note` is the default unit, such as the MB of "Size (MB)". A unit that the cell's
+     * number format shows takes precedence. */
     struct fc_heading heading = column->meaning;
     heading.field = field;
     if (fc_local_is_size_unit(fc_sheet_unit_of(reading, cell)))
         (void)snprintf(heading.note, sizeof heading.note, "%s", fc_sheet_unit_of(reading, cell));
+
     unsigned valid =
         fc_sheet_parse_both_ways(&heading, fc_sheet_layout_of(reading, cell->row)->language,
                                  cell->kind == FC_CELL_NUMBER ? unpadded : text, values);

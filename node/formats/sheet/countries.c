@@ -12,9 +12,12 @@ bool fc_sheet_parse_country(const struct fc_sheet_item *item, struct fc_sheet_st
         fc_sheet_report_unclear(item, "is not a country",
                                 "write a country's name or two-letter code, EU or EEA");
 
-    /* Unrecognised text stays a literal, because in a country property "Europe" would be read as
-     * the European Union. The governing law is an exception: a legal document that is only a
-     * literal would be ignored, but its law must count as unknown. */
+    /* A recognised country becomes a node whose property `field->country` holds the code. Other
+     * text stays a plain literal, because under that property "Europe" would be read as the
+     * European Union.
+     *
+     * The governing law always gets a node, which stands for a legal document. As a plain literal
+     * it would be ignored, whereas it must count as a law of unknown country. */
     *value = fc_sheet_literal(item->text, "", "");
     if (!code && item->field != FC_COL_LAW)
         return true;
@@ -33,6 +36,7 @@ static bool may_be_several(struct fc_span name)
     return false;
 }
 
+/* Adds a country to a company's node. For a parent company, it goes into a new legal address. */
 static void add_country(const struct fc_sheet_item *item, struct fc_sheet_node *node,
                         const char *code)
 {
@@ -61,7 +65,9 @@ bool fc_sheet_parse_company(const struct fc_sheet_item *item, struct fc_sheet_st
     struct fc_sheet_node *node =
         fc_sheet_node(model, NULL, fc_sheet_fields[item->field].property.range);
     fc_sheet_add_text(model, node, FC_SERVICE_GX "legalName", fc_sheet_copy(model, company.name));
-    if (fc_sheet_find_country(company.countries)) /* one name with a comma: "Korea, Republic of" */
+    /* Try the whole text first, because a country's name may contain a comma, as in "Korea,
+     * Republic of". */
+    if (fc_sheet_find_country(company.countries))
         add_country(item, node, fc_sheet_find_country(company.countries));
     else
         while (company.countries.len > 0)

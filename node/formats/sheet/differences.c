@@ -1,4 +1,6 @@
-/* Lists the columns in which two versions of an entry differ. */
+/* Lists the columns in which two versions of an entry differ, where versions[0] is the older. Each
+ * version is rendered as the cells of an export. It is then reduced to a digest, which has one hash
+ * for each column (digest.h). */
 
 #include "node/formats/sheet/digest.h"
 #include "store/util/json/json.h"
@@ -22,14 +24,15 @@ enum fc_err fc_sheet_differences_json(struct fc_json *json, const char *key,
     for (size_t i = 0; i < 2; i++) {
         for (const struct fc_sheet_text *cell = texts[i]; cell; cell = cell->next) {
             const uint16_t column = fc_sheet_column_number(cell->field, cell->language);
-            const size_t count = seen.count;
+            const size_t seen_before = seen.count;
             fc_sheet_digest_add(&seen, column, 0);
-            if (seen.count == count)
+            if (seen.count == seen_before)
                 continue; /* the column has been compared already */
+            /* The first model owns both strings. */
             const char *before = fc_sheet_column_text(models, locale, texts[0], column);
             const char *after = fc_sheet_column_text(models, locale, texts[1], column);
-            /* The hashes ignore the order of a list, but also take 1.1 for 1.10, so compare the
-             * lengths too. */
+            /* The hashes ignore the order of a list, which is wanted here. But they also treat 1.1
+             * and 1.10 as equal, so the texts' lengths are compared too. */
             if (!fc_sheet_digests_differ(&digests[0], &digests[1], column) &&
                 strlen(before) == strlen(after))
                 continue;

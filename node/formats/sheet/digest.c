@@ -21,6 +21,7 @@ uint16_t fc_sheet_column_number(enum fc_sheet_field_id field, const char *langua
     uint64_t hash = FC_FNV_BASIS;
     for (const char *at = language; *at; at++)
         hash = fc_fnv_byte(hash, (uint8_t)(*at | 0x20)); /* in lower case */
+    /* The field takes 6 of the 16 bits, which leaves the numbers 1 to 1023 for languages. */
     const uint64_t language_number = language[0] ? 1 + hash % 1023 : 0;
     return (uint16_t)(field + FC_SHEET_FIELD_NUMBERS * language_number);
 }
@@ -56,8 +57,9 @@ bool fc_sheet_digests_differ(const struct fc_sheet_digest *a, const struct fc_sh
     return hash_of(a, column) != hash_of(b, column);
 }
 
-/* Sums the hashes of a cell's normalised items. With `translate`, they are first translated back
- * into English. */
+/* Sums the hashes of a cell's normalised items. `column` supplies the convention for dates and
+ * numbers, and may be NULL. With `translate`, the items are first translated back into English, to
+ * which that convention does not apply. */
 static uint32_t hash_cell(struct fc_sheet_model *model, enum fc_sheet_field_id field,
                           const struct fc_sheet_column *column, const char *text, bool translate)
 {
@@ -121,6 +123,8 @@ void fc_sheet_digest_rows(struct fc_sheet_reading *reading, const struct fc_shee
     for (size_t i = 0; i < reading->slot_count; i++) {
         const struct fc_sheet_slot *slot = &reading->slots[i];
         const uint16_t column = fc_sheet_column_number(slot->field, slot->language);
+        /* Skip slots for which the offer's worksheets have no column. The ID and the token are
+         * never hashed. */
         if (!reading->merged.present[i] || slot->field == FC_COL_ID || slot->field == FC_COL_TOKEN)
             continue;
         /* The export may have been in another language. If translating the cells back gives the

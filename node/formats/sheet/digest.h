@@ -1,5 +1,9 @@
-/* Digests of an offer: one short hash for each column, which depends neither on the order of rows
- * and list items nor on how a spreadsheet program formats them. */
+/* A digest summarises one offer as a short hash for each column of a sheet. (It is unrelated to a
+ * node's digest over all feeds.) An export stores it in each row's token. A later import can then
+ * tell which columns have changed since, in the sheet or in the published entry.
+ *
+ * A hash depends neither on the order of rows and list items, nor on how a spreadsheet program
+ * formats them. */
 #ifndef FC_NODE_FORMATS_SHEET_DIGEST_H
 #define FC_NODE_FORMATS_SHEET_DIGEST_H
 
@@ -8,8 +12,10 @@
 enum {
     FC_SHEET_HASH_MASK = 0xffffff,
     FC_SHEET_FIELD_NUMBERS = 64, /* a column's number modulo this is its field */
-    /* A pseudo-column that hashes each file as a whole, so that it changes if two files exchange
-     * values. It uses the number of the ID, which is not hashed. */
+    /* The number of an extra column that exists only in digests. An offer has one row for each of
+     * its files (distributions). If two files exchange a value, no real column's hash changes, so
+     * this column hashes each file as a whole. It borrows the number of the ID column, which is
+     * never hashed. */
     FC_SHEET_FILES_COLUMN = FC_COL_ID,
 };
 
@@ -19,8 +25,8 @@ _Static_assert((int)FC_COLS <= (int)FC_SHEET_FIELD_NUMBERS,
 /* A zeroed digest is empty. */
 struct fc_sheet_digest {
     struct {
-        uint16_t column;
-        uint32_t hash; /* the sum of its items' hashes */
+        uint16_t column; /* from fc_sheet_column_number */
+        uint32_t hash;   /* the sum of its items' hashes */
     } columns[FC_SHEET_SLOTS_MAX];
     size_t count;
 };
@@ -46,13 +52,16 @@ bool fc_sheet_digests_differ(const struct fc_sheet_digest *a, const struct fc_sh
 void fc_sheet_digest_entry(struct fc_sheet_model *model, const struct fc_sheet_text *cell,
                            struct fc_sheet_digest *digest);
 
-/* Adds the cells of the offer being read to `digest`. A column gets its hash from `exported` if the
- * sheet lacks it, or holds only a translation of what was exported. */
+/* Computes the digest of the sheet's rows for the offer that is being imported. `exported` is the
+ * digest from their token. A column takes its hash from `exported`, and so counts as unedited, in
+ * two cases: it was deleted from the sheet, or its cells are a translation of the exported
+ * values. */
 void fc_sheet_digest_rows(struct fc_sheet_reading *reading, const struct fc_sheet_digest *exported,
                           struct fc_sheet_digest *digest);
 
-/* Joins the translated text of one column in a list of rendered cells, for display.
- * FC_SHEET_FILES_COLUMN selects all columns for files. The model owns the result. */
+/* Returns the text of one column for display. It takes that column's cells from the list that
+ * starts at `cell`, translates them, and joins them with semicolons. FC_SHEET_FILES_COLUMN selects
+ * all columns that describe files. The model owns the result. */
 const char *fc_sheet_column_text(struct fc_sheet_model *model, const struct fc_sheet_locale *locale,
                                  const struct fc_sheet_text *cell, uint16_t column);
 

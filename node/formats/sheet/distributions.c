@@ -26,13 +26,15 @@ struct file {
     bool matched, is_new;
 };
 
+/* The two sides of the matching: the entry's existing files, and the sheet's rows. */
 struct files {
     struct file *old, *rows;
     size_t old_count, row_count;
 };
 
-/* Mixes a cell into the fingerprints, whose lowest bit is set so that they are never 0. A licence
- * alone does not make a file. */
+/* Mixes one cell's text into the file's fingerprints. Their lowest bit is set, because 0 means
+ * absent. The licence must be added last. It is ignored if nothing came before it, because a row
+ * with only a licence does not describe a file. */
 static void add_to_fingerprints(struct file *file, const struct fc_sheet_slot *slot, size_t seed,
                                 const char *text)
 {
@@ -45,7 +47,7 @@ static void add_to_fingerprints(struct file *file, const struct fc_sheet_slot *s
         file->fingerprints[slot->field == FC_COL_ACCESS_URL ? BY_ACCESS : BY_DOWNLOAD] = hash;
 }
 
-static const char *shown_licence(struct fc_sheet_model *model, const struct fc_sheet_node *node)
+static const char *licence_text(struct fc_sheet_model *model, const struct fc_sheet_node *node)
 {
     return fc_sheet_render_cell(model, node, FC_COL_LICENCE, "");
 }
@@ -56,7 +58,7 @@ static const char *shown_licence(struct fc_sheet_model *model, const struct fc_s
 static bool compute_fingerprints(struct fc_sheet_reading *reading, struct file *file)
 {
     struct fc_sheet_model *model = &reading->model;
-    int licence = fc_sheet_slot_of(reading, FC_COL_LICENCE);
+    int licence_slot = fc_sheet_slot_of(reading, FC_COL_LICENCE);
     for (size_t i = 0; i < reading->slot_count; i++) {
         const struct fc_sheet_slot *slot = &reading->slots[i];
         if (!fc_sheet_is_file_field(slot->field) || !reading->merged.present[i])
@@ -71,12 +73,14 @@ static bool compute_fingerprints(struct fc_sheet_reading *reading, struct file *
                                      fc_sheet_slot_language(reading, file->node, slot, true)));
     }
 
-    if (licence >= 0 && file->row && file->row->cells[licence]) {
-        add_to_fingerprints(file, &reading->slots[licence], 0, file->row->cells[licence]->text);
-    } else if (licence >= 0 && !file->row) {
-        const char *own = shown_licence(model, file->node);
-        add_to_fingerprints(file, &reading->slots[licence], 0,
-                            own[0] ? own : shown_licence(model, model->subject));
+    /* An export shows the offer's licence for a file that has none of its own. */
+    if (licence_slot >= 0 && file->row && file->row->cells[licence_slot]) {
+        add_to_fingerprints(file, &reading->slots[licence_slot], 0,
+                            file->row->cells[licence_slot]->text);
+    } else if (licence_slot >= 0 && !file->row) {
+        const char *file_licence = licence_text(model, file->node);
+        add_to_fingerprints(file, &reading->slots[licence_slot], 0,
+                            file_licence[0] ? file_licence : licence_text(model, model->subject));
     }
     return file->fingerprints[BY_ALL] != 0;
 }
@@ -149,11 +153,13 @@ static void mirror_download_url(struct fc_sheet_model *model, struct fc_sheet_no
         fc_sheet_add_statement(model, node, access, *each);
 }
 
+/* Applies a row's cells, except the licence, to its distribution. Warns if a new one has no URL. */
 static void patch_file(struct fc_sheet_reading *reading, const struct file *file)
 {
     struct fc_sheet_model *model = &reading->model;
     const char *access = fc_sheet_render_cell(model, file->node, FC_COL_ACCESS_URL, "");
-    /* An access URL that merely repeats the download URL follows changes to it. */
+    /* If the row gives no access URL, and the file's access URL has so far equalled its download
+     * URL, the two are kept equal. */
     bool mirrors =
         !fc_sheet_cells_of(reading, file->row, FC_COL_ACCESS_URL) &&
         strcmp(access, fc_sheet_render_cell(model, file->node, FC_COL_DOWNLOAD_URL, "")) == 0;
@@ -178,11 +184,11 @@ static void patch_file(struct fc_sheet_reading *reading, const struct file *file
 
 static bool has_licence(struct fc_sheet_model *model, const struct fc_sheet_node *node)
 {
-    return shown_licence(model, node)[0] != '\0';
+    return licence_text(model, node)[0] != '\0';
 }
 
-/* Files without their own licence show the offer's. If all their rows still agree, this applies
- * their value to the offer itself and returns true. */
+/* In an export, a file without its own licence shows the licence of the offer. If the rows of all
+ * such files agree on a licence, this function applies it to the offer and returns true. */
 static bool patch_shared_licence(struct fc_sheet_reading *reading, const struct files *files,
                                  int slot)
 {
@@ -206,14 +212,16 @@ static bool patch_shared_licence(struct fc_sheet_reading *reading, const struct 
     return has_inheriting_row;
 }
 
-/* Applies the licence column. DCAT-AP puts the licence on each file. A row without one gets the
- * first licence in the offer's rows, if its file is new or the offer was created by a sheet. */
+/* Applies the licence column, whose slot is `slot`. DCAT-AP puts the licence on each file, but an
+ * existing entry may have it on the offer (`model->subject`) instead. */
 static void patch_licences(struct fc_sheet_reading *reading, const struct files *files, int slot)
 {
     struct fc_sheet_model *model = &reading->model;
+    /* The first licence in any of the offer's rows is the default for rows that have none. */
     struct fc_sheet_cell *licence_cells = reading->merged.cells[slot];
     struct fc_sheet_cell default_cell = licence_cells ? *licence_cells : (struct fc_sheet_cell){0};
     default_cell.next = NULL;
+
     /* If no row describes a file, the licence is the offer's. But an empty cell does not remove it
      * when the files have just been removed. */
     if (files->row_count == 0) {
@@ -223,13 +231,17 @@ static void patch_licences(struct fc_sheet_reading *reading, const struct files 
     }
 
     bool applied_to_offer = patch_shared_licence(reading, files, slot);
-    const char *inherited = shown_licence(model, model->subject);
+    const char *inherited = licence_text(model, model->subject);
     for (const struct file *file = files->rows; file < files->rows + files->row_count; file++) {
         const struct fc_sheet_cell *cell = file->row->cells[slot];
         bool has_own = has_licence(model, file->node);
+        /* The default applies to a new file. It also applies to a file with its own licence if a
+         * sheet created the offer, so that importing the same sheet again does not remove that
+         * licence. */
         const bool takes_default = file->is_new || (has_own && model->origin == FC_ORIGIN_SHEET);
         if (!cell && licence_cells && takes_default)
             cell = &default_cell;
+
         /* A file that inherits the offer's licence gets its own only if its row differs, and that
          * difference was not applied to the offer above. */
         const bool overrides_offer =

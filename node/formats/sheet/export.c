@@ -18,7 +18,7 @@
 enum { END_OF_ROW = 0xffff, END_OF_ENTRY = 0xfffe };
 
 struct fc_sheet_export {
-    struct fc_sheet_model model;
+    struct fc_sheet_model model; /* the entry that is being added */
     struct fc_sheet_locale locale;
     /* The first FC_COLS slots are the fields without a language. */
     struct fc_sheet_slot slots[FC_SHEET_SLOTS_MAX];
@@ -29,9 +29,9 @@ struct fc_sheet_export {
     struct fc_buf cells;
     size_t *entries; /* the offset of each entry in `cells` */
     size_t entry_count, entry_cap;
-    bool has_service;
-    uint64_t version; /* the highest version of any entry */
-    struct fc_buf token;
+    bool has_service;    /* some entry is a service */
+    uint64_t version;    /* the highest version of any entry */
+    struct fc_buf token; /* scratch space for one token */
 };
 
 enum fc_err fc_sheet_export_create(struct fc_sheet_export **out)
@@ -97,6 +97,7 @@ enum fc_err fc_sheet_export_add(struct fc_sheet_export *export, const struct fc_
                                 const char *key, uint64_t version, struct fc_span document)
 {
     struct fc_sheet_model *model = &export->model;
+    /* A very large dataset keeps its files in further entries, called parts. They get no rows. */
     if (fc_part_is(fc_span_str(key)))
         return FC_OK;
     fc_sheet_model_load(model, key, &document);
@@ -117,7 +118,7 @@ enum fc_err fc_sheet_export_add(struct fc_sheet_export *export, const struct fc_
     buffer_cell(export, FC_COL_ID, key);
     buffer_cell(export, FC_COL_TOKEN, export->token.failed ? "" : (const char *)export->token.data);
 
-    /* A dataset that is split into parts is exported without its files. */
+    /* A dataset that has parts is exported without its files, and with only its own licence. */
     for (const struct fc_sheet_text *cell = texts; cell; cell = cell->next) {
         const bool is_of_file =
             fc_sheet_is_file_field(cell->field) || cell->field == FC_COL_LICENCE;
@@ -153,9 +154,12 @@ static int compare_slots(const void *a, const void *b, void *slots)
                                        : strcasecmp(left->language, right->language);
 }
 
-/* Writes the slots that become columns to `order`, and returns their number. A slot with text
- * always does. An empty one does too, except for the token, a field whose text all has a language,
- * and the buyers' fields in an export that has entries but no services. */
+/* Writes the numbers of the slots that become columns to `order`, and returns their count. Every
+ * slot that has text or a language becomes a column. Other fields get an empty column for the user
+ * to fill in, with three exceptions:
+ * - the token;
+ * - a field that already has columns for particular languages;
+ * - the fields that buyers of services filter by, if there are entries but none is a service. */
 static size_t choose_columns(struct fc_sheet_export *export, uint16_t order[FC_SHEET_SLOTS_MAX])
 {
     bool tagged[FC_COLS] = {0};
@@ -188,6 +192,7 @@ static enum fc_err write_headings(const struct fc_sheet_export *export, const ui
         cells[i] = fc_heading_write(slot->field, language, slot->language, headings[i]);
         const unsigned width = type == FC_VALUE_TEXT || type == FC_VALUE_URL ? 40 : 24;
         const bool is_date_or_number = type >= FC_VALUE_DATE && type <= FC_VALUE_PRICE;
+        /* The last argument formats the column as text. */
         fc_table_writer_column(writer, width, !is_date_or_number);
     }
     fc_table_writer_row(writer, cells, count);

@@ -13,7 +13,7 @@ const struct fc_sheet_property fc_sheet_distribution = {FC_DCAT "distribution", 
 static const struct fc_sheet_property contact = {FC_DCAT "contactPoint", " contactPoint ",
                                                  FC_VCARD "Kind"};
 static const struct fc_sheet_property period = {FC_DCT "temporal", NULL, FC_DCT "PeriodOfTime"};
-static const struct fc_sheet_property offer = {SCHEMA "offers", " offers ", SCHEMA "Offer"};
+static const struct fc_sheet_property price_plan = {SCHEMA "offers", " offers ", SCHEMA "Offer"};
 
 static const struct fc_sheet_property provider = {
     FC_DCT "publisher", " publisher provider providedBy ", FC_FOAF "Agent"};
@@ -96,15 +96,15 @@ const struct fc_sheet_field fc_sheet_fields[FC_COLS] = {
                              true,
                              FC_CODES_HVD_CATEGORY,
                              "Geospatial or Mobility"},
-    [FC_COL_PRICE] = {{SCHEMA "price", " price "}, FC_VALUE_PRICE, .via = &offer},
+    [FC_COL_PRICE] = {{SCHEMA "price", " price "}, FC_VALUE_PRICE, .via = &price_plan},
     [FC_COL_CURRENCY] = {{SCHEMA "priceCurrency", " priceCurrency "},
                          FC_VALUE_CURRENCY,
-                         .via = &offer},
-    [FC_COL_PRICE_UNIT] = {{SCHEMA "unitText", " unitText "}, FC_VALUE_UNIT, .via = &offer},
+                         .via = &price_plan},
+    [FC_COL_PRICE_UNIT] = {{SCHEMA "unitText", " unitText "}, FC_VALUE_UNIT, .via = &price_plan},
     [FC_COL_SETUP_FEE] = {{SCHEMA "priceSpecification", " priceSpecification ",
                            SCHEMA "UnitPriceSpecification"},
                           FC_VALUE_PRICE,
-                          .via = &offer},
+                          .via = &price_plan},
     [FC_COL_PLANS] = {{SCHEMA "offers", " offers "}, FC_VALUE_PLAN, true},
     [FC_COL_CATEGORY] = {{SCHEMA "additionalType", " additionalType "},
                          FC_VALUE_CODE,

@@ -1,11 +1,12 @@
-/* The fields that a sheet's columns hold, and the properties that they stand for. */
+/* The fields that the columns of a sheet of offers hold, and the RDF properties that they stand
+ * for. A file is one distribution of an offer. */
 #ifndef FC_NODE_FORMATS_SHEET_FIELDS_H
 #define FC_NODE_FORMATS_SHEET_FIELDS_H
 
 #include "store/model/codes/codes.h"
 
-/* The order is that of the template's columns and of the rows in headings.txt. Exported tokens
- * contain these numbers, so add new fields just before FC_COL_TOKEN. */
+/* The order is that of the template's columns and of the rows in headings.txt. These numbers are
+ * stored in exported sheets (see FC_COL_TOKEN), so add new fields just before FC_COL_TOKEN. */
 enum fc_sheet_field_id {
     FC_COL_ID,
     FC_COL_TYPE,
@@ -28,7 +29,7 @@ enum fc_sheet_field_id {
     FC_COL_DOCUMENTATION,
     FC_COL_LANGUAGE,
     FC_COL_PLACE,
-    FC_COL_START,
+    FC_COL_START, /* with FC_COL_END, the period that the data covers */
     FC_COL_END,
     FC_COL_ISSUED,
     FC_COL_MODIFIED,
@@ -37,22 +38,22 @@ enum fc_sheet_field_id {
     FC_COL_ACCESS_RIGHTS,
     FC_COL_CREATOR,
     FC_COL_LEGISLATION,
-    FC_COL_HVD_CATEGORY,
+    FC_COL_HVD_CATEGORY, /* the EU's categories of high-value datasets */
     FC_COL_PRICE,
     FC_COL_CURRENCY,
     FC_COL_PRICE_UNIT,
     FC_COL_SETUP_FEE,
-    FC_COL_PLANS,
+    FC_COL_PLANS,    /* price plans other than the one in the four fields above */
     FC_COL_CATEGORY, /* only services have the fields from here to FC_COL_VALID_UNTIL */
     FC_COL_CERTIFICATIONS,
     FC_COL_HOSTING,
-    FC_COL_SEAT,
+    FC_COL_SEAT, /* the country of the provider's registered office */
     FC_COL_HEADQUARTERS,
-    FC_COL_PARENTS,
+    FC_COL_PARENTS, /* the provider's parent companies */
     FC_COL_SUBCONTRACTORS,
-    FC_COL_TRANSFERS,
+    FC_COL_TRANSFERS, /* countries to which personal data may be transferred */
     FC_COL_LAW,
-    FC_COL_EXIT_MEANS,
+    FC_COL_EXIT_MEANS, /* from here to FC_COL_EXIT_DOCUMENTATION: the terms for leaving */
     FC_COL_EXIT_FORMATS,
     FC_COL_EXIT_CHARGES,
     FC_COL_NOTICE,
@@ -65,14 +66,16 @@ enum fc_sheet_field_id {
     FC_COL_STATUS,
     FC_COL_VALID_FROM,
     FC_COL_VALID_UNTIL,
-    FC_COL_TOKEN, /* only in exports; it is not a property */
+    /* Not a property. An export writes a token here, with which an import detects that the entry
+     * has changed since (row_token.c). */
+    FC_COL_TOKEN,
     FC_COLS
 };
 
 /* How a field's text is parsed. The order matters, because the code tests for ranges of types. */
 enum fc_sheet_value_type {
-    FC_VALUE_PLAIN,
-    FC_VALUE_TEXT, /* may have a language */
+    FC_VALUE_PLAIN, /* text without a language */
+    FC_VALUE_TEXT,  /* may have a language */
     FC_VALUE_URL,
     FC_VALUE_EMAIL,
     FC_VALUE_DATE,
@@ -104,12 +107,14 @@ struct fc_sheet_field {
     struct fc_sheet_property property;
     enum fc_sheet_value_type type;
     bool list;               /* a cell may hold several values */
-    enum fc_code_list codes; /* for FC_VALUE_CODE */
+    enum fc_code_list codes; /* the list of valid codes, for FC_VALUE_CODE */
     const char *examples;    /* valid values, for messages */
     /* The property that leads from the offer to the node with this field, such as its contact
      * point. NULL if there is no node in between. */
     const struct fc_sheet_property *via;
-    const char *country; /* the property with which a new value gives its country; or NULL */
+    /* For countries and companies: the property under which a newly created node holds its country
+     * code. Otherwise NULL. */
+    const char *country;
 };
 
 extern const struct fc_sheet_field fc_sheet_fields[FC_COLS];
@@ -120,8 +125,9 @@ static inline bool fc_sheet_is_file_field(enum fc_sheet_field_id id)
     return id >= FC_COL_DOWNLOAD_URL && id <= FC_COL_FILE_DESCRIPTION;
 }
 
-/* The fields that buyers of services filter by. Sheets for other offers may use the same headings
- * for other things, so these must not change how the remaining columns are read. */
+/* Whether this is one of the fields that buyers of services filter by, such as "Headquarters". A
+ * sheet of datasets may use the same heading for something else. These columns therefore count for
+ * less when the importer guesses a sheet's layout and date format. */
 static inline bool fc_sheet_is_buyers_field(enum fc_sheet_field_id id)
 {
     return id >= FC_COL_PRICE_UNIT && id <= FC_COL_VALID_UNTIL;
