@@ -48,6 +48,7 @@ static enum fc_exit export_key(struct fc_cli *cli, const char *from, const struc
     const char *failed_path = err == FC_OK ? to : from;
     if (err == FC_OK)
         err = fc_file_write(to, fc_buf_span(&text), 0600, true);
+    /* FC_E_KNOWN means that the file exists. An identical copy counts as success. */
     if (err == FC_E_KNOWN && file_equals(to, fc_buf_span(&text)))
         err = FC_OK;
     fc_keyfile_wipe_buf(&text);
@@ -62,6 +63,7 @@ static enum fc_exit export_key(struct fc_cli *cli, const char *from, const struc
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s", failed_path ? failed_path : "a key");
 
+    /* Such a key file only names a command that signs with a hardware token. */
     if (key.has_command)
         fc_cli_warn(cli, "%s holds no secret, so it is no backup of the key on the token", to);
     if (fc_mark_set(&cli->home, FC_MARK_EXPORTED, key.public_key.b) != FC_OK)
@@ -105,9 +107,10 @@ static bool should_export(const char *name, struct fc_hash *reader, bool *is_rea
             fc_span_begins(fc_span_str(name), fc_span_str("governor-")));
 }
 
-/* Finds the participant that the key name stands for, by its feed key. On a member's second node,
- * the feed key that `init` made belongs to no participant, so the operator is found by the node's
- * key instead. */
+/* Finds the participant that `name`, as in keys/feed-NAME.key, stands for. Normally that is the
+ * participant with that feed key. On a member's second node, however, the feed key that `fedcat
+ * init` created belongs to no participant. So if `name` is the operator's, the participant is found
+ * by the node's key instead. */
 static bool find_holder(const struct fc_home *home, const struct fc_ledger *ledger,
                         const char *name, struct fc_participant *holder)
 {
@@ -127,9 +130,12 @@ static bool find_holder(const struct fc_home *home, const struct fc_ledger *ledg
            fc_node_operator(home, ledger, &key.public_key, holder);
 }
 
-/* Whether the file is a recovery key that is named after a participant but is not the one in its
- * certificate. A key whose name matches no participant may be an applicant's, and must be saved.
- * Warns in both cases. */
+/* Whether `file` is a recovery key that is useless and should not be exported. There are three
+ * cases for a file recovery-NAME.key:
+ * - The key is in some participant's certificate. It is exported.
+ * - NAME stands for no participant. The key may be an applicant's, so it is exported with a
+ *   warning.
+ * - NAME stands for a participant that has another recovery key. It is skipped with a warning. */
 static bool is_unused_recovery_key(const struct fc_cli *cli, const struct fc_ledger *ledger,
                                    const char *file)
 {
@@ -168,7 +174,7 @@ static bool is_unused_recovery_key(const struct fc_cli *cli, const struct fc_led
  * even then. */
 static struct fc_ledger *open_ledger(const struct fc_cli *cli)
 {
-    struct fc_cli cli_copy = *cli;
+    struct fc_cli cli_copy = *cli; /* so that a failure leaves cli->status unchanged */
     struct fc_ledger *ledger = NULL;
     if (fc_home_has(&cli->home, "store/data.mdb") &&
         fc_governance_open(&cli_copy, NULL, &ledger) != FC_EXIT_OK) {

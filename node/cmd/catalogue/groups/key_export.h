@@ -21,8 +21,8 @@ bool fc_reading_key_identify(const char *file, struct fc_hash *participant,
 /* Copies an exported reading key into the home. */
 FC_MUST_USE enum fc_exit fc_reading_key_install(struct fc_cli *cli, const char *file);
 
-/* Installs an exported reading key, or all of those in a folder, and then calls
- * fc_groups_resume. */
+/* Installs an exported reading key, or all of those in a folder. Then finishes any work on the
+ * groups that has been waiting for the key since a recovery (fc_groups_resume). */
 FC_MUST_USE enum fc_exit fc_reading_key_import(struct fc_cli *cli, struct fc_client *client,
                                                const char *path);
 

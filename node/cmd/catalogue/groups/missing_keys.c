@@ -39,6 +39,7 @@ static void fetch_gaps(struct fc_client *client, struct fc_unpack *in)
         fc_unpack_init(in, fc_span(NULL, 0));
 }
 
+/* Reads the next [gap, id, name] row. Returns false at the end of the reply. */
 static bool read_row(struct fc_unpack *in, struct row *row)
 {
     fc_unpack_array(in, 3, 3);

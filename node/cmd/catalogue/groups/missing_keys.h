@@ -10,7 +10,8 @@
 /* Prints the gaps for `fedcat status`, or adds the member `key_gaps` if `json` is not NULL. */
 void fc_gap_report_status(struct fc_client *client, struct fc_json *json);
 
-/* Warns on standard error of the kinds of gap from `first` to `last`, inclusive. */
+/* Prints a warning on standard error for each gap whose kind lies between `first` and `last`,
+ * inclusive, in the order of enum fc_key_gap. */
 void fc_gap_report_warn(const struct fc_cli *cli, struct fc_client *client, enum fc_key_gap first,
                         enum fc_key_gap last);
 

@@ -119,7 +119,8 @@ enum fc_exit fc_provider_new_reading_key(struct fc_cli *cli, struct fc_publisher
     }
     if (status != FC_EXIT_OK)
         return status;
-    /* Failure is harmless, because the mark has no effect while a key is published. */
+    /* Remove the marker file which says that a stolen reading key awaits its replacement. A failure
+     * is harmless, because the marker has no effect while a key is published. */
     (void)!fc_mark_clear(&cli->home, FC_MARK_STOLEN, publisher->participant.b);
     return fc_provider_repeat(cli, publisher, FC_GROUP_REFRESH, &deltas);
 }

@@ -16,11 +16,13 @@ FC_MUST_USE enum fc_err fc_provider_reading_key(struct fc_client *client,
                                                 const struct fc_hash *participant,
                                                 struct fc_key *key);
 
-/* Sends one group request without documents. Sets `*has_signed` if it produced a delta. */
+/* Asks the node to carry out `audience->action`, such as adding members to a group, without
+ * publishing any document. Sets `*has_signed` if that added a delta to the feed. */
 FC_MUST_USE enum fc_exit fc_provider_send(struct fc_cli *cli, struct fc_publisher *publisher,
                                           const struct fc_audience *audience, bool *has_signed);
 
-/* Repeats an action until it leads to no more deltas, and counts them. */
+/* Sends an action again and again until it adds no more deltas to the feed. Sets `*deltas` to the
+ * number that were added. */
 FC_MUST_USE enum fc_exit fc_provider_repeat(struct fc_cli *cli, struct fc_publisher *publisher,
                                             enum fc_group_action action, uint64_t *deltas);
 
