@@ -37,7 +37,7 @@ static struct slot {
 
 static pthread_once_t once = PTHREAD_ONCE_INIT;
 
-/* Folded words that only say "of the dataset". */
+/* Words that occur in phrases such as "of the dataset", without case and accents. */
 static const char filler_words[] =
     " of the dataset service offer des der zum datensatz datensatzes dienstes angebots in du de "
     "la jeu donnees offre del conjunto datos servicio do dados dei dati servizio van zbioru "
@@ -118,7 +118,7 @@ static bool find_name(struct fc_span name, struct fc_heading *heading)
 
 /* Like find_name, but ignores filler words: "Name of the dataset" is a synonym of whatever "Name"
  * means. */
-static bool find_wordy_name(struct fc_span name, struct fc_heading *heading)
+static bool find_name_without_fillers(struct fc_span name, struct fc_heading *heading)
 {
     char rest[FC_HEADING_BYTES], spaced[FC_WORD_BYTES_MAX + 3];
     struct fc_word_reader reader = fc_word_reader(name);
@@ -140,7 +140,8 @@ static bool find_wordy_name(struct fc_span name, struct fc_heading *heading)
     return found;
 }
 
-/* Whether a tag is safe in brackets: a known two-letter code, with any subtags. */
+/* Whether a language tag starts with a known two-letter code. Only such a tag is written in
+ * brackets, as in "Title (de)", because others could be mistaken for a unit or a note. */
 static bool is_plain_tag(const char *tag)
 {
     const struct fc_code *code =
@@ -191,9 +192,10 @@ static bool find_with_suffix(const char *text, bool (*find)(struct fc_span, stru
     return false;
 }
 
-/* Resolves a clash that comes from ignoring punctuation: "Price (unit)" folds to the same letters
- * as the heading "Price unit", but means the price, with a note. So if text with brackets matches
- * one of the buyers' fields as a whole, this tries to read it as a name and a suffix first. */
+/* Handles a clash that comes from ignoring punctuation. "Price (unit)" has the same letters as the
+ * heading "Price unit", but it means the price, with a note. If the text has brackets and as a
+ * whole matches a field that buyers of services filter by, this function tries to read it as a name
+ * and a suffix instead. */
 static bool find_with_note(const char *text, struct fc_heading *heading)
 {
     struct fc_heading full_match;
@@ -206,11 +208,12 @@ bool fc_heading_find(const char *text, struct fc_heading *heading)
     if (strlen(text) > FC_HEADING_BYTES || fc_cell_is_error(fc_span_str(text)))
         return false;
     pthread_once(&once, fill_slots);
-    /* Suffixes come before wordy names: the "de" of "Title (de)" is a language. */
+    /* Look for a suffix before dropping filler words: the "de" of "Title (de)" is a language, but
+     * "de" is also a filler. */
     return find_with_note(text, heading) || find_name(fc_span_str(text), heading) ||
            find_with_suffix(text, find_name, heading) ||
-           find_with_suffix(text, find_wordy_name, heading) ||
-           find_wordy_name(fc_span_str(text), heading);
+           find_with_suffix(text, find_name_without_fillers, heading) ||
+           find_name_without_fillers(fc_span_str(text), heading);
 }
 
 bool fc_heading_is_known(const char *text)

@@ -6,10 +6,11 @@
 
 enum { FC_HEADING_BYTES = 160, FC_HEADING_NOTE_BYTES = 48, FC_HEADING_LANGUAGES = 24 };
 
+/* The meaning of a column's heading. */
 struct fc_heading {
     enum fc_sheet_field_id field;
     bool synonym;       /* it is not the name that the template uses */
-    uint32_t languages; /* a bit for the index of each language that has this heading */
+    uint32_t languages; /* bit i is set if the heading exists in the language with index i */
     char tag[FC_HEADING_NOTE_BYTES];  /* the language of its text: "de" in "Title (de)"; or "" */
     char note[FC_HEADING_NOTE_BYTES]; /* anything else in brackets, such as a unit */
 };

@@ -29,11 +29,14 @@
 enum { DIGEST_BYTES = 16 };
 #define AMBIGUOUS UINT32_MAX /* in the map: the text has several different values */
 
-/* An existing entry whose ID is in no row, and which a row may therefore mean under another ID. The
- * entry has one candidate for each pair of its titles and download URLs, where either may also be
- * "" as a wildcard. With one title T and one URL U, these are (T, U), (T, ""), ("", U) and ("",
- * ""). Candidates are sorted by hash and then by number, so that one binary search finds those with
- * a given title or URL and an ID in a given range. */
+/* A published entry whose key no row of the sheet names. A row may still mean this entry, if its ID
+ * was reformatted.
+ *
+ * The candidates form a search index. An entry is listed once for each pair of its titles and
+ * download URLs, with "" as a wildcard. For one title T and one URL U, that makes four candidates:
+ * (T, U), (T, ""), ("", U) and ("", "").
+ * They are sorted by hash and then by number. One binary search thus finds the entries that have a
+ * given title or URL, and an ID in a given range. */
 struct candidate {
     uint64_t hash; /* of the title and the URL */
     double number; /* the entry's ID, or -1 if that is not a number */
@@ -105,8 +108,8 @@ static uint32_t store_key(struct grouping *grouping, const char *key)
 
 /* Returns the text of the row's next cell for a field, or NULL. `*at` is the cursor, which starts
  * at 0. */
-static const char *next_text(struct fc_sheet_reading *reading, size_t row,
-                             enum fc_sheet_field_id field, size_t *at)
+static const char *next_cell_text(struct fc_sheet_reading *reading, size_t row,
+                                  enum fc_sheet_field_id field, size_t *at)
 {
     const struct fc_workbook *book = &reading->book;
     const struct fc_sheet_column *columns = fc_sheet_layout_of(reading, row)->columns;
@@ -118,20 +121,20 @@ static const char *next_text(struct fc_sheet_reading *reading, size_t row,
     return NULL;
 }
 
-static const char *text_of(struct fc_sheet_reading *reading, size_t row,
-                           enum fc_sheet_field_id field)
+static const char *first_cell_text(struct fc_sheet_reading *reading, size_t row,
+                                   enum fc_sheet_field_id field)
 {
     size_t at = 0;
-    return next_text(reading, row, field, &at);
+    return next_cell_text(reading, row, field, &at);
 }
 
-/* Returns the base, followed by `part` and the percent-encoded `id`. The next call overwrites the
+/* Returns the base, followed by `infix` and the percent-encoded `id`. The next call overwrites the
  * result. */
-static const char *compose_key(struct grouping *grouping, const char *part, const char *id)
+static const char *compose_key(struct grouping *grouping, const char *infix, const char *id)
 {
     fc_buf_clear(&grouping->key);
     fc_buf_append(&grouping->key, grouping->base, strlen(grouping->base));
-    fc_buf_append(&grouping->key, part, strlen(part));
+    fc_buf_append(&grouping->key, infix, strlen(infix));
     fc_percent_encode(fc_span_str(id), &grouping->key);
     fc_buf_append(&grouping->key, "", 1);
     if (grouping->key.failed)
@@ -139,8 +142,8 @@ static const char *compose_key(struct grouping *grouping, const char *part, cons
     return grouping->key.failed ? "" : (const char *)grouping->key.data;
 }
 
-/* Whether an entry is published under the key. It also exists if a block has deleted its document
- * (FC_E_WITHHELD). */
+/* Whether an entry is published under the key. `sink->current` looks it up. FC_E_WITHHELD means
+ * that the entry exists, but was blocked and its document deleted. */
 static bool entry_exists(struct grouping *grouping, const char *key)
 {
     const struct fc_sheet_sink *sink = grouping->reading->sink;
@@ -152,8 +155,9 @@ static bool entry_exists(struct grouping *grouping, const char *key)
     return err == FC_OK || err == FC_E_WITHHELD;
 }
 
-/* An ID such as "doi:10.1/x" is taken as a key only if that entry exists, because a plain ID such
- * as "DS:7" looks the same. */
+/* Returns the key for an ID, without regard to reformatting. An HTTP(S) URL, a URN or a DID is its
+ * own key. Another IRI, such as "doi:10.1/x", is its own key only if that entry exists, because a
+ * plain ID such as "DS:7" looks the same. */
 static const char *key_of_id(struct grouping *grouping, const char *id)
 {
     if (fc_sheet_is_iri(id) || entry_exists(grouping, id))
@@ -172,7 +176,7 @@ static const char *id_of_row(struct fc_sheet_reading *reading, size_t row)
     const struct fc_sheet_layout *layout = fc_sheet_layout_of(reading, row);
     if (!layout->columns || row <= layout->heading_row || reading->book.rows[row].is_total)
         return NULL;
-    return text_of(reading, row, FC_COL_ID);
+    return first_cell_text(reading, row, FC_COL_ID);
 }
 
 /* The ID that a key under the base was made from; valid until the next key is composed. */
@@ -210,6 +214,8 @@ static void add_candidate(struct grouping *grouping, struct candidate candidate,
         grouping->err = FC_E_NOMEM;
 }
 
+/* Called for each published entry under the base. Lists it as a candidate, unless a row names its
+ * key. */
 static enum fc_err add_entry_candidates(void *arg, const char *key, struct fc_span document)
 {
     struct grouping *grouping = arg;
@@ -284,10 +290,10 @@ static uint32_t find_candidate(struct grouping *grouping, const char *title, con
  * must match. */
 static uint32_t find_original(struct grouping *grouping, size_t row, const char *id)
 {
-    const char *title = text_of(grouping->reading, row, FC_COL_TITLE);
-    const char *url = text_of(grouping->reading, row, FC_COL_DOWNLOAD_URL);
-    double value, range[2];
-    if (!fc_local_parse_number(id, &value, range) ||
+    const char *title = first_cell_text(grouping->reading, row, FC_COL_TITLE);
+    const char *url = first_cell_text(grouping->reading, row, FC_COL_DOWNLOAD_URL);
+    double id_number, range[2];
+    if (!fc_local_parse_number(id, &id_number, range) ||
         entry_exists(grouping, key_of_id(grouping, id)))
         return 0;
 
@@ -332,7 +338,7 @@ static uint32_t original_key(struct grouping *grouping, size_t row, const char *
     if (key || !previous)
         return key;
     const char *id_above = id_of_row(reading, reading->groups[*previous].last);
-    if (id_above && strcmp(id_above, id) == 0 && !text_of(reading, row, FC_COL_TITLE))
+    if (id_above && strcmp(id_above, id) == 0 && !first_cell_text(reading, row, FC_COL_TITLE))
         return reading->groups[*previous].key;
     return 0;
 }
@@ -341,15 +347,16 @@ static uint32_t original_key(struct grouping *grouping, size_t row, const char *
 static void check_new_offer(struct grouping *grouping, const struct fc_sheet_group *group)
 {
     struct fc_sheet_reading *reading = grouping->reading;
-    const char *title = text_of(reading, group->first, FC_COL_TITLE);
-    const char *url = text_of(reading, group->first, FC_COL_DOWNLOAD_URL);
+    const char *title = first_cell_text(reading, group->first, FC_COL_TITLE);
+    const char *url = first_cell_text(reading, group->first, FC_COL_DOWNLOAD_URL);
     struct fc_sheet_cell place = fc_sheet_place_of_field(reading, group->first, FC_COL_ID);
     double value, range[2];
-    place.text = text_of(reading, group->first, FC_COL_ID);
+    place.text = first_cell_text(reading, group->first, FC_COL_ID);
     const bool numeric = place.text && fc_local_parse_number(place.text, &value, range);
     if (!group->key || entry_exists(grouping, stored_key(grouping, group->key)))
         return;
 
+    /* This range includes IDs that are not numbers, which have the number -1. */
     const double any_id[2] = {-1, INFINITY};
     uint32_t key = 0;
     if (title && url)
@@ -358,6 +365,7 @@ static void check_new_offer(struct grouping *grouping, const struct fc_sheet_gro
     if (!key && numeric)
         key = find_candidate(grouping, "", "", range, false);
 
+    /* The similar entry matters only if no other offer in this sheet has taken its key. */
     if (key && !map_get(grouping, "key", stored_key(grouping, key))) {
         place.published = id_of_key(grouping, stored_key(grouping, key));
         fc_sheet_report(
@@ -373,9 +381,9 @@ static void check_new_offer(struct grouping *grouping, const struct fc_sheet_gro
     }
 }
 
-/* A ROW_FILE has only cells that can continue the offer above it, such as a further file or
+/* A ROW_CONTINUATION has only cells that can add to the offer above it, such as a further file or
  * certificate. */
-enum row_type { ROW_IGNORED, ROW_FILE, ROW_OFFER };
+enum row_type { ROW_IGNORED, ROW_CONTINUATION, ROW_OFFER };
 
 /* Rows that repeat the headings, or have only a token and unknown columns, are ignored. */
 static enum row_type type_of_row(struct fc_sheet_reading *reading, size_t row)
@@ -393,13 +401,14 @@ static enum row_type type_of_row(struct fc_sheet_reading *reading, size_t row)
             continue;
         repeats_headings = repeats_headings &&
                            strcasecmp(column->heading, fc_workbook_text(book, cell->text)) == 0;
+        /* The buyers' fields are a service's plans, certificates, countries and so on. */
         bool continues_offer = fc_sheet_is_file_field(column->meaning.field) ||
                                column->meaning.field == FC_COL_LICENCE ||
                                fc_sheet_is_buyers_field(column->meaning.field);
         if (!continues_offer)
             type = ROW_OFFER;
         else if (type == ROW_IGNORED)
-            type = ROW_FILE;
+            type = ROW_CONTINUATION;
     }
     return repeats_headings ? ROW_IGNORED : type;
 }
@@ -410,9 +419,10 @@ static uint32_t add_row(struct grouping *grouping, size_t row, enum row_type typ
                         const uint32_t *previous)
 {
     struct fc_sheet_reading *reading = grouping->reading;
-    const char *id = text_of(reading, row, FC_COL_ID), *title = text_of(reading, row, FC_COL_TITLE);
+    const char *id = first_cell_text(reading, row, FC_COL_ID),
+               *title = first_cell_text(reading, row, FC_COL_TITLE);
     const char *title_above =
-        previous ? text_of(reading, reading->groups[*previous].first, FC_COL_TITLE) : NULL;
+        previous ? first_cell_text(reading, reading->groups[*previous].first, FC_COL_TITLE) : NULL;
     const uint32_t original = id ? original_key(grouping, row, id, previous) : 0;
     const char *key = NULL;
     if (original)
@@ -426,7 +436,7 @@ static uint32_t add_row(struct grouping *grouping, size_t row, enum row_type typ
     const uint32_t *existing_group = NULL;
     if (key)
         existing_group = map_get(grouping, "key", key);
-    else if (type == ROW_FILE || (title && title_above && strcmp(title, title_above) == 0))
+    else if (type == ROW_CONTINUATION || (title && title_above && strcmp(title, title_above) == 0))
         existing_group = previous;
     else if (title)
         existing_group = map_get(grouping, "title", title);
@@ -485,7 +495,7 @@ static enum fc_err index_old_entry(void *arg, const char *key, struct fc_span do
 
 /* For each group without a key, looks for the one existing entry with the same value in `field`.
  * The group takes over that entry's key, unless another group already has it. */
-static void adopt_keys(struct grouping *grouping, enum fc_sheet_field_id field)
+static void reuse_existing_keys(struct grouping *grouping, enum fc_sheet_field_id field)
 {
     struct fc_sheet_reading *reading = grouping->reading;
     for (uint32_t i = 0; i < reading->group_count; i++) {
@@ -493,7 +503,7 @@ static void adopt_keys(struct grouping *grouping, enum fc_sheet_field_id field)
         for (size_t row = group->first; row && !group->key; row = reading->next_rows[row]) {
             size_t at = 0;
             while (!group->key) {
-                const char *text = next_text(reading, row, field, &at);
+                const char *text = next_cell_text(reading, row, field, &at);
                 if (!text)
                     break;
                 const uint32_t *old =
@@ -508,8 +518,12 @@ static void adopt_keys(struct grouping *grouping, enum fc_sheet_field_id field)
     }
 }
 
-/* Derives a key from a title, hashing again until the key is free. An existing entry's key may be
- * reused only if several entries have this title. */
+/* Gives a group a key that is a hash of its title. If another group or a published entry has that
+ * key, the hash is hashed again until the key is free.
+ *
+ * There is one exception. If several published entries have this title, reuse_existing_keys could
+ * not choose between them by it. The key of a published entry then counts as free, so that
+ * importing the sheet again does not add yet another entry. */
 static void make_title_key(struct grouping *grouping, uint32_t group_index, const char *title)
 {
     struct fc_hash hash = fc_hash("fedcat.sheet", fc_span_str(title));
@@ -530,6 +544,9 @@ static void make_title_key(struct grouping *grouping, uint32_t group_index, cons
     map_put(grouping, "key", key, group_index);
 }
 
+/* Gives a key to each group without an ID: that of a matching published entry, or else a new one.
+ * The entries that were imported without an ID are those whose keys start with the base and
+ * TITLE_PART. */
 static void assign_missing_keys(struct grouping *grouping)
 {
     struct fc_sheet_reading *reading = grouping->reading;
@@ -542,13 +559,13 @@ static void assign_missing_keys(struct grouping *grouping)
         enum fc_err err = sink->entries(sink->ctx, prefix, index_old_entry, grouping);
         if (grouping->err == FC_OK)
             grouping->err = err;
-        adopt_keys(grouping, FC_COL_TITLE);
-        adopt_keys(grouping, FC_COL_DOWNLOAD_URL);
-        adopt_keys(grouping, FC_COL_ENDPOINT);
+        reuse_existing_keys(grouping, FC_COL_TITLE);
+        reuse_existing_keys(grouping, FC_COL_DOWNLOAD_URL);
+        reuse_existing_keys(grouping, FC_COL_ENDPOINT);
     }
 
     for (size_t i = first; i < reading->group_count && grouping->err == FC_OK; i++) {
-        const char *title = text_of(reading, reading->groups[i].first, FC_COL_TITLE);
+        const char *title = first_cell_text(reading, reading->groups[i].first, FC_COL_TITLE);
         if (!reading->groups[i].key && title)
             make_title_key(grouping, (uint32_t)i, title);
     }

@@ -78,8 +78,10 @@ static bool assign_slot(struct fc_sheet_reading *reading, struct fc_sheet_column
     return true;
 }
 
-/* A field with one value is read from one column: "Title" rather than "Name", else the first.
- * Columns with the very same heading are both read, so that differences are errors. */
+/* If several columns have the same meaning and their field is not a list, only one is imported. The
+ * template's heading ("Title") is preferred to a synonym ("Name"), and otherwise the first column
+ * wins. Columns with exactly the same heading are all imported, so that any difference between
+ * their cells is reported later as a conflict. */
 static void drop_duplicates(struct fc_sheet_reading *reading, struct fc_sheet_layout *layout)
 {
     const struct fc_sheet_column *chosen[FC_SHEET_SLOTS_MAX] = {0};
@@ -106,6 +108,8 @@ static void drop_duplicates(struct fc_sheet_reading *reading, struct fc_sheet_la
     }
 }
 
+/* Creates the layout's columns, parses their headings, and assigns them to slots. `column->used`
+ * says whether a column is imported. */
 static enum fc_err read_headings(struct fc_sheet_reading *reading, struct fc_sheet_layout *layout)
 {
     const struct fc_workbook *book = &reading->book;
@@ -145,17 +149,18 @@ static enum fc_err read_headings(struct fc_sheet_reading *reading, struct fc_she
     return FC_OK;
 }
 
-/* Titles and notes above the headings are skipped with a warning. If the rows there look like a
- * table, the file is refused: the supposed headings may be a data row that happens to contain a
- * word such as "Name", or belong to a second table. `fields` is the number of known headings. */
+/* Checks the rows above the headings. Titles and notes there are skipped with a warning. If the
+ * rows look like a table, the file is refused: the supposed headings may be a data row that happens
+ * to contain a word such as "Name", or belong to a second table. */
 static enum fc_err check_rows_above(struct fc_sheet_reading *reading,
                                     const struct fc_worksheet *sheet, size_t heading_row,
-                                    size_t fields)
+                                    size_t known_headings)
 {
     enum { TABLE_ROWS = 3 };
     const struct fc_workbook *book = &reading->book;
     const struct fc_sheet_cell place = {.row = sheet->first};
-    const size_t above = heading_row - sheet->first, cells = book->rows[heading_row].count;
+    const size_t rows_above = heading_row - sheet->first,
+                 heading_cells = book->rows[heading_row].count;
     size_t wide_rows = 0; /* with more than two thirds as many cells as the heading row */
     bool has_headings = false;
     for (size_t row = sheet->first; row < heading_row; row++) {
@@ -163,7 +168,7 @@ static enum fc_err check_rows_above(struct fc_sheet_reading *reading,
         const size_t count = book->rows[row].count, known = count_fields(book, row, &language);
         if (count <= 1)
             continue;
-        if (3 * count > 2 * cells)
+        if (3 * count > 2 * heading_cells)
             wide_rows++;
         const bool is_mostly_headings = 2 * known > count;
         if (is_mostly_headings && row + 1 < heading_row)
@@ -174,20 +179,21 @@ static enum fc_err check_rows_above(struct fc_sheet_reading *reading,
      * the chosen row is doubtful (it has only one known heading, or some unknown ones) and
      * TABLE_ROWS wide rows precede it. One wide row is enough if just one of several cells is a
      * known heading. */
-    const bool doubtful = fields == 1 || fields < cells;
-    const size_t table_rows_min = fields == 1 && cells > 1 ? 1 : TABLE_ROWS;
+    const bool doubtful = known_headings == 1 || known_headings < heading_cells;
+    const size_t table_rows_min = known_headings == 1 && heading_cells > 1 ? 1 : TABLE_ROWS;
     const bool refused = has_headings || (doubtful && wide_rows >= table_rows_min);
     if (refused)
         fc_sheet_report(reading, &place, "rows_above", false,
                         "row %u looks like the headings, but the %zu %s above it would be lost: "
                         "start the table with headings such as \"Title\", and give each table its "
                         "own worksheet",
-                        book->rows[heading_row].number, above, above == 1 ? "row" : "rows");
-    else if (above > 0)
+                        book->rows[heading_row].number, rows_above,
+                        rows_above == 1 ? "row" : "rows");
+    else if (rows_above > 0)
         fc_sheet_report(reading, &place, wide_rows < TABLE_ROWS ? "skipped_row" : "rows_above",
-                        true, "%zu %s above the headings in row %u %s not imported", above,
-                        above == 1 ? "row" : "rows", book->rows[heading_row].number,
-                        above == 1 ? "is" : "are");
+                        true, "%zu %s above the headings in row %u %s not imported", rows_above,
+                        rows_above == 1 ? "row" : "rows", book->rows[heading_row].number,
+                        rows_above == 1 ? "is" : "are");
     return refused ? FC_E_FORMAT : FC_OK;
 }
 
@@ -196,10 +202,11 @@ static bool is_date(const struct fc_sheet_column *column)
     return fc_sheet_fields[column->meaning.field].type == FC_VALUE_DATE;
 }
 
-/* Records in the column if the cell is valid under only one convention, as 31/01/2026 is. Also
- * warns once about a column without a heading. */
-static void survey_cell(struct fc_sheet_reading *reading, struct fc_sheet_layout *layout,
-                        size_t row, const struct fc_cell *cell)
+/* If the cell is valid under only one convention, as 31/01/2026 is, sets that convention's bit in
+ * `column->evidence`. Also warns once about a column without a heading. */
+static void record_convention_evidence(struct fc_sheet_reading *reading,
+                                       struct fc_sheet_layout *layout, size_t row,
+                                       const struct fc_cell *cell)
 {
     struct fc_sheet_column *column = &layout->columns[cell->column];
     const char *text = fc_workbook_text(&reading->book, cell->text);
@@ -224,27 +231,30 @@ static void choose_conventions(struct fc_sheet_reading *reading, struct fc_sheet
     const struct fc_workbook *book = &reading->book;
     /* The evidence of all columns, and of all but the buyers' fields. Index 0 is for numbers, and 1
      * for dates. */
-    unsigned all[2] = {0}, general[2] = {0};
+    unsigned all_evidence[2] = {0}, general_evidence[2] = {0};
     for (size_t row = layout->heading_row + 1; row < layout->end_row; row++)
         for (size_t i = 0; i < book->rows[row].count; i++)
-            survey_cell(reading, layout, row, &book->cells[book->rows[row].first + i]);
+            record_convention_evidence(reading, layout, row,
+                                       &book->cells[book->rows[row].first + i]);
     for (size_t i = 0; i < layout->column_count; i++) {
         const struct fc_sheet_column *column = &layout->columns[i];
-        all[is_date(column)] |= column->evidence;
+        all_evidence[is_date(column)] |= column->evidence;
         if (!fc_sheet_is_buyers_field(column->meaning.field))
-            general[is_date(column)] |= column->evidence;
+            general_evidence[is_date(column)] |= column->evidence;
     }
 
     for (size_t i = 0; i < layout->column_count; i++) {
         struct fc_sheet_column *column = &layout->columns[i];
+        /* The options use the same numbers as the conventions, and 0 if they are not set. */
         unsigned option = is_date(column) ? (unsigned)reading->options->dates
                                           : (unsigned)reading->options->decimal;
-        /* A column outside the buyers' fields uses their evidence only as a last resort. */
+        /* An ordinary column follows the buyers' columns only if no ordinary column has
+         * evidence. */
         unsigned found = column->evidence;
         if (!found && !fc_sheet_is_buyers_field(column->meaning.field))
-            found = general[is_date(column)];
+            found = general_evidence[is_date(column)];
         if (!found)
-            found = all[is_date(column)];
+            found = all_evidence[is_date(column)];
         if (found == (FC_FIRST_CONVENTION | FC_SECOND_CONVENTION))
             found = 0; /* the evidence is contradictory */
         column->convention = (uint8_t)(option ? option : found);

@@ -11,7 +11,7 @@
 
 enum { MONTHS = 12 };
 
-/* Folded names and abbreviations, as in the Unicode CLDR. */
+/* The months' names and abbreviations from the Unicode CLDR, without case and accents. */
 static const char *const months[MONTHS] = {
     " ean eanair ene enero gen gennaio ian ianuarie jaan jaanuar jan janeiro jannar janner januar "
     "januara januari january janv janvaris janvier led leden ledna sausio sausis sty styczen "
@@ -151,7 +151,7 @@ enum { YEAR, MONTH, DAY };
 
 /* Orders the parts as year, month and day. Returns 3 for a full date, 2 for one without a day, and
  * 0 if the parts are not a date. */
-static unsigned arrange(const struct date_parts *parts, bool month_first, unsigned date[3])
+static unsigned order_date_parts(const struct date_parts *parts, bool month_first, unsigned date[3])
 {
     const unsigned count = parts->month ? parts->count + 1 : parts->count;
     if (parts->count == 0 || count < 2 || count > 3)
@@ -170,6 +170,8 @@ static unsigned arrange(const struct date_parts *parts, bool month_first, unsign
     else if (year_digits != 4)
         return 0;
 
+    /* `rest` has the numbers other than the year. With dots, as in 01.02.2024, the month is never
+     * first. */
     const unsigned *rest = year_first ? parts->numbers + 1 : parts->numbers;
     if (count == 2) {
         date[MONTH] = parts->month ? parts->month : rest[0];
@@ -205,7 +207,7 @@ static bool normalise_iso(const char *text, char out[FC_LOCAL_BYTES])
         (void)snprintf(out + len, FC_LOCAL_BYTES - (size_t)len, "%c%02u:%02u", date.zone,
                        date.zone_hours, date.zone_minutes);
     else if (strcmp(out + strlen("2026-03-01"), "T00:00:00") == 0)
-        out[strlen("2026-03-01")] = '\0'; /* as a date cell at midnight is read */
+        out[strlen("2026-03-01")] = '\0'; /* a date cell cannot tell midnight from no time */
     return true;
 }
 
@@ -226,7 +228,7 @@ bool fc_local_parse_date(const char *text, bool month_first, const char *languag
 
     if (!read_parts(text, language, &parts))
         return false;
-    unsigned count = arrange(&parts, month_first, date);
+    unsigned count = order_date_parts(&parts, month_first, date);
     if (count == 0 || (count == 2 && parts.has_time) || date[MONTH] > MONTHS)
         return false;
     (void)snprintf(iso, sizeof iso, "%04u-%02u-%02uT%02u:%02u:%02u", date[YEAR], date[MONTH],
