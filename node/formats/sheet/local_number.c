@@ -7,7 +7,7 @@
 #include "store/util/ascii.h"
 #include "store/util/text/words.h"
 
-/* Folded phrases, each between bars. */
+/* These phrases stand between bars, without case and accents, as fc_fold writes them. */
 static const char free_of_charge[] =
     "|free|free of charge|no charge|gratis|kostenlos|kostenfrei|gebuhrenfrei|unentgeltlich|"
     "gratuit|gratuite|gratuito|gratuita|sin coste|kosteloos|bezpłatnie|bezpłatny|bezpłatne|"
@@ -30,6 +30,8 @@ static const char currencies[] =
     "TMT TND TOP TRY TTD TWD TZS UAH UGX USD UYU UZS VED VES VND VUV WST XAF XCD XCG XOF XPF "
     "YER ZAR ZMW ZWG ";
 
+/* Whether the folded text is one of the phrases. It is searched for as "|text|", which takes 3 more
+ * bytes with the NUL. */
 static bool is_one_of(const char *phrases, struct fc_span text)
 {
     char phrase[FC_LOCAL_BYTES] = "|";
@@ -166,7 +168,8 @@ bool fc_local_parse_size(const char *text, bool decimal_comma, const char *unit,
     const char *point = strchr(number.digits, '.');
     double bytes = round(strtod(number.digits, NULL) * factor);
     bool is_integer = !point || strcmp(point, ".0") == 0 || strcmp(point, ".00") == 0;
-    /* Refuse an unknown unit, a fraction of a byte, and more than a double holds exactly. */
+    /* Refuse an unknown unit (factor 0), a fraction of a single byte (factor 1), and more than a
+     * double holds exactly. */
     if (factor < 1 || (factor < 2 && !is_integer) || bytes > 9e15)
         return false;
     (void)snprintf(out, FC_LOCAL_BYTES, "%.0f", bytes);

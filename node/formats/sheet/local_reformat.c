@@ -41,14 +41,18 @@ bool fc_local_parse_number(const char *text, double *value, double range[2])
     if (*end || !isfinite(*value))
         return false;
 
-    /* Work out how far the original may be from this text. Spreadsheet programs round numbers of
-     * more than 15 digits. Their scientific notation has a signed exponent, and is off by up to
-     * half of its last digit: 1.23E+15 stands for anything from 1.225E+15 to 1.235E+15. Text with
-     * more than 15 significant digits cannot have come from such a program. */
+    /* Work out how far the original number may be from this text. Spreadsheet programs round
+     * numbers of more than 15 digits. */
     double tolerance = *value < 1e15 ? 0 : *value * 1e-14;
+
+    /* A program's scientific notation has a sign after the E, and is off by up to half of its last
+     * digit: 1.23E+15 stands for anything from 1.225E+15 to 1.235E+15. The factor is slightly above
+     * 0.5 to allow for floating-point error. */
     if (*exponent && !fc_ascii_digit((uint8_t)exponent[1]))
         tolerance =
             fmax(tolerance, 0.5000001 * pow(10, strtod(exponent + 1, NULL) - (double)decimals));
+
+    /* Text with more than 15 significant digits cannot have come from such a program. */
     if (significant_digits(text, (size_t)(exponent - text)) > FC_LOCAL_PRECISION)
         tolerance = -INFINITY; /* makes the range empty */
     if (range) {
@@ -98,13 +102,15 @@ bool fc_local_is_reformatted(const char *original, const char *text)
         return len >= strlen("01.02.03") && strcmp(fc_local_canonical(original, plain[0]),
                                                    fc_local_canonical(text, plain[1])) == 0;
 
-    /* A spreadsheet program would have dropped leading and trailing zeros, so text that has them is
-     * a deliberate edit. */
+    /* `range` now has the numbers that could have been rounded to `text`, and `value` is reused for
+     * the original. A spreadsheet program would have dropped leading and trailing zeros, so text
+     * that has them is a deliberate edit. */
     const bool has_leading_zero = text[0] == '0' && fc_ascii_digit((uint8_t)text[1]);
     const bool has_trailing_zero =
         strpbrk(text, ".,") && !strpbrk(text, "eE") && text[len - 1] == '0';
     if (has_leading_zero || has_trailing_zero || !fc_local_parse_number(original, &value, NULL))
         return false;
+
     /* Another locale takes the point of 1.125 for a thousands separator, and writes 1125: the same
      * digits without the separator. */
     const bool regrouped = len == integer_len + 3 && strncmp(original, text, integer_len) == 0 &&

@@ -11,8 +11,10 @@
 #include "store/rdf/parse/read.h"
 #include "store/rdf/write/write.h"
 
-/* Imports and sheets recognise their own documents by the first bytes. These members of the JSON-LD
- * context have no effect, except to tell the origins apart. */
+/* A document's origin is recognised by its first bytes. The import of a catalogue writes the plain
+ * JSON-LD context. A document that a sheet created starts with SHEET_START. Any other document that
+ * a sheet has edited starts with EDITED_START, so that it is not mistaken for an imported one. The
+ * extra members have no other effect. */
 #define CONTEXT_START "{\"@context\":{"
 #define SHEET_START   CONTEXT_START "\"sheet\":\"urn:fedcat:sheet:\","
 #define EDITED_START  CONTEXT_START "\"@version\":1.1,"
@@ -178,7 +180,7 @@ static void mark_reached(struct fc_sheet_model *model)
     }
 }
 
-static enum fc_err reset_graph(struct fc_rdf **rdf)
+static enum fc_err clear_or_create_graph(struct fc_rdf **rdf)
 {
     if (*rdf)
         return fc_rdf_empty(*rdf);
@@ -218,6 +220,7 @@ static bool read_losslessly(struct fc_sheet_model *model, const char *key, struc
 static void read_statements(struct fc_sheet_model *model, const char *key, struct fc_span document)
 {
     bool is_read = false;
+    /* fc_dcat_is_split recognises the documents into which an import splits a catalogue. */
     if (fc_sheet_is_origin_of(document))
         model->origin = FC_ORIGIN_SHEET;
     else if (fc_dcat_is_split(document))
@@ -225,7 +228,7 @@ static void read_statements(struct fc_sheet_model *model, const char *key, struc
     else
         model->origin = FC_ORIGIN_OTHER;
 
-    model->err = reset_graph(&model->loaded);
+    model->err = clear_or_create_graph(&model->loaded);
     /* An imported document has a fixed layout, which a fast reader handles. If that leaves
      * `is_read` false, the general JSON-LD parser is tried. */
     if (model->err == FC_OK && model->origin == FC_ORIGIN_IMPORT)
@@ -238,7 +241,7 @@ static void read_statements(struct fc_sheet_model *model, const char *key, struc
     fc_rdf_destroy(model->loaded);
     model->loaded = NULL;
     if (model->err == FC_OK)
-        model->err = reset_graph(&model->loaded);
+        model->err = clear_or_create_graph(&model->loaded);
     if (model->err == FC_OK && fc_dcat_entry_describe(model->loaded, &entry, NULL) == FC_E_NOMEM)
         model->err = FC_E_NOMEM;
 }
@@ -285,8 +288,8 @@ static void build_nodes(struct fc_sheet_model *model, const char *key)
                                string_of(fc_rdf_term(model->loaded, triple->p).text), value);
     }
 
-    /* Nodes that are unreachable from the start must survive, unlike those that an edit cuts
-     * off. */
+    /* Mark the nodes that the subject does not reach even before any edit. They are written back as
+     * they are, whereas nodes that an edit cuts off are dropped. */
     mark_reached(model);
     for (struct fc_sheet_node *node = model->nodes; node; node = node->next)
         node->detached = !node->reached;
@@ -318,7 +321,7 @@ static struct fc_rdf_term term_of(const struct fc_sheet_node *node, char label[L
     return fc_rdf_blank(label);
 }
 
-static enum fc_err add_node(struct fc_rdf *rdf, const struct fc_sheet_node *node)
+static enum fc_err add_node_triples(struct fc_rdf *rdf, const struct fc_sheet_node *node)
 {
     char subject_label[LABEL_BYTES], object_label[LABEL_BYTES];
     const struct fc_rdf_term subject = term_of(node, subject_label);
@@ -345,6 +348,7 @@ static enum fc_err write_json(struct fc_sheet_model *model, struct fc_buf *out)
     fc_rdf_json_context(json);
     fc_json_array(json, "@graph");
     enum fc_err err = FC_E_NOMEM;
+    /* "b" is the prefix for the labels of blank nodes. */
     if (json)
         err = fc_rdf_json_nodes(json, model->written,
                                 fc_rdf_find_iri(model->written, model->subject->iri), "b", &work);
@@ -369,11 +373,11 @@ enum fc_err fc_sheet_model_write(struct fc_sheet_model *model, struct fc_buf *ou
 
     enum fc_err err = model->err;
     if (err == FC_OK)
-        err = reset_graph(&model->written);
+        err = clear_or_create_graph(&model->written);
     mark_reached(model);
     for (const struct fc_sheet_node *node = model->nodes; node && err == FC_OK; node = node->next)
         if (node->reached)
-            err = add_node(model->written, node);
+            err = add_node_triples(model->written, node);
 
     /* Insert the origin's marker without moving the JSON, which begins with CONTEXT_START. `start`
      * is CONTEXT_START plus the marker, so leave a gap of the marker's length in front, and

@@ -29,10 +29,12 @@ struct fc_sheet_node {
 
 /* What produced the entry's document. */
 enum fc_sheet_origin {
-    FC_ORIGIN_SHEET,
+    FC_ORIGIN_SHEET,  /* the import of a sheet; also any new entry */
     FC_ORIGIN_IMPORT, /* the import of a catalogue */
-    FC_ORIGIN_OTHER,
-    FC_ORIGIN_READ_ONLY, /* signed, or not fully understood: only its description was loaded */
+    FC_ORIGIN_OTHER,  /* anything else that can be edited */
+    /* The document is signed, or cannot be parsed without loss, so it must not be rewritten. The
+     * model holds only the DCAT description that is derived from it. */
+    FC_ORIGIN_READ_ONLY,
 };
 
 /* A zeroed model is empty and ready to use. */
@@ -46,7 +48,9 @@ struct fc_sheet_model {
     const struct fc_sheet_node *main_plan;
     uint32_t node_count;
     enum fc_sheet_origin origin;
-    bool has_parts; /* the dataset is split into parts, so the graph lacks some of its files */
+    /* The dataset is so large that it keeps distributions in further entries, called parts. The
+     * graph lacks those distributions. */
+    bool has_parts;
     enum fc_err err;
 };
 

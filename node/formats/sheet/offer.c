@@ -1,5 +1,11 @@
-/* Imports one offer: loads its entry, checks the export token, applies the rows, writes the new
- * document, and passes the result to the sink. */
+/* Imports one offer from a sheet. `group` lists the offer's rows. The published entry, if there is
+ * one, is loaded into `reading->model` as an editable graph, and the rows' cells are applied to it.
+ * If that changes anything, the graph is written as a new document. The outcome goes to the
+ * caller's callbacks in `reading->sink`.
+ *
+ * Problems with the offer are not returned as error codes. They go to fc_sheet_report, whose bool
+ * argument is true for a warning. An error sets `reading->failed`, and affects only this offer.
+ * `reading->merged.index` is the offer's first row. */
 
 #include "node/formats/sheet/offer_cells.h"
 #include "node/formats/sheet/offer_fields.h"
@@ -91,7 +97,8 @@ static enum fc_err write_entry(struct fc_sheet_reading *reading, const char *key
     return err == FC_E_NOMEM ? err : FC_OK;
 }
 
-/* Fetches the published entry, if there is one, into the model, and resets the offer's state. */
+/* Loads the published entry, if there is one, into the model, and resets the offer's state. An
+ * entry that was blocked and has lost its document (FC_E_WITHHELD) counts as new. */
 static enum fc_err load_entry(struct fc_sheet_reading *reading, const char *key)
 {
     const struct fc_sheet_sink *sink = reading->sink;
@@ -110,7 +117,8 @@ static enum fc_err load_entry(struct fc_sheet_reading *reading, const char *key)
     return reading->model.err;
 }
 
-/* An fc_sheet_trial: applies the rows silently, and returns whether they are valid. */
+/* Applies the rows without reporting anything, and returns whether they are valid. This changes the
+ * model, which must be loaded again afterwards. */
 static bool try_rows(struct fc_sheet_reading *reading)
 {
     reading->silent = true;
@@ -125,7 +133,7 @@ static enum fc_err apply_rows(struct fc_sheet_reading *reading, const struct fc_
                               const char *key)
 {
     enum fc_err err = load_entry(reading, key);
-    reading->exported = 0;
+    reading->exported = 0; /* the export's version, which the token check sets */
     if (err == FC_OK && fc_part_is(fc_span_str(key)))
         fc_sheet_report(
             reading, &(struct fc_sheet_cell){.row = group->first}, "not_editable", false,
@@ -137,7 +145,7 @@ static enum fc_err apply_rows(struct fc_sheet_reading *reading, const struct fc_
     if (err != FC_OK || reading->failed)
         return err;
     if (!fc_sheet_collect_cells(reading, group) || reading->failed)
-        return FC_OK; /* the caller checks the model's error */
+        return FC_OK; /* if memory ran out, the caller finds that in `model.err` */
 
     /* The token of an exported row shows whether the entry has changed since the export. If it has,
      * the check applies the rows on trial, to see whether they would undo that change. */

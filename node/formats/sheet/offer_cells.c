@@ -19,6 +19,8 @@ static void append_cell(struct fc_sheet_model *model, struct fc_sheet_cell **lis
  * everyone. */
 static void check_audience(struct fc_sheet_reading *reading, const struct fc_sheet_cell *cell)
 {
+    /* `label` says whether the column's heading is about visibility. The check is skipped if the
+     * user has stated an audience with --for or --public. */
     const enum fc_audience_label label = cell->column->label;
     if (reading->options->audience_stated || reading->failed ||
         !fc_audience_asks_secrecy(label, fc_span_str(cell->text)))
@@ -34,8 +36,8 @@ static void check_audience(struct fc_sheet_reading *reading, const struct fc_she
                     cell->text);
 }
 
-/* Files a row's cells by slot. Those that are not about a file are also added to `merged`, which
- * combines all rows of the offer. */
+/* Sorts a row's cells into their slots. Those that do not describe a distribution are also added to
+ * `reading->merged`, which combines all rows of the offer. */
 static void collect_row(struct fc_sheet_reading *reading, struct fc_sheet_row *row)
 {
     const struct fc_workbook *book = &reading->book;
@@ -58,12 +60,14 @@ static void collect_row(struct fc_sheet_reading *reading, struct fc_sheet_row *r
         }
 
         check_audience(reading, &cell);
+        /* Warn if a column that is not imported holds a status such as "discontinued". */
         if (!column->used && fc_sheet_find_status(cell.text))
             fc_sheet_report(reading, &cell, "unclear_value", true,
                             "\"%.60s\" is not imported, so the offer looks current: call the "
                             "column \"Service status\"",
                             cell.text);
 
+        /* The parsers for a service's values get ordinary spaces in place of no-break ones. */
         if (column->used && fc_sheet_is_service_value(column->meaning.field))
             cell.text = fc_sheet_plain_spaces(&reading->model, cell.text);
         if (column->used)
@@ -83,6 +87,8 @@ bool fc_sheet_collect_cells(struct fc_sheet_reading *reading, const struct fc_sh
         (struct fc_sheet_row){group->first, present, fc_sheet_alloc(model, cells_bytes)};
     reading->row_count = 0;
 
+    /* An offer's rows may come from several worksheets. In `merged`, a slot is present if any of
+     * them has a column for it. */
     for (size_t at = group->first; at && model->err == FC_OK; at = reading->next_rows[at]) {
         struct fc_sheet_row *row = &reading->rows[reading->row_count++];
         *row = (struct fc_sheet_row){at, fc_sheet_layout_of(reading, at)->present,

@@ -5,15 +5,18 @@
 
 #include "node/formats/sheet/reading.h"
 
-/* Sorts the cells of a group into `reading->rows` and `reading->merged`. Returns false if memory
- * ran out. */
+/* Collects the cells of one offer, whose rows `group` lists. `reading->rows` gets the cells of each
+ * row. `reading->merged` gets the distinct cells of all rows, except those that describe files
+ * (distributions). Returns false if memory ran out. */
 bool fc_sheet_collect_cells(struct fc_sheet_reading *reading, const struct fc_sheet_group *group);
 
 /* Whether any row of the offer has a cell for the field. */
 bool fc_sheet_any_row_has(const struct fc_sheet_reading *reading, enum fc_sheet_field_id field);
 
-/* Supplies a default for a field. If the sheet has no column for the field, `cells` are applied to
- * `node` now. If its column is empty, they fill it and are applied with it. */
+/* Supplies `cells` as the default value of a field. If the sheet has no column for the field, they
+ * are applied to `node` at once. If it has a column in which the offer's cells are empty, the
+ * default takes their place, and is applied later with the other columns. Otherwise nothing
+ * happens. */
 void fc_sheet_supply_cells(struct fc_sheet_reading *reading, struct fc_sheet_node *node,
                            enum fc_sheet_field_id field, struct fc_sheet_cell *cells);
 

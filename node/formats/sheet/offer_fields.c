@@ -22,7 +22,8 @@
 
 enum { KIND_UNKNOWN = -1 };
 
-/* Returns the fc_sheet_kind that a name or an IRI stands for, or KIND_UNKNOWN. */
+/* Returns the fc_sheet_kind (dataset, API or service) that a name or an IRI stands for, or
+ * KIND_UNKNOWN. */
 static int kind_named(const char *text)
 {
     static const char *const apis[] = {"API", "APIs", "REST API", "Web API", "DataService", NULL};
@@ -103,8 +104,10 @@ static void patch_kind(struct fc_sheet_reading *reading)
         fc_sheet_record_change(reading, cells->column->heading);
 }
 
-/* For an API or a service without files, applies the format to the offer itself, and uses the
- * access URL as its endpoint or web page. */
+/* The format and the access URL normally describe a file (a distribution). For an API or a service
+ * without files, this applies the format to the offer itself, and uses the access URL as its
+ * endpoint or web page. The cells are taken out of the rows, so that no file is created from them
+ * later. */
 static void patch_fileless(struct fc_sheet_reading *reading)
 {
     struct fc_sheet_node *subject = reading->model.subject;
@@ -113,7 +116,8 @@ static void patch_fileless(struct fc_sheet_reading *reading)
     if (kind == FC_SHEET_DATASET || fc_sheet_first_link(subject, &fc_sheet_distribution))
         return;
 
-    /* The rows do describe a file if they have both URLs, or any other cell for files. */
+    /* The rows do describe a file if they give an access URL in addition to the endpoint or web
+     * page, or fill any other column for files. */
     if (fc_sheet_any_row_has(reading, FC_COL_ACCESS_URL) && fc_sheet_any_row_has(reading, target))
         return;
     for (enum fc_sheet_field_id field = 0; field < FC_COLS; field++)
@@ -132,10 +136,10 @@ static void patch_fileless(struct fc_sheet_reading *reading)
         fc_sheet_supply_cells(reading, subject, target, urls);
 }
 
-/* Whether the sheet is an export of release 0.4 or earlier: it has an export token, but none of the
- * buyers' columns. Such an export shows the first price plan under "Price", even if that has a
- * name. */
-static bool is_earlier_export(const struct fc_sheet_reading *reading)
+/* Whether the sheet is an export of release 0.4 or earlier. It then has the token that exports put
+ * in each row, but none of the newer columns for buyers of services. Such an export shows the first
+ * price plan under "Price", whereas later ones prefer a plan without a name. */
+static bool is_legacy_export(const struct fc_sheet_reading *reading)
 {
     for (size_t i = 0; i < reading->slot_count; i++)
         if (fc_sheet_is_buyers_field(reading->slots[i].field))
@@ -156,7 +160,7 @@ static struct fc_sheet_statement *find_closest_link(struct fc_sheet_reading *rea
     const int plans = fc_sheet_slot_of(reading, FC_COL_PLANS);
     const bool has_plans = is_price && plans >= 0 && reading->merged.present[plans];
     const struct fc_sheet_statement *main_plan =
-        is_price && !is_earlier_export(reading) ? fc_sheet_main_plan(reading->model.subject) : NULL;
+        is_price && !is_legacy_export(reading) ? fc_sheet_main_plan(reading->model.subject) : NULL;
 
     for (struct fc_sheet_statement *each = fc_sheet_first_link(reading->model.subject, via); each;
          each = fc_sheet_find_link(each->next, each->predicate)) {
@@ -182,8 +186,8 @@ static struct fc_sheet_statement *find_closest_link(struct fc_sheet_reading *rea
 }
 
 /* If the offer names its provider with a literal, moves that name into the new `provider` node. */
-static void absorb_name(struct fc_sheet_model *model, const char *predicate,
-                        struct fc_sheet_node *provider)
+static void move_provider_name(struct fc_sheet_model *model, const char *predicate,
+                               struct fc_sheet_node *provider)
 {
     const struct fc_sheet_statement *name = fc_sheet_find(model->subject->first, predicate);
     if (!name)
@@ -219,7 +223,7 @@ static void patch_nested(struct fc_sheet_reading *reading, const struct fc_sheet
         return;
     if (!link) {
         if (via == fc_sheet_fields[FC_COL_SEAT].via)
-            absorb_name(model, fc_sheet_predicate(model->subject, via), node);
+            move_provider_name(model, fc_sheet_predicate(model->subject, via), node);
         fc_sheet_add_statement(model, model->subject, fc_sheet_predicate(model->subject, via),
                                fc_sheet_link(node));
     } else if (!node->iri && has_only_types(node)) {
@@ -259,7 +263,8 @@ static const bool *leave_out_service_cells(struct fc_sheet_reading *reading)
     return present ? present : reading->merged.present;
 }
 
-/* Buyers cannot compare a price per month that has no currency. */
+/* Warns if a changed offer has a price with a unit but no currency, because buyers cannot compare
+ * it. fc_sheet_property_text takes local names of properties, with a space on each side. */
 static void check_currency(struct fc_sheet_reading *reading)
 {
     const struct fc_sheet_node *plan = reading->model.main_plan;
@@ -287,6 +292,7 @@ static void check_offices(struct fc_sheet_reading *reading)
                         "\"Registered office\" and \"Headquarters\"");
 }
 
+/* Applies the price's columns to the main plan, and then the column "Other plans". */
 static void patch_plans(struct fc_sheet_reading *reading)
 {
     const int slot = fc_sheet_slot_of(reading, FC_COL_PLANS);
