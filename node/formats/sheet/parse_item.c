@@ -1,4 +1,6 @@
-/* Converts one item of a cell to an RDF value, according to the type of its field. */
+/* Converts one item of a cell to an RDF value, according to the type of its field. An item is one
+ * element of a list, or the whole text if the field is not a list. `field->property.range` is the
+ * class that a new node gets, and `model->subject` is the offer. */
 
 #include "node/formats/sheet/service.h"
 #include "node/formats/sheet/translation.h"
@@ -34,30 +36,37 @@ static struct fc_sheet_node *read_named_node(struct fc_sheet_reading *reading,
                                              const struct fc_sheet_cell *cell, const char *item)
 {
     struct fc_sheet_model *model = &reading->model;
-    const char *name = NULL, *iri = fc_sheet_listed_iri(model, field, item, &name);
+    /* If the item is in the field's list of codes or themes, `listed_name` gets its English
+     * name. */
+    const char *listed_name = NULL, *iri = fc_sheet_listed_iri(model, field, item, &listed_name);
     if (!iri && !strchr(item, ' '))
         iri = fc_sheet_parse_url(model, item);
-    bool is_identified = iri != NULL; /* the item itself gave the IRI */
+    bool item_gave_iri = iri != NULL; /* the item itself gave the IRI */
+    /* The cell's hyperlink counts only if this is the cell's only item. */
     if (!iri && cell->link[0] && strcmp(item, cell->text) == 0)
         iri = fc_sheet_parse_url(model, cell->link);
-    if (!iri && !name && field->examples)
+    /* Only fields whose values should come from a list have examples. */
+    if (!iri && !listed_name && field->examples)
         fc_sheet_report(reading, cell, "unknown_value", true,
                         "\"%.80s\" is not in the list for this column and is kept as text: use a "
                         "value such as %s, or a URL",
                         item, field->examples);
 
-    /* DCAT-AP's shapes require agents and concepts (skos:Concept, such as themes) to have a name,
-     * so one that is only an IRI gets no class. Nor does a link to the offer itself. */
+    /* DCAT-AP's shapes require every agent and every concept (skos:Concept, such as a theme) to
+     * have a name. If we know only the IRI of one, we link to it without stating its class, so that
+     * the rule does not apply. A link to the offer itself gets no class either, because that would
+     * become a class of the offer. */
     bool is_agent = field->type == FC_VALUE_AGENT;
     bool is_concept =
         field->property.range && strcmp(fc_iri_local(field->property.range), "Concept") == 0;
     bool is_bare_link = (iri && strcmp(iri, model->subject->iri) == 0) ||
-                        (is_identified && !name && (is_agent || is_concept));
+                        (item_gave_iri && !listed_name && (is_agent || is_concept));
     struct fc_sheet_node *node =
         fc_sheet_node(model, iri, is_bare_link ? NULL : field->property.range);
-    /* If the item gave the IRI, only a concept needs a label too. Any other item becomes the
-     * label. */
-    if (is_bare_link || (is_identified && !is_concept))
+
+    /* A node whose IRI came from the item needs no label, unless it is a concept. All other nodes
+     * are labelled with the listed name, or else with the item's text. */
+    if (is_bare_link || (item_gave_iri && !is_concept))
         return node;
 
     const char *predicate = LABEL;
@@ -65,8 +74,9 @@ static struct fc_sheet_node *read_named_node(struct fc_sheet_reading *reading,
         predicate = FC_FOAF "name";
     else if (is_concept || field->type == FC_VALUE_PLACE)
         predicate = PREFERRED_LABEL;
-    fc_sheet_add_statement(model, node, predicate,
-                           fc_sheet_literal(name ? name : item, "", name ? "en" : ""));
+    fc_sheet_add_statement(
+        model, node, predicate,
+        fc_sheet_literal(listed_name ? listed_name : item, "", listed_name ? "en" : ""));
     return node;
 }
 

@@ -9,10 +9,13 @@
 
 #include "node/formats/sheet/service.h"
 
+/* One value of the property. */
 struct value {
     struct value *next;
     struct fc_sheet_statement *statement;
     const char *shown; /* as a cell would show it */
+    /* `is_new`: it comes from the cells and is not yet in the entry. `is_kept`: an item in the
+     * cells stands for it. */
     bool is_new, is_kept;
 };
 
@@ -63,8 +66,13 @@ static bool has_column(const struct fc_sheet_reading *reading, enum fc_sheet_fie
     return false;
 }
 
-/* A column without a tag stands for untagged text. If the node has none, it stands for the language
- * in the options, or else for the node's only language that has no column of its own. */
+/* Returns the language of the node's values that a slot stands for. A heading such as "Title (de)"
+ * states it. For a plain "Title", the first of these rules that applies decides:
+ * 1. If the node has untagged text, the column stands for that, and the result is "".
+ * 2. If the options name a language that has no column of its own, it is that language.
+ * 3. If the cell is `filled`, and exactly one of the node's languages has no column, it is that
+ * one.
+ * 4. Otherwise the result is "". */
 const char *fc_sheet_slot_language(const struct fc_sheet_reading *reading,
                                    const struct fc_sheet_node *node,
                                    const struct fc_sheet_slot *slot, bool filled)
@@ -121,8 +129,10 @@ static struct value *keep_matching(const struct patch *patch, const char *text)
     return first;
 }
 
-/* Keeps and returns the old value that a spreadsheet program may have reformatted as this item, or
- * returns NULL. It warns, unless the item is a date or number with the same meaning. */
+/* Looks for an old value that a spreadsheet program may have reformatted as `item`, such as 1.10 as
+ * 1.1. Marks it as kept and returns it, or returns NULL. `parsed` is the item in standard form. A
+ * date, size or price with an equal value is kept silently, and any other match causes a
+ * warning. */
 static struct value *keep_reformatted(const struct patch *patch, const struct fc_sheet_cell *cell,
                                       const char *item, const char *parsed)
 {
@@ -162,7 +172,8 @@ static struct value *read_item(struct patch *patch, const struct fc_sheet_cell *
 {
     struct fc_sheet_model *model = &patch->reading->model;
     struct value *value = keep_matching(patch, item);
-    /* Match an exported price such as 1,125 before parsing it, because it would be ambiguous. */
+    /* An export in German, say, writes the price 1.125 as 1,125. The parser would reject that as
+     * ambiguous, so first translate it back and compare it with the old values. */
     if (!value && fc_sheet_fields[patch->field].type == FC_VALUE_PRICE &&
         fc_local_has_decimal_comma(fc_sheet_layout_of(patch->reading, cell->row)->language))
         value = keep_matching(patch, fc_sheet_from_local(model, patch->field, item));
@@ -196,8 +207,8 @@ static struct value *read_item(struct patch *patch, const struct fc_sheet_cell *
     return value;
 }
 
-/* Returns false, after reporting it, if the cell holds an error value or text that an export
- * shortened. */
+/* Reports an error and returns false if the cell holds a formula's error, or text that an export
+ * shortened. Such text is very long, and ends with FC_SHEET_CUT_MARK. */
 static bool check_readable(struct fc_sheet_reading *reading, const struct fc_sheet_cell *cell)
 {
     size_t len = strlen(cell->text), mark_len = strlen(FC_SHEET_CUT_MARK);
@@ -215,9 +226,9 @@ static bool check_readable(struct fc_sheet_reading *reading, const struct fc_she
     return false;
 }
 
-/* Whether an item such as "n/a" stands for no value. If an old value has this very text, it is
- * marked as kept instead. */
-static bool is_placeholder(const struct patch *patch, const char *item)
+/* Returns true if the item is a placeholder such as "n/a", which the caller skips. But if an old
+ * value has exactly this text, that value is marked as kept and the result is false. */
+static bool handle_placeholder(const struct patch *patch, const char *item)
 {
     enum fc_sheet_value_type type = fc_sheet_fields[patch->field].type;
     if (fc_sheet_is_service_value(patch->field))
@@ -254,7 +265,7 @@ static bool read_cells(struct patch *patch, const struct fc_sheet_cell *cells)
             return false;
         for (const char *item = fc_sheet_next_item(&reading->model, &items); item;
              item = fc_sheet_next_item(&reading->model, &items)) {
-            if (is_placeholder(patch, item))
+            if (handle_placeholder(patch, item))
                 continue;
             const struct value *value = read_item(patch, cell, item);
             if (!value)
@@ -293,8 +304,8 @@ static bool rename_agent(const struct patch *patch)
     return true;
 }
 
-/* Lets a new certificate, company or plan inherit the hidden statements of the old value that it is
- * an edit of. */
+/* If `added` is an edited form of a certificate, company or plan that is about to be removed,
+ * copies to it those statements of the old node that no cell shows. */
 static void keep_details(const struct patch *patch, const struct value *added)
 {
     for (const struct value *old = patch->values; old && !old->is_new; old = old->next)

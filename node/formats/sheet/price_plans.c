@@ -16,8 +16,9 @@ static bool has_plan_name(const char *item, struct fc_span name)
            item[name.len + strspn(item + name.len, " ")] == ':';
 }
 
-/* A plan without a name may always be the main plan. A named one may only if all plans have names,
- * and "Other plans" does not account for it. */
+/* Whether the column "Price" may describe this plan of the published entry. `others` are the cells
+ * of "Other plans". A plan without a name always qualifies. A named plan qualifies only if the
+ * entry has no unnamed plan, and `others` does not list it. */
 bool fc_sheet_may_be_main_plan(struct fc_sheet_model *model, const struct fc_sheet_cell *others,
                                const struct fc_sheet_node *plan)
 {
@@ -57,7 +58,8 @@ const char *fc_sheet_read_unit(const struct fc_sheet_item *item)
     return item->text;
 }
 
-/* A price or a set-up fee. In a pair of them, the price is first. */
+/* A price or a set-up fee. In an array `charges[2]`, element 0 is the price and element 1 is the
+ * fee, which is zeroed if there is none. */
 struct charge {
     struct fc_sheet_statement amount; /* a decimal, or "on request" without a datatype */
     const char *unit;                 /* as it was typed; may be "" */
@@ -89,7 +91,8 @@ static struct fc_sheet_statement new_fee(struct fc_sheet_model *model, const str
     return fc_sheet_link(node);
 }
 
-/* A fee has no currency of its own: offer_price.c gives it to the plan. */
+/* Parses the set-up fee of the main plan. A currency in its text is ignored here, because
+ * offer_price.c stores that on the plan. */
 bool fc_sheet_parse_fee(const struct fc_sheet_item *item, struct fc_sheet_statement *value)
 {
     struct charge charge;
@@ -117,13 +120,13 @@ static bool is_nonzero_amount(const struct charge *charge)
 static const char *currency_of(const struct fc_sheet_item *item, const struct charge charges[2])
 {
     struct fc_sheet_model *model = &item->reading->model;
-    const char *first = charges[0].currency, *second = charges[1].currency;
-    const char *currency = first[0] ? first : second;
+    const char *price_currency = charges[0].currency, *fee_currency = charges[1].currency;
+    const char *currency = price_currency[0] ? price_currency : fee_currency;
     if (!currency[0] && !is_nonzero_amount(&charges[0]) && !is_nonzero_amount(&charges[1]))
         return "";
     if (!currency[0])
         currency = fc_sheet_property_text(model->main_plan, " priceCurrency ");
-    if (currency[0] && (!second[0] || strcmp(currency, second) == 0))
+    if (currency[0] && (!fee_currency[0] || strcmp(currency, fee_currency) == 0))
         return fc_sheet_copy(model, fc_span_str(currency));
     fc_sheet_report(item->reading, item->cell, "unclear_value", false,
                     "the plan \"%.80s\" needs one currency: write it like " EXAMPLE, item->text);
@@ -161,7 +164,8 @@ bool fc_sheet_parse_plan(const struct fc_sheet_item *item, struct fc_sheet_state
     struct fc_sheet_model *model = &item->reading->model;
     const char *colon = strrchr(item->text, ':');
     struct charge charges[2] = {0};
-    if (!colon || colon == item->text) { /* only its name tells it from the main plan */
+    /* A name is required, because a plan without one would be taken for the main plan. */
+    if (!colon || colon == item->text) {
         fc_sheet_report(item->reading, item->cell, "unclear_value", false,
                         "the plan \"%.80s\" has no name: write it like " EXAMPLE, item->text);
         return false;

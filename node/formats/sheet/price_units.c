@@ -15,11 +15,11 @@ static const struct fc_code *find_term(struct fc_span text)
 {
     static const char *const translated[] = {"hour", "month", "year", FC_SERVICE_ONCE};
     const struct fc_code *term = fc_code_find(FC_CODES_PRICE_TERM, text);
-    const struct fc_span short_form =
+    const struct fc_span without_final_dot =
         fc_span(text.data, fc_span_ends(text, ".") ? text.len - 1 : text.len);
     for (size_t i = 0; !term && i < sizeof translated / sizeof translated[0]; i++)
         if (fc_service_word_is(text, translated[i]) ||
-            fc_service_word_is(short_form, translated[i]))
+            fc_service_word_is(without_final_dot, translated[i]))
             term = fc_code_find(FC_CODES_PRICE_TERM, fc_span_str(translated[i]));
     return term;
 }
@@ -68,6 +68,8 @@ static bool is_filler(struct fc_span word)
            fc_local_parse_currency(word, currency);
 }
 
+/* Writes the standard form of a unit, and returns false if the text is not a known unit. The text
+ * is first looked up as a whole, and then word by word. */
 bool fc_sheet_price_unit(struct fc_span text, char out[FC_LOCAL_BYTES])
 {
     const struct fc_code *period = NULL, *full_match = find_term(text);
@@ -104,6 +106,8 @@ static bool is_amount(const char *text)
            fc_local_parse_price(text, true, digits, currency);
 }
 
+/* Splits "250 €/month" into `amount` ("250 €") and the unit ("month"), which is returned. If there
+ * is no unit, `amount` gets the whole text and the result is "". */
 const char *fc_sheet_split_price(const char *text, char amount[FC_LOCAL_BYTES])
 {
     char unit[FC_LOCAL_BYTES];
@@ -118,7 +122,8 @@ const char *fc_sheet_split_price(const char *text, char amount[FC_LOCAL_BYTES])
             continue;
         const struct fc_span before = fc_ascii_trim(fc_span(text, at));
         (void)snprintf(amount, FC_LOCAL_BYTES, "%.*s", (int)before.len, before.data);
-        /* After a slash, any word is a unit, but not a second price. */
+        /* After a space, only a known unit counts. After a slash, an unknown word counts too, but
+         * not a bare number ("10/20") or a sum ("10/month + 5"). */
         const bool has_word =
             text[at] == '/' && rest[strspn(rest, "0123456789/.,- ")] && !strchr(rest, '+');
         if (is_amount(amount) && (has_word || fc_sheet_price_unit(fc_span_str(rest), unit)))

@@ -42,6 +42,8 @@ bool fc_sheet_is(struct fc_span bytes)
     /* The sample may be cut anywhere, so use the rows that were read before any error. */
     enum fc_err err = fc_workbook_read(
         bytes, &(struct fc_workbook_options){.is_heading = fc_heading_is_known}, &book);
+    /* The first cell is checked again, because it has now been decoded to UTF-8. Text counts as a
+     * sheet if a row has at least two known headings. */
     if (err != FC_E_NOMEM && book.is_csv && book.row_count > 0 &&
         !begins_like_a_document(fc_span_str(fc_workbook_text(&book, book.cells[0].text))))
         fields = fc_sheet_find_headings(&book, 0, &row, &language);

@@ -1,9 +1,13 @@
-/* The state of fc_sheet_read, shared by its steps: finding the columns (layout.c), grouping rows
- * into offers (keys.c), checking their export tokens (row_token.c), and applying their cells to
- * entries (offer.c and the files that it calls).
+/* The state of fc_sheet_read, which imports a spreadsheet of offers. Its steps are: finding the
+ * columns (layout.c), grouping rows into offers (keys.c), checking their export tokens
+ * (row_token.c), and applying their cells to entries (offer.c and the files that it calls).
  *
- * Rows are given as indexes into the workbook's `rows`. The model owns the current offer's cells,
- * and the strings that these functions allocate. */
+ * A field is what a column means, such as the title. An item is one element of a list in a cell. A
+ * file is a distribution of an offer, and each has its own row. An export token is a cell that
+ * records the state of an entry when it was exported.
+ *
+ * Rows are given as indexes into the workbook's `rows`. The model, which is the current entry as an
+ * editable graph, owns that offer's cells and the strings that these functions allocate. */
 #ifndef FC_NODE_FORMATS_SHEET_READING_H
 #define FC_NODE_FORMATS_SHEET_READING_H
 
@@ -38,9 +42,11 @@ struct fc_sheet_column {
     bool used;                    /* the column is imported */
     bool reported;                /* its missing heading has been reported */
     enum fc_audience_label label; /* whether the heading is about who may see an offer */
-    uint16_t slot;
-    struct fc_heading meaning; /* the parsed heading */
-    uint8_t evidence;   /* a bit for each convention that is the only valid one for some cell */
+    uint16_t slot;                /* an index into the reading's `slots` */
+    struct fc_heading meaning;    /* the parsed heading */
+    /* A convention's bit is set if some cell is valid only under that convention, as 31/01/2026
+     * is. */
+    uint8_t evidence;
     uint8_t convention; /* the chosen convention, or 0 if undecided */
 };
 
@@ -58,13 +64,15 @@ struct fc_sheet_cell {
     struct fc_sheet_cell *next;           /* of the same slot */
     const struct fc_sheet_column *column; /* NULL if the text is a default */
     size_t row;                           /* in the workbook's rows */
-    const char *text, *link;
+    const char *text, *link;              /* `link` is the cell's hyperlink, or "" */
     enum fc_cell_kind kind;
-    uint8_t unit;                 /* as in struct fc_cell */
-    const char *published;        /* in a report: the entry's value, to compare with; or NULL */
-    enum fc_sheet_field_id field; /* in a report: what it is about if the column is missing */
+    uint8_t unit;          /* an index into the workbook's `units` */
+    const char *published; /* in a report: the entry's value, to compare with; or NULL */
+    /* Only in reports: the field that the problem is about, if `column` is NULL. */
+    enum fc_sheet_field_id field;
 };
 
+/* The cells of one row, sorted into slots. */
 struct fc_sheet_row {
     size_t index;
     const bool *present;          /* by slot: whether the row's worksheet has a column for it */
@@ -79,7 +87,7 @@ struct fc_sheet_group {
 
 struct fc_sheet_reading {
     const struct fc_sheet_options *options;
-    const struct fc_sheet_sink *sink;
+    const struct fc_sheet_sink *sink; /* the caller's callbacks */
     struct fc_workbook book;
     struct fc_sheet_layout layouts[FC_WORKSHEETS_MAX];
     struct fc_sheet_slot slots[FC_SHEET_SLOTS_MAX];
@@ -89,7 +97,7 @@ struct fc_sheet_reading {
     uint32_t *next_rows;             /* by row: the next one of its offer, or 0 */
     struct fc_spill_text keys;       /* the groups' keys, each NUL-terminated */
     struct fc_buf current, document; /* the offer's published document, and its new one */
-    struct fc_buf warnings;          /* about rows, until fc_sheet_report_warnings */
+    struct fc_buf warnings;          /* held back until fc_sheet_report_warnings */
 
     /* The offer being read. */
     struct fc_sheet_model model;
@@ -97,17 +105,17 @@ struct fc_sheet_reading {
     struct fc_sheet_row merged; /* the distinct cells of all its rows, except those for files */
     size_t row_count;
     bool is_new;       /* no document is published under its key */
-    bool withheld;     /* that is because a block deleted the document */
+    bool withheld;     /* it counts as new because it was blocked and its document deleted */
     bool failed;       /* an error was reported */
-    bool skipped;      /* its rows are unedited and outdated */
+    bool skipped;      /* its rows are an unedited export, and the entry has changed since */
     bool silent;       /* the rows are only being tried out: report nothing */
-    uint64_t exported; /* as in struct fc_sheet_offer */
+    uint64_t exported; /* the feed's version when its rows were exported, or 0 if unknown */
     const char *changes[FC_SHEET_SLOTS_MAX + 1]; /* the headings of the columns that changed it */
     size_t change_count;
 };
 
-/* Reports a problem with a cell; an error fails the offer. A cell without a column stands for its
- * row, and NULL for the file. */
+/* Reports a problem. Unless `warning` is set, it is an error and sets `reading->failed`. If `cell`
+ * has no column, the problem is about its row. If `cell` is NULL, it is about the whole sheet. */
 void fc_sheet_report(struct fc_sheet_reading *reading, const struct fc_sheet_cell *cell,
                      const char *code, bool warning, const char *format, ...)
     __attribute__((format(printf, 5, 6)));
@@ -167,7 +175,9 @@ typedef bool fc_sheet_trial(struct fc_sheet_reading *reading);
  * it called `try_rows`, after which the cells and the model must be loaded again. */
 bool fc_sheet_check_token(struct fc_sheet_reading *reading, fc_sheet_trial *try_rows);
 
-/* Appends a token in two steps, because the version is known only at the end of an export. */
+/* These two append an export token. The first writes the part that depends on the entry's rendered
+ * cells, `texts`. The second adds the feed's version, which is known only at the end of an
+ * export. */
 void fc_sheet_token_begin(struct fc_sheet_model *model, const struct fc_sheet_text *texts,
                           const struct fc_hash *participant, struct fc_buf *token);
 void fc_sheet_token_end(uint64_t version, struct fc_buf *token);
@@ -202,8 +212,8 @@ bool fc_sheet_parse(struct fc_sheet_reading *reading, enum fc_sheet_field_id fie
                     const struct fc_sheet_cell *cell, const char *item,
                     struct fc_sheet_statement *value);
 
-/* Parses a part of a cell as the kind of date or number that `field` holds. Returns NULL after
- * reporting an error. */
+/* Parses `text`, which is all or part of the cell, as the date, size or price that `field` holds.
+ * Returns its standard form, or NULL after reporting an error. */
 const char *fc_sheet_read_part(struct fc_sheet_reading *reading, const struct fc_sheet_cell *cell,
                                enum fc_sheet_field_id field, const char *text);
 

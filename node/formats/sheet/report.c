@@ -21,6 +21,8 @@ struct report {
     size_t last_row;
     uint32_t more_rows; /* further rows that were merged into this warning */
     bool other_values;  /* some of those rows had a different message */
+    /* Excerpts of the cell's text and of the published value that it is compared with, and the
+     * formatted message. */
     char value[VALUE_BYTES], published[VALUE_BYTES], message[MESSAGE_BYTES];
 };
 
@@ -56,6 +58,8 @@ static const char *excerpt(const char *text, char out[VALUE_BYTES])
     return fc_sheet_printable(out);
 }
 
+/* Passes a report to the caller's callback. `cell` is NULL if it is about the whole file; the row
+ * is then the one at which parsing failed, if any. */
 static void deliver(struct fc_sheet_reading *reading, const struct report *report,
                     const struct fc_sheet_cell *cell)
 {
@@ -87,7 +91,8 @@ static void deliver(struct fc_sheet_reading *reading, const struct report *repor
         const enum fc_sheet_field_id field =
             cell->column ? cell->column->meaning.field : cell->field;
         problem.row = row->number;
-        /* FC_COL_ID is 0, so it is also the field of a place that names none. */
+        /* A problem that concerns no field leaves `field` at 0, which is FC_COL_ID. No property is
+         * given then. */
         problem.property = field == FC_COL_ID ? NULL : fc_sheet_fields[field].property.iri;
         excerpt(fc_workbook_text(book, book->worksheets[row->worksheet].name), worksheet);
     }
@@ -152,8 +157,9 @@ void fc_sheet_report(struct fc_sheet_reading *reading, const struct fc_sheet_cel
     if (reading->silent)
         return;
 
-    /* Warnings about the layout, which come before `next_rows` is set, occur only once. Those about
-     * replaced or skipped offers are not merged, so that each offer is named. */
+    /* `next_rows` is NULL while the headings are being read. Warnings from that step occur only
+     * once, and need no merging. Warnings about replaced or skipped offers are not merged either,
+     * so that each offer is named. */
     const bool may_repeat = warning && cell && reading->next_rows &&
                             strcmp(code, "title_replaced") != 0 && strcmp(code, "outdated") != 0;
     if (!may_repeat || !defer_warning(reading, &report))
