@@ -65,6 +65,7 @@ void fc_sheet_check_retitled(struct fc_sheet_reading *reading, const struct fc_s
     struct fc_sheet_model *model = &reading->model;
     const struct fc_sheet_cell *cell = fc_sheet_cells_of(reading, &reading->merged, FC_COL_TITLE);
     const char *before = fc_sheet_render_value(model, FC_COL_TITLE, old), *after = NULL;
+    /* The rows have already been applied. Look for a related title in the old title's language. */
     for (struct fc_sheet_statement *each = fc_sheet_find(model->subject->first, old->predicate);
          each; each = fc_sheet_find(each->next, old->predicate)) {
         if (strcasecmp(each->language, old->language) != 0)

@@ -1,12 +1,13 @@
-/* The token in an exported row, which keeps an old export from undoing later changes. It has a hash
- * for each column rather than one for the row, so that columns may be deleted, and so that an edit
- * can be told from an earlier one that was already imported.
+/* Every exported row has a token in its last column, which keeps an old export from undoing later
+ * changes to the entry. The token records the entry's state at the time of the export, as a digest
+ * with one hash for each column (digest.h). Separate hashes let the user delete columns, and let an
+ * import tell a new edit from one that it has already imported.
  *
- * Its form is fc1-PARTICIPANT-KEY-COLUMNS-VERSION-CHECKz, in hexadecimal. KEY is a hash of the
- * entry's key. COLUMNS is the entry's digest (digest.h): a 2-byte number and a 3-byte hash for each
- * filled column. CHECK is a hash of all that precedes it. The letters at both ends keep a
- * spreadsheet program from taking the token for a number, or incrementing it when a row is filled
- * down. */
+ * The form is fc1-PARTICIPANT-KEY-COLUMNS-VERSION-CHECKz, in hexadecimal. KEY is a hash of the
+ * entry's key. COLUMNS is the digest: a 2-byte number and a 3-byte hash for each filled column.
+ * VERSION is the highest version of any exported entry. CHECK is a hash of all that precedes it.
+ * The letters at both ends keep a spreadsheet program from taking the token for a number, or
+ * incrementing it when a row is filled down. */
 #include <inttypes.h>
 #include <stdlib.h>
 
@@ -16,8 +17,8 @@
 #include "store/util/crypto.h"
 
 enum {
-    OWNER_CHARS = sizeof "fc1-12345678-" - 1,
-    PREFIX_CHARS = OWNER_CHARS + sizeof "12345678-" - 1,
+    OWNER_CHARS = sizeof "fc1-12345678-" - 1,            /* up to and including PARTICIPANT */
+    PREFIX_CHARS = OWNER_CHARS + sizeof "12345678-" - 1, /* up to and including KEY */
     CHECKSUM_CHARS = sizeof "-123456z" - 1,
     COLUMN_BYTES = 5,
 };
@@ -87,7 +88,8 @@ static bool parse_token(const char *token, struct fc_sheet_digest *digest, uint6
     return true;
 }
 
-/* In order of increasing preference. Another participant's token counts as TOKEN_NONE. */
+/* If an offer's rows have different tokens, the highest of these values counts. Another
+ * participant's token counts as TOKEN_NONE. */
 enum token_status { TOKEN_NONE, TOKEN_OF_ANOTHER_KEY, TOKEN_DAMAGED, TOKEN_VALID };
 
 /* Returns the best status of the tokens in an offer's rows, and fills `exported` from a valid one.
@@ -128,6 +130,7 @@ struct comparison {
     struct fc_sheet_digest current;  /* the entry as it is published now */
     struct fc_sheet_digest rows;     /* the sheet's cells */
     struct fc_sheet_digest result;   /* the current entry with the rows applied */
+    /* The rendered cells from which `current` and `result` were computed, for messages. */
     const struct fc_sheet_text *current_texts, *result_texts;
 };
 
@@ -149,10 +152,10 @@ static void report_conflict(struct fc_sheet_reading *reading, const struct compa
     }
 
     /* Long texts are shown from a word shortly before they differ. */
-    size_t same = 0, start = 0;
-    while (place.text[same] && place.text[same] == place.published[same])
-        same++;
-    for (size_t i = 0; same > CONTEXT_BYTES && i < same - CONTEXT_BYTES / 3; i++)
+    size_t common_len = 0, start = 0;
+    while (place.text[common_len] && place.text[common_len] == place.published[common_len])
+        common_len++;
+    for (size_t i = 0; common_len > CONTEXT_BYTES && i < common_len - CONTEXT_BYTES / 3; i++)
         start = place.text[i] == ' ' ? i + 1 : start;
     place.text += start;
     place.published += start;
@@ -187,6 +190,8 @@ static size_t count_overwritten(struct fc_sheet_reading *reading,
             !is_current && fc_sheet_digest_find(current, column) < current->count;
         if (column == FC_SHEET_FILES_COLUMN || was_visited)
             continue;
+        /* A column's number modulo FC_SHEET_FIELD_NUMBERS is its field. A file is a distribution of
+         * the offer. */
         const bool is_of_file =
             fc_sheet_is_file_field(column % FC_SHEET_FIELD_NUMBERS) || column == FC_COL_LICENCE;
         if (is_of_file && fc_sheet_digests_differ(current, &comparison->exported, column))
@@ -198,7 +203,9 @@ static size_t count_overwritten(struct fc_sheet_reading *reading,
             report_conflict(reading, comparison, column);
     }
 
-    /* If no column explains a change in the files, they have exchanged values. */
+    /* The hash of a column ignores the order of rows, so it stays the same if two files exchange
+     * values. FC_SHEET_FILES_COLUMN is an extra hash that detects this. It counts only if no real
+     * column has a conflict or explains the change. */
     if (count > 0 || file_column_changed || !is_overwritten(comparison, FC_SHEET_FILES_COLUMN))
         return count;
     if (report)
@@ -206,8 +213,9 @@ static size_t count_overwritten(struct fc_sheet_reading *reading,
     return 1;
 }
 
-/* Whether the rows were edited after the export. If they could be `applied`, an edit that the entry
- * already has does not count. */
+/* Whether the user edited the rows after the export. `applied` says that the rows were applied
+ * without errors to a public entry. In that case an edit does not count if the entry already has
+ * the same value, as it does when a sheet is imported twice. */
 static bool is_edited(const struct comparison *comparison, bool applied)
 {
     for (size_t i = 0; i < comparison->rows.count; i++) {
@@ -284,6 +292,9 @@ static bool check_conflicts(struct fc_sheet_reading *reading, struct comparison 
     return true;
 }
 
+/* Checks the token of the offer that is being imported, and may mark the offer as failed or
+ * skipped. The result is not the verdict: it says whether `try_rows` was called. That callback
+ * applies the rows to the model on trial, so the caller must then load the model again. */
 bool fc_sheet_check_token(struct fc_sheet_reading *reading, fc_sheet_trial *try_rows)
 {
     if (!fc_sheet_cells_of(reading, &reading->merged, FC_COL_TOKEN))
@@ -294,11 +305,13 @@ bool fc_sheet_check_token(struct fc_sheet_reading *reading, fc_sheet_trial *try_
         fc_sheet_place_of_field(reading, reading->merged.index, FC_COL_TOKEN);
     if (status == TOKEN_NONE || reading->options->force)
         return false;
-    /* If a block has deleted the document (`withheld`), there is nothing to compare with, and the
-     * rows count as a new offer. */
+    /* If the entry was blocked and its document deleted (`withheld`), there is nothing to compare
+     * with, and the rows count as a new offer. */
     if (status == TOKEN_VALID)
         return !reading->withheld && check_conflicts(reading, &comparison, try_rows);
-    if (status == TOKEN_OF_ANOTHER_KEY) { /* a copy of a row, which is another offer */
+    /* The row was normally copied and given another ID, which makes it a different offer. But the
+     * key also changes if the user deleted the ID column. */
+    if (status == TOKEN_OF_ANOTHER_KEY) {
         if (reading->is_new && !fc_sheet_place_of_field(reading, place.row, FC_COL_ID).column)
             fc_sheet_report(reading, &place, "invalid_offer", false,
                             "the ID column of this export is missing, so the offer would be "

@@ -8,7 +8,8 @@
 #include "node/formats/sheet/service_terms.h"
 #include "node/formats/sheet/service_words.h"
 
-/* An item of a cell that is being converted. */
+/* One element of the list in a cell (or its whole text, if the field is not a list), with the
+ * context needed to parse it and report problems. */
 struct fc_sheet_item {
     struct fc_sheet_reading *reading;
     enum fc_sheet_field_id field;
@@ -16,7 +17,8 @@ struct fc_sheet_item {
     const char *text;
 };
 
-/* The local names of the properties that give a country, and of those that lead to one. */
+/* Local names of properties, with a space on each side. The first list has those whose value is a
+ * country. The second has those that link to a node, such as an address, that has a country. */
 #define FC_SHEET_COUNTRY_NAMES                                                                     \
     " countryCode country addressCountry governingLawCountries applicableJurisdiction "
 #define FC_SHEET_ADDRESS_NAMES " location legalAddress headquartersAddress address "
@@ -29,8 +31,8 @@ bool fc_sheet_has_predicate(const struct fc_sheet_statement *statement, const ch
 /* The text of a literal, else a node's name or IRI, else "". */
 const char *fc_sheet_text_of(const struct fc_sheet_statement *value);
 
-/* Returns fc_sheet_text_of the node's first statement whose predicate is in `names`, or "". `node`
- * may be NULL. */
+/* Finds the node's first statement whose predicate is in `names`, and returns the text of its
+ * value. Returns "" if there is none, or if `node` is NULL. */
 const char *fc_sheet_property_text(const struct fc_sheet_node *node, const char *names);
 
 /* The text with ordinary spaces in place of no-break spaces. */
@@ -85,7 +87,8 @@ struct fc_sheet_company fc_sheet_split_company(struct fc_span text);
 
 /* -- service_meanings.c ------------------------------------------------------------------------ */
 
-/* Whether the field takes "none", and the text says that. */
+/* Whether the text means "none", and the field stores that as a value, as in "no
+ * subcontractors". */
 bool fc_sheet_is_none(enum fc_sheet_field_id field, const char *text);
 
 /* Whether an item says that the field has no value: "n/a", or "active" as a status. */
@@ -106,7 +109,8 @@ const char *fc_sheet_service_value_from_local(struct fc_sheet_model *model,
 
 /* -- service_text.c ---------------------------------------------------------------------------- */
 
-/* As fc_sheet_render_value, for the fields of fc_sheet_is_service_value. */
+/* Returns the text that a cell shows for one value, or "" if it cannot be shown. `field` must be
+ * one for which fc_sheet_is_service_value is true. */
 const char *fc_sheet_render_service_value(struct fc_sheet_model *model,
                                           enum fc_sheet_field_id field,
                                           const struct fc_sheet_statement *value);
@@ -130,13 +134,15 @@ bool fc_sheet_parse_plan(const struct fc_sheet_item *item, struct fc_sheet_state
  * text. */
 const char *fc_sheet_read_unit(const struct fc_sheet_item *item);
 
-/* Whether the columns for the price may stand for this plan, given the cells of "Other plans". */
+/* Whether the column "Price" may describe this plan. An unnamed plan always qualifies. A named one
+ * does only if all plans are named and `others`, the cells of "Other plans", do not list it. */
 bool fc_sheet_may_be_main_plan(struct fc_sheet_model *model, const struct fc_sheet_cell *others,
                                const struct fc_sheet_node *plan);
 
 /* -- service_values.c -------------------------------------------------------------------------- */
 
-/* As fc_sheet_parse, for the fields of fc_sheet_is_service_value. */
+/* Converts an item to an RDF value. Its field must be one for which fc_sheet_is_service_value is
+ * true. */
 bool fc_sheet_parse_service_value(const struct fc_sheet_item *item,
                                   struct fc_sheet_statement *value);
 

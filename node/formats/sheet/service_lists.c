@@ -14,7 +14,8 @@ enum {
     COUNTRY_BYTES = 64,
 };
 
-/* The position after a character, or after the brackets that it opens. */
+/* Returns the position after the character at `at`. If that is "(" and has a matching ")", returns
+ * the position after the ")". */
 static size_t skip_char_or_brackets(struct fc_span text, size_t at)
 {
     if (text.data[at] != '(')
@@ -93,8 +94,8 @@ static bool are_countries(struct fc_span text)
     return text.len > 0;
 }
 
-/* After a comma, a two-letter code does not count as a country: "Acme, SA" is not in Saudi
- * Arabia. */
+/* Splits "Acme (US, DE)" or "Acme, Germany" into the name and the countries. After a comma, a
+ * two-letter code does not count as a country: "Acme, SA" is not in Saudi Arabia. */
 struct fc_sheet_company fc_sheet_split_company(struct fc_span text)
 {
     struct fc_sheet_company company = {0};
@@ -136,30 +137,33 @@ static bool is_known(enum fc_sheet_value_type type, struct fc_span item)
     return type == FC_VALUE_COUNTRY && fc_sheet_find_country(item);
 }
 
-/* Returns the length of the known item that the text starts with, or 0, and sets `*separator` to
- * that of the weak separator after it. It takes the shortest such item, but the longest country,
- * since "Bosnia" and "Bosnia and Herzegovina" are both known. */
-static size_t known_length(enum fc_sheet_value_type type, struct fc_span text, size_t *separator)
+/* Returns the length of the known item that the text starts with, or 0 if there is none. Sets
+ * `*separator_len` to the length of the weak separator after the item, or to 0.
+ *
+ * For certificates and companies, the shortest match wins. For countries the longest wins, because
+ * "Bosnia" and "Bosnia and Herzegovina" are both known. */
+static size_t known_length(enum fc_sheet_value_type type, struct fc_span text,
+                           size_t *separator_len)
 {
-    size_t found = 0;
-    *separator = 0;
+    size_t item_len = 0;
+    *separator_len = 0;
     if (type == FC_VALUE_COUNTRY && text.len <= COUNTRY_BYTES && is_known(type, text))
         return text.len;
     for (size_t at = 0; at < text.len; at = skip_char_or_brackets(text, at)) {
-        const bool is_done = type == FC_VALUE_COUNTRY ? at > COUNTRY_BYTES : found > 0;
+        const bool is_done = type == FC_VALUE_COUNTRY ? at > COUNTRY_BYTES : item_len > 0;
         if (is_done)
             break;
         /* Try the text before each weak separator, except within the separator that was found
          * last. */
         const size_t len = weak_separator_length(fc_span_from(text, at));
-        if (len == 0 || at < found + *separator || !is_known(type, fc_span(text.data, at)))
+        if (len == 0 || at < item_len + *separator_len || !is_known(type, fc_span(text.data, at)))
             continue;
-        found = at;
-        *separator = len;
+        item_len = at;
+        *separator_len = len;
         if (fc_span_has_at(text, at, ", ")) /* "A, B, and C" */
-            *separator += weak_separator_length(fc_span_from(text, at + 1));
+            *separator_len += weak_separator_length(fc_span_from(text, at + 1));
     }
-    return found == 0 && is_known(type, text) ? text.len : found;
+    return item_len == 0 && is_known(type, text) ? text.len : item_len;
 }
 
 static bool are_all_known(enum fc_sheet_value_type type, struct fc_span text)
@@ -185,6 +189,8 @@ static struct fc_span before_strong_separator(const char *text)
     return fc_span(text, len);
 }
 
+/* Returns the length of the item that starts at `items->at`, and sets `*separator` to the length of
+ * the separator after it. */
 size_t fc_sheet_item_length(struct fc_sheet_items *items, size_t *separator)
 {
     const struct fc_span text = before_strong_separator(items->at);

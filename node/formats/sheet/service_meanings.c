@@ -1,4 +1,7 @@
-/* What the fixed words in a service's cells mean, and their translations for exports. */
+/* Recognises the fixed phrases in a service's cells in any language: "none", statuses such as
+ * "retired", and usage rules such as "no resale". Also translates them for exports, and back.
+ * service_words.txt lists each phrase under a meaning, which is an English keyword: "none", the
+ * status's code, or the rule's ODRL action. */
 #include "node/formats/sheet/service.h"
 #include "store/util/ascii.h"
 
@@ -18,12 +21,15 @@ bool fc_sheet_is_none(enum fc_sheet_field_id field, const char *text)
 bool fc_sheet_service_value_is_empty(enum fc_sheet_field_id field, const char *item)
 {
     const enum fc_sheet_value_type type = fc_sheet_fields[field].type;
-    /* "None" is a real answer where the field takes it (no subcontractors) and in a note (no exit
-     * charges). Elsewhere it is the same as an empty cell, except in a column of countries. */
+    /* A word for "none" is a real answer in some fields (no subcontractors) and in free text (no
+     * exit charges). */
     if (means_none(item) && (fc_sheet_takes_none(field) || type == FC_VALUE_NOTE))
         return false;
+    /* Elsewhere it is the same as an empty cell. Columns of countries are an exception, and go on
+     * to the general test. */
     if (means_none(item) && type != FC_VALUE_COUNTRY)
         return true;
+    /* A placeholder such as "n/a" is empty. So is the status "active", which is not stored. */
     return fc_local_is_nothing(item) ||
            (type == FC_VALUE_STATUS && fc_service_word_is(fc_span_str(item), "active"));
 }
@@ -79,6 +85,8 @@ const char *fc_sheet_service_value_from_local(struct fc_sheet_model *model,
 {
     const enum fc_sheet_value_type type = fc_sheet_fields[field].type;
     const char *meaning = meaning_of(field, item);
+    /* An English export shows a status or "none" as the meaning itself, but a rule as a phrase: "no
+     * resale" for the meaning "sell". */
     if (meaning && type == FC_VALUE_RULE)
         return fc_sheet_copy(model, fc_service_word("en", meaning));
     if (meaning)

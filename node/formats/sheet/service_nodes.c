@@ -6,8 +6,9 @@ bool fc_sheet_has_predicate(const struct fc_sheet_statement *statement, const ch
 {
     const char *local = fc_iri_local(statement->predicate);
     const size_t len = strlen(local);
-    /* `names` starts and ends with a space, so the bytes around a match can be read unless the
-     * local name is empty or starts with one. */
+    /* `names` is a list such as " name title ", and only a whole word may match. An empty local
+     * name, or one that starts with a space, could match at the very start, where at[-1] is out of
+     * bounds. */
     if (local[0] <= ' ')
         return false;
     for (const char *at = strstr(names, local); at; at = strstr(at + len, local))

@@ -1,4 +1,6 @@
-/* Renders a service's certificates, countries, companies, plans and rules as the text of cells. */
+/* Renders a service's certificates, countries, companies, price plans and usage rules as the text
+ * of cells. Properties are matched by their local names, so that any vocabulary will do. A string
+ * such as " issuedBy auditor " lists the accepted names, with a space on each side. */
 #include "node/formats/sheet/service.h"
 #include "store/model/document/text.h"
 #include "store/rdf/graph/names.h"
@@ -66,6 +68,8 @@ static const char *render_company(struct fc_sheet_model *model, const struct fc_
     return fc_sheet_adopt_buf(model, &text);
 }
 
+/* Returns the link to the plan that is shown under "Price": the first without a name, or else the
+ * first. `via` is the property that links an offer to its plans. */
 struct fc_sheet_statement *fc_sheet_main_plan(const struct fc_sheet_node *subject)
 {
     struct fc_sheet_statement *first =
@@ -77,6 +81,8 @@ struct fc_sheet_statement *fc_sheet_main_plan(const struct fc_sheet_node *subjec
     return first;
 }
 
+/* Returns the amount of a price specification if it is due only once, which makes it a set-up fee.
+ * Otherwise returns "". */
 const char *fc_sheet_render_fee(const struct fc_sheet_node *node)
 {
     return fc_sheet_is_once(fc_sheet_property_text(node, " unitText "))

@@ -20,6 +20,8 @@ static const char *odrl_iri(struct fc_sheet_model *model, const char *name)
     return fc_sheet_adopt_buf(model, &iri);
 }
 
+/* Builds an ODRL policy with one rule. For example, "no resale" becomes [ odrl:prohibition [
+ * odrl:action odrl:sell ] ]. */
 static bool parse_rule(const struct fc_sheet_item *item, struct fc_sheet_statement *value)
 {
     struct fc_sheet_model *model = &item->reading->model;
@@ -53,7 +55,8 @@ static struct fc_sheet_statement read_link(const struct fc_sheet_item *item)
     return fc_sheet_literal(item->text, "", "");
 }
 
-/* A period that is only a number gets the unit from its heading, as in "Notice period (days)". */
+/* Reads free text, such as a period or a charge. A bare number other than 0 gets the unit from the
+ * brackets in its heading, as in "Notice period (days)". */
 static const char *read_note(const struct fc_sheet_item *item)
 {
     const char *unit = item->cell->column->meaning.note;
@@ -73,6 +76,7 @@ bool fc_sheet_parse_service_value(const struct fc_sheet_item *item,
                                   struct fc_sheet_statement *value)
 {
     const enum fc_sheet_value_type type = fc_sheet_fields[item->field].type;
+    /* Start with the literal "none". The simple types at the end replace only its text. */
     *value = fc_sheet_literal(FC_SERVICE_NONE, "", "");
     if (fc_sheet_is_none(item->field, item->text))
         return true;
@@ -99,6 +103,8 @@ bool fc_sheet_parse_service_value(const struct fc_sheet_item *item,
     return true;
 }
 
+/* Editing an item in a cell replaces its node. If `added` is such a replacement for `old`, this
+ * copies to it the statements that the cell does not show, so that they are not lost. */
 void fc_sheet_keep_details(struct fc_sheet_model *model, enum fc_sheet_field_id field,
                            const struct fc_sheet_node *old, struct fc_sheet_node *added)
 {

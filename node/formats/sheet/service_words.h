@@ -1,4 +1,6 @@
-/* The words of service_words.txt, such as "keine" for "none". */
+/* Looks up the words that a service's cells may contain, in the EU's languages. service_words.txt
+ * lists each word under a meaning, which is an English keyword. For example, the German "keine" has
+ * the meaning "none". */
 #ifndef FC_NODE_FORMATS_SHEET_SERVICE_WORDS_H
 #define FC_NODE_FORMATS_SHEET_SERVICE_WORDS_H
 

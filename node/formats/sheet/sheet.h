@@ -27,11 +27,15 @@ struct fc_sheet_options {
     const char *worksheet; /* the one to read, or NULL for all visible ones with a title column */
     enum fc_sheet_dates dates;
     enum fc_sheet_decimal decimal;
-    const struct fc_hash *participant; /* whose export tokens are checked; NULL ignores all */
+    /* The importing participant. Each exported row has a token, which shows whether its entry has
+     * changed since the export. Only this participant's tokens are checked, and none if this is
+     * NULL. */
+    const struct fc_hash *participant;
     bool force; /* import an export's rows even if their entries have changed since */
-    /* The user chose a group, or everyone. If not, rows that are marked as restricted fail. */
+    /* The user has said who may read the offers: a group, or everyone. If not, a row fails if one
+     * of its cells suggests that it is not public. */
     bool audience_stated;
-    struct fc_sheet_locale locale; /* of the values in a conflict */
+    struct fc_sheet_locale locale; /* the language in which conflict messages show values */
 };
 
 enum { FC_SHEET_BASE_BYTES = 64 };
@@ -65,9 +69,9 @@ struct fc_sheet_offer {
 struct fc_sheet_sink {
     void *ctx;
     /* Looks up the document that is published under the key, and appends it to `document` unless
-     * that is NULL. Returns FC_E_MISSING if there is none. Returns FC_E_WITHHELD if a block deleted
-     * it; the rows of an earlier export then count as new. If this callback is NULL, all offers are
-     * new. */
+     * that is NULL. Returns FC_E_MISSING if there is none. Returns FC_E_WITHHELD if the entry was
+     * blocked and its document deleted; the offer then counts as new. If this callback is NULL, all
+     * offers are new. */
     enum fc_err (*current)(void *ctx, const char *key, struct fc_buf *document);
     /* Called once per offer, in the order of their first rows. */
     enum fc_err (*offer)(void *ctx, const struct fc_sheet_offer *offer);
@@ -119,7 +123,7 @@ enum fc_sheet_format { FC_SHEET_CSV, FC_SHEET_XLSX };
 FC_MUST_USE enum fc_err fc_sheet_template(enum fc_sheet_format format, const char *language,
                                           struct fc_buf *out);
 
-/* Collects entries and writes them as a sheet that fc_sheet_read finds unchanged. */
+/* Collects entries and writes them as a sheet. Importing that sheet unedited changes nothing. */
 struct fc_sheet_export;
 FC_MUST_USE enum fc_err fc_sheet_export_create(struct fc_sheet_export **export);
 void fc_sheet_export_destroy(struct fc_sheet_export *export); /* NULL is fine */
@@ -127,8 +131,9 @@ void fc_sheet_export_destroy(struct fc_sheet_export *export); /* NULL is fine */
 /* Entries that are added after this call get local names and numbers. */
 void fc_sheet_export_set_locale(struct fc_sheet_export *export, struct fc_sheet_locale locale);
 
-/* Adds an entry with its version, and copies what it needs. A dataset that is split into parts gets
- * one row without its files, and the parts get none. Fails only with FC_E_NOMEM. */
+/* Adds an entry with its version, and copies what it needs. A very large dataset keeps
+ * distributions in further entries, called parts. Such a dataset gets one row without
+ * distributions, and its parts get no rows. Fails only with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_sheet_export_add(struct fc_sheet_export *export,
                                             const struct fc_hash *participant, const char *key,
                                             uint64_t version, struct fc_span document);
