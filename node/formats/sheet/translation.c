@@ -79,6 +79,8 @@ static const char *with_decimal_mark(struct fc_sheet_model *model, const char *i
     return fc_sheet_copy(model, fc_span_str(text));
 }
 
+/* Translates one item from any language back into the form that an English export has. Returns
+ * `item` if it is not recognised. */
 const char *fc_sheet_from_local(struct fc_sheet_model *model, enum fc_sheet_field_id field,
                                 const char *item)
 {
@@ -119,6 +121,8 @@ static const char *translate_item(struct fc_sheet_model *model,
     if (iri && id == FC_COL_PLACE)
         return locale->name(language, "countries", item);
 
+    /* What remains are codes from other lists, such as frequencies. `name` is the code's English
+     * name, or NULL if the item is not listed. */
     const struct fc_code *code = name ? find_code(field->codes, name) : NULL;
     if (code && id == FC_COL_LANGUAGE)
         return locale->name(language, "languages", code->code);

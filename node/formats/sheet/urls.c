@@ -21,16 +21,21 @@ const char *fc_sheet_make_iri(struct fc_sheet_model *model, const char *start, c
     return fc_sheet_adopt_buf(model, &iri);
 }
 
+/* Returns the text as a valid IRI, or NULL. It accepts "SCHEME://HOST...", "www.HOST..." (which
+ * gets https), URNs and DIDs. */
 const char *fc_sheet_parse_url(struct fc_sheet_model *model, const char *text)
 {
-    size_t scheme = strspn(text, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789+");
+    size_t scheme_len =
+        strspn(text, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789+");
     bool www = strncasecmp(text, "www.", 4) == 0;
-    bool absolute = scheme > 1 && strncmp(text + scheme, "://", 3) == 0;
+    bool absolute = scheme_len > 1 && strncmp(text + scheme_len, "://", 3) == 0;
     if (!www && !absolute)
         return fc_sheet_is_iri(text) ? text : NULL;
-    const char *host = www ? text : text + scheme + 3;
+    const char *host = www ? text : text + scheme_len + 3;
     size_t len = strcspn(host, "/?# \n");
     const char *url = fc_sheet_make_iri(model, www ? "https://" : "", text);
+    /* White space straight after the host means that this is prose. In a path, it is
+     * percent-encoded. */
     const bool has_host = len > 0 && !fc_ascii_space((uint8_t)host[len]);
     return has_host && fc_rdf_iri_ok(fc_span_str(url)) ? url : NULL;
 }
