@@ -86,6 +86,7 @@ const char *fc_row_format_places(struct fc_row_builder *builder, struct fc_desc_
 const char *fc_row_entry_path(struct fc_row_builder *builder, const struct fc_hash *participant,
                               const char *key)
 {
+    /* The path contains two hashes, with two hex digits for each byte. */
     char path[sizeof "/entry//" + 4 * sizeof participant->b];
     const struct fc_hash key_hash = fc_key_hash(fc_span_str(key));
     (void)snprintf(path, sizeof path, "/entry/%s/%s", fc_hex_of(participant), fc_hex_of(&key_hash));

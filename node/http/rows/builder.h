@@ -1,5 +1,10 @@
 /* State and helpers for the functions that build fact rows. Private to this folder.
  *
+ * A fact row is a label with a list of items, such as "Licence: CC BY 4.0". Rows are built one at a
+ * time: a function adds items to the builder, and fact_rows.c then turns them into a row. A "card"
+ * is the summary of an entry in a list of search results. A "message" is a text of the user
+ * interface in the reader's language, which is looked up by a key.
+ *
  * A returned string is static, one of the arguments, or in the builder's arena; the caller never
  * frees it. If memory runs out, the helpers set `failed` and return an empty or incomplete
  * string. */
@@ -9,14 +14,16 @@
 #include "node/http/rows/fact_rows.h"
 
 struct fc_row_builder {
-    const struct fc_description *description;
-    const char *language;       /* the document's own language */
-    const struct fc_hash *feed; /* the participant that has the entry; may be NULL */
+    const struct fc_description *description; /* the facts extracted from the entry */
+    const char *language;                     /* the document's own language */
+    const struct fc_hash *feed;               /* the participant that has the entry; may be NULL */
     const struct fc_row_reader *reader;
     struct fc_arena *arena;
-    /* The row being built: arrays for the members of struct fc_row with the same names. */
+    /* Growing arrays for the row being built: its items (struct fc_row_item), the texts that it
+     * adds to the card (const char *), and the certificates that it adds to the card (struct
+     * fc_row_item). */
     struct fc_buf items, card, card_items;
-    const char *basis; /* of the row being built */
+    const char *basis; /* a sentence on the evidence for the row being built, or NULL */
     bool failed;       /* out of memory */
 };
 
@@ -30,7 +37,8 @@ const char *fc_row_take_buf(struct fc_row_builder *builder, struct fc_buf *text)
 const char *fc_row_message(const struct fc_row_builder *builder, const char *prefix,
                            const char *code);
 
-/* Returns the message `key`, with `text` in place of its first placeholder. */
+/* Returns the message `key`, with `text` in place of its first placeholder, such as "{date}".
+ * Returns `text` itself if there is no such message. */
 const char *fc_row_format_message(struct fc_row_builder *builder, const char *key,
                                   const char *text);
 
@@ -47,12 +55,14 @@ const char *fc_row_format_places(struct fc_row_builder *builder, struct fc_desc_
 /* The path of an entry's page. */
 const char *fc_row_entry_path(struct fc_row_builder *builder, const struct fc_hash *participant,
                               const char *key);
+/* Adds an item to the row being built. */
 void fc_row_add(struct fc_row_builder *builder, struct fc_row_item item);
 
 /* Adds an item to the row, unless `text` is NULL or empty. A URL becomes a link. */
 void fc_row_add_text(struct fc_row_builder *builder, const char *text);
 
-/* Shortens text to fit a search result card, and appends `more_count` ("+2") unless it is 0. */
+/* Shortens text to fit a card. `more_count` is the number of further values that the card omits.
+ * Unless it is 0, it is appended, as in "ISO 27001 +2". */
 const char *fc_row_card_text(struct fc_row_builder *builder, const char *text, uint32_t more_count);
 
 /* Adds the result of fc_row_card_text to the row's card texts. */

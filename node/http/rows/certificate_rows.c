@@ -1,14 +1,18 @@
-/* Fact rows for certifications, such as ISO 27001.
+/* Fact rows for certifications, such as ISO 27001. These are unrelated to the certificates with
+ * which the governors admit participants.
  *
  * A claim is a certificate that the offer's own document lists. An attestation is a trusted
  * issuer's statement, in a signed label or a row of a register, about the offer or about its
  * provider. The "scheme" is the standard that is certified, and an item's "standing" says how far
  * it can be relied on.
  *
- * There are three rows: the offer's attestations, followed by the claims that none of them
- * confirms; the provider's attestations; and the invalid attestations. A few items also go on the
- * card, the entry's summary in search results. A row's `basis` is a sentence that says what its
- * items rest on. */
+ * This file builds three rows:
+ * - the offer's attestations, followed by the claims that none of them confirms;
+ * - the provider's attestations;
+ * - the invalid attestations.
+ *
+ * A few items also go on the card, the entry's summary in search results. A row's `basis` is a
+ * sentence that tells the reader what evidence there is for its items. */
 #include <string.h>
 
 #include "node/control/render/dataset_files.h"
@@ -16,6 +20,7 @@
 #include "store/model/document/text.h"
 #include "store/util/date.h"
 
+/* Returns the user interface text `key` in the reader's language. */
 static const char *message(const struct fc_row_builder *builder, const char *key)
 {
     return fc_word(builder->reader->words, key);
@@ -39,7 +44,8 @@ static const char *message_with_date(struct fc_row_builder *builder, const char 
     return fc_row_format_message(builder, key, fc_row_format_date(builder, time));
 }
 
-/* The end of a period is exclusive, so one that ends at midnight has its last day before that. */
+/* Returns the last millisecond in which the attestation is valid. `until_ms` is exclusive: if it is
+ * midnight, the last valid day is the day before. */
 static uint64_t last_moment_ms(const struct fc_attestation *attestation)
 {
     return attestation->until_ms - 1;
@@ -62,6 +68,7 @@ static enum fc_row_standing standing_of(const struct fc_row_builder *builder,
     return FC_ROW_INVALID;
 }
 
+/* Returns the warning to show beside an attestation, or NULL if it needs none. */
 static const char *attestation_warning(struct fc_row_builder *builder,
                                        const struct fc_attestation *attestation)
 {
@@ -157,7 +164,8 @@ static bool is_covered(const struct fc_row_builder *builder, const struct fc_cod
     return false;
 }
 
-/* A card leaves out what has not begun, and what has ended but was renewed. */
+/* Whether the attestation is shown on the card. All current ones are. One that has ended is shown
+ * only if it is about the offer, and no current attestation of the scheme has replaced it. */
 static bool belongs_on_card(const struct fc_row_builder *builder,
                             const struct fc_attestation *attestation)
 {
@@ -173,7 +181,7 @@ static bool belongs_on_card(const struct fc_row_builder *builder,
 static void add_attestations(struct fc_row_builder *builder, enum fc_row_standing standing,
                              bool about_provider)
 {
-    enum { ON_CARD = 4 };
+    enum { CARD_ITEMS_MAX = 4 };
     const struct fc_attestations attestations = builder->description->attestations;
     uint32_t card_count = 0;
     for (uint32_t i = 0; i < attestations.count; i++) {
@@ -188,7 +196,7 @@ static void add_attestations(struct fc_row_builder *builder, enum fc_row_standin
         if (!belongs_on_card(builder, attestation))
             continue;
         card_count++;
-        if (card_count <= ON_CARD) {
+        if (card_count <= CARD_ITEMS_MAX) {
             const char *text = fc_row_join(builder, item.standing_text, ": ", item.text);
             item.text = fc_row_card_text(builder, text, 0);
             fc_buf_append(&builder->card_items, &item, sizeof item);
@@ -196,10 +204,10 @@ static void add_attestations(struct fc_row_builder *builder, enum fc_row_standin
     }
 
     /* The last item on the card shows how many were left out. */
-    if (card_count > ON_CARD && !builder->card_items.failed) {
+    if (card_count > CARD_ITEMS_MAX && !builder->card_items.failed) {
         struct fc_row_item *last =
             (struct fc_row_item *)(void *)(builder->card_items.data + builder->card_items.len) - 1;
-        last->text = fc_row_card_text(builder, last->text, card_count - ON_CARD);
+        last->text = fc_row_card_text(builder, last->text, card_count - CARD_ITEMS_MAX);
     }
 }
 
@@ -276,7 +284,7 @@ static struct fc_row_item claim_item(struct fc_row_builder *builder,
  * any. */
 static bool add_claims(struct fc_row_builder *builder)
 {
-    enum { ON_CARD = 3 };
+    enum { CARD_ITEMS_MAX = 3 };
     const char *names = NULL;
     uint32_t current_count = 0;
     bool has_claims = false;
@@ -292,14 +300,15 @@ static bool add_claims(struct fc_row_builder *builder)
         if (item.warning || fc_files_is_link(item.text))
             continue;
         current_count++;
-        if (current_count <= ON_CARD)
+        if (current_count <= CARD_ITEMS_MAX)
             names = fc_row_join(builder, names, ", ", item.text);
     }
 
     if (names) {
         struct fc_row_item summary = {
             .text = fc_row_card_text(builder, fc_row_format_message(builder, "card.claims", names),
-                                     current_count > ON_CARD ? current_count - ON_CARD : 0)};
+                                     current_count > CARD_ITEMS_MAX ? current_count - CARD_ITEMS_MAX
+                                                                    : 0)};
         set_standing(builder, &summary, FC_ROW_CLAIMED);
         fc_buf_append(&builder->card_items, &summary, sizeof summary);
     }
@@ -308,9 +317,10 @@ static bool add_claims(struct fc_row_builder *builder)
 
 /* -- the rows ---------------------------------------------------------------------------------- */
 
-/* For an entry that is itself a label: lists its schemes without a standing, because whether the
- * label counts depends on the offer. */
-static void add_own_schemes(struct fc_row_builder *builder)
+/* Fills the row for an entry that is itself a label, not an offer. The schemes that the label
+ * certifies are listed without a standing, because whether the label counts depends on the
+ * offer. */
+static void add_schemes_of_label(struct fc_row_builder *builder)
 {
     for (uint32_t i = 0; i < builder->description->certificates.count; i++)
         fc_row_add_text(builder,
@@ -320,9 +330,10 @@ static void add_own_schemes(struct fc_row_builder *builder)
 
 void fc_row_certificates(struct fc_row_builder *builder)
 {
+    /* "compliance" is the kind of entry that a label has. */
     if (is_same_text(builder->description->kind, "compliance") &&
         builder->description->attestations.count == 0) {
-        add_own_schemes(builder);
+        add_schemes_of_label(builder);
         return;
     }
     add_attestations(builder, FC_ROW_ATTESTED, false);

@@ -18,6 +18,7 @@ static bool is_dataset(const struct fc_description *description)
     return description->kind && strcmp(description->kind, "dataset") == 0;
 }
 
+/* Returns the user interface text `key` in the reader's language. */
 static const char *message(const struct fc_row_builder *builder, const char *key)
 {
     return fc_word(builder->reader->words, key);
@@ -27,9 +28,9 @@ static const char *message(const struct fc_row_builder *builder, const char *key
  * takes linear time. */
 static bool is_listed(const struct fc_row_builder *builder, const char *text)
 {
-    enum { SEARCHED = 64 };
+    enum { SEARCHED_MAX = 64 };
     const struct fc_row_item *items = (const struct fc_row_item *)(const void *)builder->items.data;
-    for (size_t i = 0; i < builder->items.len / sizeof *items && i < SEARCHED; i++)
+    for (size_t i = 0; i < builder->items.len / sizeof *items && i < SEARCHED_MAX; i++)
         if (items[i].text && strcmp(items[i].text, text) == 0)
             return true;
     return false;
@@ -41,6 +42,9 @@ static void add_unique(struct fc_row_builder *builder, const char *text, const c
         fc_row_add(builder, (struct fc_row_item){.text = text, .href = href});
 }
 
+/* Adds the display name of each value. `form` selects the rules for naming it, and `prefix` is the
+ * start of the message keys that translate its code. With FC_VALUE_LINK, the item links to the
+ * value's IRI or, if that is not a web address, to the IRI in its code list. */
 static void add_values(struct fc_row_builder *builder, struct fc_desc_values values,
                        enum fc_value_form form, const char *prefix)
 {
@@ -77,8 +81,8 @@ static const char *link_to(struct fc_row_builder *builder, const char *prefix, c
     return fc_row_take_buf(builder, &out);
 }
 
-/* Adds the untagged texts, and those in the language that suits the reader best. With
- * `as_keywords`, each links to a search for keyword:"TEXT". */
+/* Adds the texts that have no language tag, and those in the language that suits the reader best.
+ * With `as_keywords`, each links to a search for keyword:"TEXT", unless it contains a quote. */
 static void add_texts(struct fc_row_builder *builder, struct fc_desc_texts texts, bool as_keywords)
 {
     const struct fc_desc_text *best =
@@ -165,6 +169,7 @@ static void fill_valid_until(struct fc_row_builder *builder)
                                 .warning = ended ? message(builder, "state.expired") : NULL});
 }
 
+/* Adds a state such as "deprecated" as a warning. `state` may be NULL. */
 static void add_lifecycle(struct fc_row_builder *builder, const struct fc_code *state)
 {
     if (state)
@@ -230,14 +235,16 @@ static void fill_areas(struct fc_row_builder *builder)
     }
 }
 
-/* The publishers that the heading does not name: all of them if there are several. */
+/* Adds the publishers that the heading of the entry's page does not name. The heading names one
+ * provider. If there are several providers, all of them are listed here. Otherwise the publisher is
+ * listed if it differs from the provider. */
 static void fill_publishers(struct fc_row_builder *builder)
 {
     const struct fc_description *description = builder->description;
     const char *publisher = best_text(builder, description->publisher.names);
     const char *provider = best_text(builder, description->provider.names);
-    /* A document that names no provider gets its list of creators as `providers`. Those have their
-     * own row. */
+    /* If a document names no provider, `providers` points to the same array as `creators`. Creators
+     * have their own row, so they are not repeated here. */
     if (description->several_providers &&
         description->providers.items != description->creators.items)
         for (uint32_t i = 0; i < description->providers.count; i++)
@@ -297,7 +304,8 @@ static void add_contact_link(struct fc_row_builder *builder, const char *scheme,
     add_unique(builder, text, fc_row_take_buf(builder, &href));
 }
 
-/* Records repeat a contact for each of its roles, with more or fewer details. */
+/* Documents repeat a contact for each of its roles, with more or fewer details, so each detail is
+ * added only once. */
 static void fill_contacts(struct fc_row_builder *builder)
 {
     for (uint32_t i = 0; i < builder->description->contacts.count; i++) {
@@ -317,12 +325,15 @@ static bool has_string(struct fc_desc_strings strings, const char *text)
     return false;
 }
 
+/* Whether the URL already appears on the page: as a home page, the connector or a file's
+ * address. */
 static bool is_shown_elsewhere(const struct fc_description *description, const char *url)
 {
-    enum { SEARCHED = 256 }; /* files, so that the time stays linear */
+    /* Only this many files are searched, so that the time for all endpoints stays linear. */
+    enum { SEARCHED_MAX = 256 };
     bool shown = has_string(description->homepages, url) ||
                  (description->connector && strcmp(description->connector, url) == 0);
-    for (uint32_t i = 0; !shown && i < description->distribution_count && i < SEARCHED; i++) {
+    for (uint32_t i = 0; !shown && i < description->distribution_count && i < SEARCHED_MAX; i++) {
         const struct fc_desc_distribution *file = &description->distributions[i];
         shown = has_string(file->download_urls, url) || has_string(file->access_urls, url);
     }
@@ -347,10 +358,14 @@ struct definition {
     enum fc_row_layout layout;
     /* The row is filled by this function or, if it is NULL, from a member of the description. */
     void (*fill)(struct fc_row_builder *builder);
-    size_t strings, values;  /* that member's offset, by its type; the other is 0 */
+    /* The offset of that member in struct fc_description. The first is used if the member is a
+     * struct fc_desc_strings, the second if it is a struct fc_desc_values. The unused one is 0. */
+    size_t strings, values;
     enum fc_value_form form; /* `form` and `prefix` are passed to fc_value_name */
     const char *prefix;
     enum fc_row_section section; /* if unset: FC_ROW_DETAILS, unless it is a key fact */
+    /* Whether the row is omitted when offers are compared, and whether it is built for search
+     * results. */
     bool not_compared, on_card;
     const char *command_label;
 };
@@ -415,9 +430,11 @@ static const struct definition definitions[] = {
     {"homepage", FC_ROW_LINES, STRINGS(homepages), .section = FC_ROW_ACCESS, .not_compared = true},
 };
 
-enum { DEFINITIONS = sizeof definitions / sizeof definitions[0] };
+enum { DEFINITION_COUNT = sizeof definitions / sizeof definitions[0] };
 
-/* The key facts of an entry, in their order. Without a licence, a reader needs the terms. */
+/* Returns the names of the rows that are shown first, as the entry's key facts. The list ends with
+ * NULL. For a dataset without a licence it includes the terms and rights, which the reader then
+ * needs. */
 static const char *const *key_fact_names(const struct fc_description *description)
 {
     static const char *const service[] = {"lifecycle",    "price",  "locations",
@@ -502,7 +519,7 @@ static enum fc_err build_rows(const struct fc_description *description, const st
                                      .feed = feed,
                                      .reader = reader,
                                      .arena = &out->arena};
-    struct fc_row *list = fc_arena_alloc(&out->arena, DEFINITIONS * sizeof *list);
+    struct fc_row *list = fc_arena_alloc(&out->arena, DEFINITION_COUNT * sizeof *list);
     const char *const *keys = key_fact_names(description);
     if (!list)
         return FC_E_NOMEM;
@@ -511,11 +528,11 @@ static enum fc_err build_rows(const struct fc_description *description, const st
     /* The key facts come first, in their own order, and then the other rows in that of the
      * table. */
     for (const char *const *key = keys; *key; key++)
-        for (size_t i = 0; i < DEFINITIONS; i++)
+        for (size_t i = 0; i < DEFINITION_COUNT; i++)
             if (strcmp(definitions[i].name, *key) == 0 && (!for_card || definitions[i].on_card))
                 add_row(&builder, &definitions[i], FC_ROW_KEY, list, &out->count);
 
-    for (size_t i = 0; i < DEFINITIONS; i++) {
+    for (size_t i = 0; i < DEFINITION_COUNT; i++) {
         const struct definition *definition = &definitions[i];
         const bool is_key_fact = fc_span_is_one_of(fc_span_str(definition->name), keys);
         if (is_key_fact || (for_card && !definition->on_card))

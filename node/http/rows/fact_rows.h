@@ -1,4 +1,7 @@
-/* Fact rows: the facts shown for an entry, in the reader's language, with their basis and warnings.
+/* Fact rows: the facts shown for an entry, in the reader's language. A row is a label with a list
+ * of items, such as "Formats: CSV, JSON". Rows are built from the entry's description (struct
+ * fc_description), which holds the facts extracted from its document.
+ *
  * Only this module decides what is shown. The page's script, the served HTML and `get --about` just
  * lay the rows out. A "card" is the summary of an entry in a list of search results. */
 #ifndef FC_NODE_HTTP_ROWS_FACT_ROWS_H
@@ -12,19 +15,20 @@
 /* The person for whom the rows are made. */
 struct fc_row_reader {
     const struct fc_words *words; /* the messages in the reader's language */
-    const char *languages;        /* from fc_languages_read; selects among an entry's texts */
+    /* preferred languages (fc_languages_read), for choosing among an entry's texts */
+    const char *languages;
     uint64_t now_ms;
 };
 
-/* How far a certificate can be relied on. */
+/* How far a certification, such as ISO 27001, can be relied on. */
 enum fc_row_standing {
     FC_ROW_NO_STANDING, /* the item is not a certificate */
-    FC_ROW_ATTESTED,
-    FC_ROW_PROVIDER, /* attested for the provider, not for an offer */
-    FC_ROW_CLAIMED,
-    FC_ROW_FUTURE, /* attested from a later date */
-    FC_ROW_ENDED,
-    FC_ROW_INVALID,
+    FC_ROW_ATTESTED,    /* a trusted issuer attests it for the offer */
+    FC_ROW_PROVIDER,    /* attested for the provider, not for an offer */
+    FC_ROW_CLAIMED,     /* only the offer's own document states it */
+    FC_ROW_FUTURE,      /* attested from a later date */
+    FC_ROW_ENDED,       /* has expired, or is no longer active */
+    FC_ROW_INVALID,     /* its attestation failed a check */
 };
 
 /* Returns the name used in the API, or NULL for FC_ROW_NO_STANDING. */
@@ -42,7 +46,7 @@ struct fc_row_item {
     const char *href;             /* a web, mailto: or tel: address, or a path of this site */
     const char *note;             /* minor details */
     const char *warning;          /* why it must not be relied on */
-    bool is_heading;              /* of the items that follow */
+    bool is_heading;              /* the item is a heading for those that follow */
     struct fc_desc_strings codes; /* what the command line prints instead of the text */
     enum fc_row_standing standing;
     const char *standing_text; /* `standing` in the reader's language */
@@ -64,11 +68,11 @@ struct fc_row {
     enum fc_row_section section;
     enum fc_row_layout layout;
     bool compared; /* the row appears when offers are compared */
-    /* A sentence that says what the row rests on, if a reader could mistake a claim for a checked
-     * fact. Otherwise NULL. */
+    /* A sentence that says what evidence there is for the items. It is set if a reader could
+     * mistake a claim for a checked fact, and is NULL otherwise. */
     const char *basis;
-    /* The label on the command line, or NULL if the summary of `get --about` already has the
-     * values. */
+    /* The row's label in the output of `get --about`. NULL if that command does not print the row,
+     * because its summary already has the values. */
     const char *command_label;
     const struct fc_row_item *items;
     uint32_t count;
@@ -98,7 +102,8 @@ FC_MUST_USE enum fc_err fc_fact_rows_in_feed(const struct fc_description *descri
                                              const struct fc_row_reader *reader,
                                              struct fc_fact_rows *out);
 
-/* What registers attest about a participant itself: one row, or none. */
+/* Builds the row that lists what registers attest about a participant itself, as opposed to its
+ * offers. The result is empty if there is nothing to list. */
 FC_MUST_USE enum fc_err fc_fact_rows_of_holder(struct fc_attestations attestations,
                                                const struct fc_row_reader *reader,
                                                struct fc_fact_rows *out);
@@ -110,7 +115,8 @@ FC_MUST_USE enum fc_err fc_fact_rows_of_file(const struct fc_desc_distribution *
                                              struct fc_fact_rows *out);
 void fc_fact_rows_finish(struct fc_fact_rows *rows);
 
-/* These return false if there are only `codes`, which the web page does not show. */
+/* Whether the web page shows the item or the row. It does not if there are only `codes`, which are
+ * for the command line. */
 bool fc_row_item_is_visible(const struct fc_row_item *item);
 bool fc_row_is_visible(const struct fc_row *row);
 

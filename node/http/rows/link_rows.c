@@ -1,5 +1,6 @@
-/* Fact rows for the linked entries that a description was assembled from, and for its unresolved
- * links. */
+/* Fact rows for links between entries. An offer's document may refer by IRI to other entries of the
+ * same feed, whose facts are then merged into the offer's description. One row lists the keys of
+ * those entries. The other lists the IRIs that could not be resolved. */
 #include "node/http/rows/builder.h"
 
 void fc_row_assembled_from(struct fc_row_builder *builder)
@@ -15,6 +16,7 @@ void fc_row_assembled_from(struct fc_row_builder *builder)
 void fc_row_unresolved(struct fc_row_builder *builder)
 {
     const struct fc_desc_strings iris = builder->description->unresolved;
+    /* Warn if a limit kept some of the links from being followed. */
     if (builder->description->links_cut)
         fc_row_add(builder,
                    (struct fc_row_item){.warning = fc_word(builder->reader->words, "links.cut")});

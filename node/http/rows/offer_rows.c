@@ -1,5 +1,6 @@
 /* Fact rows by which a buyer chooses a service: price, hosting locations, jurisdictions, exit terms
- * and categories. */
+ * and categories. Each public function adds the items of one row to the builder. Some also add a
+ * short text to the card, which is the entry's summary in search results. */
 #include <string.h>
 
 #include "node/control/render/dataset_files.h"
@@ -7,6 +8,7 @@
 #include "node/http/rows/builder.h"
 #include "store/util/append.h"
 
+/* Returns the user interface text `key` in the reader's language, or NULL if there is none. */
 static const char *message(const struct fc_row_builder *builder, const char *key)
 {
     return fc_word(builder->reader->words, key);
@@ -14,6 +16,7 @@ static const char *message(const struct fc_row_builder *builder, const char *key
 
 /* -- price ------------------------------------------------------------------------------------- */
 
+/* Formats a charge's amount as money, or returns it as written if it is not a usable number. */
 static const char *amount_text(struct fc_row_builder *builder, const struct fc_desc_charge *charge)
 {
     const double largest = 1e15; /* the limit of fc_locale_append_money */
@@ -36,9 +39,10 @@ static const char *price_per_unit(struct fc_row_builder *builder, const char *pr
     return fc_row_join(builder, fc_row_join(builder, price, " (", unit), "", ")");
 }
 
-/* Returns one component of a price, such as "€2 per GB per month". `unit` is what is counted, and
- * the amount is for `periods` times `period`. A price for several periods has no translation, so
- * its unit is shown as written. */
+/* Returns one component of a price, such as "€2 per GB per month". In that example the charge's
+ * `unit` is "GB" and its `period` is "month". `periods` is the number of periods that the amount
+ * pays for. There is no translation for several periods, so the document's own words are shown
+ * then. */
 static const char *charge_text(struct fc_row_builder *builder, const struct fc_desc_charge *charge)
 {
     if (!charge->amount)
@@ -144,9 +148,8 @@ void fc_row_hosting(struct fc_row_builder *builder)
         fc_row_add_card(builder, warning, 0);
 }
 
-/* A role is the way in which a country's law reaches the offer, for example as the provider's seat
- * or as the contract's governing law. The masks `none` and `unstated` have a bit for each role that
- * the document denies, or does not mention. */
+/* Returns the display name of a role. A role is the way in which a country's law reaches the offer,
+ * for example as the provider's seat or as the contract's governing law. */
 static const char *role_label(const struct fc_row_builder *builder, unsigned role)
 {
     return fc_row_message(builder, "jurisdiction",
@@ -156,6 +159,7 @@ static const char *role_label(const struct fc_row_builder *builder, unsigned rol
 static void add_jurisdictions_of_role(struct fc_row_builder *builder, unsigned role)
 {
     const struct fc_desc_jurisdictions *jurisdictions = &builder->description->jurisdictions;
+    /* `none` has a bit for each role of which the document says that no country has it. */
     if (jurisdictions->none & (1U << role))
         fc_row_add_text(builder, fc_row_join(builder, role_label(builder, role), ": ",
                                              message(builder, "jurisdiction.none")));
@@ -175,6 +179,7 @@ static void add_jurisdictions_of_role(struct fc_row_builder *builder, unsigned r
     }
 }
 
+/* Whether an earlier item has the same country as items[at]. */
 static bool repeats_country(const struct fc_desc_jurisdiction *items, uint32_t at)
 {
     for (uint32_t i = 0; i < at; i++)
@@ -230,6 +235,7 @@ void fc_row_jurisdictions(struct fc_row_builder *builder)
     const struct fc_desc_jurisdictions *jurisdictions = &builder->description->jurisdictions;
     for (unsigned role = 0; role < FC_JURISDICTION_ROLES; role++)
         add_jurisdictions_of_role(builder, role);
+    /* `unstated` has a bit for each role that the document does not mention. */
     if (jurisdictions->unstated != 0)
         fc_row_add(builder,
                    (struct fc_row_item){.note = unstated_text(builder, jurisdictions->unstated)});
