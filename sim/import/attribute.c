@@ -158,6 +158,8 @@ static bool has_word(const char *words, const char *list)
     return false;
 }
 
+/* Returns the size of the first unit that is a word of the snake_case name, such as the "ms" in
+ * "avg_rtt_ms". Returns 0 if no word is a unit. */
 static double find_unit_in_words(enum fc_role role, const char *words)
 {
     while (*words) {
@@ -188,7 +190,8 @@ void fc_attribute_infer_unit(struct fc_attribute *attribute, const char *text)
     attribute->round_trip |= mentions_round_trip(words);
 }
 
-/* Attribute names with a fixed meaning. The members are those of struct fc_attribute. */
+/* Attribute names with a fixed meaning. `names` is a list for is_in_list. The other members are
+ * copied to the attribute; see struct fc_attribute. */
 static const struct known_names {
     enum fc_graph_element element;
     enum fc_role role;
@@ -210,7 +213,10 @@ static const struct known_names {
     {FC_GRAPH_EDGES, FC_ROLE_LATENCY, 0, "latency_us "},
     {FC_GRAPH_EDGES, FC_ROLE_LATENCY, 1, "latency_ms "},
     {FC_GRAPH_EDGES, FC_ROLE_LATENCY, 2, "latency delay ms us time_ms "},
+    /* "column_3" is the name that an edge list's third column gets if there is no header. */
     {FC_GRAPH_EDGES, FC_ROLE_LATENCY, 9, "weight column_3 "},
+    /* The Internet Topology Zoo gives a speed in up to three ways: in bits per second (unit 1), as
+     * a number with a separate prefix, and as free text. The last two are read leniently. */
     {FC_GRAPH_EDGES, FC_ROLE_BANDWIDTH, 0, "bandwidth_bps link_speed_raw ", 1},
     {FC_GRAPH_EDGES, FC_ROLE_BANDWIDTH, 8, "link_speed ", 0, true},
     {FC_GRAPH_EDGES, FC_ROLE_BANDWIDTH, 9, "link_label ", 0, true},
@@ -218,8 +224,9 @@ static const struct known_names {
     {FC_GRAPH_EDGES, FC_ROLE_IGNORED, 0, "id key "},
 };
 
-/* Classifies edge attributes such as "avg_rtt_ms" or "Capacity (Gbps)". A minimum or maximum ranks
- * behind other statistics, and both rank between the best and the worst of the known names. */
+/* Classifies an edge attribute such as "avg_rtt_ms" or "Capacity (Gbps)" by the words in its name.
+ * Its rank falls between the reliable names in known_names (0 to 2) and the last resorts (8 and 9).
+ * A minimum or maximum ranks behind other statistics. */
 static void classify_by_words(struct fc_attribute *attribute, const char *words)
 {
     attribute->rank = has_word(words, "min max ") ? 6 : 4;
@@ -251,6 +258,8 @@ void fc_attribute_classify(struct fc_attribute *attribute,
     const struct known_names *row = known_names;
     fc_attribute_snake_case(fc_span_str(attribute->name), words, sizeof words);
     attribute->role = FC_ROLE_UNUSED;
+
+    /* Look the whole name up first, and fall back on its single words. */
     while (row < known_names + COUNT(known_names) &&
            !(row->element == attribute->element && is_in_list(fc_span_str(words), row->names)))
         row++;

@@ -141,7 +141,8 @@ uint32_t fc_builder_find_or_add_node(struct fc_builder *builder, struct fc_span 
 
 uint32_t fc_builder_add_edge(struct fc_builder *builder, uint32_t from, uint32_t to)
 {
-    if (builder->edge_count == 2 * (size_t)FC_TOPOLOGY_EDGES_MAX) /* each in both directions */
+    /* A file may list each edge twice, once for each direction. */
+    if (builder->edge_count == 2 * (size_t)FC_TOPOLOGY_EDGES_MAX)
         fc_builder_fail(builder, FC_E_BOUND, "more than %d edges", FC_TOPOLOGY_EDGES_MAX);
     if (builder->err != FC_OK ||
         !fc_builder_check_alloc(
@@ -202,6 +203,8 @@ static void set_measure(struct fc_builder *builder, uint16_t attribute_id, uint3
         edge->converted &= (uint8_t)~(1u << role);
 }
 
+/* Parses a value such as "10 ms", and sets it as a measure of the edge `index`. Lengths are always
+ * read leniently, so the error message only needs to cover latencies and speeds. */
 static void set_measure_text(struct fc_builder *builder, uint16_t attribute_id, uint32_t index,
                              struct fc_span text)
 {
@@ -251,7 +254,8 @@ void fc_builder_set_text(struct fc_builder *builder, uint16_t attribute_id, uint
             node->rank[slot] = attribute->rank;
         }
     } else if (role <= FC_ROLE_LONGITUDE && !fc_attribute_is_missing(text)) {
-        /* Infinity is out of range, so that the node is reported. */
+        /* Text that is not a number is stored as infinity. The node is then reported later, with
+         * the others whose coordinates are out of range. */
         set_coordinate(&builder->nodes[index], role,
                        fc_attribute_parse_number(text, &value) ? value : INFINITY);
     } else if (role == FC_ROLE_SPEED_PREFIX) {
@@ -279,12 +283,15 @@ void fc_builder_set_number(struct fc_builder *builder, uint16_t attribute_id, ui
     else if (attribute->role == FC_ROLE_LATITUDE || attribute->role == FC_ROLE_LONGITUDE)
         set_coordinate(&builder->nodes[index], attribute->role, value);
     else if (attribute->role != FC_ROLE_IGNORED)
-        attribute->role = FC_ROLE_UNUSED; /* a number names no country and no hub */
+        /* The remaining roles, such as the country, need text. A numeric attribute must mean
+         * something else, despite its name. */
+        attribute->role = FC_ROLE_UNUSED;
 }
 
 /* -- attributes of the graph ------------------------------------------------------------------ */
 
-/* Restores a note that fc_topology_save wrote as "COUNT TEXT". */
+/* Restores a note from an earlier import. fc_topology_save writes each note as a graph attribute
+ * with the name "note_KIND" and the value "COUNT TEXT". A malformed note is ignored. */
 static void restore_note(struct fc_builder *builder, const char *kind, const char *text)
 {
     char *end;

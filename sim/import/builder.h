@@ -1,5 +1,7 @@
-/* Topology builder. A reader adds nodes, edges and named attributes as its file has them; the
- * builder alone decides what they mean, so that all formats follow the same rules.
+/* Topology builder. The reader of each file format adds nodes, edges and named attributes just as
+ * its file has them. These are the "raw" data. The builder alone decides what an attribute means
+ * (its "role"), so that all formats follow the same rules. Finally, the raw data are turned into a
+ * struct fc_topology, whose nodes are called sites.
  *
  * Errors are sticky: after the first one every call does nothing, and `err` holds it. */
 #ifndef FC_SIM_IMPORT_BUILDER_H
@@ -39,14 +41,17 @@ enum fc_role {
     FC_ROLE_HUB,
     FC_ROLE_LATITUDE,
     FC_ROLE_LONGITUDE,
-    FC_ROLE_SPEED_PREFIX, /* the Topology Zoo's "G" beside a "10" */
-    FC_ROLE_IGNORED,      /* bookkeeping of the format, not worth a note */
-    FC_ROLE_UNUSED,
+    FC_ROLE_SPEED_PREFIX, /* the prefix of a speed, such as "G", if the file has it separately */
+    FC_ROLE_IGNORED,      /* not used, and not reported to the user: the format's bookkeeping */
+    FC_ROLE_UNUSED,       /* not used, which a note tells the user */
 };
 
+/* The number of roles that are measures of an edge, and the number that are texts of a node. */
 enum { FC_MEASURES = FC_ROLE_NAME, FC_NODE_TEXTS = FC_ROLE_LATITUDE - FC_ROLE_NAME };
 
-#define FC_FASTEST_BPS 9e14 /* GraphML is written with 15 digits */
+/* The highest link speed, in bits per second. It fits the 15 digits with which GraphML is
+ * written. */
+#define FC_FASTEST_BPS 9e14
 
 /* A yes or no that the user or the file may have left open. */
 enum fc_stated { FC_UNSTATED, FC_NO, FC_YES };
@@ -54,12 +59,15 @@ enum fc_stated { FC_UNSTATED, FC_NO, FC_YES };
 /* struct fc_import_options, parsed. Its strings point into the options. */
 struct fc_import_settings {
     enum fc_format format;
-    const char *separator;              /* NULL: detect it */
-    const char *attribute[FC_MEASURES]; /* NULL: choose by name */
-    double unit[FC_MEASURES];           /* 0: not stated */
-    enum fc_stated round_trip;
-    bool latency_stated;
-    struct fc_latency latency; /* for edges without one */
+    const char *separator; /* NULL: detect it */
+    /* For each measure, the name or column number of the attribute that the user chose. If it is
+     * NULL, the attribute is recognised by its name. */
+    const char *attribute[FC_MEASURES];
+    /* For each measure, the size of the user's unit in base units, or 0 if the user gave none. */
+    double unit[FC_MEASURES];
+    enum fc_stated round_trip; /* whether the file's latencies are round-trip times */
+    bool latency_stated;       /* the user chose `latency` */
+    struct fc_latency latency; /* the model for edges that have no latency in the file */
 };
 
 /* Parses the options, which may be NULL. Returns FC_E_FORMAT if one is invalid. */
@@ -70,11 +78,12 @@ FC_MUST_USE enum fc_err fc_import_settings(const struct fc_import_options *optio
 /* A named attribute of nodes or edges, such as a column of a table. */
 struct fc_attribute {
     char name[64];
-    enum fc_graph_element element;
+    enum fc_graph_element element; /* whether it belongs to nodes or to edges */
     enum fc_role role;
     uint8_t rank; /* of two attributes with one role, the lower rank wins */
-    double unit;  /* of values without their own; 0: unknown */
-    bool round_trip;
+    /* The unit of values that state none, as a multiple of the base unit. It is 0 if unknown. */
+    double unit;
+    bool round_trip;      /* the values are round-trip times, not one-way latencies */
     bool lenient;         /* free text: a value that is not understood is skipped */
     bool integers_are_us; /* whole numbers of unknown unit are microseconds */
     uint64_t count;       /* how many values the file has */
@@ -87,19 +96,21 @@ struct fc_raw_node {
 };
 
 struct fc_raw_edge {
-    uint32_t from, to;
-    double value[FC_MEASURES];       /* NAN: none */
+    uint32_t from, to;               /* indexes into the builder's `nodes` */
+    double value[FC_MEASURES];       /* indexed by role; NAN if absent */
     uint16_t attribute[FC_MEASURES]; /* the attribute that each value came from */
-    uint8_t converted;               /* bit per measure: the value is in the base unit */
-    uint8_t speed_prefix;            /* a power of 1000; 0: none */
+    uint8_t converted;               /* bit `1 << role` is set if that value is in the base unit */
+    uint8_t speed_prefix;            /* 1 for kilo, 2 for mega, and so on; 0 if there is none */
 };
 
 struct fc_builder {
-    const char *file;
-    unsigned line; /* for errors; 0: unknown */
+    const char *file; /* the name of the input file */
+    unsigned line;    /* for errors; 0: unknown */
     struct fc_import_settings settings;
     enum fc_format format;
-    enum fc_stated directed;       /* FC_UNSTATED: "b a" after "a b" is the reverse direction */
+    /* Whether the file says that its edges are directed. If it does not say, an edge "b a" that
+     * follows "a b" is taken as the reverse direction of that edge. */
+    enum fc_stated directed;
     bool maybe_drawing;            /* coordinates may be positions in a drawing, not degrees */
     double file_unit[FC_MEASURES]; /* the units that the file declares; 0 if it does not */
 
@@ -107,12 +118,14 @@ struct fc_builder {
     struct fc_raw_edge *edges;
     struct fc_attribute *attributes;
     size_t node_count, node_cap, edge_count, edge_cap, attribute_count, attribute_cap;
+    /* These map a node's identifier and an attribute's name to their indexes in the arrays
+     * above. */
     struct fc_hash_map node_ids, attribute_names;
-    struct fc_arena strings;
+    struct fc_arena strings; /* owns the texts of the nodes */
 
     struct fc_topology *out; /* the topology being built, which the caller owns */
     enum fc_err err;
-    struct fc_topology_fault *fault;
+    struct fc_topology_fault *fault; /* receives the error message; may be NULL */
 };
 
 /* -- builder.c -------------------------------------------------------------------------------- */
@@ -124,7 +137,7 @@ void fc_builder_finish(struct fc_builder *builder);
 void fc_builder_fail(struct fc_builder *builder, enum fc_err err, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 
-/* Fails with FC_E_NOMEM unless `allocated`, and returns it. */
+/* Fails the builder with FC_E_NOMEM if `allocated` is false. Returns `allocated`. */
 static inline bool fc_builder_check_alloc(struct fc_builder *builder, bool allocated)
 {
     if (!allocated)
@@ -172,7 +185,9 @@ void fc_import_make_printable(char *text);
 void fc_attribute_classify(struct fc_attribute *attribute,
                            const struct fc_import_settings *settings);
 
-/* Takes the unit and "round trip" from the words of `text`, such as "azure-rtt-ms.csv". */
+/* Searches `text`, which is an attribute's name or a file name such as "azure-rtt-ms.csv", for a
+ * unit and for a word that means "round trip". Sets `unit` if it is still unknown, and
+ * `round_trip`. */
 void fc_attribute_infer_unit(struct fc_attribute *attribute, const char *text);
 
 /* Lower-case words joined by "_": "LinkSpeedRaw" gives "link_speed_raw", "RTT (ms)" "rtt_ms". */
@@ -208,7 +223,8 @@ void fc_import_read_rocketfuel(struct fc_builder *builder, struct fc_span text);
 bool fc_import_is_matrix(struct fc_span text, const char *separator);
 void fc_import_read_matrix(struct fc_builder *builder, struct fc_span text, const char *separator);
 
-/* FC_FORMAT_CAIDA, FC_FORMAT_SNAP or FC_FORMAT_EDGES, which one reader handles. */
+/* Detects the kind of an edge list, and returns FC_FORMAT_CAIDA, FC_FORMAT_SNAP or FC_FORMAT_EDGES.
+ * fc_import_read_edge_list reads all three. */
 enum fc_format fc_edge_list_format(struct fc_span text, const char *separator);
 void fc_import_read_edge_list(struct fc_builder *builder, struct fc_span text,
                               const char *separator);

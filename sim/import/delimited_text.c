@@ -4,10 +4,10 @@
 #include "store/util/ascii.h"
 #include "store/util/list.h"
 
-void fc_delimited_finish(struct fc_delimited_reader *table)
+void fc_delimited_finish(struct fc_delimited_reader *reader)
 {
-    free(table->fields);
-    fc_buf_finish(&table->unquoted);
+    free(reader->fields);
+    fc_buf_finish(&reader->unquoted);
 }
 
 static bool is_blank(uint8_t c)
@@ -16,9 +16,9 @@ static bool is_blank(uint8_t c)
 }
 
 /* The length of the separator at the start of `text`, or 0. */
-static size_t separator_at(const struct fc_delimited_reader *table, struct fc_span text)
+static size_t separator_at(const struct fc_delimited_reader *reader, struct fc_span text)
 {
-    const char *separator = table->separator;
+    const char *separator = reader->separator;
     if (text.len == 0)
         return 0;
     if (separator[0] == ' ' && !separator[1])
@@ -29,17 +29,18 @@ static size_t separator_at(const struct fc_delimited_reader *table, struct fc_sp
 }
 
 /* The length of the quoted field at the start of `text`, with its quotes; 0: it is not quoted. */
-static size_t quoted_len(const struct fc_delimited_reader *table, struct fc_span text)
+static size_t quoted_len(const struct fc_delimited_reader *reader, struct fc_span text)
 {
     for (size_t at = 1; at < text.len && text.data[0] == '"'; at++) {
         if (text.data[at] != '"')
             continue;
+        /* A doubled quote stands for a literal one, and does not close the field. */
         if (at + 1 < text.len && text.data[at + 1] == '"') {
             at++;
             continue;
         }
         struct fc_span rest = fc_span_from(text, at + 1);
-        bool ends_field = rest.len == 0 || is_blank(rest.data[0]) || separator_at(table, rest);
+        bool ends_field = rest.len == 0 || is_blank(rest.data[0]) || separator_at(reader, rest);
         return ends_field ? at + 1 : 0;
     }
     return 0;
@@ -47,26 +48,31 @@ static size_t quoted_len(const struct fc_delimited_reader *table, struct fc_span
 
 /* Removes the outer quotes and turns "" into ". The buffer has space for the whole line, so earlier
  * fields do not move. */
-static struct fc_span unquote(struct fc_delimited_reader *table, struct fc_span quoted)
+static struct fc_span unquote(struct fc_delimited_reader *reader, struct fc_span quoted)
 {
-    size_t start = table->unquoted.len;
+    size_t start = reader->unquoted.len;
     for (size_t at = 1; at + 1 < quoted.len; at += quoted.data[at] == '"' ? 2 : 1)
-        table->unquoted.data[table->unquoted.len++] = quoted.data[at];
-    return fc_span(table->unquoted.data + start, table->unquoted.len - start);
+        reader->unquoted.data[reader->unquoted.len++] = quoted.data[at];
+    return fc_span(reader->unquoted.data + start, reader->unquoted.len - start);
 }
 
 /* Removes one field from the start of `line`, up to the separator. */
-static struct fc_span take_field(struct fc_delimited_reader *table, struct fc_span *line)
+static struct fc_span take_field(struct fc_delimited_reader *reader, struct fc_span *line)
 {
-    size_t quoted = quoted_len(table, *line), len = quoted;
-    if (table->count >= 2 && (fc_ascii_begins(*line, "{'") || fc_ascii_begins(*line, "{\"")))
-        len = line->len; /* NetworkX's dictionary of attributes */
-    while (len < line->len && !separator_at(table, fc_span_from(*line, len)))
+    size_t quoted = quoted_len(reader, *line), len = quoted;
+    /* NetworkX writes a dictionary of attributes after the two ends of an edge. It may contain
+     * separators, so the whole rest of the line is one field. */
+    if (reader->count >= 2 && (fc_ascii_begins(*line, "{'") || fc_ascii_begins(*line, "{\"")))
+        len = line->len;
+    while (len < line->len && !separator_at(reader, fc_span_from(*line, len)))
         len++;
+
     struct fc_span field = fc_span(line->data, len);
     *line = fc_span_from(*line, len);
     if (quoted > 0)
-        return fc_ascii_trim(unquote(table, fc_span(field.data, quoted)));
+        return fc_ascii_trim(unquote(reader, fc_span(field.data, quoted)));
+
+    /* Within an unquoted field, " # " starts a comment that runs to the end of the line. */
     const uint8_t *comment = len > 3 ? memmem(field.data, len, " # ", 3) : NULL;
     if (comment) {
         field.len = (size_t)(comment - field.data);
@@ -76,38 +82,40 @@ static struct fc_span take_field(struct fc_delimited_reader *table, struct fc_sp
 }
 
 /* Fills `fields`. Returns false if all are empty, or when out of memory. */
-static bool split_line(struct fc_delimited_reader *table, struct fc_span line)
+static bool split_line(struct fc_delimited_reader *reader, struct fc_span line)
 {
-    bool split_at_blanks = strcmp(table->separator, " ") == 0, has_content = false;
-    table->count = 0;
+    bool split_at_blanks = strcmp(reader->separator, " ") == 0, has_content = false;
+    reader->count = 0;
 
     /* Reserve space for unquote. */
-    fc_buf_clear(&table->unquoted);
-    table->failed = !fc_buf_extend(&table->unquoted, line.len);
-    table->unquoted.len = 0;
+    fc_buf_clear(&reader->unquoted);
+    reader->failed = !fc_buf_extend(&reader->unquoted, line.len);
+    reader->unquoted.len = 0;
 
-    while (!table->failed) {
+    while (!reader->failed) {
+        /* Skip the blanks before the field, but not a tab or space that starts the separator. */
         while (line.len > 0 && is_blank(line.data[0]) &&
-               (split_at_blanks || !separator_at(table, line)))
+               (split_at_blanks || !separator_at(reader, line)))
             line = fc_span_from(line, 1);
         /* Trailing blanks end the row, but any other trailing separator gives an empty field. */
         if (line.len == 0 && split_at_blanks)
             break;
+        /* "#N/A" is a spreadsheet's missing value, not a comment. */
         bool at_comment = line.len > 0 && line.data[0] == '#' && !fc_ascii_begins(line, "#N/A");
         if (at_comment)
             break;
 
-        table->failed = !fc_list_room(table->fields, table->count, table->cap);
-        if (table->failed)
+        reader->failed = !fc_list_room(reader->fields, reader->count, reader->cap);
+        if (reader->failed)
             break;
-        struct fc_span field = take_field(table, &line);
-        table->fields[table->count++] = field;
+        struct fc_span field = take_field(reader, &line);
+        reader->fields[reader->count++] = field;
         has_content |= field.len > 0;
         if (line.len == 0)
             break;
-        line = fc_span_from(line, separator_at(table, line));
+        line = fc_span_from(line, separator_at(reader, line));
     }
-    return has_content && !table->failed;
+    return has_content && !reader->failed;
 }
 
 /* Lines end in LF, CRLF or CR. */
@@ -123,27 +131,27 @@ static struct fc_span take_line(struct fc_span *rest)
     return line;
 }
 
-bool fc_delimited_next_row(struct fc_delimited_reader *table)
+bool fc_delimited_next_row(struct fc_delimited_reader *reader)
 {
-    while (table->rest.len > 0 && !table->failed) {
-        table->raw = take_line(&table->rest);
-        table->line++;
-        struct fc_span trimmed = fc_ascii_trim(table->raw);
-        if (trimmed.len == 0 || (table->line == 1 && fc_ascii_begins(trimmed, "sep=")))
+    while (reader->rest.len > 0 && !reader->failed) {
+        reader->raw = take_line(&reader->rest);
+        reader->line++;
+        struct fc_span trimmed = fc_ascii_trim(reader->raw);
+        if (trimmed.len == 0 || (reader->line == 1 && fc_ascii_begins(trimmed, "sep=")))
             continue; /* "sep=" is a hint for spreadsheets */
         if (trimmed.data[0] == '#' || trimmed.data[0] == '%')
-            table->comment = fc_span_from(trimmed, 1);
-        else if (split_line(table, table->raw))
+            reader->comment = fc_span_from(trimmed, 1);
+        else if (split_line(reader, reader->raw))
             return true;
     }
     return false;
 }
 
-struct fc_span fc_delimited_decimal_field(const struct fc_delimited_reader *table, size_t column,
+struct fc_span fc_delimited_decimal_field(const struct fc_delimited_reader *reader, size_t column,
                                           char scratch[64])
 {
-    struct fc_span field = table->fields[column];
-    if (strcmp(table->separator, ";") != 0 || field.len > 64 || !fc_span_contains(field, ","))
+    struct fc_span field = reader->fields[column];
+    if (strcmp(reader->separator, ";") != 0 || field.len > 64 || !fc_span_contains(field, ","))
         return field;
     memcpy(scratch, field.data, field.len);
     const uint8_t *comma = memchr(field.data, ',', field.len);
@@ -155,7 +163,7 @@ struct fc_span fc_delimited_decimal_field(const struct fc_delimited_reader *tabl
 
 /* Whether the row, split at blanks, reads "a b 12" or "a b {...}" even though it may contain the
  * separator, as in "Lyon,France Bonn,Germany 12". */
-static bool is_plain_edge(const struct fc_delimited_reader *words, const char *separator)
+static bool is_blank_separated_edge(const struct fc_delimited_reader *words, const char *separator)
 {
     double number;
     size_t len = strlen(separator);
@@ -186,8 +194,9 @@ static bool is_separator_of(struct fc_span text, const char *separator, bool rar
 {
     /* Read each row twice: split at blanks, and split at the separator. */
     struct fc_delimited_reader words = {text, " "}, fields = {text, separator};
-    unsigned split_rows = 0, plain_rows = 0, other_rows = 0, rows_with_blanks = 0;
+    unsigned split_rows = 0, ambiguous_rows = 0, unsplit_rows = 0, rows_with_blanks = 0;
     for (int row = 0; row < FC_SAMPLE_ROWS && fc_delimited_next_row(&fields);) {
+        /* Advance the other reader to the same line. */
         while (words.line < fields.line && fc_delimited_next_row(&words))
             continue;
         bool is_split = fields.count > 2 || (fields.count == 2 && fields.fields[1].len > 0);
@@ -197,17 +206,17 @@ static bool is_separator_of(struct fc_span text, const char *separator, bool rar
         if (is_split)
             split_rows++;
         else
-            other_rows++;
+            unsplit_rows++;
         if (words.count > 1)
             rows_with_blanks++;
-        if (is_split && is_plain_edge(&words, separator))
-            plain_rows++;
+        if (is_split && is_blank_separated_edge(&words, separator))
+            ambiguous_rows++;
     }
     fc_delimited_finish(&words);
     fc_delimited_finish(&fields);
-    if (rare && (other_rows > 0 || rows_with_blanks > 0))
+    if (rare && (unsplit_rows > 0 || rows_with_blanks > 0))
         return false;
-    return split_rows > other_rows && plain_rows < split_rows;
+    return split_rows > unsplit_rows && ambiguous_rows < split_rows;
 }
 
 const char *fc_delimited_detect_separator(struct fc_span text)

@@ -9,11 +9,12 @@
 
 struct columns {
     size_t from, to;      /* the columns of an edge's ends */
-    uint16_t *attributes; /* by column */
+    uint16_t *attributes; /* the builder's attribute number for each column */
     size_t count, cap;
     bool named; /* a header has named the columns */
 };
 
+/* Whether the field is a number, with or without a unit of time or speed. */
 static bool is_number(struct fc_span field)
 {
     double number, unit;
@@ -39,8 +40,8 @@ static struct fc_span preamble(struct fc_span text)
     return text;
 }
 
-/* Whether the rows are CAIDA's "provider|customer|-1" and "peer|peer|0". Older files also use 1 and
- * 2. */
+/* Whether the rows are CAIDA's relationships between autonomous systems (AS):
+ * "provider|customer|-1" and "peer|peer|0". Older files also use 1 and 2. */
 static bool has_relationships(struct fc_span text, const char *separator)
 {
     struct fc_delimited_reader table = {text, separator};
@@ -102,7 +103,11 @@ static bool find_endpoint_columns(const struct fc_delimited_reader *row, struct 
     return false;
 }
 
-/* Whether the first row has words in columns where the following rows have numbers. */
+/* Guesses whether the first row is a header. Either of two signs is enough:
+ * - Its first two fields are words, while all sampled rows below it have numeric node identifiers
+ *   there.
+ * - It starts with a word, and one of its later fields is a word above a number in the second
+ *   row. */
 static bool looks_like_header(const struct fc_delimited_reader *first)
 {
     struct fc_delimited_reader next = {first->rest, first->separator};
@@ -128,7 +133,9 @@ static void add_column(struct fc_builder *builder, struct columns *columns, stru
         columns->attributes[columns->count++] = attribute;
 }
 
-/* A column is known by its name, unless the user chose it by its number. */
+/* Creates an attribute for each column of the header. The attribute's role follows from its name.
+ * If the user chose a column for a measure by its number, counted from 1, that choice overrides the
+ * name. */
 static void name_columns(struct fc_builder *builder, const struct fc_delimited_reader *header,
                          struct columns *columns)
 {
@@ -148,7 +155,8 @@ static void name_columns(struct fc_builder *builder, const struct fc_delimited_r
     }
 }
 
-/* Whether a comment's first two words name the ends of an edge. */
+/* Whether a comment is a header. It is if it starts with "a b" and has a third word. It also is if
+ * it has one word for each column, and the first two are usual names for the ends of an edge. */
 static bool is_comment_header(const struct fc_delimited_reader *header, size_t column_count)
 {
     struct columns ends = {0};
@@ -176,7 +184,8 @@ static void read_comment_header(struct fc_builder *builder, const struct fc_deli
 
 /* Whether the first row holds the numbers of nodes and edges. Small files are left alone, since an
  * edge could match by chance. */
-static bool read_sizes(struct fc_builder *builder, const struct fc_delimited_reader *first)
+static bool check_for_counts_row(struct fc_builder *builder,
+                                 const struct fc_delimited_reader *first)
 {
     struct fc_delimited_reader next = {first->rest, first->separator};
     double nodes, edges, rows = 0;
@@ -193,6 +202,7 @@ static bool read_sizes(struct fc_builder *builder, const struct fc_delimited_rea
                         "the Inet format is not supported; remove the first %g lines to get an "
                         "edge list",
                         nodes + 1);
+    /* The note is added only if the comparison holds, since a count of 0 adds none. */
     fc_builder_note(builder, "header-row", rows == edges,
                     "line %u is assumed to hold the numbers of nodes and edges", first->line);
     return rows == edges;
@@ -206,13 +216,15 @@ static bool read_header(struct fc_builder *builder, const struct fc_delimited_re
     if (fc_ascii_begins(first->raw, "node,name,country,latitude"))
         fc_builder_fail(builder, FC_E_FORMAT,
                         "this is a list of sites, which has no edges; convert to GraphML instead");
-    if (builder->format == FC_FORMAT_EDGES && read_sizes(builder, first))
+    if (builder->format == FC_FORMAT_EDGES && check_for_counts_row(builder, first))
         return true;
 
     read_comment_header(builder, first, columns);
     /* A single name below a header in a comment declares a node. */
     if (columns->named && first->count == 1)
         return false;
+    /* A row with the usual names for an edge's ends is always a header. Other headers have to be
+     * guessed, which is done only if no comment has named the columns. */
     if (!find_endpoint_columns(first, columns)) {
         if (columns->named || !looks_like_header(first))
             return false;
@@ -229,6 +241,7 @@ static bool read_header(struct fc_builder *builder, const struct fc_delimited_re
 
 /* -- rows ------------------------------------------------------------------------------------- */
 
+/* Adds the next column under a made-up name, because no header has named it. */
 static void add_unnamed_column(struct fc_builder *builder, struct columns *columns)
 {
     char name[32];
@@ -241,7 +254,7 @@ static void add_unnamed_column(struct fc_builder *builder, struct columns *colum
     if (builder->err != FC_OK || column != 2)
         return;
 
-    /* By default, an unnamed third column is the latency. */
+    /* fc_attribute_classify takes "column 3" to be the latency, unless the user chose otherwise. */
     struct fc_attribute *third = &builder->attributes[columns->attributes[column]];
     third->integers_are_us = true;
     /* SNAP's further columns are times, signs or ratings. */
@@ -276,11 +289,13 @@ static void read_row(struct fc_builder *builder, const struct fc_delimited_reade
                      struct columns *columns)
 {
     size_t count = row->count;
-    /* A row always has a field that is not empty. */
+    /* Drop empty fields from the end. The loop stops, because the reader returns no row that is all
+     * empty. */
     while (row->fields[count - 1].len == 0)
         count--;
     if (count == 1 && columns->from == 0) {
-        /* Otherwise a line with another separator would silently become a node. */
+        /* A row with one field declares a node. But a field with spaces is probably an edge that
+         * was written with the wrong separator, and must not silently become a node. */
         if (strcmp(row->separator, " ") != 0 && !columns->named &&
             fc_span_contains(row->fields[0], " "))
             fc_builder_fail(builder, FC_E_FORMAT, "the line lacks the separator '%s'",
