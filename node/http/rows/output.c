@@ -1,4 +1,5 @@
-/* Output of fact rows: as JSON for the web page's script, and as text for the command line. */
+/* Output of fact rows (fact_rows.h): as JSON for the web page's script, and as text for the command
+ * line. */
 #include "node/http/rows/fact_rows.h"
 
 #include "node/os/terminal.h"
@@ -93,7 +94,8 @@ void fc_fact_rows_json(struct fc_json *json, const struct fc_fact_rows *rows)
 
 /* -- lines ------------------------------------------------------------------------------------- */
 
-/* Prints the texts that are not NULL. Only a row's first line has its label. */
+/* Prints one line: `*label`, then the texts that are not NULL. Sets `*label` to "", so that only a
+ * row's first line shows the label. */
 static void print_line(FILE *out, const char **label, const char *const *texts, size_t count)
 {
     const char *separator = "";
@@ -118,6 +120,7 @@ static void print_row(const struct fc_row *row, FILE *out)
         const char *href = item->href != item->text ? item->href : NULL;
         const char *const texts[] = {item->standing_text, item->text, item->warning,
                                      item->note,          href,       item->evidence.key};
+        /* An item with codes is printed as those codes, one per line, instead of its texts. */
         for (uint32_t k = 0; k < item->codes.count; k++)
             print_line(out, &label, &item->codes.items[k], 1);
         if (item->codes.count == 0)
@@ -146,6 +149,8 @@ void fc_fact_rows_print(const struct fc_fact_rows *rows, FILE *out)
             print_warnings(&rows->list[i], out);
 }
 
+/* Adds a text to the line that summarises a search result. `*printed` tracks whether that line has
+ * been started. */
 static void print_card_text(FILE *out, const char *text, const char *warning, bool *printed)
 {
     (void)fputs(*printed ? " | " : "  ", out);

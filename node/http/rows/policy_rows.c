@@ -1,5 +1,9 @@
-/* Renders ODRL usage policies as text. Alternative offers are listed separately, and compound
- * constraints keep their "and" and "or". */
+/* Renders ODRL usage policies as the items of a fact row, one item for each rule.
+ *
+ * A rule permits, prohibits or requires an action, and may have a constraint. A simple constraint
+ * has a `left` operand, a `relation` and `right` operands, as in "purpose eq research". A compound
+ * constraint joins others with a word such as "and" or "or". Policies that the buyer may choose
+ * between are listed as numbered options. */
 #include <string.h>
 #include <strings.h>
 
@@ -43,7 +47,8 @@ static const char *formula_of(struct fc_row_builder *builder,
     return fc_row_take_buf(builder, &out);
 }
 
-/* Phrases such as "only for research" are true only of a permission's constraints. */
+/* Returns a simple constraint as a phrase, such as "only for research", or else as a formula. The
+ * phrases are used only in permissions, because they would misstate any other kind of rule. */
 static const char *simple_constraint_text(struct fc_row_builder *builder,
                                           const struct fc_desc_constraint *constraint,
                                           bool is_permission)
@@ -73,6 +78,7 @@ static void put_constraint(struct fc_row_builder *builder,
         fc_buf_text(out, simple_constraint_text(builder, constraint, is_permission));
         return;
     }
+    /* `nested` is set inside another list of operands, where a list needs parentheses. */
     const bool is_list = constraint->count > 1;
     fc_buf_text(out, nested && is_list ? "(" : "");
     for (uint32_t i = 0; i < constraint->count; i++) {

@@ -31,8 +31,8 @@ static bool has_card_rows(const struct fc_query_hit *hit)
 enum fc_err fc_hit_rows_read(const struct fc_readable *readable, const struct fc_query_hit *hit,
                              const struct fc_row_reader *reader, struct fc_hit_rows *out)
 {
-    /* `view` is 0 for a public hit. For a restricted offer, it is the number of its private view,
-     * counted from 1. */
+    /* `hit->view` is 0 for a public entry. A restricted offer is in a private view, which is a
+     * separate replica with decrypted entries. `hit->view` is then that view's index plus 1. */
     struct fc_replica *replica = hit->view > 0 ? readable->views[hit->view - 1] : readable->replica;
     *out = (struct fc_hit_rows){0};
     if (!has_card_rows(hit))
@@ -41,11 +41,13 @@ enum fc_err fc_hit_rows_read(const struct fc_readable *readable, const struct fc
     if (err == FC_OK)
         err = fc_offer_extras_get(replica, &hit->participant, &hit->key_hash, &out->extras);
     const struct fc_document_extras extras = fc_offer_extras_view(&out->extras);
+    /* Parse the document and extract its description, `about`. */
     if (err == FC_OK)
         err = fc_document_index_cached(NULL, fc_buf_span(&out->content), &extras, &out->document,
                                        NULL, NULL);
     if (err == FC_OK)
         err = fc_fact_rows_of_entry(&out->document.about, reader, true, &out->rows);
+    /* If the document cannot be read, the hit is shown without rows. */
     return err == FC_E_NOMEM ? err : FC_OK;
 }
 

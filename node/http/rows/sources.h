@@ -1,5 +1,6 @@
-/* Loads the fact rows that an HTTP response needs: those of a search hit, a participant, or an
- * entry and its files. */
+/* Loads the fact rows (fact_rows.h) that an HTTP response needs: those of a search hit, a
+ * participant, or an entry and its files. A "reader" here is the person who will read the rows,
+ * with their language and the current time. */
 #ifndef FC_NODE_HTTP_ROWS_SOURCES_H
 #define FC_NODE_HTTP_ROWS_SOURCES_H
 
@@ -10,6 +11,7 @@
 #include "store/derived/offers/lookup.h"
 #include "store/search/read/query_result.h"
 
+/* A reader, with the storage for its list of languages. It must not be copied. */
 struct fc_request_reader {
     struct fc_row_reader reader; /* points into this struct */
     char languages[FC_LANGUAGE_LIST_BYTES];
@@ -29,7 +31,8 @@ struct fc_hit_rows {
     struct fc_offer_extras extras;
 };
 
-/* Builds the rows for a hit's card. There are none if the entry states none of the card's facts, or
+/* Builds the rows for a hit's card, which is its summary in the list of results. `readable` has the
+ * replicas that were searched. There are no rows if the entry states none of the card's facts, or
  * if its document is gone. Fails only with FC_E_NOMEM; call fc_hit_rows_finish even then. */
 FC_MUST_USE enum fc_err fc_hit_rows_read(const struct fc_readable *readable,
                                          const struct fc_query_hit *hit,
@@ -37,7 +40,8 @@ FC_MUST_USE enum fc_err fc_hit_rows_read(const struct fc_readable *readable,
                                          struct fc_hit_rows *out);
 void fc_hit_rows_finish(struct fc_hit_rows *rows);
 
-/* The rows of a participant as the holder of certificates, and the data that they borrow from. */
+/* The rows for the certifications that a participant holds, such as ISO 27001, and the data that
+ * they borrow from. */
 struct fc_holder_rows {
     struct fc_fact_rows rows;
     struct fc_attestations attestations;
@@ -55,8 +59,11 @@ void fc_holder_rows_finish(struct fc_holder_rows *rows);
 /* Sets up `files` so that each file's JSON includes its rows. `reader` is borrowed. */
 void fc_files_with_rows(struct fc_files *files, const struct fc_row_reader *reader);
 
-/* Writes "about" and "description" as fc_show_description_json does and, unless `reader` is NULL,
- * the entry's rows. `document` may be NULL, and so may the `participant` that has the entry. */
+/* Writes the JSON members "about" and "description", as fc_show_description_json does. Unless
+ * `reader` is NULL, also writes "rows" for the entry and for each of its files.
+ *
+ * `document` may be NULL. `participant` is the entry's publisher, and is used to link to related
+ * entries. It may be NULL too. */
 FC_MUST_USE enum fc_err fc_description_with_rows_json(struct fc_json *json,
                                                       const struct fc_document *document,
                                                       const struct fc_hash *participant,

@@ -91,6 +91,7 @@ static const char *theme_name(const struct fc_words *words, const struct fc_desc
      * same code means something else in another vocabulary. */
     bool is_other_vocabulary =
         theme->iri && strlen(last_segment(theme->iri)) == 2 && !strstr(theme->iri, "inspire");
+    /* `code` is set only for an EU data theme. */
     if (!code && message && !is_other_vocabulary)
         return message;
     if (!code)
@@ -119,7 +120,7 @@ struct fc_span fc_value_name(const struct fc_row_reader *reader, const char *lan
     if (form == FC_VALUE_LANGUAGE && value->code) {
         const struct fc_span language_name =
             fc_locale_language_name(words, fc_span_str(value->code->code));
-        if (language_name.len > 3) /* not just the code again */
+        if (language_name.len > 3) /* up to three letters would be just the ISO 639 code */
             return language_name;
     }
 

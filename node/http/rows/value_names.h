@@ -1,9 +1,11 @@
-/* Display names for a description's coded values, in the reader's language. */
+/* Display names for the values in an entry's description, such as its licences, formats and places,
+ * in the reader's language. A value may have a code from a known list, an IRI, and labels. */
 #ifndef FC_NODE_HTTP_ROWS_VALUE_NAMES_H
 #define FC_NODE_HTTP_ROWS_VALUE_NAMES_H
 
 #include "node/http/rows/fact_rows.h"
 
+/* Selects how a value is named. */
 enum fc_value_form {
     FC_VALUE_NAME,     /* its name; none if it has only an IRI */
     FC_VALUE_FORMAT,   /* its name, else the end of its IRI */
@@ -13,9 +15,9 @@ enum fc_value_form {
     FC_VALUE_THEME,    /* its translation, else its label */
 };
 
-/* Returns the value's display name, which is empty if there is no meaningful one. It is static or
- * borrowed from `value`. If `prefix` is not NULL, the messages "<prefix>.<code>" translate the
- * codes. `language` is the document's own. */
+/* Returns the value's display name, which is empty if there is no meaningful one. The name is
+ * static or borrowed from `value`. `language` is the language of the document. If `prefix` is not
+ * NULL, the value's code is translated by looking up the message "<prefix>.<code>". */
 struct fc_span fc_value_name(const struct fc_row_reader *reader, const char *language,
                              const struct fc_desc_value *value, enum fc_value_form form,
                              const char *prefix);

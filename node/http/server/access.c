@@ -20,8 +20,10 @@
 #include "store/util/append.h"
 #include "store/util/url.h"
 
+/* limit for the path, and the query, to return to after signing in */
 enum { RETURN_URL_BYTES = 2000 };
 
+/* Answers with an error. A group of routes may have its own format for it. */
 static void refuse(struct fc_http_call *call, unsigned status, const char *code, const char *text)
 {
     const struct fc_http_group *group = call->group;
@@ -75,8 +77,12 @@ void fc_http_refuse_identity(struct fc_http_call *call, enum fc_identity_state s
     }
 }
 
-/* Whether http.sign_in turns on one of the route's FC_HTTP_IF_ switches, if it has any. A route
- * with all three also exists on a private node. */
+/* Whether the configuration enables a route with these flags. FC_HTTP_IF_OFFERS, FC_HTTP_IF_APPLY
+ * and FC_HTTP_IF_REVIEW each stand for a switch under http.sign_in, and FC_HTTP_IF_SIGN_IN is the
+ * mask of all three.
+ * - A route with all three exists whenever users can sign in, as on any private node.
+ * - A route with none always exists.
+ * - Any other route needs one of its switches to be on. */
 static bool is_route_enabled(struct fc_http_call *call, unsigned flags)
 {
     const struct fc_config_sign_in *config = fc_http_sign_in(call);
@@ -115,7 +121,8 @@ static void check_publisher(struct fc_http_call *call, const struct fc_caller *c
         refuse(call, 403, "TOKEN", "This token is for another participant's feed.");
 }
 
-/* A publisher's token is accepted over plain HTTP, but these routes hand out new tokens. */
+/* Refuses anyone but the administrator of the participant in the path. These routes hand out new
+ * tokens, so they also require a secure connection. */
 static void check_administrator(struct fc_http_call *call, const struct fc_caller *caller)
 {
     struct fc_hash participant;
@@ -178,6 +185,8 @@ bool fc_http_may_read(struct fc_http_call *call)
     if (fc_http_privacy(call) == FC_HTTP_PUBLIC)
         return true;
     const struct fc_caller *caller = fc_http_caller(call);
+    /* A caller who publishes or reads for particular participants is admitted only while one of
+     * them is still a member. */
     return caller->governor || caller->reader || caller->any_participant ||
            has_current_member(call, caller->participants, caller->participant_count) ||
            has_current_member(call, caller->reads_for, caller->reads_for_count);
@@ -203,6 +212,7 @@ void fc_http_refuse_reader(struct fc_http_call *call)
     const enum fc_http_privacy privacy = fc_http_privacy(call);
     const enum fc_identity_state state = call->identity.state;
     fc_http_set(call, "Cache-Control", "no-store");
+    /* A public node refuses no reader, so this node cannot tell whether it is private. */
     if (privacy != FC_HTTP_PRIVATE) {
         fc_http_set(call, "Retry-After", "5");
         fc_http_fail(call, 503, "AGAIN", "%s",
@@ -265,6 +275,7 @@ bool fc_http_may_continue(struct fc_http_call *call)
         fc_http_privacy(call) == FC_HTTP_PUBLIC)
         return true;
 
+    /* Check the credentials against the current time, not the time at which the request began. */
     const uint64_t request_ms = call->now_ms;
     call->now_ms = fc_clock_wall_ms();
     call->identity = (struct fc_identity){0};
@@ -303,7 +314,7 @@ void fc_http_check_access(struct fc_http_call *call)
  * credentials count as none, because dataspace connectors send tokens that are not meant for this
  * node. Credentials that cannot be checked now cause an error, so that a reader never silently gets
  * only the public offers. */
-static void identify_for_views(struct fc_http_call *call)
+static void identify_for_restricted_offers(struct fc_http_call *call)
 {
     if (!(call->route->flags & FC_HTTP_VIEWS) || call->outcome != FC_HTTP_NOTHING)
         return;
@@ -317,11 +328,11 @@ static void identify_for_views(struct fc_http_call *call)
                     "restricted offers are left out: signing in from another machine needs HTTPS");
 }
 
-static void enter_after_key_refresh(struct fc_http_call *call)
+static void resume_after_key_refresh(struct fc_http_call *call)
 {
     call->identity = (struct fc_identity){0};
     fc_http_check_access(call);
-    identify_for_views(call);
+    identify_for_restricted_offers(call);
     fc_http_check_write_query(call);
     if (call->outcome == FC_HTTP_NOTHING)
         call->route->handle(call);
@@ -330,18 +341,22 @@ static void enter_after_key_refresh(struct fc_http_call *call)
 void fc_http_enter(struct fc_http_call *call)
 {
     if (!call->awaits_keys) {
+        /* Receiving the body may have taken long. Meanwhile the credentials may have been revoked,
+         * or the ledger may have changed. So the right to read is checked again, in the snapshot of
+         * the replica that the handler will use. */
         if ((call->route->flags & FC_HTTP_VIEWS) && call->body.len > 0)
-            call->identity = (struct fc_identity){0}; /* it may have been revoked meanwhile */
-        check_reader(call, false); /* in the handler's snapshot: the body may have been slow */
-        identify_for_views(call);
+            call->identity = (struct fc_identity){0};
+        check_reader(call, false);
+        identify_for_restricted_offers(call);
         fc_http_check_write_query(call);
     }
 
     if (call->outcome != FC_HTTP_NOTHING)
         return;
+    /* identify_for_views may just have set this flag. */
     if (!call->awaits_keys) {
         call->route->handle(call);
         return;
     }
-    fc_http_call_provider(call, fc_oidc_refresh, call->server->oidc, enter_after_key_refresh);
+    fc_http_call_provider(call, fc_oidc_refresh, call->server->oidc, resume_after_key_refresh);
 }

@@ -1,5 +1,9 @@
-/* Authentication and access control, for the server and the sign-in routes. Handlers use
- * fc_http_caller of node/http/server/http.h instead. */
+/* Authentication and access control, for the server and the sign-in routes. Ordinary handlers use
+ * fc_http_caller of node/http/server/http.h instead.
+ *
+ * A "call" is one request with its response. Its credentials are a bearer token issued by this
+ * node, a JWT from the configured OpenID Connect identity provider, or a browser's session
+ * cookie. */
 #ifndef FC_NODE_HTTP_SERVER_ACCESS_H
 #define FC_NODE_HTTP_SERVER_ACCESS_H
 
@@ -21,9 +25,9 @@ enum fc_identity_state {
 struct fc_identity {
     enum fc_identity_state state;
     struct fc_caller caller;
-    struct fc_hash session_secret;
-    const char *reason; /* why it is INVALID (NULL for an unknown token) or FAILED */
-    enum fc_err err;    /* set if it is FAILED */
+    struct fc_hash session_secret; /* the value of the session cookie, if there is one */
+    const char *reason;            /* why it is INVALID (NULL for an unknown token) or FAILED */
+    enum fc_err err;               /* set if it is FAILED */
 };
 
 struct fc_http;
@@ -36,7 +40,8 @@ FC_MUST_USE enum fc_err fc_http_access_start(struct fc_http *http, struct fc_err
 /* Checks the request's credentials. The result is cached in the call. */
 const struct fc_identity *fc_http_identify(struct fc_http_call *call);
 
-/* Makes the holder of a token the call's caller, and returns the token's hash in `token_hash`. */
+/* Checks the node's bearer token in `text`, instead of the request's own credentials. If it is
+ * valid, its holder becomes the caller, and `token_hash` receives its hash. */
 const struct fc_identity *fc_http_identify_token(struct fc_http_call *call, struct fc_span text,
                                                  struct fc_hash *token_hash);
 
@@ -59,13 +64,16 @@ struct fc_http_sign_in_state fc_http_sign_in_state(const struct fc_http_call *ca
 
 /* -- access.c ---------------------------------------------------------------------------------- */
 
-/* Checks the caller against the route's declared access, before the body is read. A refusal answers
- * the call. If the identity provider's keys are needed, sets `awaits_keys` and leaves the decision
- * to fc_http_enter. */
+/* Checks that the caller has the access that the route requires. This runs before the body is read.
+ * If the caller is refused, the call is answered with an error.
+ *
+ * Checking a JWT may need keys that must first be fetched from the identity provider. The function
+ * then sets `call->awaits_keys`, and leaves the decision to fc_http_enter. */
 void fc_http_check_access(struct fc_http_call *call);
 
-/* On a private node, repeats the read check for a call that has waited, with the credentials as
- * they are now. Returns false if it has answered the call with a refusal. */
+/* For a call that resumes after waiting: checks again that the caller may read a private catalogue,
+ * because the credentials may have expired or been revoked meanwhile. Returns false if it has
+ * answered the call with a refusal. */
 bool fc_http_may_continue(struct fc_http_call *call);
 
 /* Whether the client is a browser that asks for a page. */
@@ -75,12 +83,13 @@ bool fc_http_wants_page(const struct fc_http_call *call);
  * identity provider's keys first if necessary. */
 void fc_http_enter(struct fc_http_call *call);
 
-/* Answers a call whose credentials are in this state, which is not VALID. */
+/* Answers the call with the error for `state`, which says what is wrong with the credentials. */
 void fc_http_refuse_identity(struct fc_http_call *call, enum fc_identity_state state);
 
 /* -- audit.c ----------------------------------------------------------------------------------- */
 
-/* Writes the call to the audit log if it is a change. Further calls do nothing. */
+/* Writes the call to the audit log if it asked for a change or signed a user in. Each request is
+ * logged at most once. */
 void fc_http_audit_finish(struct fc_http_call *call);
 
 #endif

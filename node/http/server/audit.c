@@ -42,8 +42,8 @@ void fc_http_audit_access(struct fc_http_call *call, const struct fc_audit_acces
     call->audit.access = *access;
 }
 
-/* A publisher's request that did not succeed may have named a restricted offer. The status is 0 if
- * the client left before the response. */
+/* Whether this is a publisher's request that did not succeed. Such a request may have named a
+ * restricted offer. The status is 0 if the client left before the response. */
 static bool is_failed_publisher_request(const struct fc_http_call *call)
 {
     return (call->route->flags & FC_HTTP_ACCESS_MASK) == FC_HTTP_PUBLISHER &&
@@ -63,8 +63,9 @@ static bool may_log_hash(const struct fc_http_call *call, struct fc_span name,
             memcmp(hash->b, call->audit.key.b, sizeof hash->b) == 0);
 }
 
-/* Hashes, numbers and the names of sources are logged. Other segments may be text of an entry,
- * which erasure could not reach in a log. */
+/* Whether the value of the path parameter `name` may be logged. Only hashes, numbers and the names
+ * of sources may be, and a group never. Other values may be text of an entry, which could not be
+ * removed from the log if the entry had to be erased. */
 static bool may_log_segment(const struct fc_http_call *call, struct fc_span name,
                             struct fc_span value)
 {
@@ -88,6 +89,8 @@ static void put_path(const struct fc_http_call *call, struct fc_buf *out)
         const struct fc_pattern_param *param = &call->params[i];
         size_t literal_len = strcspn(at, "{"), segment_end = strcspn(at, "}") + 1;
         bool is_logged = may_log_segment(call, param->name, param->value);
+        /* Copy the pattern up to the "{" if the value follows, and otherwise up to and including
+         * the "}". */
         fc_buf_append(out, at, is_logged ? literal_len : segment_end);
         if (is_logged)
             fc_buf_put(out, param->value);
@@ -111,6 +114,7 @@ static const char *method_name(enum fc_http_method method)
     return "GET";
 }
 
+/* Whether the request signs a user in, or goes to a route that may change something. */
 static bool is_change(const struct fc_http_call *call)
 {
     unsigned flags = call->route->flags;
@@ -119,6 +123,8 @@ static bool is_change(const struct fc_http_call *call)
             !(flags & FC_HTTP_NO_CHANGE));
 }
 
+/* Writes the event to both logs. A failure of the audit log raises a condition for the operator,
+ * and the next success clears it. `event->path` is NULL if memory ran out. */
 static void write_event(const struct fc_http_setup *setup, const struct fc_audit_event *event)
 {
     const struct fc_caller *caller = event->caller;
@@ -141,7 +147,8 @@ void fc_http_audit_finish(struct fc_http_call *call)
         return;
     call->audit.logged = true;
 
-    /* Once the client has left, the request's headers are gone. */
+    /* Status 0 means that the client has left. The request's headers are then gone, so only an
+     * identity that was already checked can be used. */
     const struct fc_caller *caller = call->status ? fc_http_caller(call) : &call->identity.caller;
     /* Logging anonymous attempts that changed nothing would let anyone fill the log. After a
      * timeout (504), the change may still have been made. */
@@ -160,6 +167,7 @@ void fc_http_audit_finish(struct fc_http_call *call)
                                                                             : call->audit.key,
                                    .access = call->audit.access,
                                    .status = call->status};
+    /* A participant in the path overrides the one that the handler noted. */
     (void)read_hash(fc_http_param(call, "participant"), &event.participant);
     write_event(&call->server->setup, &event);
     fc_buf_finish(&path);

@@ -1,4 +1,7 @@
-/* Authentication: from a bearer token, a bearer JWT or a session cookie to the caller. */
+/* Authentication: identifies the caller of a request. There are three kinds of credentials: a
+ * bearer token issued by this node, a bearer JWT from the OpenID Connect (OIDC) identity provider,
+ * and a session cookie. A browser gets a session by signing in with a token or through the
+ * provider. */
 #include "node/http/auth/oidc_client.h"
 #include "node/http/server/access.h"
 #include "node/http/server/cookies.h"
@@ -8,12 +11,14 @@
 
 enum { IDLE_SECONDS_DEFAULT = 60 * 60, LIFETIME_SECONDS_DEFAULT = 12 * 60 * 60 };
 
+/* Hashes the text with its NUL, which separates it from the next. NULL counts as "". */
 static void add_text(struct fc_hasher *hasher, const char *text)
 {
     fc_hasher_add(hasher, text ? fc_span(text, strlen(text) + 1) : fc_span("", 1));
 }
 
-/* Sessions hold the roles that these settings gave, so they end when the settings change. */
+/* Hashes the identity provider's settings. A session stores this hash, and ends when the hash
+ * changes, because the session's roles were derived from the settings. */
 static struct fc_hash hash_settings(const struct fc_config_oidc *oidc)
 {
     struct fc_hasher hasher;
@@ -48,8 +53,9 @@ enum fc_err fc_http_access_start(struct fc_http *http, struct fc_error *error)
                    "sign-in: allow_plain_http is on, so sessions and tokens can be "
                    "intercepted on the network");
 
-    /* Sessions are needed even if no sign-in page is on: the rule that makes the node private can
-     * come at any time. A server that replaces another shares its sessions. */
+    /* Sessions are needed even if no sign-in page is enabled, because the governors can make the
+     * federation private at any time. `setup->before` is the server that this one replaces, if any.
+     * Its sessions carry over. */
     if (!setup->before)
         return fc_sessions_create(&http->sessions);
     http->sessions = fc_sessions_share(setup->before->sessions);
@@ -187,6 +193,7 @@ const struct fc_identity *fc_http_identify(struct fc_http_call *call)
     struct fc_span bearer = fc_bearer(fc_http_header(call, "Authorization"));
     if (bearer.len == 0)
         return complete_identity(call, read_session(call));
+    /* The node's own tokens contain no dot, whereas a JWT does. */
     bool is_jwt = call->server->oidc && memchr(bearer.data, '.', bearer.len);
     return complete_identity(call, is_jwt ? read_jwt(call, bearer)
                                           : read_token(call, bearer, &token_hash));
@@ -236,6 +243,7 @@ const struct fc_config_sign_in *fc_http_sign_in(const struct fc_http_call *call)
     return &call->server->setup.config->sign_in;
 }
 
+/* Whether the caller may publish for this participant. */
 bool fc_http_may(const struct fc_http_call *call, const struct fc_hash *participant)
 {
     return fc_caller_publishes(&call->identity.caller, participant);
