@@ -17,7 +17,7 @@ struct iris {
 
 /* The IRIs that a file imports, and those that it declares as its own. */
 struct outline {
-    bool made;
+    bool is_built;
     struct iris imports, declared;
 };
 
@@ -63,6 +63,8 @@ static enum fc_err add_iri(struct loader *loader, struct iris *list, struct fc_r
     return FC_OK;
 }
 
+/* Adds the file's statements to the default graph of `rdf`, including those from named graphs. The
+ * text is converted to UTF-8 here only to guess its syntax. An unknown syntax is read as Turtle. */
 static enum fc_err parse_file(struct loader *loader, const struct fc_shape_file *file,
                               struct fc_rdf *rdf, struct fc_rdf_diagnostics *diagnostics,
                               struct fc_error *error)
@@ -135,9 +137,9 @@ static enum fc_err make_outline(struct loader *loader, size_t index)
     struct fc_rdf *rdf = NULL;
     struct fc_rdf_diagnostics diagnostics = {0};
     struct fc_error error = {0};
-    if (loader->outlines[index].made)
+    if (loader->outlines[index].is_built)
         return FC_OK;
-    loader->outlines[index].made = true;
+    loader->outlines[index].is_built = true;
     enum fc_err err = fc_rdf_create(&rdf);
     if (err == FC_OK &&
         parse_file(loader, &loader->files[index], rdf, &diagnostics, &error) == FC_E_NOMEM)
@@ -171,7 +173,7 @@ static struct fc_span without_extension(struct fc_span name)
 
 /* The ways in which a file can match an import, best first. */
 enum match {
-    BY_OPTION,      /* the caller gave the file this IRI */
+    BY_GIVEN_IRI,   /* the caller gave the file this IRI */
     BY_LOCATION,    /* the import is the file's own file: URL */
     BY_DECLARATION, /* the file declares the IRI */
     BY_NAME,        /* the IRI ends with the file's name */
@@ -184,7 +186,7 @@ static bool matches(const struct loader *loader, size_t index, const char *iri, 
     const struct fc_shape_file *file = &loader->files[index];
     const struct fc_span name = last_segment(fc_span_str(file->name));
     const struct fc_span wanted = last_segment(normalise_iri(iri));
-    if (match == BY_OPTION)
+    if (match == BY_GIVEN_IRI)
         return file->iri && fc_span_eq(normalise_iri(file->iri), normalise_iri(iri));
     /* A file never resolves its own import. HealthDCAT-AP's shapes, for example, declare the
      * ontology that they import, but do not contain it. */
@@ -223,7 +225,7 @@ static enum fc_err find_match(struct loader *loader, const char *iri, enum match
  * does. For each kind of match, required files are tried before optional ones. */
 static enum fc_err find_file(struct loader *loader, const char *iri, size_t *found)
 {
-    for (enum match match = BY_OPTION; match < MATCH_KINDS; match++) {
+    for (enum match match = BY_GIVEN_IRI; match < MATCH_KINDS; match++) {
         enum fc_err err = find_match(loader, iri, match, false, found);
         if (err == FC_OK && *found == loader->count)
             err = find_match(loader, iri, match, true, found);

@@ -17,12 +17,13 @@
 struct fc_shape_file { /* everything is borrowed */
     const char *name;  /* its path or name; the syntax is detected from it and the content */
     const char *base;  /* for relative IRIs; may be NULL */
-    const char *iri;   /* an import that it stands for, whatever it declares; may be NULL */
+    /* If not NULL, the file resolves imports of this IRI, whatever IRI it declares itself. */
+    const char *iri;
     struct fc_span bytes;
     bool optional; /* used only if it is imported */
 
     /* Set by the loader. */
-    bool used;
+    bool used;               /* it is required, or another used file imports it */
     bool has_shapes;         /* otherwise it is a vocabulary */
     const char *imported_as; /* the first import that it resolved; lives as long as the result */
 };
@@ -35,7 +36,7 @@ struct fc_shape_files {    /* all zero is empty */
     struct fc_rdf *shapes; /* the files that have shapes; sorted, for fc_shacl_compile */
     /* the other files, as the background graph; NULL if there are none */
     struct fc_rdf *vocabulary;
-    struct fc_short_names names;
+    struct fc_short_names names;       /* the prefixes that the files declare, for messages */
     struct fc_missing_import *missing; /* the imports that no file resolved */
     size_t missing_count;
     struct fc_rdf_diagnostics diagnostics; /* values that were repaired or skipped */
@@ -45,8 +46,9 @@ struct fc_shape_files {    /* all zero is empty */
 };
 
 /* Loads the files that are not optional, and those that they import. `out` must be all zero, and
- * must be finished even after an error. `contexts` may be NULL. Fails with FC_E_NOMEM, or with
- * FC_E_FORMAT or FC_E_BOUND, for which `out` names the file and the reason. */
+ * must be finished even after an error. `contexts` supplies the contexts that JSON-LD files refer
+ * to, and may be NULL. Fails with FC_E_NOMEM, or with FC_E_FORMAT or FC_E_BOUND, for which `out`
+ * names the file and the reason. */
 FC_MUST_USE enum fc_err fc_shape_files_load(struct fc_shape_file *files, size_t count,
                                             const struct fc_contexts *contexts,
                                             struct fc_shape_files *out);

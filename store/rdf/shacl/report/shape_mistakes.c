@@ -57,7 +57,8 @@ static const char *skip_prefix(const char *text, const char *prefix)
     return strncmp(text, prefix, strlen(prefix)) == 0 ? text + strlen(prefix) : NULL;
 }
 
-/* Whether they differ only in case and in one added, missing or replaced letter. */
+/* Whether `word` and `name` differ by at most one added, missing or replaced letter, ignoring
+ * case. */
 static bool is_similar(struct fc_span word, const char *name)
 {
     const size_t len = strlen(name), longer = len > word.len ? len : word.len;
@@ -73,8 +74,9 @@ static bool is_similar(struct fc_span word, const char *name)
            strncasecmp(name + len - suffix_len, known + word.len - suffix_len, suffix_len) == 0;
 }
 
-/* Reports an IRI in SHACL's namespace that is not among `words`, each of which ends in a space.
- * Suggests a similar word if there is one. */
+/* Reports `iri` if it is in SHACL's namespace but its local name is not among `words`. In that
+ * list, each word ends in a space. The message ends with `consequence`, and suggests a similar word
+ * if there is one. */
 static void check_term(const struct finder *finder, const char *iri, const char *words,
                        const char *consequence)
 {

@@ -60,8 +60,11 @@ static size_t skip_spaces_back(struct fc_span text, size_t at)
     return at;
 }
 
-/* Returns the prefix that is declared for the IRI whose opening delimiter is at `at`, as in `prefix
- * ex: <`, `xmlns:ex="` or `"ex": "`. Returns an empty span if this is no declaration. */
+/* Reads backwards from the opening delimiter of an IRI, at offset `at`, and returns the prefix that
+ * is being declared for it. Returns an empty span if there is no declaration. The three forms are:
+ * - in Turtle, `prefix ex: <`
+ * - in RDF/XML, `xmlns:ex="`
+ * - in JSON-LD, `"ex": "` */
 static struct fc_span prefix_before(struct fc_span text, size_t at)
 {
     size_t end = skip_spaces_back(text, at);

@@ -6,7 +6,9 @@
 
 enum { FC_SHORT_NAMES = 128 }; /* further declarations are ignored: their IRIs are shown in full */
 
-struct fc_short_names { /* all zero has only the well-known prefixes (store/rdf/graph/names.h) */
+/* The prefixes that were learnt from files. A zeroed struct is empty. The well-known prefixes
+ * (store/rdf/graph/names.h) can be used without being learnt. */
+struct fc_short_names {
     struct {
         char prefix[32], ns[160];
     } declared[FC_SHORT_NAMES];
@@ -17,7 +19,8 @@ struct fc_short_names { /* all zero has only the well-known prefixes (store/rdf/
  * meaning, and a namespace that has a well-known prefix keeps that. */
 void fc_short_names_learn(struct fc_short_names *names, struct fc_span text);
 
-/* Appends the prefixed name and returns true, or appends nothing. `names` may be NULL. */
+/* If a known prefix fits `iri`, appends the prefixed name and returns true. Otherwise appends
+ * nothing, and returns false. `names` may be NULL. */
 bool fc_short_names_put(struct fc_buf *out, const struct fc_short_names *names, struct fc_span iri);
 
 #endif

@@ -10,10 +10,10 @@
 #include "store/util/text.h"
 
 enum {
-    VALUE_BYTES = 1000, /* longer values and messages are truncated */
-    ALLOWED_LISTED = 50,
-    DETAILS_NAMED = 3,
-    DETAIL_LEVELS = 3,
+    VALUE_BYTES = 1000,  /* longer values and messages are truncated */
+    ALLOWED_LISTED = 50, /* the most items in a violation's `allowed` */
+    DETAILS_NAMED = 3,   /* the most nested reasons that are given for one problem */
+    DETAIL_LEVELS = 3,   /* how deeply those reasons may nest */
 };
 
 /* `value_problem` completes a sentence such as 'dct:title has the value "x", which ...'. It is NULL
@@ -66,22 +66,23 @@ static bool is_one_of(enum fc_shacl_component component, uint32_t set)
     return (set >> component) & 1;
 }
 
-/* Sets of components. PAIRS compare a property with another one. Those in NAMES_TERM have a
- * parameter that names the one allowed class, datatype, kind or value. */
-#define BIT(name)  (UINT32_C(1) << FC_SHACL_##name)
-#define BOUNDS     (BIT(MIN_EXCLUSIVE) | BIT(MIN_INCLUSIVE) | BIT(MAX_EXCLUSIVE) | BIT(MAX_INCLUSIVE))
-#define PAIRS      (BIT(EQUALS) | BIT(DISJOINT) | BIT(LESS_THAN) | BIT(LESS_THAN_OR_EQUALS))
-#define QUALIFIED  (BIT(QUALIFIED_MIN_COUNT) | BIT(QUALIFIED_MAX_COUNT))
-#define COUNTS     (BIT(MIN_COUNT) | BIT(MAX_COUNT) | QUALIFIED)
-#define NAMES_TERM (BIT(CLASS) | BIT(DATATYPE) | BIT(NODE_KIND) | BIT(HAS_VALUE))
+/* Sets of components. PROPERTY_PAIRS compare a property with another one. Those in TERM_PARAMETER
+ * have a parameter that names the one allowed class, datatype, kind or value. */
+#define BIT(name)      (UINT32_C(1) << FC_SHACL_##name)
+#define BOUNDS         (BIT(MIN_EXCLUSIVE) | BIT(MIN_INCLUSIVE) | BIT(MAX_EXCLUSIVE) | BIT(MAX_INCLUSIVE))
+#define PROPERTY_PAIRS (BIT(EQUALS) | BIT(DISJOINT) | BIT(LESS_THAN) | BIT(LESS_THAN_OR_EQUALS))
+#define QUALIFIED      (BIT(QUALIFIED_MIN_COUNT) | BIT(QUALIFIED_MAX_COUNT))
+#define COUNTS         (BIT(MIN_COUNT) | BIT(MAX_COUNT) | QUALIFIED)
+#define TERM_PARAMETER (BIT(CLASS) | BIT(DATATYPE) | BIT(NODE_KIND) | BIT(HAS_VALUE))
 
 static bool is_single_constraint(const struct fc_shacl_shape *shape)
 {
     return !shape->path && shape->property_count == 0 && shape->constraint_count == 1;
 }
 
-/* Returns the constraint to describe. For an sh:node whose shape has just one constraint on the
- * value itself, that is the inner constraint, which says more. Any other is returned as it is. */
+/* Returns the constraint that the texts should describe, which is usually `constraint` itself. The
+ * exception is an sh:node whose shape has just one constraint, which tests the value itself. That
+ * inner constraint is returned, because "is too long" says more than "is not valid here". */
 static const struct fc_shacl_constraint *unwrap_node_constraint(
     const struct fc_shacl_constraint *constraint)
 {
@@ -91,7 +92,7 @@ static const struct fc_shacl_constraint *unwrap_node_constraint(
     if (!is_single_constraint(shape))
         return constraint;
     const enum fc_shacl_component inner = shape->constraints[0].component;
-    if (!wordings[inner].value_problem || is_one_of(inner, PAIRS))
+    if (!wordings[inner].value_problem || is_one_of(inner, PROPERTY_PAIRS))
         return constraint;
     return &shape->constraints[0];
 }
@@ -170,6 +171,7 @@ static void put_property_problem(struct fc_violation_phrase *phrase,
 static void put_problem(struct fc_violation_phrase *phrase, const struct fc_shacl_result *result,
                         unsigned level);
 
+/* Appends, in brackets, the result's details: the reasons why its value fails a nested shape. */
 static void put_details(struct fc_violation_phrase *phrase, const struct fc_shacl_result *result,
                         unsigned level)
 {
@@ -203,8 +205,9 @@ static void put_value_problem(struct fc_violation_phrase *phrase,
         component == FC_SHACL_DATATYPE || is_choice_of(constraint, BIT(DATATYPE));
     const bool needs_class = component == FC_SHACL_CLASS || is_choice_of(constraint, BIT(CLASS));
 
-    /* Find the result that has the number of matching alternatives. If an sh:node was unwrapped,
-     * that is its first detail, which is NULL if details were not kept. */
+    /* For sh:xone, the wording depends on how many alternatives matched, which a result has in
+     * `found`. If the sh:xone was unwrapped from an sh:node, its result is the first detail of
+     * `result`. `inner` is then NULL if the validator kept no details. */
     const struct fc_shacl_result *inner =
         constraint == result->constraint ? result : result->details;
 
@@ -232,13 +235,15 @@ static void put_value_problem(struct fc_violation_phrase *phrase,
         fc_phrase_add(phrase, "is not described with one of the allowed classes");
     } else {
         fc_phrase_add(phrase, wordings[component].value_problem);
-        if (is_one_of(component, BIT(CLASS) | BOUNDS | PAIRS))
+        if (is_one_of(component, BIT(CLASS) | BOUNDS | PROPERTY_PAIRS))
             fc_phrase_term(phrase, &constraint->parameter);
         if (is_one_of(component, BIT(NODE) | BIT(AND)) && level + 1 < DETAIL_LEVELS)
             put_details(phrase, result, level);
     }
 }
 
+/* Appends the sentence that states the problem. `level` is 0 for a result, 1 for its details, and
+ * so on. */
 static void put_problem(struct fc_violation_phrase *phrase, const struct fc_shacl_result *result,
                         unsigned level)
 {
@@ -290,6 +295,8 @@ static void put_fix(struct fc_violation_phrase *phrase, const struct fc_shacl_re
     if (is_choice_of(constraint, BIT(DATATYPE)))
         constraint = &constraint->shapes[0]->constraints[0];
     const enum fc_shacl_component component = constraint->component;
+    /* A result without a path is about the resource itself, and the table's wording for these
+     * components only suits a property. */
     if (!result->path && is_one_of(component, BIT(CLASS) | BIT(NODE) | BIT(HAS_VALUE))) {
         fc_phrase_add(phrase, "Correct or complete the description of the resource.");
         return;
@@ -300,7 +307,7 @@ static void put_fix(struct fc_violation_phrase *phrase, const struct fc_shacl_re
         fc_phrase_values(phrase, ": ", result->shape);
     else if (is_one_of(component, BIT(NODE_KIND) | BIT(DATATYPE)))
         fc_phrase_constraint(phrase, constraint);
-    else if (is_one_of(component, BIT(CLASS) | BIT(HAS_VALUE) | PAIRS))
+    else if (is_one_of(component, BIT(CLASS) | BIT(HAS_VALUE) | PROPERTY_PAIRS))
         fc_phrase_term(phrase, &constraint->parameter);
     if (component == FC_SHACL_DATATYPE)
         put_typed_example(phrase, &constraint->parameter);
@@ -360,8 +367,8 @@ static const char *save_short_name(struct writer *writer, const struct fc_rdf_te
 static void list_allowed(struct writer *writer, const struct fc_shacl_constraint *constraint,
                          struct fc_violation *out)
 {
-    const bool choice = is_choice_of(constraint, NAMES_TERM);
-    const bool single = is_one_of(constraint->component, NAMES_TERM | PAIRS);
+    const bool choice = is_choice_of(constraint, TERM_PARAMETER);
+    const bool single = is_one_of(constraint->component, TERM_PARAMETER | PROPERTY_PAIRS);
     size_t count = constraint->value_count;
     if (choice)
         count = constraint->shape_count;

@@ -15,20 +15,22 @@ struct fc_violation { /* a string is NULL where it does not apply */
      * data. */
     const char *code; /* the constraint's parameter in snake case: "min_count"; never NULL */
     enum fc_shacl_severity severity;
-    const char *shape;    /* its IRI */
+    const char *shape;    /* the IRI of the shape that was violated */
     const char *path;     /* the property's IRI, or a complex path in SPARQL syntax */
     const char *property; /* the same for display: "dct:title" */
     const char *label;    /* sh:name */
     const char *message;  /* sh:message */
     const char *limit;    /* a count, length, bound or pattern */
-    /* Short names or literals' texts: classes, datatypes, the node kind, languages, the members of
-     * a list, the required value, or the property that is compared. */
+    /* What the constraint allows or refers to: classes, datatypes, the node kind, languages, the
+     * members of a list, the required value, or the property that is compared. An IRI is given as a
+     * short name, and a literal as its text. */
     const char *const *allowed;
-    size_t allowed_count, allowed_more; /* `allowed_more` were left out */
-    const char *expected;               /* what is allowed: "at least one value"; never NULL */
-    const char *fix;                    /* a full sentence; never NULL */
+    /* The length of `allowed`, and the number of further items that were left out of it. */
+    size_t allowed_count, allowed_more;
+    const char *expected; /* what is allowed: "at least one value"; never NULL */
+    const char *fix;      /* a full sentence; never NULL */
 
-    /* From the data. */
+    /* The remaining members come from the data. `focus` is the node that was validated. */
     const char *focus;       /* its IRI or literal text; NULL for a blank node */
     const char *focus_class; /* "dcat:Distribution" */
     /* The offending value, in the same form as `focus`. A long one ends with an ellipsis. For

@@ -1,4 +1,9 @@
-/* Internal interfaces of the SHACL validator: constraint checks, shape evaluation and paths. */
+/* Internal interfaces of the SHACL validator: constraint checks, shape evaluation and paths.
+ *
+ * The "focus" node is the node being validated. Its "values" are the nodes that a shape's path
+ * reaches from it. A "run" (run.h) is one validation of a graph. The run has a stack of nodes, and
+ * a struct fc_shacl_set is a range of that stack. A function that pushes a set returns its range,
+ * and the caller pops it by resetting the stack's count. */
 #ifndef FC_STORE_RDF_SHACL_RUN_INTERNAL_H
 #define FC_STORE_RDF_SHACL_RUN_INTERNAL_H
 
@@ -22,8 +27,9 @@ static inline fc_shacl_node fc_shacl_check_value(const struct fc_shacl_check *ch
     return check->run->stack.items[check->values.first + index];
 }
 
-/* Records a violation of the current constraint; `value` may be FC_SHACL_NO_NODE, and `found` is as
- * in struct fc_shacl_result. Returns the result, which is valid until the next one is added, or
+/* Records that `value` violates the current constraint. Pass FC_SHACL_NO_NODE if the values violate
+ * it as a whole. `found` is the number of values that were counted, or of shapes that matched, and
+ * 0 where neither applies. Returns the new result, which is valid until the next one is added, or
  * NULL if it is not kept. */
 struct fc_shacl_result *fc_shacl_check_fail(struct fc_shacl_check *check, fc_shacl_node value,
                                             uint64_t found);
@@ -41,13 +47,18 @@ struct fc_shacl_solver;
 struct fc_shacl_evaluator {
     struct fc_shacl_run *run;
     struct fc_shacl_solver *solver; /* the innermost one; NULL outside recursive shapes */
-    /* Linked lists for the solver of recursive shapes (evaluate.c). Each memo, a stored answer for
-     * a node and a shape, has a list of the memos that relied on it. A link takes two items: the
-     * dependent memo's index, and a reference to the next link. A reference is the position just
-     * after a link, so that 0 can end the list. */
+    /* For recursive shapes, the solver assumes that a node conforms, and must revisit whatever
+     * relied on an assumption that proves wrong. So each memo (the stored answer for a node and a
+     * shape) has a linked list of the memos that relied on it. This array stores the links of all
+     * those lists.
+     *
+     * A link is two consecutive items: the index of the dependent memo, and a reference to the next
+     * link. The reference n means the link in items n - 2 and n - 1, and 0 ends the list. */
     struct fc_shacl_nodes dependents;
-    uint64_t reports; /* counts the calls of fc_shacl_evaluate, and so identifies the current one */
-    unsigned depth;   /* the current nesting of shapes */
+    /* Counts the calls of fc_shacl_evaluate. A memo stores this number when its failure is
+     * reported, so that one call does not report it twice. */
+    uint64_t reports;
+    unsigned depth; /* the current nesting of shapes */
 };
 
 /* Appends the results of validating `focus` against `shape`, including the shapes that it refers
@@ -67,7 +78,8 @@ struct fc_shacl_set fc_shacl_sort_top(struct fc_shacl_run *run, size_t first);
 /* Pushes a class and all its superclasses on the run's stack. */
 struct fc_shacl_set fc_shacl_superclasses(struct fc_shacl_run *run, fc_shacl_node start);
 
-/* Whether a node is a SHACL instance of a term of the shapes graph. */
+/* Whether the node's rdf:type is a given class or one of its subclasses. `class_term` is the id of
+ * that class in the shapes graph. */
 bool fc_shacl_is_instance(struct fc_shacl_run *run, fc_shacl_node node, fc_rdf_id class_term);
 
 #endif
