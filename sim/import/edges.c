@@ -1,4 +1,8 @@
-/* Turns raw edges into those of a simple undirected graph. */
+/* Turns the edges as the file listed them into those of a simple undirected graph: loops are
+ * removed, and all edges between the same two nodes are merged into one.
+ *
+ * An edge's `value` is an array of its latency, bandwidth and length, indexed by FC_ROLE_*. An
+ * unknown value is NAN. */
 #include <inttypes.h>
 #include <math.h>
 #include <stdlib.h>
@@ -7,12 +11,17 @@
 
 /* Sorts the edges between the same two nodes together, in the order of the file. */
 struct edge_key {
+    /* The lower and the higher number of the edge's two nodes, and its position in the file. */
     uint32_t low, high, index;
 };
 
+/* What the merging found, for the notes to the user. */
 struct counts {
+    /* `loops` and `parallel` count removed edges. The others count pairs of nodes: those with edges
+     * in both directions, those with edges in only one, and those whose two directions differ in
+     * latency. */
     uint64_t loops, parallel, two_way, one_way, asymmetric;
-    double difference_us; /* the largest between two directions */
+    double max_difference_us; /* the largest of those differences */
 };
 
 static int compare_edge_keys(const void *a, const void *b)
@@ -48,7 +57,7 @@ static void merge_directions(double *into, const double *reverse, struct counts 
     if (fabs(forward - backward) > 0) { /* false if either is NAN */
         into[FC_ROLE_LATENCY] = (forward + backward) / 2;
         counts->asymmetric++;
-        counts->difference_us = fmax(counts->difference_us, fabs(forward - backward));
+        counts->max_difference_us = fmax(counts->max_difference_us, fabs(forward - backward));
     }
 }
 
@@ -61,7 +70,7 @@ static void merge_node_pair(struct fc_builder *builder, const struct edge_key *k
     for (size_t i = 1; i < count; i++) {
         struct fc_raw_edge *edge = &builder->edges[keys[i].index];
         bool is_reverse = builder->directed != FC_NO && edge->from != first->from;
-        edge->to = edge->from;
+        edge->to = edge->from; /* marks the edge for removal */
         if (is_reverse && !reverse) {
             reverse = edge;
             continue;
@@ -79,7 +88,8 @@ static void add_notes(struct fc_builder *builder, const struct counts *counts)
 {
     bool matrix = builder->format == FC_FORMAT_MATRIX;
     uint64_t nodes = builder->node_count;
-    uint64_t gaps = matrix ? nodes * (nodes - 1) / 2 - counts->one_way - counts->two_way : 0;
+    uint64_t missing_pairs =
+        matrix ? nodes * (nodes - 1) / 2 - counts->one_way - counts->two_way : 0;
     fc_builder_note(builder, "self-loops", counts->loops,
                     "edges from a node to itself, left out: %" PRIu64, counts->loops);
     fc_builder_note(builder, "parallel-edges", counts->parallel,
@@ -96,11 +106,11 @@ static void add_notes(struct fc_builder *builder, const struct counts *counts)
     fc_builder_note(builder, "asymmetric-latencies", counts->asymmetric,
                     "edges whose two directions differ (by up to %g ms), given the mean latency: "
                     "%" PRIu64,
-                    counts->difference_us / 1e3, counts->asymmetric);
-    fc_builder_note(builder, "matrix-gaps", gaps,
+                    counts->max_difference_us / 1e3, counts->asymmetric);
+    fc_builder_note(builder, "matrix-gaps", missing_pairs,
                     "pairs of nodes without a latency in the matrix, left without an edge: "
                     "%" PRIu64,
-                    gaps);
+                    missing_pairs);
 }
 
 static void merge_all(struct fc_builder *builder)
@@ -128,6 +138,7 @@ static void merge_all(struct fc_builder *builder)
     }
     free(keys);
 
+    /* Remove the loops, including those that mark merged edges. */
     count = 0;
     for (size_t i = 0; i < builder->edge_count; i++)
         if (builder->edges[i].from != builder->edges[i].to)
@@ -157,9 +168,10 @@ void fc_import_build_edges(struct fc_builder *builder)
         double us = raw->value[FC_ROLE_LATENCY], bps = raw->value[FC_ROLE_BANDWIDTH];
         edge->a = raw->from;
         edge->b = raw->to;
+        /* FC_TOPOLOGY_NONE marks a latency that fc_import_estimate_latencies has yet to fill in. */
         edge->latency_us = isnan(us) ? FC_TOPOLOGY_NONE : (uint32_t)lround(fmax(us, 1));
         edge->bandwidth_bps = isnan(bps) ? 0 : (uint64_t)llround(bps);
-        if (us < 0.5)
+        if (us < 0.5) /* it would have been rounded to 0 */
             raised++;
         if (edge->bandwidth_bps == 0)
             no_speed++;
@@ -167,6 +179,7 @@ void fc_import_build_edges(struct fc_builder *builder)
 
     fc_builder_note(builder, "zero-latencies", raised,
                     "edges with a latency below 1 us, raised to 1 us: %" PRIu64, raised);
+    /* A file that has no link speeds at all needs no note. */
     if (no_speed < out->edge_count)
         fc_builder_note(builder, "no-bandwidth", no_speed,
                         "edges without a usable link speed: %" PRIu64 " of %" PRIu64, no_speed,

@@ -11,11 +11,12 @@
 
 struct read_state {
     struct fc_builder *builder;
-    uint16_t attribute; /* of the current value */
-    struct fc_buf decoded;
+    uint16_t attribute;    /* the builder's number for the attribute being read */
+    struct fc_buf decoded; /* scratch space for decode_references */
 };
 
-/* GML writes characters outside ASCII as "&#233;", which igraph leaves as they are. */
+/* Copies `text` to `out`, and replaces character references such as "&#233;" with UTF-8. GML uses
+ * them for all characters outside ASCII, and igraph does not decode them. */
 static struct fc_span decode_references(const char *text, struct fc_buf *out)
 {
     fc_buf_clear(out);
@@ -30,6 +31,8 @@ static struct fc_span decode_references(const char *text, struct fc_buf *out)
             fc_buf_append(out, text++, 1);
             continue;
         }
+        /* A code point up to 0xffff is one UTF-16 unit, so the UTF-16 decoder can convert it to
+         * UTF-8. */
         const uint8_t unit[2] = {(uint8_t)(code >> 8), (uint8_t)code};
         fc_decode_utf16(FC_ENCODING_UTF16_BE, fc_span(unit, 2), out);
         text = end + 1;
@@ -58,7 +61,8 @@ static void set_graph_value(struct fc_builder *builder, const struct fc_graph_va
         fc_builder_set_graph_text(builder, value->name, value->text ? value->text : number);
 }
 
-/* Values arrive attribute by attribute, so index 0 starts a new attribute. */
+/* Passes one value to the builder. fc_graph_read delivers one attribute's values for all nodes or
+ * edges before it starts on the next attribute, so index 0 marks a new attribute. */
 static void set_value(void *ctx, const struct fc_graph_value *value)
 {
     struct read_state *state = ctx;
@@ -71,6 +75,8 @@ static void set_value(void *ctx, const struct fc_graph_value *value)
     if (value->element == FC_GRAPH_ITSELF) {
         set_graph_value(builder, value);
     } else if (value->unsupported) {
+        /* The value is neither text nor a number. Count it, so that the attribute is reported as
+         * unused. */
         builder->attributes[state->attribute].role = FC_ROLE_UNUSED;
         builder->attributes[state->attribute].count++;
     } else if (value->text) {

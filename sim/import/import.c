@@ -103,9 +103,9 @@ static void read_text(struct fc_builder *builder, struct fc_span text)
 {
     bool xml = fc_ascii_begins(skip_comments(text), "<");
     enum fc_format format = builder->settings.format;
+    /* FC_EDGE_LIST_START begins every edge list that this program writes. Such a file skips
+     * detection, which the node names in it could mislead. */
     if ((format == FC_FORMAT_AUTO || format == FC_FORMAT_EDGES) &&
-        /* An edge list that this program wrote skips detection, which the names in it could
-         * mislead. */
         fc_ascii_begins(text, FC_EDGE_LIST_START)) {
         format = FC_FORMAT_EDGES;
         builder->settings.separator = " ";
@@ -113,14 +113,16 @@ static void read_text(struct fc_builder *builder, struct fc_span text)
         reject_unsupported_format(builder, text);
         format = detect_format(text);
     } else if (format == FC_FORMAT_SHADOW) {
-        builder->file_unit[FC_ROLE_LATENCY] = 1e3; /* milliseconds */
+        /* The Shadow simulator's graphs are GraphML or GML, with latencies in milliseconds. */
+        builder->file_unit[FC_ROLE_LATENCY] = 1e3;
         format = xml ? FC_FORMAT_GRAPHML : FC_FORMAT_GML;
     }
     builder->format = format;
 
     if (text.len == 0)
         fc_builder_fail(builder, FC_E_FORMAT, "the file is empty");
-    /* Entities are how a small document becomes a large one, or reads another file. */
+    /* A document type can define entities, which could expand to a huge size or read other
+     * files. */
     if (fc_span_contains(text, "<!DOCTYPE") &&
         (format == FC_FORMAT_GRAPHML || format == FC_FORMAT_SNDLIB))
         fc_builder_fail(builder, FC_E_FORMAT,
@@ -148,22 +150,23 @@ static void check_and_index(struct fc_builder *builder)
 {
     struct fc_topology *out = builder->out;
     struct fc_topology_fault error = {{0}};
-    uint32_t components = 1, largest = 0;
+    uint32_t components = 1, largest_size = 0;
     bool *in_largest = NULL;
     enum fc_err err = fc_topology_index(out, &error);
+    /* Count the connected components, and find out which nodes are in the largest. */
     if (err == FC_OK && !out->whole)
         err = fc_graph_parts(out->node_count, out->edges, out->edge_count, &components, &in_largest,
-                             &largest);
+                             &largest_size);
     if (err != FC_OK)
         fc_builder_fail(builder, err == FC_E_ARG ? FC_E_FORMAT : err, "%s",
                         error.text[0] ? error.text : fc_err_text(err));
 
     for (uint32_t i = 0; err == FC_OK && components > 1 && i < out->node_count; i++)
         if (!in_largest[i]) {
-            fc_builder_note(builder, "disconnected", out->node_count - largest,
+            fc_builder_note(builder, "disconnected", out->node_count - largest_size,
                             "the graph is not connected: it has %u components; nodes outside the "
                             "largest: %u, such as '%s'",
-                            components, out->node_count - largest, out->sites[i].name);
+                            components, out->node_count - largest_size, out->sites[i].name);
             break;
         }
     free(in_largest);

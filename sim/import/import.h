@@ -6,6 +6,7 @@
 
 #include "sim/topology/topology.h"
 
+/* The options that say how to read a file. Their descriptions are in fc_import_params. */
 enum fc_import_option {
     FC_IMPORT_FORMAT,
     FC_IMPORT_SEPARATOR,
@@ -22,13 +23,13 @@ enum fc_import_option {
 
 /* The names and help text of an option. */
 struct fc_import_param {
-    const char *key, *option;    /* in a scenario; on the command line */
+    const char *key, *option;    /* its name in a scenario file, and on the command line */
     const char *value, *summary; /* the placeholder for the value, and the description, in --help */
 };
 
 extern const struct fc_import_param fc_import_params[FC_IMPORT_OPTIONS];
 
-/* What the user states about a file, as text. Empty: not stated. Owns no memory. */
+/* The value that the user gave for each option, as text. It is empty if the user gave none. */
 struct fc_import_options {
     char values[FC_IMPORT_OPTIONS][64];
 };

@@ -20,7 +20,7 @@ static enum fc_err read_all(struct archive *archive, struct fc_buf *out)
         if (!space)
             return FC_E_NOMEM;
         ssize_t got = archive_read_data(archive, space, CHUNK);
-        out->len -= (size_t)(CHUNK - (got > 0 ? got : 0));
+        out->len -= (size_t)(CHUNK - (got > 0 ? got : 0)); /* give back the unfilled part */
         if (got <= 0)
             return got == 0 ? FC_OK : FC_E_FORMAT;
     }
@@ -133,6 +133,7 @@ struct fc_span fc_input_text(struct fc_builder *builder, struct fc_span bytes,
     struct fc_span text = {0};
     size_t bom_len;
     reject_archive(builder, bytes);
+    /* fc_decode converts the other encodings of Unicode to UTF-8. */
     if (builder->err != FC_OK ||
         !fc_builder_check_alloc(builder, fc_decode(bytes, &scratch[0], &text) == FC_OK))
         return text;
@@ -143,11 +144,11 @@ struct fc_span fc_input_text(struct fc_builder *builder, struct fc_span bytes,
     const uint8_t *end = fc_ascii_begins(text, "<?xml") ? memchr(text.data, '>', text.len) : NULL;
     if (end) {
         struct fc_span declaration = fc_span(text.data, (size_t)(end + 1 - text.data));
-        bool is_unmarked = fc_encoding_of(bytes, &bom_len) == FC_ENCODING_UTF8 && bom_len == 0;
+        bool no_unicode_signs = fc_encoding_of(bytes, &bom_len) == FC_ENCODING_UTF8 && bom_len == 0;
         bool declares_legacy_encoding = fc_span_contains(declaration, "encoding") &&
                                         !fc_span_contains(declaration, "UTF") &&
                                         !fc_span_contains(declaration, "utf");
-        if (is_unmarked && declares_legacy_encoding)
+        if (no_unicode_signs && declares_legacy_encoding)
             return text;
         /* Drop the declaration, because the text may no longer have the encoding that it names. */
         text = fc_span(end + 1, text.len - declaration.len);

@@ -1,5 +1,8 @@
-/* Latencies for edges that have none. A node without coordinates is assumed to be at the centre of
- * its neighbours. That position serves only for latencies; the site stays without coordinates.
+/* Estimates latencies for edges that have none, normally from the distance between their ends.
+ *
+ * A site is `placed` if the file gave its coordinates. Any other node is assumed to be at the
+ * centre of its neighbours. That position serves only for latencies; the site stays without
+ * coordinates.
  *
  * Sums are integers and the rest is exact under IEEE 754, so all machines get the same result. */
 #include <inttypes.h>
@@ -10,13 +13,17 @@
 #include "sim/topology/construction.h"
 
 enum { DEFAULT_US = 10000, SMOOTHING_ROUNDS = 32 };
+/* What an edge's latency was estimated from, best first. */
 enum source { FROM_COORDINATES, FROM_LENGTH, FROM_NEIGHBOURS, FROM_DEFAULT, SOURCES };
 
 struct layout {
     const struct fc_topology *topology;
-    struct fc_place *places; /* unit vectors from the centre of the Earth, by node */
-    bool *known;             /* the node has a position, given or estimated */
-    /* The neighbours of node i are at first[i] up to first[i + 1], exclusive. */
+    /* Each node's position, as a vector of length 2^30 from the centre of the Earth. It is the zero
+     * vector while the position is unknown. */
+    struct fc_place *places;
+    bool *known; /* the node has a position, given or estimated */
+    /* The adjacency lists. The neighbours of node i start at neighbours[first[i]], and end before
+     * neighbours[first[i + 1]]. */
     uint32_t *first, *neighbours;
     uint32_t *order; /* nodes by their distance in hops from one with coordinates */
 };
@@ -43,7 +50,7 @@ static void move_to_centre(struct layout *layout, uint32_t node)
 {
     int64_t x = 0, y = 0, z = 0;
     for (uint32_t at = layout->first[node]; at < layout->first[node + 1]; at++) {
-        const struct fc_place *other = &layout->places[layout->neighbours[at]]; /* 0: unknown */
+        const struct fc_place *other = &layout->places[layout->neighbours[at]];
         x += other->x;
         y += other->y;
         z += other->z;
@@ -61,8 +68,10 @@ static void move_to_centre(struct layout *layout, uint32_t node)
                                                  (int32_t)(z * unit_length / length)};
 }
 
-/* A breadth-first search gives each node a first position. Further rounds spread chains of
- * unplaced nodes evenly between their ends. */
+/* Gives a position to every node that is connected to a placed one. A breadth-first search first
+ * copies to each node the position of the placed node that is fewest hops away. Each unplaced node
+ * is then moved repeatedly to the centre of its neighbours, which spreads a chain of them evenly
+ * between its ends. */
 static void lay_out(struct layout *layout)
 {
     const struct fc_topology *topology = layout->topology;
@@ -130,10 +139,14 @@ static void estimate_all(struct fc_builder *builder, const struct layout *layout
         if (out->edges[i].latency_us != FC_TOPOLOGY_NONE)
             continue;
         enum source source = estimate_edge(builder, layout, i);
+        /* For the messages, remember an end of the first such edge, preferably one without
+         * coordinates. */
         if (counts[source]++ == 0)
             example[source] = a->placed ? b->name : a->name;
     }
 
+    /* A user who explicitly asked for latencies from the map gets an error instead of the
+     * default. */
     if (counts[FROM_DEFAULT] > 0 && builder->settings.latency_stated)
         fc_builder_fail(builder, FC_E_FORMAT, "node '%s' has no coordinates to take latencies from",
                         example[FROM_DEFAULT]);
@@ -194,7 +207,8 @@ void fc_import_estimate_latencies(struct fc_builder *builder, uint64_t seed)
         return;
     }
 
-    /* Give them the stated latency, or draw one from the stated range. */
+    /* fc_topology_time gives each of these edges the latency that the user stated, or draws one
+     * from the stated range. */
     struct fc_rng rng = fc_topology_rng(seed, "times");
     builder->err = fc_topology_time(out, &builder->settings.latency, &rng, builder->fault);
     fc_builder_note(builder, "stated-latency", missing,

@@ -7,7 +7,8 @@
 #include "sim/import/delimited_text.h"
 
 struct shape {
-    size_t rows, columns; /* of values */
+    size_t rows, columns; /* not counting the header and the row names */
+    /* Whether the first row names the columns, and whether the first column names the rows. */
     bool header, row_names;
     bool corner; /* the header has a cell above the row names */
 };
@@ -43,46 +44,52 @@ static bool parse_cell(const struct fc_delimited_reader *table, size_t column, d
  * Lyon,9,0 */
 static struct shape find_shape(struct fc_span text, const char *separator)
 {
-    struct fc_delimited_reader top = {text, separator}, table = {text, separator};
+    /* `first_row` stays on the first row, while `table` goes on to read the others. */
+    struct fc_delimited_reader first_row = {text, separator}, table = {text, separator};
     struct shape shape = {0};
-    size_t top_count = 0, widest = 0; /* the fields of the first row, and of the longest other */
-    if (fc_delimited_next_row(&top) && fc_delimited_next_row(&table))
-        top_count = top.count;
-    double value, first_number = 0;
-    for (size_t i = 1; i < top_count; i++)
-        shape.header |= !parse_cell(&top, i, &value);
+    /* `widest` is the largest number of fields in any row after the first. */
+    size_t first_row_fields = 0, widest = 0;
+    if (fc_delimited_next_row(&first_row) && fc_delimited_next_row(&table))
+        first_row_fields = first_row.count;
+    double value, first_row_label = 0;
+    for (size_t i = 1; i < first_row_fields; i++)
+        shape.header |= !parse_cell(&first_row, i, &value);
 
-    bool repeats = top_count > 0; /* the first column repeats the first row */
-    while (top_count > 0 && fc_delimited_next_row(&table)) {
+    bool column_repeats_row = first_row_fields > 0; /* the first column repeats the first row */
+    while (first_row_fields > 0 && fc_delimited_next_row(&table)) {
         shape.rows++;
         shape.row_names |= !parse_cell(&table, 0, &value);
-        repeats &= shape.rows < top_count && fc_span_eq(table.fields[0], top.fields[shape.rows]);
+        column_repeats_row &= shape.rows < first_row_fields &&
+                              fc_span_eq(table.fields[0], first_row.fields[shape.rows]);
         if (table.count > widest)
             widest = table.count;
         if (shape.rows == 1)
-            first_number = value;
+            first_row_label = value;
     }
 
-    bool square = shape.rows + 1 == top_count;
-    /* If the nodes' names are numbers, a header is recognised by a word in the corner, or by an
-     * empty corner and numbers that start at 0 or 1. */
-    if (square && repeats &&
-        (!parse_cell(&top, 0, &value) || (top.fields[0].len == 0 && first_number <= 1)))
+    bool square = shape.rows + 1 == first_row_fields;
+    /* A header whose names are all numbers has not been noticed so far. In such a table, the first
+     * column repeats the first row, but so it does in any symmetric matrix. Therefore also require
+     * a word in the corner, or else an empty corner and labels that start at 0 or 1. */
+    if (square && column_repeats_row &&
+        (!parse_cell(&first_row, 0, &value) ||
+         (first_row.fields[0].len == 0 && first_row_label <= 1)))
         shape.header = true;
 
     if (shape.header) {
         /* The rows have names too if the table is square, counting its header, or if they have one
          * more field than the header. In the second case there is no corner cell. */
-        if (square || widest == top_count + 1)
+        if (square || widest == first_row_fields + 1)
             shape.row_names = true;
-        shape.corner = shape.row_names && widest <= top_count;
-        shape.columns = top_count - first_name_field(&shape);
+        shape.corner = shape.row_names && widest <= first_row_fields;
+        shape.columns = first_row_fields - first_name_field(&shape);
     } else {
-        shape.columns = (widest > top_count ? widest : top_count) - first_value_field(&shape);
-        if (top_count > 0)
+        shape.columns =
+            (widest > first_row_fields ? widest : first_row_fields) - first_value_field(&shape);
+        if (first_row_fields > 0)
             shape.rows++; /* the first row holds values too */
     }
-    fc_delimited_finish(&top);
+    fc_delimited_finish(&first_row);
     fc_delimited_finish(&table);
     return shape;
 }
@@ -95,14 +102,18 @@ static bool has_field(const struct fc_delimited_reader *row, size_t from, struct
     return false;
 }
 
-/* Tells a matrix from an edge list. If both rows and columns have names, at least two names, and
- * half of those on the shorter side, must appear on both sides. Otherwise the table must be square,
- * and too large to be so by chance: 3 by 3 if its diagonal is zero, or else 5 by 5. */
+/* Tells a matrix from an edge list.
+ *
+ * If both rows and columns have names, the two sets of names must overlap. They must share at least
+ * two names, and at least half of the smaller set.
+ *
+ * Otherwise the table must be square, and too large to be square by chance: at least 3 by 3 if its
+ * diagonal is zero, or else at least 5 by 5. */
 bool fc_import_is_matrix(struct fc_span text, const char *separator)
 {
     struct shape shape = find_shape(text, separator);
     struct fc_delimited_reader header = {text, separator}, table = {text, separator};
-    size_t rows = 0, matches = 0;
+    size_t rows = 0, shared_names = 0;
     bool numeric = true, zero_diagonal = true;
     bool has_names = shape.header && shape.row_names;
     bool is_candidate = shape.columns >= 2;
@@ -111,12 +122,12 @@ bool fc_import_is_matrix(struct fc_span text, const char *separator)
 
     for (; is_candidate && rows < FC_SAMPLE_ROWS && fc_delimited_next_row(&table); rows++) {
         if (has_field(&header, first_name_field(&shape), table.fields[0]))
-            matches++;
+            shared_names++;
         for (size_t i = first_value_field(&shape); i < table.count; i++) {
             double value;
-            /* Field 1 must be a number, since that is where an edge list has its second name. Where
-             * names identify the matrix, bad cells further right are left for read_row to
-             * report. */
+            /* A cell that is not a number speaks against a matrix. If rows and columns have names,
+             * only field 1 is checked, where an edge list would have its second node. read_row
+             * reports any bad cells further right. */
             bool tolerated = has_names && i > 1;
             if (!parse_cell(&table, i, &value) && !tolerated)
                 numeric = false;
@@ -130,9 +141,10 @@ bool fc_import_is_matrix(struct fc_span text, const char *separator)
     if (!is_candidate || !numeric)
         return false;
     if (has_names && shape.columns == 2)
-        return rows == 2 && matches == 2;
+        return rows == 2 && shared_names == 2;
     if (has_names)
-        return matches >= 2 && 2 * matches >= (rows < shape.columns ? rows : shape.columns);
+        return shared_names >= 2 &&
+               2 * shared_names >= (rows < shape.columns ? rows : shape.columns);
     return shape.rows == shape.columns && shape.columns >= (zero_diagonal ? 3 : 5);
 }
 
@@ -156,7 +168,9 @@ static const char *latency_unit_name(double unit_us)
     return unit_us < 1e6 ? "ms" : "s";
 }
 
-/* The corner cell and the name of the file may tell the unit and the kind of latency. */
+/* Adds the attribute under which the cells are passed to the builder, and returns its number. The
+ * corner cell, or else the file's name, may give the unit and say that the values are round-trip
+ * times. */
 static uint16_t add_latency_attribute(struct fc_builder *builder, struct fc_span corner)
 {
     uint16_t attribute_id =
@@ -235,6 +249,8 @@ void fc_import_read_matrix(struct fc_builder *builder, struct fc_span text, cons
                         "a matrix without names for both rows and columns must be square, but "
                         "this has %zu rows and %zu columns",
                         shape.rows, shape.columns);
+    /* find_shape has already read the header once, so reading it can only fail for lack of
+     * memory. */
     if (shape.header && !fc_builder_check_alloc(builder, fc_delimited_next_row(&table))) {
         fc_delimited_finish(&table);
         return;
@@ -243,17 +259,17 @@ void fc_import_read_matrix(struct fc_builder *builder, struct fc_span text, cons
     builder->line = table.line;
     add_columns(builder, &table, &shape);
     struct fc_span corner = shape.corner && table.count > 0 ? table.fields[0] : fc_span_str("");
-    uint16_t values = add_latency_attribute(builder, corner);
-    uint16_t name = fc_builder_attribute(builder, FC_GRAPH_NODES, fc_span_str("name"));
+    uint16_t latency_attribute = add_latency_attribute(builder, corner);
+    uint16_t name_attribute = fc_builder_attribute(builder, FC_GRAPH_NODES, fc_span_str("name"));
 
     for (uint32_t row = 0; builder->err == FC_OK && fc_delimited_next_row(&table); row++) {
         builder->line = table.line;
         if (!by_name && row >= builder->node_count)
             fc_builder_fail(builder, FC_E_FORMAT, "the matrix has more rows than columns");
         if (shape.row_names && !by_name)
-            fc_builder_set_text(builder, name, row, table.fields[0]);
+            fc_builder_set_text(builder, name_attribute, row, table.fields[0]);
         read_row(builder, &table, &shape,
-                 by_name ? find_or_add_node(builder, table.fields[0]) : row, values);
+                 by_name ? find_or_add_node(builder, table.fields[0]) : row, latency_attribute);
     }
     builder->line = 0;
     fc_builder_check_alloc(builder, !table.failed);

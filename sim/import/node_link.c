@@ -31,7 +31,9 @@ static void set_attribute(struct fc_builder *builder, enum fc_graph_element elem
     else if (json_is_number(value))
         fc_builder_set_number(builder, attribute, index, json_number_value(value));
     else if (!json_is_null(value) && builder->err == FC_OK)
-        builder->attributes[attribute].count++; /* reported if it is unused */
+        /* The builder cannot use any other type. Count the value all the same, because only
+         * attributes that have values are reported as unused. */
+        builder->attributes[attribute].count++;
 }
 
 static void read_node(struct fc_builder *builder, json_t *object)
@@ -49,6 +51,7 @@ static void read_node(struct fc_builder *builder, json_t *object)
     json_object_foreach(object, key, value)
     {
         if (strcmp(key, "pos") == 0 && json_array_size(value) == 2) {
+            /* "pos" is [x, y], which may be degrees or just a position in a drawing. */
             builder->maybe_drawing = true;
             set_attribute(builder, FC_GRAPH_NODES, "longitude", node, json_array_get(value, 0));
             set_attribute(builder, FC_GRAPH_NODES, "latitude", node, json_array_get(value, 1));
@@ -59,16 +62,17 @@ static void read_node(struct fc_builder *builder, json_t *object)
 }
 
 /* D3 and old versions of NetworkX refer to nodes by their position in the list. An integer below
- * `positions` is taken as such a position, and anything else as an identifier. */
-static uint32_t resolve_endpoint(struct fc_builder *builder, const json_t *end, size_t positions)
+ * `position_limit` is taken as such a position, and anything else as an identifier. */
+static uint32_t resolve_endpoint(struct fc_builder *builder, const json_t *end,
+                                 size_t position_limit)
 {
     json_int_t position = json_is_integer(end) ? json_integer_value(end) : -1;
-    if (position >= 0 && (size_t)position < positions)
+    if (position >= 0 && (size_t)position < position_limit)
         return (uint32_t)position;
     return find_or_add_node(builder, end);
 }
 
-static void read_edge(struct fc_builder *builder, json_t *object, size_t positions)
+static void read_edge(struct fc_builder *builder, json_t *object, size_t position_limit)
 {
     const json_t *source = json_object_get(object, "source");
     const json_t *target = json_object_get(object, "target");
@@ -79,9 +83,9 @@ static void read_edge(struct fc_builder *builder, json_t *object, size_t positio
                         builder->edge_count + 1);
         return;
     }
-    uint32_t from = resolve_endpoint(builder, source, positions);
+    uint32_t from = resolve_endpoint(builder, source, position_limit);
     uint32_t edge =
-        fc_builder_add_edge(builder, from, resolve_endpoint(builder, target, positions));
+        fc_builder_add_edge(builder, from, resolve_endpoint(builder, target, position_limit));
     json_object_foreach(object, key, value)
     {
         if (value != source && value != target)
@@ -120,12 +124,13 @@ static void read_document(struct fc_builder *builder, json_t *root)
         read_node(builder, value);
     }
 
+    /* Nodes with the same identifier have been merged, so there may be fewer than the array has. */
     size_t listed = builder->node_count, repeated = json_array_size(nodes) - listed;
     /* Edges may refer to nodes by position only if no identifier is an integer, and if no merged
      * node has shifted the positions. */
-    size_t positions = has_integer_ids || repeated > 0 ? 0 : listed;
+    size_t position_limit = has_integer_ids || repeated > 0 ? 0 : listed;
     for (size_t i = 0; i < json_array_size(edges) && builder->err == FC_OK; i++)
-        read_edge(builder, json_array_get(edges, i), positions);
+        read_edge(builder, json_array_get(edges, i), position_limit);
 
     fc_builder_note(builder, "repeated-nodes", repeated, "nodes listed again, merged: %zu",
                     repeated);

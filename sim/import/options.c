@@ -48,7 +48,8 @@ static const char *parse_separator(const char *value)
     return strcmp(value, "space") == 0 ? " " : value;
 }
 
-/* Returns NULL on success, or else the valid values, for an error message. */
+/* Parses one of the options before FC_IMPORT_LATENCY into `out`. Returns NULL on success, or else a
+ * description of the valid values, for an error message. */
 static const char *parse_option(enum fc_import_option option, const char *value,
                                 struct fc_import_settings *out)
 {
@@ -83,7 +84,8 @@ enum fc_err fc_import_settings(const struct fc_import_options *options,
                                struct fc_import_settings *out, struct fc_topology_fault *error)
 {
     /* The last three options (latency, inflation and hop) share their parser and defaults with the
-     * topology generators. */
+     * topology generators. They are therefore parsed into the spec of a generator whose latencies
+     * come from the map by default. Only `spec.latency` is used. */
     struct fc_topology_spec spec;
     fc_topology_spec_init(&spec, FC_TOPOLOGY_TWO_TIER);
     *out = (struct fc_import_settings){0};
