@@ -80,6 +80,7 @@ static bool is_ordered(struct fc_shacl_run *run, const struct fc_rdf_term *term,
                        const struct fc_xsd_value *other, enum fc_xsd_order order, bool or_equal)
 {
     struct fc_xsd_value value;
+    /* Charge a fixed cost for the comparison, and a step for each eight bytes that it reads. */
     uint64_t steps = 4 + ((term->text.len + other->text.len) / 8);
     if (!fc_shacl_run_spend(run, steps) || !fc_xsd_parse(term, &value))
         return false;
@@ -151,6 +152,7 @@ static bool is_instance(const struct fc_shacl_check *check, fc_shacl_node node)
     return fc_shacl_is_instance(check->run, node, check->constraint->operands->parameter);
 }
 
+/* Records a violation for each value whose RDF term `accepts` refuses. */
 static void check_terms(struct fc_shacl_check *check,
                         bool (*accepts)(const struct fc_shacl_check *, const struct fc_rdf_term *))
 {
@@ -161,6 +163,7 @@ static void check_terms(struct fc_shacl_check *check,
     }
 }
 
+/* Like check_terms, for tests that need the node's identity instead of its text. */
 static void check_nodes(struct fc_shacl_check *check,
                         bool (*accepts)(const struct fc_shacl_check *, fc_shacl_node))
 {
@@ -246,14 +249,15 @@ static struct fc_shacl_set push_other_values(const struct fc_shacl_check *check)
     return fc_shacl_path_values(check->run, &path, check->focus);
 }
 
-/* Records a violation for each of `nodes` that is in `sorted` or, without `fail_members`, for each
- * that is not. */
+/* Looks up each of `nodes` in the set `sorted`. If `fail_members` is true, each node that is found
+ * is a violation. If it is false, each node that is not found is a violation. */
 static void fail_by_membership(struct fc_shacl_check *check, struct fc_shacl_set nodes,
                                struct fc_shacl_set sorted, bool fail_members)
 {
     const fc_shacl_node *stack = check->run->stack.items;
     for (size_t i = 0; i < nodes.count && fc_shacl_run_spend(check->run, 2); i++) {
         fc_shacl_node node = stack[nodes.first + i];
+        /* This macro is a binary search for the first index k at which the condition is false. */
         size_t at = fc_lower_bound(k, sorted.count, stack[sorted.first + k] < node);
         bool found = at < sorted.count && stack[sorted.first + at] == node;
         if (found == fail_members)
@@ -261,8 +265,9 @@ static void fail_by_membership(struct fc_shacl_check *check, struct fc_shacl_set
     }
 }
 
-/* For sh:disjoint, reports the values that the other property has too. For sh:equals (`equal`),
- * reports those that it lacks, and then those that only it has. */
+/* Compares the values with those of the other property that the constraint names. If `equal` is
+ * false, it checks sh:disjoint, and reports the values that both properties have. If `equal` is
+ * true, it checks sh:equals, and reports the values that only one of them has. */
 static void check_equals_or_disjoint(struct fc_shacl_check *check, bool equal)
 {
     struct fc_shacl_run *run = check->run;
@@ -313,7 +318,8 @@ static void fail_closed(struct fc_shacl_check *check, const struct fc_rdf_triple
     result->path = path;
 }
 
-/* Ignores statements in the background graph, for which the data is not responsible. */
+/* Checks sh:closed: a value may have only the properties that the shape lists. Statements in the
+ * background graph (the vocabularies) are ignored, because the data is not responsible for them. */
 static void check_closed(struct fc_shacl_check *check)
 {
     struct fc_shacl_run *run = check->run;
@@ -332,6 +338,8 @@ static void check_closed(struct fc_shacl_check *check)
 
 void fc_shacl_check_simple(struct fc_shacl_check *check)
 {
+    /* The constraints that test each value's term by itself. FC_SHACL_NOT is the first component
+     * that refers to another shape, so it is also the number of simple components. */
     static bool (*const term_tests[FC_SHACL_NOT])(const struct fc_shacl_check *,
                                                   const struct fc_rdf_term *) = {
         [FC_SHACL_NODE_KIND] = has_node_kind,   [FC_SHACL_DATATYPE] = has_datatype,

@@ -42,11 +42,14 @@ static const struct fc_shacl_traits *traits_of(const struct fc_shacl_evaluator *
     return &evaluator->run->shapes->traits[shape->index];
 }
 
-/* Spends a step, and returns whether the check can stop early: the run has stopped, or the check
- * has failed and needs no results. While the solver is waiting, a failure may rest on an
- * assumption, and continuing finds all missing pairs in one pass. */
-static bool is_decided(const struct fc_shacl_evaluator *evaluator,
-                       const struct fc_shacl_check *check)
+/* Charges one step to the work limit, and returns whether the rest of the check can be skipped. It
+ * can if the run has stopped, or if the check has failed and nobody wants its results.
+ *
+ * The exception is a solver that is waiting for other pairs. It will repeat this check anyway, and
+ * the failure may rest on an assumption. Continuing lets it find all the pairs that it needs in one
+ * pass. */
+static bool spend_step_and_can_stop(const struct fc_shacl_evaluator *evaluator,
+                                    const struct fc_shacl_check *check)
 {
     if (!fc_shacl_run_spend(evaluator->run, 1))
         return true;
@@ -55,8 +58,9 @@ static bool is_decided(const struct fc_shacl_evaluator *evaluator,
     return !evaluator->solver || !evaluator->solver->waiting;
 }
 
-/* A node that passes a partly ignored shape might not conform to it, so passing such a shape is
- * never the reason for a violation. */
+/* Whether the node conforms to a shape that was checked in full. This is for constraints such as
+ * sh:not, where conforming causes a violation. A node that passes a partly ignored shape might not
+ * really conform, so the answer is then false, and the case is counted as unchecked. */
 static bool certainly_conforms(struct fc_shacl_evaluator *evaluator,
                                const struct fc_shacl_shape *shape, fc_shacl_node node)
 {
@@ -77,6 +81,7 @@ static void check_logical(struct fc_shacl_evaluator *evaluator, struct fc_shacl_
         return;
     }
 
+    /* Count the shapes that the value passes. `certain` leaves out the partly ignored ones. */
     size_t passed = 0, certain = 0;
     for (size_t i = 0; i < constraint->shape_count; i++) {
         if (!conforms(evaluator, constraint->shapes[i], value))
@@ -108,8 +113,10 @@ static bool matches_shape(struct fc_shacl_evaluator *evaluator, const struct fc_
     return certainly_conforms(evaluator, shape, node);
 }
 
-/* Counts the values that conform to the qualified shape and to none of its siblings. Doubt favours
- * the data: an uncertain value counts towards a minimum, but not towards a maximum. */
+/* Checks sh:qualifiedMinCount or sh:qualifiedMaxCount. A value counts if it conforms to the
+ * qualified shape and to none of the sibling shapes (sh:qualifiedValueShapesDisjoint). A partly
+ * ignored shape can make that uncertain. Doubt favours the data: an uncertain value counts towards
+ * a minimum, but not towards a maximum. */
 static void check_qualified(struct fc_shacl_evaluator *evaluator, struct fc_shacl_check *check)
 {
     const struct fc_shacl_constraint *constraint = check->constraint;
@@ -128,8 +135,9 @@ static void check_qualified(struct fc_shacl_evaluator *evaluator, struct fc_shac
         fc_shacl_check_fail(check, FC_SHACL_NO_NODE, count);
 }
 
-/* Returns false if the pair was already reported for the current target. This stops a property
- * shape that contains itself from reporting a node again and again. */
+/* Marks the pair as reported in the current call of fc_shacl_evaluate, and returns false if it was
+ * marked already. This stops a property shape that contains itself from reporting a node again and
+ * again. A shape that is not recursive needs no mark, and always gives true. */
 static bool mark_reported(struct fc_shacl_evaluator *evaluator, const struct fc_shacl_shape *shape,
                           fc_shacl_node node)
 {
@@ -141,8 +149,7 @@ static bool mark_reported(struct fc_shacl_evaluator *evaluator, const struct fc_
     return first;
 }
 
-/* Checks one value against an sh:property. Many focus nodes can share a value, so within a property
- * shape the memo table is consulted before any results are collected. */
+/* Checks one value against `property`, an sh:property of the current shape. */
 static void check_property(struct fc_shacl_evaluator *evaluator, struct fc_shacl_check *check,
                            const struct fc_shacl_shape *property, fc_shacl_node value)
 {
@@ -151,6 +158,8 @@ static void check_property(struct fc_shacl_evaluator *evaluator, struct fc_shacl
             check->failed = true;
         return;
     }
+    /* If the current shape has a path, many focus nodes may lead to the same value. So ask for the
+     * memoised answer first, and collect results only for a failure that is not yet reported. */
     if (check->shape->path) {
         if (conforms(evaluator, property, value))
             return;
@@ -170,7 +179,8 @@ static void check_constraint(struct fc_shacl_evaluator *evaluator, struct fc_sha
     else if (check->constraint->component >= FC_SHACL_QUALIFIED_MIN_COUNT)
         check_qualified(evaluator, check);
     else
-        for (size_t i = 0; i < check->values.count && !is_decided(evaluator, check); i++)
+        for (size_t i = 0; i < check->values.count && !spend_step_and_can_stop(evaluator, check);
+             i++)
             check_logical(evaluator, check, fc_shacl_check_value(check, i));
 }
 
@@ -181,6 +191,7 @@ static bool evaluate(struct fc_shacl_evaluator *evaluator, const struct fc_shacl
 {
     struct fc_shacl_run *run = evaluator->run;
     struct fc_shacl_check check = {.run = run, .shape = shape, .focus = focus, .results = results};
+    /* A shape has a "notice" if the compiler ignored some of its own constraints. */
     if (traits_of(evaluator, shape)->has_notice)
         run->unchecked++;
     if (shape->constraint_count + shape->property_count == 0)
@@ -193,12 +204,14 @@ static bool evaluate(struct fc_shacl_evaluator *evaluator, const struct fc_shacl
 
     evaluator->depth++;
     check.values = fc_shacl_path_values(run, shape->path, focus);
-    for (size_t i = 0; i < shape->constraint_count && !is_decided(evaluator, &check); i++) {
+    for (size_t i = 0; i < shape->constraint_count && !spend_step_and_can_stop(evaluator, &check);
+         i++) {
         check.constraint = &shape->constraints[i];
         check_constraint(evaluator, &check);
     }
     for (size_t i = 0; i < check.values.count && shape->property_count > 0; i++)
-        for (size_t k = 0; k < shape->property_count && !is_decided(evaluator, &check); k++)
+        for (size_t k = 0; k < shape->property_count && !spend_step_and_can_stop(evaluator, &check);
+             k++)
             check_property(evaluator, &check, shape->properties[k],
                            fc_shacl_check_value(&check, i));
 
@@ -252,6 +265,8 @@ static void evaluate_top_pair(struct fc_shacl_evaluator *evaluator, struct fc_sh
     solver->current = index;
     solver->waiting = false;
     run->memos[index].started = true;
+    /* A pair can be on the stack more than once. It needs no evaluation if it is already settled,
+     * or has failed. */
     if (!pair.settled && pair.holds) {
         /* A memo's `operand` is the index of its shape. */
         bool holds = evaluate(evaluator, &run->shapes->list[pair.operand], pair.node, NULL);

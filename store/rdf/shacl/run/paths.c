@@ -9,14 +9,15 @@
 #include "store/util/quick_hash.h"
 #include "store/util/sorted.h"
 
-/* One step of a walk: a path, or else a predicate. */
+/* What transitive_closure repeats: `path`, or `predicate` if `path` is NULL. */
 struct step {
     const struct fc_shacl_path *path;
     struct fc_shacl_ids predicate;
     bool inverse;
 };
 
-static struct fc_shacl_set top_from(const struct fc_shacl_run *run, size_t first)
+/* Returns the set of all nodes from stack position `first` to the top. */
+static struct fc_shacl_set set_from_position(const struct fc_shacl_run *run, size_t first)
 {
     return (struct fc_shacl_set){first, run->stack.count - first};
 }
@@ -34,7 +35,7 @@ struct fc_shacl_set fc_shacl_sort_top(struct fc_shacl_run *run, size_t first)
         fc_shacl_node *nodes = run->stack.items + first;
         run->stack.count = first + fc_sort_unique(nodes, count, sizeof *nodes, by_node);
     }
-    return top_from(run, first);
+    return set_from_position(run, first);
 }
 
 static void push_set(struct fc_shacl_run *run, struct fc_shacl_set set)
@@ -52,7 +53,7 @@ static struct fc_shacl_set move_down(struct fc_shacl_run *run, struct fc_shacl_s
                 top.count * sizeof(fc_shacl_node));
     }
     run->stack.count = first + top.count;
-    return top_from(run, first);
+    return set_from_position(run, first);
 }
 
 /* Pushes the nodes that `predicate` links `id` to in one graph. Returns whether there were any. */
@@ -71,27 +72,29 @@ static bool push_linked(struct fc_shacl_run *run, const struct fc_shacl_graph *g
     return links.count > 0;
 }
 
+/* Pushes the objects that the nodes in `from` have for `predicate`, in both graphs. If `inverse` is
+ * set, follows the statements from object to subject instead. */
 static struct fc_shacl_set follow_predicate(struct fc_shacl_run *run, struct fc_shacl_ids predicate,
                                             bool inverse, struct fc_shacl_set from)
 {
-    size_t first = run->stack.count, sources = 0;
+    size_t first = run->stack.count, nonempty_lookups = 0;
     /* Going backwards needs the index by object, which is built on first use. */
     if (inverse && predicate.data != FC_RDF_NONE)
         fc_shacl_run_check_alloc(run, fc_shacl_graph_invert(&run->data) == FC_OK);
     for (size_t i = 0; i < from.count && !run->stopped; i++) {
         fc_shacl_node node = run->stack.items[from.first + i];
         if (push_linked(run, &run->data, fc_shacl_node_in_data(node), predicate.data, inverse))
-            sources++;
+            nonempty_lookups++;
         if (predicate.background != FC_RDF_NONE) {
             fc_rdf_id id = fc_shacl_node_in_background(run, node);
             if (push_linked(run, run->background, id, predicate.background, inverse))
-                sources++;
+                nonempty_lookups++;
         }
     }
     /* Duplicates are possible only if several lookups had results. */
-    if (sources > 1)
+    if (nonempty_lookups > 1)
         return fc_shacl_sort_top(run, first);
-    return top_from(run, first);
+    return set_from_position(run, first);
 }
 
 static struct fc_shacl_set follow_path(struct fc_shacl_run *run, const struct fc_shacl_path *path,
@@ -130,7 +133,7 @@ static struct fc_shacl_set transitive_closure(struct fc_shacl_run *run, const st
                 end++;
         }
         run->stack.count = end;
-        struct fc_shacl_set frontier = top_from(run, level_start);
+        struct fc_shacl_set frontier = set_from_position(run, level_start);
         if (step->path)
             found = follow_path(run, step->path, step->inverse, frontier);
         else
@@ -139,17 +142,18 @@ static struct fc_shacl_set transitive_closure(struct fc_shacl_run *run, const st
 
     run->stack.count = end;
     fc_hash_table_finish(&seen);
-    return top_from(run, top.first);
+    return set_from_position(run, top.first);
 }
 
 /* Pushes the nodes that the path reaches from the set `from`; backwards if `inverse` is set. */
 static struct fc_shacl_set follow_path(struct fc_shacl_run *run, const struct fc_shacl_path *path,
                                        bool inverse, struct fc_shacl_set from)
 {
+    /* Inverse, optional and repeated paths have a single operand, to which `path->parts` points. */
     const struct step repeated = {.path = path->parts, .inverse = inverse};
     size_t first = run->stack.count;
     if (from.count == 0 || !fc_shacl_run_spend(run, 1))
-        return top_from(run, first);
+        return set_from_position(run, first);
     switch (path->kind) {
     case FC_SHACL_PATH_PREDICATE:
         return follow_predicate(run, fc_shacl_run_bind(run, path->id), inverse, from);
@@ -172,11 +176,11 @@ static struct fc_shacl_set follow_path(struct fc_shacl_run *run, const struct fc
         return fc_shacl_sort_top(run, first);
     case FC_SHACL_PATH_ZERO_OR_MORE:
         push_set(run, from);
-        return transitive_closure(run, &repeated, top_from(run, first));
+        return transitive_closure(run, &repeated, set_from_position(run, first));
     case FC_SHACL_PATH_ONE_OR_MORE:
         return transitive_closure(run, &repeated, follow_path(run, path->parts, inverse, from));
     }
-    return top_from(run, first);
+    return set_from_position(run, first);
 }
 
 struct fc_shacl_set fc_shacl_path_values(struct fc_shacl_run *run, const struct fc_shacl_path *path,
@@ -184,7 +188,7 @@ struct fc_shacl_set fc_shacl_path_values(struct fc_shacl_run *run, const struct 
 {
     size_t first = run->stack.count;
     fc_shacl_nodes_push(run, &run->stack, focus);
-    struct fc_shacl_set self = top_from(run, first);
+    struct fc_shacl_set self = set_from_position(run, first);
     if (!path)
         return self;
     return move_down(run, follow_path(run, path, false, self), first);
@@ -196,6 +200,7 @@ static struct fc_shacl_ids subclass_predicate(const struct fc_shacl_run *run)
                                  run->background ? run->background->subclass_of : FC_RDF_NONE};
 }
 
+/* Whether either graph mentions rdfs:subClassOf. */
 static bool has_hierarchy(const struct fc_shacl_run *run)
 {
     struct fc_shacl_ids ids = subclass_predicate(run);

@@ -81,9 +81,9 @@ fc_shacl_node fc_shacl_node_of_background(struct fc_shacl_run *run, fc_rdf_id id
     return data_id != FC_RDF_NONE ? data_id : make_node(FC_SHACL_IN_BACKGROUND, id);
 }
 
-/* Blank nodes are matched with the data by label here, for the sake of a blank sh:targetNode. That
- * only makes sense if one file is read as both shapes and data, and it then has the same label in
- * both graphs. */
+/* A blank node of the shapes is matched with one of the data by its label, so that a blank
+ * sh:targetNode works. Such a target only makes sense if one file is read as both shapes and data,
+ * and the node then has the same label in both graphs. */
 struct fc_shacl_ids fc_shacl_run_bind(struct fc_shacl_run *run, fc_rdf_id term)
 {
     struct fc_shacl_binding *binding = &run->bindings[term];

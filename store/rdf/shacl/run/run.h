@@ -10,9 +10,10 @@
 #include "store/rdf/shacl/validator.h"
 #include "store/util/hash_table.h"
 
-/* A term of any of the three graphs: its enum fc_shacl_origin in the upper 32 bits, and its id in
- * that graph in the lower. A term belongs to the first of the graphs that has it, so equal terms
- * are equal nodes. An id of the data graph is therefore also a node. */
+/* A node identifies a term of any of the three graphs. The upper 32 bits say which graph (enum
+ * fc_shacl_origin), and the lower 32 bits are the term's id there. If several graphs have the term,
+ * the first in the enum is used, so that equal terms are always equal nodes. FC_SHACL_IN_DATA is 0,
+ * so an id of the data graph can be used as a node without conversion. */
 typedef uint64_t fc_shacl_node;
 enum fc_shacl_origin { FC_SHACL_IN_DATA, FC_SHACL_IN_BACKGROUND, FC_SHACL_IN_SHAPES };
 #define FC_SHACL_NO_NODE UINT64_MAX
@@ -23,7 +24,8 @@ struct fc_shacl_nodes {
     size_t count, cap;
 };
 
-/* A part of the node stack. It holds positions because the stack moves when it grows. */
+/* A set of nodes, stored as a range of the run's `stack`. It holds positions and not pointers,
+ * because the stack moves when it grows. */
 struct fc_shacl_set {
     size_t first, count;
 };
@@ -42,22 +44,26 @@ struct fc_shacl_binding {
 enum fc_shacl_memo_kind {
     FC_SHACL_MEMO_CONFORMS, /* does the node conform to this shape? */
     FC_SHACL_MEMO_SUBCLASS, /* is the node a subclass of this term? */
-    FC_SHACL_MEMO_TARGETS,  /* which shapes target the instances of the node? */
+    FC_SHACL_MEMO_TARGETS,  /* the node is a class: which shapes target its instances? */
 };
 
-/* A memoised answer about one node. */
+/* A memoised answer about one node. Its key is `node`, `operand` and `kind`. */
 struct fc_shacl_memo {
     fc_shacl_node node;
-    uint32_t operand; /* the index of the shape, or the id of the term */
-    uint8_t kind;
-    bool holds; /* the answer, if it is yes or no */
+    /* For CONFORMS, the index of the shape. For SUBCLASS, the id of the superclass in the shapes
+     * graph. For TARGETS, 0. */
+    uint32_t operand;
+    uint8_t kind; /* an enum fc_shacl_memo_kind */
+    bool holds;   /* the answer, for CONFORMS and SUBCLASS */
     /* For recursive shapes (evaluate.c): whether the evaluation has begun, has ended, and is queued
      * to be repeated. */
     bool started, settled, queued;
-    /* For a list of targeting shapes, its range in the tasks' `class_shapes`. For a recursive
-     * shape, `first` is the head of the list of dependents. */
+    /* For TARGETS, these are the answer: a range of the array `class_shapes` (tasks.h). For
+     * CONFORMS with a recursive shape, `first` is instead the head of the list of memos that relied
+     * on this answer (`dependents` in internal.h). */
     size_t first, count;
-    uint64_t reported; /* the last call of fc_shacl_evaluate that reported this pair */
+    /* The number of the last call of fc_shacl_evaluate that reported this node for this shape. */
+    uint64_t reported;
 };
 
 #define FC_SHACL_NO_MEMO UINT32_MAX
@@ -79,15 +85,17 @@ struct fc_shacl_run {
     size_t regex_count;
     uint64_t serial; /* incremented for each validation */
 
-    uint64_t steps_left, unchecked; /* `unchecked` is as in struct fc_shacl_report */
-    bool stopped, out_of_memory;    /* both are sticky; running out of memory also stops the run */
-    const char *limit;              /* the limit that stopped the run, or NULL */
+    /* What is left of the work budget, and how often a constraint or target that cannot be checked,
+     * such as one in SPARQL, applied or may have applied. */
+    uint64_t steps_left, unchecked;
+    bool stopped, out_of_memory; /* both are sticky; running out of memory also stops the run */
+    const char *limit;           /* the limit that stopped the run, or NULL */
 
     struct fc_shacl_nodes stack; /* holds the sets of value nodes */
     struct fc_shacl_memo *memos;
     size_t memo_count, memo_cap;
-    struct fc_hash_table memo_table;
-    struct fc_arena arena; /* for the report */
+    struct fc_hash_table memo_table; /* maps a memo's key to its index in `memos` */
+    struct fc_arena arena;           /* for the report */
 };
 
 /* Stops the run because of a limit, which the constant string `limit` describes. */

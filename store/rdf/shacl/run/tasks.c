@@ -5,7 +5,7 @@
 #include "store/util/list.h"
 #include "store/util/sorted.h"
 
-enum { TASK_STEPS = 4 };
+enum { TASK_STEPS = 4 }; /* what one task costs of the run's work budget */
 
 static void add_task(struct fc_shacl_run *run, struct fc_shacl_tasks *tasks, fc_shacl_node focus,
                      uint32_t shape)
@@ -95,6 +95,8 @@ void fc_shacl_find_tasks(struct fc_shacl_run *run, struct fc_shacl_tasks *tasks)
     for (size_t i = 0; i < count && targets[i].kind == FC_SHACL_TARGET_NODE; i++)
         add_task(run, tasks, fc_shacl_node_of_shapes(run, targets[i].term), targets[i].shape);
 
+    /* The statements are sorted, so those with the same subject and predicate form a group. `first`
+     * is the start of the current group. */
     for (size_t i = 0, first = 0; i < all.count && !run->stopped; i++) {
         const struct fc_rdf_triple *statement = &all.triples[i];
         if (statement->p == run->data.type)

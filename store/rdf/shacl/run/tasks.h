@@ -7,13 +7,14 @@
 
 struct fc_shacl_task {
     fc_shacl_node focus;
-    uint32_t shape;
+    uint32_t shape; /* an index into the list of compiled shapes */
 };
 
 struct fc_shacl_tasks { /* all zero is empty */
     struct fc_shacl_task *items;
     size_t count, cap;
-    /* lists of shape indexes, to which the classes' memos refer */
+    /* A cache of the shapes that target each class found in the data. It holds one list of shape
+     * indexes after another. The run's memo table (run.h) maps a class to the range of its list. */
     struct fc_shacl_nodes class_shapes;
 };
 

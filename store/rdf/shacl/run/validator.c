@@ -1,5 +1,7 @@
 /* Drives a validation: selects the focus nodes, evaluates each against the shapes that target it,
- * and then adds details to the results. */
+ * and then adds details to the results. A "task" is one focus node with one such shape. A result's
+ * "details" are the nested results that explain why its value fails another shape. Work is counted
+ * in steps, and the run stops when its budget of steps is spent. */
 #include "store/rdf/shacl/validator.h"
 
 #include <stdlib.h>
@@ -19,7 +21,7 @@ struct fc_shacl_validator {
     struct fc_shacl_run run;
     struct fc_shacl_evaluator evaluator;
     struct fc_shacl_tasks tasks;
-    struct fc_shacl_results results, details;
+    struct fc_shacl_results results, details; /* `details` is scratch space for add_details */
 };
 
 enum fc_err fc_shacl_validator_create(const struct fc_shacl_shapes *shapes,
@@ -92,7 +94,9 @@ static enum fc_err reset_run(struct fc_shacl_validator *validator, const struct 
     return fc_shacl_graph_index(&run->data, data);
 }
 
-/* The first task of a slice. The tasks of one focus node stay together. */
+/* Threads can share a validation by dividing the tasks into `parts` slices of about equal size.
+ * Returns the index of the first task of slice number `part`. The tasks of one focus node stay in
+ * one slice. */
 static size_t slice_start(const struct fc_shacl_tasks *tasks, uint64_t part, uint32_t parts)
 {
     size_t at = part < parts ? tasks->count * part / parts : tasks->count;
@@ -121,8 +125,8 @@ static void run_tasks(struct fc_shacl_validator *validator, uint32_t part, uint3
     }
 }
 
-/* Whether a result can be explained by the failures of its constraint's shapes. An sh:xone can only
- * if none of them matched. */
+/* Whether a result can be explained by the failures of its constraint's shapes. For sh:xone, that
+ * is so only if none of the shapes matched; `found` is the number that did. */
 static bool has_details(const struct fc_shacl_result *result)
 {
     enum fc_shacl_component component = result->constraint->component;
