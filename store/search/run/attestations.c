@@ -5,9 +5,13 @@
 #include "store/derived/offers/periods.h"
 #include "store/search/run/priv.h"
 
-/* Reads how many offers of one replica are yet to be checked, and whether there are issuers. This
- * is cached for a commit (`number`; 0 means none), but only for the public replica, which is view
- * 0: a private view's state also depends on the public replica. */
+/* Reads how many offers of one replica are yet to be checked for attestations, and whether there
+ * are trusted issuers. A search has one `part` for each replica that it reads: view 0 is the public
+ * replica, and higher views hold restricted offers.
+ *
+ * The answer is cached in `part->memory`, which outlives the search, under the number of the
+ * replica's commit. Commit 0 means "do not cache". It is used for the private views, because their
+ * state also depends on the public replica. */
 static enum fc_err read_state(struct fc_search_run *part, struct fc_offers_state *out)
 {
     struct fc_query_memory *memory = part->memory;
@@ -20,6 +24,8 @@ static enum fc_err read_state(struct fc_search_run *part, struct fc_offers_state
     return err;
 }
 
+/* Records in the result whether the query filters by attestation, how many offers are still
+ * unchecked, and whether there are trusted issuers. */
 enum fc_err fc_run_offers_open(struct fc_search_run *run)
 {
     struct fc_query_result *result = run->result;
@@ -43,6 +49,8 @@ static struct fc_periods_query make_periods_query(struct fc_search_run *run, enu
                                      .next_change_ms = &run->result->next_change_ms};
 }
 
+/* Adds to `docs` the documents that are attested now for the scheme that `text` names. An unknown
+ * scheme matches nothing. */
 enum fc_err fc_run_attested(struct fc_search_run *run, enum fc_facet facet, struct fc_span text,
                             struct fc_docs *docs)
 {
@@ -59,7 +67,9 @@ struct counter {
     struct fc_tally *tally;
 };
 
-/* Removes the documents that are already counted for their own valid claim to the scheme. */
+/* Removes the documents that are already counted for their own valid claim to the scheme. A claim
+ * is a certificate that the offer itself states. fc_run_item looks up the documents with such a
+ * claim, and fc_run_drop_lapsed removes those whose claim is not valid now. */
 static enum fc_err drop_claimed(struct fc_search_run *run, struct fc_span code,
                                 struct fc_docs *docs)
 {
@@ -90,6 +100,8 @@ static enum fc_err count_scheme(void *ctx, const struct fc_code *scheme, const s
     return err;
 }
 
+/* Adds to `tally`, for each scheme, the number of matches (`run->found`) that are attested for
+ * it. */
 enum fc_err fc_run_count_attested(struct fc_search_run *run, enum fc_facet facet,
                                   struct fc_tally *tally)
 {
@@ -103,7 +115,8 @@ static void update_next_change(struct fc_search_run *run, uint64_t at_ms)
         run->result->next_change_ms = at_ms;
 }
 
-/* Copies a hit's attestations into the result, and notes when the next one starts or ends. */
+/* Copies a hit's attestations into the result's memory (fc_run_keep), and notes when the next one
+ * starts or ends. An error is stored in `run->err`. */
 void fc_run_take_attestations(struct fc_search_run *run, struct fc_span packed,
                               struct fc_query_hit *hit)
 {

@@ -16,7 +16,8 @@
 enum { MASK_VALUES = 32 };
 _Static_assert(FC_COLUMN_PAGE % MASK_VALUES == 0, "a page has whole groups");
 
-/* Advances `*page` to the first that has any of the documents. Returns false if there is none. */
+/* Advances `*page` to the first page that has any of the documents. Returns false if there is none.
+ * fc_docs_up lists a set's documents in ascending order, from a given number on. */
 static bool next_page(const struct fc_docs *docs, uint32_t *page)
 {
     uint32_t doc;
@@ -60,10 +61,11 @@ static uint32_t pending_value(const struct fc_unmerged *pending, enum fc_column 
 /* Collects matches in a plain bitmap for one chunk of 65,536 documents at a time. */
 struct matches {
     struct fc_docs *docs;
-    uint32_t chunk; /* of `bits`, which are not in `docs` yet */
-    struct fc_docs_bits bits;
+    uint32_t chunk;           /* the chunk that `bits` covers */
+    struct fc_docs_bits bits; /* matches that are not in `docs` yet */
 };
 
+/* Adds the bitmap's documents to the set, and starts an empty bitmap for `next_chunk`. */
 static enum fc_err flush_bits(struct matches *matches, uint32_t next_chunk)
 {
     enum fc_err err = fc_docs_take(matches->docs, matches->chunk, &matches->bits);
@@ -127,7 +129,9 @@ enum fc_err fc_run_narrow(struct fc_search_run *run, enum fc_column column, uint
 /* The best documents seen so far: highest score first, then newest. Candidates are appended to the
  * list, which is sorted and cut back to `wanted` whenever it fills up. */
 struct top_list {
-    struct fc_ranked after; /* the paging cursor */
+    /* The paging cursor: the last hit that the client has seen. Only documents that rank after it
+     * are listed. */
+    struct fc_ranked after;
     struct fc_ranked *list; /* with capacity for twice `wanted` */
     uint32_t wanted, count;
     enum fc_column column;
@@ -154,7 +158,8 @@ static bool is_before(struct fc_ranked a, struct fc_ranked b)
     return a.score != b.score ? a.score > b.score : a.doc > b.doc;
 }
 
-/* Also for pages, which begin with their bound. */
+/* A qsort comparator that puts the best first. It also sorts struct page, whose first member is a
+ * struct fc_ranked. */
 static int compare_ranked(const void *a, const void *b)
 {
     const struct fc_ranked *left = a, *right = b;
@@ -169,6 +174,7 @@ static void trim_top_list(struct top_list *top)
         top->count = top->wanted;
 }
 
+/* Adds a document to the list if it ranks after the cursor and may be among the best. */
 static void consider_doc(struct top_list *top, uint32_t doc, uint32_t value)
 {
     const struct fc_ranked ranked = {score_of(top, value), doc};
@@ -197,6 +203,7 @@ static uint32_t best_score(const struct top_list *top, uint32_t page, const uint
     return best;
 }
 
+/* Considers those of `docs` that lie in the page, newest first. */
 static void consider_page(struct top_list *top, const struct fc_docs *docs, const struct page *page)
 {
     uint32_t list[FC_COLUMN_PAGE], first = page->bound.doc + 1 - FC_COLUMN_PAGE;
@@ -210,7 +217,9 @@ static void consider_page(struct top_list *top, const struct fc_docs *docs, cons
     }
 }
 
-/* Pages are visited best first, until none can improve the list. */
+/* Considers the documents whose values are stored in pages. The first loop computes each page's
+ * bound. The second visits the pages best first, until none can improve the list.
+ * `run->merged_count` is the number of chunks in the index. */
 static enum fc_err consider_merged(struct fc_search_run *run, struct top_list *top,
                                    const struct fc_docs *docs)
 {

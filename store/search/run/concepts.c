@@ -20,8 +20,9 @@ enum concept_use {
     AMBIGUOUS, /* its ambiguous words */
 };
 
-/* Whether the query excludes this word from expansion. */
-static bool is_declined(const struct fc_search_run *run, struct fc_span word)
+/* Whether the user has excluded this synonym from the search. `query->declined` lists such words.
+ * They are compared folded: in lower case and without accents. */
+static bool is_excluded_word(const struct fc_search_run *run, struct fc_span word)
 {
     const struct fc_query *query = run->query;
     char folded[UINT8_MAX], other[UINT8_MAX];
@@ -57,7 +58,7 @@ static enum fc_err collect_postings(struct fc_search_run *run, uint16_t concept,
         struct fc_phrase_stems terms;
         if (word.loose != ambiguous || word.variant)
             continue;
-        if (run->query->declined_count > 0 && is_declined(run, word.text))
+        if (run->query->declined_count > 0 && is_excluded_word(run, word.text))
             continue;
         err = fc_run_synonym_docs(run, &word, &terms, tiers);
         if (err != FC_OK || fc_tiers_empty(tiers)) {
@@ -72,8 +73,9 @@ static enum fc_err collect_postings(struct fc_search_run *run, uint16_t concept,
     return fc_buf_check(&out->words);
 }
 
-/* Gets a concept's postings. They are borrowed from the cache or, if the query excludes words,
- * collected in `scratch`, which the caller always finishes. */
+/* Gets a concept's postings in one replica: its documents by tier, and its word list. They are
+ * borrowed from the cache or, if the query excludes words, collected in `scratch`. The caller
+ * always finishes `scratch`. */
 static enum fc_err get_postings(struct fc_search_run *run, uint16_t concept, enum concept_use use,
                                 struct fc_cached_postings *scratch,
                                 const struct fc_cached_postings **postings)
@@ -118,8 +120,9 @@ static void add_forms(struct fc_search_run *run, const struct fc_concept_word *w
     run->origin = saved_origin;
 }
 
-/* Adds the forms of a word list, and lists the words in the result as expansions of `typed`. If
- * that is NULL, they are only related, and are not listed. */
+/* Registers each word of a word list for highlighting. If `typed` is not NULL, fc_run_also also
+ * lists the word in the result as an expansion of that query word. `typed` is NULL for a related
+ * concept, whose words are not listed. */
 static void report_words(struct fc_search_run *run, uint16_t concept, enum concept_use use,
                          const struct fc_span *typed, struct fc_span words)
 {
@@ -157,11 +160,15 @@ static enum fc_err merge_word_lists(struct fc_buf *words, struct fc_span more)
     return fc_buf_check(words);
 }
 
-/* Adds a concept's documents to a unit: with `typed` as synonyms, and otherwise as related. */
+/* Adds a concept's documents from all replicas to a unit. There are two cases:
+ * - `typed` is the query word as it was typed. The documents go into the unit's synonym sets.
+ * - `typed` is NULL, because the concept is only related to the query word. The documents go into
+ *   FC_PLACE_NEAR or FC_PLACE_FAR. */
 static enum fc_err add_concept(struct fc_search_run *run, uint16_t concept, enum concept_use use,
                                const struct fc_span *typed, struct fc_unit *unit)
 {
-    /* Related concepts do not count in details, and narrower ones only in names and keywords. */
+    /* Only the first `tier_count` tiers count. That is all of them for a synonym, all but the
+     * detail tier for a related concept, and only name and keyword for a subtype. */
     unsigned tier_count = typed ? FC_TIERS : FC_TIER_DETAIL;
     if (use == NARROWER)
         tier_count = FC_TIER_KEYWORD + 1;
@@ -174,10 +181,13 @@ static enum fc_err add_concept(struct fc_search_run *run, uint16_t concept, enum
         err = get_postings(run->parts[i], concept, use, &scratch, &postings);
         for (unsigned tier = 0; tier < tier_count && err == FC_OK; tier++) {
             unsigned related = tier == FC_TIER_NAME ? FC_PLACE_NEAR : FC_PLACE_FAR;
+            /* Add the replica's documents to the unit's set, translating their numbers into those
+             * of the whole search. */
             err = fc_part_lift(run->parts[i], postings->tiers[tier],
                                &unit->tiers[typed ? FC_TIERS + tier : related]);
         }
-        /* The words of all parts are reported together, after the last part. */
+        /* A search of several replicas (a "joint" one) merges their word lists, and reports the
+         * words after the last replica. With a single replica, its own list is reported. */
         if (err == FC_OK && fc_run_is_joint(run))
             err = merge_word_lists(&words, fc_buf_span(&postings->words));
         if (err == FC_OK && i + 1 == run->part_count)
@@ -205,7 +215,7 @@ enum fc_err fc_run_synonym(struct fc_search_run *run, const struct fc_concept_wo
 {
     struct fc_docs *tiers[FC_TIERS] = {0};
     struct fc_phrase_stems terms;
-    if (run->query->declined_count > 0 && is_declined(run, word->text))
+    if (run->query->declined_count > 0 && is_excluded_word(run, word->text))
         return FC_OK;
     enum fc_err err = fc_run_synonym_docs(run, word, &terms, tiers);
     if (err == FC_OK && !fc_tiers_empty(tiers)) {
@@ -218,7 +228,8 @@ enum fc_err fc_run_synonym(struct fc_search_run *run, const struct fc_concept_wo
 }
 
 /* For the catalogue's languages in which `concept` has no word, uses the words of `broader` as
- * synonyms instead. */
+ * synonyms instead. `run->languages` has a bit for each language of the catalogue. A word that is
+ * marked `related` is not a synonym, so it does not cover its language. */
 enum fc_err fc_run_broader(struct fc_search_run *run, uint16_t concept, uint16_t broader,
                            struct fc_span typed, struct fc_unit *unit)
 {
@@ -244,7 +255,8 @@ static enum fc_err add_related(struct fc_search_run *run, uint16_t concept, enum
 
 /* Whether another word of the query means the concept `related`, or is related to it too. One word
  * of a document must not count for both. Units with the same `group` belong to one phrase. */
-static bool is_shared(const struct fc_search_run *run, const struct fc_unit *unit, uint16_t related)
+static bool is_shared_with_other_word(const struct fc_search_run *run, const struct fc_unit *unit,
+                                      uint16_t related)
 {
     for (const struct fc_unit *other = run->units; other < run->units + run->unit_count; other++) {
         if (other->group == unit->group || other->concept == FC_CONCEPT_NONE)
@@ -268,7 +280,8 @@ static enum fc_err add_near_concepts(struct fc_search_run *run, struct fc_unit *
     if (err == FC_OK && unit->alone != FC_CONCEPT_NONE)
         err = add_related(run, unit->alone, ITSELF, unit);
     for (size_t k = 0; k < FC_CONCEPT_NEAR_MAX && err == FC_OK; k++)
-        if (concept.near[k] != FC_CONCEPT_NONE && !is_shared(run, unit, concept.near[k]))
+        if (concept.near[k] != FC_CONCEPT_NONE &&
+            !is_shared_with_other_word(run, unit, concept.near[k]))
             err = add_related(run, concept.near[k], ITSELF, unit);
     return err;
 }
@@ -282,8 +295,9 @@ static enum fc_err add_narrower(struct fc_search_run *run, struct fc_unit *unit)
     return err;
 }
 
-/* Fills every unit's sets of related concepts. `others` are a word's uncertain or broader meanings,
- * and are set only for words of the search box, which are marked `needed`. */
+/* Fills every unit's sets of related concepts. With `narrower`, more specific concepts count as
+ * related too. `unit->others` lists a word's uncertain or broader meanings. It is valid only for
+ * the words of the search box, whose units are marked `needed`. */
 enum fc_err fc_run_near(struct fc_search_run *run, bool narrower)
 {
     enum fc_err err = FC_OK;

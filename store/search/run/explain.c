@@ -14,22 +14,24 @@
 struct search {
     struct fc_search_run *run;
     const struct fc_unit *unit;
-    bool literal;        /* the typed word itself gave the score: ignore its synonyms */
-    bool related;        /* look for related words too */
-    bool partial_phrase; /* accept the first word of a phrase without the others */
-    bool inside;         /* look inside compounds and run-together words */
-    struct fc_query_reason *reason;
-    struct fc_firsts firsts; /* the first letters of the wanted forms */
+    bool literal;                   /* the typed word itself gave the score: ignore its synonyms */
+    bool related;                   /* look for related words too */
+    bool partial_phrase;            /* accept the first word of a phrase without the others */
+    bool inside;                    /* look inside compounds and run-together words */
+    struct fc_query_reason *reason; /* the output */
+    struct fc_firsts firsts;        /* the first letters of the wanted forms */
 };
 
-/* Whether a word of a text is form `i`, or has it as its stem or prefix. A form that has a language
- * of its own is stemmed in that, instead of the text's. */
+/* Whether a word of a text is form `i`, or has it as its stem or prefix. `language` is the text's
+ * language, or -1 if it is unknown. If the form has a language of its own, the word is stemmed in
+ * that language instead. */
 static bool matches_form(const struct fc_search_run *run, uint32_t i, int language,
                          const struct fc_word *word)
 {
     const struct fc_form *form = &run->forms[i];
     if (run->origins[i].language >= 0)
         language = run->origins[i].language;
+    /* Avoid the cost of stemming if the first letters differ and the stemmer cannot change them. */
     if (word->text[0] != form->text[0] && fc_stem_keeps_first(language))
         return false;
     struct fc_span text = fc_span(word->text, word->len), wanted = fc_span(form->text, form->len);
@@ -49,7 +51,8 @@ static bool contains_form(const struct fc_search_run *run, uint32_t i, const str
 }
 
 /* Returns where the phrase that starts with form `i` ends in the text, or 0 if its other words do
- * not follow. Stop words may come between them. */
+ * not follow. `reader` stands after the phrase's first word, which ends at `end`. Stop words
+ * (fc_small_word) may come between the words. */
 static size_t phrase_end(const struct fc_search_run *run, uint32_t i, struct fc_word_reader reader,
                          size_t end)
 {
@@ -66,6 +69,7 @@ static size_t phrase_end(const struct fc_search_run *run, uint32_t i, struct fc_
     return i == last ? end : 0;
 }
 
+/* Fills in the reason for a matching `word`. Both texts are copied into the result's memory. */
 static void set_reason(const struct search *search, const struct fc_origin *origin,
                        struct fc_span word)
 {
@@ -75,6 +79,8 @@ static void set_reason(const struct search *search, const struct fc_origin *orig
     reason->expansion = fc_run_keep(search->run, origin->expansion);
 }
 
+/* Whether a form with this origin belongs to the query word, and is of a kind that is being looked
+ * for. */
 static bool is_wanted(const struct search *search, const struct fc_origin *origin)
 {
     if (origin->group != search->unit->group)
@@ -120,6 +126,7 @@ static bool find_in_text(const struct search *search, struct fc_span text, int l
     }
 }
 
+/* Searches the hit's texts of one tier. `cached` holds the texts of the parsed document. */
 static bool find_in_tier(const struct search *search, const struct fc_cached_hit *cached,
                          const struct fc_query_hit *hit, unsigned tier)
 {
@@ -141,7 +148,7 @@ static bool find_in_tier(const struct search *search, const struct fc_cached_hit
 }
 
 /* Tries the filter values that the query word names, such as the country for "France". */
-static bool find_property(const struct search *search, uint32_t doc)
+static bool find_named_filter_value(const struct search *search, uint32_t doc)
 {
     struct fc_search_run *run = search->run;
     for (uint32_t i = 0; i < run->property_count; i++) {
@@ -156,11 +163,13 @@ static bool find_property(const struct search *search, uint32_t doc)
     return false;
 }
 
-/* `place` is the unit's set that gave the document its score: `tier` for the word itself, FC_TIERS
- * + `tier` for a synonym, and from FC_PLACE_NEAR on for a related concept. That tier is searched
- * first, or the name for a related concept. Less certain matches score as a lower tier than the one
- * they are in, so the other tiers are tried next, and the insides of words. The last resort is the
- * first word of a phrase by itself. */
+/* Finds out why the document matched the query word. `place` is the index of the unit's set that
+ * gave the document its score:
+ * - a tier, if the document has the word itself there;
+ * - FC_TIERS + a tier, if it has a synonym there;
+ * - FC_PLACE_NEAR or above, if it has a related concept.
+ *
+ * The tier that gave the score is searched first. For a related concept, the name is. */
 static bool find_reason(struct search *search, const struct fc_cached_hit *cached,
                         const struct fc_query_hit *hit, uint32_t doc, unsigned place)
 {
@@ -168,9 +177,11 @@ static bool find_reason(struct search *search, const struct fc_cached_hit *cache
     search->literal = place < FC_TIERS;
     search->related = place >= FC_PLACE_NEAR;
     collect_first_letters(search);
-    if (find_in_tier(search, cached, hit, scored_tier) || find_property(search, doc))
+    if (find_in_tier(search, cached, hit, scored_tier) || find_named_filter_value(search, doc))
         return true;
 
+    /* A less certain match scores as a lower tier than the one that it is in. So try the other
+     * tiers too, and the insides of words. */
     for (unsigned tier = 0; tier < FC_TIERS; tier++) {
         search->inside = false;
         if (tier != scored_tier && find_in_tier(search, cached, hit, tier))
@@ -180,6 +191,7 @@ static bool find_reason(struct search *search, const struct fc_cached_hit *cache
             return true;
     }
 
+    /* As a last resort, accept the first word of a phrase by itself. */
     search->inside = false;
     search->partial_phrase = true;
     for (unsigned tier = 0; tier < FC_TIERS; tier++) {
@@ -204,6 +216,8 @@ static bool is_repeated(const struct fc_query_reason *reasons, uint32_t count)
     return false;
 }
 
+/* Gives the hit at most one reason for each word or phrase of the query. fc_run_take allocates the
+ * array in the result's memory. */
 void fc_run_reasons(struct fc_search_run *run, const struct fc_cached_hit *cached, uint32_t doc,
                     struct fc_query_hit *hit)
 {

@@ -4,6 +4,8 @@
 #include "store/index/analyser/filter_values.h"
 #include "store/search/run/priv.h"
 
+/* Finds the documents with exactly this term. The index calls a term an "item", and files it under
+ * a tag for its type. */
 enum fc_err fc_run_filter_term(struct fc_search_run *run, unsigned kind, struct fc_span value,
                                struct fc_docs *docs)
 {
@@ -26,13 +28,14 @@ enum fc_err fc_run_named_value(struct fc_search_run *run, enum fc_facet facet, s
     return fc_run_filter_term(run, facet, value, docs);
 }
 
-/* Finds the documents with a term of this kind whose value passes `test`. It scans the index's rows
- * chunk by chunk, and then the documents that are not merged into them yet. */
+/* Finds the documents with a term of this kind whose value passes `test`. */
 enum fc_err fc_run_tested_terms(struct fc_search_run *run, uint8_t kind,
                                 bool (*test)(struct fc_span value, const void *ctx),
                                 const void *ctx, struct fc_docs *docs)
 {
     enum fc_err err = FC_OK;
+    /* The index divides document numbers into ranges, called chunks. Within a chunk, each term has
+     * a row whose key ends in the term's value, and which holds its documents. */
     for (size_t at = 0; at < run->merged_count && err == FC_OK; at++) {
         const uint32_t chunk = run->merged_chunks[at];
         struct fc_index_key from = fc_index_key_item(FC_TAG_FILTER, chunk, fc_span(&kind, 1));
@@ -43,6 +46,7 @@ enum fc_err fc_run_tested_terms(struct fc_search_run *run, uint8_t kind,
         err = fc_kv_scan_end(&scan);
     }
 
+    /* Recent documents are not merged into those rows yet. Each carries its own list of terms. */
     for (uint32_t i = 0; i < run->pending_count; i++) {
         struct fc_span items = run->pending[i].terms.items, bytes;
         uint8_t tag;

@@ -13,7 +13,8 @@
 #include "store/util/text/theme.h"
 #include "store/util/text/value_name.h"
 
-/* Concepts that stand for a filter's value. An empty value stands for any. */
+/* Concepts of the thesaurus, by their English names, that stand for a filter's value. The empty
+ * value stands for any certification label. */
 static const struct {
     const char *concept;
     enum fc_query_field field;
@@ -29,7 +30,9 @@ static const struct {
     {"Parquet", FC_QUERY_FORMAT, "PARQUET"},
 };
 
-/* Adds the documents that have any label: the empty prefix matches all of the facet's values. */
+/* Adds the documents that have any label: the empty prefix matches all of the facet's values. It
+ * searches each chunk of the index, and then the pending documents, which are not merged into it
+ * yet. fc_run_gather calls this for each replica. */
 static enum fc_err find_labelled_docs(struct fc_search_run *run, const void *ctx,
                                       struct fc_docs *docs)
 {
@@ -45,8 +48,9 @@ static enum fc_err find_labelled_docs(struct fc_search_run *run, const void *ctx
     return err;
 }
 
-/* Makes the documents with the value match the word, ranked like a synonym in their keywords, and
- * records the value in run->properties. */
+/* Makes the documents that have `value` in `field` match the query word `typed`. They go into the
+ * unit's set for a synonym in the keywords, and rank accordingly. The value and its documents are
+ * also recorded in `run->properties`. */
 static enum fc_err add_value(struct fc_search_run *run, struct fc_span typed,
                              enum fc_query_field field, const char *value, struct fc_unit *unit)
 {
@@ -75,7 +79,8 @@ static enum fc_err add_value(struct fc_search_run *run, struct fc_span typed,
     return err;
 }
 
-/* A country may be the provider's, where the data is stored, or what it covers. */
+/* Like add_value, but `value` may be NULL, and a country is tried in three fields: as the
+ * provider's country, as where the data is stored, and as the place that it covers. */
 static enum fc_err add_property(struct fc_search_run *run, struct fc_span typed,
                                 enum fc_query_field field, const char *value, struct fc_unit *unit)
 {
@@ -90,11 +95,11 @@ static enum fc_err add_property(struct fc_search_run *run, struct fc_span typed,
     return err;
 }
 
-struct names {
+struct named_values {
     const char *country, *theme, *language, *kind; /* what a text names; each may be NULL */
 };
 
-static void find_names(struct fc_span text, struct names *names)
+static void find_named_values(struct fc_span text, struct named_values *names)
 {
     if (!fc_concepts_may_name_value(text))
         return;
@@ -105,17 +110,18 @@ static void find_names(struct fc_span text, struct names *names)
         names->language = fc_language_named(text);
 }
 
-/* Adds to the unit the documents with any filter value that the word names. */
+/* Adds to the unit the documents with any filter value that the word `typed` names. `concept` is
+ * the word's meaning in the thesaurus, or FC_CONCEPT_NONE. */
 enum fc_err fc_run_named(struct fc_search_run *run, struct fc_span typed, uint16_t concept,
                          struct fc_unit *unit)
 {
-    struct names names = {0}, of_concept = {0};
+    struct named_values names = {0}, of_concept = {0};
     struct fc_span name = concept != FC_CONCEPT_NONE ? fc_concept(concept).name : fc_span_str("");
-    find_names(typed, &names);
+    find_named_values(typed, &names);
     /* An inflected name ("w Polsce") is recognised through its concept's English name. A theme
      * counts only if the typed text itself names it. */
     if (name.len > 0 && !names.country && !names.language && !names.kind) {
-        find_names(name, &of_concept);
+        find_named_values(name, &of_concept);
         of_concept.theme = names.theme;
         names = of_concept;
     }
@@ -139,7 +145,8 @@ enum fc_err fc_run_named(struct fc_search_run *run, struct fc_span typed, uint16
     return err;
 }
 
-static bool names_filter(const struct fc_search_run *run, const struct fc_unit *unit)
+/* Whether the unit's word names a filter's value. */
+static bool is_filter_word(const struct fc_search_run *run, const struct fc_unit *unit)
 {
     struct fc_span name =
         unit->concept != FC_CONCEPT_NONE ? fc_concept(unit->concept).name : fc_span_str("");
@@ -160,7 +167,7 @@ struct fc_docs *fc_run_subject_docs(const struct fc_search_run *run)
     struct fc_docs *docs = fc_docs_create();
     for (uint32_t i = 0; docs && i < run->unit_count; i++) {
         const struct fc_unit *unit = &run->units[i];
-        if (names_filter(run, unit))
+        if (is_filter_word(run, unit))
             continue;
         for (unsigned place = 0; place < FC_PLACE_NEAR; place++)
             if (unit->tiers[place])
@@ -238,6 +245,8 @@ static enum fc_err suggest_properties(struct fc_search_run *run)
 enum fc_err fc_run_suggest(struct fc_search_run *run)
 {
     struct fc_docs *found = run->found, *levels[FC_UNITS_MAX + 1];
+    /* Use the complete matches if there are any (`total`), if there are no partial hits either, or
+     * if the query has no search box words. */
     if (run->result->total > 0 || run->result->hit_count == 0 || !run->base)
         return suggest_properties(run);
 

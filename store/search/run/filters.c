@@ -11,7 +11,8 @@
 #include "store/search/parse/ranges.h"
 #include "store/search/run/priv.h"
 
-/* A certificate of a listed scheme is found by any spelling. */
+/* Adds the documents that claim, or are attested for, the certification scheme that `text` names.
+ * Any spelling in the code list of schemes is recognised. Other texts match nothing. */
 enum fc_err fc_run_label_scheme(struct fc_search_run *run, struct fc_span text,
                                 struct fc_docs *docs)
 {
@@ -43,6 +44,7 @@ static enum fc_err add_certified(struct fc_search_run *run, struct fc_span text,
     return fc_run_attested(run, FC_FACET_ATTESTED, text, docs);
 }
 
+/* Keeps the documents whose place names contain every word of `text`. */
 static enum fc_err keep_place_words(struct fc_search_run *run, struct fc_span text,
                                     struct fc_docs *docs)
 {
@@ -62,7 +64,8 @@ static enum fc_err keep_place_words(struct fc_search_run *run, struct fc_span te
     return err;
 }
 
-/* Whether an FC_FILTER_GAP value contains the range whose first and last day are in `ctx`. */
+/* Whether a gap between an entry's periods contains the range whose first and last day are in
+ * `ctx`. A gap is stored as its first and last day, in four big-endian bytes each. */
 static bool gap_contains(struct fc_span gap, const void *ctx)
 {
     const uint32_t *days = ctx;
@@ -94,6 +97,8 @@ static uint32_t column_of_day(int32_t day)
     return value < 1 ? 1 : (uint32_t)value;
 }
 
+/* Applies a date filter. The term has either a ready range of days, or a text that is parsed into
+ * one. */
 static enum fc_err keep_dated(struct fc_search_run *run, const struct fc_query_term *term,
                               struct fc_docs *docs)
 {
@@ -142,6 +147,7 @@ static bool area_intersects(struct fc_span area, const void *ctx)
     const uint32_t east = fc_get_be32(area.data + 8), north = fc_get_be32(area.data + 12);
     if (south > box->north || north < box->south)
         return false;
+    /* FC_COLUMN_TURN is 360 degrees. See keep_intersecting for why the box is shifted. */
     for (int64_t turn = -FC_COLUMN_TURN; turn <= FC_COLUMN_TURN; turn += FC_COLUMN_TURN)
         if (west <= box->east + turn && east >= box->west + turn)
             return true;
@@ -155,23 +161,24 @@ static enum fc_err keep_with_area(struct fc_search_run *run, const struct fc_col
     struct fc_docs *unconfirmed = fc_docs_create();
     if (!unconfirmed)
         return FC_E_NOMEM;
-    struct fc_docs *covering = fc_docs_create();
+    struct fc_docs *intersecting = fc_docs_create();
     enum fc_err err = FC_E_NOMEM;
     /* The area term without a value marks the documents that have several areas. */
-    if (covering)
+    if (intersecting)
         err = fc_run_filter_term(run, FC_FILTER_AREA, (struct fc_span){0}, unconfirmed);
     fc_docs_and(unconfirmed, docs);
     if (err == FC_OK && fc_docs_count(unconfirmed) > 0)
-        err = fc_run_tested_terms(run, FC_FILTER_AREA, area_intersects, box, covering);
-    fc_docs_minus(unconfirmed, covering);
+        err = fc_run_tested_terms(run, FC_FILTER_AREA, area_intersects, box, intersecting);
+    fc_docs_minus(unconfirmed, intersecting);
     fc_docs_minus(docs, unconfirmed);
     fc_docs_destroy(unconfirmed);
-    fc_docs_destroy(covering);
+    fc_docs_destroy(intersecting);
     return err;
 }
 
-/* A box that crosses the antimeridian ends beyond 180 degrees, so the query is also tried a full
- * turn to either side. */
+/* Keeps the documents whose area intersects the bounding box in `text`. A box that crosses the
+ * antimeridian ends beyond 180 degrees, so the query's box is also tried 360 degrees
+ * (FC_COLUMN_TURN) to either side. */
 static enum fc_err keep_intersecting(struct fc_search_run *run, struct fc_span text,
                                      struct fc_docs *docs)
 {
@@ -237,8 +244,8 @@ static enum fc_err keep_matching(struct fc_search_run *run, const struct fc_quer
     return keep_dated(run, term, docs);
 }
 
-/* For the filters that narrow a set: applies one to all visible documents, and adds what
- * remains. */
+/* Adapts the keep_ functions to callers that add matches: applies the term to a copy of all visible
+ * documents (`run->seen`), and adds those that remain. */
 static enum fc_err add_by_narrowing(struct fc_search_run *run, const struct fc_query_term *term,
                                     struct fc_docs *docs)
 {
@@ -251,6 +258,8 @@ static enum fc_err add_by_narrowing(struct fc_search_run *run, const struct fc_q
     return err;
 }
 
+/* Adds the documents that have one value of a facet. The licence "open" stands for any open
+ * licence. */
 enum fc_err fc_run_filter_value(struct fc_search_run *run, enum fc_facet facet,
                                 struct fc_span value, struct fc_docs *docs)
 {
@@ -265,16 +274,18 @@ enum fc_err fc_run_filter_value(struct fc_search_run *run, enum fc_facet facet,
     return fc_run_named_value(run, facet, value, docs);
 }
 
+/* Adds the documents that match one filter term of a query. */
 enum fc_err fc_run_filter(struct fc_search_run *run, const struct fc_query_term *term,
                           struct fc_docs *docs)
 {
     struct fc_span value = fc_run_value(run, term);
     struct fc_price_range range;
     enum fc_facet facet = fc_field_facet(term->field);
+    /* Dates and bounding boxes have no facet, so fc_field_facet returns FC_FACETS for them. */
     const bool is_date_or_bbox = (unsigned)facet == FC_FACETS;
     if (is_date_or_bbox || (facet == FC_FACET_PRICE && fc_range_price_read(value, &range)))
         return add_by_narrowing(run, term, docs);
-    /* Such a field asks that all of an entry's countries lie in a given set. */
+    /* A "set" field asks that all of an entry's countries lie in the set that the term names. */
     if (fc_query_is_set(term->field))
         return fc_run_only_places(run, term, 1, docs);
     /* A place that was typed, rather than chosen, also matches by the words of its name. */
