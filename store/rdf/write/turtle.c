@@ -16,10 +16,10 @@ struct fc_rdf_turtle {
     FILE *out;
     struct fc_buf text;               /* not yet written to `out` */
     struct fc_buf subject, predicate; /* of the last statement, which the next may continue */
-    bool open;                        /* the last statement still lacks its full stop */
-    bool ended;                       /* end_statement has closed a statement before */
-    uint32_t graph_count;
-    bool trig; /* named graphs are written too */
+    bool statement_open;              /* the last statement still lacks its full stop */
+    bool any_statement_ended;         /* end_statement has closed a statement before */
+    uint32_t graph_count;             /* graphs added so far, and so the number of the next one */
+    bool trig;                        /* named graphs are written too */
 };
 
 /* Writer state for one graph. */
@@ -52,7 +52,8 @@ static const struct fc_rdf_prefix *prefix_of(struct fc_span iri, size_t *local)
     return NULL;
 }
 
-/* No IRI has a character that needs to be escaped. */
+/* Writes an IRI, as a prefixed name if possible. A graph accepts no IRI with a character that would
+ * need an escape. */
 static void put_iri(struct fc_buf *out, struct fc_span iri)
 {
     size_t local;
@@ -89,7 +90,8 @@ static struct fc_span name_of(const struct writer *writer, fc_rdf_id id, char la
     return fc_span_str(label);
 }
 
-/* rdf:nil is written as an empty list where a node is allowed. */
+/* Writes an IRI or a blank node. rdf:nil is written as the empty list, "()". Only a blank node's
+ * name can begin with "_". */
 static void put_node(const struct writer *writer, fc_rdf_id id)
 {
     static const char nil[] = FC_RDF_NS "nil";
@@ -145,7 +147,8 @@ static void put_escaped(struct fc_buf *out, uint8_t character, bool triple_quote
         fc_buf_format(out, "\\u%04X", character);
 }
 
-/* A triple-quoted string may contain two quotes in a row, but not at its end. */
+/* Writes the content of a string. Text that has quotes is always triple-quoted. There, a quote
+ * needs an escape only if it is the third or later in a row, or is the last character. */
 static void put_string(struct fc_buf *out, struct fc_span text, bool triple_quoted)
 {
     size_t quotes = 0, i = 0;
@@ -262,12 +265,13 @@ static void put_triples(struct fc_rdf_turtle *turtle, const struct writer *write
     if (count == 0)
         return;
     const struct fc_rdf_triple *last = &triples[count - 1];
-    bool same_subject = turtle->open && is_same_as_last(writer, &turtle->subject, triples->s);
+    bool same_subject =
+        turtle->statement_open && is_same_as_last(writer, &turtle->subject, triples->s);
     bool same_predicate = same_subject && is_same_as_last(writer, &turtle->predicate, triples->p);
     /* Separate the statement from what precedes it. With none open, the document's first statement
      * gets a new line, and any later one a space. */
-    if (!turtle->open)
-        fc_buf_text(writer->out, turtle->ended ? " " : "\n");
+    if (!turtle->statement_open)
+        fc_buf_text(writer->out, turtle->any_statement_ended ? " " : "\n");
     else if (!same_subject)
         fc_buf_text(writer->out, " .\n\n");
 
@@ -275,15 +279,15 @@ static void put_triples(struct fc_rdf_turtle *turtle, const struct writer *write
     put_remaining_statements(writer, triples, count);
     remember_name(writer, &turtle->subject, last->s);
     remember_name(writer, &turtle->predicate, last->p);
-    turtle->open = true;
+    turtle->statement_open = true;
 }
 
 static void end_statement(struct fc_rdf_turtle *turtle)
 {
-    if (turtle->open)
+    if (turtle->statement_open)
         fc_buf_text(&turtle->text, " .\n\n");
-    turtle->ended = turtle->ended || turtle->open;
-    turtle->open = false;
+    turtle->any_statement_ended = turtle->any_statement_ended || turtle->statement_open;
+    turtle->statement_open = false;
 }
 
 static void put_named_graph(struct fc_rdf_turtle *turtle, const struct writer *writer,
@@ -349,7 +353,9 @@ enum fc_err fc_rdf_turtle_write(struct fc_rdf *rdf, uint32_t number, struct fc_b
     return fc_buf_check(text);
 }
 
-/* Only an IRI is kept; blank node identity does not carry over to another graph. */
+/* Like remember_name, for a graph whose blank node labels are not at hand. A blank node is stored
+ * as "_:", which equals no name. That is right, because the next graph cannot continue a blank node
+ * of this one. */
 static void remember_term(struct fc_buf *last, const struct fc_rdf *rdf, fc_rdf_id id)
 {
     struct fc_rdf_term term = fc_rdf_term(rdf, id);
@@ -364,7 +370,7 @@ enum fc_err fc_rdf_turtle_add_written(struct fc_rdf_turtle *turtle, struct fc_rd
 {
     size_t count;
     const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);
-    if (count == 0 || !turtle->open ||
+    if (count == 0 || !turtle->statement_open ||
         fc_span_eq(fc_buf_span(&turtle->subject), fc_rdf_term(rdf, triples->s).text))
         return fc_rdf_turtle_add(turtle, rdf);
 

@@ -55,7 +55,8 @@ static void put_escaped(struct writer *writer, struct fc_span text)
     fc_buf_escape(writer->text, text, escape);
 }
 
-/* The longest suffix of an IRI that is an XML name in any script; empty if there is none. */
+/* Returns the longest suffix of an IRI that is an XML name in any script, or an empty span. `start`
+ * is where the current candidate begins, or iri.len while there is none. */
 static struct fc_span unicode_local_of(struct fc_span iri)
 {
     size_t start = iri.len;
@@ -70,7 +71,8 @@ static struct fc_span unicode_local_of(struct fc_span iri)
     return fc_span(iri.data + start, iri.len - start);
 }
 
-/* The suffix of an IRI that can be a local name; empty if there is none. ASCII is preferred,
+/* RDF/XML writes a property as an element, so its IRI must be split into a namespace and a local
+ * name. Returns the local name, or an empty span if no suffix qualifies. ASCII is preferred,
  * because XML parsers differ in which other characters they allow. */
 static struct fc_span local_of(struct fc_span iri)
 {
@@ -222,6 +224,7 @@ enum fc_err fc_rdf_xml_nodes(struct fc_rdf *rdf, uint32_t number, struct fc_buf 
     snprintf(label, sizeof label, "g%ub", number);
     struct writer writer = {.rdf = rdf, .is_fragment = true, .label = label, .text = text};
     size_t count;
+    /* fc_rdf_strict repairs, in place, the terms that strict parsers would refuse. */
     enum fc_err err = fc_rdf_strict(rdf, NULL);
     const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);
     for (size_t at = 0; at < count;)

@@ -35,7 +35,8 @@ static unsigned read_parts(struct fc_span text, struct part parts[PARTS_MAX])
     return parts[count - 1].digits > 0 ? count : 0;
 }
 
-/* Like the index, this takes 29 February of a common year for 1 March. */
+/* Converts a date to days since 1970-01-01. It accepts 29 February in any year. In a common year
+ * that means 1 March, as it does in the search index. */
 static bool to_epoch_day(int32_t year, int32_t month, int32_t day_of_month, int32_t *day)
 {
     if (year > 9999 || !fc_date_valid(FC_DATE_LEAP_YEAR, (unsigned)month, (unsigned)day_of_month))

@@ -22,7 +22,9 @@ struct candidate {
     uint32_t languages; /* those in which the word has this meaning */
     uint32_t ambiguous; /* those in which the thesaurus marks it as ambiguous */
     uint32_t exact;     /* those that have the exact word, not just its stem */
-    bool is_synonym;    /* the word is more than merely related to the concept */
+    /* The thesaurus lists the word as a synonym for the concept, and not only as a related word.
+     * Only such a candidate can become the certain meaning. */
+    bool is_synonym;
     /* The typed text begins with one of the concept's words, and either both have accents or
      * neither has. */
     bool typed_in_full;
@@ -32,7 +34,7 @@ struct candidate {
  * word, so the elements for a phrase's other words are unused. */
 struct segment {
     struct candidate candidates[CANDIDATES_MAX];
-    size_t count, word_count;
+    size_t count, word_count; /* of candidates, and of query words in the segment */
 };
 
 struct analysis {
@@ -48,7 +50,7 @@ struct analysis {
 
 /* -- languages --------------------------------------------------------------------------------- */
 
-static void weigh_languages(struct analysis *analysis, int reader_language)
+static void score_languages(struct analysis *analysis, int reader_language)
 {
     enum { READER_BONUS = 6 };
     struct fc_language_guess guess = {0};
@@ -60,6 +62,7 @@ static void weigh_languages(struct analysis *analysis, int reader_language)
         analysis->scores[reader_language] += READER_BONUS;
 }
 
+/* Returns the highest score among the languages in the mask, or 0 if it is empty. */
 static uint32_t max_score(const uint32_t *scores, uint32_t languages)
 {
     uint32_t best = 0;
@@ -155,7 +158,9 @@ bool fc_expansion_is_inflected(int language, struct fc_span typed, struct fc_spa
     return added <= added_max;
 }
 
-/* Looks `count` words up as one phrase, in each of the languages. */
+/* Looks up the `count` query words at position `from` as one phrase, in each of `languages`, and
+ * fills `segment` with their meanings. The thesaurus is searched by stem, so a single word must
+ * also pass the stricter test of being an inflected form of the listed word. */
 static void find_candidates(const struct analysis *analysis, size_t from, size_t count,
                             uint32_t languages, struct segment *segment)
 {
@@ -190,7 +195,8 @@ static void find_candidates(const struct analysis *analysis, size_t from, size_t
 
 enum { INNER_STOP_WORDS_MAX = 2, PHRASE_WORDS_MAX = FC_CONCEPT_WORDS_MAX + INNER_STOP_WORDS_MAX };
 
-/* Sets `languages[n - 1]` to those in which the n words at `from` may form a phrase. */
+/* Sets `languages[n - 1]` to the languages in which the thesaurus may have the n words at `from` as
+ * a phrase. This is a quick filter that saves most full lookups. */
 static void find_phrase_languages(const struct analysis *analysis, size_t from, size_t words_max,
                                   uint32_t languages[PHRASE_WORDS_MAX])
 {
@@ -208,7 +214,8 @@ static void find_phrase_languages(const struct analysis *analysis, size_t from, 
     }
 }
 
-/* Phrases take precedence over their words. */
+/* Fills `segment` with the longest phrase at position `from` that the thesaurus has. If there is
+ * none, the segment is one word without candidates. */
 static void find_longest_match(const struct analysis *analysis, size_t from,
                                struct segment *segment)
 {
@@ -229,9 +236,10 @@ static void find_longest_match(const struct analysis *analysis, size_t from,
 
 /* -- stop words -------------------------------------------------------------------------------- */
 
-/* A long word is not treated as a stop word if it has a meaning in a language that the other words
- * make more likely: "Kitas in Berlin" does not contain the Lithuanian "kitas". It then stops
- * counting as evidence for that language too. */
+/* A stop word of one language may be a real word in another: "kitas" is a Lithuanian stop word, but
+ * "Kitas in Berlin" is German. So the word at `at` stops being a stop word if it has a meaning in a
+ * language that the other words make more likely. It is then also taken out of the languages'
+ * scores. Short stop words are left alone. */
 static void drop_false_stop_word(struct analysis *analysis, size_t at)
 {
     enum { SHORT_BYTES_MAX = 4 };
@@ -296,8 +304,8 @@ static bool are_related(uint16_t a, uint16_t b)
 }
 
 /* Whether a segment other than `self` may mean something related to the concept. */
-static bool has_related_word(const struct segment *segments, size_t count, size_t self,
-                             uint16_t concept)
+static bool has_related_segment(const struct segment *segments, size_t count, size_t self,
+                                uint16_t concept)
 {
     for (size_t i = 0; i < count; i += segments[i].word_count)
         for (size_t k = 0; i != self && k < segments[i].count; k++)
@@ -313,19 +321,22 @@ static bool is_ambiguous(const struct analysis *analysis, const struct candidate
            best_score(analysis, candidate->ambiguous) == best_score(analysis, candidate->languages);
 }
 
-/* Whether a single word has this meaning only in languages that are less likely than another which
- * knows the word. Such meanings are ignored: Spanish "datos" is not Lithuanian for dates. */
-static bool is_foreign(const struct analysis *analysis, const struct segment *segment, size_t at,
-                       const struct candidate *candidate)
+/* Whether the candidate should be ignored because the word more probably belongs to another
+ * language. For example, "datos" means dates in Lithuanian, but that is irrelevant in a Spanish
+ * query, because Spanish has the word too. The rule applies to single words, not to phrases. */
+static bool is_in_unlikely_language(const struct analysis *analysis, const struct segment *segment,
+                                    size_t at, const struct candidate *candidate)
 {
     return segment->word_count == 1 &&
            best_score(analysis, candidate->languages) < best_score(analysis, analysis->known[at]);
 }
 
-/* Whether the candidate is a specific concept, and one of the ordinary concepts near it lists the
- * word exactly as typed. The candidate then stays eligible although only its stem matches: it may
- * list "matrimonio", where the broader concept has the typed "matrimonios". */
-static bool narrows_exact(const struct segment *segment, const struct candidate *candidate)
+/* A candidate that matches only by stem is normally dropped if another has the exact word. This
+ * function tests for the one exception: the candidate is a specific concept, and the exact word
+ * belongs to an ordinary concept that the thesaurus links to it as "near". For example, the
+ * specific concept may list "matrimonio", while the ordinary one lists the typed "matrimonios". */
+static bool narrows_exact_candidate(const struct segment *segment,
+                                    const struct candidate *candidate)
 {
     struct fc_concept concept = fc_concept(candidate->concept);
     for (size_t i = 0; concept.specific && i < segment->count; i++) {
@@ -339,20 +350,25 @@ static bool narrows_exact(const struct segment *segment, const struct candidate 
     return false;
 }
 
+/* Whether a candidate in a likely language lists the word exactly as it was typed. */
 static bool has_exact_candidate(const struct analysis *analysis, const struct segment *segment,
                                 size_t at, bool include_specific)
 {
     for (size_t i = 0; i < segment->count; i++) {
         const struct candidate *candidate = &segment->candidates[i];
         if (candidate->exact && (include_specific || !fc_concept(candidate->concept).specific) &&
-            !is_foreign(analysis, segment, at, candidate))
+            !is_in_unlikely_language(analysis, segment, at, candidate))
             return true;
     }
     return false;
 }
 
-/* Prefers an exact word to a stem, then a meaning supported by a related word, then the language
- * of the other words, then a word typed in full, then the meaning in most languages. */
+/* Returns a weight above 0; the heaviest candidate wins. The criteria, most important first:
+ * - the thesaurus has the exact word, not only its stem;
+ * - another query word has a related meaning (`supported`);
+ * - the score of the candidate's most likely language;
+ * - the word was typed in full;
+ * - the number of languages in which the word has this meaning. */
 static uint32_t weigh_candidate(const struct analysis *analysis, const struct candidate *candidate,
                                 bool supported)
 {
@@ -367,8 +383,9 @@ static uint32_t weigh_candidate(const struct analysis *analysis, const struct ca
     return weight + (uint32_t)__builtin_popcount(candidate->languages);
 }
 
-/* Returns the segment's best concept, among either the specific ones or the others. Returns
- * FC_CONCEPT_NONE if none qualifies, or on a tie. */
+/* Returns the best concept for the segment at `at`. If `specific` is true, only specific concepts
+ * compete, and otherwise only ordinary ones. Returns FC_CONCEPT_NONE if none qualifies, or on a
+ * tie. */
 static uint16_t choose_concept(const struct analysis *analysis, const struct segment *segments,
                                size_t at, bool specific)
 {
@@ -379,12 +396,12 @@ static uint16_t choose_concept(const struct analysis *analysis, const struct seg
     for (size_t i = 0; i < segment->count; i++) {
         const struct candidate *candidate = &segment->candidates[i];
         /* If any candidate has the exact word, those that only share its stem are out. */
-        if (has_exact && !candidate->exact && !narrows_exact(segment, candidate))
+        if (has_exact && !candidate->exact && !narrows_exact_candidate(segment, candidate))
             continue;
-        if (is_foreign(analysis, segment, at, candidate) ||
+        if (is_in_unlikely_language(analysis, segment, at, candidate) ||
             fc_concept(candidate->concept).specific != specific)
             continue;
-        bool supported = has_related_word(segments, analysis->count, at, candidate->concept);
+        bool supported = has_related_segment(segments, analysis->count, at, candidate->concept);
         if (!candidate->is_synonym || (!supported && is_ambiguous(analysis, candidate)))
             continue;
 
@@ -415,7 +432,8 @@ static uint16_t choose_own_concept(const struct analysis *analysis, size_t at)
     return choose_concept(&single, &segment, 0, false);
 }
 
-/* Lists all meanings of a word that has no certain one, and otherwise only its broader one. */
+/* Fills `word->other_concepts`. A word without a certain meaning gets its first candidates. A word
+ * with a certain meaning gets only its broader one. */
 static void find_other_concepts(const struct analysis *analysis, const struct segment *segment,
                                 size_t at, struct fc_expansion_word *word)
 {
@@ -423,7 +441,7 @@ static void find_other_concepts(const struct analysis *analysis, const struct se
     for (size_t i = 0; i < segment->count && count < FC_EXPANSION_OTHERS; i++) {
         const struct candidate *candidate = &segment->candidates[i];
         if ((word->concept == FC_CONCEPT_NONE || candidate->concept == word->broader) &&
-            !is_foreign(analysis, segment, at, candidate))
+            !is_in_unlikely_language(analysis, segment, at, candidate))
             word->other_concepts[count++] = candidate->concept;
     }
     while (count < FC_EXPANSION_OTHERS)
@@ -435,7 +453,7 @@ void fc_expansion_find_concepts(struct fc_stemmer *stemmer, int reader_language,
 {
     struct analysis analysis = {.stemmer = stemmer, .words = words, .count = count};
     struct segment segments[FC_EXPANSION_WORDS_MAX];
-    weigh_languages(&analysis, reader_language);
+    score_languages(&analysis, reader_language);
     mark_stop_words(&analysis);
 
     for (size_t i = 0; i < count; i += segments[i].word_count) {

@@ -7,10 +7,10 @@
 /* Whether the field is searched by words. */
 bool fc_query_is_text(enum fc_query_field field);
 
-/* Whether it is valid-from or valid-until. */
+/* Whether the field is one end of an entry's period of validity: valid-from or valid-until. */
 bool fc_query_is_day(enum fc_query_field field);
 
-/* Whether it is modified, issued or time. */
+/* Whether the field is one of the data's own dates: modified, issued or time. */
 bool fc_query_is_date(enum fc_query_field field);
 
 /* Whether the field supports this type of match. */
@@ -27,7 +27,8 @@ const char *fc_query_field_near(struct fc_span name);
  * tests/unit/store/search/parse/test_shown_names.c checks the names against node/web/i18n. */
 FC_MUST_USE enum fc_err fc_field_named(struct fc_span name, enum fc_query_field *field);
 
-/* Returns the state with this localised name, or NULL. */
+/* Translates a localised value of the "state" filter into the value that queries use. Returns NULL
+ * for an unknown name. */
 const char *fc_state_named(struct fc_span text);
 
 /* Whether a word such as "sovereign:yes" was probably meant as a filter. Identifiers such as

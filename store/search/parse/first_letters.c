@@ -32,8 +32,9 @@ static bool is_accented(const uint8_t *text, size_t pos, size_t len)
            (text[pos + 1] | 0x20) != 0xb7;
 }
 
-/* Skips sixteen bytes at a time, up to a non-ASCII byte or a word that begins with one of the
- * letters. `pos` must be above 0. */
+/* Skips sixteen bytes at a time, and returns the position of the first non-ASCII byte, or of the
+ * first word that begins with one of the letters. It also stops when fewer than sixteen bytes
+ * remain. `pos` must be above 0, because the preceding byte shows whether a word begins. */
 static size_t skip_blocks(const struct fc_firsts *firsts, struct fc_span text, size_t pos)
 {
     for (; text.len - pos >= 16; pos += 16) {
@@ -81,7 +82,8 @@ void fc_skip_words(const struct fc_firsts *firsts, int language, struct fc_word_
         pos += 2; /* an accented letter inside a word that is being skipped */
     }
 
-    /* Another non-ASCII character may be in the middle of a word, so go back to its start. */
+    /* If the scan stopped at any other non-ASCII character, it may be in the middle of a word. Go
+     * back to the start of that word, so that the reader gets all of it. */
     while (pos < len && pos > reader->pos &&
            (is_ascii_alnum(text[pos - 1]) || text[pos - 1] >= NON_ASCII_BIT))
         pos--;

@@ -15,7 +15,8 @@ enum { FC_DAYS_BEFORE_ALL = INT32_MIN / 2, FC_DAYS_AFTER_ALL = INT32_MAX / 2 };
 bool fc_range_days(struct fc_span text, int32_t *low, int32_t *high);
 
 struct fc_price_range {
-    uint32_t low, high;      /* as in fc_column_of_price, both included */
+    /* The inclusive bounds, encoded by fc_column_of_price as integers that sort like the prices. */
+    uint32_t low, high;
     char currency[4];        /* ISO 4217, or empty if none is given */
     enum fc_price_unit unit; /* FC_PER_NOTHING if none is given */
 };
