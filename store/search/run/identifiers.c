@@ -8,7 +8,8 @@
 #include "store/index/postings/column_pages.h"
 #include "store/search/read/search_run.h"
 
-/* Has no early exit and swaps no bytes, so that compilers vectorise it. */
+/* Whether any document of the page has the value. The loop has no early exit and swaps no bytes, so
+ * that compilers vectorise it. */
 static bool page_has(const uint8_t *page, uint32_t value)
 {
     uint8_t bytes[4];
@@ -23,6 +24,8 @@ static bool page_has(const uint8_t *page, uint32_t value)
     return found != 0;
 }
 
+/* Adds the page's documents that have the value. `first` is the number of the page's first
+ * document. */
 static void find_in_page(const uint8_t *page, uint32_t first, uint32_t value, struct fc_docs *docs)
 {
     if (!page_has(page, value))
@@ -77,6 +80,7 @@ enum fc_err fc_identifiers_issued(const struct fc_query_matches *matches, struct
 enum fc_err fc_identifiers_published(const struct fc_query_matches *matches,
                                      const struct fc_feed *feed, struct fc_docs *docs)
 {
+    /* The index files a feed's documents under the feed's generation number. */
     enum fc_err err = fc_run_generation(matches->run, feed->generation, docs);
     fc_docs_and(docs, matches->run->found);
     return err;
@@ -113,6 +117,7 @@ static void add_nonzero(const uint8_t *page, uint32_t first, struct fc_docs *doc
     fc_docs_add_many(docs, found, count);
 }
 
+/* Stops the iteration over the feeds at the first one that lacks some content. */
 static enum fc_err check_complete(void *ctx, const struct fc_feed *feed)
 {
     (void)ctx;

@@ -1,6 +1,9 @@
-/* Finds documents by their secondary identifiers (store/index/analyser/identifier_terms.h). All
- * functions read the index through `matches`, and leave only documents that are among those
- * matches. They return the store's errors, or FC_E_NOMEM. */
+/* Finds documents by identifiers other than their entry's key, such as the hash of their content or
+ * their issuer (store/index/analyser/identifier_terms.h).
+ *
+ * `matches` is the open result of a query. All functions read the index through it, and remove from
+ * their output every document that is not among those matches. They return the store's errors, or
+ * FC_E_NOMEM. */
 #ifndef FC_STORE_SEARCH_RUN_IDENTIFIERS_H
 #define FC_STORE_SEARCH_RUN_IDENTIFIERS_H
 
@@ -8,8 +11,9 @@
 #include "store/index/postings/docs.h"
 #include "store/search/read/matches.h"
 
-/* Adds to docs[i] the documents that have values[i] in a column, in one pass over it. The values
- * are short hashes, so the caller must verify the documents. */
+/* For each i below `count`, adds to docs[i] the documents whose number in `column` is values[i].
+ * The column is read only once. The values are 32-bit hashes and can collide, so the caller must
+ * verify the documents. */
 FC_MUST_USE enum fc_err fc_identifiers_find(const struct fc_query_matches *matches,
                                             enum fc_column column, const uint32_t *values,
                                             size_t count, struct fc_docs *const *docs);
@@ -22,7 +26,8 @@ FC_MUST_USE enum fc_err fc_identifiers_issued(const struct fc_query_matches *mat
 FC_MUST_USE enum fc_err fc_identifiers_published(const struct fc_query_matches *matches,
                                                  const struct fc_feed *feed, struct fc_docs *docs);
 
-/* Narrows the matches themselves to the Gaia-X documents, or else to all others. */
+/* Narrows the matches themselves: to the Gaia-X documents if `gaia_x` is true, and otherwise to all
+ * other documents. */
 FC_MUST_USE enum fc_err fc_identifiers_keep_gaia_x(struct fc_query_matches *matches, bool gaia_x);
 
 /* A copy of the open matches without the entries whose content is missing or withheld. The caller

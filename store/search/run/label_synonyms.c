@@ -5,8 +5,9 @@
 #include "store/index/thesaurus/concepts.h"
 #include "store/search/run/priv.h"
 
-/* Joins the words that a label covers, as they were typed. The parts of a compound all point to the
- * same typed word, which is copied once. */
+/* Joins the words that a label covers, as they were typed. `match` points into an array with one
+ * element per query word, at the label's first word. The parts of a compound all point to the same
+ * typed word, which is copied once. */
 static struct fc_span join_label_text(const struct fc_label_match *match, char out[UINT8_MAX])
 {
     size_t len = 0;
@@ -22,8 +23,9 @@ static struct fc_span join_label_text(const struct fc_label_match *match, char o
     return fc_span(out, len);
 }
 
-/* Adds the documents with any of a concept's labels, except acronyms. An untagged label is tried in
- * every language. */
+/* Adds the documents with any of a concept's labels, except acronyms. `run->languages` has a bit
+ * for each language of the catalogue. A label is searched for in its own language or, if it has no
+ * language tag, in each of them. */
 static enum fc_err add_concept(struct fc_search_run *run, uint32_t concept, struct fc_span typed,
                                struct fc_unit *unit)
 {

@@ -1,12 +1,14 @@
-/* Query expansion with the operator's thesauri: finds the documents that have any label of the
- * concepts that store/search/thesaurus/label_match.h chose. */
+/* Query expansion with the thesauri that the operator has loaded. A label is a name of a concept in
+ * one language. store/search/thesaurus/label_match.h finds the labels among the query's words. This
+ * module then finds the documents that have any other label of the same concepts. */
 #ifndef FC_STORE_SEARCH_RUN_LABEL_SYNONYMS_H
 #define FC_STORE_SEARCH_RUN_LABEL_SYNONYMS_H
 
 #include "store/search/run/priv.h"
 
-/* Adds to the unit of word number `word` the synonyms of the label that covers it, if any. Call it
- * for each word in order, then finish `labels->found`. */
+/* If query word number `word` is part of a label, adds the documents with that label's synonyms to
+ * `unit`, which collects the word's documents. Call this for each word in order, and then free
+ * `labels->found` with fc_unit_finish. */
 FC_MUST_USE enum fc_err fc_label_synonyms_add(struct fc_search_run *run,
                                               struct fc_run_labels *labels, size_t word,
                                               struct fc_unit *unit);

@@ -10,12 +10,14 @@
 
 enum { DAY_MS = 24 * 60 * 60 * 1000 };
 
+/* A current lapse of a pending document: one that is not merged into the index's rows yet. */
 struct pending_lapse {
-    uint64_t scheme;
+    uint64_t scheme; /* from fc_lapse_scheme */
     uint32_t doc;
 };
 
-/* A search without a time trusts no certificate that has an end. */
+/* Returns the day of the search, counted from 1970. A search without a time gets the last possible
+ * day, so that it trusts no certificate that has an end. */
 static int32_t today_of(const struct fc_query *query)
 {
     const uint64_t day = query->now_ms / DAY_MS;
@@ -41,8 +43,10 @@ static enum fc_err list_pending_lapses(const struct fc_search_run *run, struct f
     return fc_buf_check(list);
 }
 
-/* Adds a chunk's documents with a current lapse of the same kind and scheme as `example`. The rows
- * are sorted so that the scan can stop early (see fc_lapse_item). */
+/* Adds the documents of one chunk (a range of document numbers) that have a current lapse. Each
+ * scheme has two ranges of rows: the lapses with an open start (INT32_MIN), and all others.
+ * `example` serves only to build the key prefix, which selects the scheme and one of those
+ * ranges. */
 static enum fc_err add_merged_lapses(struct fc_search_run *run, uint32_t chunk,
                                      const struct fc_lapse *example, struct fc_docs_bits *bits)
 {
@@ -149,9 +153,11 @@ enum fc_err fc_run_uncount_lapsed(struct fc_search_run *run, struct fc_tally *ta
         }
     }
 
+    /* The values have moved, so also reset what the tally uses to find them: its last position and
+     * its hash table. */
     tally->count = kept;
     tally->last = 0;
-    fc_hash_table_clear(&tally->table); /* the positions have changed */
+    fc_hash_table_clear(&tally->table);
     fc_buf_finish(&pending);
     return err;
 }

@@ -9,8 +9,9 @@
  * entries with the word itself in that field, and `tiers[FC_TIERS + tier]` those with a synonym. */
 #include "store/search/run/priv.h"
 
-/* Whether some word has few matches; `run->needs` has the matches of each search box word. In a
- * long list, loose matches are far behind the first pages, and not worth the time to remove. */
+/* Whether the result is sure to be short, because some word has few matches. `run->needs` has the
+ * matches of each search box word. In a long result, loose matches are far behind the first pages,
+ * and not worth the time to remove. */
 static bool is_short_list(const struct fc_search_run *run)
 {
     enum { SHORT_LIST_MAX = 1000 };

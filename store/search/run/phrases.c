@@ -25,6 +25,8 @@ struct phrase_search {
     bool found;
 };
 
+/* Whether a query on `field` searches the texts of this tier. The tiers of a document are its name,
+ * keywords, provider, text and details. */
 static bool field_covers_tier(enum fc_query_field field, enum fc_document_tier tier)
 {
     static const enum fc_query_field fields[FC_TIERS] = {FC_QUERY_NAME, FC_QUERY_KEYWORD,
@@ -56,8 +58,9 @@ static void search_text(void *ctx, const struct fc_document_text *text)
     while (!search->found && fc_word_next(&reader, &word));
 }
 
-/* A name from the provider's own entry or a certificate is searched as if it were in the document.
- */
+/* Searches the provider's name when that is not in the document itself, but comes from the
+ * provider's own entry or from a certificate. `document->provider` is the provider's identifier. A
+ * document that gives only a name needs no lookup. */
 static enum fc_err search_provider_name(struct fc_search_run *run, uint32_t doc,
                                         const struct fc_document *document,
                                         struct phrase_search *search)
@@ -93,6 +96,8 @@ static enum fc_err has_phrase(struct fc_search_run *run, uint32_t doc,
 {
     struct fc_document document;
     struct phrase_search search = {.phrase = fc_run_value(run, term), .field = term->field};
+    /* Find the replica that holds the document. This also converts `doc` to that replica's
+     * numbering. */
     struct fc_search_run *part = fc_run_locate(run, &doc);
     enum fc_err err = fc_run_text_read(text, &document, search_text, &search);
     if (err == FC_OK) {
@@ -143,11 +148,12 @@ static void merge_cached(struct fc_phrase_checks *checks, struct fc_span key,
     pthread_mutex_unlock(&checks->mutex);
 }
 
-/* Checks those of `docs` that have not been checked for this phrase. Returns FC_E_AGAIN when the
- * slice's budget is used up (subset.h). */
-static enum fc_err read_slice(struct fc_search_run *run, const struct fc_query_term *term,
-                              struct fc_span key, struct fc_docs *docs,
-                              struct fc_docs *sets[FC_TIERS])
+/* Loads the phrase's cached `sets`, checks those of `docs` that are not in them yet, and caches the
+ * result. Checked documents are removed from `docs`. Returns FC_E_AGAIN when the slice's budget is
+ * used up (subset.h). */
+static enum fc_err check_within_budget(struct fc_search_run *run, const struct fc_query_term *term,
+                                       struct fc_span key, struct fc_docs *docs,
+                                       struct fc_docs *sets[FC_TIERS])
 {
     struct fc_run_text text = {0};
     enum fc_err err = FC_OK;
@@ -184,10 +190,10 @@ static enum fc_err read_slice(struct fc_search_run *run, const struct fc_query_t
     return err;
 }
 
-/* Narrows run->found by one phrase, using the shared cache. A document number stands for one
- * content within an epoch, so cached results stay true after a commit, unless a provider's name has
- * changed. */
-static enum fc_err keep_in_slices(struct fc_search_run *run, struct fc_phrase phrase)
+/* Narrows run->found by one phrase, using the shared cache. A document number stands for the same
+ * content until the index is rebuilt, which changes `run->epoch`. So cached results stay true after
+ * a commit, unless a provider's name has changed. */
+static enum fc_err keep_phrase_with_cache(struct fc_search_run *run, struct fc_phrase phrase)
 {
     const struct fc_query_term *term = &run->query->terms[phrase.term];
     /* The cache key. `providers` is a digest that changes with the providers' names. Only the used
@@ -206,8 +212,8 @@ static enum fc_err keep_in_slices(struct fc_search_run *run, struct fc_phrase ph
         err = fc_run_places_digest(run, &key.providers);
     if (err == FC_OK) {
         fc_docs_and(docs, run->found);
-        err = read_slice(run, term, fc_span(&key, sizeof key - sizeof key.text + term->len), docs,
-                         sets);
+        err = check_within_budget(
+            run, term, fc_span(&key, sizeof key - sizeof key.text + term->len), docs, sets);
     }
 
     if (phrase.negated)
@@ -224,12 +230,12 @@ enum fc_err fc_run_phrases(struct fc_search_run *run)
     if (run->slice) {
         enum fc_err err = FC_OK;
         for (uint32_t i = 0; i < run->phrase_count && err == FC_OK; i++)
-            err = keep_in_slices(run, run->phrases[i]);
+            err = keep_phrase_with_cache(run, run->phrases[i]);
         return err;
     }
 
-    /* Try the larger set first, the matches before facet selections, because facets are counted on
-     * it. */
+    /* If the user has selected facet values, `run->open` has the matches without those selections.
+     * Facets are counted on that larger set, so try to check all of it first. */
     bool checked = false;
     enum fc_err err = FC_OK;
     if (run->open)

@@ -5,13 +5,14 @@
 #include "store/model/document/country_set.h"
 #include "store/search/run/priv.h"
 
-/* Returns the code of the country or group that the text names, or NULL. A region's code does not
- * stand for its country. The text may name a town as well. */
+/* Returns the code of the country, or group of countries, that the text names. Returns NULL for
+ * anything else, including a region's code. Callers still look up the text itself, because a town
+ * may have the same name. */
 static const char *find_country(enum fc_facet facet, struct fc_span text)
 {
     const struct fc_span name = fc_facet_text(facet, text);
-    /* Up to three bytes are read as a code, and more as a name. If neither lookup knows the text,
-     * the one for sites is tried, but only for the EEA. */
+    /* Up to three bytes are read as a code, and more as a name. If that fails, fc_country_of_site
+     * is asked, because it also knows the EEA. Its other answers are ignored. */
     const char *country = name.len <= 3 ? fc_country_find(name) : fc_country_named(name);
     const char *group = country ? NULL : fc_country_of_site(name);
     return group && strcmp(group, "EEA") == 0 ? group : country;
@@ -25,6 +26,7 @@ struct service_lookup {
     enum fc_err err; /* the first error */
 };
 
+/* Adds the services that state this place as an area in which they are offered. */
 static void add_served(struct service_lookup *lookup, struct fc_span name)
 {
     char key[FC_INDEX_VALUE_BYTES];
@@ -34,6 +36,8 @@ static void add_served(struct service_lookup *lookup, struct fc_span name)
             fc_run_filter_term(lookup->run, FC_FILTER_SERVED, fc_span(key, len), lookup->docs);
 }
 
+/* Adds the services that are offered in the country, in a group that it belongs to, or
+ * everywhere. */
 static void add_served_in_country(struct service_lookup *lookup, const char *country)
 {
     static const char *const groups[] = {"EU", "EEA"};
@@ -46,6 +50,7 @@ static void add_served_in_country(struct service_lookup *lookup, const char *cou
         add_served(lookup, fc_span_str(everywhere[i]));
 }
 
+/* Adds the services that are offered in the country or in any region that contains `place`. */
 static void add_served_in_enclosing(void *ctx, const struct fc_gazetteer_place *place)
 {
     if (place->country)
@@ -91,6 +96,7 @@ enum fc_err fc_run_any_place(struct fc_search_run *run, enum fc_facet facet, str
 
 /* -- all of an entry's countries --------------------------------------------------------------- */
 
+/* Whether an index term, which is a country code, is in the struct fc_country_set `set`. */
 static bool is_inside(struct fc_span term, const void *set)
 {
     char code[4] = "";
@@ -139,5 +145,6 @@ enum fc_err fc_run_only_places(struct fc_search_run *run, const struct fc_query_
     /* A value that is not a country can be ignored, because that only makes the filter stricter. */
     for (size_t i = 0; i < count; i++)
         (void)fc_country_set_read(&wanted.countries, fc_run_value(run, &terms[i]));
+    /* Call add_within for each replica of the search, and unite the results. */
     return fc_run_gather(run, add_within, &wanted, docs);
 }

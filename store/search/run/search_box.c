@@ -27,7 +27,9 @@ static enum fc_err copy_synonym_docs(const struct fc_unit *from, struct fc_unit 
     return FC_OK;
 }
 
-/* The word or phrase that starts at `from`, as it was typed. The result of the search owns it. */
+/* Returns the word or phrase that starts at word `from`, as it was typed. A word's `phrase_offset`
+ * is its position in its phrase, so 0 starts the next one. fc_run_keep copies the text into the
+ * result's memory. */
 static struct fc_span join_phrase_text(struct fc_typed_query *typed, size_t from)
 {
     char text[UINT8_MAX];
@@ -61,7 +63,8 @@ static enum fc_err find_word(struct fc_typed_query *typed, size_t i, struct fc_u
         run->origin.expansion = fc_run_keep(run, fc_typed_folded_text(word));
     }
 
-    /* Compounds go first, while the cursor is still at the word's page of the dictionary. */
+    /* Find the documents with a compound that contains the word. This goes first, while the
+     * database cursor is still near the word in the index's dictionary. */
     enum fc_err err = fc_run_compounds(run, fc_typed_folded_text(word), unit);
     /* Stem a word of the thesaurus only in the languages that have it: English "use" is not Catalan
      * "ús". A mask of 0 means all languages. */
@@ -71,6 +74,7 @@ static enum fc_err find_word(struct fc_typed_query *typed, size_t i, struct fc_u
         err = fc_run_word(run, FC_QUERY_WORD, word,
                           is_derived ? fc_typed_folded_text(word) : source->text, unit);
     run->word_languages = 0;
+    /* Move a derived word's documents into the synonyms' sets. */
     if (err == FC_OK && is_derived)
         fc_tiers_merge(unit->tiers + FC_TIERS, unit->tiers);
 
@@ -95,8 +99,8 @@ static uint32_t phrase_word_count(const struct fc_typed_query *typed, size_t i)
     return count;
 }
 
-/* A word's weight is its rarity, with three adjustments:
- * - The words of a phrase together weigh as much as one and a half.
+/* A word's weight is its rarity (inverse document frequency), with three adjustments:
+ * - The words of a phrase together weigh as much as one and a half words.
  * - A word without a concept gets 70%. It has no translations, so it seems rarer than it is.
  * - A general word that only qualifies the subject, such as "monthly", gets a third. */
 static uint32_t weigh_unit(const struct fc_unit *unit, uint32_t rarity, uint32_t phrase_words)
@@ -125,7 +129,10 @@ static enum fc_err require_unit(struct fc_search_run *run, uint32_t phrase_words
     return FC_OK;
 }
 
-/* Finds the documents that match the phrase at word `i` by a filter's value or by its concept. */
+/* Finds the documents that match the word or phrase at `i` indirectly, in three ways:
+ * - by a filter value that it names, such as the country for "France";
+ * - by any word of its concept in the built-in thesaurus;
+ * - by the words of a broader concept, in the languages that have none for its own. */
 static enum fc_err find_synonyms(struct fc_typed_query *typed, size_t i, struct fc_span text,
                                  struct fc_unit *synonyms)
 {
@@ -153,6 +160,8 @@ enum fc_err fc_run_typed(struct fc_search_run *run)
     if (!run->base)
         return FC_E_NOMEM;
 
+    /* Find the words' meanings in the built-in thesaurus, and then in those that the operator has
+     * loaded. */
     fc_expansion_find_concepts(typed.stemmer, fc_typed_reader_language(run->query), typed.senses,
                                typed.count);
     if (run->thesaurus)
@@ -176,6 +185,8 @@ enum fc_err fc_run_typed(struct fc_search_run *run)
             err = copy_synonym_docs(&synonyms, &unit);
         if (err == FC_OK)
             err = fc_label_synonyms_add(run, &typed.labels, i, &unit);
+        /* Record the word's meanings, from which related concepts are found later. `alone` is what
+         * the word means outside its phrase. */
         unit.concept = sense->concept;
         unit.alone = sense->own_concept;
         memcpy(unit.others, sense->other_concepts, sizeof unit.others);

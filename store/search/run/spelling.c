@@ -27,10 +27,11 @@ static const char *const alphabets[] = {
     "абвгдежзиклмнопрстуфхцчшщъьюя",
 };
 
+/* The search for the best correction of one word. */
 struct respelling {
     struct fc_search_run *run;
-    struct fc_span word;
-    uint32_t languages;    /* its possible languages, if known */
+    struct fc_span word;   /* the misspelt word */
+    uint32_t languages;    /* a bit for each language that it may be in, or 0 */
     size_t indexed_prefix; /* the length of its longest prefix that starts an indexed word */
     char *out;             /* the best candidate so far, of `len` bytes */
     size_t len;
@@ -38,21 +39,23 @@ struct respelling {
     bool breaks_ties; /* on a tie, the first word in the dictionary wins */
 };
 
-/* One edit easily turns a short word into another, and names are short: "Kiel" is not "Kiez", nor
- * "Lyon" the Finnish "työn". So a candidate must start alike, and be indexed or in a plausible
- * language. */
-static bool may_be_meant(const struct respelling *state, struct fc_span word, uint32_t rows,
-                         uint32_t languages)
+/* Whether the candidate `word` may be what the user meant. Any candidate for a long word may. But
+ * one edit easily turns a short word into another, and names are short: "Kiel" is not "Kiez", nor
+ * "Lyon" the Finnish "työn". So a candidate for a short word must have the same first byte. It must
+ * also be in the index (`rows`), or in the thesaurus in one of the query's possible languages. */
+static bool is_plausible_correction(const struct respelling *state, struct fc_span word,
+                                    uint32_t rows, uint32_t languages)
 {
     enum { SHORT = 6 };
     return state->word.len >= SHORT ||
            (word.data[0] == state->word.data[0] && (rows > 0 || languages & state->languages));
 }
 
-/* Sets `*visible` if a document that the caller can find has the word; it does nothing if that is
- * already set. The dictionary also has the words of hidden documents, and of deleted ones until
- * they are purged. Moves the cursors. */
-static enum fc_err is_visible(struct fc_search_run *run, struct fc_span word, bool *visible)
+/* Sets `*visible` if one of the visible documents (`run->seen`) has the word in any field. It does
+ * nothing if `*visible` is already set. The dictionary cannot answer this, because it also has the
+ * words of hidden documents, and of deleted ones until they are purged. This moves the database
+ * cursors. */
+static enum fc_err check_visible(struct fc_search_run *run, struct fc_span word, bool *visible)
 {
     struct fc_docs *docs = fc_docs_create();
     enum fc_err err = docs ? FC_OK : FC_E_NOMEM;
@@ -73,12 +76,12 @@ static enum fc_err consider_candidate(struct respelling *state, struct fc_span w
     bool wins_tie = state->breaks_ties && weight == state->best_weight &&
                     fc_span_cmp(word, fc_span(state->out, state->len)) < 0;
     if (known.stop_languages || (weight <= state->best_weight && !wins_tie) ||
-        !may_be_meant(state, word, rows, known.languages))
+        !is_plausible_correction(state, word, rows, known.languages))
         return FC_OK;
 
     /* A word of the thesaurus is accepted even if no document has it. */
     bool visible = known.languages != 0;
-    enum fc_err err = is_visible(state->run, word, &visible);
+    enum fc_err err = check_visible(state->run, word, &visible);
     if (visible) {
         memcpy(state->out, word.data, word.len);
         state->len = word.len;
@@ -99,6 +102,7 @@ static enum fc_err try_word(struct respelling *state, struct fc_span word, size_
         if (err != FC_OK)
             return err;
     }
+    /* Recent documents are not merged into the dictionary yet. They count as one more row. */
     const uint32_t pending_rows = fc_unmerged_has_word(state->run, word) ? 1 : 0;
     return consider_candidate(state, word, places.rows + pending_rows);
 }
@@ -111,12 +115,14 @@ static size_t shared_bytes(struct fc_span a, struct fc_span b)
     return shared;
 }
 
-/* Raises `indexed_prefix` to what the word shares with its two neighbours in one dictionary. */
+/* Raises `indexed_prefix` to the longest prefix that the word shares with any word of one
+ * dictionary. Because that is sorted, only the next and the previous word need to be compared. */
 static enum fc_err find_indexed_prefix(struct respelling *state, struct fc_kv_cursor *cursor)
 {
     struct fc_index_key key = fc_index_key_word(state->word);
     struct fc_span at = fc_index_span(&key), found, row;
-    size_t head = at.len - state->word.len, longest = head + state->indexed_prefix;
+    size_t key_prefix_len = at.len - state->word.len,
+           longest = key_prefix_len + state->indexed_prefix;
     for (int side = 0; side < 2; side++) {
         enum fc_err err;
         if (side == 0)
@@ -129,7 +135,7 @@ static enum fc_err find_indexed_prefix(struct respelling *state, struct fc_kv_cu
         if (shared > longest)
             longest = shared;
     }
-    state->indexed_prefix = longest - head;
+    state->indexed_prefix = longest - key_prefix_len;
     return FC_OK;
 }
 
@@ -249,9 +255,10 @@ static bool add_letter(struct edit_matrix *matrix, uint8_t c)
     return least <= EDITS_MAX;
 }
 
-/* Whether an indexed word is within EDITS_MAX. `*dead_prefix` gets the length of a prefix that
- * rules out every word that starts with it, or 0. Terms with digits are names or numbers, and those
- * with a marker such as FC_TERM_PART are not words, so neither is ever close. */
+/* Whether an indexed word is within EDITS_MAX edits of the typed word. `*dead_prefix` gets the
+ * length of a prefix that rules out every word that starts with it, or 0. Terms with digits are
+ * names or numbers, and are never close. Nor are terms with a control character, which the index
+ * uses as a marker (such as FC_TERM_PART). */
 static bool is_close(struct edit_matrix *matrix, struct fc_span indexed, size_t *dead_prefix)
 {
     matrix->count = shared_bytes(indexed, fc_span(matrix->text, matrix->count));
@@ -280,7 +287,7 @@ static struct fc_index_key key_after_prefix(struct fc_span indexed, size_t len)
  * are skipped: many words are numbers and hashes. */
 static enum fc_err try_dictionary(struct respelling *state, const struct fc_search_run *part)
 {
-    enum { STEPS = 4 }; /* stepping over this many is no slower than a seek */
+    enum { STEPS_BEFORE_SEEK = 4 }; /* stepping over this many is no slower than a seek */
     struct fc_index_key from = fc_index_key_word(fc_span(state->word.data, 1));
     struct edit_matrix matrix = {.word = state->word};
     struct fc_span key, row;
@@ -302,7 +309,7 @@ static enum fc_err try_dictionary(struct respelling *state, const struct fc_sear
         }
         /* After several hopeless words in a row, seek past all that have the current prefix. */
         steps = dead_prefix > 0 ? steps + 1 : 0;
-        if (err == FC_OK && steps > STEPS) {
+        if (err == FC_OK && steps > STEPS_BEFORE_SEEK) {
             struct fc_index_key next = key_after_prefix(indexed, dead_prefix);
             err = fc_kv_seek(part->cursor, fc_index_span(&next), &key, &row);
             steps = 0;
@@ -339,9 +346,10 @@ enum fc_err fc_run_respelled(struct fc_search_run *run, struct fc_span word, uin
 
 /* -- run-together words ------------------------------------------------------------------------ */
 
-/* The lesser score of the two halves of one split. */
-static enum fc_err weigh_cut(struct fc_search_run *run, struct fc_span word, size_t at,
-                             uint32_t *weight)
+/* Weighs the split at byte `at` by its rarer half. The weight is 0 if a half is in neither the
+ * index nor the thesaurus. */
+static enum fc_err weigh_split(struct fc_search_run *run, struct fc_span word, size_t at,
+                               uint32_t *weight)
 {
     struct fc_span halves[] = {fc_span(word.data, at), fc_span(word.data + at, word.len - at)};
     enum fc_err err = FC_OK;
@@ -370,7 +378,7 @@ enum fc_err fc_run_cut(struct fc_search_run *run, struct fc_span word, size_t *a
         const bool has_short_half = i < PART_MIN || word.len - i < PART_MIN;
         if (is_utf8_continuation(word.data[i]) || (has_short_half && !at_digit_boundary))
             continue;
-        err = weigh_cut(run, word, i, &weight);
+        err = weigh_split(run, word, i, &weight);
         if (err != FC_OK || weight == 0)
             continue;
         if (at_digit_boundary)
