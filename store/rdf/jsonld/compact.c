@@ -55,15 +55,17 @@ static enum fc_err set_keyword(struct fc_ld *ld, struct fc_ld_context *context,
     return err;
 }
 
-static bool same_type(const struct fc_ld_term *term, struct fc_span type)
+static bool term_has_type(const struct fc_ld_term *term, struct fc_span type)
 {
     struct fc_span wanted =
         term->type.keyword ? fc_ld_keyword_text(term->type.keyword) : term->type.text;
     return type.data && wanted.data && fc_span_eq(type, wanted);
 }
 
-static bool same_language(const struct fc_ld_context *context, const struct fc_ld_term *term,
-                          const struct fc_ld_item *item)
+/* Whether the item has the language and direction that a bare string would get under this term.
+ * They are the term's own, or else the context's defaults. */
+static bool term_implies_language(const struct fc_ld_context *context,
+                                  const struct fc_ld_term *term, const struct fc_ld_item *item)
 {
     char actual[FC_LD_KEY_BYTES], wanted[FC_LD_KEY_BYTES];
     fc_ld_language_key(item->language, item->direction, actual);
@@ -83,14 +85,15 @@ static bool is_implied_by_term(const struct fc_ld_context *context,
     if (item->index.data && !(term->container & BIT(INDEX)))
         return false;
     if (item->type.data)
-        return same_type(term, item->type);
+        return term_has_type(term, item->type);
     if (term->type.keyword || term->type.text.data) {
-        /* Coercion to an id affects only strings. */
+        /* The item has no type, so the term must not give it one. "@type": "@id" and "@vocab"
+         * affect only strings, and so leave numbers and booleans alone. */
         const bool coerces_to_id =
             term->type.keyword == FC_LD_AT_ID || term->type.keyword == FC_LD_AT_VOCAB;
         return coerces_to_id && item->value->kind != FC_JSON_TEXT;
     }
-    return item->value->kind != FC_JSON_TEXT || same_language(context, term, item);
+    return item->value->kind != FC_JSON_TEXT || term_implies_language(context, term, item);
 }
 
 /* Value Compaction (API, 6.3): gives the bare value if possible, and otherwise a value object. */
@@ -213,9 +216,10 @@ static enum fc_err wrap_in_keyword(struct fc_ld *ld, struct fc_ld_context *conte
 
 /* Finds the object that receives a term's values: the node itself, or its @nest object, which is
  * created if needed. */
-static enum fc_err find_nest_target(struct fc_ld *ld, struct fc_ld_context *context,
-                                    struct fc_ld_out *node, const struct active_property *property,
-                                    struct fc_ld_out **target)
+static enum fc_err ensure_nest_target(struct fc_ld *ld, struct fc_ld_context *context,
+                                      struct fc_ld_out *node,
+                                      const struct active_property *property,
+                                      struct fc_ld_out **target)
 {
     struct fc_ld_symbol *symbol;
     *target = node;
@@ -258,8 +262,10 @@ static enum fc_err compact_items(struct fc_ld *ld, struct fc_ld_context *context
     return err;
 }
 
-/* Finds an item's key in a language, index, id or type map. A key that comes from a member of
- * `*compacted` is removed there. */
+/* Sets `*key` to the key under which `item` belongs in the property's language, index, id or type
+ * map, or to NULL data if there is none. `*compacted` is the item's JSON. If the key is taken from
+ * one of its members, it is removed from there. In an id map, for example, {"@id": "a", "p": 1}
+ * becomes "a": {"p": 1}. */
 static enum fc_err extract_map_key(struct fc_ld *ld, struct fc_ld_context *context,
                                    const struct active_property *property, struct fc_ld_item *item,
                                    struct fc_ld_out **compacted, struct fc_span *key)
@@ -296,7 +302,8 @@ static enum fc_err extract_map_key(struct fc_ld *ld, struct fc_ld_context *conte
     if (!(container & BIT(TYPE)) || (*compacted)->count != 1 || !item->has_id)
         return FC_OK;
 
-    /* Only the id is left, so compact the item again as a node reference. */
+    /* The type has become the key of a type map, and only the id is left. Compact the item again as
+     * a node reference, which may give a plain string. */
     struct fc_ld_item reference = {.kind = FC_LD_NODE, .has_id = true, .id = item->id};
     return compact_item(ld, context, property, &reference, compacted);
 }
@@ -333,10 +340,10 @@ static enum fc_err add_graph(struct fc_ld *ld, struct fc_ld_context *context,
                              const struct fc_ld_item *graph)
 {
     unsigned container = container_of(property);
-    bool set = container & BIT(SET), simple = !graph->has_id;
+    bool as_array = container & BIT(SET), is_simple = !graph->has_id;
     struct active_property inner = *property;
     struct fc_ld_out *value;
-    struct fc_span key = graph->index, id = simple ? fc_span(NULL, 0) : graph->id;
+    struct fc_span key = graph->index, id = is_simple ? fc_span(NULL, 0) : graph->id;
     enum fc_err err = compact_items(ld, context, &inner, &graph->graph, &value);
     if (err != FC_OK)
         return err;
@@ -347,16 +354,16 @@ static enum fc_err add_graph(struct fc_ld *ld, struct fc_ld_context *context,
             return err;
         return add_to_map(ld, context, target, property, key, value);
     }
-    if ((container & BIT(GRAPH)) && (container & BIT(INDEX)) && simple)
+    if ((container & BIT(GRAPH)) && (container & BIT(INDEX)) && is_simple)
         return add_to_map(ld, context, target, property, key, value);
-    if ((container & BIT(GRAPH)) && simple) {
+    if ((container & BIT(GRAPH)) && is_simple) {
         /* An array would be read back as one graph for each node, so @included holds the nodes
          * together. */
         if (value->kind == FC_LD_OUT_ARRAY && value->count > 1)
             err = wrap_in_keyword(ld, context, FC_LD_AT_INCLUDED, &value);
         if (err != FC_OK)
             return err;
-        return fc_ld_out_add(ld, target, property->name, value, set);
+        return fc_ld_out_add(ld, target, property->name, value, as_array);
     }
 
     /* No graph container fits, so write an explicit graph object. */
@@ -370,15 +377,15 @@ static enum fc_err add_graph(struct fc_ld *ld, struct fc_ld_context *context,
         err = set_keyword(ld, context, value, FC_LD_AT_INDEX, fc_ld_out_text(ld, graph->index));
     if (err != FC_OK)
         return err;
-    return fc_ld_out_add(ld, target, property->name, value, set);
+    return fc_ld_out_add(ld, target, property->name, value, as_array);
 }
 
-/* Compacts one value of the property `iri`, and adds it to `node` under the term that fits it
- * best. */
+/* Compacts one value of the property `iri`, and adds it to `node` under the term that fits it best.
+ * `flags` is 0 or FC_LD_FOR_REVERSE. */
 static enum fc_err add_item(struct fc_ld *ld, struct fc_ld_context *context, struct fc_ld_out *node,
                             struct fc_span iri, unsigned flags, struct fc_ld_item *item)
 {
-    static const unsigned maps = BIT(LANGUAGE) | BIT(INDEX) | BIT(ID) | BIT(TYPE);
+    static const unsigned map_containers = BIT(LANGUAGE) | BIT(INDEX) | BIT(ID) | BIT(TYPE);
     struct fc_span name, key;
     struct fc_ld_out *target, *value;
     enum fc_err err = fc_ld_compact_iri(ld, context, iri, item, flags | FC_LD_USE_VOCAB, &name);
@@ -386,7 +393,7 @@ static enum fc_err add_item(struct fc_ld *ld, struct fc_ld_context *context, str
         return err;
     struct active_property property = look_up_property(ld, context, name);
     unsigned container = container_of(&property);
-    err = find_nest_target(ld, context, node, &property, &target);
+    err = ensure_nest_target(ld, context, node, &property, &target);
     if (err != FC_OK)
         return err;
 
@@ -397,7 +404,9 @@ static enum fc_err add_item(struct fc_ld *ld, struct fc_ld_context *context, str
     err = compact_item(ld, context, &property, item, &value);
     if (err != FC_OK)
         return err;
-    if (!(container & maps) || (container & BIT(GRAPH)))
+    /* Without a map container, the value is added directly. The maps of a @graph container hold
+     * only graphs, which were handled above. */
+    if (!(container & map_containers) || (container & BIT(GRAPH)))
         return fc_ld_out_add(ld, target, name, value, container & BIT(SET));
 
     /* The value goes into a map. In a language map the key states the language, so only the bare
@@ -440,30 +449,34 @@ static enum fc_err add_properties(struct fc_ld *ld, struct fc_ld_context *contex
     return err;
 }
 
-/* Properties with a reverse term go beside the others, the rest under @reverse. */
+/* Adds a node's reverse properties. One whose term is defined with @reverse becomes an ordinary
+ * member of `node`. The others are collected in an "@reverse" member. */
 static enum fc_err add_reverse(struct fc_ld *ld, struct fc_ld_context *context,
                                struct fc_ld_out *node, const struct fc_ld_properties *reverse)
 {
-    struct fc_ld_out *rest = fc_ld_out_new(ld, FC_LD_OUT_OBJECT);
-    struct fc_ld_out *all = fc_ld_out_new(ld, FC_LD_OUT_OBJECT);
-    if (!rest || !all)
+    struct fc_ld_out *under_reverse = fc_ld_out_new(ld, FC_LD_OUT_OBJECT);
+    struct fc_ld_out *compacted = fc_ld_out_new(ld, FC_LD_OUT_OBJECT);
+    if (!under_reverse || !compacted)
         return fc_ld_no_memory(ld);
-    enum fc_err err = add_properties(ld, context, all, FC_LD_FOR_REVERSE, reverse);
-    for (struct fc_ld_out *member = all->first, *next; member && err == FC_OK; member = next) {
+    enum fc_err err = add_properties(ld, context, compacted, FC_LD_FOR_REVERSE, reverse);
+    for (struct fc_ld_out *member = compacted->first, *next; member && err == FC_OK;
+         member = next) {
         struct fc_span name = member->name;
         struct active_property property = look_up_property(ld, context, name);
         next = member->next;
         if (property.term && property.term->reverse)
             err = fc_ld_out_add(ld, node, name, member, container_of(&property) & BIT(SET));
         else
-            fc_ld_out_set(rest, name, member);
+            fc_ld_out_set(under_reverse, name, member);
     }
-    if (err != FC_OK || rest->count == 0)
+    if (err != FC_OK || under_reverse->count == 0)
         return err;
-    return set_keyword(ld, context, node, FC_LD_AT_REVERSE, rest);
+    return set_keyword(ld, context, node, FC_LD_AT_REVERSE, under_reverse);
 }
 
-/* Writes the types and applies their scoped contexts, which determine the alias of "@type". */
+/* Adds the "@type" member to `node`. A type's definition may carry a "scoped" context for nodes of
+ * that type. These contexts are applied to `*context` here. The type names are compacted before
+ * that, and the key "@type" afterwards. */
 static enum fc_err add_types(struct fc_ld *ld, struct fc_ld_context **context,
                              struct fc_ld_out *node, const struct fc_ld_name *types)
 {
@@ -559,7 +572,7 @@ static enum fc_err compact_item(struct fc_ld *ld, struct fc_ld_context *context,
                                 struct fc_ld_out **out)
 {
     struct active_property property = *outer;
-    enum fc_err err = fc_ld_spend(ld, 1);
+    enum fc_err err = fc_ld_spend(ld, 1); /* one step of the work budget */
     /* A type-scoped context does not reach into nested nodes: they revert to the context before it.
      * Then the property's scoped context applies, which may redefine the property itself. */
     if (context->previous && item->kind != FC_LD_VALUE && !fc_ld_is_reference(item))

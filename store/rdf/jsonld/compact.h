@@ -1,5 +1,7 @@
-/* Compaction internals, shared by inverse.c, compact_iri.c and compact.c; compact_output.c builds
- * the output. */
+/* Internals of JSON-LD compaction, which rewrites an expanded document with the short names
+ * ("terms") that a context defines. compact.c walks the document, compact_iri.c and inverse.c
+ * choose a name for each IRI, and compact_output.c builds the JSON. "API" is
+ * https://www.w3.org/TR/json-ld11-api/. */
 #ifndef FC_STORE_RDF_JSONLD_COMPACT_H
 #define FC_STORE_RDF_JSONLD_COMPACT_H
 
@@ -7,6 +9,7 @@
 
 /* -- compact_output.c -------------------------------------------------------------------------- */
 
+/* TEXT is a new string. VIEW is a parsed JSON value from the input, which is written unchanged. */
 enum fc_ld_out_kind { FC_LD_OUT_TEXT, FC_LD_OUT_VIEW, FC_LD_OUT_ARRAY, FC_LD_OUT_OBJECT };
 
 /* A JSON value under construction, in the reader's arena. It borrows its strings. */
@@ -38,6 +41,7 @@ void fc_ld_out_remove(struct fc_ld_out *object, struct fc_span name);
  * already has. With `as_array`, even a single value is put into an array. */
 FC_MUST_USE enum fc_err fc_ld_out_add(struct fc_ld *ld, struct fc_ld_out *object,
                                       struct fc_span name, struct fc_ld_out *value, bool as_array);
+/* Appends the value to `out` as JSON text. */
 void fc_ld_out_write(const struct fc_ld_out *value, struct fc_buf *out);
 
 /* -- inverse.c --------------------------------------------------------------------------------- */
@@ -50,9 +54,9 @@ struct fc_ld_candidate {
     const struct fc_ld_term *term;
 };
 
-/* An inverse context: all terms with an IRI mapping, the preferred ones first. */
+/* An inverse context maps IRIs back to the terms that expand to them. */
 struct fc_ld_inverse {
-    struct fc_ld_candidate *list;
+    struct fc_ld_candidate *list; /* all terms with an IRI, shortest first */
     size_t count;
     struct fc_ld_table by_iri; /* the first candidate for each hash of an IRI */
 };
@@ -61,11 +65,14 @@ struct fc_ld_inverse {
 FC_MUST_USE enum fc_err fc_ld_get_inverse(struct fc_ld *ld, struct fc_ld_context *context,
                                           const struct fc_ld_inverse **inverse);
 
-/* Which mapping of a term is compared with the preferred values. */
+/* Whether a term is chosen by its @language or by its @type. FC_LD_BY_ANY ignores both, and is used
+ * for an empty list. */
 enum fc_ld_select_by { FC_LD_BY_LANGUAGE, FC_LD_BY_TYPE, FC_LD_BY_ANY };
+/* The buffer size for fc_ld_language_key, and the capacity of `containers` below. */
 enum { FC_LD_KEY_BYTES = 80, FC_LD_CONTAINERS_MAX = 24 };
 
-/* The input of Term Selection: acceptable containers and values, each in order of preference. */
+/* Several terms may expand to one IRI, and differ in their @container and in their @type or
+ * @language. This lists those that suit the value to be written, each in order of preference. */
 struct fc_ld_preferences {
     unsigned containers[FC_LD_CONTAINERS_MAX]; /* sets of FC_LD_BIT; 0 is no container */
     size_t container_count;
@@ -89,7 +96,10 @@ void fc_ld_language_key(struct fc_span language, enum fc_ld_direction direction,
 /* A flag for a reverse property. It can be combined with FC_LD_USE_VOCAB. */
 enum { FC_LD_FOR_REVERSE = 2 };
 
-/* IRI Compaction (API, 6.2): the best form of an IRI or keyword for a value, which may be NULL. */
+/* IRI Compaction (API, 6.2): sets `*out` to the best name for an IRI or keyword. If the IRI is a
+ * property, `value` is the item to be written under it, which affects the choice. Otherwise `value`
+ * is NULL. Terms and @vocab are used only with the flag FC_LD_USE_VOCAB; prefixes are always
+ * used. */
 FC_MUST_USE enum fc_err fc_ld_compact_iri(struct fc_ld *ld, struct fc_ld_context *context,
                                           struct fc_span iri, const struct fc_ld_item *value,
                                           unsigned flags, struct fc_span *out);

@@ -2,9 +2,10 @@
  * the value, the suffix after @vocab, a compact IRI, the IRI itself.
  *
  * Several terms may map to one IRI, and differ in their container and in their type or language.
- * Most of this file ranks these for a given value, in the order of the specification's step 4;
- * fc_ld_select_term then takes the first term that matches. A German string, for example, prefers
- * the container @language, then @set, then none, and within each a term for "de" to a general one.
+ * Most of this file ranks these for a given value, in the order of the specification's step 4. Each
+ * prefer_* call appends to the ranking, so earlier calls win. fc_ld_select_term then takes the
+ * first term that matches. A German string, for example, prefers the container @language, then
+ * @set, then none, and within each a term for "de" to a general one.
  *
  * Besides real types and languages, the ranking uses the specification's markers:
  * - "@null": a term that explicitly has no language;
@@ -12,7 +13,7 @@
  * - "@any": a term with "@type": "@none", which takes any value;
  * - "@id", "@vocab": a term whose strings are node references;
  * - "@reverse": a reverse term.
- * A buffer named `key` holds a language with its direction, such as "ar_rtl". */
+ * A "language key" is a language with its direction, such as "ar_rtl". */
 #include <stdio.h>
 #include <string.h>
 
@@ -46,26 +47,26 @@ static void prefer_with_set(struct fc_ld_preferences *preferences, unsigned cont
     prefer_container(preferences, container | BIT(SET));
 }
 
-static void prefer_value(struct fc_ld_preferences *preferences, struct fc_span value)
+static void prefer_type_or_language(struct fc_ld_preferences *preferences, struct fc_span value)
 {
     if (preferences->value_count < sizeof preferences->values / sizeof preferences->values[0])
         preferences->values[preferences->value_count++] = value;
 }
 
 /* Finds the language and the type that all items of a list share; each is "@none" if they differ.
- * `*language` may point into `key`. */
-static void find_common_mapping(const struct fc_ld_item *list, struct fc_span *language,
-                                struct fc_span *type, char key[FC_LD_KEY_BYTES])
+ * `*language` may point into `language_key`. */
+static void find_common_language_and_type(const struct fc_ld_item *list, struct fc_span *language,
+                                          struct fc_span *type, char language_key[FC_LD_KEY_BYTES])
 {
     const struct fc_span none = fc_span_str("@none");
-    char item_key[FC_LD_KEY_BYTES];
+    char item_language_key[FC_LD_KEY_BYTES];
     *language = *type = fc_span(NULL, 0);
     for (const struct fc_ld_item *item = list->list.first; item; item = item->next) {
         struct fc_span item_language = none, item_type = none;
         if (item->kind == FC_LD_VALUE) {
-            fc_ld_language_key(item->language, item->direction, item_key);
-            if (item_key[0])
-                item_language = fc_span_str(item_key);
+            fc_ld_language_key(item->language, item->direction, item_language_key);
+            if (item_language_key[0])
+                item_language = fc_span_str(item_language_key);
             else if (item->type.data)
                 item_type = item->type;
             else
@@ -74,10 +75,12 @@ static void find_common_mapping(const struct fc_ld_item *list, struct fc_span *l
             item_type = fc_span_str("@id");
         }
 
+        /* The first item sets the common language and type, and any item that differs resets them
+         * to "@none". The first language is copied, because the next item reuses its buffer. */
         if (!language->data) {
-            snprintf(key, FC_LD_KEY_BYTES, "%.*s", (int)item_language.len,
+            snprintf(language_key, FC_LD_KEY_BYTES, "%.*s", (int)item_language.len,
                      (const char *)item_language.data);
-            *language = fc_span_str(key);
+            *language = fc_span_str(language_key);
         } else if (item->kind == FC_LD_VALUE && !fc_span_eq(*language, item_language)) {
             *language = none;
         }
@@ -101,7 +104,8 @@ static void prefer_graph_containers(struct fc_ld_preferences *preferences,
         prefer_with_set(preferences, BIT(GRAPH) | BIT(INDEX));
     if (graph->has_id)
         prefer_with_set(preferences, BIT(GRAPH) | BIT(ID));
-    if (!graph->has_id) /* its id would be lost */
+    /* A plain @graph container has no place for an id. */
+    if (!graph->has_id)
         prefer_with_set(preferences, BIT(GRAPH));
     prefer_container(preferences, BIT(SET));
     if (!graph->index.data)
@@ -112,10 +116,10 @@ static void prefer_graph_containers(struct fc_ld_preferences *preferences,
 }
 
 /* Lists the containers that suit a value, and decides whether to select by type or by language.
- * Returns the best type or language, which may point into `key`. */
-static struct fc_span list_containers(struct fc_ld_preferences *preferences,
+ * Returns the best type or language, which may point into `language_key`. */
+static struct fc_span rank_containers(struct fc_ld_preferences *preferences,
                                       const struct fc_ld_item *value, unsigned flags,
-                                      char key[FC_LD_KEY_BYTES])
+                                      char language_key[FC_LD_KEY_BYTES])
 {
     struct fc_span best = fc_span_str("@null"), type;
     preferences->by = FC_LD_BY_LANGUAGE;
@@ -131,7 +135,8 @@ static struct fc_span list_containers(struct fc_ld_preferences *preferences,
     if (value && value->kind == FC_LD_LIST) {
         if (!value->index.data)
             prefer_container(preferences, BIT(LIST));
-        find_common_mapping(value, &best, &type, key);
+        find_common_language_and_type(value, &best, &type, language_key);
+        /* A list is selected by its items' common type if they have one, and else by language. */
         if (fc_span_eq(type, fc_span_str("@none")))
             return best;
         preferences->by = FC_LD_BY_TYPE;
@@ -145,15 +150,16 @@ static struct fc_span list_containers(struct fc_ld_preferences *preferences,
     }
 
     if (value && value->kind == FC_LD_VALUE) {
-        fc_ld_language_key(value->language, value->direction, key);
-        if (key[0] && !value->index.data) {
-            best = fc_span_str(key);
+        fc_ld_language_key(value->language, value->direction, language_key);
+        if (language_key[0] && !value->index.data) {
+            best = fc_span_str(language_key);
             prefer_with_set(preferences, BIT(LANGUAGE));
         } else if (value->type.data) {
             best = value->type;
             preferences->by = FC_LD_BY_TYPE;
         }
     } else {
+        /* The value is a node, or there is no value. */
         best = fc_span_str("@id");
         preferences->by = FC_LD_BY_TYPE;
         prefer_with_set(preferences, BIT(ID));
@@ -164,14 +170,14 @@ static struct fc_span list_containers(struct fc_ld_preferences *preferences,
 }
 
 /* Lists the acceptable types or languages: `best`, and then its fallbacks. */
-static enum fc_err list_values(struct fc_ld *ld, struct fc_ld_context *context,
-                               const struct fc_ld_item *value, struct fc_span best, unsigned flags,
-                               struct fc_ld_preferences *preferences)
+static enum fc_err rank_types_or_languages(struct fc_ld *ld, struct fc_ld_context *context,
+                                           const struct fc_ld_item *value, struct fc_span best,
+                                           unsigned flags, struct fc_ld_preferences *preferences)
 {
     const struct fc_span id = fc_span_str("@id"), vocab = fc_span_str("@vocab");
     bool by_id = fc_span_eq(best, id) || (flags & FC_LD_FOR_REVERSE), is_term = false;
     if (flags & FC_LD_FOR_REVERSE)
-        prefer_value(preferences, best);
+        prefer_type_or_language(preferences, best);
     /* For a node whose id is itself a term, "@type": "@vocab" is preferred, because it allows that
      * term as the value. For other nodes, "@type": "@id" is preferred. */
     if (by_id && value && value->kind == FC_LD_NODE && value->has_id) {
@@ -183,23 +189,24 @@ static enum fc_err list_values(struct fc_ld *ld, struct fc_ld_context *context,
         if (name.data)
             term = fc_ld_term_find(ld, context, name, fc_json_view_hash(name));
         is_term = term && fc_span_eq(term->iri.text, value->id);
-        prefer_value(preferences, is_term ? vocab : id);
-        prefer_value(preferences, is_term ? id : vocab);
-        prefer_value(preferences, fc_span_str("@none"));
+        prefer_type_or_language(preferences, is_term ? vocab : id);
+        prefer_type_or_language(preferences, is_term ? id : vocab);
+        prefer_type_or_language(preferences, fc_span_str("@none"));
     } else {
-        prefer_value(preferences, best);
-        prefer_value(preferences, fc_span_str("@none"));
+        prefer_type_or_language(preferences, best);
+        prefer_type_or_language(preferences, fc_span_str("@none"));
         /* An empty list suits a term of any type or language. */
         if (value && value->kind == FC_LD_LIST && !value->list.first)
             preferences->by = FC_LD_BY_ANY;
     }
-    prefer_value(preferences, fc_span_str("@any"));
+    prefer_type_or_language(preferences, fc_span_str("@any"));
 
     /* For "de_rtl", the direction "_rtl" alone is the last resort. */
     const uint8_t *direction =
         preferences->by == FC_LD_BY_LANGUAGE ? memchr(best.data, '_', best.len) : NULL;
     if (direction)
-        prefer_value(preferences, fc_span(direction, best.len - (size_t)(direction - best.data)));
+        prefer_type_or_language(preferences,
+                                fc_span(direction, best.len - (size_t)(direction - best.data)));
     return FC_OK;
 }
 
@@ -209,12 +216,12 @@ static enum fc_err select_term(struct fc_ld *ld, struct fc_ld_context *context, 
 {
     const struct fc_ld_inverse *inverse;
     struct fc_ld_preferences preferences = {.container_count = 0};
-    char key[FC_LD_KEY_BYTES] = "";
+    char language_key[FC_LD_KEY_BYTES] = "";
     enum fc_err err = fc_ld_get_inverse(ld, context, &inverse);
     if (err != FC_OK)
         return err;
 
-    struct fc_span best = list_containers(&preferences, value, flags, key);
+    struct fc_span best = rank_containers(&preferences, value, flags, language_key);
     prefer_container(&preferences, 0); /* no container */
     /* As a last resort, JSON-LD 1.1 can put a value into an index or language map under the key
      * "@none". */
@@ -224,7 +231,7 @@ static enum fc_err select_term(struct fc_ld *ld, struct fc_ld_context *context, 
                                 !value->language.data && !value->direction && !value->index.data;
     if (!ld->options.mode_1_0 && is_plain_value)
         prefer_with_set(&preferences, BIT(LANGUAGE));
-    err = list_values(ld, context, value, best, flags, &preferences);
+    err = rank_types_or_languages(ld, context, value, best, flags, &preferences);
     if (err != FC_OK)
         return err;
 
@@ -247,12 +254,14 @@ static bool is_shorter(struct fc_span a, struct fc_span b)
     return !b.data || a.len < b.len || (a.len == b.len && fc_span_cmp(a, b) < 0);
 }
 
-/* Sets `*out` to the shortest compact IRI, if there is one. One that is also a term is used only if
- * it maps to this IRI and there is no value that its definition could affect. */
+/* Sets `*out` to the shortest compact IRI ("prefix:suffix"), if there is one. The context may
+ * define that very string as a term. It is then usable only if the term maps to `iri`, and only
+ * `without_value`, since the term's definition could change the meaning of a value. */
 static enum fc_err shorten_by_prefix(struct fc_ld *ld, const struct fc_ld_context *context,
                                      const struct fc_ld_inverse *inverse, struct fc_span iri,
                                      bool without_value, struct fc_span *out)
 {
+    /* The scan of all terms is charged to the document's work budget. */
     enum fc_err err = fc_ld_spend(ld, 1 + inverse->count / 8);
     for (size_t i = 0; i < inverse->count && err == FC_OK; i++) {
         const struct fc_ld_candidate *candidate = &inverse->list[i];
@@ -274,14 +283,15 @@ static enum fc_err shorten_by_prefix(struct fc_ld *ld, const struct fc_ld_contex
     return err;
 }
 
-/* An absolute IRI such as "ex:a" cannot be written if "ex" is also a prefix. */
+/* Fails for an absolute IRI such as "ex:a" if "ex" is also a prefix, because it would be read back
+ * as a compact IRI. "ex://a" and blank node ids are never read that way. */
 static enum fc_err check_scheme_is_no_prefix(struct fc_ld *ld, const struct fc_ld_context *context,
                                              struct fc_span iri)
 {
     size_t len = fc_ld_prefix_len(iri);
     struct fc_span scheme = fc_span(iri.data, len);
-    bool authority = iri.len >= len + 3 && memcmp(iri.data + len + 1, "//", 2) == 0;
-    if (len == 0 || authority)
+    bool has_authority = iri.len >= len + 3 && memcmp(iri.data + len + 1, "//", 2) == 0;
+    if (len == 0 || has_authority)
         return FC_OK;
 
     const struct fc_ld_term *term = fc_ld_term_find(ld, context, scheme, fc_json_view_hash(scheme));

@@ -1,5 +1,8 @@
 /* Internals of the JSON-LD processor, grouped by the file that implements them, lowest layer first.
- * "API" is the specification named in jsonld.h.
+ * "API" is https://www.w3.org/TR/json-ld11-api/. As there, a "term" is a short name that a context
+ * defines, a "local" context is the JSON value of an "@context", and the "active" context is the
+ * sum of the local contexts in force. A "scoped" context is a local context inside a term's
+ * definition, which applies only where that term is used.
  *
  * A reader (struct fc_ld) works in one of three modes. Strict mode fails on the specification's
  * errors. Lenient mode warns and skips the malformed value. Lossless mode (lossless.h) is lenient,
@@ -7,8 +10,8 @@
  * counted in "steps" against a budget for each document (reader.h).
  *
  * Everything is allocated from the reader's two arenas, and nothing is freed singly. A span with
- * NULL data is absent. `at` is a position in the input, for messages, and `hash` is
- * fc_json_view_hash of the name beside it. */
+ * NULL data is absent. A struct fc_json_view is a parsed JSON value. `at` is a position in the
+ * input, for messages, and `hash` is fc_json_view_hash of the name beside it. */
 #ifndef FC_STORE_RDF_JSONLD_INTERNAL_H
 #define FC_STORE_RDF_JSONLD_INTERNAL_H
 
@@ -83,9 +86,10 @@ struct fc_ld_document {
     bool missing;                       /* unknown and already reported: it has no effect */
 };
 
-/* The progress of fc_ld_next through a document. */
+/* The progress of fc_ld_next through a document. A document that is a list of nodes is read in
+ * parts, each of which is a run of consecutive nodes. Any other document is read at once. */
 struct fc_ld_progress {
-    size_t *used;           /* as passed to fc_ld_open */
+    size_t *used;           /* receives the document's length; may be NULL */
     bool has_parts;         /* the document can be read in parts */
     bool done;              /* a document without parts has been read */
     struct fc_span context; /* the JSON text of its "@context", if any */
@@ -97,7 +101,7 @@ struct fc_ld {
     struct fc_arena shared;              /* remote contexts, for the reader's lifetime */
     struct fc_arena arena;               /* the current document */
     struct fc_arena *current_arena;      /* the one of the two that allocations now come from */
-    struct fc_ld_document *loaded;       /* in `shared` */
+    struct fc_ld_document *loaded;       /* the list of remote contexts; in `shared` */
     struct fc_ld_context *empty_context; /* the context that all others derive from; in `shared` */
     struct fc_span text;                 /* of the document */
     struct fc_ld_items items;            /* the result of fc_ld_expand */
@@ -108,7 +112,8 @@ struct fc_ld {
     struct fc_ld_fault error;
     unsigned definition_depth; /* nesting of term definitions that depend on one another */
     const struct fc_ld_lossless *lossless; /* NULL except in lossless mode */
-    /* The context cache of lossless mode, which lives in `shared`. */
+    /* Lossless mode keeps every processed context in `shared`, for later documents. This is the
+     * accounting for that cache. */
     struct {
         uint64_t steps;             /* spent on building its contents */
         uint32_t contexts;          /* how many it holds */
@@ -128,8 +133,8 @@ struct fc_ld_cache_mark {
     uint64_t steps_left;
 };
 
-/* In lossless mode, memory and steps used from here until fc_ld_cache_leave belong to the cache.
- * Has no effect in other modes. */
+/* In lossless mode, redirects allocations to the shared arena, so that they outlive the document.
+ * Has no effect in other modes. The caller must pass the result to fc_ld_cache_leave. */
 static inline struct fc_ld_cache_mark fc_ld_cache_enter(struct fc_ld *ld)
 {
     const struct fc_ld_cache_mark saved = {ld->current_arena, ld->steps_left};
@@ -138,6 +143,8 @@ static inline struct fc_ld_cache_mark fc_ld_cache_enter(struct fc_ld *ld)
     return saved;
 }
 
+/* Restores the previous arena, and adds the steps spent since fc_ld_cache_enter to the cache's
+ * total. */
 static inline void fc_ld_cache_leave(struct fc_ld *ld, struct fc_ld_cache_mark saved)
 {
     if (ld->current_arena != saved.arena)
@@ -186,7 +193,8 @@ const struct fc_json_view *fc_ld_as_list(const struct fc_json_view *value,
 
 /* A hash table of pointers. A zeroed struct is an empty table. */
 struct fc_ld_table {
-    /* Maps hashes to positions in `items`. It is in the arena: never reserve or finish it. */
+    /* Maps hashes to positions in `items`. The arena owns the slots, so the hash table's own
+     * functions must never grow or free them. */
     struct fc_hash_table index;
     void **items; /* in the order in which they were added */
 };
@@ -195,8 +203,9 @@ struct fc_ld_table {
 FC_MUST_USE enum fc_err fc_ld_table_add(struct fc_ld *ld, struct fc_ld_table *table, uint32_t hash,
                                         void *item);
 
-/* The slots that a probe has passed over. They count as steps, because input can be crafted to
- * cause hash collisions. */
+/* Returns how many slots a lookup has examined beyond the first. (`probe->at` starts at the hash,
+ * and grows by one for each slot.) Callers count these slots as steps, because input can be crafted
+ * to cause hash collisions. */
 static inline uint32_t fc_ld_table_skipped(const struct fc_hash_probe *probe)
 {
     return probe->table->cap > 0 ? probe->at - probe->hash - 1 : 0;
@@ -212,10 +221,14 @@ struct fc_ld_iri {
 
 /* A term definition (API, 4.1). */
 struct fc_ld_term {
-    struct fc_ld_iri iri;
+    struct fc_ld_iri iri;  /* what the term expands to */
     struct fc_ld_iri type; /* @id, @vocab, @json, @none or a datatype */
+    /* The strings under @language, @index and @nest in the definition. Each may be absent. */
     struct fc_span language, index, nest;
     enum fc_ld_direction direction;
+    /* `has_language` and `has_direction` are set if the definition has that keyword, even as null.
+     * It then overrides the context's default. `prefix` allows the term as the prefix of a compact
+     * IRI. `protect` and `reverse` stand for @protected and @reverse. */
     bool has_language, has_direction, prefix, protect, reverse;
     /* The IRI ends like a namespace ("/", "#"), but the definition is an object without @prefix.
      * Only lenient mode uses such a term as a prefix. */
@@ -233,14 +246,17 @@ enum fc_ld_state { FC_LD_DEFINED, FC_LD_PENDING, FC_LD_IN_PROGRESS };
 struct fc_ld_symbol {
     struct fc_span name;
     enum fc_ld_state state;
-    const struct fc_json_view *entry;   /* its definition as JSON, if this context has one */
-    const struct fc_ld_term *term;      /* the definition in force, or NULL */
-    bool expanded;                      /* the members below have been computed */
-    bool relative;                      /* nothing expands the name, so `iri` is the name itself */
-    bool is_property;                   /* `iri` is usable as a property */
-    enum fc_ld_keyword guessed_keyword; /* @id or @type, for an undefined "id" or "type" */
+    const struct fc_json_view *entry; /* its definition as JSON, if this context has one */
+    const struct fc_ld_term *term;    /* the definition in force, or NULL */
+    bool expanded;                    /* the members below have been computed */
+    bool relative;                    /* nothing expands the name, so `iri` is the name itself */
+    bool is_property;                 /* `iri` is usable as a property */
+    /* @id or @type if the name is an undefined "id" or "type". Lossless mode may read it as that
+     * keyword. */
+    enum fc_ld_keyword guessed_keyword;
     uint32_t iri_hash;
-    uint32_t cache_slot;  /* for the consumer's id of this property: see struct fc_ld_part */
+    /* The statement callback may store its own id for this property here, to save later lookups. */
+    uint32_t cache_slot;
     struct fc_ld_iri iri; /* its expansion as a property */
 };
 
@@ -248,19 +264,23 @@ struct fc_ld_symbol {
 struct fc_ld_applied {
     struct fc_ld_applied *next;
     const struct fc_json_view *local;
-    unsigned flags;
-    struct fc_ld_context *context;
+    unsigned flags;                /* FC_LD_OVERRIDE, FC_LD_NO_PROPAGATE */
+    struct fc_ld_context *context; /* the result */
 };
 
 /* An active context. Once it is built, only its caches change. */
 struct fc_ld_context {
-    struct fc_ld_context *outer;          /* has the terms that are not defined here */
-    struct fc_ld_context *previous;       /* restored in the next nested node; may be NULL */
-    struct fc_ld_context *shared_twin;    /* an equal context in the shared arena; may be NULL */
+    struct fc_ld_context *outer; /* has the terms that are not defined here */
+    /* If this context must not propagate into nested nodes, they revert to `previous`. Otherwise it
+     * is NULL. */
+    struct fc_ld_context *previous;
+    /* A context with the same definitions in the shared arena, or NULL. A remote context is applied
+     * to the twin instead, so that later documents can reuse the result. */
+    struct fc_ld_context *shared_twin;
     struct fc_ld_table symbols;           /* of struct fc_ld_symbol */
     struct fc_span base, vocab, language; /* each may be absent */
     enum fc_ld_direction direction;
-    uint32_t protected_count;
+    uint32_t protected_count;            /* how many protected terms are in force */
     bool ready;                          /* fully built, so expansions may be cached */
     bool has_scoped_terms;               /* some term has a scoped context */
     size_t alias_len_max;                /* the length of the longest keyword alias */
@@ -317,9 +337,9 @@ FC_MUST_USE enum fc_err fc_ld_resolve(struct fc_ld *ld, struct fc_span base, str
 /* A local context whose terms are being defined. */
 struct fc_ld_local {
     struct fc_ld_context *context; /* receives the definitions */
-    struct fc_span base_url;
-    bool protect;  /* its terms are protected by default */
-    bool override; /* it may redefine protected terms */
+    struct fc_span base_url;       /* for resolving the URLs of scoped contexts */
+    bool protect;                  /* its terms are protected by default */
+    bool override;                 /* it may redefine protected terms */
 };
 
 /* Create Term Definition (API, 4.2). */
@@ -333,7 +353,8 @@ FC_MUST_USE enum fc_err fc_ld_load_remote(struct fc_ld *ld, struct fc_span url,
                                           const struct fc_json_view *reference,
                                           struct fc_ld_document **document);
 
-/* In lossless mode, notes a remote context that cannot be loaded. */
+/* In lossless mode, adds the URL of a remote context that cannot be loaded to `ld->cache.unknown`.
+ * Has no effect in other modes. */
 FC_MUST_USE enum fc_err fc_ld_record_unknown_context(struct fc_ld *ld, struct fc_span url);
 
 /* -- context.c --------------------------------------------------------------------------------- */
@@ -434,7 +455,9 @@ FC_MUST_USE enum fc_err fc_ld_value_to_literal(struct fc_ld *ld, const struct fc
 
 /* -- to_rdf.c ---------------------------------------------------------------------------------- */
 
-/* Where statements go: the consumer's callback, and the current graph. */
+/* Where RDF statements go. The "consumer" is the caller's callback. In this section, a "term" is an
+ * RDF term (an IRI, blank node or literal), which is held in a struct fc_ld_part. `s`, `p` and `o`
+ * are the subject, predicate and object. */
 struct fc_ld_emitter {
     struct fc_ld *ld;
     fc_ld_statement_fn callback;
@@ -458,6 +481,7 @@ void fc_ld_part_from_id(struct fc_ld_part *part, struct fc_span iri, const uint8
  * blank node label, which it keeps. */
 FC_MUST_USE enum fc_err fc_ld_part_from_node(struct fc_ld *ld, struct fc_ld_item *node,
                                              uint32_t *cache_slot, struct fc_ld_part *subject);
+/* Emits an rdf:type statement for each of the node's types. */
 FC_MUST_USE enum fc_err fc_ld_emit_types(const struct fc_ld_emitter *emitter,
                                          const struct fc_ld_part *subject,
                                          const struct fc_ld_item *node);
@@ -465,7 +489,8 @@ FC_MUST_USE enum fc_err fc_ld_emit_literal(const struct fc_ld_emitter *emitter,
                                            const struct fc_ld_part *s, const struct fc_ld_part *p,
                                            const struct fc_ld_item *value);
 
-/* Emits the values of a property, with their own statements. */
+/* Emits a statement for each value of the property `p`, and the statements that describe the nodes
+ * and lists among these values. */
 FC_MUST_USE enum fc_err fc_ld_emit_values(const struct fc_ld_emitter *emitter,
                                           const struct fc_ld_part *s, const struct fc_ld_part *p,
                                           const struct fc_ld_items *values);
