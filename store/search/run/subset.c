@@ -66,6 +66,8 @@ struct counting {
     struct fc_tally tally;
 };
 
+/* Counts the documents of one feed under its participant's id. The index files them under the
+ * feed's generation number. */
 static enum fc_err count_feed(void *ctx, const struct fc_replica_row *row)
 {
     struct counting *counting = ctx;
@@ -89,6 +91,8 @@ static enum fc_err count_chunk(struct counting *counting, const struct term *ter
         fc_index_key_item(term->tag, chunk, fc_span(term->item.bytes, term->value_offset));
     struct fc_docs_bits bits;
     uint32_t count;
+    /* Expand this chunk of the set into a bitmap. fc_docs_common then counts the documents that
+     * each row shares with it. */
     fc_docs_open(counting->docs, chunk, &bits);
     struct fc_kv_scan scan = fc_kv_scan_with(counting->run->cursor, fc_index_span(&from));
     while (fc_kv_scan_next(&scan)) {
@@ -110,6 +114,7 @@ static enum fc_err count_values(struct counting *counting, unsigned facet)
         if (fc_docs_count_chunk(counting->docs, run->merged_chunks[at]) > 0)
             err = count_chunk(counting, &term, run->merged_chunks[at]);
 
+    /* Pending documents are not merged into the chunks yet. Each carries its own list of terms. */
     for (uint32_t i = 0; i < run->pending_count; i++) {
         struct fc_span items = run->pending[i].terms.items, bytes;
         uint8_t tag;

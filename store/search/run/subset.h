@@ -9,22 +9,25 @@
 #include "store/search/read/postings_cache.h"
 #include "store/search/run/query.h"
 
-/* For each recent phrase, the documents that were read and those that have it. Searches of one
- * replica share this across threads and commits. */
+/* A cache for phrase searches. The index has no word positions, so a phrase is checked by reading
+ * the documents. For each recent phrase, this records which documents were read, and which of them
+ * have it. Searches of one replica share it across threads and commits. */
 struct fc_phrase_checks {
     pthread_mutex_t mutex; /* guards `cache` */
     struct fc_cache cache; /* of the kind fc_phrase_cache */
 };
 
-/* Lets searches check phrases in any number of documents, a limited amount at a time. */
+/* A budget for checking phrases. With it, any number of documents can be checked over several
+ * searches, each of which reads a limited amount. */
 struct fc_phrase_slice {
     struct fc_phrase_checks *checks;
-    int64_t bytes_left; /* to read, for all phrases together */
+    int64_t bytes_left; /* how much may still be read, for all phrases together */
 };
 
-/* Like fc_query_run, among the documents of `within`, or all if that is NULL. Unless `found` is
- * NULL, it gets all matches, which the caller destroys. `slice` may be NULL. Returns FC_E_AGAIN if
- * the slice is used up; a search with a new one continues the work. */
+/* Like fc_query_run, but searches only the documents of `within`, or all if that is NULL. Unless
+ * `found` is NULL, it gets the set of all matches, which the caller destroys. If `slice` is NULL,
+ * phrases are checked as in fc_query_run. Otherwise FC_E_AGAIN means that its budget is used up;
+ * repeat the search with a new budget to continue. */
 FC_MUST_USE enum fc_err fc_query_run_within(struct fc_replica *replica,
                                             const struct fc_query *query,
                                             const struct fc_docs *within,
@@ -47,8 +50,9 @@ FC_MUST_USE enum fc_err fc_subset_keep_value(struct fc_replica *replica, unsigne
                                              struct fc_span value, bool prefix,
                                              struct fc_docs *docs);
 
-/* Reports all values that occur among `docs`; those of FC_FACET_PARTICIPANT are the bytes of ids.
- * Spans are valid during the callback. A non-zero return stops and is returned. */
+/* Calls `each` for every value of the facet that occurs among `docs`, with its number of documents.
+ * The values of FC_FACET_PARTICIPANT are binary participant ids. Spans are valid during the
+ * callback. An error from the callback stops the iteration and is returned. */
 typedef enum fc_err fc_subset_counted(void *ctx, struct fc_span value, uint64_t count);
 FC_MUST_USE enum fc_err fc_subset_count(struct fc_replica *replica, unsigned facet,
                                         const struct fc_docs *docs, fc_subset_counted *each,

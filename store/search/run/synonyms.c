@@ -11,11 +11,13 @@
 #include "store/search/run/priv.h"
 #include "store/util/ascii.h"
 
-/* Adds a term's postings in the first `tier_count` tiers to `tiers`, allocating them as needed. */
+/* Adds the documents with an index term in the first `tier_count` tiers to `tiers`, allocating the
+ * sets as needed. */
 static enum fc_err add_term_docs(struct fc_search_run *run, struct fc_span term,
                                  unsigned tier_count, struct fc_docs *tiers[FC_TIERS])
 {
-    /* The dictionary tells which tiers and chunks have rows for the term. Pending documents are not
+    /* The index has a row for each term, tier and chunk (a range of document numbers). `places` has
+     * bit masks of the tiers and chunks that may have rows for this term. Pending documents are not
      * merged into those rows yet, and are always checked. */
     struct fc_word_places places;
     enum fc_err err = fc_run_word_places(run, term, &places);
@@ -48,6 +50,7 @@ static enum fc_err keep_prefix(struct fc_search_run *run, struct fc_span prefix,
             continue;
         struct fc_docs *with_term = fc_docs_create();
         err = with_term ? FC_OK : FC_E_NOMEM;
+        /* Visit only the chunks in which the set has documents. */
         for (uint32_t chunk = fc_docs_chunk(tiers[tier], 0); chunk < run->chunks && err == FC_OK;
              chunk = fc_docs_chunk(tiers[tier], chunk + 1)) {
             err =
@@ -91,7 +94,7 @@ static enum fc_err add_compound_docs(struct fc_search_run *run, struct fc_span s
 /* Stemmers also remove suffixes that change the meaning: "invention" and "invented" have one stem.
  * In languages with short inflections a long suffix is of that kind, so its first letters must
  * match too. Returns the length of that prefix of `word`, or 0 if the stem is enough. */
-static size_t derived_prefix(int language, struct fc_span word, struct fc_span stem)
+static size_t required_prefix_length(int language, struct fc_span word, struct fc_span stem)
 {
     enum { SUFFIX_MIN = 3, SUFFIX_KEPT = 2 };
     bool derived = word.len >= stem.len + SUFFIX_MIN && fc_span_begins(word, stem);
@@ -145,7 +148,7 @@ static enum fc_err find_word_docs(struct fc_search_run *run, const struct fc_con
         return drop_urls(run, folded, tiers);
     }
 
-    const size_t prefix = derived_prefix(synonym->language, folded, term);
+    const size_t prefix = required_prefix_length(synonym->language, folded, term);
     enum fc_err err = add_term_docs(run, term, FC_TIERS, tiers);
     if (err == FC_OK)
         err = drop_urls(run, term, tiers);
@@ -170,10 +173,10 @@ static void intersect(struct fc_docs *tiers[FC_TIERS], struct fc_docs *const oth
     }
 }
 
-/* Keeps the documents in which each word follows the one before. The index has no positions, but it
- * has a term for each pair of neighbouring words that the built-in thesaurus may need; `halves` are
- * the words' contributions to those. It has none for most phrases of the operator's thesauri, whose
- * words may therefore be apart. */
+/* Keeps the documents in which each word of the phrase follows the one before. The index has no
+ * word positions. Instead, it has a term for each pair of neighbouring words that the built-in
+ * thesaurus may need. That term is computed from one number per word, in `phrase->halves`. Most
+ * phrases of the operator's thesauri have no such terms, so their words may be apart. */
 static enum fc_err keep_adjacent(struct fc_search_run *run, int language,
                                  const struct fc_phrase_stems *phrase,
                                  struct fc_docs *tiers[FC_TIERS])
@@ -189,8 +192,9 @@ static enum fc_err keep_adjacent(struct fc_search_run *run, int language,
     return err;
 }
 
-/* A document that has all the words in one tier, but not next to each other, counts as a match in
- * the detail tier. That does not apply if one is a stop word or very short, as in "A&E". */
+/* Finds the documents with a synonym of several words. A document that has all the words in one
+ * tier, but not next to each other, counts as a match in the detail tier. That does not apply if
+ * one of them is a stop word (fc_small_word) or very short, as in "A&E". */
 static enum fc_err find_phrase_docs(struct fc_search_run *run, int language,
                                     const struct fc_phrase_stems *phrase,
                                     struct fc_docs *tiers[FC_TIERS])
@@ -224,6 +228,8 @@ static enum fc_err find_phrase_docs(struct fc_search_run *run, int language,
     return err;
 }
 
+/* Finds a synonym's documents in one replica. Only documents with text in the synonym's language
+ * count; fc_run_spoken returns those. */
 static enum fc_err find_synonym_in_replica(struct fc_search_run *run,
                                            const struct fc_concept_word *word,
                                            struct fc_phrase_stems *terms,

@@ -181,15 +181,15 @@ static enum fc_err add_unknown_word(struct fc_typed_query *typed, const struct f
                                     struct fc_typed_word *source)
 {
     struct fc_word replacement;
-    size_t cut = 0;
-    enum fc_err err = fc_run_cut(typed->run, fc_typed_folded_text(word), &cut);
+    size_t split_at = 0;
+    enum fc_err err = fc_run_cut(typed->run, fc_typed_folded_text(word), &split_at);
     if (err != FC_OK)
         return err;
-    if (cut > 0) {
+    if (split_at > 0) {
         source->respelled = true;
-        set_word(&replacement, fc_span(word->text, cut));
+        set_word(&replacement, fc_span(word->text, split_at));
         add_word(typed, &replacement, source);
-        set_word(&replacement, fc_span(word->text + cut, word->len - cut));
+        set_word(&replacement, fc_span(word->text + split_at, word->len - split_at));
         add_word(typed, &replacement, source);
         return FC_OK;
     }
@@ -235,6 +235,7 @@ static enum fc_err read_word(struct fc_typed_query *typed, const struct fc_word 
     if (err != FC_OK)
         return err;
 
+    /* No indexed word starts like this one, so a prefix search would be pointless. */
     if (!exists) {
         source->prefix_term = 0;
         if (!is_in_phrase(typed, word))
@@ -249,8 +250,9 @@ int fc_typed_reader_language(const struct fc_query *query)
     return query->language[0] ? fc_stem_language(query->language) : -1;
 }
 
-/* The query may be in the reader's language, or in any that scores at least half of the best.
- * Without evidence, that is all of them. */
+/* Guesses the query's possible languages from its words. They are the user's own language, and
+ * every language that scores at least half of the best score. If no word is known, all scores are 0
+ * and every language qualifies. */
 static void find_languages(struct fc_typed_query *typed)
 {
     const struct fc_query *query = typed->run->query;

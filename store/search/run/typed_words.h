@@ -5,22 +5,26 @@
 
 #include "store/search/run/priv.h"
 
-/* Where a word that is searched for came from. */
+/* The origin of a word that is searched for. One typed word can give several of them. */
 struct fc_typed_word {
     struct fc_span text;     /* as it was typed */
-    struct fc_word original; /* folded, before any splitting or correction */
-    uint16_t prefix_term;    /* the query's prefix term if the word is unfinished, else 0 */
-    bool is_part;            /* of a compound */
-    bool respelled;          /* corrected, or one of two words that were run together */
-    bool may_be_field;       /* it may be a mistyped field name, which a warning reports */
+    struct fc_word original; /* in lower case and without accents; not split or corrected */
+    /* If the user may still be typing the word, the index in the query's `terms` of the term that
+     * matches it as a prefix. Otherwise 0. */
+    uint16_t prefix_term;
+    bool is_part;      /* of a compound */
+    bool respelled;    /* corrected, or one of two words that were run together */
+    bool may_be_field; /* it may be a mistyped field name, which a warning reports */
 };
 
 /* The words to search for. `senses`, `words` and `labels.matches` have `count` elements each. */
 struct fc_typed_query {
     struct fc_search_run *run;
     struct fc_stemmer *stemmer;
+    /* Each word as it is searched for, and its meaning in the built-in thesaurus. */
     struct fc_expansion_word senses[FC_EXPANSION_WORDS_MAX];
     struct fc_typed_word words[FC_EXPANSION_WORDS_MAX];
+    /* The words' matches in the thesauri that the operator has loaded. */
     struct fc_run_labels labels;
     size_t count;
     uint32_t languages;   /* a bit for each language that the query may be in */
@@ -32,11 +36,12 @@ static inline struct fc_span fc_typed_folded_text(const struct fc_word *word)
     return fc_span(word->text, word->len);
 }
 
-/* The language to prefer if the words are inconclusive, or -1 if the reader's is unknown. */
+/* Returns the stemmer's number for the user's language, or -1 if that is unknown. This language is
+ * preferred if the words do not reveal their own. */
 int fc_typed_reader_language(const struct fc_query *query);
 
-/* Reads the words of the query's typed clauses. `typed` must be zeroed except for `run` and
- * `stemmer`. Of each sense, only the word is set. */
+/* Fills in `typed` from the query's search box clauses. It must be zeroed except for `run` and
+ * `stemmer`. Only the member `word` of each sense is set; the caller looks up the meanings. */
 FC_MUST_USE enum fc_err fc_typed_read_words(struct fc_typed_query *typed);
 
 #endif

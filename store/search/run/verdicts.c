@@ -14,6 +14,8 @@ static enum fc_verdict view_verdict(const struct fc_search_run *run)
     return fc_run_public(run)->verdicts.has_rules ? FC_VERDICT_UNCHECKED : FC_VERDICT_NONE;
 }
 
+/* Opens the stored verdicts for this search. If the query filters by verdict, the result also
+ * reports how many visible documents await validation. */
 enum fc_err fc_run_verdicts_open(struct fc_search_run *run)
 {
     struct fc_query_result *result = run->result;
@@ -27,6 +29,8 @@ enum fc_err fc_run_verdicts_open(struct fc_search_run *run)
     return err;
 }
 
+/* Adds to `docs` the visible documents of one part that have the named verdict. Returns FC_E_ARG if
+ * there is no such verdict. */
 enum fc_err fc_run_verdict_docs(struct fc_search_run *run, struct fc_span name,
                                 struct fc_docs *docs)
 {
@@ -47,6 +51,8 @@ enum fc_err fc_run_verdict_docs(struct fc_search_run *run, struct fc_span name,
     return err;
 }
 
+/* Gets one document's verdict. fc_run_locate finds the document's part, and converts `doc` to that
+ * part's numbering. */
 enum fc_err fc_run_verdict_of(const struct fc_search_run *run, uint32_t doc,
                               enum fc_verdict *verdict)
 {
@@ -62,6 +68,7 @@ enum fc_err fc_run_verdict_of(const struct fc_search_run *run, uint32_t doc,
 enum fc_err fc_run_verdict_counts(const struct fc_search_run *run, uint64_t counts[FC_VERDICTS])
 {
     struct fc_search_run *public = fc_run_public(run);
+    /* Set `public->found` to the public replica's share of the matches. */
     enum fc_err err = fc_part_share_found(public);
     if (err == FC_OK)
         err = fc_verdict_sets_count(&public->verdicts, public->found, counts);

@@ -46,6 +46,8 @@ static enum fc_err add_word(const struct fc_search_run *run, uint32_t index,
     return err;
 }
 
+/* Sets `levels[n]` to those of `docs` that have at least n words. The caller frees the sets with
+ * fc_word_levels_finish, also after an error. */
 enum fc_err fc_run_by_word_count(const struct fc_search_run *run, const struct fc_docs *docs,
                                  struct fc_docs *levels[FC_UNITS_MAX + 1])
 {

@@ -102,8 +102,8 @@ uint32_t fc_run_rarity(const struct fc_search_run *run, const struct fc_docs *do
     return weight > 1000 ? 1000 : weight;
 }
 
-/* Moves the unit into the run. If that is full, it replaces the lightest one, provided that it
- * weighs more. */
+/* Moves the unit into `run->units`. If that array is full, the unit replaces the one with the
+ * lowest weight, provided that its own weight is higher. */
 static void insert_unit(struct fc_search_run *run, struct fc_unit *unit)
 {
     uint32_t slot = run->unit_count;

@@ -4,10 +4,13 @@
 
 #include "store/search/thesaurus/thesaurus.h"
 
+/* A label: one name of a concept in one language. */
 struct fc_label_row {
-    uint32_t text; /* an offset in `texts` */
-    uint32_t concept;
-    uint8_t len, language;
+    uint32_t text;         /* an offset in `texts` */
+    uint32_t concept;      /* an index in `concepts` */
+    uint8_t len, language; /* the text's bytes; a stemmer language or FC_LABEL_UNTAGGED */
+    /* Whether it is a preferred name (skos:prefLabel), and whether it is an acronym, which a query
+     * must spell exactly. */
     bool preferred, acronym;
 };
 
@@ -21,11 +24,13 @@ struct fc_thesaurus {
     struct fc_label_row *labels;
     struct fc_concept_row *concepts;
     size_t label_cap, concept_cap;
-    struct fc_hash_table keys;  /* lookup key and language -> label */
-    struct fc_hash_table words; /* folded word -> languages */
+    struct fc_hash_table keys;  /* hash of a label's stems and language -> index in `labels` */
+    struct fc_hash_table words; /* hash of a folded word -> bit mask of its languages */
     struct fc_thesaurus_counts counts;
-    uint32_t next_scheme; /* for the concept that is being added */
-    bool concept_open;    /* that concept has a label, and therefore a row */
+    /* State while the thesaurus is built: the vocabulary of the concept that is being added, and
+     * whether that concept has a row yet. It gets one with its first label. */
+    uint32_t next_scheme;
+    bool concept_open;
 };
 
 #endif

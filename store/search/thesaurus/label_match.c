@@ -15,17 +15,19 @@
 #include "store/util/text.h"
 
 enum {
+    /* the stemmer's languages, and one for labels without a tag */
     LANGUAGES = FC_LABEL_UNTAGGED + 1,
     ALL_LANGUAGES = (1 << FC_STEM_LANGUAGES) - 1,
     CANDIDATES_MAX = 16,
-    SHORT_LETTERS = 5, /* most false friends are this short */
-    READER_SCORE = 6,
+    SHORT_LETTERS = 5,         /* most false friends are this short */
+    READER_LANGUAGE_BONUS = 6, /* added to the score of the user's own language */
 };
 
 struct token { /* a typed word */
     struct fc_word word;
-    size_t first, end;               /* its expansion words */
-    uint32_t stop_word_in, known_in; /* sets of languages */
+    size_t first, end; /* the range of its expansion words */
+    /* The languages in which it is a stop word, and those in which any thesaurus has it. */
+    uint32_t stop_word_in, known_in;
 };
 
 struct matcher {
@@ -35,12 +37,14 @@ struct matcher {
     struct fc_label_match *matches;
     size_t word_count, token_count;
     struct token tokens[FC_EXPANSION_WORDS_MAX];
-    struct fc_language_guess guess;
-    int reader_language;
+    struct fc_language_guess guess; /* a score for each language, from all tokens */
+    int reader_language;            /* the user's language, or -1 */
 };
 
 struct candidate {
-    uint32_t concept, languages;
+    uint32_t concept, languages; /* `languages` are those of its matching labels */
+    /* Whether a label matches without inflection, and whether one of the matching labels is a
+     * preferred name of the concept. */
     bool exact, preferred;
 };
 
@@ -82,26 +86,29 @@ static void read_tokens(struct matcher *matcher)
     }
 }
 
-static uint32_t best_score(const struct fc_language_guess *guess, int reader_language,
-                           uint32_t languages)
+static uint32_t best_language_score(const struct fc_language_guess *guess, int reader_language,
+                                    uint32_t languages)
 {
     uint32_t best = 0;
     for (; languages; languages &= languages - 1) {
         int language = __builtin_ctz(languages);
-        uint32_t score = guess->scores[language] + (language == reader_language ? READER_SCORE : 0);
+        uint32_t score =
+            guess->scores[language] + (language == reader_language ? READER_LANGUAGE_BONUS : 0);
         if (score > best)
             best = score;
     }
     return best;
 }
 
-/* Whether a word is not in one of `languages` here: a more likely language has it too, or it is
- * short and the other words are in another language, like "gift" in "gift for children". */
-static bool is_foreign(const struct matcher *matcher, const struct token *token, uint32_t languages)
+/* Whether the token, in this query, is probably not a word of any of `languages`. That is so if a
+ * more likely language has it too. It is also so if the token is short and the other words are in
+ * another language: "gift" in "gift for children" is not German. */
+static bool is_in_other_language(const struct matcher *matcher, const struct token *token,
+                                 uint32_t languages)
 {
     struct fc_language_guess others = {0};
-    if (best_score(&matcher->guess, matcher->reader_language, languages) <
-        best_score(&matcher->guess, matcher->reader_language, token->known_in)) {
+    if (best_language_score(&matcher->guess, matcher->reader_language, languages) <
+        best_language_score(&matcher->guess, matcher->reader_language, token->known_in)) {
         return true;
     }
     if (fc_utf8_length(token_text(token)) > SHORT_LETTERS)
@@ -111,7 +118,8 @@ static bool is_foreign(const struct matcher *matcher, const struct token *token,
             fc_language_guess_count(&others, matcher->tokens[i].known_in);
     /* Going by the other words alone, and ignoring the reader's language, do `languages` score less
      * than half of the best? */
-    return 2 * best_score(&others, -1, languages) < best_score(&others, -1, ALL_LANGUAGES);
+    return 2 * best_language_score(&others, -1, languages) <
+           best_language_score(&others, -1, ALL_LANGUAGES);
 }
 
 /* -- candidates -------------------------------------------------------------------------------- */
@@ -126,7 +134,9 @@ static bool next_key_word(struct fc_word_reader *reader, uint32_t skip_stop_word
     return false;
 }
 
-/* Whether each token is the label's word or an inflection of it. */
+/* Whether each token is the label's word or an inflection of it. `*exact` tells whether none was
+ * inflected. `key` is the phrase's lookup key, whose `content_words` counts the words that are not
+ * stop words. */
 static bool matches_label(const struct phrase *phrase, const struct fc_concept_phrase *key,
                           const struct fc_label *label, bool *exact)
 {
@@ -172,8 +182,9 @@ static void add_candidate(struct phrase *phrase, const struct fc_label *label, b
     }
 }
 
-/* `keys` has the phrase's key in each language. An acronym must be typed exactly as it is
- * written. */
+/* Adds the concepts that have the phrase as a label to its candidates. `keys` has the phrase's
+ * lookup key, which is made from its stems, in each language. An acronym must be typed exactly as
+ * it is written. */
 static void find_candidates(const struct matcher *matcher,
                             const struct fc_concept_phrase keys[LANGUAGES], struct phrase *phrase)
 {
@@ -194,7 +205,8 @@ static void find_candidates(const struct matcher *matcher,
     }
 }
 
-/* The longest label that starts at a token; without one, `count` is 0. */
+/* Finds the longest label that starts at token `from`, by extending the keys one token at a time. A
+ * label cannot end in a stop word. If there is no label, `longest->count` is 0. */
 static void find_longest(const struct matcher *matcher, size_t from, struct phrase *longest)
 {
     struct fc_concept_phrase keys[LANGUAGES] = {{0}};
@@ -229,6 +241,7 @@ static unsigned compare_with_built_in(struct fc_stemmer *stemmer, int language, 
     fc_concept_stems(stemmer, language, text, &stems);
     while (stems.words > 0 &&
            fc_concept_find(stemmer, language, fc_span(stems.text, stems.len), &at, &found)) {
+        /* A `related` word is not a name of its concept, and a `loose` one is ambiguous. */
         if (found.related)
             continue;
         if (found.loose)
@@ -281,7 +294,7 @@ static bool is_acceptable(const struct matcher *matcher, const struct phrase *ph
     size_t first = phrase->first->first, end = phrase->last->end;
     const struct fc_expansion_word *word = &matcher->words[first];
     bool single = phrase->first == phrase->last;
-    if (single && is_foreign(matcher, phrase->first, candidate->languages))
+    if (single && is_in_other_language(matcher, phrase->first, candidate->languages))
         return false;
 
     /* The built-in table has also divided the words into phrases; `phrase_offset` is a word's
@@ -307,16 +320,20 @@ static bool is_acceptable(const struct matcher *matcher, const struct phrase *ph
 
 enum { DETAIL_BITS = 8, PREFERRED_BIT = 1 << (DETAIL_BITS - 1), EXACT_BIT = 1 << 30 };
 
-/* Returns 0 for a rejected candidate. The high bits prefer an exact word, then the likelier
- * language. The low DETAIL_BITS decide within a vocabulary: a preferred label, then the meaning
- * that the word has in most languages. */
+/* Returns 0 for a rejected candidate. Otherwise it packs four criteria into one number, the most
+ * important in the highest bits:
+ * 1. whether the label matches exactly;
+ * 2. the score of its most likely language;
+ * 3. whether it is a preferred label;
+ * 4. the number of languages in which the words have this meaning.
+ * The last two fill the low DETAIL_BITS, and decide only within a vocabulary. */
 static uint32_t weigh_candidate(const struct matcher *matcher, const struct phrase *phrase,
                                 const struct candidate *candidate)
 {
     if (!is_acceptable(matcher, phrase, candidate))
         return 0;
     const uint32_t score =
-        best_score(&matcher->guess, matcher->reader_language, candidate->languages);
+        best_language_score(&matcher->guess, matcher->reader_language, candidate->languages);
     uint32_t weight = score << DETAIL_BITS | (uint32_t)__builtin_popcount(candidate->languages);
     if (candidate->exact)
         weight |= EXACT_BIT;

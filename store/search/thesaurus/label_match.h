@@ -9,7 +9,9 @@
 
 enum { FC_LABEL_CONCEPTS_MAX = 4 };
 
-struct fc_label_match { /* one for each expansion word */
+/* There is one of these for each expansion word (struct fc_expansion_word): a word of the query, or
+ * one part of it if it is a compound. */
+struct fc_label_match {
     /* Input: the word as typed. The parts of a compound all have the compound's span. */
     struct fc_span typed;
     /* Set at a label's first word: how many expansion words it covers (0: no label starts here),
