@@ -7,11 +7,13 @@
 #include "node/http/server/inside.h"
 #include "node/os/clock.h"
 
-/* A client that only closed its sending side looks like one that left, so it gets this long. */
+/* A client that has closed only its sending side cannot be told from one that has left. So a
+ * request is not considered abandoned until this long after it arrived. */
 enum { HALF_CLOSE_GRACE_US = 1000 * 1000 };
 
-/* An empty header with this name is added before the real ones, so that the library finds no
- * cookies to parse. It is recognised by its address. */
+/* The library parses the first Cookie header that it finds, but cookies.c does its own parsing. So
+ * an empty header with this name is added before the real ones. Lookups recognise that header by
+ * comparing the name's pointer, and skip it. */
 static const char placeholder[] = "Cookie";
 
 void fc_http_connection_hide_cookies(void *link)
@@ -64,6 +66,7 @@ const char *fc_http_header(const struct fc_http_call *call, const char *name)
     return find_header(call, name, false);
 }
 
+/* Returns the value of the last header with this name, or NULL. */
 const char *fc_http_connection_last(const struct fc_http_call *call, const char *name)
 {
     return find_header(call, name, true);

@@ -1,15 +1,17 @@
-/* How a handler continues later: after a request to the daemon, a wait or a job. These functions
- * record the choice in `call->outcome`, and the server acts on it when the handler returns. They
- * are documented in http.h. */
+/* The ways in which a handler can suspend a request. Handlers must not block. One that needs a
+ * response from the daemon thread, new data or a slow job calls a function of this file and
+ * returns. The function records in `call->outcome` what to wait for. The server later resumes the
+ * request by calling `then`. The functions are declared in http.h. */
 #include <stdlib.h>
 
 #include "node/control/rpc/status_snapshot.h"
 #include "node/http/server/inside.h"
 #include "node/os/clock.h"
 
-enum { SNAPSHOT_FRESH_US = 20 * 1000 * 1000 }; /* query the daemon if its snapshot is older */
+enum { SNAPSHOT_AGE_MAX_US = 20 * 1000 * 1000 }; /* query the daemon if its snapshot is older */
 
-/* Sends a request to the daemon thread. */
+/* Sends a request to the daemon thread, and continues with `then` when the response arrives.
+ * `call->question` holds the encoded request. */
 void fc_http_ask(struct fc_http_call *call, enum fc_verb verb, struct fc_span arguments,
                  fc_http_then *then)
 {
@@ -23,8 +25,9 @@ void fc_http_ask(struct fc_http_call *call, enum fc_verb verb, struct fc_span ar
     call->outcome = FC_HTTP_QUESTION;
 }
 
-/* Computes the response from the daemon's last status snapshot. Returns FC_E_AGAIN if there is no
- * recent one. */
+/* The daemon regularly publishes a snapshot of its status. This function runs a read-only request
+ * against that snapshot, on the calling thread. Returns FC_E_AGAIN if there is no recent
+ * snapshot. */
 static enum fc_err answer_from_snapshot(struct fc_http_call *call, enum fc_verb verb,
                                         struct fc_span arguments, struct fc_buf *response)
 {
@@ -34,7 +37,7 @@ static enum fc_err answer_from_snapshot(struct fc_http_call *call, enum fc_verb 
     struct fc_buf request = {0};
     enum fc_err err = FC_E_AGAIN;
     if (snapshots)
-        err = fc_snapshots_copy_latest(snapshots, fc_clock_mono_us(), SNAPSHOT_FRESH_US, &service,
+        err = fc_snapshots_copy_latest(snapshots, fc_clock_mono_us(), SNAPSHOT_AGE_MAX_US, &service,
                                        &snapshot);
     if (err == FC_OK) {
         service.replica = call->replica;
@@ -69,6 +72,8 @@ void fc_http_look(struct fc_http_call *call, enum fc_verb verb, fc_http_then *th
     fc_buf_finish(&response);
 }
 
+/* Continues with `then` when the replica receives something new, or after `wait_ms`. `after` is the
+ * position in the replica's log of arrivals up to which the handler has read. */
 void fc_http_wait(struct fc_http_call *call, struct fc_arrival_mark after, uint64_t wait_ms,
                   fc_http_handler *then)
 {
@@ -88,7 +93,8 @@ void fc_http_pause(struct fc_http_call *call, fc_http_handler *then)
  * the handler `then`. */
 void fc_http_work(struct fc_http_call *call, void (*work)(void *kept), fc_http_handler *then)
 {
-    /* Without a kind, the server picks the queue by whether the caller is signed in. */
+    /* The first member is the job's kind, which selects its queue. If it is NULL, the server picks
+     * the queue by whether the caller is signed in. */
     call->job = (struct fc_background_call){NULL, work, call->kept};
     call->next = then;
     call->outcome = FC_HTTP_WORKING;
@@ -119,6 +125,7 @@ void fc_http_keep(struct fc_http_call *call, void *kept, void (*destroy)(void *k
     call->kept_destroy = destroy;
 }
 
+/* Allocates zeroed state and attaches it. Returns NULL if it has answered with an error. */
 void *fc_http_keep_new(struct fc_http_call *call, size_t size, void (*destroy)(void *kept))
 {
     void *kept = calloc(1, size);
@@ -129,6 +136,7 @@ void *fc_http_keep_new(struct fc_http_call *call, size_t size, void (*destroy)(v
     return kept;
 }
 
+/* Returns the state that fc_http_keep attached. */
 void *fc_http_kept(const struct fc_http_call *call)
 {
     return call->kept;

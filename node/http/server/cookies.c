@@ -24,8 +24,9 @@ bool fc_cookie_parse(const char *header, const char *name, struct fc_hash *value
     return found == 1 && digits[0] && fc_unhex(digits, value->b, sizeof value->b) == FC_OK;
 }
 
-/* Browsers share cookies between the ports of a host, so the name depends on the whole base URL.
- * Returns whether that is https. */
+/* Writes the cookie's name, and returns whether the server's base URL is https. Browsers share
+ * cookies between all ports of a host. To keep two nodes on one host apart, the name ends with 12
+ * hex digits of the hash of the base URL. */
 static bool make_cookie_name(const struct fc_http_call *call, enum fc_cookie cookie,
                              char name[NAME_BYTES])
 {
@@ -73,11 +74,11 @@ bool fc_http_is_same_origin(const struct fc_http_call *call)
         return false;
     if (site)
         return strcmp(site, "same-origin") == 0;
+    /* The server's own origin is its base URL without the path, which fc_http_root returns. */
     size_t len = strlen(fc_http_base(call, base)) - strlen(fc_http_root(call));
     return strlen(origin) == len && strncasecmp(origin, base, len) == 0;
 }
 
-/* A local base URL proves nothing if a proxy says that the client is elsewhere. */
 bool fc_http_is_secure(const struct fc_http_call *call)
 {
     char base[FC_HTTP_BASE_BYTES];
@@ -86,6 +87,9 @@ bool fc_http_is_secure(const struct fc_http_call *call)
     if (call->server->setup.config->sign_in.allow_plain_http ||
         strncmp(fc_http_base(call, base), "https:", 6) == 0)
         return true;
+    /* Plain HTTP is accepted only from this machine. If a trusted proxy names the client, that
+     * address decides. Otherwise the base URL must be a local one, which fc_url_is_secure
+     * checks. */
     if (fc_http_forwarded(call, "X-Forwarded-For", "for", &client))
         return fc_http_address_forwarded(client, &address) && address.loopback;
     return fc_url_is_secure(base);

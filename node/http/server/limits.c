@@ -1,8 +1,13 @@
 /* Per-client rate and memory limits, and the server's counters. The functions are declared in
  * inside.h, http.h and server.h.
  *
- * There are three rate limits: `rate` for all requests, `relayed` for those that make this node ask
- * others, and `share` for those that store something here, such as an application.
+ * The server has three rate limiters, each with a token bucket per client:
+ * - `rate` counts all requests;
+ * - `relayed` counts those that make this node ask other nodes;
+ * - `share` counts submissions, which store something here, such as an application.
+ *
+ * Large request and response bodies are charged to a memory budget. `call->claim` records how much
+ * a call has reserved, and for which client.
  *
  * Harvesters rarely retry. So when one of their requests is refused for a few seconds, the server
  * may delay it instead: it discards the refusal, waits, and runs the request again. Each delayed
@@ -15,10 +20,10 @@
 #include "store/util/os/entropy.h"
 
 enum {
-    SHARE_BURST = 16,
-    SHARE_PERIOD_S = 3600,
-    RATE_IPV6_PREFIX_BYTES = 8, /* prefix that identifies an IPv6 client */
-    SHARE_IPV6_PREFIX_BYTES = 6,
+    SUBMISSION_BURST = 16,
+    SUBMISSION_PERIOD_S = 3600,
+    RATE_IPV6_PREFIX_BYTES = 8,   /* all addresses of a /64 network count as one client */
+    STRICT_IPV6_PREFIX_BYTES = 6, /* for `share` and `relayed`, a whole /48 does */
     /* Smaller bodies are never refused; the limit on connections bounds their sum. */
     SMALL_BYTES_MAX = 16 * 1024,
     DELAYED_PER_CLIENT_MAX = 8,
@@ -31,7 +36,7 @@ enum fc_err fc_http_limits_start(struct fc_http *http)
     uint64_t count = config->rate_per_second ? config->rate_per_second : FC_HTTP_RATE_DEFAULT;
     struct fc_http_rate_setup rate = {.count = count, .period_s = 1, .burst = 2 * count};
     struct fc_http_rate_setup share = {
-        .count = 1, .period_s = SHARE_PERIOD_S, .burst = SHARE_BURST};
+        .count = 1, .period_s = SUBMISSION_PERIOD_S, .burst = SUBMISSION_BURST};
     struct fc_http_rate_setup relayed = {.count = FC_HTTP_RELAYED_PER_MINUTE_MAX,
                                          .period_s = 60,
                                          .burst = FC_HTTP_RELAYED_BURST_MAX};
@@ -51,6 +56,7 @@ enum fc_err fc_http_limits_start(struct fc_http *http)
     return fc_http_rate_create(&share, &http->share);
 }
 
+/* Applies the limit on all requests. Returns false if it has answered the call with 429. */
 bool fc_http_check_rate(struct fc_http_call *call)
 {
     struct fc_http *http = call->server;
@@ -82,7 +88,7 @@ static bool take_client_token(struct fc_http_call *call, struct fc_http_rate *ra
                               fc_http_address_forwarded(client, &address);
     if (!is_forwarded && address.loopback)
         return true;
-    if (fc_http_rate_take(rate, fc_http_address_network(&address, SHARE_IPV6_PREFIX_BYTES),
+    if (fc_http_rate_take(rate, fc_http_address_network(&address, STRICT_IPV6_PREFIX_BYTES),
                           fc_clock_mono_us())) {
         return true;
     }
@@ -102,6 +108,7 @@ bool fc_http_may_relay(struct fc_http_call *call)
     return false;
 }
 
+/* Applies the limit on submissions. Returns false if it has answered the call with 429. */
 bool fc_http_share(struct fc_http_call *call)
 {
     if (take_client_token(call, call->server->share))
@@ -110,10 +117,11 @@ bool fc_http_share(struct fc_http_call *call)
     fc_http_fail(call, 429, "SHARE",
                  "Rate limit exceeded: this node accepts %d such requests from one IP address, "
                  "then one per hour.",
-                 SHARE_BURST);
+                 SUBMISSION_BURST);
     return false;
 }
 
+/* Hashes the client's IP address. Behind a trusted proxy, that is the forwarded address. */
 static struct fc_hash hash_client_address(const struct fc_http_call *call)
 {
     struct fc_http_address address = {.six = false}, forwarded;
@@ -133,6 +141,7 @@ void fc_http_identify_client(struct fc_http_call *call)
     if (call->claim.account)
         return;
     struct fc_span bearer = fc_bearer(fc_http_header(call, "Authorization"));
+    /* A bearer token is checked now. A session counts only if it has been checked already. */
     const struct fc_caller *caller = bearer.len > 0 ? fc_http_caller(call) : &call->identity.caller;
     call->claim.anonymous = caller->method == FC_CALLER_ANONYMOUS;
     call->claim.caller = call->claim.anonymous ? hash_client_address(call) : caller->id;
@@ -158,6 +167,7 @@ bool fc_http_hold(struct fc_http_call *call, enum fc_memory_use use, size_t byte
         return true;
 
     fc_http_identify_client(call);
+    /* `usage.requests` is the number of bytes already reserved for the request's body. */
     size_t unreserved = size - (use == FC_MEMORY_REQUEST ? call->claim.usage.requests : 0);
     enum fc_err err =
         fc_memory_reserve(call->server->memory, &call->claim, use, unreserved, &limit);
@@ -235,8 +245,10 @@ void fc_http_delay(struct fc_http_call *call, fc_http_handler *retry)
         return;
     }
 
+    /* A wait normally also ends when the replica's log of arrivals passes a given position. This
+     * one must last its full time, so it gets a position that is never reached. */
     struct fc_arrival_mark never = fc_replica_arrival_mark(call->replica);
-    never.index = UINT64_MAX; /* a commit must not end the delay */
+    never.index = UINT64_MAX;
     call->delayed_s += wait_s;
     fc_http_drop_response(call);
     fc_http_keep(call, NULL, NULL); /* discards the handler's state */

@@ -34,7 +34,9 @@ bool fc_http_origin_is_trusted(const struct fc_http_call *call)
         (strncmp(origin, "http:", 5) == 0 && fc_url_is_secure(origin)))
         return true;
 
-    /* The Host header counts only over HTTPS, where a rebound name fails the certificate check. */
+    /* Compare with this server's origin, which is its base URL without the path. Unless public_url
+     * is set, the base URL comes from the Host header. That header is trusted only over HTTPS,
+     * where a rebound name fails the certificate check. Otherwise the listening address is used. */
     size_t len = strlen(fc_http_base(call, base)) - strlen(fc_http_root(call));
     if (call->server->setup.config->public_url[0] || strncmp(base, "https:", 6) == 0)
         return matches(origin, base, len);

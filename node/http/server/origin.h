@@ -7,8 +7,9 @@
 /* Whether http.cors lists this origin explicitly; "*" does not count. */
 bool fc_http_origin_is_listed(const struct fc_http_call *call, const char *origin);
 
-/* Whether the request has no origin, or that of a listed page, of a page on the browser's own
- * machine, or of this server. The check also resists DNS rebinding, where Origin and Host agree. */
+/* Whether the request has no Origin header, or comes from a trusted page: one that http.cors lists,
+ * one on the browser's own machine, or one of this server. It is not enough that Origin matches
+ * Host, because it also does in a DNS rebinding attack. */
 bool fc_http_origin_is_trusted(const struct fc_http_call *call);
 
 #endif

@@ -21,8 +21,9 @@ static bool is_trusted_proxy(const struct fc_config_http *config,
     return false;
 }
 
-/* Reads what a trusted proxy says in the X-Forwarded-* `header` or, without that, in the parameter
- * `name` of the standard Forwarded header. Returns false if there is nothing. */
+/* Reads a value that a proxy has forwarded. It is taken from `header`, such as "X-Forwarded-For".
+ * If that header is absent, it is taken from the parameter `name`, such as "for", of the standard
+ * Forwarded header. Returns false if there is no value, or if the proxy is not trusted. */
 bool fc_http_forwarded(const struct fc_http_call *call, const char *header, const char *name,
                        struct fc_span *value)
 {
@@ -56,6 +57,7 @@ char *fc_http_base(const struct fc_http_call *call, char out[FC_HTTP_BASE_BYTES]
 {
     const char *listen_url = call->server->url, *host_header = fc_http_header(call, "Host");
     const char *public_url = call->server->setup.config->public_url;
+    /* `authority` is set if the request line has an absolute URL. It overrides the Host header. */
     struct fc_span host = call->authority;
     if (host.len == 0)
         host = fc_span_str(host_header ? host_header : "");
@@ -77,7 +79,8 @@ char *fc_http_base(const struct fc_http_call *call, char out[FC_HTTP_BASE_BYTES]
     return out;
 }
 
-/* Accepts only an absolute path of plain segments, so that no response can link to another host. */
+/* Accepts only an absolute path in which no segment is empty or starts with a dot. A prefix such as
+ * "//evil.example" would make the response link to another host. */
 static bool is_valid_prefix(struct fc_span prefix)
 {
     static const char allowed[] =

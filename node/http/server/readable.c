@@ -71,6 +71,7 @@ enum fc_err fc_readable_next_restricted(const struct fc_readable *readable,
         struct fc_hash first;
         enum fc_err err =
             fc_replica_entries(readable->views[i], participant, after, copy_first_key_hash, &first);
+        /* FC_OK means that the callback never ran, so this view has no further entry. */
         if (err == FC_OK || err == FC_E_MISSING)
             continue;
         if (err != FC_E_KNOWN)

@@ -1,16 +1,17 @@
-/* What one caller may read: the public replica and, for a signed-in reader, private views. Handlers
- * get it from fc_http_readable (views.h).
+/* Lookups across everything that one caller may read: the public replica and, for a signed-in
+ * reader, private views. Handlers get a struct fc_readable from fc_http_readable (views.h).
  *
- * The public replica holds a restricted offer only as an encrypted ("outer") entry, under a key
- * that hides the real one. A view is a separate replica that holds the decrypted ("inner") offers
- * under their real keys. */
+ * The public replica holds a restricted offer only as an encrypted ("outer") entry, whose entry key
+ * hides the real one. A private view is a separate replica that holds the decrypted ("inner")
+ * offers under their real entry keys. It is unrelated to a node's view of its peers. A view can lag
+ * behind, so its copy of an offer counts only while the encrypted entry is unchanged. */
 #ifndef FC_NODE_HTTP_SERVER_READABLE_H
 #define FC_NODE_HTTP_SERVER_READABLE_H
 
 #include "store/search/run/query.h"
 
 struct fc_readable {
-    struct fc_replica *replica;
+    struct fc_replica *replica; /* the public replica */
     struct fc_replica *const *views;
     size_t view_count;
 };
@@ -23,6 +24,7 @@ FC_MUST_USE enum fc_err fc_readable_entry(const struct fc_readable *readable,
                                           const struct fc_hash *key_hash, struct fc_buf *entry_buf,
                                           struct fc_entry *entry, struct fc_replica **from);
 
+/* Receives one participant's entry. `from` is the replica that contains it. */
 typedef enum fc_err fc_readable_holder(void *ctx, struct fc_replica *from,
                                        const struct fc_hash *participant,
                                        const struct fc_entry *entry);
@@ -33,8 +35,9 @@ FC_MUST_USE enum fc_err fc_readable_holders(const struct fc_readable *readable,
                                             const struct fc_hash *key_hash,
                                             fc_readable_holder *each, void *ctx);
 
-/* Finds the smallest key hash above `after` that any view has for this participant; `after` may be
- * NULL. Returns FC_E_MISSING if there is none, or the store's errors. */
+/* For listing a participant's restricted offers in order: finds the smallest key hash above `after`
+ * in any view. Pass NULL to get the first. Returns FC_E_MISSING if there is none, or the store's
+ * errors. */
 FC_MUST_USE enum fc_err fc_readable_next_restricted(const struct fc_readable *readable,
                                                     const struct fc_hash *participant,
                                                     const struct fc_hash *after,

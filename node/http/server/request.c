@@ -1,5 +1,8 @@
-/* A handler's access to the request's parameters and to the node's state. The functions are
- * documented in http.h. */
+/* A handler's access to the request and to the node's state. The functions are declared in http.h.
+ *
+ * `call->params` holds the named segments of the path, and `call->fields` the parameters of the
+ * query. The functions that validate a parameter answer the call with 400 if it is invalid, and
+ * then return false. */
 #include <stdio.h>
 #include <string.h>
 
@@ -29,6 +32,7 @@ struct fc_span fc_http_param(const struct fc_http_call *call, const char *name)
     return fc_span(NULL, 0);
 }
 
+/* Finds occurrence number `index`, counted from 0, of a query parameter that may be repeated. */
 bool fc_http_query_at(const struct fc_http_call *call, const char *name, size_t index,
                       struct fc_span *value)
 {
@@ -57,6 +61,7 @@ struct fc_span fc_http_body(const struct fc_http_call *call)
     return fc_buf_span(&call->body);
 }
 
+/* Reads an optional integer parameter. `min` is 0 or 1. */
 static bool query_number(struct fc_http_call *call, const char *name, uint64_t min, uint64_t max,
                          uint64_t *out)
 {
@@ -114,6 +119,7 @@ static void refuse_unknown_parameter(struct fc_http_call *call, struct fc_span n
                  quoted_len, (const char *)name.data, names[0] ? known : "none");
 }
 
+/* Refuses any query parameter that is not in `names`, a list that ends with NULL. */
 bool fc_http_query_only(struct fc_http_call *call, const char *const names[])
 {
     for (size_t i = 0; i < call->field_count; i++) {

@@ -1,8 +1,13 @@
-/* Serving from the response cache. Responses are stored compressed, even if they were sent
- * uncompressed, so that many more fit.
+/* Serving from the response cache, which http.h calls "again". A handler first calls fc_http_again
+ * to look for a cached response. After a miss, the server calls fc_http_again_keep to store the
+ * finished one. Responses are stored compressed, even if they were sent uncompressed, so that many
+ * more fit.
  *
- * `call->again` is the call's cache state: `question` is the cache key, `given` means that the
- * response came from the cache, and `keeps` that it is to be stored. */
+ * `server->answers` is the cache, and `call->answer` is the response's body. `call->again` is the
+ * call's cache state:
+ * - `question` is the cache key;
+ * - `given` means that the response came from the cache;
+ * - `keeps` means that the response is to be stored. */
 #include <string.h>
 
 #include "node/http/server/inside.h"
@@ -16,6 +21,8 @@ static void add_part(struct fc_hasher *hasher, struct fc_span part)
     fc_hasher_add(hasher, part);
 }
 
+/* Hashes everything that the response depends on. That includes the store's commit number, so no
+ * cached response is served after the next commit. */
 static struct fc_hash cache_key(const struct fc_http_call *call)
 {
     const char *language = fc_http_header(call, "Accept-Language");
@@ -71,6 +78,7 @@ bool fc_http_again(struct fc_http_call *call, const char *media_type)
 
     call->again.question = cache_key(call);
     call->again.given = load_cached(call, &body);
+    /* After a miss, the cache decides whether this response is worth storing. */
     call->again.keeps = !call->again.given &&
                         fc_response_cache_record_miss(call->server->answers, &call->again.question);
     if (call->again.given)
@@ -82,7 +90,8 @@ bool fc_http_again(struct fc_http_call *call, const char *media_type)
 /* Prevents caching if the response could still be in the cache when it changes at `until_ms`. */
 void fc_http_again_until(struct fc_http_call *call, uint64_t until_ms)
 {
-    /* Twice the lifetime, because the answer is not cached at once. */
+    /* FC_ANSWER_KEPT_US is the lifetime of a cached response. It is doubled as a margin, because
+     * the response is stored some time after the request began. */
     if (until_ms < fc_http_now_ms(call) + (2ULL * FC_ANSWER_KEPT_US / 1000))
         call->again.keeps = false;
 }
