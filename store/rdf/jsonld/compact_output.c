@@ -44,6 +44,7 @@ void fc_ld_out_append(struct fc_ld_out *array, struct fc_ld_out *item)
 void fc_ld_out_remove(struct fc_ld_out *object, struct fc_span name)
 {
     struct fc_ld_out *member = object->first;
+    /* Empty the object, and then append again the members that stay. */
     object->first = object->last = NULL;
     object->count = 0;
     for (struct fc_ld_out *next; member; member = next) {

@@ -2,16 +2,19 @@
  * "@context", to the "active" context, and gives a new active context. Terms are not copied: each
  * result has only its own terms, and points to the context that it derives from.
  *
+ * There are two arenas. `ld->arena` is cleared after each document, and `ld->shared` is kept.
  * Remote contexts are large and used by many documents, so they are compiled only once, into the
- * shared arena, which outlives a document. A document does not use such a shared context directly,
- * because lookups cache the document's own data in a context. It derives an empty one from it in
- * its own arena, whose `shared_twin` points back. As long as the active context has a twin, the
- * next remote context can be shared too. In ["URL1", "URL2", {...}, "URL3"], the first two are
- * compiled once for all documents; the inline object leaves no twin, so the rest is compiled each
+ * shared arena. A document must not use a shared context directly, because its lookups would leave
+ * pointers to the document in that context's cache. Instead, the document gets a child context in
+ * its own arena, which adds no definitions. The child's `shared_twin` points to the shared context.
+ *
+ * If the active context has a twin, the next remote context is applied to the twin, and that result
+ * is shared too. In ["URL1", "URL2", {...}, "URL3"], the first two are compiled once for all
+ * documents. The inline object gives a context without a twin, so it and URL3 are compiled each
  * time.
  *
  * In lenient mode, fc_ld_warn reports a problem and returns FC_OK; in strict mode it fails.
- * fc_ld_fail fails in both. */
+ * fc_ld_fail fails in both. fc_ld_spend charges "steps" to the document's work budget. */
 
 #include "store/rdf/graph/iri.h"
 #include "store/rdf/jsonld/reader.h"
@@ -32,7 +35,9 @@ struct remote_chain {
 /* The parameters of context processing. */
 struct params {
     struct fc_span base_url;
-    unsigned flags;                    /* FC_LD_OVERRIDE, FC_LD_NO_PROPAGATE */
+    /* FC_LD_OVERRIDE allows protected terms to be redefined. FC_LD_NO_PROPAGATE limits the result
+     * to the current node, so that nested nodes do not inherit it. */
+    unsigned flags;
     bool validate_only;                /* a term's scoped context is being checked, not used */
     const struct remote_chain *remote; /* NULL outside remote contexts */
 };
@@ -41,6 +46,7 @@ static enum fc_err apply_context(struct fc_ld *ld, struct fc_ld_context *active,
                                  const struct fc_json_view *local, const struct params *params,
                                  struct fc_ld_context **result);
 
+/* Creates a context that inherits everything from `from`. */
 static enum fc_err derive_context(struct fc_ld *ld, struct fc_ld_context *from,
                                   struct fc_ld_context **out)
 {
@@ -52,15 +58,15 @@ static enum fc_err derive_context(struct fc_ld *ld, struct fc_ld_context *from,
 }
 
 /* Resolves a reference against `base`. The result is in the current arena. */
-static enum fc_err resolve(struct fc_ld *ld, struct fc_span base, struct fc_span text,
-                           struct fc_span *out)
+static enum fc_err resolve_iri(struct fc_ld *ld, struct fc_span base, struct fc_span text,
+                               struct fc_span *out)
 {
     fc_buf_clear(&ld->buf);
     fc_iri_resolve(base, text, &ld->buf);
     enum fc_err err = fc_buf_check(&ld->buf);
     if (err != FC_OK)
         return err;
-    return fc_ld_concat(ld, fc_buf_span(&ld->buf), fc_span("", 0), out);
+    return fc_ld_concat(ld, fc_buf_span(&ld->buf), fc_span("", 0), out); /* copies it */
 }
 
 /* Returns the shared context that `active` equals, or NULL. Nothing is returned while we are
@@ -161,7 +167,7 @@ static enum fc_err apply_remote(struct fc_ld *ld, struct fc_ld_context *active,
         return fc_ld_fail(ld, FC_LD_LOADING_DOCUMENT, local->text, local->at,
                           "the context URL is relative: specify --base");
 
-    enum fc_err err = resolve(ld, params->base_url, local->text, &link.url);
+    enum fc_err err = resolve_iri(ld, params->base_url, local->text, &link.url);
     *result = active;
 
     /* A scoped context may refer to the context that defines it, so validation just stops at a
@@ -182,10 +188,12 @@ static enum fc_err apply_remote(struct fc_ld *ld, struct fc_ld_context *active,
 
     if (err == FC_OK)
         err = fc_ld_load_remote(ld, link.url, local, &document);
+    /* An unknown URL has been reported by fc_ld_load_remote, and leaves the context unchanged. */
     if (err != FC_OK || document->missing)
         return err;
     if (!document->context) {
         static const char text[] = "the document at this URL is not a context";
+        /* Record the error for strict mode. Lenient mode clears it again, and only warns. */
         err = fc_ld_fail(ld, FC_LD_REMOTE_CONTEXT, local->text, local->at, text);
         return skip_remote_context(ld, local, err, text);
     }
@@ -201,7 +209,8 @@ static enum fc_err apply_remote(struct fc_ld *ld, struct fc_ld_context *active,
                                "this context has errors: the document is read without it");
 }
 
-/* Sorts a context's entries into `settings` and terms, which are marked as pending. Later entries
+/* Sorts the members of `local` into settings and terms. Each term gets a "symbol", a row in the
+ * context's table of names, which holds its JSON until define_all compiles it. Later members
  * replace earlier ones. */
 static enum fc_err collect_entries(struct fc_ld *ld, struct fc_ld_context *context,
                                    const struct fc_json_view *local, struct settings *settings)
@@ -228,6 +237,7 @@ static enum fc_err collect_entries(struct fc_ld *ld, struct fc_ld_context *conte
     return err;
 }
 
+/* Loads the context that "@import" names, and collects its entries. */
 static enum fc_err import_context(struct fc_ld *ld, struct fc_ld_context *context,
                                   const struct fc_json_view *reference, const struct params *params,
                                   struct settings *settings)
@@ -237,7 +247,7 @@ static enum fc_err import_context(struct fc_ld *ld, struct fc_ld_context *contex
         return fc_ld_warn(ld, FC_LD_IMPORT_VALUE, reference->name, reference->at,
                           "not a URL: ignored");
     struct fc_span url;
-    enum fc_err err = resolve(ld, params->base_url, reference->text, &url);
+    enum fc_err err = resolve_iri(ld, params->base_url, reference->text, &url);
     if (err == FC_OK)
         err = fc_ld_load_remote(ld, url, reference, &document);
     if (err != FC_OK || document->missing)
@@ -270,7 +280,7 @@ static enum fc_err set_base(struct fc_ld *ld, struct fc_ld_context *context,
         return fc_ld_warn(ld, FC_LD_BASE_IRI, base->name, base->at,
                           is_string ? "relative, and there is no base IRI: ignored"
                                     : "expected an IRI or null: ignored");
-    return resolve(ld, context->base, base->text, &context->base);
+    return resolve_iri(ld, context->base, base->text, &context->base);
 }
 
 static enum fc_err set_vocab(struct fc_ld *ld, struct fc_ld_context *context,
@@ -281,6 +291,9 @@ static enum fc_err set_vocab(struct fc_ld *ld, struct fc_ld_context *context,
         context->vocab = fc_span(NULL, 0);
         return FC_OK;
     }
+
+    /* JSON-LD 1.0 requires an absolute IRI or a blank node id. JSON-LD 1.1 also allows a term, a
+     * compact IRI or a relative reference. */
     bool usable = vocab->kind == FC_JSON_TEXT, relative = false;
     if (usable && ld->options.mode_1_0 && !fc_ld_is_iri(vocab->text) &&
         !fc_ld_is_blank(vocab->text))
@@ -304,9 +317,9 @@ static enum fc_err set_vocab(struct fc_ld *ld, struct fc_ld_context *context,
     return FC_OK;
 }
 
-static enum fc_err set_language(struct fc_ld *ld, struct fc_ld_context *context,
-                                const struct fc_json_view *language,
-                                const struct fc_json_view *direction)
+static enum fc_err set_language_and_direction(struct fc_ld *ld, struct fc_ld_context *context,
+                                              const struct fc_json_view *language,
+                                              const struct fc_json_view *direction)
 {
     enum fc_err err = FC_OK;
     if (language && language->kind == FC_JSON_TEXT)
@@ -372,8 +385,8 @@ static enum fc_err apply_settings(struct fc_ld *ld, struct fc_ld_context *contex
     if (err == FC_OK && settings->by_keyword[FC_LD_AT_VOCAB])
         err = set_vocab(ld, context, settings->by_keyword[FC_LD_AT_VOCAB]);
     if (err == FC_OK)
-        err = set_language(ld, context, settings->by_keyword[FC_LD_AT_LANGUAGE],
-                           settings->by_keyword[FC_LD_AT_DIRECTION]);
+        err = set_language_and_direction(ld, context, settings->by_keyword[FC_LD_AT_LANGUAGE],
+                                         settings->by_keyword[FC_LD_AT_DIRECTION]);
     return err;
 }
 
@@ -392,8 +405,9 @@ static enum fc_err define_all(struct fc_ld *ld, const struct fc_ld_local *target
     return err;
 }
 
-/* Validates the scoped contexts of the new terms, so that errors are reported even before they are
- * used. */
+/* A term's definition may carry a "scoped" context, which is applied only where the term is used.
+ * This applies each one once and discards the result, so that its errors are reported even if the
+ * term is never used. */
 static enum fc_err check_scoped(struct fc_ld *ld, struct fc_ld_context *context,
                                 const struct params *params)
 {
@@ -405,6 +419,8 @@ static enum fc_err check_scoped(struct fc_ld *ld, struct fc_ld_context *context,
     for (uint32_t i = 0; i < context->symbols.index.count && err == FC_OK; i++) {
         const struct fc_ld_symbol *symbol = context->symbols.items[i];
         struct fc_ld_context *unused;
+        /* A symbol without an `entry` was only looked up here, and is defined elsewhere or not at
+         * all. */
         if (!symbol->entry || !symbol->term || !symbol->term->context)
             continue;
         err = apply_context(ld, context, symbol->term->context, &inner, &unused);
@@ -421,11 +437,11 @@ static enum fc_err apply_object(struct fc_ld *ld, struct fc_ld_context *active,
                                 struct fc_ld_context **result)
 {
     struct settings settings = {{0}};
-    const struct fc_json_view *imported = fc_json_view_get(local, "@import");
+    const struct fc_json_view *import_url = fc_json_view_get(local, "@import");
     enum fc_err err = derive_context(ld, active, result);
     struct fc_ld_context *context = *result;
-    if (err == FC_OK && imported && !ld->options.mode_1_0)
-        err = import_context(ld, context, imported, params, &settings);
+    if (err == FC_OK && import_url && !ld->options.mode_1_0)
+        err = import_context(ld, context, import_url, params, &settings);
     if (err == FC_OK)
         err = collect_entries(ld, context, local, &settings);
     if (params->remote)
@@ -524,7 +540,7 @@ enum fc_err fc_ld_context_apply(struct fc_ld *ld, struct fc_ld_context *active,
     struct params params = {.base_url = base_url, .flags = flags};
     enum fc_err err = apply_context(ld, active, local, &params, result);
     if (err == FC_OK && *result != active)
-        (*result)->ready = true;
+        (*result)->ready = true; /* complete, so lookups may now be cached in it */
     return err;
 }
 

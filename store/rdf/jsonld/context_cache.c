@@ -1,6 +1,10 @@
-/* Context processing in lossless mode. Every context lives in the shared arena and remembers the
- * results of applying others to it. A scoped context is recognised by its pointer, and one embedded
- * in a document by its JSON text. */
+/* The context cache of lossless mode (lossless.h). Documents often repeat the same contexts, so
+ * each active context keeps a list of the contexts that were applied to it, with the results. All
+ * of this lives in the reader's shared arena, which outlives a document.
+ *
+ * Two kinds of context are applied. A "scoped" context is part of a term's definition. It is
+ * already in the shared arena, so its address identifies it. An "embedded" context is an "@context"
+ * in the document, and is identified by its JSON text. */
 #include "store/rdf/jsonld/lossless.h"
 #include "store/rdf/jsonld/reader.h"
 
@@ -8,9 +12,9 @@
  * key. */
 struct fc_ld_cached {
     struct fc_ld_cached *next;
-    const struct fc_json_view *local; /* in the shared arena */
+    const struct fc_json_view *local; /* the applied context, as parsed JSON */
     struct fc_span source;            /* the text of an embedded context; empty for a scoped one */
-    unsigned flags;
+    unsigned flags;                   /* for fc_ld_context_apply */
     struct fc_ld_context *result;
     const struct fc_ld_name *unknown; /* the remote contexts that could not be loaded for it */
 };
@@ -33,7 +37,7 @@ static enum fc_err copy_view(struct fc_ld *ld, const struct fc_json_view *from,
         return fc_ld_no_memory(ld);
     *to = *from;
     to->next = NULL;
-    to->at = NULL;
+    to->at = NULL; /* the copy has no position in a document */
     enum fc_err err = copy_text(ld, &to->name);
     to->name.len = from->name.len;
     if (from->kind == FC_JSON_ARRAY || from->kind == FC_JSON_OBJECT) {
@@ -53,8 +57,9 @@ static enum fc_err copy_view(struct fc_ld *ld, const struct fc_json_view *from,
     return err;
 }
 
-/* Applies `key->local` to `active`, and puts the result first in its cache. `term` is the owner of
- * a scoped context. It is NULL for an embedded one, which is copied to outlive the document. */
+/* Applies `key->local` to `active`, and puts the result at the head of the list `active->cached`.
+ * For a scoped context, `term` is the term that carries it. For an embedded context, `term` is
+ * NULL, and the JSON is copied so that it outlives the document. */
 static enum fc_err add_to_cache(struct fc_ld *ld, struct fc_ld_context *active,
                                 const struct fc_ld_cached *key, const struct fc_ld_term *term)
 {
@@ -72,6 +77,7 @@ static enum fc_err add_to_cache(struct fc_ld *ld, struct fc_ld_context *active,
         }
     }
 
+    /* While the context is applied, this list collects the URLs that cannot be loaded. */
     ld->cache.unknown = NULL;
     if (err == FC_OK) {
         const struct fc_span base_url = term ? term->base_url : fc_span("", 0);
@@ -108,6 +114,8 @@ static enum fc_err apply_cached(struct fc_ld *ld, const struct fc_ld_cached *key
 {
     enum { COMPARED_BYTES_PER_STEP = 256, REPORTED_BYTES_PER_STEP = 64 };
     const struct fc_ld_cached *cached = (*context)->cached;
+    /* The search is charged to the document's work budget. Only texts of equal length have their
+     * bytes compared. */
     uint64_t steps = 1;
     for (; cached && !matches(cached, key); cached = cached->next) {
         steps++;
@@ -116,10 +124,11 @@ static enum fc_err apply_cached(struct fc_ld *ld, const struct fc_ld_cached *key
     }
     enum fc_err err = fc_ld_spend(ld, steps);
     if (err == FC_OK && !cached) {
+        /* Between these two calls, allocations come from the shared arena. */
         const struct fc_ld_cache_mark saved = fc_ld_cache_enter(ld);
         err = add_to_cache(ld, *context, key, term);
         fc_ld_cache_leave(ld, saved);
-        cached = (*context)->cached;
+        cached = (*context)->cached; /* the entry just added */
     }
     if (err != FC_OK || !cached)
         return err;
@@ -145,6 +154,7 @@ enum fc_err fc_ld_cache_apply_embedded(struct fc_ld *ld, const struct fc_json_vi
                                        struct fc_ld_context **context)
 {
     struct fc_json_view single;
+    /* The caller's callback sees every "@context", even if contexts are ignored. */
     enum fc_err err = ld->lossless->context(ld->lossless->ctx, local);
     for (const struct fc_json_view *item = fc_ld_as_list(local, &single);
          item && err == FC_OK && !ld->lossless->ignore_contexts; item = item->next) {

@@ -17,8 +17,9 @@
 static enum fc_err expand_members(struct fc_ld_object *object, const struct fc_ld_place *place,
                                   const struct fc_json_view *element);
 
-/* Expands the value of @graph, or of @included if `under` is FC_LD_UNDER_NOTHING, and appends it to
- * `items`. */
+/* Expands the value of @graph or @included, and appends the results to `items`. `under` is
+ * FC_LD_UNDER_GRAPH for @graph. It is FC_LD_UNDER_NOTHING for @included, whose contents are read
+ * like the top level of a document, and must all be nodes. */
 static enum fc_err expand_nodes(struct fc_ld_object *object, enum fc_ld_under under,
                                 const struct fc_json_view *member, struct fc_ld_items *items)
 {
@@ -40,6 +41,7 @@ static enum fc_err expand_nodes(struct fc_ld_object *object, enum fc_ld_under un
     return err;
 }
 
+/* Expands the value of @list or @set into `object->contents`. */
 static enum fc_err expand_list_or_set(struct fc_ld_object *object, const struct fc_ld_place *place,
                                       const struct fc_json_view *member, bool is_list)
 {
@@ -57,6 +59,8 @@ static enum fc_err expand_list_or_set(struct fc_ld_object *object, const struct 
     return fc_ld_expand_element(object->ld, &inner, member, &object->contents);
 }
 
+/* Expands the object under @reverse as if it were a node, and then moves that node's properties to
+ * `object`, with their direction reversed. */
 static enum fc_err expand_reverse(struct fc_ld_object *object, const struct fc_json_view *member)
 {
     struct fc_ld_place place = {.under = FC_LD_UNDER_REVERSE, .context = object->context};
@@ -71,11 +75,11 @@ static enum fc_err expand_reverse(struct fc_ld_object *object, const struct fc_j
     /* A property that is reversed twice is an ordinary one. */
     for (const struct fc_ld_property *property = inner->reverse ? inner->reverse->first : NULL;
          property && err == FC_OK; property = property->next) {
-        struct fc_ld_property *own;
+        struct fc_ld_property *forward;
         err = fc_ld_ensure_property(object->ld, &object->node.properties, property->iri,
-                                    property->hash, property->at, &own);
+                                    property->hash, property->at, &forward);
         if (err == FC_OK)
-            fc_ld_append_all(&own->items, property->items);
+            fc_ld_append_all(&forward->items, property->items);
     }
     for (const struct fc_ld_property *property = inner->properties.first; property && err == FC_OK;
          property = property->next)
@@ -84,6 +88,8 @@ static enum fc_err expand_reverse(struct fc_ld_object *object, const struct fc_j
     return err;
 }
 
+/* Expands a member whose key is `keyword` or an alias of it, and records the keyword in
+ * `object->keywords`. */
 static enum fc_err expand_keyword(struct fc_ld_object *object, const struct fc_ld_place *place,
                                   const struct fc_json_view *member, enum fc_ld_keyword keyword)
 {
@@ -96,6 +102,7 @@ static enum fc_err expand_keyword(struct fc_ld_object *object, const struct fc_l
     if (repeated)
         return fc_ld_object_warn(object, FC_LD_COLLIDING_KEYWORDS, member,
                                  "this keyword is already present under another name: ignored");
+    /* JSON-LD 1.0 does not have these two keywords, and ignores them. */
     if (object->ld->options.mode_1_0 &&
         (keyword == FC_LD_AT_INCLUDED || keyword == FC_LD_AT_DIRECTION))
         return FC_OK;
@@ -108,6 +115,7 @@ static enum fc_err expand_keyword(struct fc_ld_object *object, const struct fc_l
     if (keyword == FC_LD_AT_LIST || keyword == FC_LD_AT_SET)
         return expand_list_or_set(object, place, member, keyword == FC_LD_AT_LIST);
 
+    /* keywords.c handles @id, @type, @value, @language, @direction and @index. */
     bool handled;
     enum fc_err err = fc_ld_object_expand_keyword(object, keyword, member, &handled);
     if (handled)
@@ -130,17 +138,18 @@ static enum fc_err expand_map(struct fc_ld_object *object, const struct fc_json_
     for (const struct fc_json_view *member = map->first; member && err == FC_OK;
          member = member->next) {
         struct fc_ld_context *context = object->context;
-        const struct fc_ld_place here = {.under = FC_LD_UNDER_KEY,
-                                         .context = context,
-                                         .key = map,
-                                         .term = term,
-                                         .from_map = true};
+        const struct fc_ld_place map_place = {.under = FC_LD_UNDER_KEY,
+                                              .context = context,
+                                              .key = map,
+                                              .term = term,
+                                              .from_map = true};
         struct fc_ld_place place;
-        struct fc_ld_result within = {0};
+        struct fc_ld_result expanded = {0};
         struct fc_ld_symbol *symbol;
 
-        /* In a type map the key is a type, so its scoped context replaces that of the enclosing
-         * node's types. */
+        /* A type's definition may carry a "scoped" context for nodes of that type. In a type map,
+         * the key is the type of the nested nodes. So go back to the context before the enclosing
+         * node's types (`previous`), and apply the key's scoped context to that. */
         if ((term->container & FC_LD_BIT(FC_LD_AT_TYPE)) && context->previous)
             context = context->previous;
         err = fc_ld_ensure_symbol(object->ld, context, member->name, member->hash, &symbol);
@@ -150,11 +159,11 @@ static enum fc_err expand_map(struct fc_ld_object *object, const struct fc_json_
                 fc_ld_apply_scope(object->ld, context, symbol->term, FC_LD_NO_PROPAGATE, &context);
 
         if (err == FC_OK)
-            err = fc_ld_place_with_context(object->ld, &here, context, &place);
+            err = fc_ld_place_with_context(object->ld, &map_place, context, &place);
         if (err == FC_OK)
-            err = fc_ld_expand_element(object->ld, &place, member, &within);
+            err = fc_ld_expand_element(object->ld, &place, member, &expanded);
 
-        for (struct fc_ld_item *item = within.items.first, *next; item && err == FC_OK;
+        for (struct fc_ld_item *item = expanded.items.first, *next; item && err == FC_OK;
              item = next) {
             next = item->next;
             item->next = NULL;
@@ -170,6 +179,7 @@ static bool is_language_map(const struct fc_ld_object *object, const struct fc_j
 {
     if (member->kind != FC_JSON_OBJECT)
         return false;
+    /* `true` says that the term declares the map, so its keys need not be known languages. */
     if (object->ld->lossless)
         return fc_ld_guess_language_map(object->ld, object->context, member, true);
     return fc_ld_is_language_map(object->ld, member);
@@ -179,12 +189,12 @@ enum fc_err fc_ld_object_expand_member(struct fc_ld_object *object,
                                        const struct fc_json_view *member,
                                        const struct fc_ld_term *term, struct fc_ld_result *out)
 {
-    static const unsigned maps =
+    static const unsigned map_containers =
         FC_LD_BIT(FC_LD_AT_INDEX) | FC_LD_BIT(FC_LD_AT_ID) | FC_LD_BIT(FC_LD_AT_TYPE);
     struct fc_ld_place place = {
         .under = FC_LD_UNDER_KEY, .context = object->context, .key = member, .term = term};
-    unsigned container = term ? term->container : 0, list = FC_LD_BIT(FC_LD_AT_LIST);
-    unsigned graph = FC_LD_BIT(FC_LD_AT_GRAPH);
+    unsigned container = term ? term->container : 0, list_bit = FC_LD_BIT(FC_LD_AT_LIST);
+    unsigned graph_bit = FC_LD_BIT(FC_LD_AT_GRAPH);
     if (term && term->type.keyword == FC_LD_AT_JSON)
         return fc_ld_result_json(object->ld, member, out);
     if ((container & FC_LD_BIT(FC_LD_AT_LANGUAGE)) && is_language_map(object, member)) {
@@ -193,7 +203,7 @@ enum fc_err fc_ld_object_expand_member(struct fc_ld_object *object,
     }
 
     enum fc_err err;
-    if ((container & maps) && member->kind == FC_JSON_OBJECT)
+    if ((container & map_containers) && member->kind == FC_JSON_OBJECT)
         err = expand_map(object, member, term, out);
     else
         err = fc_ld_expand_element(object->ld, &place, member, out);
@@ -202,9 +212,9 @@ enum fc_err fc_ld_object_expand_member(struct fc_ld_object *object,
      * makes each value a graph; for a map, expand_map has done that. */
     const struct fc_ld_item *first = out->items.first;
     bool is_list = first && first->kind == FC_LD_LIST && !out->is_array;
-    if (err == FC_OK && !out->is_null && (container & list) && !is_list)
+    if (err == FC_OK && !out->is_null && (container & list_bit) && !is_list)
         err = fc_ld_result_wrap(object->ld, FC_LD_LIST, member->at, out);
-    if (err == FC_OK && (container & graph) && !(container & maps))
+    if (err == FC_OK && (container & graph_bit) && !(container & map_containers))
         err = fc_ld_result_wrap(object->ld, FC_LD_NODE, member->at, out);
     return err;
 }
@@ -250,18 +260,21 @@ static enum fc_err expand_member_losslessly(struct fc_ld_object *object,
     if (!keyword)
         return expand_undefined(object, member);
 
+    /* An array or object under @value is valid only in a JSON literal. Otherwise it is read like
+     * @set, so that the values in it are kept. */
     const bool is_scalar = member->kind != FC_JSON_ARRAY && member->kind != FC_JSON_OBJECT;
     enum fc_err err = FC_OK;
     if (keyword == FC_LD_AT_VALUE && !is_scalar) {
         bool is_json = false;
         err = fc_ld_object_is_json(object, &is_json);
         if (!is_json)
-            keyword = FC_LD_AT_SET; /* several values in one value object */
+            keyword = FC_LD_AT_SET;
     }
     if (err == FC_OK)
         err = expand_keyword(object, place, member, keyword);
+    /* An `id` without `has_id` tells the caller that the id came from an undefined key "id". */
     if (symbol->guessed_keyword == FC_LD_AT_ID)
-        object->node.has_id = false; /* marks the id as guessed: see lossless.h */
+        object->node.has_id = false;
     return err;
 }
 
@@ -291,7 +304,8 @@ enum fc_err fc_ld_object_skip_undefined(struct fc_ld_object *object,
     return err;
 }
 
-/* Expands one member, except that for @nest it only sets `*has_nest`: those come last. */
+/* Expands one member. "@context" is skipped, because it has already been applied. For @nest, this
+ * only sets `*has_nest`, and expand_members handles it in a second pass. */
 static enum fc_err expand_member(struct fc_ld_object *object, const struct fc_ld_place *place,
                                  const struct fc_json_view *member, bool *has_nest)
 {
@@ -331,11 +345,11 @@ static enum fc_err has_value_key(const struct fc_ld_object *object,
 static enum fc_err expand_nest(struct fc_ld_object *object, const struct fc_json_view *member,
                                const struct fc_ld_term *term)
 {
-    struct fc_ld_context *before = object->context;
+    struct fc_ld_context *saved_context = object->context;
     struct fc_json_view single;
     enum fc_err err = FC_OK;
     if (term && term->context)
-        err = fc_ld_apply_scope(object->ld, before, term, FC_LD_OVERRIDE, &object->context);
+        err = fc_ld_apply_scope(object->ld, saved_context, term, FC_LD_OVERRIDE, &object->context);
     struct fc_ld_place place = {
         .under = FC_LD_UNDER_KEY, .context = object->context, .key = member, .term = term};
     for (const struct fc_json_view *entry = fc_ld_as_list(member, &single); entry && err == FC_OK;
@@ -351,7 +365,7 @@ static enum fc_err expand_nest(struct fc_ld_object *object, const struct fc_json
         else
             err = expand_members(object, &place, entry);
     }
-    object->context = before;
+    object->context = saved_context;
     return err;
 }
 
@@ -385,6 +399,7 @@ static enum fc_err expand_scalar(struct fc_ld *ld, const struct fc_ld_place *pla
                           "a value outside any property is not an object: ignored");
     }
 
+    /* The term's scoped context may redefine the term itself, so the key is looked up again. */
     enum fc_err err = FC_OK;
     if (place->term && place->term->context)
         err = fc_ld_apply_scope(ld, context, place->term, FC_LD_OVERRIDE, &context);
@@ -445,15 +460,15 @@ static enum fc_err expand_simple(struct fc_ld *ld, const struct fc_ld_place *pla
                                  const struct fc_json_view *element, struct fc_ld_item **item)
 {
     const struct fc_json_view *first = element->first;
-    const bool reference = fc_ld_is_simple_reference(place->term, element);
+    const bool is_reference = fc_ld_is_simple_reference(place->term, element);
     *item = NULL;
-    if (!reference && !fc_ld_is_simple_string(place->term, element))
+    if (!is_reference && !fc_ld_is_simple_string(place->term, element))
         return FC_OK;
 
-    *item = fc_ld_new_item(ld, reference ? FC_LD_NODE : FC_LD_VALUE, element->at);
+    *item = fc_ld_new_item(ld, is_reference ? FC_LD_NODE : FC_LD_VALUE, element->at);
     if (!*item)
         return fc_ld_no_memory(ld);
-    if (!reference) {
+    if (!is_reference) {
         (*item)->value = first;
         (*item)->language = first->next->text;
         return FC_OK;
@@ -469,6 +484,8 @@ static enum fc_err expand_simple(struct fc_ld *ld, const struct fc_ld_place *pla
 static enum fc_err expand_object(struct fc_ld *ld, const struct fc_ld_place *place,
                                  const struct fc_json_view *element, struct fc_ld_result *out)
 {
+    /* Lossless mode first tries two special forms of a property's value: the simple objects above,
+     * and a language map such as {"de": "Haus"} that no term declares. */
     if (ld->lossless && place->under == FC_LD_UNDER_KEY) {
         struct fc_ld_item *item;
         enum fc_err err = expand_simple(ld, place, element, &item);
