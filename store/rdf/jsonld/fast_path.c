@@ -1,39 +1,44 @@
 /* Fast path from JSON-LD to RDF: emits statements directly from the JSON, without building the
  * expanded form. It handles "plain" nodes, which have only a context, an id, types and ordinary
  * properties; most nodes do. Lists, maps and all other objects are expanded normally (expand.c) and
- * then emitted. Both paths give the same statements in the same order. */
+ * then emitted. Both paths give the same statements in the same order.
+ *
+ * A struct fc_ld_part is a subject, predicate or object. A value's "place" is the key that it
+ * stands under, with the active context. A key's "symbol" holds its definition (`term`) and the IRI
+ * or keyword that it expands to. */
 #include "store/rdf/jsonld/object.h"
 #include "store/rdf/jsonld/reader.h"
 
 enum { MEMBERS_MAX = 64 }; /* of a plain node */
 
 /* The subject and property that lead to a value. Both are NULL for a top-level value. */
-struct link {
+struct parent_link {
     const struct fc_ld_part *s, *p;
 };
 
-static enum fc_err emit_value(const struct fc_ld_emitter *emitter, const struct link *from,
+static enum fc_err emit_value(const struct fc_ld_emitter *emitter, const struct parent_link *parent,
                               const struct fc_ld_place *place, const struct fc_json_view *value);
 
-static enum fc_err emit_items(const struct fc_ld_emitter *emitter, const struct link *from,
+static enum fc_err emit_items(const struct fc_ld_emitter *emitter, const struct parent_link *parent,
                               const struct fc_ld_items *items)
 {
-    if (from->p)
-        return fc_ld_emit_values(emitter, from->s, from->p, items);
+    if (parent->p)
+        return fc_ld_emit_values(emitter, parent->s, parent->p, items);
     return fc_ld_emit_nodes(emitter, items);
 }
 
 /* The expanded keys of an object, in order. */
 struct keys {
     struct fc_ld_symbol *symbols[MEMBERS_MAX];
-    /* It has only @context, @id, @type, forward properties and undefined keys, none of them
-     * twice. */
+    /* The object has only @context, @id, @type, forward properties and undefined keys, and no
+     * keyword or property occurs twice. */
     bool is_plain_node;
 };
 
-/* Whether the key at `index` may be the same property as an earlier key. Their values would have to
- * be emitted together. `*seen` is a 64-bit Bloom filter of the earlier hashes. */
-static bool is_repeated(const struct keys *keys, size_t index, uint64_t *seen)
+/* Returns true if the key at `index` may be the same property as an earlier key, in which case
+ * their values would have to be emitted together. Also records the key in `*seen`, a 64-bit Bloom
+ * filter of the hashes so far, which saves most searches. */
+static bool check_and_record_key(const struct keys *keys, size_t index, uint64_t *seen)
 {
     uint32_t hash = keys->symbols[index]->iri_hash;
     const uint64_t bit = 1ull << (hash % 64);
@@ -66,7 +71,7 @@ static enum fc_err expand_keys(const struct fc_ld_object *object, struct keys *k
             keys->is_plain_node = allowed & FC_LD_BIT(symbol->iri.keyword);
         else if (symbol->is_property)
             keys->is_plain_node =
-                !is_repeated(keys, i, &seen) && !(symbol->term && symbol->term->reverse);
+                !check_and_record_key(keys, i, &seen) && !(symbol->term && symbol->term->reverse);
         allowed &= ~FC_LD_BIT(symbol->iri.keyword); /* each keyword only once */
     }
     return err;
@@ -87,7 +92,7 @@ static enum fc_err emit_property(const struct fc_ld_emitter *emitter,
                                  const struct fc_json_view *member, struct fc_ld_symbol *symbol)
 {
     struct fc_ld_part predicate;
-    const struct link from = {subject, &predicate};
+    const struct parent_link parent = {subject, &predicate};
     struct fc_ld_result result;
     fc_ld_part_from_id(&predicate, symbol->iri.text, member->at, &symbol->cache_slot);
     if (can_emit_directly(member, symbol->term)) {
@@ -95,12 +100,12 @@ static enum fc_err emit_property(const struct fc_ld_emitter *emitter,
                                           .context = object->context,
                                           .key = member,
                                           .term = symbol->term};
-        return emit_value(emitter, &from, &place, member);
+        return emit_value(emitter, &parent, &place, member);
     }
     enum fc_err err = fc_ld_object_expand_member(object, member, symbol->term, &result);
     if (err != FC_OK)
         return err;
-    return emit_items(emitter, &from, &result.items);
+    return emit_items(emitter, &parent, &result.items);
 }
 
 /* Processes the node's own keywords and the values of undefined keys. */
@@ -119,29 +124,32 @@ static enum fc_err expand_non_properties(struct fc_ld_object *object, const stru
     return err;
 }
 
-static enum fc_err emit_plain_node(const struct fc_ld_emitter *emitter, const struct link *from,
-                                   struct fc_ld_object *object, const struct keys *keys)
+static enum fc_err emit_plain_node(const struct fc_ld_emitter *emitter,
+                                   const struct parent_link *parent, struct fc_ld_object *object,
+                                   const struct keys *keys)
 {
     struct fc_ld_part subject;
-    uint32_t cache_slot;
+    uint32_t cache_slot; /* the callback may keep its own id for the subject here */
     const struct fc_json_view *member = object->element->first;
     enum fc_err err = expand_non_properties(object, keys);
     if (err == FC_OK)
         err = fc_ld_part_from_node(object->ld, &object->node, &cache_slot, &subject);
-    if (err == FC_OK && from->p)
-        err = fc_ld_emit(emitter, from->s, from->p, &subject);
+    if (err == FC_OK && parent->p)
+        err = fc_ld_emit(emitter, parent->s, parent->p, &subject);
     if (err == FC_OK)
         err = fc_ld_emit_types(emitter, &subject, &object->node);
     for (size_t i = 0; member && err == FC_OK; member = member->next, i++)
         if (keys->symbols[i]->is_property)
             err = emit_property(emitter, &subject, object, member, keys->symbols[i]);
+    /* These are documents that expand_non_properties found under undefined keys. */
     if (err == FC_OK)
         err = fc_ld_emit_nodes(emitter, &object->node.included);
     return err;
 }
 
-static enum fc_err emit_object(const struct fc_ld_emitter *emitter, const struct link *from,
-                               const struct fc_ld_place *place, const struct fc_json_view *element)
+static enum fc_err emit_object(const struct fc_ld_emitter *emitter,
+                               const struct parent_link *parent, const struct fc_ld_place *place,
+                               const struct fc_json_view *element)
 {
     struct fc_ld_object object = {
         .ld = emitter->ld, .element = element, .key = place->key, .node.at = element->at};
@@ -151,28 +159,30 @@ static enum fc_err emit_object(const struct fc_ld_emitter *emitter, const struct
     if (err == FC_OK)
         err = expand_keys(&object, &keys);
     if (err == FC_OK && keys.is_plain_node)
-        return emit_plain_node(emitter, from, &object, &keys);
+        return emit_plain_node(emitter, parent, &object, &keys);
 
     if (err == FC_OK)
         err = fc_ld_object_expand(&object, place, &result);
+    /* A top-level object with only @graph stands for the nodes in it. */
     if (err == FC_OK && place->under == FC_LD_UNDER_NOTHING)
         result.items = fc_ld_unwrap_graph(&result);
     if (err != FC_OK)
         return err;
-    return emit_items(emitter, from, &result.items);
+    return emit_items(emitter, parent, &result.items);
 }
 
-static enum fc_err emit_scalar(const struct fc_ld_emitter *emitter, const struct link *from,
-                               const struct fc_ld_place *place, const struct fc_json_view *value)
+static enum fc_err emit_scalar(const struct fc_ld_emitter *emitter,
+                               const struct parent_link *parent, const struct fc_ld_place *place,
+                               const struct fc_json_view *value)
 {
     struct fc_ld_result result;
     /* A scalar outside any property, or under a term with a scoped context, needs the general
      * path. */
-    if (!from->p || (place->term && place->term->context)) {
+    if (!parent->p || (place->term && place->term->context)) {
         enum fc_err err = fc_ld_expand_element(emitter->ld, place, value, &result);
         if (err != FC_OK)
             return err;
-        return emit_items(emitter, from, &result.items);
+        return emit_items(emitter, parent, &result.items);
     }
 
     if (fc_ld_is_coerced_to_id(place->term, value)) {
@@ -183,32 +193,32 @@ static enum fc_err emit_scalar(const struct fc_ld_emitter *emitter, const struct
         fc_ld_part_from_id(&node, iri, value->at, NULL);
         if (err != FC_OK)
             return err;
-        return fc_ld_emit(emitter, from->s, from->p, &node);
+        return fc_ld_emit(emitter, parent->s, parent->p, &node);
     }
 
     struct fc_ld_item item;
     fc_ld_init_value(place->context, place->term, value, &item);
-    return fc_ld_emit_literal(emitter, from->s, from->p, &item);
+    return fc_ld_emit_literal(emitter, parent->s, parent->p, &item);
 }
 
-static enum fc_err emit_value(const struct fc_ld_emitter *emitter, const struct link *from,
+static enum fc_err emit_value(const struct fc_ld_emitter *emitter, const struct parent_link *parent,
                               const struct fc_ld_place *place, const struct fc_json_view *value)
 {
     enum fc_err err = fc_ld_spend(emitter->ld, 1);
     if (err != FC_OK || value->kind == FC_JSON_NULL)
         return err;
     if (value->kind == FC_JSON_OBJECT)
-        return emit_object(emitter, from, place, value);
+        return emit_object(emitter, parent, place, value);
     if (value->kind != FC_JSON_ARRAY)
-        return emit_scalar(emitter, from, place, value);
+        return emit_scalar(emitter, parent, place, value);
     for (const struct fc_json_view *item = value->first; item && err == FC_OK; item = item->next)
-        err = emit_value(emitter, from, place, item);
+        err = emit_value(emitter, parent, place, item);
     return err;
 }
 
 enum fc_err fc_ld_emit_directly(const struct fc_ld_emitter *emitter,
                                 const struct fc_ld_place *place, const struct fc_json_view *value)
 {
-    static const struct link top_level = {NULL, NULL};
+    static const struct parent_link top_level = {NULL, NULL};
     return emit_value(emitter, &top_level, place, value);
 }

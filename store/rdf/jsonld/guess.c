@@ -1,5 +1,6 @@
-/* Heuristics of lossless mode for members that no context defines: "id" and "type" as keywords, and
- * undeclared language maps. */
+/* Heuristics of lossless mode (lossless.h), which reads what a publisher meant even if no context
+ * defines it. The keys "id" and "type" may stand for @id and @type, and an object such as {"de":
+ * "Haus", "en": "house"} may be a language map. */
 #include "store/rdf/jsonld/object.h"
 #include "store/rdf/jsonld/reader.h"
 #include "store/util/ascii.h"
@@ -14,8 +15,8 @@ static bool is_string_or_strings(const struct fc_json_view *value)
     return item == NULL;
 }
 
-/* Whether the object has the keyword as a key or, if `with_aliases`, an alias of it other than
- * `member`. */
+/* Whether the object has a key that is the keyword itself. With `with_aliases`, a key that the
+ * context defines as an alias of the keyword counts too, unless that key is `member`. */
 static bool has_keyword(const struct fc_ld_object *object, const struct fc_json_view *member,
                         enum fc_ld_keyword keyword, bool with_aliases)
 {
@@ -33,6 +34,10 @@ static bool has_keyword(const struct fc_ld_object *object, const struct fc_json_
     return false;
 }
 
+/* Returns the keyword that `member` stands for, or FC_LD_NO_KEYWORD if it is to be kept as a
+ * property. `symbol` describes the member's key. Its `iri.keyword` is set for a keyword or a
+ * defined alias, its `term` for a defined key, and its `guessed_keyword` for an undefined "id" or
+ * "type". */
 enum fc_ld_keyword fc_ld_guess_keyword(const struct fc_ld_object *object,
                                        const struct fc_json_view *member,
                                        const struct fc_ld_symbol *symbol)
@@ -50,13 +55,14 @@ enum fc_ld_keyword fc_ld_guess_keyword(const struct fc_ld_object *object,
     if (member->name.data[0] == '@' || (symbol->term && keyword == FC_LD_AT_TYPE))
         return keyword;
 
-    /* The keyword itself takes precedence over an alias, and both over a guess. */
+    /* The key is an alias of @id, or a guess. An alias gives way if the object also has the keyword
+     * itself. A guess gives way to an alias as well. The search is charged to the work budget. */
     fc_ld_spend_unchecked(object->ld, object->element->count);
     return has_keyword(object, member, keyword, !symbol->term) ? FC_LD_NO_KEYWORD : keyword;
 }
 
-/* Any short word has the form of a language tag, so only common languages count. Indonesian, "id",
- * is left out. */
+/* Whether a key is the tag of a common language. The syntax alone would not tell, since any short
+ * word has the form of a language tag. Indonesian is left out, because its tag is "id". */
 static bool is_language(struct fc_span tag)
 {
     static const char common_languages[] =
@@ -84,6 +90,8 @@ static bool is_null_or_strings(const struct fc_json_view *member)
     return member->kind == FC_JSON_NULL || is_string_or_strings(member);
 }
 
+/* Whether `object` is a language map. `declared` is true if its term has "@container":
+ * "@language". */
 bool fc_ld_guess_language_map(struct fc_ld *ld, const struct fc_ld_context *context,
                               const struct fc_json_view *object, bool declared)
 {

@@ -1,5 +1,6 @@
-/* The common hash table in a reader's arena, so that it counts against the memory limit and needs
- * no cleanup. */
+/* A hash table of pointers, built on store/util/hash_table.h. `index` maps each hash to a position
+ * in the array `items`. Both are allocated from the JSON-LD reader's arena, so that they count
+ * against the memory limit and need no cleanup. */
 #include "store/rdf/jsonld/reader.h"
 
 enum { SLOTS_FIRST = 8 };

@@ -50,7 +50,7 @@ static const uint8_t *skip_node_array(const uint8_t *at, const uint8_t *end)
     if (at == end || *at != '[')
         return NULL;
     do {
-        at = skip_space(at + 1, end);
+        at = skip_space(at + 1, end); /* past the "[" or "," */
         if (at >= end || *at != '{')
             return NULL;
         at = skip_brackets(at, end);
@@ -87,12 +87,13 @@ static const uint8_t *skip_context(const uint8_t *at, const uint8_t *end)
     return escaped ? NULL : after;
 }
 
-/* Skips an object that has only "@graph" and perhaps "@context", and records where both are. */
+/* Skips an object that has only "@graph" and perhaps "@context", each once. Sets `progress->at` to
+ * just after the graph's "[", and `progress->context` to the context's JSON text. */
 static const uint8_t *skip_graph_object(struct fc_ld_progress *progress, const uint8_t *at,
                                         const uint8_t *end)
 {
     do {
-        at = skip_space(at + 1, end);
+        at = skip_space(at + 1, end); /* past the "{" or "," */
         struct fc_span name = read_member_name(&at, end);
         const uint8_t *value = at;
         if (at && !progress->at && fc_span_eq(name, fc_span_str("@graph"))) {
@@ -125,7 +126,9 @@ void fc_ld_open(struct fc_ld *ld, struct fc_span text, size_t *used)
     if (after)
         after = skip_space(after, end);
 
-    /* More text may follow the document only if the caller asked for its length. */
+    /* `after` is the end of the document, or NULL if it has another shape. More text may follow
+     * only if the caller asked for the document's length, through `used`. With `options.utf8`, the
+     * caller has already validated the encoding. */
     const bool is_node_list = after && (used || after == end);
     progress.has_parts = is_node_list && (ld->options.utf8 || fc_utf8_valid(text));
     if (progress.has_parts && used)
@@ -133,7 +136,8 @@ void fc_ld_open(struct fc_ld *ld, struct fc_span text, size_t *used)
     ld->progress = progress;
 }
 
-/* Builds the nodes' active context. It is rebuilt for each part, in that part's memory. */
+/* Builds the nodes' active context. This is repeated for each part, because the arena is cleared
+ * between parts. */
 static enum fc_err build_context(struct fc_ld *ld, struct fc_ld_context **context)
 {
     struct fc_span text = ld->progress.context;
@@ -142,6 +146,7 @@ static enum fc_err build_context(struct fc_ld *ld, struct fc_ld_context **contex
     enum fc_err err = fc_ld_context_initial(ld, context);
     if (err != FC_OK || !text.data)
         return err;
+    /* A URL needs no parsing, because skip_context accepted it only without escapes. */
     if (*text.data == '"')
         url.text = fc_span(text.data + 1, text.len - 2);
     else
@@ -167,6 +172,7 @@ static enum fc_err read_node(struct fc_ld *ld, const uint8_t **at, const struct 
     return fc_ld_parse_json(ld, fc_span(start, (size_t)(after - start)), NULL, node);
 }
 
+/* Emits the statements of the next nodes, until they add up to a part or the array ends. */
 static enum fc_err read_part(const struct fc_ld_emitter *emitter, const struct fc_ld_place *place)
 {
     struct fc_ld *ld = emitter->ld;
@@ -195,8 +201,8 @@ static enum fc_err read_at_once(const struct fc_ld_emitter *emitter)
         fc_ld_parse_json(emitter->ld, emitter->ld->text, emitter->ld->progress.used, &top);
     if (err == FC_OK)
         err = fc_ld_context_initial(emitter->ld, &place.context);
-    /* The items of a top-level array are read like those of a @graph. Only a top-level object can
-     * be a mere wrapper of the default graph. */
+    /* A top-level object with only "@graph" is unwrapped to give the default graph. That must not
+     * happen to the items of a top-level array, so they are read as if they stood in a @graph. */
     if (err == FC_OK && top->kind == FC_JSON_ARRAY)
         place.under = FC_LD_UNDER_GRAPH;
     if (err != FC_OK)

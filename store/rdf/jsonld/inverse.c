@@ -18,15 +18,16 @@ static int compare_candidates(const void *a, const void *b)
     return fc_span_cmp(x->name, y->name);
 }
 
-/* Counts the terms of a context and its outer ones, shadowed or not. Stores them in `list` unless
- * it is NULL. */
+/* Counts the terms of a context and of the contexts that it inherits from, including terms that
+ * were later redefined. Also stores them in `list`, unless that is NULL. */
 static size_t collect_terms(const struct fc_ld_context *context, struct fc_ld_candidate *list)
 {
     size_t count = 0;
     for (const struct fc_ld_context *link = context; link; link = link->outer)
         for (uint32_t i = 0; i < link->symbols.index.count; i++) {
             const struct fc_ld_symbol *symbol = link->symbols.items[i];
-            /* A symbol without an entry only caches a lookup; it defines nothing. */
+            /* The symbol table also caches names that were merely looked up. Only a symbol with an
+             * `entry`, its JSON definition, is defined by this context. */
             if (!symbol->entry || !symbol->term)
                 continue;
             if (list)
@@ -36,7 +37,7 @@ static size_t collect_terms(const struct fc_ld_context *context, struct fc_ld_ca
     return count;
 }
 
-static struct fc_span mapping_of(const struct fc_ld_term *term)
+static struct fc_span expansion_of(const struct fc_ld_term *term)
 {
     return term->iri.keyword ? fc_ld_keyword_text(term->iri.keyword) : term->iri.text;
 }
@@ -54,10 +55,11 @@ static enum fc_err index_candidate(struct fc_ld *ld, struct fc_ld_table *by_iri,
                                    struct fc_ld_candidate *candidate)
 {
     struct fc_hash_probe probe =
-        fc_hash_table_probe(&by_iri->index, fc_json_view_hash(mapping_of(candidate->term)));
+        fc_hash_table_probe(&by_iri->index, fc_json_view_hash(expansion_of(candidate->term)));
     struct fc_ld_candidate *first = candidate;
     if (fc_hash_probe_next(&probe))
         first = by_iri->items[probe.value];
+    /* Hash collisions are charged to the document's work budget. */
     enum fc_err err = fc_ld_spend(ld, 1 + (uint64_t)fc_ld_table_skipped(&probe));
     if (first != candidate)
         first->last->next = candidate;
@@ -83,7 +85,7 @@ enum fc_err fc_ld_get_inverse(struct fc_ld *ld, struct fc_ld_context *context,
     enum fc_err err = fc_ld_spend(ld, count);
     collect_terms(context, list);
     for (size_t i = 0; i < count; i++)
-        if (mapping_of(list[i].term).data && is_in_force(ld, context, &list[i]))
+        if (expansion_of(list[i].term).data && is_in_force(ld, context, &list[i]))
             list[kept++] = list[i];
     qsort(list, kept, sizeof *list, compare_candidates);
 
@@ -104,7 +106,8 @@ void fc_ld_language_key(struct fc_span language, enum fc_ld_direction direction,
              directions[direction]);
 }
 
-/* The language key of a term that has a language or a direction. */
+/* Writes the language and direction of a term that specifies at least one of them. If that gives an
+ * empty string, writes the marker "@null" for "@language": null, and otherwise "@none". */
 static void term_language_key(const struct fc_ld_term *term, char key[FC_LD_KEY_BYTES])
 {
     fc_ld_language_key(term->language, term->direction, key);
@@ -153,12 +156,13 @@ const struct fc_ld_candidate *fc_ld_select_term(const struct fc_ld_context *cont
     if (!fc_hash_probe_next(&probe))
         return NULL;
     const struct fc_ld_candidate *first = inverse->by_iri.items[probe.value];
+    /* The best container wins, then the best type or language, and then the shortest term. */
     for (size_t c = 0; c < preferences->container_count; c++)
         for (size_t v = 0; v < preferences->value_count; v++)
             for (const struct fc_ld_candidate *candidate = first; candidate;
                  candidate = candidate->next)
                 if (candidate->term->container == preferences->containers[c] &&
-                    fc_span_eq(mapping_of(candidate->term), iri) &&
+                    fc_span_eq(expansion_of(candidate->term), iri) &&
                     term_matches(context, candidate->term, preferences->by, preferences->values[v]))
                     return candidate;
     return NULL;

@@ -1,19 +1,20 @@
 /* IRI expansion (JSON-LD 1.1 API, 5.2): turns a term, a compact IRI ("dct:title") or a relative
  * reference into a keyword or a full IRI. Keys and types are expanded "with vocab", so that terms
- * and @vocab apply; ids are expanded without. Once a context is fully built (`ready`), expansions
- * with vocab are cached in its symbol table.
+ * and @vocab apply; ids are expanded without. A result with neither a keyword nor a text is null.
  *
- * While a context is being built, term_definition.c first defines the terms that a value depends
- * on; the rest is the same. */
+ * Once a context is fully built (`ready`), each name that is expanded with vocab gets a "symbol" in
+ * the context's table, which caches the result. While a context is being built, nothing is cached,
+ * and term_definition.c first defines the terms that a value depends on. */
 #include <string.h>
 
 #include "store/rdf/graph/iri.h"
 #include "store/rdf/graph/names.h"
 #include "store/rdf/jsonld/reader.h"
 
-/* Returns what an undefined prefix conventionally stands for, or NULL. In an id, "org:" and "time:"
- * are more likely the publisher's own scheme. */
-static const char *usual_namespace(struct fc_span prefix, bool in_id)
+/* Returns what an undefined prefix conventionally stands for, or NULL. `in_id` is true for a node's
+ * id, where "org:" and "time:" are more likely the publisher's own URI scheme than the W3C
+ * vocabularies. */
+static const char *conventional_namespace(struct fc_span prefix, bool in_id)
 {
     static const struct fc_rdf_prefix dataspaces[] = {
         {"dspace", "https://w3id.org/dspace/2025/1/"},
@@ -30,16 +31,19 @@ static const char *usual_namespace(struct fc_span prefix, bool in_id)
     return fc_rdf_namespace((const char *)prefix.data, prefix.len);
 }
 
-/* Finds out whether a term, which may be NULL, can be used as a prefix. Lenient mode also accepts
- * one that was evidently meant as a prefix (`namespace`), such as "ex": {"@id":
- * "http://example.org/"}, and reports that to the warning callback, `options.odd`. It does not
- * while compiling a remote context for all documents. */
+/* Sets `*is_prefix` if `term`, which may be NULL, can be used as a prefix.
+ *
+ * `term->namespace` marks a definition such as "ex": {"@id": "http://example.org/"}, which lacks
+ * "@prefix": true but was evidently meant as a prefix. Lenient mode accepts it, and tells the
+ * warning callback, `options.odd`. The exception is inside a remote context that is being compiled
+ * once for all documents. */
 static enum fc_err check_prefix(struct fc_ld *ld, struct fc_span name,
                                 const struct fc_ld_term *term, bool *is_prefix)
 {
     *is_prefix = term && term->prefix && term->iri.text.data;
     if (!term || !term->namespace)
         return FC_OK;
+    /* Lossless mode builds every context in the shared arena; the other modes only remote ones. */
     const bool compiling_remote_context = ld->current_arena == &ld->shared && !ld->lossless;
     if (!fc_ld_is_lenient(ld) || compiling_remote_context)
         return FC_OK;
@@ -69,7 +73,9 @@ static enum fc_err expand_prefixed(struct fc_ld *ld, const struct fc_ld_context 
     if (err == FC_OK && is_prefix)
         return fc_ld_concat(ld, term->iri.text, suffix, &iri->text);
 
-    const char *usual = ld->lossless && !term ? usual_namespace(prefix, in_id) : NULL;
+    /* Lossless mode (lossless.h) also expands well-known prefixes that the context does not
+     * define. */
+    const char *usual = ld->lossless && !term ? conventional_namespace(prefix, in_id) : NULL;
     if (usual)
         return fc_ld_concat(ld, fc_span_str(usual), suffix, &iri->text);
     if (fc_ld_is_iri(text))
@@ -86,6 +92,7 @@ static enum fc_err expand_with_vocab(struct fc_ld *ld, const struct fc_ld_contex
     enum fc_err err = FC_OK;
     *relative = false;
     *iri = (struct fc_ld_iri){.keyword = fc_ld_keyword(name)};
+    /* An "@word" that is not a keyword is reserved, and expands to null. */
     if (iri->keyword || fc_ld_has_keyword_form(name))
         return FC_OK;
     if (term) {
@@ -127,6 +134,8 @@ static enum fc_err expand_new_key(struct fc_ld *ld, struct fc_ld_context *contex
     if (err != FC_OK || symbol->expanded)
         return err;
 
+    /* In lossless mode the context outlives the document, so the expansion must too. Between these
+     * two calls, it is allocated from the shared arena. */
     const struct fc_ld_cache_mark saved = fc_ld_cache_enter(ld);
     err =
         expand_with_vocab(ld, context, symbol->name, symbol->term, &symbol->iri, &symbol->relative);
@@ -162,9 +171,10 @@ enum fc_err fc_ld_resolve(struct fc_ld *ld, struct fc_span base, struct fc_span 
     if (err == FC_OK)
         err = fc_buf_check(&ld->buf);
 
+    /* `*out` is still `text`. Copy the result out of the scratch buffer only if it differs. */
     struct fc_span full = fc_buf_span(&ld->buf);
     if (err != FC_OK || !full.data || (text.data && fc_span_eq(full, text)))
-        return err; /* no copy is needed */
+        return err;
     return fc_ld_concat(ld, full, fc_span("", 0), out);
 }
 
@@ -217,6 +227,7 @@ enum fc_err fc_ld_expand_key(struct fc_ld *ld, struct fc_ld_context *context, st
     /* Fast path: the first symbol with this hash is usually the key, already expanded. */
     struct fc_hash_probe probe = fc_hash_table_probe(&context->symbols.index, hash);
     if (fc_hash_probe_next(&probe)) {
+        /* Hash collisions are charged to the document's work budget. */
         const uint64_t steps = (uint64_t)fc_ld_table_skipped(&probe) + 1;
         *symbol = context->symbols.items[probe.value];
         if ((*symbol)->expanded && fc_span_eq((*symbol)->name, name))

@@ -1,6 +1,10 @@
-/* JSON-LD 1.1 processor (https://www.w3.org/TR/json-ld11-api/, "API" below): expands documents and
- * converts them to statements, in processing mode 1.1 or 1.0. It does no I/O: remote contexts come
- * from a callback and are compiled once for the reader's lifetime. Not thread-safe. */
+/* JSON-LD 1.1 processor (https://www.w3.org/TR/json-ld11-api/, "API" below): expands documents,
+ * compacts them, and converts them to RDF statements, in processing mode 1.1 or 1.0. It does no
+ * I/O: remote contexts come from a callback and are compiled once for the reader's lifetime. Not
+ * thread-safe.
+ *
+ * In strict mode, the specification's errors abort a document. In lenient mode, most of them become
+ * warnings, and only the malformed value is skipped. */
 #ifndef FC_STORE_RDF_JSONLD_JSONLD_H
 #define FC_STORE_RDF_JSONLD_JSONLD_H
 
@@ -17,14 +21,15 @@ enum {
      * FC_LD_STEPS_EACH for each of its bytes. */
     FC_LD_STEPS = 4 * 1024 * 1024,
     FC_LD_STEPS_EACH = 8,
-    /* Its memory limit in bytes is computed in the same way. The worst case for each byte of input
-     * is an array such as [0,0,0]. */
+    /* A document may use FC_LD_MEMORY bytes of memory, plus FC_LD_MEMORY_EACH for each of its
+     * bytes. The input that needs the most for each byte is an array such as [0,0,0]. */
     FC_LD_MEMORY = 64 * 1024 * 1024,
     FC_LD_MEMORY_EACH = 160,
 };
 
-/* The specification's error codes (API, 9.6.1). From PREFIX on they are ours, for cases that it
- * ignores silently. */
+/* The specification's error codes (API, 9.6.1). The last three are our own, for cases that it
+ * ignores silently: PREFIX for a term that is used as a prefix without being declared as one, KEY
+ * for an undefined key, and ALONE for a value or list outside any property. */
 #define FC_LD_CODE_TABLE(X)                                                                        \
     X(COLLIDING_KEYWORDS, "colliding keywords")                                                    \
     X(CONTEXT_OVERFLOW, "context overflow")                                                        \
@@ -91,7 +96,7 @@ struct fc_ld_odd {
     struct fc_span name;    /* as it is written */
     const uint8_t *at;      /* position in the document, or NULL in a remote context */
     const char *text;       /* what is wrong with it, and what was done about it */
-    struct fc_span instead; /* for a prefix: its expansion */
+    struct fc_span instead; /* with FC_LD_PREFIX, the prefix's IRI */
 };
 
 /* The error that made a document fail. */
@@ -103,7 +108,9 @@ struct fc_ld_fault {
 
 enum fc_ld_direction { FC_LD_NO_DIRECTION, FC_LD_LTR, FC_LD_RTL };
 
-/* How base directions appear in statements: not at all, or as rdfDirection (API, 8.2). */
+/* How a string's @direction appears in statements. It is dropped, or is encoded in the literal's
+ * datatype, or becomes a property of a blank node that replaces the literal. The last two are the
+ * values of the option rdfDirection (API, 8.2). */
 enum fc_ld_direction_mode { FC_LD_DROPPED, FC_LD_I18N_DATATYPE, FC_LD_COMPOUND_LITERAL };
 
 /* A zeroed struct selects strict mode without remote contexts. The reader borrows the strings for
@@ -112,8 +119,8 @@ struct fc_ld_options {
     struct fc_span base; /* the document's base IRI; may be empty */
     /* The initial context as JSON, alone or under "@context". May be empty. */
     struct fc_span context;
-    bool mode_1_0;
-    bool utf8; /* the caller has already validated all input as UTF-8 */
+    bool mode_1_0; /* process as JSON-LD 1.0, not 1.1 */
+    bool utf8;     /* the caller has already validated all input as UTF-8 */
     enum fc_ld_direction_mode direction;
     void *ctx; /* passed to the callbacks */
     /* Appends the context document for a URL. Returns FC_E_MISSING if it is unknown, which causes a
@@ -123,9 +130,9 @@ struct fc_ld_options {
      * with. Setting it selects lenient mode; in strict mode, exactly the specification's errors
      * abort.
      *
-     * In lenient mode a term for a namespace is a prefix even if its definition is an object
-     * without @prefix, as in JSON-LD 1.0, and a value with its own context is read even if its key
-     * is undefined. */
+     * Lenient mode also reads two things that the specification does not. A term such as "ex":
+     * {"@id": "http://example.org/"} works as a prefix without "@prefix": true, as in JSON-LD 1.0.
+     * An object with its own "@context" is read even if it stands under an undefined key. */
     enum fc_err (*odd)(void *ctx, const struct fc_ld_odd *odd);
     /* Appends the resolution of a relative reference in an @id or @type. `base` is empty if there
      * is none. Without this callback, RFC 3986 section 5.2 applies, and a reference without a base
@@ -140,18 +147,19 @@ struct fc_ld_options {
 struct fc_ld_name {
     struct fc_ld_name *next;
     struct fc_span iri;
-    const uint8_t *at;
+    const uint8_t *at; /* its position in the document */
 };
 
 struct fc_ld_items {
     struct fc_ld_item *first, *last;
 };
 
+/* One property of a node, with all its values. */
 struct fc_ld_property {
     struct fc_ld_property *next;
     struct fc_span iri; /* or a blank node */
-    uint32_t hash;
-    const uint8_t *at; /* where it first occurs in the document */
+    uint32_t hash;      /* fc_json_view_hash of `iri` */
+    const uint8_t *at;  /* where it first occurs in the document */
     struct fc_ld_items items;
 };
 
@@ -180,7 +188,9 @@ struct fc_ld_item {
         struct fc_ld_items list;
         struct { /* a node */
             struct fc_span id;
-            bool has_id, has_graph; /* has_id without an id: the @id expands to null */
+            /* Whether the node has @id and @graph. If the @id expands to null, `has_id` is set but
+             * `id` is absent. */
+            bool has_id, has_graph;
             struct fc_ld_name *types;
             struct fc_ld_properties properties;
             struct fc_ld_properties *reverse; /* may be NULL */
@@ -204,14 +214,15 @@ const struct fc_ld_fault *fc_ld_fault(const struct fc_ld *ld);
 
 /* -- compacted --------------------------------------------------------------------------------- */
 
-/* Appends the items as JSON, compacted (API, 6) with a context that is given as JSON, alone or
- * under "@context", and is written first. IRIs that the context cannot shorten stay absolute.
- * Errors as fc_ld_expand. */
+/* Compacts the items (API, 6), and appends them to `out` as JSON. `context` is JSON text: either a
+ * context, or an object that has one under "@context". It becomes the first member of the output.
+ * IRIs that it cannot shorten stay absolute. Returns the errors of fc_ld_expand. */
 FC_MUST_USE enum fc_err fc_ld_compact(struct fc_ld *ld, const struct fc_ld_items *items,
                                       struct fc_span context, struct fc_buf *out);
 
 /* -- statements -------------------------------------------------------------------------------- */
 
+/* The indexes of a statement's `parts`, and their number. */
 enum { FC_LD_SUBJECT, FC_LD_PREDICATE, FC_LD_OBJECT, FC_LD_GRAPH, FC_LD_TERMS };
 
 /* One term of a statement. */
@@ -238,15 +249,14 @@ typedef enum fc_err (*fc_ld_statement_fn)(void *ctx, const struct fc_ld_statemen
 FC_MUST_USE enum fc_err fc_ld_to_rdf(struct fc_ld *ld, const struct fc_ld_items *items,
                                      fc_ld_statement_fn callback, void *ctx);
 
-/* Starts converting a document directly to statements: the same statements in the same order as
- * through expansion, but much faster. `used` is as for fc_ld_expand, and valid once a part has been
- * read. */
+/* Starts converting a document directly to statements, which fc_ld_next then emits. This gives the
+ * same statements in the same order as fc_ld_expand with fc_ld_to_rdf, but much faster. `used` is
+ * as for fc_ld_expand, and is valid after the first fc_ld_next. */
 void fc_ld_open(struct fc_ld *ld, struct fc_span text, size_t *used);
 
-/* Emits the statements of the next part of the document, a run of top-level nodes (unrelated to
- * struct fc_ld_part). Their strings are valid until the next call. Only a document that is a list
- * of nodes has more than one part. Sets `*more` to false if no part was left. Returns the errors of
- * fc_ld_expand and fc_ld_to_rdf. */
+/* Emits the statements of the next batch of top-level nodes. Their strings are valid until the next
+ * call. Only a document that is a list of nodes has more than one batch. Sets `*more` to false if
+ * no batch was left. Returns the errors of fc_ld_expand and fc_ld_to_rdf. */
 FC_MUST_USE enum fc_err fc_ld_next(struct fc_ld *ld, fc_ld_statement_fn callback, void *ctx,
                                    bool *more);
 

@@ -1,4 +1,6 @@
-/* Expansion of keywords whose values contain no nodes. */
+/* JSON-LD expansion of the keywords whose values contain no nodes: @id, @type, @value, @language,
+ * @direction and @index. Each is validated and stored in the struct fc_ld_object of the JSON object
+ * that is being expanded. A warning returns FC_OK in lenient mode, and an error in strict mode. */
 #include "store/rdf/jsonld/object.h"
 #include "store/rdf/jsonld/reader.h"
 
@@ -6,6 +8,7 @@ static enum fc_err expand_id(struct fc_ld_object *object, const struct fc_json_v
 {
     struct fc_ld_iri iri = {0};
     if (member->kind != FC_JSON_TEXT) {
+        /* The caller has already recorded that the object has an @id. Undo that. */
         object->keywords &= ~FC_LD_BIT(FC_LD_AT_ID);
         return fc_ld_object_warn(object, FC_LD_ID_VALUE, member, "not a string: ignored");
     }
@@ -16,6 +19,8 @@ static enum fc_err expand_id(struct fc_ld_object *object, const struct fc_json_v
     return err;
 }
 
+/* Appends the types to the node's list. They are expanded in `type_context`, which does not yet
+ * include the contexts that the types' own definitions carry. */
 static enum fc_err expand_types(struct fc_ld_object *object, const struct fc_json_view *member)
 {
     struct fc_json_view single;
@@ -47,8 +52,9 @@ static enum fc_err expand_types(struct fc_ld_object *object, const struct fc_jso
     return err;
 }
 
-/* As in the specification, this goes by the last type under the lexicographically first key for
- * @type. */
+/* Sets `*is_json` if the object has the type @json. Through aliases, an object can have several
+ * keys for @type, each with several types. As in the specification, only the last type under the
+ * lexicographically first key counts. */
 enum fc_err fc_ld_object_is_json(const struct fc_ld_object *object, bool *is_json)
 {
     const struct fc_json_view *type_member = NULL, *last_type = NULL;
@@ -80,6 +86,7 @@ static enum fc_err store_value(struct fc_ld_object *object, const struct fc_json
     bool is_json = false;
     bool is_scalar = member->kind != FC_JSON_ARRAY && member->kind != FC_JSON_OBJECT;
     enum fc_err err = FC_OK;
+    /* In JSON-LD 1.1 a scalar is valid with any type, so the type need not be looked up. */
     if (!is_scalar || object->ld->options.mode_1_0)
         err = fc_ld_object_is_json(object, &is_json);
     if (err != FC_OK)
